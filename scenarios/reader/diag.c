@@ -72,6 +72,21 @@ void cs_diags_add(struct cs_diags *diags, const struct cs_diag *diag)
     diags->count++;
 }
 
+void cs_diags_warn(struct cs_diags *diags, const struct cs_diag *warning)
+{
+    for (size_t i = 0; i < diags->n_warnings && i < CS_DIAGS_KEPT; i++) {
+        const struct cs_diag *old = &diags->warnings[i];
+        if (old->line == warning->line && old->column == warning->column &&
+            strcmp(old->file, warning->file) == 0 && strcmp(old->message, warning->message) == 0) {
+            return;
+        }
+    }
+    if (diags->n_warnings < CS_DIAGS_KEPT) {
+        diags->warnings[diags->n_warnings] = *warning;
+    }
+    diags->n_warnings++;
+}
+
 /* The code point of the `length` bytes at `text`, which cs_utf8_length accepted. */
 static uint32_t code_point(const char *text, size_t length)
 {

@@ -31,6 +31,8 @@ struct cs_diags {
     const char
         *environment; /* one sentence when a file cannot be read (exit status 3), else NULL */
     bool file_failed; /* an error is a file that cannot be read: also exit status 3 */
+    struct cs_diag warnings[CS_DIAGS_KEPT]; /* valid input that may not mean what was intended */
+    size_t n_warnings;                      /* found; only the first CS_DIAGS_KEPT are kept */
 };
 
 void cs_diags_init(struct cs_diags *diags, struct cs_arena *arena);
@@ -44,6 +46,9 @@ int cs_diags_exit_status(const struct cs_diags *diags);
 /* Keeps a copy of the error (its texts must outlive `diags`), or counts it when there are too
  * many. */
 void cs_diags_add(struct cs_diags *diags, const struct cs_diag *diag);
+
+/* The same for a warning, which doesn't fail the load. A repeated one is kept once. */
+void cs_diags_warn(struct cs_diags *diags, const struct cs_diag *warning);
 
 /* Counts an error that only follows from another one. */
 void cs_diags_follow(struct cs_diags *diags);

@@ -154,6 +154,20 @@ void cs_error_at_key(struct cs_reader *reader, const cJSON *item, const char *me
     va_end(values);
 }
 
+void cs_warn(struct cs_reader *reader, const cJSON *item, const char *message, ...)
+{
+    struct cs_place place = cs_json_place(reader->json, item);
+    va_list values;
+    va_start(values, message);
+    const struct cs_diag warning = {.file = place.file,
+                                    .line = place.line,
+                                    .column = place.column,
+                                    .path = cs_json_path(reader->json, reader->arena, item),
+                                    .message = filled(reader, message, values)};
+    va_end(values);
+    cs_diags_warn(reader->diags, &warning);
+}
+
 void cs_missing(struct cs_reader *reader, const cJSON *object, const char *key, const char *what,
                 ...)
 {

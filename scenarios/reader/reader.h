@@ -25,6 +25,9 @@ void cs_error(struct cs_reader *reader, const cJSON *item, const char *message, 
 void cs_error_at_key(struct cs_reader *reader, const cJSON *item, const char *message, ...)
     CS_PRINTF(3, 4);
 
+/* Warns of valid input at `item` that may not mean what was intended; the load goes on. */
+void cs_warn(struct cs_reader *reader, const cJSON *item, const char *message, ...) CS_PRINTF(3, 4);
+
 /* Reports that `object` lacks the member `key`: '"Name" is missing. Add ….' */
 void cs_missing(struct cs_reader *reader, const cJSON *object, const char *key, const char *what,
                 ...) CS_PRINTF(4, 5);
