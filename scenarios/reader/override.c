@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "scenarios/reader/unquoted.h"
+
 const char *const cs_scenario_members[] = {"$schema", "title",  "description", "cites",    "design",
                                            "changes", "until",  "startsAt",    "startsOn", "seed",
                                            "actions", "expect", "tags",        "targets"};
@@ -32,15 +34,22 @@ static bool is_utf8(const char *text)
     return true;
 }
 
+/* The first "=" outside of brackets, or the end. */
+static const char *end_of_path(const char *change)
+{
+    const char *end = change;
+    for (bool inside = false; *end != '\0' && (inside || *end != '='); end++) {
+        inside = *end == '[' || (inside && *end != ']');
+    }
+    return end;
+}
+
 bool cs_override_read(struct cs_reader *reader, const char *set, const char *place_name,
                       struct cs_override *override)
 {
     override->place = (struct cs_place){place_name, 1, 1};
     override->path = set;
-    const char *end = set;
-    for (bool inside = false; *end != '\0' && (inside || *end != '='); end++) {
-        inside = *end == '[' || (inside && *end != ']');
-    }
+    const char *end = end_of_path(set);
     if (!is_utf8(set)) {
         path_error(reader, override, set,
                    cs_diag_found(reader->arena, cs_quoted(reader, set), "text in UTF-8", NULL));
@@ -57,13 +66,36 @@ bool cs_override_read(struct cs_reader *reader, const char *set, const char *pla
     for (const char *c = set; c <= end; c++) {
         place.column += ((unsigned char)*c & 0xC0u) != 0x80u ? 1u : 0u;
     }
-    const char *value = end + 1;
-    override->value = cs_json_read(reader->json, place.file, value, strlen(value), place.column,
-                                   NULL);
-    if (override->value == NULL) {
-        override->value = cs_json_string(reader->json, place, value);
-    }
+    override->value = cs_unquoted_read(reader->json, reader->arena, place, override->path, end + 1);
     return true;
+}
+
+bool cs_override_unquoted(struct cs_text *out, const char *change)
+{
+    const char *end = end_of_path(change);
+    if (strchr(change, '"') == NULL) {
+        cs_text_puts(out, change);
+        return true;
+    }
+    if (*end == '\0' || !is_utf8(change)) {
+        return false;
+    }
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_json *json = cs_json_new(arena);
+    const struct cs_place place = {"", 1, 1};
+    const char *path = cs_arena_text(arena, change, (size_t)(end - change));
+    const cJSON *value = cs_unquoted_read(json, arena, place, path, end + 1);
+    struct cs_text written = {0};
+    cs_unquoted_write(&written, value);
+    const char *bare = cs_text_keep(arena, &written);
+    bool is_same = strchr(path, '"') == NULL && strpbrk(bare, "\"\t\r\n") == NULL &&
+                   cJSON_Compare(value, cs_unquoted_read(json, arena, place, path, bare), true);
+    if (is_same) {
+        cs_text_printf(out, "%s=%s", path, bare);
+    }
+    cs_json_free(json);
+    cs_arena_free(arena);
+    return is_same;
 }
 
 bool cs_override_is_scenarios(const struct cs_override *override)

@@ -11,10 +11,15 @@ struct cs_override {
     cJSON *value;          /* a root of the reader's trees; null removes what the path names */
 };
 
-/* Reads "PATH=VALUE"; messages about it begin with `place_name`, "--set 1". VALUE is JSON or else a
- * text. */
+/* Reads "PATH=VALUE"; messages about it begin with `place_name`, "--set 1". VALUE is JSON, in which
+ * quotes may be left out (unquoted.h), or else a text. */
 CS_MUST_USE bool cs_override_read(struct cs_reader *reader, const char *set, const char *place_name,
                                   struct cs_override *override);
+
+/* Adds `change`, "PATH=VALUE", in a spelling without double quotes that reads back as the same
+ * value: Networks[+]={Name:Heartbeat 2,Role:1}. Every shell can pass that on between double quotes.
+ * False, and nothing is added, if there is none, as for a name with a comma or of digits alone. */
+CS_MUST_USE bool cs_override_unquoted(struct cs_text *out, const char *change);
 
 /* Whether the path begins with a member of a scenario (and not of a design). */
 bool cs_override_is_scenarios(const struct cs_override *override);
