@@ -9,6 +9,7 @@
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/report.h"
+#include "cli/warnings.h"
 #include "scenarios/check/check.h"
 #include "sim/base/spelling.h"
 
@@ -181,6 +182,9 @@ const struct cs_scenario *cs_load_for_years_with(struct cs_arena *arena, const c
         }
         return NULL;
     }
+    if (status != NULL) {
+        cs_warnings_note(&diags);
+    }
     struct cs_scenario *years = CS_NEW(arena, struct cs_scenario);
     if (scenario != NULL) {
         *years = *scenario;
@@ -288,12 +292,14 @@ int cs_years_tell(const struct cs_args *args, const struct cs_args *asked,
         !cs_advise_years(args, years, sizing, &advice)) {
         status = CS_EXIT_INTERRUPTED;
     }
+    cs_warnings_reserve(args, paper);
     if (cs_args_has(args, "json")) {
         cs_sizing_json(paper->out, sizing);
     } else {
         cs_print_sizing(paper, sizing, cs_detail_of(args));
         cs_print_sizing_advice(paper, advice);
     }
+    cs_warnings_print(args, paper);
     status = cs_put(paper->out, status);
     return write_reports(args, sizing, advice, status);
 }
@@ -366,6 +372,7 @@ static int command(const struct cs_args *args)
     status = cs_ranks_agree(&ranks, ranks.rank == 0 ? prepare(args, &ranks, &p) : CS_EXIT_HELD);
     if (status == CS_EXIT_HELD && ranks.rank > 0) {
         status = prepare(args, &ranks, &p);
+        cs_warnings_end(false);       /* the first process prints them */
         if (status != CS_EXIT_HELD) { /* here alone: the first process has to know */
             years = (struct cs_years){0};
             status = cs_ranks_gather(&ranks, &years, status);

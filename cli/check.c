@@ -7,6 +7,7 @@
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/report.h"
+#include "cli/warnings.h"
 
 /* ---- Which checks ---- */
 
@@ -108,14 +109,14 @@ static void list(const struct cs_args *args, const bool chosen[CS_CHECKS], struc
 /* ---- The command ---- */
 
 /* Reviews the file. NULL after messages; then *status is the exit status. */
-static const struct cs_review *load(const struct cs_args *args, const char *path, int *status)
+static const struct cs_review *load(const struct cs_args *args, const char *path,
+                                    struct cs_diags *diags, int *status)
 {
-    struct cs_diags diags;
     struct cs_load_options options = cs_load_options_of(args);
-    cs_diags_init(&diags, args->arena);
-    const struct cs_review *review = cs_review_load(args->arena, path, &options, &diags);
+    cs_diags_init(diags, args->arena);
+    const struct cs_review *review = cs_review_load(args->arena, path, &options, diags);
     if (review == NULL) {
-        *status = cs_worse(*status, cs_say_diags(&diags));
+        *status = cs_worse(*status, cs_say_diags(diags));
     }
     return review;
 }
@@ -140,7 +141,8 @@ static const char *command_for(const struct cs_args *args, size_t operand, const
 /* The files that were reviewed, in their order. */
 struct reviews {
     const struct cs_design_review **list;
-    size_t *places; /* among the operands */
+    size_t *places;         /* among the operands */
+    struct cs_diags *diags; /* of their loads */
     size_t count;
 };
 
@@ -150,9 +152,11 @@ static int review_files(const struct cs_args *args, const bool chosen[CS_CHECKS]
     int status = CS_EXIT_HELD;
     *reviews = (struct reviews){
         CS_NEW_ARRAY(args->arena, const struct cs_design_review *, args->n_operands),
-        CS_NEW_ARRAY(args->arena, size_t, args->n_operands), 0};
+        CS_NEW_ARRAY(args->arena, size_t, args->n_operands),
+        CS_NEW_ARRAY(args->arena, struct cs_diags, args->n_operands), 0};
     for (size_t i = 0; i < args->n_operands; i++) {
-        const struct cs_review *review = load(args, args->operands[i], &status);
+        struct cs_diags *diags = &reviews->diags[reviews->count];
+        const struct cs_review *review = load(args, args->operands[i], diags, &status);
         if (review != NULL) {
             reviews->list[reviews->count] = cs_design_review_of(args->arena, review, chosen);
             bool failed = reviews->list[reviews->count]->of[CS_PRIORITY_ERROR] > 0;
@@ -167,9 +171,14 @@ static void print(const struct cs_args *args, const struct reviews *reviews, str
 {
     bool json = cs_args_has(args, "json");
     bool details = cs_args_has(args, "details");
-    for (size_t i = 0; i < reviews->count && json; i++) {
-        cs_review_json(paper->out, reviews->list[i]);
+    for (size_t i = 0; i < reviews->count; i++) {
+        cs_warnings_note(&reviews->diags[i]);
+        if (json) {
+            cs_review_json(paper->out, reviews->list[i]);
+            cs_warnings_json(paper->out, "input_warnings"); /* "warnings" counts findings */
+        }
     }
+    cs_warnings_reserve(args, paper);
     for (size_t i = 0; i < reviews->count && details && !json; i++) {
         if (i > 0) {
             cs_paper_gap(paper);
@@ -182,6 +191,7 @@ static void print(const struct cs_args *args, const struct reviews *reviews, str
                         args->n_operands - reviews->count,
                         command_for(args, reviews->places[worst], " --details"));
     }
+    cs_warnings_print(args, paper);
 }
 
 /* The reports of the files, if any is wished. A file that could not be read has none. */

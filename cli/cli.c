@@ -8,6 +8,7 @@
 #include "cli/paths.h"
 #include "cli/patterns.h"
 #include "cli/system/os.h"
+#include "cli/warnings.h"
 #include "scenarios/reader/file.h"
 #include "sim/base/spelling.h"
 
@@ -421,6 +422,7 @@ static int run_command(const struct cs_command *command, int argc, char **argv)
     if (status != CS_EXIT_HELD) {
         cs_outputs_remove_old();
     }
+    cs_warnings_end(status != CS_EXIT_USAGE);
     cs_arena_free(args.arena);
     return status;
 }

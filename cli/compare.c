@@ -9,6 +9,7 @@
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/report.h"
+#include "cli/warnings.h"
 #include "reports/campaigns/sizing_report.h"
 #include "reports/campaigns/verdicts.h"
 
@@ -302,11 +303,13 @@ static int command(const struct cs_args *args)
     bool agree = true;
     const struct cs_sizing_comparison *comparison = finish(args, &all, interrupted, &agree);
     status = status_of(comparison, interrupted, agree);
+    cs_warnings_reserve(args, &paper);
     if (cs_args_has(args, "json")) {
         cs_sizing_comparison_json(&out, comparison);
     } else {
         cs_print_sizing_comparison(&paper, comparison, cs_detail_of(args));
     }
+    cs_warnings_print(args, &paper);
     const struct cs_sizing_result result = {.comparison = comparison};
     status = cs_put(&out, cs_sizing_write(args, &wish, &result, status));
     cs_text_free(&out);

@@ -2,6 +2,7 @@
 #include "cli/cli.h"
 #include "cli/options.h"
 #include "cli/system/os.h"
+#include "cli/warnings.h"
 #include "reports/formats/terminal.h"
 
 static struct cs_trace *load_either(const struct cs_args *args, int *status)
@@ -38,6 +39,7 @@ static int command(const struct cs_args *args)
         const struct cs_story *story = cs_story_new(args->arena, trace);
         const struct cs_judgement *judgement = cs_oracle_judge(args->arena, trace);
         const struct cs_record *record = cs_explain_find(story, judgement, args->operands[1], &why);
+        cs_warnings_reserve(args, &paper);
         if (record == NULL) {
             status = cs_usage_error(args, "%s", why.bytes);
         } else if (cs_args_has(args, "json")) {
@@ -48,6 +50,9 @@ static int command(const struct cs_args *args)
             cs_explain_screen(&paper, story, record,
                               cs_explain_verdict(story, judgement, args->operands[1]),
                               cs_command_with(args, args->arena, "--details"));
+        }
+        if (record != NULL) {
+            cs_warnings_print(args, &paper);
         }
         status = cs_put(&out, status);
     }

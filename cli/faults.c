@@ -5,6 +5,7 @@
 #include "cli/cli.h"
 #include "cli/options.h"
 #include "cli/paths.h"
+#include "cli/warnings.h"
 #include "reports/language/screen.h"
 #include "sim/base/json_writer.h"
 
@@ -230,6 +231,8 @@ static int command(const struct cs_args *args)
     if (!cs_any_load(args->arena, args->operands[0], &options, &diags, &scenario, &design)) {
         return cs_say_diags(&diags);
     }
+    cs_warnings_note(&diags);
+    cs_warnings_reserve(args, &paper);
     const struct cs_part_list *list = cs_parts_of(args->arena, design);
     if (cs_args_has(args, "json")) {
         put_list(&out, list);
@@ -241,6 +244,7 @@ static int command(const struct cs_args *args)
                                       scenario == NULL ? example(args, list) : NULL};
         cs_screen_fit(&paper, print_screen, &screen, 4);
     }
+    cs_warnings_print(args, &paper);
     int status = cs_put(&out, CS_EXIT_HELD);
     cs_text_free(&out);
     return status;

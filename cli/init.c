@@ -6,6 +6,7 @@
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/system/os.h"
+#include "cli/warnings.h"
 #include "scenarios/reader/schema.h"
 
 /* ---- What is asked for on the command line ---- */
@@ -56,6 +57,7 @@ static int read_design(const struct cs_args *args, const char *path, struct cs_f
     struct cs_diags diags;
     cs_diags_init(&diags, args->arena);
     first->design = cs_design_load(args->arena, file, NULL, &diags);
+    cs_warnings_note(&diags);
     return first->design == NULL ? cs_say_diags(&diags) : CS_EXIT_HELD;
 }
 

@@ -15,6 +15,7 @@
 #include "cli/system/os.h"
 #include "cli/system/pool.h"
 #include "cli/test/plan.h"
+#include "cli/warnings.h"
 #include "models/actions/hazards.h"
 #include "models/run.h"
 #include "reports/story/timeline.h"
@@ -223,6 +224,8 @@ static const struct cs_scenario *load(const struct cs_args *args, struct cs_aren
                                                    bytes->length, &options, &diags);
     if (scenario == NULL) {
         *status = cs_say_diags(&diags);
+    } else {
+        cs_warnings_note(&diags);
     }
     return scenario;
 }
@@ -443,7 +446,9 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     if (args->n_operands > 1 && !json && options.detail == CS_DETAIL_QUIET) {
         cs_paper_text(&paper, 0, CS_INK_BOLD, path);
     }
+    cs_warnings_reserve(args, &paper);
     cs_report_to(args, &paper, trace, judgement, &options);
+    cs_warnings_print(args, &paper);
     status = cs_put(&out, done);
     cs_text_free(&out);
     return status;

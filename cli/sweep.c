@@ -9,6 +9,7 @@
 #include "cli/cli.h"
 #include "cli/options.h"
 #include "cli/report.h"
+#include "cli/warnings.h"
 #include "reports/campaigns/sizing_report.h"
 
 enum { PARAMETERS_MOST = 2, VALUES_MOST = 100, STEPS_MOST = 1000 };
@@ -292,11 +293,13 @@ static int command(const struct cs_args *args)
         return status;
     }
     compare_steps(all, &sweep);
+    cs_warnings_reserve(args, &paper);
     if (cs_args_has(args, "json")) {
         cs_sizing_sweep_json(&out, &sweep);
     } else {
         cs_print_sizing_sweep(&paper, &sweep, cs_detail_of(args));
     }
+    cs_warnings_print(args, &paper);
     const struct cs_sizing_result result = {.sweep = &sweep};
     status = cs_put(&out, cs_sizing_write(args, &wish, &result, status));
     cs_text_free(&out);

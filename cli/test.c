@@ -12,6 +12,7 @@
 #include "cli/test/failed.h"
 #include "cli/test/output.h"
 #include "cli/test/watch.h"
+#include "cli/warnings.h"
 #include "models/run.h"
 #include "reports/suite/findings.h"
 #include "reports/suite/fold.h"
@@ -138,6 +139,9 @@ static bool take_result(void *context, size_t job)
     if (result->skipped_because == NULL) {
         cs_case_keep(session->args->arena, result);
         cs_fold_add(session->args->arena, &session->fold, result);
+        for (size_t i = 0; i < result->n_warnings && !session->rules.strict; i++) {
+            cs_warnings_add(result->warnings[i]);
+        }
     }
     cs_arena_free(*arena);
     *arena = NULL;
@@ -237,8 +241,8 @@ static bool refuse_with_watch(const struct cs_args *args)
 /* The options that decide what fails: the command that repeats a failure needs them. */
 static const char *deciding_options(const struct cs_args *args)
 {
-    static const char *const names[] = {"max-time", "max-events", "repeat", "seeds",
-                                        "require-golden"};
+    static const char *const names[] = {"max-time", "max-events",     "repeat",
+                                        "seeds",    "require-golden", "strict"};
     struct cs_text text = {0};
     cs_text_puts(&text, "");
     for (size_t i = 0; i < CS_LEN(names); i++) {
@@ -270,6 +274,7 @@ static bool read_options(struct session *session, struct cs_choice *choice)
     session->rules.repeat = 1;
     session->rules.update = cs_args_has(args, "update");
     session->rules.require_golden = cs_args_has(args, "require-golden");
+    session->rules.strict = cs_args_has(args, "strict");
     session->rules.options = deciding_options(args);
     choice->only = cs_args_values(args, "only", &choice->n_only);
     choice->skip = cs_args_values(args, "skip", &choice->n_skip);
@@ -440,6 +445,7 @@ static void put_summary(struct session *session)
     if (session->to_stdout || session->status != CS_EXIT_HELD) {
         return;
     }
+    cs_warnings_reserve(session->args, &session->paper);
     if (session->json) {
         cs_suite_summary_json(&session->out, &session->suite);
     } else if (session->detail == CS_DETAIL_NORMAL) {
@@ -455,6 +461,7 @@ static void put_summary(struct session *session)
         }
         cs_suite_summary_text(&session->paper, &session->suite, session->detail == CS_DETAIL_QUIET);
     }
+    cs_warnings_print(session->args, &session->paper);
     session->status = cs_put(&session->out, session->status);
 }
 
@@ -509,7 +516,7 @@ static void say_real_time(const struct session *session, cs_time began)
 /* Options of --random alone. */
 static bool has_random_option(const struct cs_args *args)
 {
-    static const char *const names[] = {"seed", "lazy", "keep", "no-shrink", "strict"};
+    static const char *const names[] = {"seed", "lazy", "keep", "no-shrink"};
     for (size_t i = 0; i < CS_LEN(names); i++) {
         if (cs_args_has(args, names[i])) {
             (void)cs_usage_error(args, "--%s requires --random", names[i]);
@@ -533,6 +540,7 @@ static int test_files(const struct cs_args *args, bool *ran)
         find_orphans(&session);
         put_all(&session);
         cs_failed_keep(args->arena, &session.suite);
+        cs_warnings_end(true); /* of this round of --watch */
         say_real_time(&session, began);
         status = cs_worse(session.status, session.suite.exit_status);
     }
@@ -581,6 +589,8 @@ static const struct cs_option options[] = {
     {"jobs", "N", "parallel cases (default: 0, one per processor)"},
     {"watch", NULL, "run again after each change of a file, until Ctrl-C"},
     {"fail-fast", NULL, "stop after the first case that fails"},
+    {"strict", NULL,
+     "fail on warnings; with --random, on violations that docs/exceptions.md allows"},
     {"seeds", "N", "run each case with N random seeds; report each expectation once"},
     {"repeat", "N", "run each case N times; fail if the traces differ"},
     {"max-time", "DURATION", "limit of the simulated time of a case (default: none)"},
@@ -595,7 +605,6 @@ static const struct cs_option options[] = {
     {"keep", "FOLDER", "save one minimised scenario for each kind of failure"},
     {"no-shrink", NULL, "save the scenarios of --keep without minimising them"},
     {"lazy", NULL, "skip the comparison with an --eager run: faster"},
-    {"strict", NULL, "also fail on violations that docs/exceptions.md allows"},
     CS_END,
 };
 

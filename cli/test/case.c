@@ -7,6 +7,7 @@
 #include "cli/paths.h"
 #include "cli/system/os.h"
 #include "cli/test/running.h"
+#include "cli/warnings.h"
 #include "models/run.h"
 #include "reports/document/document.h"
 #include "reports/story/explain.h"
@@ -339,7 +340,8 @@ static void stopped_early(struct cs_running *run, const struct cs_run_summary *s
 /* Whether only `clustersim test` checks it, not `clustersim run`. */
 static bool is_of_suites(const struct cs_running *run)
 {
-    static const char *const kinds[] = {"limit", "golden", "repeat", "nothing-checked", "file"};
+    static const char *const kinds[] = {"limit",           "golden", "repeat",
+                                        "nothing-checked", "file",   "warning"};
     bool found = run->planned->is_suite || run->planned->is_story;
     for (size_t i = 0; i < run->result->n_problems; i++) {
         const char *kind = run->result->problems[i].kind;
@@ -408,6 +410,21 @@ static void run_scenario(struct cs_running *run)
     repeat(run);
 }
 
+/* With --strict, a warning is a problem, too. */
+static void warn(struct cs_running *run, const char *warning)
+{
+    struct cs_suite_case *result = run->result;
+    if (run->rules->strict) {
+        (void)cs_case_add_problem(run, "warning", warning);
+    }
+    const char **list = CS_NEW_ARRAY(run->arena, const char *, result->n_warnings + 1);
+    for (size_t i = 0; i < result->n_warnings; i++) {
+        list[i] = result->warnings[i];
+    }
+    list[result->n_warnings++] = warning;
+    result->warnings = list;
+}
+
 /* Loads the scenario, unless its errors are known already; false when it cannot run. */
 static bool can_run(struct cs_running *run)
 {
@@ -420,6 +437,10 @@ static bool can_run(struct cs_running *run)
     if (wrong != NULL) {
         tell_mistakes(run, wrong);
         return false;
+    }
+    const struct cs_warnings warnings = cs_warnings_of(run->arena, &diags);
+    for (size_t i = 0; i < warnings.count; i++) {
+        warn(run, warnings.list[i]);
     }
     run->result->title = run->scenario->title;
     run->result->seed = run->planned->has_seed ? run->planned->seed : run->scenario->seed;
@@ -438,6 +459,9 @@ void cs_case_run(struct cs_arena *arena, const struct cs_planned *planned,
         *golden = cs_golden_orphan(&run);
     } else if (can_run(&run) && !is_too_long(&run)) {
         run_scenario(&run);
+        if (rules->strict && result->n_warnings > 0) {
+            cs_case_fail(&run, CS_OUTCOME_FAILED, CS_EXIT_FAILED);
+        }
         *golden = cs_golden_compare(&run);
     }
     result->replay = replay_of(&run);
@@ -498,6 +522,11 @@ void cs_case_keep(struct cs_arena *arena, struct cs_suite_case *result)
         expected[i].clause = keep(arena, expected[i].clause);
     }
     result->expected = expected;
+    const char **warnings = CS_NEW_ARRAY(arena, const char *, result->n_warnings + 1);
+    for (size_t i = 0; i < result->n_warnings; i++) {
+        warnings[i] = keep(arena, result->warnings[i]);
+    }
+    result->warnings = warnings;
     result->golden_file = keep(arena, result->golden_file);
     result->golden_diff = keep(arena, result->golden_diff);
     result->title = keep(arena, result->title);

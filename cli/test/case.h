@@ -15,6 +15,7 @@ struct cs_case_rules {
     uint64_t repeat; /* runs of each test case; their traces must be equal */
     bool update;     /* write golden files that are missing or differ, instead of failing */
     bool require_golden; /* a test case without a golden file fails */
+    bool strict;         /* a test case with a warning fails */
     const char *options; /* these options as on the command line, each after a blank */
 };
 

@@ -27,6 +27,7 @@ struct cs_paper {
     unsigned width;
     bool colour, short_command;
     const char *program; /* what the user types for "clustersim" in commands; NULL: just that */
+    size_t reserved;     /* lines of a first screen that are needed for what follows it */
 };
 
 /* One cell of a row. A width of 0 is for the last cell alone: whatever is left of the line. */

@@ -131,7 +131,7 @@ static bool print_draft(struct cs_text *out, const struct cs_paper *paper, bool 
     draft.short_command = short_command;
     out->length = 0;
     print(&draft, argument, room);
-    return cs_screen_lines(out) <= CS_SCREEN_LINES;
+    return cs_screen_lines(out) + paper->reserved <= CS_SCREEN_LINES;
 }
 
 static void swap(struct cs_text *a, struct cs_text *b)

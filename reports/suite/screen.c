@@ -115,7 +115,8 @@ static void find_worst(struct screen *screen)
 static const char *sentence_of(const struct screen *screen, const struct cs_problem *problem)
 {
     const struct cs_document document = {.arena = screen->arena};
-    bool is_position = strcmp(problem->kind, "mistake") == 0 || strcmp(problem->kind, "file") == 0;
+    bool is_position = strcmp(problem->kind, "mistake") == 0 ||
+                       strcmp(problem->kind, "file") == 0 || strcmp(problem->kind, "warning") == 0;
     return is_position ? problem->sentence
            : cs_problem_says_id(problem) && strcmp(problem->kind, "action") != 0
                ? cs_doc_without_types(&document, problem->sentence)

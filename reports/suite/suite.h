@@ -21,7 +21,7 @@ const char *cs_outcome_text(enum cs_outcome outcome);
 struct cs_problem {
     const char *kind;          /* "expectation", "rule", "action", "undecided", "nothing-checked",
                                   "golden", "repeat", "limit", "mistake", "file",
-                                  "random" */
+                                  "random", "warning" */
     const char *id;            /* of the expectation, rule or action; NULL */
     const char *sentence;      /* what was expected, and what happened instead */
     const char *file;          /* the file that it is about; NULL: unknown */
@@ -78,6 +78,8 @@ struct cs_suite_case {
     const char *skipped_because; /* a clause; NULL: it was not skipped */
     const struct cs_problem *problems;
     size_t n_problems;
+    const char *const *warnings; /* about its files, each with its place */
+    size_t n_warnings;
     const char *replay; /* the command that runs it alone; NULL: none does */
     const char *group;  /* its name without the random seed, if it runs with several; NULL */
     size_t runs;        /* of which this is the result; 0: one */

@@ -299,6 +299,11 @@ static void read_event(struct cs_scenario_reader *s, const cJSON *item,
                cs_read_integer(s->reader, count, 0, 1000000, NULL, &expectation->value)) {
         expectation->has_value = true;
         expectation->form = forms[which];
+        if (expectation->value == 0 && strcmp(counts[which], "atLeast") == 0) {
+            cs_warn(s->reader, count,
+                    "This expectation cannot fail: every count is at least 0. Use \"atLeast\": 1, "
+                    "or \"exactly\": 0.");
+        }
     }
     read_event_time(s->reader, item, expectation);
     const cJSON *node = cs_json_member(item, "node");
@@ -357,6 +362,11 @@ static void read_outage(struct cs_scenario_reader *s, const cJSON *item, int kin
     if (bound != NULL && cs_read_duration(s->reader, bound, 0, CS_TIME_MAX, &expectation->value)) {
         expectation->has_value = true;
         expectation->form = forms[which];
+        if (expectation->value == 0 && strcmp(bounds[which], "atLeast") == 0) {
+            cs_warn(s->reader, bound,
+                    "This expectation cannot fail: every downtime is at least 0 s. Use a longer "
+                    "time, or \"atMost\".");
+        }
     }
 }
 

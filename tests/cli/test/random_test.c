@@ -150,7 +150,7 @@ Test(random, what_is_excepted_is_told_and_fails_beyond_its_limit_or_strictly)
            EXCEPTED "\n", "");
     expect("@ test --random 1 --seed " SEED " --lazy --strict --details", 1,
            "FAILED seed " SEED ": " EXCEPTED ": ", "");
-    expect("@ test --strict .", 2, "", "--strict requires --random");
+    expect("@ test --lazy .", 2, "", "--lazy requires --random");
 }
 
 Test(random, of_few_scenarios_few_may_be_excepted)

@@ -1,0 +1,123 @@
+#include "cli/warnings.h"
+
+#include <string.h>
+
+#include "cli/paths.h"
+#include "reports/language/screen.h"
+#include "sim/base/json_writer.h"
+
+enum { ON_SCREEN = 2 }; /* warnings on a first screen */
+
+static struct {
+    struct cs_arena *arena; /* NULL while there are none */
+    const char **list;
+    size_t count, room;
+} noted;
+
+struct cs_warnings cs_warnings_of(struct cs_arena *arena, const struct cs_diags *diags)
+{
+    size_t kept = diags->n_warnings < CS_DIAGS_KEPT ? diags->n_warnings : CS_DIAGS_KEPT;
+    struct cs_warnings warnings = {CS_NEW_ARRAY(arena, const char *, kept + 1), 0};
+    for (size_t i = 0; i < kept; i++) {
+        struct cs_text text = {0};
+        cs_diag_text(&diags->warnings[i], &text);
+        warnings.list[warnings.count++] = cs_text_keep(arena, &text);
+    }
+    if (diags->n_warnings > kept) {
+        warnings.list[warnings.count++] = cs_arena_printf(
+            arena,
+            "Only the first %zu warnings of a file are listed. Correct them to see the rest.",
+            kept);
+    }
+    return warnings;
+}
+
+void cs_warnings_add(const char *warning)
+{
+    for (size_t i = 0; i < noted.count; i++) {
+        if (strcmp(noted.list[i], warning) == 0) {
+            return;
+        }
+    }
+    if (noted.arena == NULL) {
+        noted.arena = cs_arena_new(CS_ARENA_LIMIT);
+    }
+    if (noted.count == noted.room) {
+        noted.room = 2 * noted.room + CS_DIAGS_KEPT;
+        const char **bigger = CS_NEW_ARRAY(noted.arena, const char *, noted.room);
+        for (size_t i = 0; i < noted.count; i++) {
+            bigger[i] = noted.list[i];
+        }
+        noted.list = bigger;
+    }
+    noted.list[noted.count++] = cs_arena_text(noted.arena, warning, strlen(warning));
+}
+
+void cs_warnings_note(const struct cs_diags *diags)
+{
+    const struct cs_warnings warnings = cs_warnings_of(diags->arena, diags);
+    for (size_t i = 0; i < warnings.count; i++) {
+        cs_warnings_add(warnings.list[i]);
+    }
+}
+
+static void print_text(const struct cs_args *args, struct cs_paper *paper)
+{
+    bool all = cs_detail_of(args) >= CS_DETAIL_FULL || noted.count <= ON_SCREEN;
+    size_t shown = all ? noted.count : ON_SCREEN;
+    for (size_t i = 0; i < shown; i++) {
+        cs_paper_text(paper, 0, CS_INK_DOUBT,
+                      cs_arena_printf(noted.arena, "Warning: %s", noted.list[i]));
+    }
+    if (!all) {
+        size_t more = noted.count - shown;
+        cs_paper_text(paper, 0, CS_INK_DOUBT,
+                      cs_arena_printf(noted.arena, "%zu more warning%s (--details lists all)", more,
+                                      more == 1 ? "" : "s"));
+    }
+}
+
+void cs_warnings_reserve(const struct cs_args *args, struct cs_paper *paper)
+{
+    struct cs_text text = {0};
+    struct cs_paper draft = *paper;
+    draft.out = &text;
+    print_text(args, &draft);
+    paper->reserved = text.length == 0 ? 0 : cs_screen_lines(&text);
+    cs_text_free(&text);
+}
+
+void cs_warnings_json(struct cs_text *out, const char *member)
+{
+    static const char end[] = "}\n";
+    if (noted.count == 0 || out->length == 0 || !cs_ends_with(out->bytes, end)) {
+        return;
+    }
+    out->length -= strlen(end);
+    cs_json_begin(out, member, "[");
+    for (size_t i = 0; i < noted.count; i++) {
+        cs_json_begin(out, NULL, "");
+        cs_paper_json(out, noted.list[i]);
+    }
+    cs_text_printf(out, "]%s", end);
+    cs_warnings_end(false);
+}
+
+void cs_warnings_print(const struct cs_args *args, struct cs_paper *paper)
+{
+    if (cs_args_has(args, "json")) {
+        cs_warnings_json(paper->out, "warnings");
+    } else if (cs_detail_of(args) != CS_DETAIL_QUIET) {
+        print_text(args, paper);
+        cs_warnings_end(false);
+    }
+}
+
+void cs_warnings_end(bool say)
+{
+    for (size_t i = 0; say && i < noted.count; i++) {
+        cs_say("warning: %s", noted.list[i]);
+    }
+    cs_arena_free(noted.arena);
+    memset(&noted, 0, sizeof noted);
+}

@@ -1,0 +1,40 @@
+/* cli/warnings.h: warnings about input that is valid, but may not mean what was intended.
+ *
+ * A command notes them where it loads a file for the first time, and prints them with its result.
+ * They change neither the result nor a trace. Only the main thread calls the functions that note
+ * and print. */
+#ifndef CS_CLI_WARNINGS_H
+#define CS_CLI_WARNINGS_H
+
+#include "cli/cli.h"
+
+/* Lines such as "FILE:LINE:COLUMN: PATH: MESSAGE". */
+struct cs_warnings {
+    const char **list;
+    size_t count;
+};
+
+/* The warnings of a load, in `arena`. */
+struct cs_warnings cs_warnings_of(struct cs_arena *arena, const struct cs_diags *diags);
+
+/* Notes a copy of the warning, unless it is noted already. */
+void cs_warnings_add(const char *warning);
+
+/* Notes the warnings of a load. */
+void cs_warnings_note(const struct cs_diags *diags);
+
+/* Leaves room for the noted warnings on the first screen that is printed next. */
+void cs_warnings_reserve(const struct cs_args *args, struct cs_paper *paper);
+
+/* Adds the noted warnings to the result on the paper, and forgets them: below the text, or with
+ * --json as the member "warnings" of the last object, if there are any. With --quiet they are left
+ * for cs_warnings_end. */
+void cs_warnings_print(const struct cs_args *args, struct cs_paper *paper);
+
+/* The same for JSON in which "warnings" has another meaning. */
+void cs_warnings_json(struct cs_text *out, const char *member);
+
+/* Forgets the noted warnings. With `say`, they go to standard error first: no result has them. */
+void cs_warnings_end(bool say);
+
+#endif

@@ -1,0 +1,44 @@
+/* Warnings about valid input: every command that loads a file shows them once. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/green_support.h"
+
+#define CANNOT_FAIL "\"expect\": [{\"event\": 1177, \"atLeast\": 0}]"
+
+static const char *const commands[] = {"run s.json",
+                                       "check s.json",
+                                       "test s.json --seeds 3",
+                                       "faults s.json",
+                                       "campaign s.json --years 100",
+                                       "compare s.json --years 100 --with Cluster.Name=D",
+                                       "sweep s.json --years 100 --vary Cluster.Name=D,E",
+                                       "explain s.json A=Down"};
+
+Test(warnings, every_command_shows_them_once_on_its_first_screen)
+{
+    write_scenario("s.json", "1h", LOSS_OF_A, CANNOT_FAIL);
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+        expect_of(0, "1\n", "@ %s 2>&1 | grep -c 'Warning: s.json:1:'", commands[i]);
+        expect_of(0, "", "test $(@ %s | wc -l) -le 22", commands[i]);
+        expect_of(0, "warnings\":[\"s.json:1:", "@ %s --json | tail -n 1 | tail -c 400",
+                  commands[i]);
+    }
+}
+
+Test(warnings, without_a_screen_they_go_to_standard_error)
+{
+    write_scenario("s.json", "1h", LOSS_OF_A, CANNOT_FAIL);
+    expect_of(0, "warning: s.json:1:", "@ run s.json --quiet 2>&1 >/dev/null");
+    expect_of(0, "warning: s.json:1:", "@ test s.json --tap - 2>&1 >/dev/null");
+    expect_of(1, "0\n", "@ run s.json --trace - 2>/dev/null | grep -c 'cannot fail'");
+}
+
+Test(warnings, strict_fails_on_them)
+{
+    write_scenario("s.json", "1h", LOSS_OF_A, CANNOT_FAIL);
+    expect_of(0, "PASSED", "@ test s.json");
+    expect_of(1, "clustersim test s.json --strict", "@ test s.json --strict --junit j.xml");
+    expect_of(0, "type=\"warning\"", "cat j.xml");
+    write_scenario("s.json", "1h", LOSS_OF_A, OUTAGE_AT_MOST("5m"));
+    expect_of(0, "PASSED", "@ test s.json --strict");
+}
