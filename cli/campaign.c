@@ -9,6 +9,7 @@
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/report.h"
+#include "cli/require_targets.h"
 #include "cli/warnings.h"
 #include "scenarios/check/check.h"
 #include "sim/base/spelling.h"
@@ -284,6 +285,7 @@ int cs_years_tell(const struct cs_args *args, const struct cs_args *asked,
     if (years->is_foreign && sizing->partial) {
         status = cs_worse(status, CS_EXIT_UNDECIDED);
     }
+    status = cs_worse(status, cs_require_status(args, sizing, NULL));
     sizing->command = cs_years_command(asked, args->arena);
     sizing->details = cs_command_with(args, args->arena, "--details");
     status = cs_worse(status, cs_years_keep_worst(args, years, sizing));
@@ -357,7 +359,9 @@ static int prepare(const struct cs_args *args, const struct cs_ranks *ranks, str
         return status;
     }
     cs_plan_of_years_fit(&p->plan, p->scenario);
-    return cs_service_is_known(args, &p->plan, p->scenario) ? status : CS_EXIT_USAGE;
+    bool good = cs_service_is_known(args, &p->plan, p->scenario) &&
+                cs_require_availability(args, p->scenario);
+    return good ? status : CS_EXIT_USAGE;
 }
 
 static int command(const struct cs_args *args)
@@ -394,6 +398,7 @@ static int command(const struct cs_args *args)
 static const struct cs_option options[] = {
     CS_YEARS_RESULT_OPTIONS(CS_CAMPAIGN_QUIET, CS_CAMPAIGN_VERBOSE),
     CS_YEARS_OPTIONS,
+    CS_REQUIRE_TARGETS_OPTION,
     CS_HEADING("Long campaigns"),
     {"checkpoint", "FILE", "save progress in FILE; continue from it if it exists"},
     {"shard", "K/N", "simulate only the Kth of N parts, for merge"},
@@ -435,7 +440,9 @@ const struct cs_command cs_command_campaign = {
         "--method auto starts with a pilot. If outages are rare, it continues with splitting, "
         "else with plain simulation. biased is an older name for splitting.\n"
         "Exit status 1: the simulated and the analytical result differ significantly. Exit "
-        "status 4: --precision was not reached, or nothing in the design can fail.\n",
+        "status 4: --precision was not reached, or nothing in the design can fail. With "
+        "--require-targets, also 1 if a target for the availability is missed, and 4 if one is "
+        "undecided or uncertain.\n",
     .examples = examples,
     .options = options,
     .least = 1,

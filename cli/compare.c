@@ -9,6 +9,7 @@
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/report.h"
+#include "cli/require_targets.h"
 #include "cli/warnings.h"
 #include "reports/campaigns/sizing_report.h"
 #include "reports/campaigns/verdicts.h"
@@ -290,7 +291,8 @@ static int command(const struct cs_args *args)
         return status;
     }
     for (size_t i = 0; i < all.count; i++) {
-        if (!cs_service_is_known(args, &plan, all.entries[i].scenario)) {
+        if (!cs_service_is_known(args, &plan, all.entries[i].scenario) ||
+            !cs_require_availability(args, all.entries[i].scenario)) {
             return CS_EXIT_USAGE;
         }
         cs_plan_of_years_fit(&plan, all.entries[i].scenario);
@@ -303,6 +305,10 @@ static int command(const struct cs_args *args)
     bool agree = true;
     const struct cs_sizing_comparison *comparison = finish(args, &all, interrupted, &agree);
     status = status_of(comparison, interrupted, agree);
+    for (size_t i = 0; i < all.count; i++) {
+        status = cs_worse(status,
+                          cs_require_status(args, comparison->designs[i], comparison->labels[i]));
+    }
     cs_warnings_reserve(args, &paper);
     if (cs_args_has(args, "json")) {
         cs_sizing_comparison_json(&out, comparison);
@@ -326,6 +332,7 @@ static const struct cs_option options[] = {
     CS_YEARS_RESULT_OPTIONS("show only the conclusions",
                             "also show the difference for every service"),
     CS_YEARS_OPTIONS,
+    CS_REQUIRE_TARGETS_OPTION,
     CS_HEADING("Reports"),
     CS_REPORT_OPTION,
     CS_COVER_OPTIONS,
@@ -354,7 +361,8 @@ const struct cs_command cs_command_compare = {
             "percent, or known to be below 1 % of the downtime. \"No significant difference\" is a "
             "result, too, and has exit status 0.\n"
             "Exit status 1: as for campaign, for at least one design. Exit status 4: --precision "
-            "was not reached, or nothing in a design can fail.\n",
+            "was not reached, or nothing in a design can fail. --require-targets applies to all "
+            "designs.\n",
     .examples = examples,
     .options = options,
     .least = 1,

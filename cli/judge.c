@@ -1,5 +1,6 @@
 #include "cli/cli.h"
 #include "cli/options.h"
+#include "cli/warnings.h"
 
 static int command(const struct cs_args *args)
 {
@@ -13,7 +14,10 @@ static int command(const struct cs_args *args)
     if (trace != NULL) {
         struct cs_report_options options = cs_report_options_of(args);
         const struct cs_judgement *judgement = cs_oracle_judge(args->arena, trace);
+        cs_warnings_note_verdicts(args->arena, NULL, judgement);
+        cs_warnings_reserve(args, &paper);
         cs_report_to(args, &paper, trace, judgement, &options);
+        cs_warnings_print(args, &paper);
         status = cs_put(&out, judgement->exit_status);
     }
     cs_text_free(&out);

@@ -69,7 +69,7 @@ static void add_below(struct cs_arena *arena, struct files *files, const char *f
     for (size_t i = 0; i < below.count; i++) {
         const char *file = below.list[i];
         const char *short_path = cs_path_join(arena, folder, strrchr(file, '/') + 1);
-        if (cs_ends_with(file, ".json") && cs_file_peek(arena, file).kind == CS_FILE_SCENARIO) {
+        if (cs_is_json_name(file) && cs_file_peek(arena, file).kind == CS_FILE_SCENARIO) {
             add(arena, files, cs_file_below(short_path, &found) ? short_path : file);
         }
     }
@@ -138,4 +138,11 @@ void cs_expand_patterns(struct cs_args *args)
     args->operands = files.list;
     args->typed = typed.list;
     args->n_operands = files.count;
+}
+
+bool cs_is_json_name(const char *name)
+{
+    static const char ending[] = ".json";
+    size_t length = strlen(name);
+    return length >= strlen(ending) && cs_same_name(name + length - strlen(ending), ending);
 }

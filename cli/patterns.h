@@ -9,4 +9,7 @@
  * for the scenarios in the folders directly below (see cs_file_below). */
 void cs_expand_patterns(struct cs_args *args);
 
+/* Whether the name ends with ".json", in upper or lower case. */
+bool cs_is_json_name(const char *name);
+
 #endif

@@ -11,6 +11,7 @@
 #include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/report.h"
+#include "cli/require_targets.h"
 #include "cli/run/repeat.h"
 #include "cli/system/os.h"
 #include "cli/system/pool.h"
@@ -269,6 +270,10 @@ static struct cs_trace *run_scenario(const struct cs_args *args, struct cs_arena
     if (scenario == NULL) {
         return NULL;
     }
+    if (!cs_require_run_targets(args, scenario)) {
+        *status = CS_EXIT_USAGE;
+        return NULL;
+    }
     if (cs_args_has(args, "failures")) {
         scenario = cs_scenario_with_hazards(arena, scenario);
     }
@@ -280,6 +285,7 @@ static struct cs_trace *run_scenario(const struct cs_args *args, struct cs_arena
         options->until = scenario->until;
     }
     options->changes = changes_of(args, arena);
+    options->notes_left_out = scenario->design->n_targets > 0 || cs_args_has(args, "fault");
     options->sink = cs_trace_add;
     options->sink_argument = trace;
     struct cs_run_summary summary;
@@ -418,12 +424,16 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     if (status != CS_EXIT_HELD) {
         return status;
     }
-    const struct cs_judgement *judgement = cs_oracle_judge(arena, trace);
+    struct cs_judgement *judgement = cs_oracle_judge(arena, trace);
+    cs_warnings_note_verdicts(arena, made.scenario, judgement);
     const char *file = cs_args_value(args, "trace");
     const struct cs_spread *spread = NULL;
     bool whole = repeat(args, &made, trace, judgement, &spread);
     if (whole && made.count != 1 && (prints_range(args) || cs_args_has(args, "report"))) {
         whole = cs_advise(args, path, &made, trace, judgement, &options.advice);
+    }
+    if (cs_args_has(args, "require-targets")) {
+        cs_oracle_require_targets(judgement);
     }
     options.spread = cs_args_has(args, "runs") || prints_range(args) ? spread : NULL;
     int done = whole ? judgement->exit_status : CS_EXIT_INTERRUPTED;
@@ -544,6 +554,7 @@ static const struct cs_option options[] = {
     {"set", "PATH=VALUE", "change a scenario or design value; may be repeated"},
     {"target", "SERVICE=TARGET",
      "a target, such as 'Log in=5m' or 'Log in=storage 1h'; may be repeated"},
+    CS_REQUIRE_TARGETS_OPTION,
     {"runs", "N", "runs for the typical range (default: 100; 1: off)"},
     CS_SEED_OPTION,
     {"until", "DURATION", "end time, such as 90s or 1h30m (default: scenario's)"},

@@ -17,8 +17,6 @@
 #include "reports/suite/findings.h"
 #include "reports/suite/fold.h"
 
-enum { EVENTS = 1000000 }; /* --max-events unless it is given */
-
 /* The command while it runs. */
 struct session {
     const struct cs_args *args;
@@ -83,6 +81,10 @@ static void run_job(void *context, size_t job)
         return;
     }
     cs_case_run(arena, &planned, &session->rules, result, &session->goldens[job % session->window]);
+    if (run == 0 && session->rules.seeds > 0 && session->rules.require_golden) {
+        cs_case_add_golden(arena, &session->plan.cases[job / session->runs], &session->rules,
+                           result);
+    }
     result->took = session->suite.timed ? cs_os_real_time() - began : 0;
 }
 
@@ -270,7 +272,7 @@ static bool read_options(struct session *session, struct cs_choice *choice)
     session->json = cs_args_has(args, "json");
     session->detail = cs_detail_of(args);
     session->fail_fast = cs_args_has(args, "fail-fast");
-    session->rules.max_events = EVENTS;
+    session->rules.max_events = CS_CASE_EVENTS;
     session->rules.repeat = 1;
     session->rules.update = cs_args_has(args, "update");
     session->rules.require_golden = cs_args_has(args, "require-golden");
@@ -380,7 +382,8 @@ static int plan(struct session *session, const struct cs_choice *choice)
         status = CS_EXIT_USAGE;
     }
     if (status == CS_EXIT_HELD && cs_args_has(session->args, "last-failed")) {
-        cs_failed_choose(found, &doubts);
+        cs_failed_choose(session->args, found, &session->rules, &doubts);
+        session->runs = session->rules.seeds > 0 ? (size_t)session->rules.seeds : 1;
     }
     say_lines(&doubts);
     say_lines(&why);
@@ -539,7 +542,7 @@ static int test_files(const struct cs_args *args, bool *ran)
         run_all(&session);
         find_orphans(&session);
         put_all(&session);
-        cs_failed_keep(args->arena, &session.suite);
+        cs_failed_keep(args->arena, &session.suite, &session.rules);
         cs_warnings_end(true); /* of this round of --watch */
         say_real_time(&session, began);
         status = cs_worse(session.status, session.suite.exit_status);
@@ -634,8 +637,9 @@ const struct cs_command cs_command_test = {
             "processors. A case is one of:\n"
             "- passed: all expectations and documented outcomes were met\n"
             "- failed: one was not met, an action had no effect, the run differs from its golden "
-            "file (golden/NAME.story) or from a repetition, or a limit was exceeded\n"
-            "- undecided: the run ended too early, or nothing was checked\n"
+            "file (golden/NAME.story) or from a repetition, a limit was exceeded, or --strict "
+            "found a warning\n"
+            "- undecided: the run ended too early, or no expectation or target was tested\n"
             "- error: the file is invalid or cannot be read\n"
             "- skipped: it was not run, because of --fail-fast or Ctrl-C\n"
             "The exit status is that of the worst case: 1 failed, 2 invalid file or nothing to "

@@ -61,6 +61,37 @@ void cs_warnings_note(const struct cs_diags *diags)
     }
 }
 
+const char *cs_warning_of_verdict(struct cs_arena *arena, const struct cs_scenario *scenario,
+                                  const struct cs_judgement *judgement, size_t place)
+{
+    const struct cs_expect_verdict *verdict = &judgement->expectations[place];
+    bool known = scenario != NULL && place < (size_t)scenario->n_expectations;
+    uint32_t line = known ? scenario->expectations[place].line : 0;
+    bool untested = verdict->verdict == CS_VERDICT_NOT_EXERCISED && line > 0;
+    if (verdict->warning == NULL && !untested) {
+        return NULL;
+    }
+    const char *message = untested
+                              ? cs_arena_printf(arena,
+                                                "%s. Add such a failure, or remove the target.",
+                                                verdict->sentence)
+                              : verdict->warning;
+    return line > 0 ? cs_arena_printf(arena, "%s:%u: %s", scenario->file, (unsigned)line, message)
+           : known  ? cs_arena_printf(arena, "%s: %s", scenario->file, message)
+                    : message;
+}
+
+void cs_warnings_note_verdicts(struct cs_arena *arena, const struct cs_scenario *scenario,
+                               const struct cs_judgement *judgement)
+{
+    for (size_t i = 0; i < judgement->expectation_count; i++) {
+        const char *warning = cs_warning_of_verdict(arena, scenario, judgement, i);
+        if (warning != NULL && judgement->expectations[i].verdict == CS_VERDICT_PASS) {
+            cs_warnings_add(warning); /* a run shows untested targets in its table */
+        }
+    }
+}
+
 static void print_text(const struct cs_args *args, struct cs_paper *paper)
 {
     bool all = cs_detail_of(args) >= CS_DETAIL_FULL || noted.count <= ON_SCREEN;

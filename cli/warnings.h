@@ -23,6 +23,15 @@ void cs_warnings_add(const char *warning);
 /* Notes the warnings of a load. */
 void cs_warnings_note(const struct cs_diags *diags);
 
+/* The warning about the scenario's expectation with this place, as a line in `arena`; else NULL. A
+ * target that was not tested has one if the scenario's own file sets it. */
+const char *cs_warning_of_verdict(struct cs_arena *arena, const struct cs_scenario *scenario,
+                                  const struct cs_judgement *judgement, size_t place);
+
+/* Notes the warnings about the expectations of a run. `scenario` is NULL for a stored trace. */
+void cs_warnings_note_verdicts(struct cs_arena *arena, const struct cs_scenario *scenario,
+                               const struct cs_judgement *judgement);
+
 /* Leaves room for the noted warnings on the first screen that is printed next. */
 void cs_warnings_reserve(const struct cs_args *args, struct cs_paper *paper);
 

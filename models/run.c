@@ -109,6 +109,8 @@ enum cs_run_end cs_run(struct cs_arena *arena, const struct cs_scenario *scenari
     if (w->horizon >= scenario->until) {
         cs_actions_missed(w);
         cs_because(&w->kernel, 0);
+    } else if (options->notes_left_out && end != CS_RUN_LIMIT) {
+        cs_actions_left_out(w);
     }
     (void)cs_emit(&w->kernel, (struct cs_record){.kind = CS_KIND_RUN_END,
                                                  .subject = w->names.cluster,

@@ -21,6 +21,7 @@ struct cs_run_options {
      * each option of the command line; NULL: nothing. */
     const char *changes;
     uint64_t *row_uses;    /* NULL, or the kernel's counters of the tables' rows (cs_kernel) */
+    bool notes_left_out; /* the trace names the actions that an early `until` leaves out */
 };
 
 enum cs_run_end {

@@ -133,9 +133,8 @@ static uint64_t outage_seq(const struct cs_expects *expects, const struct cs_exp
     return first;
 }
 
-/* Whether the subject has a target of its own for outages after such a failure. */
-static bool has_own_target(const struct cs_expects *expects, const struct cs_expect *it,
-                           enum cs_failure_type type)
+bool cs_expect_has_own_target(const struct cs_expects *expects, const struct cs_expect *it,
+                              enum cs_failure_type type)
 {
     const char *subject = it->record->subject;
     int64_t at = cs_ow_map_get(expects->by_subject, subject, strlen(subject), -1);
@@ -156,7 +155,8 @@ static void account_target(struct cs_expects *expects, struct cs_expect *it)
     if (it->form == TARGET_OUTAGE && !working && it->out_since < 0 && !it->other_target) {
         enum cs_failure_type type = cs_told_failure_type(expects->world, outage_seq(expects, it));
         it->other_target = it->record->to == NULL
-                               ? type != CS_AFTER_OTHER && has_own_target(expects, it, type)
+                               ? type != CS_AFTER_OTHER &&
+                                     cs_expect_has_own_target(expects, it, type)
                                : cs_failure_type_named(it->record->to) != type;
     }
     account_outage(it, working || it->other_target, expects->world->now);
@@ -325,21 +325,6 @@ static void finish_verdict(struct cs_expects *expects, struct cs_expect *it,
     cs_expect_decide(expects, it, false, 0, expects->world->now, NULL);
 }
 
-/* Whether the run had a failure that the target is for, whatever came of it. */
-static bool is_tested(const struct cs_expects *expects, const struct cs_expect *it)
-{
-    unsigned own = 0; /* types of failure for which the subject has a target */
-    for (int type = 0; type < CS_AFTER_TYPES; type++) {
-        own |= (unsigned)has_own_target(expects, it, (enum cs_failure_type)type) << type;
-    }
-    if (own == 0 || it->form != TARGET_OUTAGE) {
-        return true;
-    }
-    unsigned types = cs_told_failure_types(expects->world);
-    return it->record->to == NULL ? (types & ~own) != 0
-                                  : (types & 1U << cs_failure_type_named(it->record->to)) != 0;
-}
-
 static void finish_target(struct cs_expects *expects, struct cs_expect *it)
 {
     const struct cs_record *target = it->record;
@@ -356,7 +341,7 @@ static void finish_target(struct cs_expects *expects, struct cs_expect *it)
         seq = it->lost.seq;
     }
     it->verdict->measured = it->longest;
-    it->verdict->tested = is_tested(expects, it);
+    it->verdict->tested = true;
     if (!open || it->longest > target->value) {
         cs_expect_decide(expects, it, it->longest <= target->value, seq, now, NULL);
     }
@@ -441,6 +426,8 @@ void cs_expects_finish(struct cs_expects *expects, struct cs_judgement *judgemen
         it->verdict->took = time_taken(it);
         if (it->verdict->verdict != CS_VERDICT_PASS) {
             it->verdict->sentence = cs_expect_sentence(expects, it);
+        } else {
+            cs_expect_review(expects, it);
         }
     }
 }

@@ -100,6 +100,16 @@ void cs_expect_see_event(struct cs_expects *expects, struct cs_expect *it,
 void cs_expect_settle_events(struct cs_expects *expects, struct cs_expect *it, cs_time next);
 void cs_expect_finish_events(struct cs_expects *expects, struct cs_expect *it);
 
+/* Whether the subject has a target of its own for outages after such a failure. */
+bool cs_expect_has_own_target(const struct cs_expects *expects, const struct cs_expect *it,
+                              enum cs_failure_type type);
+
+/* What the cluster has not noticed of the subject's node: " (no power since 00:10:00)"; else "". */
+const char *cs_expect_unnoticed(const struct cs_expects *expects, const struct cs_expect *it);
+
+/* Takes back a pass that proves nothing, or adds a warning to it. The run is over. */
+void cs_expect_review(const struct cs_expects *expects, struct cs_expect *it);
+
 /* A time of the run, without milliseconds that are 0. */
 const char *cs_expect_clock(const struct cs_expects *expects, cs_time t_us);
 

@@ -103,6 +103,19 @@ static cs_time out_since(const struct cs_expects *expects, struct cs_ow_ref who)
     return since;
 }
 
+static bool is_claim(const char *state)
+{
+    return cs_same_text(state, "Online") || cs_same_text(state, "Up") ||
+           cs_same_text(state, "Paused");
+}
+
+const char *cs_expect_unnoticed(const struct cs_expects *expects, const struct cs_expect *it)
+{
+    int node = it->who.type == CS_OW_NODE ? it->who.index : owner_of(expects->world, it->who);
+    return !it->about_work && is_claim(it->state) && node >= 0 ? truth_about_node(expects, it, node)
+                                                               : "";
+}
+
 const char *cs_expect_actual(const struct cs_expects *expects, struct cs_expect *it)
 {
     const struct cs_observed *world = expects->world;
@@ -111,9 +124,7 @@ const char *cs_expect_actual(const struct cs_expects *expects, struct cs_expect 
     const char *state = cs_expect_word(state_text(expects, it));
     const char *truth = "";
     cs_time since = -1;
-    bool is_claim = cs_same_text(state, "Online") || cs_same_text(state, "Up") ||
-                    cs_same_text(state, "Paused");
-    if (!it->about_work && is_claim && node >= 0) {
+    if (!it->about_work && is_claim(state) && node >= 0) {
         truth = truth_about_node(expects, it, node);
         since = truth[0] == '\0' ? out_since(expects, it->who) : -1;
     }

@@ -4,6 +4,7 @@
 
 #include "oracle/expect.h"
 #include "oracle/rules/rule.h"
+#include "sim/trace/failure_type.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -360,6 +361,9 @@ static void conclude(struct judge *judge)
         failed |= result->expectations[i].verdict == CS_VERDICT_FAIL;
         undecided |= result->expectations[i].verdict == CS_VERDICT_UNDECIDED;
     }
+    for (size_t i = 0; i < judge->world->trace->count; i++) {
+        undecided |= cs_is_left_out_fault(&judge->world->trace->records[i]);
+    }
     result->exit_status = failed ? 1 : undecided ? 4 : 0;
 }
 
@@ -382,4 +386,14 @@ struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_tra
     end_instant(&judge, judge.world->now + 1);
     conclude(&judge);
     return judge.result;
+}
+
+void cs_oracle_require_targets(struct cs_judgement *judgement)
+{
+    for (size_t i = 0; i < judgement->expectation_count; i++) {
+        if (judgement->expectations[i].verdict == CS_VERDICT_NOT_EXERCISED) {
+            judgement->expectations[i].verdict = CS_VERDICT_UNDECIDED;
+            judgement->exit_status = judgement->exit_status == 0 ? 4 : judgement->exit_status;
+        }
+    }
 }

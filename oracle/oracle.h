@@ -18,4 +18,7 @@ const struct cs_rule *cs_oracle_rule(size_t index);
 /* Adds docs/rules.md: every rule, in Markdown. */
 void cs_oracle_document(struct cs_text *out);
 
+/* Makes each target that was not tested undecided, and the exit status 4 if it was 0. */
+void cs_oracle_require_targets(struct cs_judgement *judgement);
+
 #endif

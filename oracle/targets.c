@@ -65,7 +65,9 @@ unsigned cs_told_failure_types(const struct cs_observed *world)
     for (size_t i = 0; i < world->trace->count; i++) {
         const struct cs_record *record = &world->trace->records[i];
         bool is_root = record->kind == CS_KIND_ACTION || record->kind == CS_KIND_FAULT;
-        if (is_root && !cs_is_repair(record->what)) {
+        bool is_refused = i + 1 < world->trace->count && record[1].kind == CS_KIND_NO_EFFECT &&
+                          record[1].cause == record->seq;
+        if (is_root && !is_refused && !cs_is_repair(record->what)) {
             types |= 1U << cs_told_failure_type(world, record->seq);
         }
     }

@@ -9,7 +9,8 @@
 /* The type of failure at the root of the record `seq`. */
 enum cs_failure_type cs_told_failure_type(const struct cs_observed *world, uint64_t seq);
 
-/* Which types of failure there were in the run, without repairs: bit 1 << type. */
+/* Which types of failure there were in the run, without repairs and actions that had no
+ * effect: bit 1 << type. */
 unsigned cs_told_failure_types(const struct cs_observed *world);
 
 /* The data that a database has lost when the run ends. */

@@ -46,7 +46,7 @@ struct cs_rule_verdict {
 struct cs_expect_verdict {
     const struct cs_record *expect; /* its record in the trace */
     const char *id;
-    enum cs_verdict verdict;        /* never CS_VERDICT_NOT_EXERCISED */
+    enum cs_verdict verdict;        /* CS_VERDICT_NOT_EXERCISED: a target that was not tested */
     const char *expected;           /* what was required, as a clause; never NULL */
     const char *sentence;           /* expected and actual; NULL when it passed */
     uint64_t seq;                   /* the record that decided it; 0 = none */
@@ -55,7 +55,9 @@ struct cs_expect_verdict {
     /* Of a target: the longest outage that counts for it, or the most data that was lost at once,
      * in microseconds; CS_TIME_MAX: all data. */
     cs_time measured;
-    bool tested; /* the run had a failure that it is for */
+    bool tested; /* the run had a failure that it is for, and left none out */
+    bool is_explained; /* undecided for a reason that `sentence` has: not merely a short run */
+    const char *warning; /* why it could not have failed, with the remedy; NULL: it could */
     /* Until the state was reached or the event logged, or the length of an outage; -1: unknown. */
     cs_time took;
 };
@@ -67,7 +69,7 @@ struct cs_no_effect_finding {
 };
 
 /* Everything. `exit_status`: 1 when a rule, an expectation or an action failed; else 4 when an
- * expectation is undecided; else 0. */
+ * expectation is undecided, or the end of the run left out a fault; else 0. */
 struct cs_judgement {
     struct cs_rule_verdict *rules; /* one for each rule, in the order of the rules */
     size_t rule_count;

@@ -43,6 +43,7 @@ for server in Jenkins GitLab GitHub; do
     result=0
     sh -ec "$commands" </dev/null || result=$?
     [[ $commands == *--require-golden* ]] || { echo "$server: without --require-golden"; status=2; }
+    [[ $commands == *--strict* ]] || { echo "$server: without --strict"; status=2; }
     [ -s junit.xml ] || { echo "$server: without junit.xml"; status=2; }
     [ "$result" -eq 0 ] || status=$result
 done

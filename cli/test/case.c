@@ -42,6 +42,21 @@ void cs_case_fail(struct cs_running *run, enum cs_outcome outcome, int exit_stat
     run->result->exit_status = exit_status;
 }
 
+/* With --strict, a warning is a problem, too. */
+static void warn(struct cs_running *run, const char *warning)
+{
+    struct cs_suite_case *result = run->result;
+    if (run->rules->strict) {
+        (void)cs_case_add_problem(run, "warning", warning);
+    }
+    const char **list = CS_NEW_ARRAY(run->arena, const char *, result->n_warnings + 1);
+    for (size_t i = 0; i < result->n_warnings; i++) {
+        list[i] = result->warnings[i];
+    }
+    list[result->n_warnings++] = warning;
+    result->warnings = list;
+}
+
 /* ---- Loading ---- */
 
 static void tell_mistakes(struct cs_running *run, const struct cs_diags *diags)
@@ -206,7 +221,7 @@ static void judge_expectation(struct cs_running *run, const struct cs_expect_ver
     if (verdict->verdict == CS_VERDICT_PASS) {
         return;
     }
-    bool undecided = verdict->verdict == CS_VERDICT_UNDECIDED;
+    bool undecided = verdict->verdict != CS_VERDICT_FAIL;
     struct cs_problem *problem = cs_case_add_problem(run, undecided ? "undecided" : "expectation",
                                                      verdict->sentence == NULL ? verdict->expected
                                                                                : verdict->sentence);
@@ -259,13 +274,32 @@ static bool checks_nothing(const struct cs_running *run)
            (run->scenario->n_actions == 0 || run->result->rules == 0);
 }
 
+/* Whether there are targets, and none of them nor any other expectation was tested. */
+static bool is_untested(const struct cs_judgement *judgement)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < judgement->expectation_count; i++) {
+        count += judgement->expectations[i].verdict == CS_VERDICT_NOT_EXERCISED;
+    }
+    return count > 0 && count == judgement->expectation_count;
+}
+
 static void judge(struct cs_running *run)
 {
     const struct cs_judgement *judgement = cs_oracle_judge(run->arena, run->trace);
     struct cs_expected *expected = CS_NEW_ARRAY(run->arena, struct cs_expected,
                                                 judgement->expectation_count + 1);
+    bool untested = is_untested(judgement);
     for (size_t i = 0; i < judgement->expectation_count; i++) {
-        judge_expectation(run, &judgement->expectations[i], i);
+        const char *warning = cs_warning_of_verdict(run->arena, run->scenario, judgement, i);
+        if (warning != NULL && !untested) {
+            warn(run, warning);
+        }
+        if (judgement->expectations[i].verdict == CS_VERDICT_NOT_EXERCISED && !untested) {
+            run->result->untested++;
+        } else {
+            judge_expectation(run, &judgement->expectations[i], i);
+        }
         expected[i] = result_of(&judgement->expectations[i]);
     }
     if (run->planned->has_seed) {
@@ -280,7 +314,7 @@ static void judge(struct cs_running *run)
     }
     if (judgement->exit_status == CS_EXIT_FAILED) {
         cs_case_fail(run, CS_OUTCOME_FAILED, CS_EXIT_FAILED);
-    } else if (judgement->exit_status != CS_EXIT_HELD) {
+    } else if (judgement->exit_status != CS_EXIT_HELD || untested) {
         cs_case_fail(run, CS_OUTCOME_UNDECIDED, CS_EXIT_UNDECIDED);
     } else if (checks_nothing(run)) {
         (void)cs_case_add_problem(
@@ -410,21 +444,6 @@ static void run_scenario(struct cs_running *run)
     repeat(run);
 }
 
-/* With --strict, a warning is a problem, too. */
-static void warn(struct cs_running *run, const char *warning)
-{
-    struct cs_suite_case *result = run->result;
-    if (run->rules->strict) {
-        (void)cs_case_add_problem(run, "warning", warning);
-    }
-    const char **list = CS_NEW_ARRAY(run->arena, const char *, result->n_warnings + 1);
-    for (size_t i = 0; i < result->n_warnings; i++) {
-        list[i] = result->warnings[i];
-    }
-    list[result->n_warnings++] = warning;
-    result->warnings = list;
-}
-
 /* Loads the scenario, unless its errors are known already; false when it cannot run. */
 static bool can_run(struct cs_running *run)
 {
@@ -465,6 +484,37 @@ void cs_case_run(struct cs_arena *arena, const struct cs_planned *planned,
         *golden = cs_golden_compare(&run);
     }
     result->replay = replay_of(&run);
+}
+
+void cs_case_add_golden(struct cs_arena *arena, const struct cs_planned *planned,
+                        const struct cs_case_rules *rules, struct cs_suite_case *result)
+{
+    struct cs_suite_case own;
+    const char *ignored = NULL;
+    if (planned->has_seed || planned->n_sets > 0 || !result->has_run) {
+        return;
+    }
+    cs_case_run(arena, planned, rules, &own, &ignored);
+    result->golden = own.golden;
+    result->golden_file = own.golden_file;
+    struct cs_problem *all = CS_NEW_ARRAY(arena, struct cs_problem,
+                                          result->n_problems + own.n_problems + 1);
+    size_t count = 0;
+    for (; count < result->n_problems; count++) {
+        all[count] = result->problems[count];
+    }
+    for (size_t i = 0; i < own.n_problems; i++) {
+        const char *kind = own.problems[i].kind;
+        if (strcmp(kind, "golden") == 0 || strcmp(kind, "file") == 0 ||
+            (strcmp(kind, "limit") == 0 && !result->stopped_early)) {
+            all[count++] = own.problems[i];
+            result->outcome = own.outcome;
+            result->exit_status = own.exit_status;
+            result->replay = own.replay;
+        }
+    }
+    result->problems = all;
+    result->n_problems = count;
 }
 
 bool cs_case_check(struct cs_arena *arena, const struct cs_planned *planned,

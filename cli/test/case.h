@@ -5,6 +5,8 @@
 #include "cli/test/plan.h"
 #include "reports/suite/suite.h"
 
+enum { CS_CASE_EVENTS = 1000000 }; /* --max-events unless it is given */
+
 /* Options for all test cases; read-only, shared by all threads. */
 struct cs_case_rules {
     const char *const *rules; /* the ids of the oracle's rules */
@@ -25,6 +27,11 @@ struct cs_case_rules {
 void cs_case_run(struct cs_arena *arena, const struct cs_planned *planned,
                  const struct cs_case_rules *rules, struct cs_suite_case *result,
                  const char **golden);
+
+/* For a test case that ran with another random seed: runs it with its own, compares that run with
+ * the golden file, and adds the outcome of the comparison to `result`. */
+void cs_case_add_golden(struct cs_arena *arena, const struct cs_planned *planned,
+                        const struct cs_case_rules *rules, struct cs_suite_case *result);
 
 /* Writes the golden file with this text, or deletes it if that is empty: its scenario is gone.
  * False with a message in `why`. */

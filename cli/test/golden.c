@@ -8,6 +8,7 @@
 #include "reports/suite/golden.h"
 #include "scenarios/reader/file.h"
 #include "scenarios/reader/json.h"
+#include "sim/base/spelling.h"
 
 static const char *at_line(struct cs_arena *arena, const struct cs_lines *lines, size_t line)
 {
@@ -102,7 +103,9 @@ const char *cs_golden_compare(struct cs_running *run)
         return golden_fault(
             run, cs_arena_printf(run->arena, "%s cannot be read: %s", result->golden_file, fault));
     }
-    struct cs_lines old = cs_lines_of(run->arena, bytes.bytes, bytes.length);
+    size_t length = bytes.length;
+    const char *saved = length == 0 ? "" : cs_saved_text(run->arena, bytes.bytes, &length);
+    struct cs_lines old = cs_lines_of(run->arena, saved, length);
     struct cs_golden expected = golden;
     struct cs_diff diff = cs_diff_lines(run->arena, &old, &golden.lines);
     bool current = diff.removed + diff.added == 0;
@@ -126,12 +129,14 @@ const char *cs_golden_compare(struct cs_running *run)
 }
 
 /* Whether clustersim wrote the file. */
-static bool is_story(const char *file)
+static bool is_story(struct cs_arena *arena, const char *file)
 {
     static const char head[] = "# A golden story";
     struct cs_text bytes = {0};
-    bool is = cs_file_read_regular(file, CS_JSON_BYTES, &bytes) == NULL &&
-              bytes.length >= sizeof head && memcmp(bytes.bytes, head, sizeof head - 1) == 0;
+    bool is = cs_file_read_regular(file, CS_JSON_BYTES, &bytes) == NULL && bytes.length > 0;
+    size_t length = bytes.length;
+    const char *saved = is ? cs_saved_text(arena, bytes.bytes, &length) : "";
+    is = is && length >= sizeof head && memcmp(saved, head, sizeof head - 1) == 0;
     cs_text_free(&bytes);
     return is;
 }
@@ -140,7 +145,7 @@ const char *cs_golden_orphan(struct cs_running *run)
 {
     const char *file = run->planned->file;
     run->result->golden_file = file;
-    if (run->rules->update && is_story(file)) {
+    if (run->rules->update && is_story(run->arena, file)) {
         return "";
     }
     (void)cs_case_add_problem(run, "golden",

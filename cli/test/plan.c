@@ -5,6 +5,7 @@
 
 #include "cli/cli.h"
 #include "cli/paths.h"
+#include "cli/patterns.h"
 #include "cli/system/os.h"
 #include "cli/test/planning.h"
 #include "scenarios/reader/file.h"
@@ -111,7 +112,9 @@ static void look_at_golden(struct cs_plan *plan, const char *folder, const char 
     if (strcmp(last, "golden") == 0 && cs_ends_with(name, ".story")) {
         const char *scenario = cs_arena_printf(plan->arena, "%.*s%.*s.json", (int)(last - folder),
                                                folder, (int)(strlen(name) - 6), name);
-        if (cs_os_type(scenario) == CS_OS_NOTHING) {
+        const char *whole = cs_path_name(plan->arena, scenario); /* b.JSON has b.JSON.story */
+        if (cs_os_type(scenario) == CS_OS_NOTHING &&
+            (!cs_is_json_name(whole) || cs_os_type(whole) == CS_OS_NOTHING)) {
             const char *story = cs_path_join(plan->arena, folder, name);
             add_met(plan, story, CS_MET_STORY);
             if (plan->with_stories) {
@@ -146,7 +149,7 @@ int cs_plan_walk(struct cs_plan *plan, const char *folder, unsigned depth, struc
             if (status != CS_EXIT_HELD) {
                 return status;
             }
-        } else if (cs_ends_with(name, ".json")) {
+        } else if (cs_is_json_name(name)) {
             add_found(plan, path);
         } else {
             look_at_golden(plan, folder, name);

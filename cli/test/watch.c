@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/paths.h"
+#include "cli/patterns.h"
 #include "cli/system/os.h"
 #include "cli/test/plan.h"
 #include "sim/base/random.h"
@@ -41,7 +42,7 @@ static uint64_t add_folder(struct cs_arena *arena, uint64_t state, const char *f
     for (size_t i = 0; i < count; i++) {
         const struct cs_os_entry *entry = &entries[i];
         const char *path = cs_path_join(arena, folder, entry->name);
-        bool is_read = cs_ends_with(entry->name, ".json") || cs_ends_with(entry->name, ".story");
+        bool is_read = cs_is_json_name(entry->name) || cs_ends_with(entry->name, ".story");
         if (entry->name[0] == '.') {
             continue;
         }

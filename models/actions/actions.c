@@ -6,6 +6,7 @@
 #include "models/sql/database.h"
 #include "models/xprotect/components.h"
 #include "sim/base/text.h"
+#include "sim/trace/failure_type.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -337,6 +338,21 @@ void cs_actions_missed(struct cs_world *w)
                                       .to = spec->may_have_no_effect ? "allowed" : NULL});
         cs_because(&w->kernel, 0);
         w->g->refused += spec->may_have_no_effect ? 0 : 1;
+    }
+}
+
+void cs_actions_left_out(struct cs_world *w)
+{
+    for (int i = 0; i < w->scenario->n_actions; i++) {
+        const struct cs_action_spec *spec = &w->scenario->actions[i];
+        if (w->actions[i].done != CS_DONE && !spec->of_hazard) {
+            (void)cs_emit(&w->kernel, (struct cs_record){.kind = CS_KIND_NOTE,
+                                                         .subject = w->names.action[i],
+                                                         .object = object_of(w, spec),
+                                                         .to = cs_verbs[spec->verb].name,
+                                                         .what = CS_NOTE_LEFT_OUT});
+            cs_because(&w->kernel, 0);
+        }
     }
 }
 

@@ -11,6 +11,9 @@ void cs_action_again(struct cs_world *w, uint32_t action);
 void cs_actions_index(struct cs_world *w, struct cs_arena *arena);
 void cs_actions_place(struct cs_world *w);
 void cs_actions_missed(struct cs_world *w); /* at the end: says which never happened */
+
+/* Notes the actions that are left out because the run ends before its scenario does. */
+void cs_actions_left_out(struct cs_world *w);
 void cs_action_perform(struct cs_world *w, uint32_t action);
 void cs_actions_observe(struct cs_world *w); /* conditions that have come true */
 

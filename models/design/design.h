@@ -406,6 +406,10 @@ struct cs_service_target {
     int n_databases;
     const char *unstored; /* what nobody stores while it is unavailable, "footage"; NULL: nothing */
     int64_t availability;   /* share of the time, in millionths; 0: no target */
+    struct {
+        const char *file; /* NULL: unknown */
+        uint32_t line;
+    } given[CS_AFTER_TYPES]; /* where each of `after` stands; CS_AFTER_OTHER: the other limits */
 };
 
 struct cs_design {

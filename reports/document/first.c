@@ -232,14 +232,34 @@ static void say_advice(struct cs_overview *first, const struct cs_first_room *ro
     }
 }
 
+/* "All targets met" is of those that were tested. */
+static void say_untested(struct cs_overview *first)
+{
+    const struct cs_targets *targets = first->targets;
+    struct cs_text names = {0};
+    for (size_t i = targets->count - targets->untested; i < targets->count; i++) {
+        cs_text_printf(&names, "%s%s", names.length == 0 ? "" : "; ", targets->list[i].name);
+    }
+    if (names.length > 0) {
+        cs_first_say_cut(first, CS_INK_DOUBT,
+                         FILLED(first, CS_T_TARGETS_ALSO_UNTESTED, {"names", names.bytes}), 1);
+    }
+    cs_text_free(&names);
+}
+
 static void say_score(struct cs_overview *first)
 {
     const struct cs_judgement *judgement = first->report->judgement;
     size_t count = judgement->expectation_count - first->targets->expectations;
-    if (first->targets->count > 0 && first->targets->missed == 0 && judgement->exit_status == 0) {
-        cs_first_say(first, CS_INK_GOOD,
+    bool untested = first->targets->untested == first->targets->count;
+    if (first->targets->count > 0 && first->targets->missed == 0 &&
+        (judgement->exit_status == 0 || untested)) {
+        cs_first_say(first, untested ? CS_INK_DOUBT : CS_INK_GOOD,
                      cs_arena_printf(first->arena, "%s.",
                                      cs_doc_targets_text(&first->document, first->targets)));
+        if (!untested) {
+            say_untested(first);
+        }
     }
     if (judgement->exit_status == 0) {
         /* A step that Windows has no command for is documented nowhere. */

@@ -64,11 +64,9 @@ static struct cs_target make(const struct cs_report *report, size_t first)
         if (is_same_target(expect, verdict->expect)) {
             target.longest = verdict->measured > target.longest ? verdict->measured
                                                                 : target.longest;
-            target.verdict = worse(target.verdict, verdict->verdict);
+            target.verdict = worse(target.verdict,
+                                   verdict->tested ? verdict->verdict : CS_VERDICT_NOT_EXERCISED);
         }
-    }
-    if (!judgement->expectations[first].tested) {
-        target.verdict = CS_VERDICT_NOT_EXERCISED;
     }
     target.name = name_of(report, &target);
     const struct cs_served *served = cs_served_find(report->outages, target.subject);
@@ -235,8 +233,8 @@ const char *cs_targets_unknown(const struct cs_document *document)
     const struct cs_judgement *judgement = document->report->judgement;
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         const struct cs_expect_verdict *verdict = &judgement->expectations[i];
-        if (verdict->verdict == CS_VERDICT_UNDECIDED && is_of(verdict->expect, CS_TARGET_DATA) &&
-            verdict->expect->object != NULL) {
+        bool is_data = is_of(verdict->expect, CS_TARGET_DATA) && verdict->expect->object != NULL;
+        if (verdict->verdict == CS_VERDICT_UNDECIDED && (is_data || verdict->is_explained)) {
             return cs_doc_sentence(document, cs_doc_without_types(document, verdict->sentence));
         }
     }

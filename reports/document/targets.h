@@ -59,8 +59,8 @@ const char *cs_target_limit(const struct cs_report *report, const struct cs_targ
 /* "2 min 48 s", "all data", "unknown"; "" when it was not tested. */
 const char *cs_target_found(const struct cs_report *report, const struct cs_target *target);
 
-/* Why data targets cannot be decided, however long the run: "the last backup of … is not known …";
- * NULL when all can. */
+/* Why an expectation or target is undecided, if there is more to say than that the run was short:
+ * "the last backup of … is not known …"; else NULL. */
 const char *cs_targets_unknown(const struct cs_document *document);
 
 /* By how much it was missed, which `excess` tells: that, or "at least" that. */

@@ -56,6 +56,15 @@ static void just_before(const struct cs_document *document, const struct cs_expe
     cs_text_free(&what);
 }
 
+static void add_result(struct cs_document *document, const struct cs_expect_verdict *verdict)
+{
+    if (verdict->verdict == CS_VERDICT_NOT_EXERCISED) {
+        cs_doc_add(document, cs_doc_fixed(document, CS_T_TARGET_NOT_TESTED), CS_INK_DOUBT, 0);
+    } else {
+        cs_doc_add_verdict(document, verdict->verdict, verdict->seq);
+    }
+}
+
 static void add_expectation(struct cs_document *document, const struct cs_expect_verdict *verdict)
 {
     struct cs_text decided = {0};
@@ -65,7 +74,7 @@ static void add_expectation(struct cs_document *document, const struct cs_expect
     } else {
         decided_by(document, verdict->seq, &decided);
     }
-    cs_doc_add_verdict(document, verdict->verdict, verdict->seq);
+    add_result(document, verdict);
     cs_doc_add(document, verdict->id, CS_INK_PLAIN, 0);
     cs_doc_add(document, cs_doc_without_types(document, verdict->expected), CS_INK_PLAIN, 0);
     cs_doc_add(document, decided.bytes, CS_INK_PLAIN, verdict->seq);

@@ -62,6 +62,12 @@ static void end_case(struct cs_text *out, enum cs_verdict verdict, const char *s
         cs_text_puts(out, "/>\n");
         return;
     }
+    if (verdict == CS_VERDICT_NOT_EXERCISED) {
+        cs_text_puts(out, ">\n      <skipped");
+        cs_markup_attribute(out, "message", sentence == NULL ? "" : sentence);
+        cs_text_puts(out, "/>\n    </testcase>\n");
+        return;
+    }
     cs_text_puts(out, ">\n      <failure");
     cs_markup_attribute(out, "type", cs_verdict_text(verdict));
     cs_markup_attribute(out, "message", sentence == NULL ? "" : sentence);
@@ -77,7 +83,7 @@ struct tally {
 static void count(struct tally *tally, enum cs_verdict verdict)
 {
     tally->tests++;
-    tally->failures += verdict != CS_VERDICT_PASS;
+    tally->failures += verdict != CS_VERDICT_PASS && verdict != CS_VERDICT_NOT_EXERCISED;
 }
 
 static void put_cases(struct cs_text *out, const struct cs_report *report, struct tally *tally)

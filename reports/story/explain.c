@@ -244,6 +244,7 @@ static const char *verdict_text(enum cs_verdict verdict, bool expectation)
     return verdict == CS_VERDICT_PASS        ? (expectation ? "is met" : "passed")
            : verdict == CS_VERDICT_FAIL      ? (expectation ? "is not met" : "failed")
            : verdict == CS_VERDICT_UNDECIDED ? "is undecided"
+           : expectation                     ? "was not tested"
                                              : "is not applicable";
 }
 

@@ -2,6 +2,7 @@
 
 #include "reports/language/language.h"
 #include "reports/story/story.h"
+#include "sim/trace/failure_type.h"
 
 struct finder {
     const struct cs_story *story;
@@ -454,10 +455,34 @@ static void set_undone(struct finder *finder)
     set_brief(finder, cs_arena_printf(finder->story->arena, "%s.", text));
 }
 
+/* The faults that an early end of the run left out: the title may name them all the same. */
+static void find_left_out(struct finder *finder, struct cs_text *text)
+{
+    const struct cs_trace *trace = finder->story->trace;
+    struct cs_text names = {0};
+    uint64_t first = 0;
+    for (size_t i = 0; i < trace->count; i++) {
+        const struct cs_record *record = &trace->records[i];
+        if (cs_is_left_out_fault(record)) {
+            cs_text_printf(&names, "%s%s%s%s", names.length == 0 ? "" : ", ", record->to,
+                           record->object == NULL ? "" : " ",
+                           record->object == NULL ? "" : cs_story_name(record->object));
+            first = first == 0 ? record->seq : first;
+        }
+    }
+    if (names.length > 0) {
+        CS_FILL(text, finder->story->language, CS_T_LEFT_OUT, {"names", names.bytes});
+        add(finder, text, first, CS_NOTICE_UNDONE);
+        set_undone(finder);
+    }
+    cs_text_free(&names);
+}
+
 /* What was to be done and was not, though the scenario allows it: whoever does it should know. */
 static void find_undone(struct finder *finder, struct cs_text *text)
 {
     const struct cs_trace *trace = finder->story->trace;
+    find_left_out(finder, text);
     for (size_t i = 0; i < trace->count; i++) {
         const struct cs_record *record = &trace->records[i];
         if (record->kind == CS_KIND_NO_EFFECT && is_now(record, "allowed")) {

@@ -114,7 +114,7 @@ static const char *sentence_of(struct cs_arena *arena, const struct cs_suite_cas
         cs_text_printf(&text, " (expected: %s)", expected->clause);
         return cs_text_keep(arena, &text);
     }
-    return problem->runs == whole->runs
+    return problem->runs == whole->runs || strcmp(problem->kind, "golden") == 0
                ? problem->sentence
                : cs_arena_printf(arena, "In %zu of %zu runs: %s", problem->runs, whole->runs,
                                  problem->sentence);

@@ -108,6 +108,9 @@ void cs_suite_case_json(struct cs_text *out, const struct cs_suite_case *test)
         put_hex(out, "digestStory", "%016" PRIx64, test->story_digest);
         cs_json_count(out, "expectations_held", test->expectations);
         cs_json_count(out, "rules_held", test->rules);
+        if (test->untested > 0) {
+            cs_json_count(out, "targets_not_tested", test->untested);
+        }
     }
     if (test->runs > 1) {
         cs_json_count(out, "runs", test->runs);

@@ -322,6 +322,11 @@ void cs_suite_notes(const struct cs_suite *suite, bool important, struct cs_text
     }
     note(out, count_unasked(suite), "test case sets no expectations",
          "test cases set no expectations");
+    size_t untested = 0;
+    for (size_t i = 0; i < suite->count; i++) {
+        untested += suite->cases[i].untested > 0;
+    }
+    note(out, untested, "test case leaves a target untested", "test cases leave targets untested");
     note(out, golden[CS_GOLDEN_CREATED], "golden file created", "golden files created");
     note(out, golden[CS_GOLDEN_UPDATED], "golden file updated", "golden files updated");
     note(out, golden[CS_GOLDEN_DELETED], "golden file deleted", "golden files deleted");

@@ -93,6 +93,7 @@ struct cs_suite_case {
     uint64_t events;
     uint64_t bytes_digest, story_digest;
     size_t expectations, rules; /* how many were met, and passed */
+    size_t untested;            /* targets without their failure, beside what was tested */
     enum cs_golden_state golden;
     const char *golden_file; /* NULL: not compared */
     const char *golden_diff; /* the difference that --update wrote; NULL */

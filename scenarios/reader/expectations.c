@@ -233,6 +233,12 @@ static void read_event_id(struct cs_reader *reader, const cJSON *item,
         return;
     }
     expectation->to = cs_arena_printf(reader->arena, "%lld", (long long)id);
+    if (!cs_windows_event_is_simulated((int)id)) {
+        cs_warn(reader, item,
+                "Event %s is not simulated, so its count is always 0: an upper limit cannot fail. "
+                "Expect a state instead.",
+                expectation->to);
+    }
     if (cs_windows_event((int)id) != NULL) {
         return;
     }
@@ -275,6 +281,26 @@ static void read_event_time(struct cs_reader *reader, const cJSON *item,
         expectation->to = cs_arena_printf(reader->arena, "%s %s %lld", expectation->to,
                                           is_limit ? "for" : "within", (long long)time);
     }
+}
+
+/* An event is never about a subject of another kind than its own: then the count is always 0. */
+static void warn_of_subject(struct cs_reader *reader, const cJSON *about, const char *kind,
+                            const struct cs_expectation *expectation)
+{
+    const struct cs_windows_event *event = expectation->to == NULL
+                                               ? NULL
+                                               : cs_windows_event(
+                                                     (int)strtol(expectation->to, NULL, 10));
+    if (event == NULL || expectation->form == NULL ||
+        (event->about != NULL && strcmp(event->about, kind) == 0)) {
+        return;
+    }
+    bool passes = expectation->value == 0 || strcmp(expectation->form, "event-at-most") == 0;
+    cs_warn(reader, about, "This expectation cannot %s: event %d is never about this %s. %s",
+            passes ? "fail" : "be met", event->id, kind,
+            event->about == NULL
+                ? "Remove \"about\"."
+                : cs_arena_printf(reader->arena, "Use \"%s\" in \"about\".", event->about));
 }
 
 static void read_event(struct cs_scenario_reader *s, const cJSON *item,
@@ -321,6 +347,9 @@ static void read_event(struct cs_scenario_reader *s, const cJSON *item,
     cs_check_members(s->reader, about, "\"about\"", keys, CS_LEN(keys));
     const cJSON *object = cs_one_of(s->reader, about, keys, CS_LEN(keys), true, &which);
     expectation->object = object != NULL ? read_subject(s, object, kinds[which]) : NULL;
+    if (expectation->object != NULL) {
+        warn_of_subject(s->reader, object, keys[which], expectation);
+    }
 }
 
 static void read_verdict(struct cs_scenario_reader *s, const cJSON *item,

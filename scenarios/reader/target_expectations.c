@@ -84,6 +84,8 @@ struct adding {
     struct cs_expectation *list;
     int count;
     const char *subject;
+    const char *file; /* the scenario's */
+    uint32_t line;    /* of the target in that file; 0: it stands elsewhere */
 };
 
 static struct cs_expectation *add(struct adding *adding, const char *form, cs_time limit,
@@ -96,25 +98,35 @@ static struct cs_expectation *add(struct adding *adding, const char *form, cs_ti
                                      .form = form,
                                      .subject = adding->subject,
                                      .value = limit,
-                                     .has_value = true};
+                                     .has_value = true,
+                                     .line = adding->line};
     return added;
+}
+
+static void set_line(struct adding *adding, const struct cs_service_target *target, int type)
+{
+    const char *file = target->given[type].file;
+    adding->line = file != NULL && strcmp(file, adding->file) == 0 ? target->given[type].line : 0;
 }
 
 static void expect_target(struct adding *adding, const struct cs_service_target *target)
 {
     adding->subject = target->subject;
+    set_line(adding, target, CS_AFTER_OTHER);
     if (target->longest_outage > 0) {
         (void)add(adding, "target-outage", target->longest_outage, "");
     }
     for (int type = 0; type < CS_AFTER_TYPES; type++) {
         if (target->after[type] > 0) {
             const struct cs_failure_type_names *names = &cs_failure_types[type];
+            set_line(adding, target, type);
             add(adding, "target-outage", target->after[type], names->title)->to = names->wire;
         }
     }
     if (target->data_loss == 0) {
         return;
     }
+    set_line(adding, target, CS_AFTER_OTHER);
     if (target->unstored != NULL) {
         add(adding, "target-data-loss", target->data_loss, target->unstored)->to = target->unstored;
     }
@@ -134,7 +146,8 @@ void cs_scenario_expect_targets(struct cs_scenario_reader *s)
         return;
     }
     int most = CS_AFTER_TYPES + design->sql.n_databases + 2; /* of a target */
-    struct adding adding = {.arena = s->reader->arena, .count = scenario->n_expectations};
+    struct adding adding = {
+        .arena = s->reader->arena, .count = scenario->n_expectations, .file = scenario->file};
     adding.list = CS_NEW_ARRAY(s->reader->arena, struct cs_expectation,
                                (size_t)(adding.count + most * design->n_targets));
     for (int i = 0; i < adding.count; i++) {

@@ -54,6 +54,12 @@ bool cs_is_repair(const char *verb)
     return false;
 }
 
+bool cs_is_left_out_fault(const struct cs_record *record)
+{
+    return record->kind == CS_KIND_NOTE && record->what != NULL && record->to != NULL &&
+           strcmp(record->what, CS_NOTE_LEFT_OUT) == 0 && !cs_is_repair(record->to);
+}
+
 enum cs_failure_type cs_failure_type_of(const char *verb, const char *action)
 {
     static const char *const node[] = {

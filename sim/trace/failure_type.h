@@ -3,6 +3,7 @@
 #define CS_FAILURE_TYPE_H
 
 #include "sim/base/base.h"
+#include "sim/trace/record.h"
 
 enum cs_failure_type {
     CS_AFTER_OTHER, /* a network, a service, a human error … */
@@ -30,5 +31,11 @@ bool cs_is_repair(const char *verb);
  * once is for the caller to find out. `action` is its subject in the trace, by which errors that
  * people make are told from maintenance; NULL: unknown. */
 enum cs_failure_type cs_failure_type_of(const char *verb, const char *action);
+
+/* `what` of a note about an action that an early end of the run left out; `to` is its verb. */
+#define CS_NOTE_LEFT_OUT "left out: the run ended before"
+
+/* Whether the record is such a note, and the action is not a repair. */
+bool cs_is_left_out_fault(const struct cs_record *record);
 
 #endif

@@ -9,7 +9,7 @@
 Test(library, every_scenario_holds)
 {
     struct outcome *outcome = shell("@ test " CS_SOURCE_DIR
-                                    "/scenarios --require-golden --details");
+                                    "/scenarios --require-golden --strict --details");
     cr_expect_eq(outcome->status, 0, "exit status %d\n%s%s", outcome->status, outcome->out,
                  outcome->err);
     cr_expect(strstr(outcome->out, "golden") == NULL,

@@ -98,6 +98,12 @@ static void set_target(struct reading *reading, const cJSON *item, const char *t
     replace(&own->data_loss, target->data_loss);
     for (int i = 0; i < CS_AFTER_TYPES; i++) {
         replace(&own->after[i], target->after[i]);
+        if (i == CS_AFTER_OTHER ? target->longest_outage > 0 || target->data_loss > 0
+                                : target->after[i] > 0) {
+            struct cs_place given = cs_json_place(reading->reader->json, item);
+            own->given[i].file = given.file == NULL ? NULL : cs_keep(reading->reader, given.file);
+            own->given[i].line = given.line;
+        }
     }
 }
 

@@ -1,0 +1,26 @@
+/* cli/require_targets.h: --require-targets, which makes the exit status depend on the targets. */
+#ifndef CS_CLI_REQUIRE_TARGETS_H
+#define CS_CLI_REQUIRE_TARGETS_H
+
+#include "campaign/sizing.h"
+#include "cli/cli.h"
+
+#define CS_REQUIRE_TARGETS_OPTION                                                                  \
+    {                                                                                              \
+        "require-targets", NULL, "exit with 1 if a target is missed, 4 if undecided"               \
+    }
+
+/* False after a message when the option is given, but a single run can judge no target. */
+CS_MUST_USE bool cs_require_run_targets(const struct cs_args *args,
+                                        const struct cs_scenario *scenario);
+
+/* The same for a campaign, which judges targets for the availability. */
+CS_MUST_USE bool cs_require_availability(const struct cs_args *args,
+                                         const struct cs_scenario *scenario);
+
+/* The exit status that the targets of a campaign give: 0 without the option. Names each target that
+ * is not met on standard error. `design` is its name in a comparison; else NULL. */
+int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing,
+                      const char *design);
+
+#endif

@@ -1,0 +1,196 @@
+/* oracle/expect_review.c: whether an expectation that passed proves anything. */
+#include "oracle/expect_private.h"
+
+#include <string.h>
+
+#include "oracle/observed/faults.h"
+
+/* ---- Targets ---- */
+
+/* Whether outages after such a failure count for the target. */
+static bool counts_for(const struct cs_expects *expects, const struct cs_expect *it,
+                       enum cs_failure_type type)
+{
+    if (it->form != TARGET_OUTAGE) {
+        return true;
+    }
+    return it->record->to == NULL ? !cs_expect_has_own_target(expects, it, type)
+                                  : cs_failure_type_named(it->record->to) == type;
+}
+
+static bool had_failure(const struct cs_expects *expects, const struct cs_expect *it)
+{
+    bool had = it->longest > 0;
+    unsigned types = had ? 0 : cs_told_failure_types(expects->world);
+    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+        had = had ||
+              ((types >> type & 1) != 0 && counts_for(expects, it, (enum cs_failure_type)type));
+    }
+    return had;
+}
+
+/* Whether the record is of an action that had to take place, and never did. */
+static bool is_missed_action(const struct cs_record *record)
+{
+    static const char never[] = "it never happened";
+    return record->kind == CS_KIND_NO_EFFECT && record->to == NULL &&
+           strncmp(record->what, never, strlen(never)) == 0;
+}
+
+/* The first action that did not take place and may have counted for the target; NULL: none. */
+static const char *missing_action(const struct cs_expects *expects, const struct cs_expect *it)
+{
+    const struct cs_trace *trace = expects->world->trace;
+    for (size_t i = 0; i < trace->count; i++) {
+        const struct cs_record *record = &trace->records[i];
+        if (is_missed_action(record)) {
+            return cs_arena_printf(expects->world->arena, "action %s", cs_ow_name(record->subject));
+        }
+        if (cs_is_left_out_fault(record) &&
+            (counts_for(expects, it, cs_failure_type_of(record->to, record->subject)) ||
+             (strcmp(record->to, "PowerLoss") == 0 && counts_for(expects, it, CS_AFTER_SITE)))) {
+            return record->object == NULL ? record->to
+                                          : cs_arena_printf(expects->world->arena, "%s %s",
+                                                            record->to, cs_ow_name(record->object));
+        }
+    }
+    return NULL;
+}
+
+/* The time between the first and the last power loss, where all nodes lose power one after the
+ * other within a minute, as when their batteries run out; else 0. */
+static cs_time staggered_power_loss(const struct cs_observed *world)
+{
+    int nodes = world->counts[CS_OW_NODE];
+    cs_time *lost = CS_NEW_ARRAY(world->arena, cs_time, (size_t)nodes + 1);
+    for (int n = 0; n < nodes; n++) {
+        lost[n] = -CS_HOUR;
+    }
+    for (size_t i = 0; i < world->trace->count; i++) {
+        const struct cs_record *record = &world->trace->records[i];
+        if (record->kind != CS_KIND_FAULT || strcmp(record->what, "PowerLoss") != 0 ||
+            strncmp(record->subject, "host/", strlen("host/")) != 0) {
+            continue;
+        }
+        cs_time first = record->t_us;
+        for (int n = 0; n < nodes; n++) {
+            bool is_it = strcmp(cs_told_node_name(world, n), cs_ow_name(record->subject)) == 0;
+            lost[n] = is_it ? record->t_us : lost[n];
+            first = lost[n] < first ? lost[n] : first;
+        }
+        if (first < record->t_us && record->t_us - first <= CS_MINUTE) {
+            return record->t_us - first;
+        }
+    }
+    return 0;
+}
+
+/* Why the run did not test the target; NULL: it did. Sets *is_doubtful if it may have. */
+static const char *why_untested(const struct cs_expects *expects, const struct cs_expect *it,
+                                bool *is_doubtful)
+{
+    struct cs_arena *arena = expects->world->arena;
+    const char *missing = missing_action(expects, it);
+    if (missing != NULL) {
+        return cs_arena_printf(arena, "%s did not take place", missing);
+    }
+    if (had_failure(expects, it)) {
+        return NULL;
+    }
+    enum cs_failure_type type = it->form == TARGET_OUTAGE ? cs_failure_type_named(it->record->to)
+                                                          : CS_AFTER_OTHER;
+    cs_time apart = type == CS_AFTER_SITE ? staggered_power_loss(expects->world) : 0;
+    if (apart > 0) {
+        *is_doubtful = true;
+        return cs_arena_printf(arena,
+                               "the nodes lost power %s apart. For a site failure, give their "
+                               "power losses the same time",
+                               cs_told_span(expects->world, apart));
+    }
+    return type == CS_AFTER_OTHER
+               ? "the run had no failure that it applies to"
+               : cs_arena_printf(arena, "the run had no %s", cs_failure_types[type].title);
+}
+
+static void review_target(const struct cs_expects *expects, struct cs_expect *it)
+{
+    struct cs_expect_verdict *verdict = it->verdict;
+    bool is_doubtful = false;
+    const char *why = why_untested(expects, it, &is_doubtful);
+    if (why != NULL) {
+        verdict->verdict = is_doubtful ? CS_VERDICT_UNDECIDED : CS_VERDICT_NOT_EXERCISED;
+        verdict->tested = false;
+        verdict->is_explained = true;
+        verdict->took = -1;
+        verdict->sentence = cs_arena_printf(expects->world->arena, "the %s%s was not tested: %s",
+                                            verdict->id, strchr(verdict->id, ',') ? "," : "", why);
+    }
+}
+
+/* ---- Other expectations ---- */
+
+/* A state that has to last until the end is only what the cluster believes, if its node failed and
+ * the run ended before anybody noticed. */
+static void review_end(const struct cs_expects *expects, struct cs_expect *it)
+{
+    const char *truth = cs_expect_unnoticed(expects, it);
+    if (truth[0] != '\0') {
+        it->verdict->verdict = CS_VERDICT_UNDECIDED;
+        it->verdict->is_explained = true;
+        it->verdict->sentence = cs_arena_printf(
+            expects->world->arena,
+            "%s was only reported as %s%s: the run ended at %s, before the cluster noticed the "
+            "failure. Simulate a longer time",
+            it->record->subject, it->state, truth, cs_expect_clock(expects, expects->world->now));
+    }
+}
+
+static bool acts_at_start(const struct cs_trace *trace)
+{
+    for (size_t i = 0; i < trace->count && trace->records[i].t_us == 0; i++) {
+        if (trace->records[i].kind == CS_KIND_ACTION) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Why the expectation could not have failed; NULL: it could. */
+static const char *why_certain(const struct cs_expects *expects, const struct cs_expect *it)
+{
+    const struct cs_observed *world = expects->world;
+    const struct cs_record *record = it->record;
+    if (it->form == WITHIN && record->from == NULL && record->value > 0 && it->reached == 0 &&
+        !acts_at_start(world->trace)) {
+        return cs_arena_printf(world->arena,
+                               "%s is %s from the start. Add \"after\" with the id of an action, "
+                               "or use \"always\" or \"at\".",
+                               cs_ow_name(record->subject), cs_expect_word(record->to));
+    }
+    if (it->form == OUTAGE_AT_MOST && record->value >= world->now - it->start) {
+        return cs_arena_printf(world->arena,
+                               "it allows %s of downtime in %s of simulated time. Lower the limit, "
+                               "or simulate a longer time.",
+                               cs_told_span(world, record->value),
+                               cs_told_span(world, world->now - it->start));
+    }
+    return NULL;
+}
+
+void cs_expect_review(const struct cs_expects *expects, struct cs_expect *it)
+{
+    if (it->form == TARGET_OUTAGE || it->form == TARGET_LOSS) {
+        review_target(expects, it);
+        return;
+    }
+    if (it->form == AT_END ||
+        ((it->form == ALWAYS || it->form == NEVER) && !it->record->has_value)) {
+        review_end(expects, it);
+        return;
+    }
+    const char *why = why_certain(expects, it);
+    if (why != NULL) {
+        it->verdict->warning = cs_arena_printf(
+            expects->world->arena, "Expectation %s cannot fail: %s", it->verdict->id, why);
+    }
+}
