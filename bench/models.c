@@ -98,7 +98,7 @@ static double in_process(int repeats)
         struct cs_diags diags;
         cs_diags_init(&diags, arena);
         const struct cs_scenario *scenario = cs_scenario_load(
-            arena, CS_SOURCE_DIR "/scenarios/node-restart.json", NULL, &diags);
+            arena, CS_SOURCE_DIR "/scenarios/nodes/node-restart.json", NULL, &diags);
         if (scenario == NULL) {
             exit(1);
         }
@@ -202,7 +202,8 @@ static void bench_suite(int repeats)
 
 bool cs_bench_models(int repeats)
 {
-    char run[] = "run", quiet[] = "--quiet", file[] = CS_SOURCE_DIR "/scenarios/node-restart.json";
+    char run[] = "run", quiet[] = "--quiet",
+         file[] = CS_SOURCE_DIR "/scenarios/nodes/node-restart.json";
     char *arguments[] = {NULL, run, file, quiet, NULL};
     (void)printf("\nRuns of the models (median of %d)\n", repeats);
     double one = bench_year("a healthy year", 1, 0, repeats);

@@ -141,7 +141,7 @@ bool cs_bench_reports(bool tiny)
     cs_os_init();
     cs_diags_init(&diags, arena);
     const struct cs_scenario *restart = cs_scenario_load(
-        arena, CS_SOURCE_DIR "/scenarios/node-restart.json", NULL, &diags);
+        arena, CS_SOURCE_DIR "/scenarios/nodes/node-restart.json", NULL, &diags);
     cs_bench_years(&years, 10, WEEKS_OF_TEN_YEARS);
     bool good = write_trace(restart, arena, SIZE_MAX, &small) &&
                 write_trace(cs_bench_scenario(arena, years.bytes), arena, tiny ? 5000 : RECORDS,

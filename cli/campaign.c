@@ -302,8 +302,7 @@ int cs_years_tell(const struct cs_args *args, const struct cs_args *asked,
         cs_print_sizing_advice(paper, advice);
     }
     cs_warnings_print(args, paper);
-    status = cs_put(paper->out, status);
-    return write_reports(args, sizing, advice, status);
+    return cs_put(paper->out, write_reports(args, sizing, advice, status));
 }
 
 /* Runs what is wanted and tells it, or writes it as a part. */

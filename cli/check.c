@@ -200,7 +200,7 @@ static int write_reports(const struct cs_args *args, const struct cs_report_wish
 {
     struct cs_review_report *reports = CS_NEW_ARRAY(args->arena, struct cs_review_report,
                                                     reviews->count + 1);
-    if (wish->n_files == 0 || reviews->count == 0) {
+    if (wish->n_files == 0 || reviews->count < args->n_operands) {
         return status;
     }
     for (size_t i = 0; i < reviews->count; i++) {

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/library.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/patterns.h"
@@ -20,10 +21,25 @@ static void put_error(const struct cs_text *text)
     cs_text_free(&why);
 }
 
+enum { SENTENCE_MOST = 2048 };
+
+static struct {
+    char said[SENTENCE_MOST]; /* by the running command, as far as there is room */
+    bool muted;
+} messages;
+
 static void say_list(const char *format, va_list list)
 {
-    char sentence[2048];
+    char sentence[SENTENCE_MOST];
+    if (messages.muted) {
+        return;
+    }
     (void)vsnprintf(sentence, sizeof sentence, format, list);
+    size_t used = strlen(messages.said);
+    if (used + strlen(sentence) + 2 < sizeof messages.said) {
+        (void)snprintf(messages.said + used, sizeof messages.said - used, "%s%.*s",
+                       used == 0 ? "" : "; ", (int)(sizeof messages.said - used - 3), sentence);
+    }
     struct cs_text text = {0};
     cs_text_puts(&text, "clustersim: ");
     cs_paper_clean(&text, sentence);
@@ -346,24 +362,25 @@ static int take_option(struct cs_args *args, int argc, char **argv, int *at)
     return 0;
 }
 
+/* Reports only the first error, but also takes the words after it: they may name outputs. */
 static int parse(struct cs_args *args, int argc, char **argv)
 {
     args->operands = CS_NEW_ARRAY(args->arena, const char *, (size_t)argc + 1);
     args->given = cs_arena_take(args->arena, cs_array_bytes((size_t)argc + 1, sizeof *args->given));
     bool only_operands = false;
+    int status = CS_EXIT_HELD;
     for (int i = 0; i < argc; i++) {
         if (!only_operands && strcmp(argv[i], "--") == 0) {
             only_operands = true;
         } else if (!only_operands && argv[i][0] == '-' && argv[i][1] != '\0') {
-            int status = take_option(args, argc, argv, &i);
-            if (status != 0) {
-                return status;
-            }
+            status = cs_worse(status, take_option(args, argc, argv, &i));
+            messages.muted = status != CS_EXIT_HELD;
         } else {
             args->operands[args->n_operands++] = cs_file_typed(args->arena, argv[i]);
         }
     }
-    return 0;
+    messages.muted = false;
+    return status;
 }
 
 static int put_help(const struct cs_command *command)
@@ -398,31 +415,55 @@ static int name_reports(const struct cs_args *args, int status)
     return status;
 }
 
+static int check_operands(const struct cs_args *args)
+{
+    const struct cs_command *command = args->command;
+    if (args->n_operands < command->least) {
+        return cs_usage_error(args, "%s requires %s: clustersim %s %s", command->name,
+                              command->least == 1 ? "an argument" : "two arguments", command->name,
+                              command->operands);
+    }
+    if (args->n_operands > command->most) {
+        return cs_usage_error(args, "unexpected argument \"%s\": expected clustersim %s%s%s",
+                              args->operands[command->most], command->name,
+                              command->operands[0] == '\0' ? "" : " ", command->operands);
+    }
+    return CS_EXIT_HELD;
+}
+
+/* `status` is that of the command line so far. */
+static int carry_out(const struct cs_args *args, int status)
+{
+    const struct cs_command *command = args->command;
+    cs_outputs_begin(args);
+    status = status == CS_EXIT_HELD ? cs_outputs_check() : status;
+    status = status == CS_EXIT_HELD ? check_operands(args) : status;
+    if (status == CS_EXIT_HELD) {
+        status = name_reports(args, cs_outputs_write(command->run(args)));
+    }
+    if (command->after_error != NULL &&
+        (status == CS_EXIT_USAGE || status == CS_EXIT_ENVIRONMENT)) {
+        command->after_error(args, messages.said, status);
+    }
+    cs_outputs_end(status);
+    return status;
+}
+
 static int run_command(const struct cs_command *command, int argc, char **argv)
 {
     struct cs_args args = {.command = command, .arena = cs_arena_new(CS_ARENA_LIMIT)};
-    cs_outputs_note(command, argc, argv);
+    messages.said[0] = '\0';
     int status = parse(&args, argc, argv);
-    if (status == 0) {
-        cs_expand_patterns(&args);
-    }
-    if (status == 0 && cs_args_has(&args, "help")) {
+    if (status == CS_EXIT_HELD && cs_args_has(&args, "help")) {
         status = put_help(command);
-    } else if (status == 0 && args.n_operands < command->least) {
-        status = cs_usage_error(&args, "%s requires %s: clustersim %s %s", command->name,
-                                command->least == 1 ? "an argument" : "two arguments",
-                                command->name, command->operands);
-    } else if (status == 0 && args.n_operands > command->most) {
-        status = cs_usage_error(&args, "unexpected argument \"%s\": expected clustersim %s%s%s",
-                                args.operands[command->most], command->name,
-                                command->operands[0] == '\0' ? "" : " ", command->operands);
-    } else if (status == 0) {
-        status = name_reports(&args, command->run(&args));
-    }
-    if (status != CS_EXIT_HELD) {
-        cs_outputs_remove_old();
+    } else {
+        if (status == CS_EXIT_HELD) {
+            cs_expand_patterns(&args);
+        }
+        status = carry_out(&args, status);
     }
     cs_warnings_end(status != CS_EXIT_USAGE);
+    cs_library_end();
     cs_arena_free(args.arena);
     return status;
 }

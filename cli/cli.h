@@ -39,6 +39,9 @@ struct cs_command {
     size_t least, most;              /* operands */
     const char *words; /* the first operand's values, with blanks between; NULL: a file */
     int (*run)(const struct cs_args *args);
+    /* Called with the messages after exit status 2 or 3, also of an invalid command line;
+     * NULL: nothing is to be done. */
+    void (*after_error)(const struct cs_args *args, const char *error, int status);
     bool is_minor; /* the help of the program only names it */
 };
 
@@ -109,6 +112,11 @@ const char *cs_command_with(const struct cs_args *args, struct cs_arena *arena, 
 void cs_report_to(const struct cs_args *args, struct cs_paper *paper, const struct cs_trace *trace,
                   const struct cs_judgement *judgement, const struct cs_report_options *options);
 
+/* Adds a list of texts to the JSON object that `out` ends with. False, and nothing is added, if the
+ * list is empty or there is no such object. */
+bool cs_result_add_list(struct cs_text *out, const char *member, const char *const *texts,
+                        size_t count);
+
 /* Runs the scenario (from `bytes` when not NULL) with the options --seed, --until, --set and
  * --eager. NULL after messages; then *status is the exit status. *replay is the command that
  * repeats the run. */
@@ -149,8 +157,9 @@ CS_MUST_USE bool cs_args_duration(const struct cs_args *args, const char *name, 
 /* Reads --shard K/N; 0 and 0 when it was not given. False after a message. */
 CS_MUST_USE bool cs_args_shard(const struct cs_args *args, uint64_t *shard, uint64_t *shards);
 
-/* Says why the file at `path` could not be read, and which name is near to one that is missing. */
-void cs_say_unread(struct cs_arena *arena, const char *path, const char *why);
+/* Adds the file at `path` ("-": standard input) to `bytes`. Returns an exit status, after a message
+ * that names a similar file if it is missing. One beyond the limit is refused by its size. */
+CS_MUST_USE int cs_read_input(struct cs_arena *arena, const char *path, struct cs_text *bytes);
 
 /* Prints the mistakes of a load on stderr; returns the exit status that they mean. */
 int cs_say_diags(const struct cs_diags *diags);

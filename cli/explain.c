@@ -1,7 +1,6 @@
 #include "reports/story/explain.h"
 #include "cli/cli.h"
 #include "cli/options.h"
-#include "cli/system/os.h"
 #include "cli/warnings.h"
 #include "reports/formats/terminal.h"
 
@@ -9,19 +8,17 @@ static struct cs_trace *load_either(const struct cs_args *args, int *status)
 {
     const char *path = args->operands[0];
     struct cs_text bytes = {0};
-    struct cs_text why = {0};
     struct cs_trace *trace = NULL;
     const char *replay = NULL;
-    if (!cs_os_read(path, &bytes, &why)) {
-        cs_say_unread(args->arena, path, why.bytes);
-        *status = CS_EXIT_ENVIRONMENT;
+    int read = cs_read_input(args->arena, path, &bytes);
+    if (read != CS_EXIT_HELD) {
+        *status = read;
     } else if (cs_looks_like_trace(bytes.bytes, bytes.length)) {
         trace = cs_load_trace(args->arena, path, &bytes, status);
     } else {
         trace = cs_run_scenario(args, args->arena, path, &bytes, &replay, status);
     }
     cs_text_free(&bytes);
-    cs_text_free(&why);
     return trace;
 }
 

@@ -3,7 +3,9 @@
 
 #include "cli/cli.h"
 #include "cli/init/first.h"
+#include "cli/library.h"
 #include "cli/options.h"
+#include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/system/os.h"
 #include "cli/warnings.h"
@@ -47,6 +49,7 @@ static int read_design(const struct cs_args *args, const char *path, struct cs_f
                                   option);
         }
     }
+    file = cs_library_resolve(args->arena, file);
     first->path = strcmp(path, "-") == 0 ? "" : path;
     first->design_path = strcmp(file, "-") == 0
                              ? NULL
@@ -96,7 +99,7 @@ static bool read_options(const struct cs_args *args, struct cs_first *first)
 static int replace(const char *path, const struct cs_text *bytes)
 {
     struct cs_text why = {0};
-    bool written = cs_os_replace(path, bytes->bytes, bytes->length, &why);
+    bool written = cs_output_now(CS_OUTPUT_AUTHORED, path, bytes->bytes, bytes->length, &why);
     if (!written) {
         cs_say("%s", why.bytes);
     }
@@ -141,6 +144,12 @@ static const char *obstacle(const struct cs_args *args, const struct cs_first *f
     if (strcmp(path, schema_beside(args->arena, first, path)) == 0) {
         return cs_arena_printf(args->arena,
                                "%s is reserved for the schema: choose another file name", path);
+    }
+    const char *design = cs_args_value(args, "design");
+    if (design != NULL && cs_os_is_same(cs_library_current(args->arena, design), path)) {
+        return cs_arena_printf(args->arena,
+                               "%s is the design of --design: choose another name for the scenario",
+                               path);
     }
     if (cs_os_type(path) != CS_OS_NOTHING && !cs_args_has(args, "force")) {
         return cs_arena_printf(args->arena, "%s already exists; --force overwrites it", path);

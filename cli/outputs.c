@@ -3,113 +3,339 @@
 #include <string.h>
 
 #include "cli/paths.h"
+#include "cli/patterns.h"
 #include "cli/system/os.h"
 #include "scenarios/reader/file.h"
 #include "scenarios/reader/json.h"
 #include "scenarios/reader/peek.h"
+#include "sim/base/spelling.h"
 
-/* A word of the command line that names a result file. */
-struct output {
-    const char *option, *file;
-    int word;
+struct file {
+    const char *path;
+    const char *option;   /* of an output that the command line names; NULL: an operand */
+    uint64_t stamp;       /* of such an output before the command; 0: it didn't exist */
+    const char *folder;   /* to be created for a collected result; NULL: none */
+    struct cs_text bytes; /* of a collected result */
+    bool replaces;        /* a collected result has the path of an existing file */
+    struct file *next;
 };
 
-/* Whether the command writes its result to the value of this option. */
-static bool is_output(const struct cs_command *command, const char *name, size_t length)
+/* The files of the running command. */
+static struct {
+    const struct cs_args *args;
+    struct file *inputs, *outputs, *collected;
+} files;
+
+static struct file *append(struct file **list, const char *path)
 {
-    static const char *const outputs[] = {"report", "out", "junit", "tap", "trace", "part"};
-    bool known = false;
-    for (size_t i = 0; i < CS_LEN(outputs); i++) {
-        known = known || (strlen(outputs[i]) == length && strncmp(outputs[i], name, length) == 0);
+    while (*list != NULL) {
+        list = &(*list)->next;
     }
-    for (const struct cs_option *option = command->options; known && option->name != NULL;
-         option++) {
-        if (strlen(option->name) == length && strncmp(option->name, name, length) == 0) {
-            return option->value != NULL;
-        }
-    }
-    return false;
+    *list = CS_NEW(files.args->arena, struct file);
+    (*list)->path = cs_arena_text(files.args->arena, path, strlen(path));
+    return *list;
 }
 
-/* Reads the option at argv[at] on its own: the command line may be wrong elsewhere. */
-static bool read_output(const struct cs_command *command, int argc, char **argv, int at,
-                        struct output *output)
+static void note_input(const char *path)
 {
-    const char *word = strcmp(argv[at], "-o") == 0 ? "--out" : argv[at];
-    if (strncmp(word, "--", 2) != 0) {
-        return false;
-    }
-    size_t length = strcspn(word + 2, "=");
-    if (!is_output(command, word + 2, length)) {
-        return false;
-    }
-    bool joined = word[2 + length] == '=';
-    *output = (struct output){.option = word + 2,
-                              .file = joined          ? word + 3 + length
-                                      : at + 1 < argc ? argv[at + 1]
-                                                      : "-",
-                              .word = joined ? at : at + 1};
-    return true;
+    struct file *input = CS_NEW(files.args->arena, struct file);
+    input->path = strcmp(path, "-") == 0 ? "/dev/stdin" : path; /* it may come from a file */
+    input->next = files.inputs;
+    files.inputs = input;
 }
 
-/* Whether another word of the command line names the same file. */
-static bool is_read(int argc, char **argv, const struct output *output)
+/* ---- What may be written ---- */
+
+static const char golden_head[] = "# A golden story";
+
+static bool begins_with(const struct cs_text *bytes, const char *head)
 {
-    for (int i = 0; i < argc; i++) {
-        const char *equals = argv[i][0] == '-' ? strchr(argv[i], '=') : NULL;
-        if (i != output->word &&
-            cs_os_is_same(equals == NULL ? argv[i] : equals + 1, output->file)) {
+    struct cs_arena *arena = cs_arena_new(CS_ARENA_LIMIT);
+    size_t length = bytes->length;
+    const char *text = cs_saved_text(arena, bytes->bytes, &length);
+    bool begins = length >= strlen(head) && memcmp(text, head, strlen(head)) == 0;
+    cs_arena_free(arena);
+    return begins;
+}
+
+bool cs_output_begins_with(const char *path, const char *head)
+{
+    struct cs_text bytes = {0};
+    bool begins = cs_file_read_regular(path, CS_JSON_BYTES, &bytes) == NULL &&
+                  begins_with(&bytes, head);
+    cs_text_free(&bytes);
+    return begins;
+}
+
+bool cs_output_is_golden(const char *path)
+{
+    return cs_output_begins_with(path, golden_head);
+}
+
+static bool is_input(const char *path)
+{
+    for (const struct file *input = files.inputs; input != NULL; input = input->next) {
+        if (cs_os_is_same(input->path, path)) {
             return true;
         }
     }
     return false;
 }
 
-/* Whether the file is one that people write, and not a result: somebody may have confused them. */
-static bool is_precious(struct cs_arena *arena, const struct output *output)
+/* What would be lost by writing to `path`, such as "a design"; NULL: nothing that is protected. */
+static const char *at_stake(enum cs_output_kind kind, const char *path)
 {
-    static const char part[] = "clustersim-part ";
-    struct cs_text bytes = {0};
-    if (strncmp(output->option, "part", 4) == 0) {
-        bool is_part = cs_file_read_regular(output->file, CS_JSON_BYTES, &bytes) == NULL &&
-                       bytes.length > strlen(part) && memcmp(bytes.bytes, part, strlen(part)) == 0;
-        cs_text_free(&bytes);
-        return !is_part;
+    if (cs_os_type(path) != CS_OS_FILE) {
+        return NULL;
     }
-    return cs_ends_with(output->file, ".story") ||
-           (cs_ends_with(output->file, ".json") &&
-            cs_file_peek(arena, output->file).kind != CS_FILE_OTHER);
+    if (is_input(path)) {
+        return "an input file";
+    }
+    if (kind == CS_OUTPUT_AUTHORED) {
+        return NULL;
+    }
+    struct cs_text bytes = {0};
+    const char *loss = NULL;
+    if (cs_file_read_regular(path, CS_JSON_BYTES, &bytes) == NULL) {
+        bool is_golden = cs_ends_with(path, ".story") || begins_with(&bytes, golden_head);
+        loss = is_golden ? "a golden file" : cs_file_authored(bytes.bytes, bytes.length);
+    }
+    cs_text_free(&bytes);
+    return loss;
 }
 
-void cs_outputs_note(const struct cs_command *command, int argc, char **argv)
+static int refuse(const char *option, const char *path, const char *loss)
 {
-    struct cs_arena *arena = cs_arena_new(CS_ARENA_LIMIT);
-    struct output output;
-    for (int i = 0; i < argc && strcmp(argv[i], "--") != 0; i++) {
-        if (read_output(command, argc, argv, i, &output)) {
-            i = output.word;
-            output.file = cs_file_typed(arena, output.file);
-            uint64_t stamp = cs_os_stamp(output.file);
-            if (stamp != 0 && !is_read(argc, argv, &output) && !is_precious(arena, &output)) {
-                cs_os_note_old(output.file, stamp);
-            }
+    return cs_usage_error(files.args, "%s%s %s would overwrite %s: choose another file name",
+                          option == NULL ? "" : "--",
+                          option == NULL ? files.args->command->name : option, path, loss);
+}
+
+int cs_outputs_refuse(const char *option, const char *file)
+{
+    return refuse(option, file, "an input file");
+}
+
+bool cs_outputs_spare(const char *input)
+{
+    note_input(input);
+    for (const struct file *output = files.outputs; output != NULL; output = output->next) {
+        if (output->stamp != 0 && cs_os_is_same(output->path, input)) {
+            (void)cs_outputs_refuse(output->option, output->path);
+            return false;
         }
     }
-    cs_arena_free(arena);
+    return true;
 }
 
-void cs_outputs_remove_old(void)
+/* Whether two outputs are one file, which need not exist yet. A device takes any number. */
+static bool is_one_file(const char *a, const char *b)
+{
+    struct cs_arena *arena = files.args->arena;
+    if (cs_os_type(a) != CS_OS_NOTHING) {
+        return cs_os_type(a) == CS_OS_FILE && cs_os_is_same(a, b);
+    }
+    return strcmp(cs_path_base(a), cs_path_base(b)) == 0 &&
+           cs_os_is_same(cs_path_folder(arena, a), cs_path_folder(arena, b));
+}
+
+/* A finished checkpoint is a part, so one file can be both. */
+static bool may_share(const struct file *a, const struct file *b)
+{
+    return (cs_same_text(a->option, "part") && cs_same_text(b->option, "checkpoint")) ||
+           (cs_same_text(b->option, "part") && cs_same_text(a->option, "checkpoint"));
+}
+
+static int check_output(const struct file *output)
+{
+    const char *loss = at_stake(CS_OUTPUT_RESULT, output->path);
+    if (loss != NULL) {
+        return refuse(output->option, output->path, loss);
+    }
+    for (const struct file *other = files.outputs; other != output; other = other->next) {
+        if (!is_one_file(other->path, output->path) || may_share(other, output)) {
+            continue;
+        }
+        return strcmp(other->option, output->option) == 0
+                   ? cs_usage_error(files.args, "--%s \"%s\" is given twice", output->option,
+                                    output->path)
+                   : cs_usage_error(files.args,
+                                    "--%s and --%s cannot both write to %s: use two files",
+                                    other->option, output->option, other->path);
+    }
+    return CS_EXIT_HELD;
+}
+
+/* ---- The command line ---- */
+
+/* Every other option that takes a FILE names an input. */
+static bool is_output(const char *option)
+{
+    static const char *const outputs[] = {"report", "out",  "junit",     "tap",
+                                          "trace",  "part", "checkpoint"};
+    for (size_t i = 0; i < CS_LEN(outputs); i++) {
+        if (strcmp(option, outputs[i]) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void note_output(const char *option, const char *path)
+{
+    if (path[0] != '\0' && strcmp(path, "-") != 0) {
+        struct file *output = append(&files.outputs, path);
+        output->option = option;
+        output->stamp = cs_os_stamp(path);
+    }
+}
+
+/* "earlier results are unchanged: a.pdf, a.html"; NULL if there are none. */
+static const char *unchanged_results(void)
 {
     struct cs_text names = {0};
-    cs_os_remove_old(&names);
-    if (names.length > 0) {
-        cs_say("removed the result of an earlier run: %s", names.bytes);
+    for (const struct file *output = files.outputs; output != NULL; output = output->next) {
+        if (output->stamp != 0 && cs_os_stamp(output->path) == output->stamp &&
+            !cs_same_text(output->option, "checkpoint")) {
+            cs_text_puts(&names, names.length == 0 ? "earlier results are unchanged: " : ", ");
+            cs_paper_clean(&names, output->path);
+        }
     }
-    cs_text_free(&names);
+    return names.length == 0 ? NULL : cs_text_keep(files.args->arena, &names);
 }
 
-int cs_outputs_refuse(const struct cs_args *args, const char *option, const char *file)
+void cs_outputs_begin(const struct cs_args *args)
 {
-    cs_os_forget_old();
-    return cs_usage_error(args, "--%s %s would overwrite an input file", option, file);
+    files.args = args;
+    files.inputs = files.outputs = files.collected = NULL;
+    for (size_t i = 0; i < args->n_operands; i++) {
+        if (cs_operand_is_input(args->command, i)) {
+            note_input(args->operands[i]);
+        }
+    }
+    for (size_t i = 0; i < args->n_given; i++) {
+        const struct cs_option *option = args->given[i].option;
+        if (is_output(option->name)) {
+            note_output(option->name, args->given[i].value);
+        } else if (cs_same_text(option->value, "FILE")) {
+            note_input(args->given[i].value);
+        }
+    }
+    cs_os_say_at_sudden_end(unchanged_results());
+}
+
+int cs_outputs_check(void)
+{
+    int status = CS_EXIT_HELD;
+    for (const struct file *output = files.outputs; output != NULL && status == CS_EXIT_HELD;
+         output = output->next) {
+        status = check_output(output);
+    }
+    return status;
+}
+
+/* ---- Writing ---- */
+
+static bool write_file(enum cs_output_kind kind, const char *path, const char *bytes, size_t length,
+                       struct cs_text *why)
+{
+    cs_os_say_at_sudden_end(NULL);
+    bool written = (kind == CS_OUTPUT_PART ? cs_os_save : cs_os_replace)(path, bytes, length, why);
+    cs_os_say_at_sudden_end(unchanged_results());
+    return written;
+}
+
+bool cs_output_now(enum cs_output_kind kind, const char *path, const char *bytes, size_t length,
+                   struct cs_text *why)
+{
+    const char *loss = at_stake(kind, path);
+    if (loss != NULL) {
+        cs_text_printf(why, "cannot write to %s: it is %s", path, loss);
+        return false;
+    }
+    return write_file(kind, path, bytes, length, why);
+}
+
+void cs_output_add(const char *folder, const char *path, struct cs_text *bytes)
+{
+    struct file *result = append(&files.collected, path);
+    result->folder = folder;
+    result->bytes = *bytes;
+    *bytes = (struct cs_text){0};
+}
+
+static int write_result(const struct file *result)
+{
+    struct cs_text why = {0};
+    bool written = (result->folder == NULL || cs_os_make_folder(result->folder, &why)) &&
+                   write_file(CS_OUTPUT_RESULT, result->path, result->bytes.bytes,
+                              result->bytes.length, &why);
+    if (!written) {
+        cs_say("%s", why.bytes);
+    }
+    cs_text_free(&why);
+    return written ? CS_EXIT_HELD : CS_EXIT_ENVIRONMENT;
+}
+
+static bool has_failed(int status)
+{
+    return status == CS_EXIT_USAGE || status == CS_EXIT_ENVIRONMENT ||
+           status == CS_EXIT_INTERRUPTED;
+}
+
+int cs_outputs_write(int status)
+{
+    bool invalid = status == CS_EXIT_USAGE;
+    for (struct file *result = files.collected; result != NULL && !invalid; result = result->next) {
+        const char *loss = at_stake(CS_OUTPUT_RESULT, result->path);
+        if (loss != NULL) {
+            invalid = true;
+            status = cs_worse(status, refuse(NULL, result->path, loss));
+        }
+        result->replaces = cs_os_type(result->path) == CS_OS_FILE;
+    }
+    /* New files first: a misspelt folder must not leave one half of the earlier results. */
+    for (const struct file *result = files.collected; result != NULL; result = result->next) {
+        if (!invalid && !result->replaces) {
+            status = cs_worse(status, write_result(result));
+        }
+    }
+    for (struct file *result = files.collected; result != NULL; result = result->next) {
+        if (result->replaces && !has_failed(status)) {
+            status = cs_worse(status, write_result(result));
+        }
+        cs_text_free(&result->bytes);
+    }
+    files.collected = NULL;
+    return status;
+}
+
+void cs_outputs_end(int status)
+{
+    /* That an invalid command changes nothing goes without saying, and it gets one message. */
+    bool has_begun = status == CS_EXIT_ENVIRONMENT || status == CS_EXIT_INTERRUPTED;
+    const char *unchanged = has_begun ? unchanged_results() : NULL;
+    cs_os_say_at_sudden_end(NULL);
+    if (unchanged != NULL) {
+        cs_say("%s", unchanged);
+    }
+}
+
+bool cs_output_is_written(const char *path)
+{
+    for (const struct file *output = files.outputs; output != NULL; output = output->next) {
+        if (strcmp(output->path, path) == 0) {
+            return cs_os_stamp(path) != output->stamp;
+        }
+    }
+    return false;
+}
+
+bool cs_output_remove_golden(const char *path, struct cs_text *why)
+{
+    if (!cs_output_is_golden(path)) {
+        cs_text_printf(why, "cannot delete %s: clustersim did not write it", path);
+        return false;
+    }
+    return cs_os_remove(path, why);
 }

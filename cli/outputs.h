@@ -1,18 +1,58 @@
-/* cli/outputs.h: the files that results are written to. A command that fails leaves no old one,
- * which would look like its result. */
+/* cli/outputs.h: the one place that decides which files a command may write, and writes them.
+ *
+ * No result replaces an input of the command, or a file that people maintain: a design, scenario,
+ * suite, cover or golden file. Results are collected in memory and written together, so a command
+ * that fails or is interrupted leaves earlier results as they were. Only the main thread writes. */
 #ifndef CS_OUTPUTS_H
 #define CS_OUTPUTS_H
 
 #include "cli/cli.h"
 
-/* Notes the result files of earlier runs that this command line is to replace: the values of
- * --report, --junit and the like. Inputs are left out. */
-void cs_outputs_note(const struct cs_command *command, int argc, char **argv);
+/* Notes the inputs and outputs that the command line names, before the command runs. */
+void cs_outputs_begin(const struct cs_args *args);
 
-/* Removes those that the command has not replaced, and says so. */
-void cs_outputs_remove_old(void);
+/* Returns CS_EXIT_USAGE after a message if one of these outputs must not be written. */
+int cs_outputs_check(void);
 
-/* Says that the option's file is also an input. Then nothing is removed. Returns CS_EXIT_USAGE. */
-int cs_outputs_refuse(const struct cs_args *args, const char *option, const char *file);
+/* Notes an input that only another file names. False after a message if it is also an output. */
+CS_MUST_USE bool cs_outputs_spare(const char *input);
+
+/* Says that the option's file is also an input. Returns CS_EXIT_USAGE. */
+int cs_outputs_refuse(const char *option, const char *file);
+
+/* Collects a result for cs_outputs_write, and takes over `bytes`. `folder` is created for it unless
+ * it is NULL. */
+void cs_output_add(const char *folder, const char *path, struct cs_text *bytes);
+
+/* Writes the collected results of a command that has reached `status`: none after invalid input,
+ * and only those that replace nothing after a failure or an interruption. Returns `status`, or a
+ * worse one after messages. */
+int cs_outputs_write(int status);
+
+/* Names the earlier results that a command with this exit status has left as they were. */
+void cs_outputs_end(int status);
+
+/* What a file is that is written at once. */
+enum cs_output_kind {
+    CS_OUTPUT_RESULT,
+    CS_OUTPUT_PART,    /* of a campaign: also complete after a loss of power */
+    CS_OUTPUT_AUTHORED /* a design, scenario or golden file that is meant to replace another */
+};
+
+/* Writes a file at once, whatever becomes of the command. False with a sentence in `why`. */
+CS_MUST_USE bool cs_output_now(enum cs_output_kind kind, const char *path, const char *bytes,
+                               size_t length, struct cs_text *why);
+
+/* Whether the command has written the file at `path`. */
+bool cs_output_is_written(const char *path);
+
+/* Whether the file is a regular one of at most 64 MiB that begins with `head`. */
+bool cs_output_begins_with(const char *path, const char *head);
+
+/* Whether the file is a golden file that clustersim has written. */
+bool cs_output_is_golden(const char *path);
+
+/* Removes a golden file. False with a sentence in `why`, also if clustersim didn't write it. */
+CS_MUST_USE bool cs_output_remove_golden(const char *path, struct cs_text *why);
 
 #endif

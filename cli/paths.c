@@ -96,6 +96,12 @@ const char *cs_path_folder(struct cs_arena *arena, const char *file)
                            : cs_arena_text(arena, file, (size_t)(slash - file));
 }
 
+const char *cs_path_base(const char *file)
+{
+    const char *slash = strrchr(file, '/');
+    return slash == NULL ? file : slash + 1;
+}
+
 const char *cs_path_name(struct cs_arena *arena, const char *file)
 {
     size_t length = strlen(file);

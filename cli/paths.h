@@ -24,6 +24,9 @@ const char *cs_path_from(struct cs_arena *arena, const char *folder, const char 
 /* The folder of a file, without the slash; "." when it has none. */
 const char *cs_path_folder(struct cs_arena *arena, const char *file);
 
+/* The name of a file without its folder; a part of `file`. */
+const char *cs_path_base(const char *file);
+
 /* "scenarios/a.json" is the case "scenarios/a". */
 const char *cs_path_name(struct cs_arena *arena, const char *file);
 

@@ -53,30 +53,30 @@ static int by_text(const void *a, const void *b)
     return strcmp(*(const char *const *)a, *(const char *const *)b);
 }
 
-/* Adds the matching scenarios in the folders directly below: under the path that they would have in
- * `folder`, if that leads to them. */
-static void add_below(struct cs_arena *arena, struct files *files, const char *folder,
-                      const char *pattern)
+struct gathering {
+    struct cs_arena *arena;
+    struct files *files;
+};
+
+static void add_scenario(void *argument, const char *former, const char *current)
 {
-    struct files folders = {0};
-    struct files below = {0};
-    struct cs_text found = {0};
+    struct gathering *gathering = argument;
+    if (cs_file_peek(gathering->arena, current).kind == CS_FILE_SCENARIO) {
+        bool is_unique = cs_library_current(gathering->arena, former) != former;
+        add(gathering->arena, gathering->files, is_unique ? former : current);
+    }
+}
+
+/* Adds the former paths of the library's scenarios that match. */
+static void add_former(struct cs_arena *arena, struct files *files, const char *folder,
+                       const char *pattern)
+{
+    struct gathering gathering = {arena, files};
     size_t before = files->count;
-    (void)add_matches(arena, &folders, folder, "*");
-    for (size_t i = 0; i < folders.count; i++) {
-        (void)add_matches(arena, &below, folders.list[i], pattern);
-    }
-    for (size_t i = 0; i < below.count; i++) {
-        const char *file = below.list[i];
-        const char *short_path = cs_path_join(arena, folder, strrchr(file, '/') + 1);
-        if (cs_is_json_name(file) && cs_file_peek(arena, file).kind == CS_FILE_SCENARIO) {
-            add(arena, files, cs_file_below(short_path, &found) ? short_path : file);
-        }
-    }
+    cs_library_each_former(arena, folder, pattern, add_scenario, &gathering);
     if (files->count > before) {
         qsort(files->list + before, files->count - before, sizeof *files->list, by_text);
     }
-    cs_text_free(&found);
 }
 
 /* Adds the files that the pattern stands for; false: none, or it is no pattern. */
@@ -95,7 +95,7 @@ static bool add_pattern(struct cs_arena *arena, struct files *files, const char 
                              ? "/"
                              : cs_arena_text(arena, path, (size_t)(slash - path) - 1);
     if (!add_matches(arena, files, folder, slash)) {
-        add_below(arena, files, folder, slash);
+        add_former(arena, files, folder, slash);
     }
     return files->count > before;
 }
@@ -106,25 +106,33 @@ static bool add_of_library(const struct cs_args *args, struct files *files, cons
     const char *found = cs_library_path(args, path);
     size_t before = files->count;
     if (found != NULL && !add_pattern(args->arena, files, found) &&
-        cs_os_type(cs_plan_real(args->arena, found)) != CS_OS_NOTHING) {
+        cs_os_type(cs_library_current(args->arena, found)) != CS_OS_NOTHING) {
         add(args->arena, files, found);
     }
     if (files->count > before && !cs_library_allows(args, path, found)) {
         files->count = before;
     }
+    for (size_t i = before; i < files->count; i++) {
+        cs_library_note(cs_library_current(args->arena, files->list[i]));
+    }
     return files->count > before;
+}
+
+bool cs_operand_is_input(const struct cs_command *command, size_t place)
+{
+    bool reads_files = command->words == NULL && (command->least > 0 || command->most > 1);
+    return reads_files && (place == 0 || command->most > 2); /* explain FILE EVENT */
 }
 
 void cs_expand_patterns(struct cs_args *args)
 {
     const struct cs_command *command = args->command;
-    bool reads_files = command->words == NULL && (command->least > 0 || command->most > 1);
     struct files files = {0};
     struct files typed = {0};
     for (size_t i = 0; i < args->n_operands; i++) {
         const char *path = args->operands[i];
-        bool is_file = reads_files && (i == 0 || command->most > 2); /* explain FILE EVENT */
-        bool is_found = is_file && cs_plan_real(args->arena, path) == path &&
+        bool is_found = cs_operand_is_input(command, i) &&
+                        cs_library_current(args->arena, path) == path &&
                         (add_pattern(args->arena, &files, path) ||
                          add_of_library(args, &files, path));
         if (!is_found) {
@@ -133,6 +141,12 @@ void cs_expand_patterns(struct cs_args *args)
         bool is_one = files.count == typed.count + 1;
         while (typed.count < files.count) {
             add(args->arena, &typed, is_one ? path : files.list[typed.count]);
+        }
+    }
+    /* `test` does this itself: a test case keeps the name that build servers know. */
+    for (size_t i = 0; i < files.count && command != &cs_command_test; i++) {
+        if (cs_operand_is_input(command, i)) {
+            files.list[i] = cs_library_resolve(args->arena, files.list[i]);
         }
     }
     args->operands = files.list;

@@ -4,9 +4,11 @@
 
 #include "cli/cli.h"
 
-/* A shell does this where it can. But the one of Windows never does, and no other finds what has
- * been sorted into folders: a pattern of .json files that matches nothing in its own folder stands
- * for the scenarios in the folders directly below (see cs_file_below). */
+/* Whether the command reads a file at this place among its operands. */
+bool cs_operand_is_input(const struct cs_command *command, size_t place);
+
+/* A shell does this where it can, but those of Windows never do. Also finds the files of the
+ * scenario library: under their former paths, and from other folders (cli/library.h). */
 void cs_expand_patterns(struct cs_args *args);
 
 /* Whether the name ends with ".json", in upper or lower case. */

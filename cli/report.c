@@ -66,8 +66,7 @@ static int command(const struct cs_args *args)
         return cs_usage_error(args,
                               "report requires --out FILE (or -o FILE), such as -o report.html");
     }
-    if (cs_report_destroys(args, "out", &wish, args->operands, args->n_operands) ||
-        !check_comparison(args, &wish) || !check_labels(args)) {
+    if (!check_comparison(args, &wish) || !check_labels(args)) {
         return CS_EXIT_USAGE;
     }
     size_t count = args->n_operands;
@@ -111,7 +110,7 @@ const struct cs_command cs_command_report = {
     .text = "Writes reports of a trace that run --trace has saved. The extension of the file name "
             "sets the format. Several traces give a comparison (.html, .pdf or .md): the result of "
             "each run, the settings that differ, and the first event that differs.\n"
-            "Pictures need gnuplot. Without it, all other files are written.\n"
+            "Pictures need gnuplot. Without it, the other files are written if they are new.\n"
             "Exit status 0: the reports were written, whatever the result of the run.\n",
     .examples = examples,
     .options = options,

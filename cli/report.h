@@ -53,13 +53,9 @@ CS_MUST_USE bool cs_review_wish_read(const struct cs_args *args, const char *opt
  * format. */
 const char *cs_report_ending(const struct cs_report_wish *wish, const char *path);
 
-/* Whether a report would take the place of something that it is made from; true after a message. */
-bool cs_report_destroys(const struct cs_args *args, const char *option,
-                        const struct cs_report_wish *wish, const char *const *inputs, size_t count);
-
-/* Makes every report of the wish, then writes each, whole or not at all. One that cannot be made
- * keeps none of the others from being written. `spread`, `advice` and `review` may be NULL. Returns
- * `status`, or what is worse. */
+/* Makes every report of the wish, and writes them with the command's other results
+ * (cs_outputs_write). `spread`, `advice` and `review` may be NULL. Returns `status`, or what is
+ * worse. */
 int cs_report_write(const struct cs_report_wish *wish, const struct cs_trace *trace,
                     const struct cs_judgement *judgement, const struct cs_spread *spread,
                     const struct cs_advice_list *advice, const struct cs_design_review *review,
@@ -74,7 +70,7 @@ int cs_comparison_write(const struct cs_report_wish *wish, struct cs_arena *aren
 int cs_sizing_write(const struct cs_args *args, const struct cs_report_wish *wish,
                     const struct cs_sizing_result *result, int status);
 
-/* The same of design reviews. One that would overwrite a design or scenario is refused. */
+/* The same of design reviews. */
 int cs_review_write(const struct cs_args *args, const struct cs_report_wish *wish,
                     const struct cs_review_report *reports, size_t count, int status);
 

@@ -5,6 +5,7 @@
 #include "cli/system/os.h"
 #include "scenarios/reader/file.h"
 #include "scenarios/reader/peek.h"
+#include "sim/base/json_writer.h"
 
 /* A width that somebody typed: digits alone, from CS_PAPER_NARROWEST to 1000. */
 static bool read_width(const char *text, unsigned *width)
@@ -126,23 +127,50 @@ void cs_report_to(const struct cs_args *args, struct cs_paper *paper, const stru
     }
 }
 
-void cs_say_unread(struct cs_arena *arena, const char *path, const char *why)
+bool cs_result_add_list(struct cs_text *out, const char *member, const char *const *texts,
+                        size_t count)
 {
-    bool is_missing = strcmp(path, "-") != 0 && cs_os_type(path) == CS_OS_NOTHING;
-    const char *nearest = is_missing ? cs_file_nearest(arena, path) : NULL;
-    cs_say(nearest == NULL ? "%s" : "%s; did you mean %s?", why, nearest);
+    static const char end[] = "}\n";
+    if (count == 0 || out->length == 0 || !cs_ends_with(out->bytes, end)) {
+        return false;
+    }
+    out->length -= strlen(end);
+    cs_json_begin(out, member, "[");
+    for (size_t i = 0; i < count; i++) {
+        cs_json_begin(out, NULL, "");
+        cs_paper_json(out, texts[i]);
+    }
+    cs_text_printf(out, "]%s", end);
+    return true;
+}
+
+int cs_read_input(struct cs_arena *arena, const char *path, struct cs_text *bytes)
+{
+    if (cs_file_size(path) > CS_OS_MOST) {
+        cs_say("%s is too large: the maximum is %llu GiB", path,
+               (unsigned long long)CS_OS_MOST >> 30);
+        return CS_EXIT_USAGE;
+    }
+    struct cs_text why = {0};
+    bool is_read = cs_os_read(path, bytes, &why);
+    if (!is_read) {
+        bool is_missing = strcmp(path, "-") != 0 && cs_os_type(path) == CS_OS_NOTHING;
+        const char *nearest = is_missing ? cs_file_nearest(arena, path) : NULL;
+        cs_say(nearest == NULL ? "%s" : "%s; did you mean %s?", why.bytes, nearest);
+    }
+    cs_text_free(&why);
+    return is_read ? CS_EXIT_HELD : CS_EXIT_ENVIRONMENT;
 }
 
 struct cs_trace *cs_load_trace(struct cs_arena *arena, const char *path,
                                const struct cs_text *bytes, int *status)
 {
     struct cs_text own = {0};
-    struct cs_text why = {0};
     struct cs_trace *trace = NULL;
     struct cs_trace_error error = {0};
-    if (bytes == NULL && !cs_os_read(path, &own, &why)) {
-        cs_say_unread(arena, path, why.bytes);
-        *status = CS_EXIT_ENVIRONMENT;
+    int read = bytes == NULL ? cs_read_input(arena, path, &own) : CS_EXIT_HELD;
+    if (read != CS_EXIT_HELD) {
+        *status = read;
     } else {
         const struct cs_text *source = bytes == NULL ? &own : bytes;
         const char *start = source->bytes == NULL ? "" : source->bytes;
@@ -163,7 +191,6 @@ struct cs_trace *cs_load_trace(struct cs_arena *arena, const char *path,
         *status = trace == NULL ? CS_EXIT_USAGE : *status;
     }
     cs_text_free(&own);
-    cs_text_free(&why);
     return trace;
 }
 

@@ -15,7 +15,6 @@
 #include "cli/run/repeat.h"
 #include "cli/system/os.h"
 #include "cli/system/pool.h"
-#include "cli/test/plan.h"
 #include "cli/warnings.h"
 #include "models/actions/hazards.h"
 #include "models/run.h"
@@ -393,17 +392,14 @@ static int keep_trace(const struct cs_args *args, const struct cs_trace *trace)
         return CS_EXIT_HELD;
     }
     struct cs_text bytes = {0};
-    struct cs_text why = {0};
     int status = CS_EXIT_HELD;
     cs_trace_text(trace, &bytes);
     if (strcmp(file, "-") == 0) {
         status = cs_put(&bytes, CS_EXIT_HELD);
-    } else if (!cs_os_replace(file, bytes.bytes, bytes.length, &why)) {
-        cs_say("%s", why.bytes);
-        status = CS_EXIT_ENVIRONMENT;
+    } else {
+        cs_output_add(NULL, file, &bytes);
     }
     cs_text_free(&bytes);
-    cs_text_free(&why);
     return status;
 }
 
@@ -441,7 +437,8 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
                                                                : cs_review_again(args, arena, path);
     done = cs_report_write(wish, trace, judgement, spread, options.advice, review, options.replay,
                            done);
-    if (file != NULL && strcmp(file, "-") == 0) {
+    bool unwritten = done == CS_EXIT_ENVIRONMENT && wish->n_files == 0;
+    if (unwritten || cs_same_text(file, "-")) {
         return done;
     }
     struct cs_text out = {0};
@@ -462,17 +459,6 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     status = cs_put(&out, done);
     cs_text_free(&out);
     return status;
-}
-
-/* Whether the file is the scenario or its design. */
-static bool is_input(const struct cs_args *args, const char *file)
-{
-    struct cs_plan plan = {.arena = args->arena};
-    struct cs_text why = {0};
-    bool regular = cs_os_type(cs_plan_real(args->arena, args->operands[0])) == CS_OS_FILE;
-    bool found = regular && cs_plan_add(&plan, args->operands[0], &why) == CS_EXIT_HELD;
-    cs_text_free(&why);
-    return found && strcmp(file, "-") != 0 && cs_plan_reads(&plan, file) != NULL;
 }
 
 /* What can be said of the command line before anything runs. */
@@ -497,9 +483,6 @@ static int check(const struct cs_args *args, struct cs_report_wish *wish, uint64
     if (file != NULL && args->n_operands > 1) {
         return cs_usage_error(args, "--trace accepts a single scenario");
     }
-    if (file != NULL && is_input(args, file)) {
-        return cs_outputs_refuse(args, "trace", file);
-    }
     if (to_stdout && (json || pace != NULL || (more.count > 1 && !cs_args_has(args, "report")))) {
         return cs_usage_error(args, "--trace - and --%s cannot be combined",
                               json           ? "json"
@@ -518,11 +501,6 @@ static int check(const struct cs_args *args, struct cs_report_wish *wish, uint64
     }
     if (wish->n_files > 0 && args->n_operands > 1) {
         return cs_usage_error(args, "--report accepts a single scenario");
-    }
-    for (size_t i = 0; i < wish->n_files; i++) {
-        if (is_input(args, wish->files[i])) {
-            return cs_outputs_refuse(args, "report", wish->files[i]);
-        }
     }
     return CS_EXIT_HELD;
 }

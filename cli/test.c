@@ -302,7 +302,7 @@ static bool read_options(struct session *session, struct cs_choice *choice)
     }
     bool good = cs_args_duration(args, "max-time", 1, "90s or 2h", &session->rules.max_time) &&
                 cs_args_shard(args, &choice->shard, &choice->shards) &&
-                cs_outputs_check(args, &session->to_stdout) &&
+                cs_test_outputs_check(args, &session->to_stdout) &&
                 cs_args_number(args, "jobs", 0, CS_POOL_THREADS_MAX, &jobs) &&
                 cs_args_number(args, "repeat", 1, 1000, &session->rules.repeat) &&
                 cs_args_number(args, "seeds", 1, 10000, &session->rules.seeds) &&
@@ -357,7 +357,7 @@ static bool would_destroy(const struct session *session)
     for (size_t i = 0; i < CS_LEN(outputs); i++) {
         const char *file = outputs[i].file;
         if (file != NULL && strcmp(file, "-") != 0 && cs_plan_reads(&session->plan, file) != NULL) {
-            (void)cs_outputs_refuse(session->args, outputs[i].option, file);
+            (void)cs_outputs_refuse(outputs[i].option, file);
             return true;
         }
     }
@@ -653,4 +653,5 @@ const struct cs_command cs_command_test = {
     .least = 0,
     .most = CS_ARGUMENTS_MAX,
     .run = command,
+    .after_error = cs_output_replace_stale,
 };

@@ -2,9 +2,8 @@
 
 #include <string.h>
 
-#include "cli/paths.h"
+#include "cli/library.h"
 #include "reports/language/screen.h"
-#include "sim/base/json_writer.h"
 
 enum { ON_SCREEN = 2 }; /* warnings on a first screen */
 
@@ -120,18 +119,10 @@ void cs_warnings_reserve(const struct cs_args *args, struct cs_paper *paper)
 
 void cs_warnings_json(struct cs_text *out, const char *member)
 {
-    static const char end[] = "}\n";
-    if (noted.count == 0 || out->length == 0 || !cs_ends_with(out->bytes, end)) {
-        return;
+    cs_library_json(out);
+    if (cs_result_add_list(out, member, noted.list, noted.count)) {
+        cs_warnings_end(false);
     }
-    out->length -= strlen(end);
-    cs_json_begin(out, member, "[");
-    for (size_t i = 0; i < noted.count; i++) {
-        cs_json_begin(out, NULL, "");
-        cs_paper_json(out, noted.list[i]);
-    }
-    cs_text_printf(out, "]%s", end);
-    cs_warnings_end(false);
 }
 
 void cs_warnings_print(const struct cs_args *args, struct cs_paper *paper)
@@ -140,6 +131,7 @@ void cs_warnings_print(const struct cs_args *args, struct cs_paper *paper)
         cs_warnings_json(paper->out, "warnings");
     } else if (cs_detail_of(args) != CS_DETAIL_QUIET) {
         print_text(args, paper);
+        cs_library_print(paper);
         cs_warnings_end(false);
     }
 }

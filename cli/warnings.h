@@ -37,7 +37,7 @@ void cs_warnings_reserve(const struct cs_args *args, struct cs_paper *paper);
 
 /* Adds the noted warnings to the result on the paper, and forgets them: below the text, or with
  * --json as the member "warnings" of the last object, if there are any. With --quiet they are left
- * for cs_warnings_end. */
+ * for cs_warnings_end. Also names the files that came from the scenario library. */
 void cs_warnings_print(const struct cs_args *args, struct cs_paper *paper);
 
 /* The same for JSON in which "warnings" has another meaning. */

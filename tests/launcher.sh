@@ -43,10 +43,10 @@ done
 
 # The commands that it prints can be repeated as they are.
 for start in ./clustersim "$PWD/clustersim"; do
-    "$start" run scenarios/node-restart.json --runs 1 | grep -qF "  $start run scenarios/node-restart.json" ||
+    "$start" run scenarios/nodes/node-restart.json --runs 1 | grep -qF "  $start run scenarios/node-restart.json" ||
         fail "started as $start, it prints another command"
 done
-PATH=$PWD:$PATH clustersim run scenarios/node-restart.json --runs 1 | grep -q '^  clustersim run' ||
+PATH=$PWD:$PATH clustersim run scenarios/nodes/node-restart.json --runs 1 | grep -q '^  clustersim run' ||
     fail "started as clustersim, it prints another command"
 
 # The program's exit status comes through.

@@ -40,6 +40,8 @@ mapfile -t corpus < <(find tests/fuzz/corpus -type f)
 forbid "a path of one machine" '/(ho[m]e|ro[o]t|wo[r]k|Us[e]rs)/' "${all[@]}" "${corpus[@]}"
 forbid "a function that is banned everywhere" \
     '\b(strc[p]y|strc[a]t|spr[i]ntf|ge[t]s|strt[o]k|at[o]i|vspr[i]ntf)[(]' "${code[@]}"
+mapfile -t commands < <(printf '%s\n' "${code[@]}" | grep '^cli/' | grep -vE '^cli/(system/|outputs\.c)')
+forbid "a file is written or removed without cli/outputs.h" '\bcs_os_(replace|save|remove)[(]' "${commands[@]}"
 
 # Functions of at most 60 lines: from a brace in the first column to the one that closes it.
 long=$(awk 'FNR == 1 { open = 0 }

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "cli/library.h"
 #include "cli/paths.h"
 #include "cli/system/os.h"
 #include "scenarios/reader/peek.h"
@@ -77,11 +78,8 @@ bool cs_parts_read_options(const struct cs_args *args, struct cs_plan_of_years *
 int cs_parts_read(struct cs_arena *arena, const char *path, struct cs_campaign_part *part)
 {
     struct cs_text bytes = {0};
-    struct cs_text why = {0};
-    int status = CS_EXIT_ENVIRONMENT;
-    if (!cs_os_read(path, &bytes, &why)) {
-        cs_say_unread(arena, path, why.bytes);
-    } else {
+    int status = cs_read_input(arena, path, &bytes);
+    if (status == CS_EXIT_HELD) {
         const char *kept = cs_arena_text(arena, bytes.bytes == NULL ? "" : bytes.bytes,
                                          bytes.length);
         const char *wrong = cs_part_read(arena, kept, bytes.length, part);
@@ -96,7 +94,6 @@ int cs_parts_read(struct cs_arena *arena, const char *path, struct cs_campaign_p
         }
     }
     cs_text_free(&bytes);
-    cs_text_free(&why);
     return status;
 }
 
@@ -106,7 +103,7 @@ bool cs_parts_asked(struct cs_arena *arena, const struct cs_campaign_part *part,
     const struct cs_command *command = &cs_command_campaign;
     *asked = (struct cs_args){.command = command, .arena = arena, .n_operands = 1};
     asked->operands = CS_NEW_ARRAY(arena, const char *, 1);
-    asked->operands[0] = part->scenario;
+    asked->operands[0] = cs_library_current(arena, part->scenario);
     asked->typed = asked->operands;
     asked->given = cs_arena_take(arena, cs_array_bytes(part->n_options + 1, sizeof *asked->given));
     for (size_t i = 0; i < part->n_options; i++) {

@@ -7,6 +7,7 @@
 #include "campaign/opinion.h"
 #include "campaign/states.h"
 #include "cli/campaign/drive.h"
+#include "cli/outputs.h"
 #include "cli/system/os.h"
 
 enum {
@@ -136,7 +137,7 @@ bool cs_years_keep(const struct cs_years *years, const char *path, struct cs_tex
 {
     struct cs_text text = {0};
     cs_years_write(years, &text);
-    bool kept = cs_os_save(path, text.bytes, text.length, why);
+    bool kept = cs_output_now(CS_OUTPUT_PART, path, text.bytes, text.length, why);
     cs_text_free(&text);
     return kept;
 }

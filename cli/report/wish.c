@@ -79,12 +79,6 @@ static bool check_files(const struct cs_args *args, const char *option,
             cs_text_free(&endings);
             return false;
         }
-        for (size_t j = 0; j < i; j++) {
-            if (strcmp(wish->files[i], wish->files[j]) == 0) {
-                (void)cs_usage_error(args, "--%s \"%s\" is given twice", option, wish->files[i]);
-                return false;
-            }
-        }
     }
     return true;
 }
@@ -155,14 +149,13 @@ static bool read_logo(const struct cs_args *args, const char *path, struct cs_co
                       int *status)
 {
     struct cs_text bytes = {0};
-    struct cs_text why = {0};
     if (path == NULL) {
         return true;
     }
-    bool good = cs_os_read(path, &bytes, &why);
+    int read = cs_read_input(args->arena, path, &bytes);
+    bool good = read == CS_EXIT_HELD;
     if (!good) {
-        cs_say("%s", why.bytes);
-        *status = CS_EXIT_ENVIRONMENT;
+        *status = read;
     } else {
         cover->logo_type = type_of_picture(&bytes);
         cover->logo = cs_arena_text(args->arena, bytes.bytes == NULL ? "" : bytes.bytes,
@@ -174,22 +167,7 @@ static bool read_logo(const struct cs_args *args, const char *path, struct cs_co
         }
     }
     cs_text_free(&bytes);
-    cs_text_free(&why);
     return good;
-}
-
-bool cs_report_destroys(const struct cs_args *args, const char *option,
-                        const struct cs_report_wish *wish, const char *const *inputs, size_t count)
-{
-    for (size_t i = 0; i < wish->n_files; i++) {
-        for (size_t j = 0; j < count; j++) {
-            if (inputs[j] != NULL && cs_os_is_same(wish->files[i], inputs[j])) {
-                (void)cs_outputs_refuse(args, option, wish->files[i]);
-                return true;
-            }
-        }
-    }
-    return false;
 }
 
 /* What the option says, else the cover's file. */
@@ -266,8 +244,7 @@ static bool read_wish(const struct cs_args *args, const char *option, int of,
         .is_short = cs_args_has(args, "short"),
     };
     const char *logo = said(args, "logo", file.logo);
-    const char *inputs[] = {cs_args_value(args, "cover"), logo};
-    return !cs_report_destroys(args, option, wish, inputs, CS_LEN(inputs)) &&
+    return (logo == NULL || cs_outputs_spare(logo)) &&
            check_language(args, said(args, "language", file.language), &wish->cover) &&
            (wish->n_files == 0 || read_date(args, &wish->cover)) &&
            check_paper(args, said(args, "paper", file.paper), &wish->cover) &&
@@ -284,9 +261,6 @@ bool cs_review_wish_read(const struct cs_args *args, const char *option,
                          struct cs_report_wish *wish, int *status)
 {
     if (!read_wish(args, option, OF_REVIEW, wish, status)) {
-        return false;
-    }
-    if (cs_report_destroys(args, option, wish, args->operands, args->n_operands)) {
         return false;
     }
     for (size_t i = 0; i < wish->n_files && args->n_operands > 1; i++) {

@@ -1,6 +1,8 @@
 /* cli/report/write.c: makes reports and writes them. */
 #include <string.h>
 
+#include "cli/outputs.h"
+#include "cli/paths.h"
 #include "cli/report.h"
 #include "cli/system/os.h"
 #include "reports/document/spread.h"
@@ -32,26 +34,22 @@ struct keeping {
     const char *folder, *report, *ending;
 };
 
-static const char *base_name(const char *path)
-{
-    const char *slash = strrchr(path, '/');
-    return slash == NULL ? path : slash + 1;
-}
-
 /* Of "out.svg" FOLDER/out.timeline.svg.gp: what gnuplot makes of it goes without the last ending.
  */
 static bool keep(void *argument, const char *name, const struct cs_text *bytes, struct cs_text *why)
 {
+    (void)why;
     const struct keeping *keeping = argument;
-    const char *base = base_name(keeping->report);
+    const char *base = cs_path_base(keeping->report);
     size_t ending = strlen(keeping->ending);
     int stem = strlen(base) > ending ? (int)(strlen(base) - ending) : 0;
     struct cs_text path = {0};
     cs_text_printf(&path, "%s/%.*s%s%s", keeping->folder, stem, base, stem > 0 ? "." : "", name);
-    bool kept = cs_os_make_folder(keeping->folder, why) &&
-                cs_os_replace(path.bytes, bytes->bytes, bytes->length, why);
+    struct cs_text copy = {0};
+    cs_text_add(&copy, bytes->bytes, bytes->length);
+    cs_output_add(keeping->folder, path.bytes, &copy);
     cs_text_free(&path);
-    return kept;
+    return true;
 }
 
 static bool make_one(const struct cs_report_wish *wish, const struct content *content, size_t i,
@@ -112,24 +110,19 @@ static int write_all(const struct cs_report_wish *wish, const struct content *co
     struct cs_text *reasons = CS_NEW_ARRAY(content->arena, struct cs_text, wish->n_files);
     for (size_t i = 0; i < wish->n_files; i++) {
         struct cs_text bytes = {0};
-        struct cs_text why = {0};
-        bool made = make_one(wish, content, i, &bytes, &reasons[i]);
-        bool written = made && cs_os_replace(wish->files[i], bytes.bytes, bytes.length, &why);
-        if (made && !written) {
-            cs_say("%s", why.bytes);
-        }
-        if (made) { /* and what it lacks */
+        if (make_one(wish, content, i, &bytes, &reasons[i])) {
+            cs_output_add(NULL, wish->files[i], &bytes);
             say_lacking(wish->files[i], &reasons[i]);
+        } else {
+            status = cs_worse(status, CS_EXIT_ENVIRONMENT);
         }
-        status = written ? status : cs_worse(status, CS_EXIT_ENVIRONMENT);
         cs_text_free(&bytes);
-        cs_text_free(&why);
     }
     say_unmade(wish, reasons);
     for (size_t i = 0; i < wish->n_files; i++) {
         cs_text_free(&reasons[i]);
     }
-    return status;
+    return cs_outputs_write(status);
 }
 
 static struct cs_report report_on(const struct cs_trace *trace, const struct cs_cover *cover,
@@ -156,7 +149,7 @@ int cs_report_write(const struct cs_report_wish *wish, const struct cs_trace *tr
                     const char *replay, int status)
 {
     if (wish->n_files == 0) {
-        return status;
+        return cs_outputs_write(status);
     }
     struct cs_report report = report_on(trace, &wish->cover, judgement, replay);
     struct cs_report sent = sent_report(&report);
@@ -200,7 +193,7 @@ int cs_sizing_write(const struct cs_args *args, const struct cs_report_wish *wis
                     const struct cs_sizing_result *result, int status)
 {
     if (wish->n_files == 0) {
-        return status;
+        return cs_outputs_write(status);
     }
     const struct cs_sizing_result sent = cs_sizing_without_folders(args->arena, result);
     const struct content content = {.arena = args->arena, .result = result, .sent_result = &sent};
@@ -210,11 +203,6 @@ int cs_sizing_write(const struct cs_args *args, const struct cs_report_wish *wis
 int cs_review_write(const struct cs_args *args, const struct cs_report_wish *wish,
                     const struct cs_review_report *reports, size_t count, int status)
 {
-    for (size_t i = 0; i < count; i++) {
-        if (cs_report_destroys(args, "report", wish, &reports[i].review->file, 1)) {
-            return CS_EXIT_USAGE;
-        }
-    }
     const struct content content = {.arena = args->arena, .reviews = reports, .n_reviews = count};
     return write_all(wish, &content, status);
 }

@@ -27,6 +27,10 @@ void cs_os_take_interrupts(cs_os_interrupted *interrupted, void *argument);
  * has then to run until it is over. */
 bool cs_os_give_interrupts(void);
 
+/* A sentence that is added to the message when Ctrl-C or a lack of memory ends the program; NULL:
+ * none. It must live until the next call. */
+void cs_os_say_at_sudden_end(const char *sentence);
+
 /* What a run may take of memory is also the most that is read of a file: a device has no end. */
 #define CS_OS_MOST CS_MEMORY_MOST
 
@@ -60,17 +64,6 @@ CS_MUST_USE bool cs_os_save(const char *path, const char *bytes, size_t length,
 /* A number that changes when the file at `path` is written or replaced; 0: it is no regular file.
  */
 uint64_t cs_os_stamp(const char *path);
-
-/* The file at `path` has the result of an earlier run and is to be replaced. Unless its stamp has
- * changed by then, cs_os_remove_old removes it, and so does every end of the program but SIGKILL:
- * Ctrl-C, or no memory. */
-void cs_os_note_old(const char *path, uint64_t stamp);
-
-/* Removes these files, and adds their names. */
-void cs_os_remove_old(struct cs_text *names);
-
-/* They stay, whatever happens. */
-void cs_os_forget_old(void);
 
 /* What a path leads to, through symbolic links. */
 enum cs_os_type { CS_OS_NOTHING, CS_OS_FILE, CS_OS_FOLDER, CS_OS_OTHER };

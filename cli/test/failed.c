@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cli/outputs.h"
 #include "cli/system/os.h"
 
 /* The file has a line for each test case: its name as it is printed, then for each option that
@@ -183,8 +184,8 @@ static void write_names(const struct cs_text *text)
     struct cs_text why = {0};
     bool good = cs_os_make_folder(folder, &why) &&
                 (cs_os_type(ignore) == CS_OS_FILE ||
-                 cs_os_replace(ignore, all, strlen(all), &why)) &&
-                cs_os_replace(file, text->bytes, text->length, &why);
+                 cs_output_now(CS_OUTPUT_RESULT, ignore, all, strlen(all), &why)) &&
+                cs_output_now(CS_OUTPUT_RESULT, file, text->bytes, text->length, &why);
     (void)good; /* a folder that is read only remembers nothing */
     cs_text_free(&why);
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "cli/cli.h"
+#include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/system/os.h"
 #include "cli/test/running.h"
@@ -128,24 +129,11 @@ const char *cs_golden_compare(struct cs_running *run)
     return write ? golden.text : NULL;
 }
 
-/* Whether clustersim wrote the file. */
-static bool is_story(struct cs_arena *arena, const char *file)
-{
-    static const char head[] = "# A golden story";
-    struct cs_text bytes = {0};
-    bool is = cs_file_read_regular(file, CS_JSON_BYTES, &bytes) == NULL && bytes.length > 0;
-    size_t length = bytes.length;
-    const char *saved = is ? cs_saved_text(arena, bytes.bytes, &length) : "";
-    is = is && length >= sizeof head && memcmp(saved, head, sizeof head - 1) == 0;
-    cs_text_free(&bytes);
-    return is;
-}
-
 const char *cs_golden_orphan(struct cs_running *run)
 {
     const char *file = run->planned->file;
     run->result->golden_file = file;
-    if (run->rules->update && is_story(run->arena, file)) {
+    if (run->rules->update && cs_output_is_golden(file)) {
         return "";
     }
     (void)cs_case_add_problem(run, "golden",
@@ -163,9 +151,9 @@ bool cs_golden_write(struct cs_arena *arena, struct cs_suite_case *result, const
     const char *file = result->golden_file;
     bool is_missing = result->golden == CS_GOLDEN_MISSING;
     bool is_orphan = text[0] == '\0';
-    bool written = is_orphan ? cs_os_remove(file, why)
+    bool written = is_orphan ? cs_output_remove_golden(file, why)
                              : cs_os_make_folder(cs_path_folder(arena, file), why) &&
-                                   cs_os_replace(file, text, strlen(text), why);
+                                   cs_output_now(CS_OUTPUT_AUTHORED, file, text, strlen(text), why);
     if (written) {
         result->golden = is_orphan    ? CS_GOLDEN_DELETED
                          : is_missing ? CS_GOLDEN_CREATED

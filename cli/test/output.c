@@ -2,15 +2,17 @@
 
 #include <string.h>
 
-#include "cli/paths.h"
+#include "cli/outputs.h"
 #include "cli/system/os.h"
+#include "scenarios/reader/file.h"
+#include "scenarios/reader/json.h"
 
 static bool is_stdout(const char *file)
 {
     return file != NULL && strcmp(file, "-") == 0;
 }
 
-bool cs_outputs_check(const struct cs_args *args, bool *to_stdout)
+bool cs_test_outputs_check(const struct cs_args *args, bool *to_stdout)
 {
     const char *junit = cs_args_value(args, "junit");
     const char *tap = cs_args_value(args, "tap");
@@ -18,13 +20,6 @@ bool cs_outputs_check(const struct cs_args *args, bool *to_stdout)
     if ((junit != NULL && junit[0] == '\0') || (tap != NULL && tap[0] == '\0')) {
         (void)cs_usage_error(args,
                              "--junit and --tap require a file name, or - for standard output");
-        return false;
-    }
-    if (junit != NULL && tap != NULL &&
-        (strcmp(cs_path_plain(args->arena, junit), cs_path_plain(args->arena, tap)) == 0 ||
-         (cs_os_type(junit) == CS_OS_FILE && cs_os_is_same(junit, tap)))) {
-        (void)cs_usage_error(args, "--junit and --tap cannot both write to %s: use two files",
-                             junit);
         return false;
     }
     if (cs_args_has(args, "json") + cs_args_has(args, "github") + is_stdout(junit) +
@@ -47,7 +42,7 @@ int cs_output_write(const char *file, cs_suite_format *format, const struct cs_s
         return status;
     }
     format(&text, suite);
-    if (!cs_os_replace(file, text.bytes, text.length, &why)) {
+    if (!cs_output_now(CS_OUTPUT_RESULT, file, text.bytes, text.length, &why)) {
         cs_say("%s", why.bytes);
         status = CS_EXIT_ENVIRONMENT;
     }
@@ -79,7 +74,7 @@ int cs_output_summary(const struct cs_suite *suite)
     if (cs_os_variable("GITHUB_STEP_SUMMARY", &path)) {
         bool good = cs_os_type(path.bytes) == CS_OS_NOTHING || cs_os_read(path.bytes, &text, &why);
         cs_suite_github_summary(&text, suite, MOST);
-        if (!good || !cs_os_replace(path.bytes, text.bytes, text.length, &why)) {
+        if (!good || !cs_output_now(CS_OUTPUT_RESULT, path.bytes, text.bytes, text.length, &why)) {
             cs_say("%s", why.bytes);
             status = CS_EXIT_ENVIRONMENT;
         }
@@ -88,4 +83,33 @@ int cs_output_summary(const struct cs_suite *suite)
     cs_text_free(&text);
     cs_text_free(&why);
     return status;
+}
+
+/* ---- When `test` cannot run ---- */
+
+static void replace_stale(const char *file, bool (*is_own)(const char *text),
+                          cs_suite_format *format, const struct cs_suite *suite)
+{
+    struct cs_text old = {0};
+    bool is_stale = file != NULL && !is_stdout(file) && !cs_output_is_written(file) &&
+                    cs_file_read_regular(file, CS_JSON_BYTES, &old) == NULL && is_own(old.bytes);
+    cs_text_free(&old);
+    if (is_stale && cs_output_write(file, format, suite) == CS_EXIT_HELD) {
+        cs_say("%s now reports this error instead of the earlier result", file);
+    }
+}
+
+void cs_output_replace_stale(const struct cs_args *args, const char *error, int status)
+{
+    const struct cs_problem problem = {.kind = status == CS_EXIT_USAGE ? "mistake" : "file",
+                                       .sentence = error};
+    const struct cs_suite_case test = {.name = "clustersim test",
+                                       .outcome = CS_OUTCOME_ERROR,
+                                       .exit_status = status,
+                                       .problems = &problem,
+                                       .n_problems = 1};
+    struct cs_suite suite = {.cases = &test, .count = 1, .found = 1, .exit_status = status};
+    cs_suite_count(&suite);
+    replace_stale(cs_args_value(args, "junit"), cs_suite_is_own_junit, cs_suite_junit, &suite);
+    replace_stale(cs_args_value(args, "tap"), cs_suite_is_own_tap, cs_suite_tap, &suite);
 }

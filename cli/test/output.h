@@ -7,9 +7,9 @@
 
 typedef void cs_suite_format(struct cs_text *out, const struct cs_suite *suite);
 
-/* Looks at --junit, --tap, --github and --json: standard output takes one thing, two files are two.
+/* Looks at --junit, --tap, --github and --json: standard output takes one of them.
  * False after a message. *to_stdout: one of the files is standard output. */
-CS_MUST_USE bool cs_outputs_check(const struct cs_args *args, bool *to_stdout);
+CS_MUST_USE bool cs_test_outputs_check(const struct cs_args *args, bool *to_stdout);
 
 /* Writes the file, unless it is NULL or "-". Returns an exit status, after a message. */
 int cs_output_write(const char *file, cs_suite_format *format, const struct cs_suite *suite);
@@ -22,5 +22,9 @@ int cs_output_print(const char *file, cs_suite_format *format, const struct cs_s
 /* Adds the suite to the summary of the job if this is one of GitHub Actions. Returns an exit
  * status, after a message. */
 int cs_output_summary(const struct cs_suite *suite);
+
+/* After a `test` that could not run: replaces the JUnit and TAP files of an earlier `test` with
+ * ones that report the error, because build servers would read the earlier result. */
+void cs_output_replace_stale(const struct cs_args *args, const char *error, int status);
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/cli.h"
+#include "cli/library.h"
 #include "cli/paths.h"
 #include "cli/patterns.h"
 #include "cli/system/os.h"
@@ -12,18 +13,8 @@
 
 enum { DEPTH = 64 }; /* folders in folders */
 
-const char *cs_plan_real(struct cs_arena *arena, const char *file)
-{
-    struct cs_text below = {0};
-    bool moved = cs_os_type(file) == CS_OS_NOTHING && cs_file_below(file, &below);
-    const char *real = moved ? cs_arena_text(arena, below.bytes, below.length) : file;
-    cs_text_free(&below);
-    return real;
-}
-
 const char *cs_golden_path(struct cs_arena *arena, const char *file)
 {
-    file = cs_plan_real(arena, file);
     const char *slash = strrchr(file, '/');
     const char *base = slash == NULL ? file : slash + 1;
     return cs_arena_printf(arena, "%.*sgolden/%s.story", (int)(base - file), file,
@@ -160,11 +151,12 @@ int cs_plan_walk(struct cs_plan *plan, const char *folder, unsigned depth, struc
 
 const char *cs_plan_meant(struct cs_arena *arena, const char *path)
 {
-    const char *meant = cs_plan_real(arena, cs_arena_printf(arena, "%s.json", path));
+    const char *meant = cs_library_current(arena, cs_arena_printf(arena, "%s.json", path));
     return cs_os_type(meant) == CS_OS_FILE ? meant : cs_file_nearest(arena, path);
 }
 
-static int add_file(struct cs_plan *plan, const char *file, struct cs_text *why)
+/* `named` is the path that was given for the file. */
+static int add_file(struct cs_plan *plan, const char *file, const char *named, struct cs_text *why)
 {
     struct cs_peek peek = cs_file_peek(plan->arena, file);
     switch (peek.kind) {
@@ -186,6 +178,7 @@ static int add_file(struct cs_plan *plan, const char *file, struct cs_text *why)
     case CS_FILE_SCENARIO:
     case CS_FILE_BAD:
         cs_plan_add_scenario(plan, file, &peek);
+        plan->cases[plan->count - 1].name = cs_path_name(plan->arena, named);
         break;
     }
     return CS_EXIT_HELD;
@@ -212,13 +205,14 @@ static int add_folder(struct cs_plan *plan, const char *folder, struct cs_text *
 
 int cs_plan_add(struct cs_plan *plan, const char *path, struct cs_text *why)
 {
-    const char *file = cs_path_settle(plan->arena, path);
+    const char *named = cs_path_settle(plan->arena, path);
+    const char *file = cs_library_resolve(plan->arena, named);
     const char *meant = NULL;
-    switch (path[0] == '\0' ? CS_OS_NOTHING : cs_os_type(cs_plan_real(plan->arena, file))) {
+    switch (path[0] == '\0' ? CS_OS_NOTHING : cs_os_type(file)) {
     case CS_OS_FOLDER:
         return add_folder(plan, file, why);
     case CS_OS_FILE:
-        return add_file(plan, file, why);
+        return add_file(plan, file, named, why);
     case CS_OS_OTHER:
         cs_text_printf(why, "%s cannot be read: it is neither a regular file nor a folder", file);
         return CS_EXIT_ENVIRONMENT;
@@ -334,8 +328,8 @@ const char *cs_plan_reads(const struct cs_plan *plan, const char *file)
     const char *plain = there ? file : cs_path_plain(plan->arena, file);
     for (size_t i = 0; i < plan->count; i++) {
         const struct cs_planned *test = &plan->cases[i];
-        const char *const read[] = {cs_plan_real(plan->arena, test->file), test->suite,
-                                    test->design, cs_golden_path(plan->arena, test->file)};
+        const char *const read[] = {test->file, test->suite, test->design,
+                                    cs_golden_path(plan->arena, test->file)};
         for (size_t k = 0; k < CS_LEN(read); k++) {
             if (is_it(read[k], plain, there)) {
                 return read[k];

@@ -78,9 +78,6 @@ CS_MUST_USE bool cs_plan_choose(struct cs_plan *plan, const struct cs_choice *ch
  * NULL when there is none. */
 const char *cs_plan_reads(const struct cs_plan *plan, const char *file);
 
-/* Where the file is that is read at this path: see cs_file_below. */
-const char *cs_plan_real(struct cs_arena *arena, const char *file);
-
 /* The design that the scenario `file` names, as seen from where the program runs; NULL. */
 const char *cs_plan_design(struct cs_arena *arena, const char *file, const char *design);
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/cli.h"
+#include "cli/library.h"
 #include "cli/paths.h"
 #include "cli/system/os.h"
 #include "cli/test/planning.h"
@@ -33,11 +34,12 @@ struct planning {
 
 /* ---- Its paths ---- */
 
-/* The name of `file` in the folder that `path` names as the suite does. */
-static const char *in_words_of(struct cs_arena *arena, const char *path, const char *file)
+/* `file`, which is in or below the folder of `whole`, as seen from the suite that calls that
+ * `path`. */
+static const char *in_words_of(struct cs_arena *arena, const char *path, const char *whole,
+                               const char *file)
 {
-    const char *slash = strrchr(file, '/');
-    return cs_file_beside(arena, path, slash == NULL ? file : slash + 1);
+    return cs_file_beside(arena, path, file + (cs_path_base(whole) - whole));
 }
 
 static void wrong_path(struct planning *planning, const struct cs_suite_path *path,
@@ -51,14 +53,14 @@ static void wrong_path(struct planning *planning, const struct cs_suite_path *pa
                                                    "pipe, device or socket"
                                                  : "a scenario or a folder of scenarios";
     planning->diags->file_failed = planning->diags->file_failed || !there;
-    cs_diags_add(
-        planning->diags,
-        &(struct cs_diag){.file = planning->file,
-                          .line = path->line,
-                          .column = path->column,
-                          .message = cs_diag_found(
-                              arena, cs_diag_quote(arena, path->path, strlen(path->path)), expected,
-                              meant == NULL ? NULL : in_words_of(arena, path->path, meant))});
+    cs_diags_add(planning->diags,
+                 &(struct cs_diag){
+                     .file = planning->file,
+                     .line = path->line,
+                     .column = path->column,
+                     .message = cs_diag_found(
+                         arena, cs_diag_quote(arena, path->path, strlen(path->path)), expected,
+                         meant == NULL ? NULL : in_words_of(arena, path->path, whole, meant))});
 }
 
 /* Adds the scenarios at a path of the suite. They are named as seen from the suite's folder. */
@@ -67,12 +69,12 @@ static void add_path(struct planning *planning, const struct cs_suite_path *path
     struct cs_plan *found = &planning->found;
     struct cs_arena *arena = found->arena;
     struct cs_text why = {0};
-    const char *whole = cs_path_settle(
-        arena, cs_path_join(arena, cs_path_folder(arena, planning->file), path->path));
+    const char *beside = cs_path_join(arena, cs_path_folder(arena, planning->file), path->path);
+    const char *whole = cs_library_resolve(arena, cs_path_settle(arena, beside));
     const char *named = cs_path_plain(arena, path->path);
     size_t before = found->count;
     size_t length = strcmp(whole, ".") == 0 ? 0 : strlen(whole);
-    enum cs_os_type type = cs_os_type(cs_plan_real(arena, whole));
+    enum cs_os_type type = cs_os_type(whole);
     if (type == CS_OS_FOLDER && cs_plan_walk(found, whole, 0, &why) != CS_EXIT_HELD) {
         planning->diags->environment = cs_arena_text(arena, why.bytes, why.length);
     } else if (type == CS_OS_FILE) {

@@ -67,7 +67,7 @@ static uint64_t state_of(const struct watch *watch)
     }
     for (size_t i = 0; i < watch->plan->count; i++) { /* elsewhere: designs, scenarios of suites */
         const struct cs_planned *test = &watch->plan->cases[i];
-        state = add_file(state, cs_plan_real(arena, test->file));
+        state = add_file(state, test->file);
         state = add_file(state, test->design);
         state = add_file(state, cs_golden_path(arena, test->file));
     }

@@ -216,6 +216,8 @@ void cs_suite_junit(struct cs_text *out, const struct cs_suite *suite)
 
 /* ---- TAP ---- */
 
+static const char tap_mark[] = "# clustersim test\n"; /* the last line */
+
 /* A description: what would begin a directive, or an escape, is escaped. */
 static void put_description(struct cs_text *out, const char *string)
 {
@@ -320,4 +322,17 @@ void cs_suite_tap(struct cs_text *out, const struct cs_suite *suite)
     if (suite->interrupted) {
         cs_text_puts(out, "Bail out! interrupted: not all test cases ran\n");
     }
+    cs_text_puts(out, tap_mark);
+}
+
+bool cs_suite_is_own_junit(const char *text)
+{
+    return strncmp(text, "<?xml ", 6) == 0 &&
+           strstr(text, "\n<testsuites name=\"clustersim\" ") != NULL;
+}
+
+bool cs_suite_is_own_tap(const char *text)
+{
+    size_t length = strlen(text);
+    return length > strlen(tap_mark) && strcmp(text + length - strlen(tap_mark), tap_mark) == 0;
 }

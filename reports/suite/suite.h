@@ -172,6 +172,10 @@ void cs_suite_reasons(struct cs_text *out, const struct cs_suite_case *test);
  * version 14, which Debian's `prove` rejects. */
 void cs_suite_tap(struct cs_text *out, const struct cs_suite *suite);
 
+/* Whether cs_suite_junit, or cs_suite_tap, has written this text. */
+bool cs_suite_is_own_junit(const char *text);
+bool cs_suite_is_own_tap(const char *text);
+
 /* GitHub workflow commands that annotate the line of each problem: errors, and warnings for
  * undecided test cases. Of more than GitHub shows, the last one has the number of the others. */
 void cs_suite_github(struct cs_text *out, const struct cs_suite *suite);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/reader/file.h"
+#include "scenarios/reader/load.h"
 #include "scenarios/reader/reader.h"
 
 #define MEMBER(name, what)                                                                         \
@@ -73,7 +74,7 @@ const struct cs_cover_file *cs_cover_load(struct cs_arena *arena, const char *pa
     struct cs_text bytes = {0};
     const char *fault = cs_file_read_regular(path, CS_JSON_BYTES, &bytes);
     if (fault != NULL) {
-        diags->environment = cs_arena_printf(arena, "%s cannot be read: %s", path, fault);
+        cs_diags_unread(diags, path, fault);
     } else {
         cover = cs_cover_read(arena, path, bytes.bytes, bytes.length, diags);
     }

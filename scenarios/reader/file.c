@@ -10,6 +10,10 @@ static const bool windows = true;
 static const bool windows = false;
 #endif
 
+const char cs_file_is_folder[] = "it is a folder";
+const char cs_file_is_missing[] = "no such file or directory";
+const char cs_file_is_too_large[] = "it is too large";
+
 bool cs_file_is_slash(char character)
 {
     return character == '/' || (windows && character == '\\');
@@ -50,7 +54,17 @@ const char *cs_file_beside(struct cs_arena *arena, const char *from, const char 
                            folder == 0 ? "" : "/", path);
 }
 
-/* ---- Files that were sorted into folders ---- */
+const char *cs_file_above(struct cs_arena *arena, const char *from, const char *path)
+{
+    size_t folder = folder_length(from);
+    const char *own = cs_arena_text(arena, from, folder == 0 ? 0 : folder - 1);
+    const char *name = own + folder_length(own);
+    bool is_named = name[0] != '\0' && strcmp(name, ".") != 0 && strcmp(name, "..") != 0;
+    return is_named ? cs_file_beside(arena, own, path)
+                    : cs_file_beside(arena, from, cs_arena_printf(arena, "../%s", path));
+}
+
+/* ---- Misspelt names ---- */
 
 struct search {
     const char *path;
@@ -72,40 +86,15 @@ static void look_in(void *argument, const char *folder)
     cs_text_free(&place);
 }
 
-bool cs_file_below(const char *path, struct cs_text *found)
+static bool find_below(const char *path, struct cs_text *found)
 {
-    static const char json[] = ".json";
     struct search search = {.path = path, .folder = folder_length(path), .found = found};
-    size_t length = strlen(path + search.folder);
-    if (length < sizeof json || strcmp(path + strlen(path) - (sizeof json - 1), json) != 0) {
-        return false;
-    }
     struct cs_text folder = {0};
     cs_text_add(&folder, search.folder == 0 ? "." : path, search.folder == 0 ? 1 : search.folder);
     cs_file_each(folder.bytes, look_in, &search);
     cs_text_free(&folder);
     return search.count == 1;
 }
-
-const char *cs_file_above(struct cs_arena *arena, const char *from, const char *path)
-{
-    struct cs_text sorted = {0}; /* where `from` is now */
-    const char *beside = !cs_file_is_regular(from) && cs_file_below(from, &sorted)
-                             ? cs_file_beside(arena, sorted.bytes, path)
-                             : from;
-    cs_text_free(&sorted);
-    if (beside != from && cs_file_is_regular(beside)) {
-        return beside;
-    }
-    size_t folder = folder_length(from);
-    const char *own = cs_arena_text(arena, from, folder == 0 ? 0 : folder - 1);
-    const char *name = own + folder_length(own);
-    bool is_named = name[0] != '\0' && strcmp(name, ".") != 0 && strcmp(name, "..") != 0;
-    return is_named ? cs_file_beside(arena, own, path)
-                    : cs_file_beside(arena, from, cs_arena_printf(arena, "../%s", path));
-}
-
-/* ---- Misspelt names ---- */
 
 enum { NAMES_MOST = 10000 };
 
@@ -137,6 +126,11 @@ static const char *stem_of(struct cs_arena *arena, const char *name)
 
 const char *cs_file_nearest(struct cs_arena *arena, const char *path)
 {
+    struct cs_text below = {0};
+    if (find_below(path, &below)) {
+        return cs_text_keep(arena, &below);
+    }
+    cs_text_free(&below);
     size_t folder = folder_length(path);
     struct names names = {.arena = arena, .list = CS_NEW_ARRAY(arena, const char *, NAMES_MOST)};
     cs_file_each(folder == 0 ? "." : cs_arena_text(arena, path, folder), take_name, &names);

@@ -12,13 +12,9 @@ CS_MUST_USE const char *cs_file_read(const char *path, size_t limit, struct cs_t
 /* The same, but returns 0 or libuv's error. `is_open`: whether the file could be opened. */
 CS_MUST_USE int cs_file_take(const char *path, size_t limit, struct cs_text *bytes, bool *is_open);
 
-/* What cs_file_read returns for a folder, and when there is no such file. */
-extern const char cs_file_is_folder[], cs_file_is_missing[];
-
-/* Scenarios may be sorted into folders after their paths were used elsewhere. So all functions here
- * read a .json file that is missing from the folders directly below its own, if exactly one of them
- * has a file of that name. True when that is so: then `found` is its path. */
-bool cs_file_below(const char *path, struct cs_text *found);
+/* What cs_file_read returns for a folder, when there is no such file, and for a regular file of
+ * more than `limit` bytes, which is not read. */
+extern const char cs_file_is_folder[], cs_file_is_missing[], cs_file_is_too_large[];
 
 /* Calls `visit` with each name in the folder; not at all if it cannot be read. */
 typedef void cs_file_visit(void *argument, const char *name);
@@ -26,7 +22,11 @@ void cs_file_each(const char *folder, cs_file_visit *visit, void *argument);
 
 bool cs_file_is_regular(const char *path);
 
-/* The file whose name is nearest to that of `path`, which is missing, in its folder; NULL: none. */
+/* The size of a regular file in bytes; 0 for anything else. */
+uint64_t cs_file_size(const char *path);
+
+/* What may have been meant by `path`, which is missing: the only file of that name in the folders
+ * directly below, else the file with the nearest name in its folder; NULL: none. */
 const char *cs_file_nearest(struct cs_arena *arena, const char *path);
 
 /* The same, of a regular file alone: nobody waits for what comes out of a pipe or a device. */
@@ -46,8 +46,7 @@ const char *cs_file_typed(struct cs_arena *arena, const char *path);
 /* `path`, which a file at `from` names, as seen from where the program runs; the arena's. */
 const char *cs_file_beside(struct cs_arena *arena, const char *from, const char *path);
 
-/* The same where nothing is there: as seen from the folder that `from` was sorted into, else from
- * one folder above that of `from`. */
+/* The same as seen from the folder above that of `from`. */
 const char *cs_file_above(struct cs_arena *arena, const char *from, const char *path);
 
 #endif

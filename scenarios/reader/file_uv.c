@@ -30,9 +30,6 @@ static int read_all(uv_file file, size_t limit, struct cs_text *bytes)
     }
 }
 
-const char cs_file_is_folder[] = "it is a folder";
-const char cs_file_is_missing[] = "no such file or directory";
-
 static const char *reason(int error)
 {
     return error == UV_EISDIR   ? cs_file_is_folder
@@ -57,6 +54,16 @@ bool cs_file_is_regular(const char *path)
     return type_of(path) == REGULAR;
 }
 
+uint64_t cs_file_size(const char *path)
+{
+    uv_fs_t request;
+    bool is_regular = uv_fs_stat(NULL, &request, path, NULL) == 0 &&
+                      (request.statbuf.st_mode & TYPE) == REGULAR;
+    uint64_t size = is_regular ? request.statbuf.st_size : 0;
+    uv_fs_req_cleanup(&request);
+    return size;
+}
+
 void cs_file_each(const char *folder, cs_file_visit *visit, void *argument)
 {
     uv_fs_t request;
@@ -77,20 +84,11 @@ static int open_file(const char *path)
     return file;
 }
 
-static int open_below(const char *path)
-{
-    struct cs_text found = {0};
-    int file = cs_file_below(path, &found) ? open_file(found.bytes) : UV_ENOENT;
-    cs_text_free(&found);
-    return file;
-}
-
 int cs_file_take(const char *path, size_t limit, struct cs_text *bytes, bool *is_open)
 {
     uv_fs_t request;
     bool is_stdin = strcmp(path, "-") == 0;
     int file = is_stdin ? 0 : open_file(path);
-    file = file == UV_ENOENT ? open_below(path) : file;
     *is_open = file >= 0;
     if (file < 0) {
         return file;
@@ -107,6 +105,9 @@ const char *cs_file_read(const char *path, size_t limit, struct cs_text *bytes)
 {
     bool is_open = false;
     cs_text_add(bytes, "", 0);
+    if (cs_file_size(path) > limit) {
+        return cs_file_is_too_large;
+    }
     int outcome = cs_file_take(path, limit, bytes, &is_open);
     return outcome < 0 ? reason(outcome) : NULL;
 }

@@ -10,13 +10,16 @@
 
 enum { CHUNK = 1 << 16 };
 
-const char cs_file_is_folder[] = "it is a folder";
-const char cs_file_is_missing[] = "no such file or directory";
-
 bool cs_file_is_regular(const char *path)
 {
     struct stat found;
     return stat(path, &found) == 0 && S_ISREG(found.st_mode);
+}
+
+uint64_t cs_file_size(const char *path)
+{
+    struct stat found;
+    return stat(path, &found) == 0 && S_ISREG(found.st_mode) ? (uint64_t)found.st_size : 0;
 }
 
 void cs_file_each(const char *folder, cs_file_visit *visit, void *argument)
@@ -28,15 +31,6 @@ void cs_file_each(const char *folder, cs_file_visit *visit, void *argument)
     if (opened != NULL) {
         (void)closedir(opened);
     }
-}
-
-static int open_below(const char *path)
-{
-    struct cs_text found = {0};
-    int file = cs_file_below(path, &found) ? open(found.bytes, O_RDONLY) : -1;
-    errno = file < 0 ? ENOENT : 0;
-    cs_text_free(&found);
-    return file;
 }
 
 static int read_all(int file, size_t limit, struct cs_text *bytes)
@@ -57,7 +51,6 @@ int cs_file_take(const char *path, size_t limit, struct cs_text *bytes, bool *is
 {
     bool is_stdin = strcmp(path, "-") == 0;
     int file = is_stdin ? STDIN_FILENO : open(path, O_RDONLY);
-    file = file < 0 && errno == ENOENT ? open_below(path) : file;
     *is_open = file >= 0;
     if (file < 0) {
         return -errno;
@@ -73,6 +66,9 @@ const char *cs_file_read(const char *path, size_t limit, struct cs_text *bytes)
 {
     bool is_open = false;
     cs_text_add(bytes, "", 0);
+    if (cs_file_size(path) > limit) {
+        return cs_file_is_too_large;
+    }
     int outcome = cs_file_take(path, limit, bytes, &is_open);
     return outcome == -EISDIR   ? cs_file_is_folder
            : outcome == -ENOENT ? cs_file_is_missing

@@ -136,9 +136,19 @@ static cJSON *design_of(struct load *load, const cJSON *scenario, const char *fi
         const char *other_fault = read_file(load->options, above, &bytes);
         *design_file = other_fault == cs_file_is_missing ? *design_file : above;
         fault = other_fault;
+        if (fault == NULL) {
+            cs_warn(
+                reader, design,
+                "The design is not beside the scenario, so %s was read from the parent folder. "
+                "Write %s.",
+                cs_quoted(reader, above),
+                cs_quoted(reader, cs_arena_printf(reader->arena, "../%s", design->valuestring)));
+        }
     }
     cJSON *root = NULL;
-    if (fault != NULL) {
+    if (fault == cs_file_is_too_large) {
+        cs_diags_unread(reader->diags, *design_file, fault);
+    } else if (fault != NULL) {
         const char *nearest = fault == cs_file_is_missing
                                   ? cs_file_nearest(reader->arena, *design_file)
                                   : NULL;
@@ -304,30 +314,39 @@ static bool load_bytes(struct cs_arena *arena, enum wanted wanted, const char *f
     return *design != NULL;
 }
 
-/* Why the file at `path` cannot be read, for people. A folder of scenarios is what `test` takes. */
-static const char *unreadable(struct cs_arena *arena, enum wanted wanted, const char *path,
-                              const char *fault)
+static const char *shown_path(struct cs_arena *arena, const char *path)
+{
+    struct cs_text shown = {0};
+    cs_text_shown(&shown, path, strlen(path), 1000);
+    const char *name = cs_text_keep(arena, &shown);
+    return name[0] != '\0' ? name : "\"\"";
+}
+
+void cs_diags_unread(struct cs_diags *diags, const char *path, const char *fault)
+{
+    struct cs_arena *arena = diags->arena;
+    const char *name = shown_path(arena, path);
+    if (fault == cs_file_is_too_large) {
+        cs_diags_add(diags, &(struct cs_diag){
+                                .file = name,
+                                .message = "The document is too large: the maximum is 64 MiB."});
+        return;
+    }
+    const char *nearest = fault == cs_file_is_missing ? cs_file_nearest(arena, path) : NULL;
+    diags->environment = nearest == NULL
+                             ? cs_arena_printf(arena, "%s cannot be read: %s", name, fault)
+                             : cs_arena_printf(arena, "%s cannot be read: %s. Did you mean %s?",
+                                               name, fault, shown_path(arena, nearest));
+}
+
+/* A folder of scenarios is what `test` takes. */
+static const char *folder_for_scenario(struct cs_arena *arena, const char *path)
 {
     static const char plain[] =
         "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789._-/";
-    struct cs_text shown = {0};
-    cs_text_shown(&shown, path, strlen(path), 1000);
-    const char *name = shown.bytes != NULL ? shown.bytes : "\"\"";
-    const char *message = NULL;
-    if (fault == cs_file_is_folder && wanted == WANT_SCENARIO) {
-        bool is_plain = path[0] != '-' && path[strspn(path, plain)] == '\0';
-        message = cs_arena_printf(arena,
-                                  "%s is a folder. Use `clustersim test%s%s` to run its scenarios.",
-                                  name, is_plain ? " " : "", is_plain ? path : "");
-    } else {
-        const char *nearest = fault == cs_file_is_missing ? cs_file_nearest(arena, path) : NULL;
-        message = nearest == NULL
-                      ? cs_arena_printf(arena, "%s cannot be read: %s", name, fault)
-                      : cs_arena_printf(arena, "%s cannot be read: %s. Did you mean %s?", name,
-                                        fault, nearest);
-    }
-    cs_text_free(&shown);
-    return message;
+    bool is_plain = path[0] != '-' && path[strspn(path, plain)] == '\0';
+    return cs_arena_printf(arena, "%s is a folder. Use `clustersim test%s%s` to run its scenarios.",
+                           shown_path(arena, path), is_plain ? " " : "", is_plain ? path : "");
 }
 
 static bool load_path(struct cs_arena *arena, enum wanted wanted, const char *path,
@@ -338,10 +357,12 @@ static bool load_path(struct cs_arena *arena, enum wanted wanted, const char *pa
     const char *fault = read_file(options, path, &bytes);
     const char *file = strcmp(path, "-") == 0 ? "stdin" : path;
     bool good = false;
-    if (fault != NULL) {
-        diags->environment = unreadable(arena, wanted, file, fault);
-        *scenario = NULL;
-        *design = NULL;
+    *scenario = NULL;
+    *design = NULL;
+    if (fault == cs_file_is_folder && wanted == WANT_SCENARIO) {
+        diags->environment = folder_for_scenario(arena, file);
+    } else if (fault != NULL) {
+        cs_diags_unread(diags, file, fault);
     } else {
         good = load_bytes(arena, wanted, file, bytes.bytes, bytes.length, options, diags, scenario,
                           design);

@@ -49,6 +49,9 @@ CS_MUST_USE const struct cs_design *cs_design_read(struct cs_arena *arena, const
                                                    const struct cs_load_options *options,
                                                    struct cs_diags *diags);
 
+/* Reports that the JSON file at `path` could not be read; `fault` is what cs_file_read returned. */
+void cs_diags_unread(struct cs_diags *diags, const char *path, const char *fault);
+
 /* Whether a run.begin is in the first line, as in a trace. */
 bool cs_looks_like_trace(const char *bytes, size_t length);
 

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "scenarios/reader/cover.h"
 #include "scenarios/reader/file.h"
 #include "scenarios/reader/json.h"
 #include "scenarios/reader/load.h"
@@ -49,6 +50,12 @@ static enum cs_file_kind meant_kind(const cJSON *root)
     return CS_FILE_OTHER;
 }
 
+/* Results in JSON may have a member "design", too. */
+static bool is_result(const cJSON *root)
+{
+    return cs_json_member(root, "file") != NULL && cs_json_member(root, "replay") != NULL;
+}
+
 static enum cs_file_kind kind_of(const cJSON *root)
 {
     static const char *const scenario[] = {"design", "actions", "until", "expect"};
@@ -56,6 +63,9 @@ static enum cs_file_kind kind_of(const cJSON *root)
     static const char *const design[] = {"Cluster", "Nodes"};
     if (root == NULL) {
         return CS_FILE_BAD;
+    }
+    if (is_result(root)) {
+        return CS_FILE_OTHER;
     }
     if (has_any(root, scenario, CS_LEN(scenario))) {
         return CS_FILE_SCENARIO;
@@ -150,11 +160,22 @@ static bool is_text(const char *bytes, size_t length)
            (at < length && strchr("<%*=", bytes[at]) != NULL && bytes[at] != '\0');
 }
 
+/* Whether it has a member that only covers have, or none that covers don't have. */
+static bool is_cover(const cJSON *root)
+{
+    static const char *const marks[] = {"customer", "site", "author", "confidentiality", "logo"};
+    int known = 0;
+    for (const struct cs_cover_member *member = cs_cover_members; member->name != NULL; member++) {
+        known += cs_json_member(root, member->name) != NULL;
+    }
+    int schema = cs_json_member(root, "$schema") != NULL;
+    return has_any(root, marks, CS_LEN(marks)) ||
+           (known > 0 && known + schema == cJSON_GetArraySize(root));
+}
+
 static const struct sort *sort_of(const char *bytes, size_t length, const cJSON *root)
 {
     static const char head[] = "clustersim-part ";
-    static const char *const of_covers[] = {"customer", "site", "author", "confidentiality",
-                                            "logo"};
     if (cs_looks_like_trace(bytes, length)) {
         return &trace;
     }
@@ -165,8 +186,7 @@ static const struct sort *sort_of(const char *bytes, size_t length, const cJSON 
         return is_text(bytes, length) ? &text : &sorts[CS_FILE_OTHER];
     }
     enum cs_file_kind kind = kind_of(root);
-    return kind == CS_FILE_OTHER && has_any(root, of_covers, CS_LEN(of_covers)) ? &cover
-                                                                                : &sorts[kind];
+    return kind == CS_FILE_OTHER && is_cover(root) ? &cover : &sorts[kind];
 }
 
 const char *cs_file_misplaced(struct cs_arena *arena, const char *bytes, size_t length,
@@ -188,4 +208,49 @@ const char *cs_file_told(struct cs_arena *arena, const char *bytes, size_t lengt
     const char *told = cs_file_misplaced(arena, bytes, length, root, expected);
     cs_json_free(json);
     return told;
+}
+
+/* ---- Files that no result may replace ---- */
+
+/* What a file with a syntax error was meant to be, by the members that its text has. */
+static const struct sort *sort_of_broken(const char *bytes)
+{
+    static const struct {
+        const char *member;
+        const struct sort *sort;
+    } marks[] = {
+        {"\"actions\"", &sorts[CS_FILE_SCENARIO]},
+        {"\"expect\"", &sorts[CS_FILE_SCENARIO]},
+        {"\"design\"", &sorts[CS_FILE_SCENARIO]},
+        {"\"scenarios\"", &sorts[CS_FILE_SUITE]},
+        {"\"Nodes\"", &sorts[CS_FILE_DESIGN]},
+        {"\"Cluster\"", &sorts[CS_FILE_DESIGN]},
+        {"\"customer\"", &cover},
+        {"\"author\"", &cover},
+    };
+    const char *start = bytes + strspn(bytes, " \t\r\n");
+    bool is_lines = start[0] == '{' && strstr(start, "}\n{\"") != NULL; /* of --json */
+    bool is_json = start[0] == '{' || strncmp(start, "//", 2) == 0 || strncmp(start, "/*", 2) == 0;
+    for (size_t i = 0; i < CS_LEN(marks) && is_json && !is_lines; i++) {
+        if (strstr(start, marks[i].member) != NULL) {
+            return marks[i].sort;
+        }
+    }
+    return &sorts[CS_FILE_OTHER];
+}
+
+const char *cs_file_authored(const char *bytes, size_t length)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_json *json = cs_json_new(arena);
+    const struct sort *sort = &sorts[CS_FILE_OTHER];
+    bytes = cs_saved_text(arena, bytes, &length);
+    if (!cs_looks_like_trace(bytes, length)) {
+        const cJSON *root = cs_json_read(json, "", bytes, length, 1, NULL);
+        sort = root != NULL ? sort_of(bytes, length, root)
+                            : sort_of_broken(cs_arena_text(arena, bytes, length));
+    }
+    cs_json_free(json);
+    cs_arena_free(arena);
+    return sort->what;
 }

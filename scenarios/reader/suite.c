@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "scenarios/reader/file.h"
+#include "scenarios/reader/load.h"
 #include "scenarios/reader/scenario.h"
 
 static struct cs_suite_place place_of(struct cs_reader *reader, const cJSON *change)
@@ -207,7 +208,7 @@ const struct cs_suite_file *cs_suite_load(struct cs_arena *arena, const char *pa
     struct cs_text bytes = {0};
     const char *fault = cs_file_read_regular(path, CS_JSON_BYTES, &bytes);
     if (fault != NULL) {
-        diags->environment = cs_arena_printf(arena, "%s cannot be read: %s", path, fault);
+        cs_diags_unread(diags, path, fault);
     } else {
         const cJSON *root = cs_json_read(reader.json, path, bytes.bytes, bytes.length, 1, diags);
         suite = root == NULL ? NULL : read_suite(&reader, root);

@@ -267,7 +267,7 @@ Test(failure, memory_that_is_refused_ends_in_one_sentence_and_status_3)
 
 Test(failure, a_trace_that_cannot_be_written_whole_is_not_written)
 {
-    static const char *const orders[] = {"open:5:EACCES",   "open:5:EMFILE",  "open:5:EROFS",
+    static const char *const orders[] = {"open:3:EACCES",   "open:3:EMFILE",  "open:3:EROFS",
                                          "write:1:ENOSPC",  "write:2:ENOSPC", "write:3:EIO",
                                          "rename:1:EACCES", "rename:1:EXDEV", "rename:1:EPERM"};
     struct attempt attempt = {.words = {"run", LONG, "--quiet", "--trace", "t"}};

@@ -116,12 +116,12 @@ Test(first_run, phases_add_up_to_the_outage)
 Test(first_run, a_long_path_costs_no_answer)
 {
     struct outcome *outcome = shell(
-        "far=the-designs-of-a-customer-in-Copenhagen; mkdir -p $far; "
-        "cp -r " CS_SOURCE_DIR "/scenarios/designs " CS_SOURCE_DIR
+        "far=the-designs-of-a-customer-in-Copenhagen; mkdir -p $far/s; "
+        "cp -r " CS_SOURCE_DIR "/scenarios/designs $far; far=$far/s; cp " CS_SOURCE_DIR
         "/scenarios/xprotect/xp-disk-lost.json $far; "
         "@ run $far/xp-disk-lost.json --runs 10 | sed '/^Show/,$d' >far.txt; "
-        "cd $far; @ run xp-disk-lost.json --runs 10 | sed '/^Show/,$d' | diff - ../far.txt; "
-        "grep -c Longest ../far.txt");
+        "cd $far; @ run xp-disk-lost.json --runs 10 | sed '/^Show/,$d' | diff - ../../far.txt; "
+        "grep -c Longest ../../far.txt");
     cr_expect_str_eq(outcome->out, "1\n", "%s", outcome->out);
     free(outcome);
 }

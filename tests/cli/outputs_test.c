@@ -1,4 +1,4 @@
-/* tests/cli/outputs_test.c: a command that fails leaves no result of an earlier run. */
+/* tests/cli/outputs_test.c: which files a command writes, and which it leaves alone. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -6,76 +6,131 @@
 
 #include "tests/cli/test/suite_support.h"
 
-Test(outputs, a_failed_command_leaves_no_old_result)
+#define SUMS "find . -type f -not -name '.*' | sort | xargs cksum"
+
+/* After `setup`, the command ends with `status`, says `message` and changes no file. */
+static void expect_unchanged(const char *setup, const char *command, int status,
+                             const char *message)
 {
-    static const char *const commands[] = {
-        "@ test nowhere --junit old",
-        "@ test all --only x --tap=old",
-        "@ test all --jobs x --junit old",
-        "@ test all --typo --junit old",
-        "@ run nowhere.json --runs 1 --trace old",
-        "mv old old.html; @ run all/good.json --until x --report old.html",
-        "mv old old.md; @ compare nowhere no --report old.md",
-        "mv old old.csv; @ report nowhere -o old.csv",
-        "mv old old.pdf; @ check nowhere --report old.pdf",
-        "echo clustersim-part 2 >old; @ campaign nowhere --part old",
-        "mv old worst-2.jsonl; @ campaign nowhere --keep-worst 2",
+    char line[4096];
+    (void)snprintf(line, sizeof line,
+                   "rm -rf ./*; " SETTING "%s; " SUMS " >.before; %s; status=$?; " SUMS
+                   " | cmp -s - .before || exit 99; exit $status",
+                   setup, command);
+    expect(line, status, message);
+}
+
+Test(outputs, an_invalid_command_changes_no_file)
+{
+    static const char *const commands[][2] = {
+        {"@ run all/good.json --report old.docx", "unknown format"},
+        {"@ run all/good.json --report old.md --detials", "did you mean --details?"},
+        {"@ run all/good.json --until x --report old.md --trace new.jsonl", "expected a duration"},
+        {"@ run --trace old.jsonl --report new.html", "requires an argument"},
+        {"@ report -o old.jsonl", "requires an argument"},
+        {"@ campaign designs/d.json --shard 3/2 --part part", "expected K/N"},
+        {"@ check designs/d.json broken.json --report new.jsonl", "broken.json"},
+        {"@ test all --typo --junit old.md --tap new.tap", "no option --typo"},
+        {"@ run all/good.json --trace new.md --report ./new.md", "cannot both write to new.md"},
+        {"@ run all/good.json --report old.md --report link.md", "is given twice"},
     };
     for (size_t i = 0; i < CS_LEN(commands); i++) {
-        char command[4096];
-        (void)snprintf(command, sizeof command,
-                       SETTING "echo old >old; echo old >other; %s; ls; cat other", commands[i]);
-        struct outcome *outcome = shell(command);
-        cr_expect(strstr(outcome->err, "removed the result of an earlier run: ") != NULL, "%s\n%s",
-                  commands[i], outcome->err);
-        cr_expect_str_eq(outcome->out, "all\ndesigns\nother\nold\n", "%s\n%s", commands[i],
-                         outcome->out);
-        free(outcome);
+        expect_unchanged("for f in old.docx old.md old.jsonl; do echo old >$f; done; echo { "
+                         ">broken.json; ln -s old.md link.md; echo clustersim-part 2 >part",
+                         commands[i][0], 2, commands[i][1]);
     }
 }
 
-Test(outputs, a_result_that_was_written_stays)
+Test(outputs, a_failed_command_leaves_earlier_results_and_says_so)
+{
+    static const char *const commands[] = {
+        "@ run nowhere.json --report old.md",
+        "@ run all/good.json --logo nowhere.png --report old.md",
+        "@ run all/good.json --runs 1 --trace old.md --report nowhere/new.md",
+        "PATH=/nowhere @ run all/good.json --runs 1 --report old.md --report new.png",
+        "@ compare nowhere no --report old.md",
+        "@ check nowhere --report old.md",
+    };
+    for (size_t i = 0; i < CS_LEN(commands); i++) {
+        expect_unchanged("echo old >old.md", commands[i], 3,
+                         "earlier results are unchanged: old.md\n");
+    }
+}
+
+Test(outputs, ctrl_c_leaves_earlier_results_and_says_so)
+{
+    expect_unchanged("echo old >old.html; mkfifo pipe",
+                     "@ run - --report old.html <pipe & run=$!; exec 3>pipe; until grep -q "
+                     "'Threads:.[2-9]' /proc/$run/status && grep -q 'State:.S' /proc/$run/status; "
+                     "do sleep 0.1; done; sleep 0.3; kill -TERM $run; wait $run",
+                     130, "interrupted\nclustersim: earlier results are unchanged: old.html\n");
+}
+
+Test(outputs, no_result_replaces_what_people_maintain)
+{
+    static const char *const commands[][2] = {
+        {"@ test --junit all/good.json all/other.json", "would overwrite a scenario"},
+        {"@ run --trace all/other.json all/good.json", "would overwrite a scenario"},
+        {"@ run all/good.json --trace designs/d.json", "would overwrite a design"},
+        {"@ run all/good.json --report draft.json", "would overwrite a design"},
+        {"@ run all/good.json --report wide.json", "would overwrite a design"},
+        {"@ run all/good.json --trace link", "would overwrite a design"},
+        {"@ check designs/d.json --report suite.json", "would overwrite a test suite"},
+        {"@ campaign designs/d.json --report cover.json", "would overwrite a cover"},
+        {"@ test all --tap a.story", "would overwrite a golden file"},
+        {"@ run all/good.json --cover cover.json --report logo.png", "overwrite an input file"},
+        {"@ run all/good.json --logo logo.png --report logo.png", "overwrite an input file"},
+        {"@ report - -o t.jsonl <t.jsonl", "would overwrite an input file"},
+        {"@ page designs/d.json", "page writes a file and reads none"},
+        {"@ init scenario designs/d.json --design link --force", "is the design of --design"},
+        {"mkdir k; cp designs/d.json k/r.timeline.svg.gp; @ run all/good.json --runs 1 --keep k "
+         "--report r.svg; s=$?; cmp k/*.gp designs/d.json && rm -r k; (exit $s)",
+         "would overwrite a design"},
+    };
+    for (size_t i = 0; i < CS_LEN(commands); i++) {
+        expect_unchanged(
+            "cp all/good.json all/other.json; ln -s designs/d.json link; head -n 20 designs/d.json "
+            ">draft.json; iconv -t UTF-16 designs/d.json >wide.json; echo >logo.png; echo >a.story;"
+            "echo '{\"logo\":\"logo.png\"}' >cover.json; echo '{\"scenarios\":[]}' >suite.json; "
+            "cp " TRACE " t.jsonl",
+            commands[i][0], 2, commands[i][1]);
+    }
+}
+
+Test(outputs, a_result_replaces_an_earlier_one)
 {
     expect(SETTING FAILING "echo old >old; @ test all --junit old; head -c 5 old", 0, "<?xml");
     expect("echo old >old; @ run all/failing.json --runs 1 --trace old; head -c 8 old", 0,
            "{\"seq\":");
-    /* Nothing can be written into a full device: the trace before it is complete. */
-    expect("@ run all/good.json --runs 1 --trace old >/dev/full; tail -c 200 old", 0, "run.end");
+    /* Standard output is full, or its reader has seen enough: the result is complete. */
+    expect("echo old >old; @ run all/good.json --runs 1 --trace old >/dev/full; tail -c 200 old", 0,
+           "run.end");
+    expect("echo old >old.md; @ campaign designs/d.json --years 9 --report old.md >/dev/full; "
+           "cat old.md",
+           0, "availability");
+    /* A campaign's JSON has a member "design", and is no scenario. */
+    expect("for i in 1 2; do @ campaign designs/d.json --years 9 --report c.json || exit; done", 0,
+           "Report: c.json");
+    expect("@ init design designs/d.json --force --nodes P,Q && cat designs/d.json", 0, "\"P\"");
 }
 
-Test(outputs, ctrl_c_leaves_no_old_result)
+Test(outputs, test_replaces_its_own_stale_files_when_it_cannot_run)
 {
-    expect("echo old >old.html; mkfifo pipe; @ run - --report old.html <pipe & run=$!; exec 3>pipe;"
-           "until grep -q 'State:.S' /proc/$run/status && readlink /proc/$run/exe | grep -q "
-           "clustersim; do sleep 0.1; done; sleep 0.3; kill -TERM $run; wait $run; echo $?; ls",
-           0, "130\npipe\n");
-}
-
-Test(outputs, inputs_are_never_removed)
-{
-    static const char *const commands[] = {
-        "@ test all --junit all/good.json",
-        "@ test all --junit all/good.json --typo",
-        "@ test all --tap designs/d.json --typo",
-        "@ run all/good.json --trace designs/d.json",
-        "@ run all/good.json --report=all/good.json --typo",
-        "@ campaign designs/d.json --part all/good.json --typo",
-        "@ run all/good.json --cover cover.json --report logo.png",
-        "@ run all/good.json --logo logo.png --report logo.png --typo",
+    static const char *const commands[][2] = {
+        {"@ test nowhere", "nowhere does not exist"},
+        {"@ test all --typo", "test has no option --typo"},
+        {"@ test all --only x", "matches none"},
     };
     for (size_t i = 0; i < CS_LEN(commands); i++) {
-        char command[4096];
-        (void)snprintf(command, sizeof command,
-                       SETTING "echo '{\"logo\":\"logo.png\"}' >cover.json; echo >logo.png; %s; "
-                               "ls all/good.json designs/d.json logo.png cover.json | wc -l",
-                       commands[i]);
-        expect(command, 0, "4\n");
+        char line[4096];
+        (void)snprintf(line, sizeof line,
+                       SETTING "@ test all --junit j.xml --tap t.tap >/dev/null || exit; "
+                               "%s --junit j.xml --tap=t.tap 2>/dev/null; grep -q 'errors=\"1\"' "
+                               "j.xml && grep -q '^not ok 1' t.tap && xmllint --noout j.xml && "
+                               "cat j.xml",
+                       commands[i][0]);
+        expect(line, 0, commands[i][1]);
     }
-}
-
-Test(outputs, a_link_leads_to_an_empty_file)
-{
-    expect("echo old >target; ln -s target old.html; @ run nowhere --report old.html; "
-           "wc -c <old.html; ls",
-           0, "0\nold.html\ntarget\n");
+    expect_unchanged("echo '<?xml version=\"1.0\"?><testsuites/>' >j.xml; echo 'TAP version 13' >t",
+                     "@ test nowhere --junit j.xml --tap t", 3, "are unchanged: j.xml, t\n");
 }

@@ -195,19 +195,18 @@ Test(pdf, whole_or_not_at_all)
     expect("mkdir o.pdf; @ report " TRACE " -o o.pdf", 3, "cannot write to o.pdf");
     expect("@ report " TRACE " -o no/o.pdf", 3, "cannot write to no/o.pdf");
     expect("rmdir o.pdf; echo old >o.pdf; LD_PRELOAD=" CS_INJECT_LIBRARY
-           " CS_INJECT=write:4+:ENOSPC @ report " TRACE " -o o.pdf; [ $? = 3 ] && ls | wc -l",
-           0, "0\n");
+           " CS_INJECT=write:4+:ENOSPC @ report " TRACE " -o o.pdf; [ $? = 3 ] && ls && cat o.pdf",
+           0, "o.pdf\nold\n");
     if (SANITIZED) {
         return;
     }
-    /* Memory that is refused: whole, or status 3 with one sentence and neither a half-written file
-     * nor an old one. */
+    /* Memory that is refused: whole, or status 3 with one sentence and the earlier file. */
     expect("for n in 40 60 80 100 130 160 200 240 300 2000; do echo old >o.pdf; "
            "(ulimit -v ${n}000; @ report " TRACE " -o o.pdf) 2>e; s=$?; "
            "{ [ $s = 0 ] && pdfinfo o.pdf >i && [ ! -s e ] && echo whole; } || "
-           "{ [ $s = 3 ] && [ ! -e o.pdf ] && [ $(grep -vc '^clustersim: removed' e) = 1 ] && echo "
-           "gone; } || "
+           "{ [ $s = 3 ] && grep -qx old o.pdf && [ $(grep -vc ' are unchanged: ' e) = 1 ] && "
+           "echo kept; } || "
            "echo \"bad: $n, status $s, $(head -c 300 e)\"; done | sort | uniq -c | tee c",
-           0, " gone\n");
+           0, " kept\n");
     expect("grep -c bad c; grep -c whole c; ls | tr '\\n' ' '", 0, "0\n1\nc e i o.pdf ");
 }

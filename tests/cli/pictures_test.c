@@ -54,7 +54,7 @@ Test(pictures, a_kept_script_draws_the_same_again)
            "x y || exit 1; done",
            0, "");
     expect("echo '{}' >f; @ report " TRACE " -o b.svg --keep f; ls b.svg 2>&1 | wc -l", 0,
-           "clustersim: cannot create b.svg: cannot create the folder f: file already exists\n");
+           "clustersim: cannot create the folder f: file already exists\n");
     expect("@ report " TRACE " -o b.svg --keep no/folder", 3, "cannot create the folder no/folder");
     expect("@ report " TRACE " -o b.svg --keep ''", 2, "--keep requires a folder name");
     expect("@ run " SCENARIO " --keep k", 2,

@@ -42,7 +42,6 @@ bool IN_PLACE_OF(cs_os_pace)(cs_os_step *step, void *argument);
 const char *IN_PLACE_OF(cs_file_read)(const char *path, size_t limit, struct cs_text *bytes);
 const char *IN_PLACE_OF(cs_file_read_regular)(const char *path, size_t limit,
                                               struct cs_text *bytes);
-bool IN_PLACE_OF(cs_file_below)(const char *path, struct cs_text *found);
 const char *IN_PLACE_OF(cs_file_nearest)(struct cs_arena *arena, const char *path);
 enum cs_os_type IN_PLACE_OF(cs_os_type)(const char *path);
 bool IN_PLACE_OF(cs_os_is_same)(const char *a, const char *b);
@@ -78,13 +77,6 @@ static const char *in_folder(const char *path)
 static bool is_input(const char *path)
 {
     return strcmp(path, "input.json") == 0 || strcmp(path, "golden/scenario.story") == 0;
-}
-
-bool IN_PLACE_OF(cs_file_below)(const char *path, struct cs_text *found)
-{
-    (void)path;
-    (void)found;
-    return false;
 }
 
 const char *IN_PLACE_OF(cs_file_nearest)(struct cs_arena *arena, const char *path)

@@ -29,9 +29,6 @@ static inline int cs_uv_done(uv_fs_t *request, int result)
 /* Writes all of it; 0, or libuv's number of the error. */
 int cs_uv_write(int file, const char *bytes, size_t length);
 
-/* With the lock held: removes the old results (cs_os_note_old). */
-void cs_guard_remove_old(void);
-
 /* Adds "cannot VERB PATH: " and the reason of libuv's error; false. */
 bool cs_uv_fail(struct cs_text *why, const char *verb, const char *path, int error);
 

@@ -24,11 +24,12 @@ enum { OF_GROUP = -1 };
 /* What the thread that waits for signals shares with the others. */
 static struct {
     uv_once_t once;
-    uv_mutex_t lock;       /* of the members up to the empty line; of nothing that blocks */
-    const char *temporary; /* the file that is being written and has not its name yet, or NULL */
-    int child;             /* the group of the program that was started; 0: none */
-    bool taken;            /* somebody else takes the first Ctrl-C … */
-    bool noted;            /* … and it has come */
+    uv_mutex_t lock;        /* of the members up to the empty line; of nothing that blocks */
+    const char *temporary;  /* the file that is being written and has not its name yet, or NULL */
+    const char *last_words; /* of cs_os_say_at_sudden_end */
+    int child;              /* the group of the program that was started; 0: none */
+    bool taken;             /* somebody else takes the first Ctrl-C … */
+    bool noted;             /* … and it has come */
 
     uv_loop_t loop; /* of the thread */
     uv_signal_t signals[3];
@@ -73,6 +74,20 @@ void cs_guard_temporary(const char *path)
     guard.temporary = path;
 }
 
+void cs_os_say_at_sudden_end(const char *sentence)
+{
+    cs_guard_lock();
+    guard.last_words = sentence;
+    cs_guard_unlock();
+}
+
+static void say_directly(const char *text)
+{
+    uv_buf_t buffer = uv_buf_init((char *)(uintptr_t)text, (unsigned)strlen(text));
+    uv_fs_t request;
+    (void)uv_fs_write(NULL, &request, CS_OS_STDERR, &buffer, 1, -1, NULL);
+}
+
 /* Ends the program at once, whatever the other threads do: nothing is freed that they may use. The
  * lock is never given back, so that nobody renames what was removed or writes another word. */
 CS_NORETURN static void end_program(int status, const char *sentence)
@@ -83,11 +98,13 @@ CS_NORETURN static void end_program(int status, const char *sentence)
         (void)uv_fs_unlink(NULL, &request, guard.temporary, NULL);
         uv_fs_req_cleanup(&request);
     }
-    cs_guard_remove_old();
     cs_guard_end_child();
-    uv_buf_t buffer = uv_buf_init((char *)(uintptr_t)sentence, (unsigned)strlen(sentence));
-    uv_fs_t request;
-    (void)uv_fs_write(NULL, &request, CS_OS_STDERR, &buffer, 1, -1, NULL);
+    say_directly(sentence);
+    if (guard.last_words != NULL) {
+        say_directly("clustersim: ");
+        say_directly(guard.last_words);
+        say_directly("\n");
+    }
     _Exit(status);
 }
 
@@ -369,6 +386,30 @@ bool cs_os_is_same(const char *a, const char *b)
         }
     }
     return found[0].st_dev == found[1].st_dev && found[0].st_ino == found[1].st_ino;
+}
+
+uint64_t cs_os_stamp(const char *path)
+{
+    uv_fs_t request;
+    uint64_t stamp = 0;
+    if (uv_fs_stat(NULL, &request, path, NULL) == 0 &&
+        (request.statbuf.st_mode & 0170000U) == 0100000U) {
+        const uv_stat_t *found = &request.statbuf;
+        const uint64_t parts[] = {found->st_dev,
+                                  found->st_ino,
+                                  found->st_size,
+                                  (uint64_t)found->st_mtim.tv_sec,
+                                  (uint64_t)found->st_mtim.tv_nsec,
+                                  (uint64_t)found->st_ctim.tv_sec,
+                                  (uint64_t)found->st_ctim.tv_nsec};
+        for (size_t i = 0; i < CS_LEN(parts); i++) { /* FNV-1a, a number at a time */
+            stamp = (stamp ^ parts[i]) * 0x100000001b3U;
+            stamp ^= stamp >> 32;
+        }
+        stamp += stamp == 0;
+    }
+    uv_fs_req_cleanup(&request);
+    return stamp;
 }
 
 static bool is_link(const char *path)

@@ -101,19 +101,9 @@ uint64_t cs_os_stamp(const char *path)
     return 0;
 }
 
-void cs_os_note_old(const char *path, uint64_t stamp)
+void cs_os_say_at_sudden_end(const char *sentence)
 {
-    (void)path;
-    (void)stamp;
-}
-
-void cs_os_remove_old(struct cs_text *names)
-{
-    (void)names;
-}
-
-void cs_os_forget_old(void)
-{
+    (void)sentence;
 }
 
 enum cs_os_type cs_os_type(const char *path)

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cli/cli.h"
+#include "cli/outputs.h"
 #include "cli/progress.h"
 #include "cli/system/os.h"
 #include "cli/system/pool.h"
@@ -231,7 +232,7 @@ static void keep_kind(struct session *session, struct cs_random_kind *kind)
     kind->actions_before = shrunk ? shrink.actions_before : 0;
     kind->actions_after = shrunk ? shrink.actions_after : 0;
     kind->permute = kind->first.permuted ? wanted.permute : 0;
-    if (!cs_os_replace(kind->kept, text.bytes, text.length, &why)) {
+    if (!cs_output_now(CS_OUTPUT_AUTHORED, kind->kept, text.bytes, text.length, &why)) {
         cs_say("%s", why.bytes);
         kind->kept = NULL;
         session->status = CS_EXIT_ENVIRONMENT;

@@ -12,7 +12,7 @@ bool cs_random_reports_open(struct cs_random_reports *reports, const struct cs_a
                                           .tap = cs_args_value(args, "tap"),
                                           .github = cs_args_has(args, "github")};
     reports->cases = CS_NEW_ARRAY(args->arena, struct cs_suite_case, CS_RANDOM_REPORTED + 1);
-    return cs_outputs_check(args, &reports->to_stdout);
+    return cs_test_outputs_check(args, &reports->to_stdout);
 }
 
 static const char *keep(struct cs_arena *arena, const char *text)

@@ -72,8 +72,9 @@ Test(parts, options_that_do_not_go_together)
            "--precision cannot be used with --shard");
     expect("@" USUAL " --shard 1/3 --part p --json", 2, "--json cannot be used with --part");
     expect("@ campaign - --part p <d.json", 2, "--part requires a scenario in a file");
-    expect("@" USUAL " --part d.json", 2, "--part would overwrite this file");
-    expect("@" USUAL " --checkpoint d.json", 2, "--checkpoint would overwrite this file");
+    expect("@" USUAL " --part d.json", 2, "--part d.json would overwrite an input file");
+    expect("@" USUAL " --checkpoint d.json", 2,
+           "--checkpoint d.json would overwrite an input file");
     expect("cmp d.json " CS_SOURCE_DIR "/scenarios/designs/two-node.json && echo kept", 0, "kept");
 }
 

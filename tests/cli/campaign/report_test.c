@@ -77,8 +77,8 @@ Test(sizing_report, a_picture_of_something_else_is_refused)
         expect(outcome, 2, "", ": unknown format; expected a file name ending in .html, .pdf");
         free(outcome);
     }
-    struct outcome *outcome = shell("@ run " CS_SOURCE_DIR
-                                    "/scenarios/node-restart.json --quiet --report x.nines.svg");
+    struct outcome *outcome = shell(
+        "@ run " CS_SOURCE_DIR "/scenarios/nodes/node-restart.json --quiet --report x.nines.svg");
     expect(outcome, 2, "",
            "--report \"x.nines.svg\": unknown format; expected a file name ending in");
     free(outcome);

@@ -90,7 +90,7 @@ Test(golden, with_the_initial_state_is_accepted_until_it_is_updated)
     (void)snprintf(command, sizeof command, "%s%s", f, line);                                      \
     expect(command, status, text)
 
-    EXPECT("mkdir all; cp -r " CS_SOURCE_DIR "/scenarios/designs all;"
+    EXPECT("mkdir all; cp -r " CS_SOURCE_DIR "/scenarios/designs .;"
            "cp " CS_SOURCE_DIR "/scenarios/quorum/quorum-2-no-witness-crash-no-vote.json all;"
            "@ test all --update; cp $f new; sed -n 2p new",
            0, "\n00:10:00.000000 action action/lossN2 [node/N2]: (PowerLoss)\n");

@@ -43,7 +43,7 @@ Test(suite_files, no_output_takes_the_place_of_an_input)
         {"test all --junit x --tap ./x", "cannot both write to"},
         {"test all --junit old --tap hard", "cannot both write to"},
         {"run all/good.json --trace all/good.json", "would overwrite an input file"},
-        {"run all/good.json --trace designs/d.json", "would overwrite an input file"},
+        {"run all/good.json --trace designs/d.json", "would overwrite a design"},
         {"run all/good.json --report md.md", "would overwrite an input file"},
     };
     expect(SETTING
