@@ -43,7 +43,7 @@ done
 
 # The commands that it prints can be repeated as they are.
 for start in ./clustersim "$PWD/clustersim"; do
-    "$start" run scenarios/nodes/node-restart.json --runs 1 | grep -qF "  $start run scenarios/node-restart.json" ||
+    "$start" run scenarios/nodes/node-restart.json --runs 1 | grep -qF "  $start run scenarios/nodes/node-restart.json" ||
         fail "started as $start, it prints another command"
 done
 PATH=$PWD:$PATH clustersim run scenarios/nodes/node-restart.json --runs 1 | grep -q '^  clustersim run' ||
