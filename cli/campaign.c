@@ -139,8 +139,7 @@ static const char *say_check(struct cs_arena *arena, const char *path,
     cs_text_puts(&command, "clustersim check");
     cs_add_path(&command, path);
     for (size_t i = 0; i < options->n_sets; i++) {
-        cs_text_puts(&command, " --set");
-        cs_add_word(&command, options->sets[i]);
+        cs_add_option(&command, "set", options->sets[i]);
     }
     return cs_text_keep(arena, &command);
 }
@@ -222,8 +221,7 @@ const char *cs_years_command(const struct cs_args *args, struct cs_arena *arena)
     }
     for (size_t i = 0; i < args->n_given; i++) {
         if (matters(args->given[i].option->name)) {
-            cs_text_printf(&command, " --%s", args->given[i].option->name);
-            cs_add_word(&command, args->given[i].value);
+            cs_add_option(&command, args->given[i].option->name, args->given[i].value);
         }
     }
     return cs_text_keep(arena, &command);

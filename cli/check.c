@@ -130,8 +130,7 @@ static const char *command_for(const struct cs_args *args, size_t operand, const
     for (size_t i = 0; i < args->n_given; i++) {
         const char *name = args->given[i].option->name;
         if (strcmp(name, "set") == 0 || strcmp(name, "only") == 0) {
-            cs_text_printf(&command, " --%s", name);
-            cs_add_word(&command, args->given[i].value);
+            cs_add_option(&command, name, args->given[i].value);
         }
     }
     cs_text_puts(&command, more);

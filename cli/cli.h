@@ -134,8 +134,8 @@ struct cs_load_options cs_load_options_of(const struct cs_args *args);
 /* Adds a line of what cs_run_options.changes says. */
 void cs_add_change(struct cs_text *lines, const char *option, const char *value);
 
-/* Adds a blank and a word of a command line, in quotes where a shell would not take it as one; what
- * would not be shown as it is, in $'…'. */
+/* Adds a blank and a word of a command line, in quotes where a shell would not take it as one: see
+ * cs_shell_word. For the value of an option, use cs_add_option. */
 void cs_add_word(struct cs_text *out, const char *word);
 
 /* The ids of the oracle's rules, and how many. */

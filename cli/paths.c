@@ -4,6 +4,7 @@
 
 #include "cli/cli.h"
 #include "cli/system/os.h"
+#include "reports/language/shell.h"
 #include "scenarios/reader/file.h"
 
 bool cs_ends_with(const char *text, const char *end)
@@ -110,58 +111,15 @@ const char *cs_path_name(struct cs_arena *arena, const char *file)
 
 /* ---- Words of a command line ---- */
 
-/* Whether the text is what will be shown: else it is written so that a copy of what is shown is
- * it. */
-static bool is_clean(const char *word)
-{
-    struct cs_text clean = {0};
-    cs_text_puts(&clean, "");
-    cs_paper_clean(&clean, word);
-    bool same = strcmp(clean.length == 0 ? "" : clean.bytes, word) == 0;
-    cs_text_free(&clean);
-    return same;
-}
-
-/* $'…', as bash, zsh, ksh and the POSIX of 2024 have it: every byte that may not be shown as a
- * number. */
-static void add_in_dollars(struct cs_text *out, const char *word)
-{
-    cs_text_puts(out, "$'");
-    for (; *word != '\0'; word++) {
-        unsigned char byte = (unsigned char)*word;
-        if (*word == '\'' || *word == '\\') {
-            cs_text_printf(out, "\\%c", *word);
-        } else if (byte < 0x20 || byte >= 0x7F || byte == '#') {
-            cs_text_printf(out, "\\%03o", byte);
-        } else {
-            cs_text_add(out, word, 1);
-        }
-    }
-    cs_text_puts(out, "'");
-}
-
 void cs_add_word(struct cs_text *out, const char *word)
 {
-    static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-                                "_-./:=,+@%";
     cs_text_puts(out, " ");
-    if (word[0] != '\0' && strspn(word, plain) == strlen(word)) {
-        cs_text_puts(out, word);
-        return;
-    }
-    if (!is_clean(word)) {
-        add_in_dollars(out, word);
-        return;
-    }
-    cs_text_puts(out, "'");
-    for (; *word != '\0'; word++) {
-        if (*word == '\'') {
-            cs_text_puts(out, "'\\''");
-        } else {
-            cs_text_add(out, word, 1);
-        }
-    }
-    cs_text_puts(out, "'");
+    cs_shell_word(out, word, CS_SHELL_HERE);
+}
+
+void cs_add_option(struct cs_text *out, const char *name, const char *value)
+{
+    cs_shell_option(out, name, value);
 }
 
 void cs_add_path(struct cs_text *out, const char *path)

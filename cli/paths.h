@@ -33,4 +33,9 @@ const char *cs_path_name(struct cs_arena *arena, const char *file);
 /* Adds a blank and the name of a file as a word of a command line that is no option. */
 void cs_add_path(struct cs_text *out, const char *path);
 
+/* Adds " --name value", quoted for a shell; `value` is NULL for an option without one. A change
+ * (--set, --with, --and) loses its inner quotes where it means the same without them, because
+ * PowerShell 5.1 removes them. */
+void cs_add_option(struct cs_text *out, const char *name, const char *value);
+
 #endif

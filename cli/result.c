@@ -106,10 +106,7 @@ const char *cs_command_with(const struct cs_args *args, struct cs_arena *arena, 
     }
     for (size_t i = 0; i < args->n_given; i++) {
         if (!chooses_how_much(args->given[i].option->name)) {
-            cs_text_printf(&command, " --%s", args->given[i].option->name);
-            if (args->given[i].value != NULL) {
-                cs_add_word(&command, args->given[i].value);
-            }
+            cs_add_option(&command, args->given[i].option->name, args->given[i].value);
         }
     }
     cs_text_printf(&command, " %s", more);
@@ -120,10 +117,14 @@ void cs_report_to(const struct cs_args *args, struct cs_paper *paper, const stru
                   const struct cs_judgement *judgement, const struct cs_report_options *options)
 {
     const struct cs_story *story = cs_story_new(trace->arena, trace);
+    struct cs_report_options whole = *options;
+    if (whole.replay == NULL) {
+        whole.replay = cs_report_replay_with(story, cs_add_option);
+    }
     if (cs_args_has(args, "json")) {
-        cs_report_json(paper->out, story, judgement, options);
+        cs_report_json(paper->out, story, judgement, &whole);
     } else {
-        cs_report_text(paper, story, judgement, options);
+        cs_report_text(paper, story, judgement, &whole);
     }
 }
 

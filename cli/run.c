@@ -189,10 +189,7 @@ static const char *replay_command(const struct cs_args *args, struct cs_arena *a
         const char *name = args->given[i].option->name;
         bool counts = strcmp(name, "replication") == 0 || strcmp(name, "runs") == 0;
         if (counts ? !beginning : changes_the_run(name)) {
-            cs_text_printf(&command, " --%s", name);
-            if (args->given[i].value != NULL) {
-                cs_add_word(&command, args->given[i].value);
-            }
+            cs_add_option(&command, name, args->given[i].value);
         }
     }
     return cs_text_keep(arena, &command);

@@ -375,6 +375,8 @@ static struct cs_advice advice_of(const struct cs_search *search, const struct c
         .title = cs_idea_text(search->arena, language, idea, idea->title),
         .drawback = cs_idea_text(search->arena, language, idea, idea->drawback),
         .option = cs_idea_options(search->arena, idea, "--set", "--set"),
+        .changes = idea->sets,
+        .n_changes = idea->n_sets,
         .fixes = candidate->fixes,
         .saved = candidate->saved};
     for (size_t i = 0; i < search->n_services; i++) {

@@ -6,6 +6,7 @@
 
 #include "cli/advice/advising.h"
 #include "cli/cli.h"
+#include "cli/paths.h"
 #include "reports/campaigns/numbers.h"
 
 /* ---- Reasons in the trace of a run ---- */
@@ -707,8 +708,8 @@ const char *cs_idea_options(struct cs_arena *arena, const struct cs_idea *idea, 
 {
     struct cs_text options = {0};
     for (size_t i = 0; i < idea->n_sets; i++) {
-        cs_text_printf(&options, "%s%s", i == 0 ? "" : " ", i == 0 ? first : next);
-        cs_add_word(&options, idea->sets[i]);
+        cs_add_option(&options, (i == 0 ? first : next) + strlen("--"), idea->sets[i]);
     }
-    return cs_text_keep(arena, &options);
+    const char *all = cs_text_keep(arena, &options);
+    return all + (all[0] == ' ');
 }

@@ -170,7 +170,7 @@ static size_t find_choice(struct cs_arena *arena, const struct choices *choices,
         if (is_short_for(arena, choices, i, name)) {
             last = i;
             count++;
-            cs_text_printf(all, "%s'%s'", all->length == 0 ? "" : ", ", choices->spellings[i]);
+            cs_text_printf(all, "%s\"%s\"", all->length == 0 ? "" : ", ", choices->spellings[i]);
         }
     }
     return count == 1 ? last : choices->count;
@@ -201,7 +201,7 @@ static bool add_action(const struct cs_args *args, const struct cs_design *desig
         } else {
             (void)cs_usage_error(args,
                                  "--fault \"%s\": the design has no such failure. "
-                                 "Did you mean '%s'?",
+                                 "Did you mean \"%s\"?",
                                  name, nearest);
         }
         return false;

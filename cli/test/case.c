@@ -411,8 +411,7 @@ static void add_run(const struct cs_running *run, struct cs_text *command)
         cs_text_printf(command, " --seed 0x%" PRIx64, run->result->seed);
     }
     for (size_t i = 0; i < planned->n_sets; i++) {
-        cs_text_puts(command, " --set");
-        cs_add_word(command, planned->sets[i]);
+        cs_add_option(command, "set", planned->sets[i]);
     }
 }
 

@@ -27,6 +27,8 @@ struct cs_advice {
     const char *drawback;  /* a sentence */
     const char *option;    /* makes the change when added to the command; quoted for a shell.
                               "": there is nothing to change */
+    const char *const *changes; /* of a run: the same as PATH=VALUE, without a shell's quotes */
+    size_t n_changes;
 };
 
 struct cs_advice_list {

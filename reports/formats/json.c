@@ -358,6 +358,11 @@ void cs_advice_json(struct cs_text *out, const struct cs_advice_list *advice)
         cs_json_integer(out, "targetsFixed", (int64_t)one->fixes);
         cs_json_text(out, "drawback", one->drawback);
         cs_json_text(out, "option", one->option);
+        cs_json_begin(out, "changes", "[");
+        for (size_t k = 0; k < one->n_changes; k++) {
+            cs_json_text(out, NULL, one->changes[k]);
+        }
+        cs_text_puts(out, "]");
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");

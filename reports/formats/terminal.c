@@ -4,30 +4,11 @@
 #include <string.h>
 
 #include "reports/document/first.h"
+#include "reports/language/shell.h"
 
-/* A word that a shell takes as one. */
-static void shell_word(const char *word, struct cs_text *out)
-{
-    static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-                                "_-./:=,+@%";
-    if (word[0] != '\0' && strspn(word, plain) == strlen(word)) {
-        cs_text_puts(out, word);
-        return;
-    }
-    cs_text_puts(out, "'");
-    for (const char *at = word; *at != '\0'; at++) {
-        if (*at == '\'') {
-            cs_text_puts(out, "'\\''");
-        } else {
-            cs_text_add(out, at, 1);
-        }
-    }
-    cs_text_puts(out, "'");
-}
-
-/* " --set 'Cluster.X=0'" for each line "set=Cluster.X=0"; false for a line that is no option of a
+/* " --set Cluster.X=0" for each line "set=Cluster.X=0"; false for a line that is no option of a
  * run: nobody knows then how to repeat it. */
-static bool add_changes(const char *lines, struct cs_text *out)
+static bool add_changes(const char *lines, cs_option_writer *write, struct cs_text *out)
 {
     static const char *const options[] = {"until",       "set",    "permute",
                                           "replication", "target", "fault"};
@@ -44,15 +25,11 @@ static bool add_changes(const char *lines, struct cs_text *out)
         if (!known && !alone) {
             return false;
         }
-        cs_text_puts(out, " --");
-        cs_text_add(out, lines, name);
-        if (!alone) {
-            struct cs_text value = {0};
-            cs_text_add(&value, lines + name + 1, length - name - 1);
-            cs_text_puts(out, " ");
-            shell_word(value.bytes, out);
-            cs_text_free(&value);
-        }
+        struct cs_text line = {0};
+        cs_text_add(&line, lines, length);
+        line.bytes[name] = '\0';
+        write(out, line.bytes, alone ? NULL : line.bytes + name + 1);
+        cs_text_free(&line);
         lines += length + (lines[length] == '\n');
     }
     return true;
@@ -60,17 +37,21 @@ static bool add_changes(const char *lines, struct cs_text *out)
 
 const char *cs_report_replay(const struct cs_story *story)
 {
+    return cs_report_replay_with(story, cs_shell_option);
+}
+
+const char *cs_report_replay_with(const struct cs_story *story, cs_option_writer *write)
+{
     if (story->begin->to == NULL) {
         return "";
     }
     struct cs_text command = {0};
     cs_text_puts(&command, "clustersim run ");
-    shell_word(story->begin->to, &command);
+    cs_shell_word(&command, story->begin->to, CS_SHELL_HERE);
     if (cs_story_is(story->begin->object, "seed")) {
-        cs_text_puts(&command, " --seed ");
-        shell_word(cs_story_name(story->begin->object), &command);
+        write(&command, "seed", cs_story_name(story->begin->object));
     }
-    if (!add_changes(story->begin->from, &command)) {
+    if (!add_changes(story->begin->from, write, &command)) {
         command.length = 0;
     }
     return cs_text_keep(story->arena, &command);

@@ -51,6 +51,10 @@ void cs_explain_screen(struct cs_paper *paper, const struct cs_story *story,
 /* The command that repeats the run, from the trace; the arena is the story's. */
 const char *cs_report_replay(const struct cs_story *story);
 
+/* The same, with options written by `write` in place of cs_shell_option. */
+typedef void cs_option_writer(struct cs_text *out, const char *name, const char *value);
+const char *cs_report_replay_with(const struct cs_story *story, cs_option_writer *write);
+
 /* One sentence, the same as in every report: whether everything held; and how much of it. */
 void cs_report_answer(const struct cs_story *story, const struct cs_outages *outages,
                       const struct cs_judgement *judgement, struct cs_text *out);

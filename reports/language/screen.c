@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "reports/language/shell.h"
+
 enum { INDENT = 2, COMMAND_LINES = 3 };
 
 size_t cs_screen_lines(const struct cs_text *text)
@@ -58,23 +60,6 @@ void cs_screen_text(struct cs_paper *paper, struct cs_arena *arena, unsigned ind
     cs_screen_row(paper, arena, indent, &cell, 1, lines);
 }
 
-size_t cs_command_word(const char *line)
-{
-    size_t at = 0;
-    while (line[at] != '\0' && line[at] != ' ') {
-        bool escapes = strncmp(line + at, "$'", 2) == 0;
-        at += escapes;
-        if (line[at] == '\'') {
-            for (at++; line[at] != '\0' && line[at] != '\''; at++) {
-                at += escapes && line[at] == '\\' && line[at + 1] != '\0';
-            }
-        }
-        at += line[at] == '\\' && line[at + 1] != '\0'; /* 'O'\''Neil' */
-        at += line[at] != '\0';
-    }
-    return at;
-}
-
 /* Writes the command with its line breaks; returns the number of lines. */
 static unsigned write_command(struct cs_text *out, const char *command, unsigned width)
 {
@@ -106,14 +91,33 @@ static unsigned write_command(struct cs_text *out, const char *command, unsigned
     return lines;
 }
 
-void cs_screen_command(struct cs_paper *paper, const char *command, const char *instead)
+/* cmd and PowerShell continue lines in different ways, so the terminal has to wrap the command.
+ * Returns the number of lines that it then takes. */
+static unsigned write_one_line(struct cs_text *out, const char *command, unsigned width)
+{
+    cs_text_printf(out, "%*s", INDENT, "");
+    cs_paper_clean(out, command);
+    cs_text_puts(out, "\n");
+    return (INDENT + cs_paper_columns(command) + width - 1) / width;
+}
+
+void cs_screen_as_typed(struct cs_text *out, const struct cs_paper *paper, const char *command)
 {
     static const char name[] = "clustersim";
     bool renamed = paper->program != NULL && strncmp(command, name, strlen(name)) == 0;
+    cs_paper_clean(out, renamed ? paper->program : "");
+    cs_paper_clean(out, command + (renamed ? strlen(name) : 0));
+}
+
+void cs_screen_command(struct cs_paper *paper, const char *command, const char *instead)
+{
     struct cs_text text = {0}, typed = {0};
-    cs_text_printf(&typed, "%s%s", renamed ? paper->program : "",
-                   command + (renamed ? strlen(name) : 0));
-    if (!paper->short_command && write_command(&text, typed.bytes, paper->width) <= COMMAND_LINES) {
+    cs_text_puts(&typed, "");
+    cs_screen_as_typed(&typed, paper, command);
+    unsigned lines = CS_SHELL_HERE == CS_SHELL_WINDOWS
+                         ? write_one_line(&text, typed.bytes, paper->width)
+                         : write_command(&text, typed.bytes, paper->width);
+    if (!paper->short_command && lines <= COMMAND_LINES) {
         cs_text_add(paper->out, text.bytes, text.length);
     } else {
         cs_paper_text(paper, INDENT, CS_INK_PLAIN, instead);

@@ -19,12 +19,12 @@ void cs_screen_text(struct cs_paper *paper, struct cs_arena *arena, unsigned ind
 void cs_screen_row(struct cs_paper *paper, struct cs_arena *arena, unsigned indent,
                    const struct cs_cell *cells, size_t count, unsigned lines);
 
-/* The length of the first word of a command line that is quoted for a shell, quotes included. */
-size_t cs_command_word(const char *line);
+/* Adds a command that begins with "clustersim" as the user begins it, such as "./clustersim". */
+void cs_screen_as_typed(struct cs_text *out, const struct cs_paper *paper, const char *command);
 
 /* A shell command, ready to be copied. One that is wider than the paper continues on the next line
- * after a backslash, as POSIX shells read it. Where it would take more than three lines, or has a
- * word that is wider than the paper, `instead` is printed: a sentence. */
+ * after a backslash, as POSIX shells read it; on Windows it is one line. Where it would take more
+ * than three lines, or can't be broken to fit, `instead` is printed: a sentence. */
 void cs_screen_command(struct cs_paper *paper, const char *command, const char *instead);
 
 /* Prints `argument` in as much detail as fits the screen: with the highest `room` of 1 to `most`

@@ -3,7 +3,7 @@
 #include <string.h>
 #include <strings.h>
 
-#include "reports/language/screen.h"
+#include "reports/language/shell.h"
 
 const char *cs_file_name(const char *path)
 {
@@ -28,7 +28,7 @@ static bool is_json_file(const char *name, size_t length)
 static void add_piece(const char *piece, size_t length, struct cs_text *out)
 {
     size_t name = length;
-    size_t end = length - (length > 0 && piece[length - 1] == '\'');
+    size_t end = length - (length > 0 && strchr("'\\", piece[length - 1]) != NULL);
     while (name > 0 && piece[name - 1] != '/') {
         name--;
     }
@@ -62,9 +62,9 @@ static void add_operand(const char *word, size_t length, struct cs_text *out)
     while (name > 0 && word[name - 1] != '/') {
         name--;
     }
-    size_t quotes = word[0] == '$' ? 2 : word[0] == '\'';
+    size_t quotes = word[0] == '$' ? 2 : word[0] == '\'' || word[0] == '"';
     if (name > 0 && quotes > 0 &&
-        strcspn(word + name, " $&'\\();<>|*?[]#~`\"") == length - name - 1) {
+        strcspn(word + name, " $&'\\();<>|*?[]#~`,{}^\"") == length - name - 1) {
         quotes = 0; /* for the folders alone */
         length--;
     }
@@ -87,6 +87,9 @@ const char *cs_command_without_folders(struct cs_arena *arena, const char *comma
         operands = operands && strncmp(command, "--", 2) != 0;
         if (operands) {
             add_operand(command, length, &out);
+        } else if (command[0] == '"' && length > 1) {
+            cs_text_puts(&out, "\"");
+            add_value(command + 1, length - 1, &out);
         } else {
             add_value(command, length, &out);
         }

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "reports/language/screen.h"
 #include "reports/story/explain.h"
 #include "reports/suite/fold.h"
 
@@ -195,7 +196,7 @@ void cs_suite_case_text(struct cs_paper *paper, const struct cs_suite_case *test
     if (test->n_problems > 0 && test->replay != NULL) {
         /* Not wrapped: it is to be copied. */
         cs_text_puts(paper->out, "  ");
-        cs_paper_clean(paper->out, test->replay);
+        cs_screen_as_typed(paper->out, paper, test->replay);
         cs_text_puts(paper->out, "\n");
     }
 }

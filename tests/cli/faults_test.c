@@ -165,7 +165,7 @@ Test(faults, have_recommendations_and_can_be_repeated)
     cr_assert_eq(sscanf(outcome->out, "%39s", digest), 1, "%s", outcome->err);
     cr_expect_not_null(strstr(outcome->out + strlen(digest), digest), "%s", outcome->out);
     cr_expect_not_null(strstr(outcome->out, "\n1\n"), "%s", outcome->out);
-    cr_expect_not_null(strstr(outcome->out, "--fault 'PowerLoss Cluster1'"), "%s", outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "--fault \"PowerLoss Cluster1\""), "%s", outcome->out);
     free(outcome);
 }
 
@@ -202,7 +202,7 @@ Test(faults, that_do_not_exist_are_refused_with_the_nearest_one)
     } cases[] = {
         {"@ run " DESIGN " --fault 'PullCable Cluster1'",
          "can be any of 'PullCable Cluster1 Public', "},
-        {"@ run " DESIGN " --fault 'PowerLos Cluster1'", "Did you mean 'PowerLoss Cluster1'?"},
+        {"@ run " DESIGN " --fault 'PowerLos Cluster1'", "Did you mean \"PowerLoss Cluster1\"?"},
         {"@ run " DESIGN " --fault 'Meteorite strikes'", "clustersim faults"},
         {"@ run " SCENARIO " --fault 'PowerLoss Cluster1'", "\"actions\""},
         {"@ run - --fault 'PowerLoss Cluster1' <" DESIGN, "requires the file of a design"},

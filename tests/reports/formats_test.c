@@ -59,7 +59,7 @@ Test(replay, has_the_changes_quoted_and_nothing_else)
         {"set=Cluster.X=0\nuntil=2h", "clustersim run scenarios/nodes/owner-power-loss.json --seed "
                                       "0x1 --set Cluster.X=0 --until 2h"},
         {"set=A=it's; rm -rf /", "clustersim run scenarios/nodes/owner-power-loss.json --seed 0x1 "
-                                 "--set 'A=it'\\''s; rm -rf /'"},
+                                 "--set \"A=it's; rm -rf /\""},
         {"set=A=1\n; rm -rf /", ""},
         {"trace=/etc/passwd", ""},
         {"set", ""},

@@ -1,6 +1,6 @@
 import type { Result } from '../program/result';
 import type { Scenario } from '../state/scenario';
-import { applyOption, withoutChange } from './changes';
+import { applyChanges, withoutChange } from './changes';
 
 interface Props {
     readonly result: Result;
@@ -39,19 +39,19 @@ export function Advice({ result, isComplete, scenario, change }: Props) {
                         </button>
                     </li>
                 ))}
-                {recommendations.map(({ title, effect, drawback, option }) => (
+                {recommendations.map(({ title, effect, drawback, changes }) => (
                     <li key={title}>
                         <div>
                             <b>{title}</b>
                             <span>{[effect, drawback].filter(Boolean).join('. ')}</span>
                         </div>
-                        {option && (
+                        {changes.length > 0 && (
                             <button
                                 type="button"
                                 class="button"
                                 aria-label={`Apply: ${title}`}
                                 onClick={() => {
-                                    change(applyOption(scenario, option));
+                                    change(applyChanges(scenario, changes));
                                 }}
                             >
                                 Apply

@@ -1,11 +1,10 @@
 /** Changes of settings, as `--set` takes them and as a scenario has them. */
 import type { Json, Scenario } from '../state/scenario';
 
-/** The options are quoted for a shell: --set 'PATH=VALUE' --set PATH=VALUE. */
-export function applyOption(scenario: Scenario, option: string): Scenario {
+/** Each change is PATH=VALUE. */
+export function applyChanges(scenario: Scenario, texts: readonly string[]): Scenario {
     const changes: Record<string, Json> = { ...scenario.changes };
-    for (const [, quoted, plain] of option.matchAll(/--set (?:'((?:[^']|'\\'')*)'|(\S+))/g)) {
-        const text = quoted?.replaceAll("'\\''", "'") ?? plain ?? '';
+    for (const text of texts) {
         const end = text.indexOf('=');
         changes[text.slice(0, end)] = valueOf(text.slice(end + 1));
     }

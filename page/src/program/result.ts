@@ -44,7 +44,8 @@ export interface Recommendation {
     readonly effect: string;
     readonly drawback: string | null;
     /** `--set PATH=VALUE …`, or empty if people must carry it out. */
-    readonly option: string;
+    /** PATH=VALUE, as `--set` takes them. */
+    readonly changes: readonly string[];
 }
 
 export interface Result {
