@@ -6,6 +6,7 @@
 #include "cli/system/os.h"
 #include "reports/language/shell.h"
 #include "scenarios/reader/file.h"
+#include "scenarios/reader/override.h"
 
 bool cs_ends_with(const char *text, const char *end)
 {
@@ -32,13 +33,14 @@ static bool go_up(struct cs_text *path, size_t root)
 const char *cs_path_plain(struct cs_arena *arena, const char *path)
 {
     struct cs_text out = {0};
-    cs_text_puts(&out, path[0] == '/' ? "/" : "");
-    size_t root = out.length;
-    for (const char *at = path; *at != '\0';) {
+    size_t root = cs_file_root(path);
+    bool is_top = root > 0 && path[root - 1] == '/'; /* "C:" is the current folder of a drive */
+    cs_text_add(&out, path, root);
+    for (const char *at = path + root; *at != '\0';) {
         size_t length = strcspn(at, "/");
         bool here = length == 0 || (length == 1 && at[0] == '.');
         bool up = length == 2 && strncmp(at, "..", 2) == 0;
-        if (!here && !(up && (go_up(&out, root) || root > 0))) {
+        if (!here && !(up && (go_up(&out, root) || is_top))) {
             cs_text_puts(&out, out.length > root ? "/" : "");
             cs_text_add(&out, at, length);
         }
@@ -59,7 +61,8 @@ const char *cs_path_settle(struct cs_arena *arena, const char *path)
 const char *cs_path_join(struct cs_arena *arena, const char *folder, const char *name)
 {
     bool alone = strcmp(folder, ".") == 0 || cs_file_is_absolute(name);
-    bool root = strcmp(folder, "/") == 0;
+    size_t length = strlen(folder);
+    bool root = length > 0 && cs_file_root(folder) == length && strchr("/:", folder[length - 1]);
     return cs_arena_printf(arena, "%s%s%s", alone ? "" : folder, alone || root ? "" : "/", name);
 }
 
@@ -92,9 +95,9 @@ const char *cs_path_from(struct cs_arena *arena, const char *folder, const char 
 const char *cs_path_folder(struct cs_arena *arena, const char *file)
 {
     const char *slash = strrchr(file, '/');
-    return slash == NULL   ? "."
-           : slash == file ? "/"
-                           : cs_arena_text(arena, file, (size_t)(slash - file));
+    size_t length = slash == NULL ? 0 : (size_t)(slash - file);
+    length = length < cs_file_root(file) ? cs_file_root(file) : length;
+    return length == 0 ? "." : cs_arena_text(arena, file, length);
 }
 
 const char *cs_path_base(const char *file)
@@ -117,9 +120,38 @@ void cs_add_word(struct cs_text *out, const char *word)
     cs_shell_word(out, word, CS_SHELL_HERE);
 }
 
+/* Reports drop the folders of a file in a list or object, and find that file by its quotes. */
+static bool has_file_inside(const char *change)
+{
+    const char *value = change + strcspn(change, "=");
+    return strpbrk(value, "[{") != NULL && strstr(value, ".json") != NULL;
+}
+
 void cs_add_option(struct cs_text *out, const char *name, const char *value)
 {
+    struct cs_text unquoted = {0};
+    bool is_change = strcmp(name, "set") == 0 || strcmp(name, "with") == 0 ||
+                     strcmp(name, "and") == 0;
+    if (is_change && strchr(value, '"') != NULL && !has_file_inside(value) &&
+        cs_override_unquoted(&unquoted, value)) {
+        value = unquoted.bytes;
+    }
     cs_shell_option(out, name, value);
+    cs_text_free(&unquoted);
+}
+
+void cs_add_replay_option(struct cs_text *out, const char *name, const char *value)
+{
+    struct cs_text unquoted = {0};
+    struct cs_text again = {0};
+    if (strcmp(name, "set") == 0 && !has_file_inside(value) &&
+        cs_override_unquoted(&unquoted, value) && unquoted.length > 0) {
+        cs_override_quoted(&again, unquoted.bytes);
+        value = strcmp(again.bytes, value) == 0 ? unquoted.bytes : value;
+    }
+    cs_shell_option(out, name, value);
+    cs_text_free(&again);
+    cs_text_free(&unquoted);
 }
 
 void cs_add_path(struct cs_text *out, const char *path)

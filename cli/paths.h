@@ -21,7 +21,7 @@ const char *cs_path_join(struct cs_arena *arena, const char *folder, const char 
  * or the folder is above the current one. */
 const char *cs_path_from(struct cs_arena *arena, const char *folder, const char *path);
 
-/* The folder of a file, without the slash; "." when it has none. */
+/* The folder of a file, with a slash at its end only if it is a root; "." when it has none. */
 const char *cs_path_folder(struct cs_arena *arena, const char *file);
 
 /* The name of a file without its folder; a part of `file`. */
@@ -37,5 +37,9 @@ void cs_add_path(struct cs_text *out, const char *path);
  * (--set, --with, --and) loses its inner quotes where it means the same without them, because
  * PowerShell 5.1 removes them. */
 void cs_add_option(struct cs_text *out, const char *name, const char *value);
+
+/* The same for a command that must give the same digest. A trace has the text of each change, so
+ * inner quotes are only left out if cs_add_change puts them back as they were. */
+void cs_add_replay_option(struct cs_text *out, const char *name, const char *value);
 
 #endif

@@ -119,7 +119,7 @@ void cs_report_to(const struct cs_args *args, struct cs_paper *paper, const stru
     const struct cs_story *story = cs_story_new(trace->arena, trace);
     struct cs_report_options whole = *options;
     if (whole.replay == NULL) {
-        whole.replay = cs_report_replay_with(story, cs_add_option);
+        whole.replay = cs_report_replay_with(story, cs_add_replay_option);
     }
     if (cs_args_has(args, "json")) {
         cs_report_json(paper->out, story, judgement, &whole);

@@ -21,6 +21,7 @@
 #include "reports/story/timeline.h"
 #include "scenarios/reader/design/targets.h"
 #include "scenarios/reader/load.h"
+#include "scenarios/reader/override.h"
 #include "scenarios/reader/scenario.h"
 
 static bool run_options(const struct cs_args *args, struct cs_run_options *options)
@@ -147,8 +148,13 @@ const char *const *cs_rule_ids(struct cs_arena *arena, size_t *count)
 
 void cs_add_change(struct cs_text *lines, const char *option, const char *value)
 {
-    cs_text_printf(lines, "%s%s%s%s", lines->length == 0 ? "" : "\n", option,
-                   value == NULL ? "" : "=", value == NULL ? "" : value);
+    cs_text_printf(lines, "%s%s%s", lines->length == 0 ? "" : "\n", option,
+                   value == NULL ? "" : "=");
+    if (strcmp(option, "set") == 0) { /* one digest, with or without inner quotes */
+        cs_override_quoted(lines, value);
+    } else {
+        cs_text_puts(lines, value == NULL ? "" : value);
+    }
 }
 
 static bool changes_the_run(const char *option)
@@ -189,7 +195,7 @@ static const char *replay_command(const struct cs_args *args, struct cs_arena *a
         const char *name = args->given[i].option->name;
         bool counts = strcmp(name, "replication") == 0 || strcmp(name, "runs") == 0;
         if (counts ? !beginning : changes_the_run(name)) {
-            cs_add_option(&command, name, args->given[i].value);
+            cs_add_replay_option(&command, name, args->given[i].value);
         }
     }
     return cs_text_keep(arena, &command);

@@ -193,7 +193,9 @@ static struct cs_advice advice_of(const struct trial *trial, const struct candid
         .fixes = candidate->fixes,
         .effect = cs_advice_effect(arena, language, CS_T_ADVICE_FROM_TO_YEAR, &effect),
         .drawback = cs_idea_text(arena, language, idea, idea->drawback),
-        .option = cs_idea_options(arena, idea, "--set", "--set")};
+        .option = cs_idea_options(arena, idea, "--set", "--set"),
+        .changes = idea->sets,
+        .n_changes = idea->n_sets};
     advice.drawback = cs_advice_with_cost(arena, language, trial->own->scenario->design, idea,
                                           CS_T_ADVICE_COST_YEAR, &advice);
     return advice;

@@ -20,14 +20,14 @@ struct cs_advice {
     const char *title; /* what to do: "Raise the failover limit of SQL Server from 1 to 3" */
     const char
         *service; /* "client/Log in": the service (without XProtect: the role) that gains most */
-    cs_time before, after; /* its total downtime in the run (campaign: a year), microseconds */
-    cs_time saved;         /* the same for all services or roles together */
-    size_t fixes;          /* so many missed targets are met */
-    const char *effect;    /* "Log in: 33 min 9 s -> 3 min 12 s" */
-    const char *drawback;  /* a sentence */
-    const char *option;    /* makes the change when added to the command; quoted for a shell.
-                              "": there is nothing to change */
-    const char *const *changes; /* of a run: the same as PATH=VALUE, without a shell's quotes */
+    cs_time before, after;      /* its total downtime in the run (campaign: a year), microseconds */
+    cs_time saved;              /* the same for all services or roles together */
+    size_t fixes;               /* so many missed targets are met */
+    const char *effect;         /* "Log in: 33 min 9 s -> 3 min 12 s" */
+    const char *drawback;       /* a sentence */
+    const char *option;         /* makes the change when added to the command; quoted for a shell.
+                                   "": there is nothing to change */
+    const char *const *changes; /* the same as PATH=VALUE, without a shell's quotes */
     size_t n_changes;
 };
 

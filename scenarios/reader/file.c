@@ -24,6 +24,22 @@ bool cs_file_is_absolute(const char *path)
     return cs_file_is_slash(path[0]) || (windows && path[0] != '\0' && path[1] == ':');
 }
 
+size_t cs_file_root(const char *path)
+{
+    if (windows && path[0] != '\0' && path[1] == ':') {
+        return path[2] == '/' ? 3 : 2;
+    }
+    if (!windows || strncmp(path, "//", 2) != 0) {
+        return path[0] == '/';
+    }
+    size_t length = 2;
+    for (int names = strncmp(path, "//?/UNC/", 8) == 0 ? 4 : 2; names > 0; names--) {
+        length += strcspn(path + length, "/");
+        length += path[length] == '/';
+    }
+    return length;
+}
+
 const char *cs_file_typed(struct cs_arena *arena, const char *path)
 {
     if (!windows || strchr(path, '\\') == NULL) {

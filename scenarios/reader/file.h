@@ -39,6 +39,11 @@ bool cs_file_is_slash(char character);
 /* Whether the path does not count from any folder. */
 bool cs_file_is_absolute(const char *path);
 
+/* How many bytes at the start of a path with '/' between folders name its root, with the slash:
+ * "/", and on Windows also "C:/", "//server/share/", "//?/C:/" and "//?/UNC/server/share/". 0:
+ * none. */
+size_t cs_file_root(const char *path);
+
 /* A path as a user has typed it, with '/' between folders: the only one that the program looks for.
  * The arena's, or `path` itself. */
 const char *cs_file_typed(struct cs_arena *arena, const char *path);

@@ -98,6 +98,32 @@ bool cs_override_unquoted(struct cs_text *out, const char *change)
     return is_same;
 }
 
+void cs_override_quoted(struct cs_text *out, const char *change)
+{
+    const char *end = end_of_path(change);
+    if (*end == '\0' || (end[1] != '[' && end[1] != '{') || !is_utf8(change)) {
+        cs_text_puts(out, change);
+        return;
+    }
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_json *json = cs_json_new(arena);
+    const char *path = cs_arena_text(arena, change, (size_t)(end - change));
+    const cJSON *value = cs_unquoted_read(json, arena, (struct cs_place){"", 1, 1}, path, end + 1);
+    struct cs_text bare = {0};
+    cs_unquoted_write(&bare, value);
+    bool has_lost_quotes = !cJSON_IsString(value) && strcmp(cs_text_keep(arena, &bare), end + 1) == 0;
+    char *printed = has_lost_quotes ? cJSON_PrintUnformatted(value) : NULL;
+    if (printed != NULL && strchr(printed, '"') != NULL) {
+        cs_text_printf(out, "%s=%s", path, printed);
+    } else {
+        cs_text_puts(out, change);
+    }
+    cJSON_free(printed);
+    cs_text_free(&bare);
+    cs_json_free(json);
+    cs_arena_free(arena);
+}
+
 bool cs_override_is_scenarios(const struct cs_override *override)
 {
     size_t length = strcspn(override->path, ".[=");

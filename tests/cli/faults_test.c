@@ -157,7 +157,7 @@ Test(faults, have_recommendations_and_can_be_repeated)
 {
     struct outcome *outcome = shell(
         "cp " DESIGN " plan.json; @ run plan.json --fault 'PowerLoss Cluster1' --json >a && "
-        "sh -c \"$(sed 's/.*\"replay\":\"\\([^\"]*\\)\".*/\\1/; s|^clustersim|@|' a) --json\" >b; "
+        "sh -c \"$(jq -r .replay a | sed 's|^clustersim|@|') --json\" >b; "
         "grep -o 'digestBytes\":\"[^\"]*' a; grep -o 'digestBytes\":\"[^\"]*' b; "
         "grep -c SameSubnetThreshold a; @ run plan.json --fault 'PowerLoss Cluster1' --runs 1 "
         "--trace t >/dev/null; @ judge t --details | grep 'clustersim run'");
@@ -201,7 +201,7 @@ Test(faults, that_do_not_exist_are_refused_with_the_nearest_one)
         const char *command, *message;
     } cases[] = {
         {"@ run " DESIGN " --fault 'PullCable Cluster1'",
-         "can be any of 'PullCable Cluster1 Public', "},
+         "can be any of \"PullCable Cluster1 Public\", "},
         {"@ run " DESIGN " --fault 'PowerLos Cluster1'", "Did you mean \"PowerLoss Cluster1\"?"},
         {"@ run " DESIGN " --fault 'Meteorite strikes'", "clustersim faults"},
         {"@ run " SCENARIO " --fault 'PowerLoss Cluster1'", "\"actions\""},

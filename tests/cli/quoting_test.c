@@ -82,3 +82,26 @@ Test(quoting, reports_drop_folders_between_double_quotes)
         "clustersim run c.json \"b c.json\" --set \"design=c d.json\"");
     cs_arena_free(arena);
 }
+
+Test(quoting, a_change_has_no_inner_quotes_also_in_the_command_of_a_trace)
+{
+    struct outcome *outcome = shell(
+        "@ run " CS_SOURCE_DIR "/scenarios/designs/xprotect.json --fault FailStorage --json "
+        "--runs 1 --set 'Storage.Controllers=[\"A\",\"B\"]' --trace t --report a.md >a; "
+        "@ judge t --json >b; @ report t -o b.md; grep -lF 'Controllers=[A,B]' a b a.md b.md");
+    cr_expect_str_eq(outcome->out, "a\nb\na.md\nb.md\n", "%s%s", outcome->out, outcome->err);
+    free(outcome);
+}
+
+Test(quoting, the_command_that_repeats_a_run_gives_its_digest)
+{
+    struct outcome *outcome = shell(
+        "for change in 'Storage.Controllers=[\"A\",\"B\"]' 'Storage.Controllers=[\"A\", \"B\"]' "
+        "'Storage.Controllers=[A, B]' 'Storage.Controllers=[A,B]' 'until=\"2h\"' 'title=[a]'; do "
+        "@ run " CS_SOURCE_DIR "/scenarios/designs/xprotect.json --fault FailStorage --runs 1 "
+        "--set \"$change\" --json >a; sh -c \"$(jq -r .replay a | sed 's|^clustersim|@|') --json\" "
+        "| cmp -s - a && test -s a && echo same; done");
+    cr_expect_str_eq(outcome->out, "same\nsame\nsame\nsame\nsame\nsame\n", "%s%s", outcome->out,
+                     outcome->err);
+    free(outcome);
+}

@@ -27,7 +27,7 @@ Test(suites, name_a_case_for_each_scenario_variant_and_seed)
            "same");
     expect("@ test ci --json --only 'good?2016,two??7' | jq -r '.replay // empty'", 0,
            "clustersim run all/good.json --seed 0x7 --set 'Cluster.WindowsServer=\"2016\"' "
-           "--set 'until=\"2h\"'\n");
+           "--set until=2h\n");
     /* Variants and seeds are other runs; and the command that is printed is this one. */
     expect("[ $(@ test ci --json | jq -r '.digestBytes // empty' | sort -u | wc -l) = 16 ] && echo "
            "all",
