@@ -72,6 +72,10 @@ static void end_case(struct cs_text *out, enum cs_verdict verdict, const char *s
     cs_markup_attribute(out, "type", cs_verdict_text(verdict));
     cs_markup_attribute(out, "message", sentence == NULL ? "" : sentence);
     cs_text_puts(out, ">");
+    if (sentence != NULL) { /* GitLab shows only the text, not the message */
+        cs_markup(out, sentence);
+        cs_text_puts(out, "\n");
+    }
     cs_markup(out, replay);
     cs_text_puts(out, "</failure>\n    </testcase>\n");
 }

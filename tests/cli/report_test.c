@@ -192,3 +192,15 @@ Test(report, a_comparison_says_why_and_compares_what_all_have)
            "grep -c 'not present' y.md",
            1, "1\n1\n0\n", "");
 }
+
+/* GitLab shows the text of a failure, and not its message. */
+Test(report, the_text_of_a_junit_failure_has_the_reason_and_the_command)
+{
+    struct outcome *outcome = shell(
+        "@ run " CS_SOURCE_DIR "/scenarios/nodes/node-restart.json --runs 1 --report r.xml "
+        "--set 'expect=[{node:Cluster2,is:Down,within:1s,after:restart1}]' >o; "
+        "xmllint --xpath 'count(//failure[starts-with(., attribute::message)]"
+        "[contains(., \"clustersim run\")]) > 0' r.xml");
+    cr_expect_str_eq(outcome->out, "true\n", "%s%s", outcome->out, outcome->err);
+    free(outcome);
+}
