@@ -42,3 +42,15 @@ Test(cpus, threads_follow_the_limit_of_the_container)
         cr_assert_eq(system(command), 0);
     }
 }
+
+/* Stands in for a version of libuv that counts wrongly in containers. */
+unsigned uv_available_parallelism(void);
+unsigned uv_available_parallelism(void)
+{
+    return 0;
+}
+
+Test(cpus, do_not_depend_on_how_libuv_counts)
+{
+    cr_expect_geq(cs_cpus(), 1);
+}

@@ -1,6 +1,11 @@
-/* cli/system/uv/cpus.c: see cpus.h. Older versions of libuv only know of the affinity. */
+/* cli/system/uv/cpus.c: see cpus.h. Older versions of libuv only know of the affinity, and some
+ * newer ones count too few processors in a container. */
+#define _GNU_SOURCE /* for sched_getaffinity */
 #include "cli/system/uv/cpus.h"
 
+#ifdef __linux__
+#include <sched.h>
+#endif
 #include <stdlib.h>
 #include <string.h>
 #include <uv.h>
@@ -91,13 +96,25 @@ unsigned cs_cpus_of_groups(const char *list, const char *root, unsigned most)
     return most;
 }
 
+/* The processors that the program may run on, whatever share of their time it gets. */
+static unsigned allowed(void)
+{
+#ifdef __linux__
+    cpu_set_t set;
+    if (sched_getaffinity(0, sizeof set, &set) == 0) {
+        return (unsigned)CPU_COUNT(&set);
+    }
+#endif
+    return uv_available_parallelism();
+}
+
 unsigned cs_cpus(void)
 {
     static unsigned known;
     if (known == 0) {
         struct cs_text list = {0};
         read_file("/proc/self/cgroup", &list);
-        known = cs_cpus_of_groups(list.bytes, "/sys/fs/cgroup", uv_available_parallelism());
+        known = cs_cpus_of_groups(list.bytes, "/sys/fs/cgroup", allowed());
         cs_text_free(&list);
     }
     return known;
