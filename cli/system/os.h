@@ -119,6 +119,7 @@ typedef cs_time cs_os_step(void *argument);
 CS_MUST_USE bool cs_os_pace(cs_os_step *step, void *argument);
 
 /* Starts a program, found as a shell would find argv[0] but without one; `argv` ends with NULL.
+ * As in a shell, one word NAME=VALUE before the program sets a variable for it alone.
  * `input` goes to its standard input, what it prints is added to `output`; both may be of any size.
  * False when it cannot be started, fails, is ended by a signal or is not done in `limit`: the
  * sentence ends with the last line of its standard error, if there is one. It does not outlive us:

@@ -363,7 +363,18 @@ static void put_pdf(struct cs_text *out, const struct cs_text *drawn)
 
 enum { MAJOR = 5, MINOR = 4 };
 
-#define PACKAGE "pictures need gnuplot 5.4 or later (Debian's package gnuplot-nox)"
+/* gnuplot reads its standard input with a call of the system for each letter: a picture of many
+ * bars takes ten times as long as from a file. So it opens its input as a file where that has a
+ * name. */
+#ifdef _WIN32
+#define PACKAGE                                                                                    \
+    "pictures need gnuplot 5.4 or later: install it from www.gnuplot.info and add its folder bin " \
+    "to the PATH"
+#define READ_INPUT NULL
+#else
+#define PACKAGE    "pictures need gnuplot 5.4 or later (Debian's package gnuplot-nox)"
+#define READ_INPUT "/dev/stdin", NULL
+#endif
 
 static bool is_new_enough(const struct cs_text *version)
 {
@@ -437,19 +448,33 @@ static bool keep(const struct cs_text *script, const struct cs_text *terminal,
     return kept;
 }
 
-/* What gnuplot is given itself it reads letter by letter, a call of the system for each: a picture
- * of many bars would take ten times as long as it does through `cat`. */
+/* gnuplot for Windows ends the lines of a text with CR LF. */
+static void remove_returns(struct cs_text *text)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < text->length; i++) {
+        text->bytes[kept] = text->bytes[i];
+        kept += text->bytes[i] != '\r';
+    }
+    text->length = kept;
+    cs_text_puts(text, "");
+}
+
 static bool draw(const struct cs_text *script, const struct cs_text *terminal,
                  enum cs_picture_type type, const struct cs_report_tools *tools,
                  struct cs_text *drawn, struct cs_text *why)
 {
-    static const char *const argv[] = {"gnuplot", "--default-settings", "-e", "load \"< cat\"",
-                                       NULL};
+    /* Without this variable, Cairo 1.18 compresses the date, and put_pdf can't find it. */
+    static const char *const argv[] = {"CAIRO_DEBUG_PDF=1", "gnuplot", "--default-settings",
+                                       READ_INPUT};
     struct cs_text whole = {0};
     cs_text_add(&whole, terminal->bytes, terminal->length);
     cs_text_add(&whole, script->bytes, script->length);
-    bool good = tools->start(argv, &whole, drawn, why);
+    bool good = tools->start(type == CS_PICTURE_PDF ? argv : argv + 1, &whole, drawn, why);
     cs_text_free(&whole);
+    if (type == CS_PICTURE_SVG) {
+        remove_returns(drawn);
+    }
     if (good && !is_whole(type, drawn)) {
         cs_text_puts(why, "gnuplot did not complete the picture");
         return false;

@@ -110,6 +110,21 @@ Test(pictures, without_gnuplot_all_else_is_made)
     expect("PATH=/nowhere @ run " SCENARIO " --quiet --report a.svg", 3, "cannot start gnuplot");
 }
 
+Test(pictures, need_no_other_program_than_gnuplot)
+{
+    expect("mkdir bin; ln -s $(command -v gnuplot) bin/; PATH=$PWD/bin @ report " TRACE
+           " -o a.svg -o a.png -o a.timeline.pdf >o; echo $?; grep -c CreationDate a.timeline.pdf",
+           1, "0\n0\n");
+}
+
+/* Cairo 1.18 compresses the date unless it is told not to. */
+Test(pictures, gnuplot_leaves_the_date_of_a_pdf_where_it_can_be_removed)
+{
+    expect(FAKE(SAYS "echo $CAIRO_DEBUG_PDF $KEPT >&2; exit 1") "KEPT=kept @ report " TRACE
+                                                                " -o a.timeline.pdf",
+           3, "exit status 1: 1 kept\n");
+}
+
 Test(pictures, a_gnuplot_that_fails_is_one_sentence_and_no_file)
 {
     static const struct {

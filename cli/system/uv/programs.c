@@ -173,25 +173,77 @@ static bool judge_end(const struct start *start, const char *name, cs_time limit
     return false;
 }
 
-/* A group of its own, so that a Ctrl-C on the terminal does not end it before us: we end it. */
-static int spawn(struct start *start, uv_loop_t *loop, const char *const *argv)
+/* Our environment after `setting`, NAME=VALUE; it ends with NULL. */
+static char **environment_with(struct cs_arena *arena, const char *setting)
 {
-    enum { ENDS = CS_OS_STDERR + 1 };
+    uv_env_item_t *items = NULL;
+    int count = 0;
+    if (uv_os_environ(&items, &count) != 0) {
+        return NULL;
+    }
+    const char **all = CS_NEW_ARRAY(arena, const char *, (size_t)count + 2);
+    all[0] = setting;
+    for (int i = 0; i < count; i++) {
+        all[i + 1] = cs_arena_printf(arena, "%s=%s", items[i].name, items[i].value);
+    }
+    all[count + 1] = NULL;
+    uv_os_free_environ(items, count);
+    return (char **)(uintptr_t)all;
+}
+
+/* libuv would make the standard input a socket, which a program can't open as /dev/stdin. */
+static int open_input(struct start *start, uv_stdio_container_t *end)
+{
+#ifdef _WIN32
+    end->flags = UV_CREATE_PIPE | UV_READABLE_PIPE;
+    end->data.stream = (uv_stream_t *)&start->pipes[0];
+    return 0;
+#else
+    uv_file files[2];
+    int result = uv_pipe(files, 0, UV_NONBLOCK_PIPE);
+    if (result == 0) {
+        end->flags = UV_INHERIT_FD;
+        end->data.fd = files[0];
+        result = uv_pipe_open(&start->pipes[0], files[1]);
+    }
+    return result;
+#endif
+}
+
+/* A group of its own, so that a Ctrl-C on the terminal does not end it before us: we end it. */
+static int spawn(struct start *start, uv_loop_t *loop, const char *const *argv, const char *setting)
+{
+    enum { ENDS = CS_OS_STDERR + 1, ENVIRONMENT_MOST = 1 << 26 };
     uv_stdio_container_t ends[ENDS];
-    for (int i = 0; i < ENDS; i++) {
-        ends[i].flags = UV_CREATE_PIPE | (i == 0 ? UV_READABLE_PIPE : UV_WRITABLE_PIPE);
+    int result = open_input(start, &ends[0]);
+    if (result != 0) {
+        return result;
+    }
+    for (int i = CS_OS_STDOUT; i < ENDS; i++) {
+        ends[i].flags = UV_CREATE_PIPE | UV_WRITABLE_PIPE;
         ends[i].data.stream = (uv_stream_t *)&start->pipes[i];
     }
+    struct cs_arena *arena = cs_arena_new(ENVIRONMENT_MOST);
+    char **environment = setting == NULL ? NULL : environment_with(arena, setting);
     const uv_process_options_t options = {.exit_cb = on_exit_of_child,
                                           .file = argv[0],
                                           .args = (char **)(uintptr_t)argv,
+                                          .env = environment,
                                           .flags = START_FLAGS,
                                           .stdio_count = ENDS,
                                           .stdio = ends};
     cs_guard_lock();
-    int result = uv_spawn(loop, &start->process, &options);
+    result = uv_spawn(loop, &start->process, &options);
     cs_guard_child(result == 0 ? start->process.pid : 0);
     cs_guard_unlock();
+    if (result != 0) {
+        close_once((uv_handle_t *)&start->process);
+    }
+    if (ends[0].flags == UV_INHERIT_FD) {
+        uv_fs_t request;
+        (void)cs_uv_done(&request, uv_fs_close(NULL, &request, ends[0].data.fd, NULL));
+    }
+    cs_arena_free(arena);
     return result;
 }
 
@@ -199,6 +251,7 @@ bool cs_os_start_within(cs_time limit, const char *const *argv, const struct cs_
                         struct cs_text *output, struct cs_text *why)
 {
     static struct start start; /* too large for a stack; one program at a time */
+    const char *setting = strchr(argv[0], '=') != NULL && argv[1] != NULL ? *argv++ : NULL;
     uv_loop_t loop;
     int result = uv_loop_init(&loop);
     if (result != 0) {
@@ -212,13 +265,12 @@ bool cs_os_start_within(cs_time limit, const char *const *argv, const struct cs_
         (void)uv_pipe_init(&loop, &start.pipes[i], 0);
         start.pipes[i].data = &start;
     }
-    result = spawn(&start, &loop, argv);
+    result = spawn(&start, &loop, argv, setting);
     if (result == 0) {
         attend(&start, input, limit);
     } else {
-        close_once((uv_handle_t *)&start.process);
         stop_start(&start);
-        end_if_done(&start);
+        close_once((uv_handle_t *)&start.limit);
     }
     (void)uv_run(&loop, UV_RUN_DEFAULT);
     cs_guard_lock();
