@@ -1,5 +1,5 @@
 // Builds the page as one file without requests: scripts, styles and the program are part of it.
-// CLUSTERSIM_PROGRAM is the folder of clustersim.js and clustersim.wasm.
+// CLUSTERSIM_PROGRAM is the folder of clustersim.js, clustersim.wasm and notices.txt.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -31,6 +31,21 @@ function wasm() {
                 children: gzipSync(readFileSync(join(folder, 'clustersim.wasm')), {
                     level: 9,
                 }).toString('base64'),
+                injectTo: 'body',
+            },
+        ],
+    };
+}
+
+// The licence notices of the libraries in the page, from tools/notices.
+function notices() {
+    return {
+        name: 'notices',
+        transformIndexHtml: () => [
+            {
+                tag: 'script',
+                attrs: { type: 'text/plain', id: 'notices' },
+                children: readFileSync(join(folder, 'notices.txt'), 'utf8'),
                 injectTo: 'body',
             },
         ],
@@ -74,7 +89,7 @@ function singleFile() {
 }
 
 export default defineConfig({
-    plugins: [program(), wasm(), singleFile()],
+    plugins: [program(), notices(), wasm(), singleFile()],
     worker: { format: 'iife', plugins: () => [program()] },
     esbuild: { jsx: 'automatic', jsxImportSource: 'preact' },
     build: {

@@ -11,6 +11,10 @@ interface Job {
     readonly reject: (reason: Error) => void;
 }
 
+function stopped(reason: string): string {
+    return `The simulator stopped (${reason}). Close other tabs to free memory, then try again.`;
+}
+
 export class Lane {
     #worker: Worker;
     #job: Job | undefined;
@@ -45,6 +49,8 @@ export class Lane {
         worker.addEventListener('message', ({ data }: MessageEvent<FromWorker>) => {
             if ('progress' in data) {
                 this.#job?.onProgress(data.progress);
+            } else if ('failure' in data) {
+                this.#take()?.reject(new Error(stopped(data.failure)));
             } else {
                 this.#take()?.resolve(data.output);
             }
@@ -52,9 +58,12 @@ export class Lane {
         worker.addEventListener('error', (event) => {
             this.#take()?.reject(new Error(event.message));
         });
-        void this.module.then((module) => {
-            worker.postMessage({ module });
-        });
+        this.module.then(
+            (module) => {
+                worker.postMessage({ module });
+            },
+            () => undefined, // `run` reports it
+        );
         return worker;
     }
 

@@ -22,4 +22,7 @@ export interface Progress {
 }
 
 export type ToWorker = { readonly module: WebAssembly.Module } | Command;
-export type FromWorker = { readonly progress: Progress } | { readonly output: Output };
+export type FromWorker =
+    | { readonly progress: Progress }
+    | { readonly output: Output }
+    | { readonly failure: string };

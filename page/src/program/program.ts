@@ -13,6 +13,10 @@ export class Program {
     readonly #module = unpack();
     readonly #lanes = new Map<string, Lane>();
 
+    constructor() {
+        this.#module.catch(() => undefined); // each command reports it
+    }
+
     /**
      * Runs `clustersim ARGS` in a folder that has only `files`. Rejects with `Cancelled` if a newer
      * command of the same kind starts first, or after `cancel`.

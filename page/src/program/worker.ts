@@ -51,8 +51,13 @@ addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
     if ('module' in data) {
         compiled = data.module;
     } else if (compiled) {
-        void run(compiled, data).then((output) => {
-            send({ output });
-        });
+        run(compiled, data).then(
+            (output) => {
+                send({ output });
+            },
+            (error: unknown) => {
+                send({ failure: error instanceof Error ? error.message : String(error) });
+            },
+        );
     }
 });

@@ -53,6 +53,11 @@ export function ShareDialog({ program, scenario, error, onOpen, onSave, onClose 
     );
 }
 
+/** Also rejects where there is no `navigator.clipboard`, as on a page that came over plain http. */
+async function toClipboard(value: string): Promise<void> {
+    await navigator.clipboard.writeText(value);
+}
+
 function Texts({ shared: { text, link } }: { readonly shared: Shared }) {
     const field = useRef<HTMLTextAreaElement>(null);
     const first = useRef<HTMLButtonElement>(null);
@@ -60,22 +65,37 @@ function Texts({ shared: { text, link } }: { readonly shared: Shared }) {
         first.current?.focus();
     }, []);
     const [note, setNote] = useState('');
+    const [refused, setRefused] = useState<{ value: string }>();
+    useLayoutEffect(() => {
+        if (refused) {
+            field.current?.select();
+        }
+    }, [refused]);
+    const shown = refused?.value ?? text;
     const copy = (what: string, value: string) => {
-        navigator.clipboard.writeText(value).then(
+        toClipboard(value).then(
             () => {
+                setRefused(undefined);
                 setNote(`${what} copied.`);
             },
             () => {
-                field.current?.select();
-                setNote('The browser refused. Copy the selected text yourself.');
+                setRefused({ value });
+                setNote(`The browser refused. Copy the selected ${what.toLowerCase()} yourself.`);
             },
         );
     };
     const isOnline = location.protocol !== 'file:' && link.length <= LONGEST;
     return (
         <>
-            <textarea ref={field} class="shared" readOnly rows={6} value={text} aria-label="Text" />
-            <p>{text.length} characters. They contain the whole scenario.</p>
+            <textarea
+                ref={field}
+                class="shared"
+                readOnly
+                rows={6}
+                value={shown}
+                aria-label="Text"
+            />
+            <p>{shown.length} characters. They contain the whole scenario.</p>
             <p class="buttons">
                 <button
                     ref={first}
