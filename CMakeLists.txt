@@ -107,6 +107,11 @@ if(CS_FUZZ)
   add_compile_options(-fsanitize=fuzzer-no-link)
 endif()
 
+# The folder of the sources may have any name, such as "c++" or "[old]": here it is as a regular
+# expression and as a pattern that match only itself.
+string(REGEX REPLACE "[][+.*?()^$|]" "\\\\\\0" ROOT_REGEX "${PROJECT_SOURCE_DIR}")
+string(REGEX REPLACE "[[*?]" "[\\0]" ROOT_GLOB "${PROJECT_SOURCE_DIR}")
+
 function(cs_lib_of layer variable)
   string(REPLACE "/" "_" name "cs_${layer}")
   set(${variable} ${name} PARENT_SCOPE)
@@ -116,7 +121,7 @@ endfunction()
 function(cs_without_layers_inside folder variable)
   foreach(layer IN LISTS LAYERS)
     if(layer MATCHES "^${folder}/")
-      list(FILTER ${variable} EXCLUDE REGEX "^${PROJECT_SOURCE_DIR}/${layer}/")
+      list(FILTER ${variable} EXCLUDE REGEX "^${ROOT_REGEX}/${layer}/")
     endif()
   endforeach()
   set(${variable} "${${variable}}" PARENT_SCOPE)
@@ -124,7 +129,8 @@ endfunction()
 
 # Adds the check of `folder`'s include lines; `target` is built only when it passes.
 function(cs_check_layer folder target)
-  file(GLOB_RECURSE files CONFIGURE_DEPENDS ${folder}/*.c ${folder}/*.h ${folder}/*.def)
+  file(GLOB_RECURSE files CONFIGURE_DEPENDS
+       "${ROOT_GLOB}/${folder}/*.c" "${ROOT_GLOB}/${folder}/*.h" "${ROOT_GLOB}/${folder}/*.def")
   cs_without_layers_inside(${folder} files)
   set(stamp ${CMAKE_CURRENT_BINARY_DIR}/${target}.layer)
   add_custom_command(OUTPUT ${stamp}
@@ -158,14 +164,14 @@ endfunction()
 
 foreach(layer IN LISTS LAYERS)
   cs_lib_of(${layer} lib)
-  file(GLOB_RECURSE sources CONFIGURE_DEPENDS ${layer}/*.c)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS "${ROOT_GLOB}/${layer}/*.c")
   cs_without_layers_inside(${layer} sources)
   list(FILTER sources EXCLUDE REGEX "[/_]${OTHER_SYSTEM}(/[^/]*)?\\.c$")  # web/os.c, file_web.c
   if((layer STREQUAL "cli/mpi" AND NOT mpi_FOUND) OR (layer STREQUAL "reports/formats/pdf" AND NOT paper_FOUND))
     continue()
   endif()
   if(layer STREQUAL "cli")
-    list(FILTER sources EXCLUDE REGEX "/cli/(main|system/windows/main)\\.c$")
+    list(FILTER sources EXCLUDE REGEX "/cli/(main|system/windows/[^/]*)\\.c$")
   endif()
   if(CS_MUTANTS AND layer STREQUAL "models")  # copies of functions: no matter for warnings
     file(GLOB sources CONFIGURE_DEPENDS ${CS_MUTANTS}/models/*.c)
@@ -180,7 +186,7 @@ foreach(layer IN LISTS LAYERS)
     add_library(${lib} STATIC ${CMAKE_CURRENT_BINARY_DIR}/empty.c)
     file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/empty.c "extern int cs_empty;\n")
   elseif(layer IN_LIST MODULES)  # with a copy of what it rests on
-    file(GLOB base CONFIGURE_DEPENDS sim/base/*.c)
+    file(GLOB base CONFIGURE_DEPENDS "${ROOT_GLOB}/sim/base/*.c")
     add_library(${lib} MODULE ${sources} ${base})
     get_filename_component(name ${layer} NAME)
     set_target_properties(${lib} PROPERTIES PREFIX "" OUTPUT_NAME clustersim-${name}
@@ -215,7 +221,8 @@ file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/schema_parts.c CONTENT
   "extern const char cs_schema_parts[];\nconst char cs_schema_parts[] = {${schema_bytes}0};\n")
 target_sources(cs_scenarios PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/schema_parts.c)
 # The style sheets and scripts of HTML reports, as arrays in C.
-file(GLOB html_parts CONFIGURE_DEPENDS reports/formats/html/*.css reports/formats/html/*.js)
+file(GLOB html_parts CONFIGURE_DEPENDS
+     "${ROOT_GLOB}/reports/formats/html/*.css" "${ROOT_GLOB}/reports/formats/html/*.js")
 set(html_embed ${PROJECT_SOURCE_DIR}/reports/formats/html/embed.cmake)
 add_custom_command(OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/html_parts.c
   COMMAND ${CMAKE_COMMAND} "-DFILES=${html_parts}"
@@ -234,8 +241,7 @@ target_compile_definitions(cs_cli PRIVATE  # as seen from the program
 # --- The program ----------------------------------------------------------------------------------
 if(EXISTS ${PROJECT_SOURCE_DIR}/cli/main.c)
   if(WIN32)
-    add_executable(clustersim cli/system/windows/main.c)
-    target_link_options(clustersim PRIVATE -municode)
+    include(cli/system/windows/windows.cmake)
   else()
     add_executable(clustersim cli/main.c)
   endif()
@@ -271,6 +277,7 @@ if(EXISTS ${PROJECT_SOURCE_DIR}/cli/main.c)
           FILES_MATCHING PATTERN "*.json" PATTERN "*.story" PATTERN "README.md"
           PATTERN "check" EXCLUDE PATTERN "random" EXCLUDE PATTERN "reader" EXCLUDE)
   file(CREATE_LINK ${PROJECT_SOURCE_DIR}/scenarios ${CMAKE_CURRENT_BINARY_DIR}/scenarios SYMBOLIC)
+  install(DIRECTORY docs DESTINATION ${CMAKE_INSTALL_DATADIR}/clustersim)  # its README links there
   install(FILES tools/debian/copyright DESTINATION ${CMAKE_INSTALL_DOCDIR})
   if(CS_ALONE)
     set(installed ${CMAKE_CURRENT_BINARY_DIR}/installed.txt)  # a package overwrites CMake's own list
@@ -298,10 +305,12 @@ if(CS_SANITIZE)  # without what starts the program a thousand times to compare w
 endif()
 if(CS_TESTS)
   pkg_check_modules(criterion REQUIRED IMPORTED_TARGET criterion)
-  file(GLOB_RECURSE unclaimed RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS tests/*.c)
-  list(FILTER unclaimed EXCLUDE REGEX "^tests/(fuzz|mutation|cli/inject)/")  # below
+  file(GLOB_RECURSE unclaimed RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
+       "${ROOT_GLOB}/tests/*.c")
+  list(FILTER unclaimed EXCLUDE REGEX "^tests/(fuzz|mutation|cli/inject|windows)/")  # elsewhere
   foreach(folder sim models scenarios campaign oracle reports cli)
-    file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS tests/${folder}/*.c)
+    file(GLOB_RECURSE sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS
+         "${ROOT_GLOB}/tests/${folder}/*.c")
     list(FILTER sources EXCLUDE REGEX "^tests/cli/inject/")  # below
     if(NOT sources)
       continue()
@@ -329,10 +338,10 @@ if(CS_TESTS)
              WORKING_DIRECTORY ${PROJECT_SOURCE_DIR})
   endforeach()
   # What proves that the oracle sees: tales and runs, doctored.
-  file(GLOB sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS tests/proof/*.c)
+  file(GLOB sources RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS "${ROOT_GLOB}/tests/proof/*.c")
   list(REMOVE_ITEM unclaimed ${sources})
   list(FILTER sources EXCLUDE REGEX "_test\\.c$")
-  file(GLOB tales RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS tests/oracle/*.c)
+  file(GLOB tales RELATIVE ${PROJECT_SOURCE_DIR} CONFIGURE_DEPENDS "${ROOT_GLOB}/tests/oracle/*.c")
   list(FILTER tales EXCLUDE REGEX "_test\\.c$")
   add_executable(proof ${sources} ${tales})
   target_link_libraries(proof PRIVATE cs_scenarios cs_oracle)
@@ -354,8 +363,8 @@ set(FUZZ_WRAPPED cs_os_init cs_os_read cs_os_write cs_os_print cs_os_replace cs_
                  cs_file_read_regular cs_file_nearest cs_run)  # by command_fuzz.c
 list(TRANSFORM FUZZ_WRAPPED PREPEND "-Wl,--wrap=" OUTPUT_VARIABLE FUZZ_WRAPS)
 set(FUZZ_JSON reader scenario trace)  # what tests/fuzz/mutate.c can change
-file(GLOB FUZZ_WHOLE CONFIGURE_DEPENDS tests/fuzz/*_fuzz.c)
-file(GLOB FUZZ_QUICK CONFIGURE_DEPENDS tests/fuzz/quick/*_fuzz.c)
+file(GLOB FUZZ_WHOLE CONFIGURE_DEPENDS "${ROOT_GLOB}/tests/fuzz/*_fuzz.c")
+file(GLOB FUZZ_QUICK CONFIGURE_DEPENDS "${ROOT_GLOB}/tests/fuzz/quick/*_fuzz.c")
 
 function(cs_fuzz_flags target)
   target_compile_options(${target} PRIVATE ${WARNINGS})
@@ -409,7 +418,7 @@ endif()
 
 # --- Mutants of the models, and who notices them: tools/mutate -----------------------------------
 if(CS_MUTANTS)
-  file(GLOB sources CONFIGURE_DEPENDS tests/models/*.c)
+  file(GLOB sources CONFIGURE_DEPENDS "${ROOT_GLOB}/tests/models/*.c")
   set_source_files_properties(${sources} PROPERTIES COMPILE_OPTIONS -w)  # test_models has warnings
   add_executable(mutant-killer tests/mutation/killer.c ${sources})
   target_include_directories(mutant-killer BEFORE PRIVATE tests/mutation)  # its own Criterion

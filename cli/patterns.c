@@ -29,6 +29,17 @@ static void add(struct cs_arena *arena, struct files *files, const char *file)
     files->list[files->count++] = file;
 }
 
+/* Windows doesn't tell capital letters from small ones in the names of files. */
+static bool matches(struct cs_arena *arena, const char *pattern, const char *name)
+{
+#ifdef _WIN32
+    pattern = _strlwr(cs_arena_text(arena, pattern, strlen(pattern)));
+    name = _strlwr(cs_arena_text(arena, name, strlen(name)));
+#endif
+    (void)arena;
+    return cs_glob(pattern, name);
+}
+
 /* Adds what is in the folder and matches; then true. */
 static bool add_matches(struct cs_arena *arena, struct files *files, const char *folder,
                         const char *pattern)
@@ -39,7 +50,7 @@ static bool add_matches(struct cs_arena *arena, struct files *files, const char 
     struct cs_text why = {0};
     if (cs_os_type(folder) == CS_OS_FOLDER && cs_os_list(arena, folder, &entries, &count, &why)) {
         for (size_t i = 0; i < count; i++) {
-            if (entries[i].name[0] != '.' && cs_glob(pattern, entries[i].name)) {
+            if (entries[i].name[0] != '.' && matches(arena, pattern, entries[i].name)) {
                 add(arena, files, cs_path_join(arena, folder, entries[i].name));
             }
         }
@@ -90,10 +101,7 @@ static bool add_pattern(struct cs_arena *arena, struct files *files, const char 
         return false;
     }
     size_t before = files->count;
-    const char *folder = slash == path ? "."
-                         : slash == path + 1
-                             ? "/"
-                             : cs_arena_text(arena, path, (size_t)(slash - path) - 1);
+    const char *folder = cs_path_folder(arena, path);
     if (!add_matches(arena, files, folder, slash)) {
         add_former(arena, files, folder, slash);
     }

@@ -45,6 +45,7 @@ cmake --install "$build" --prefix "$place/usr" >"$place/log" 2>&1 || fail "$(cat
     [ ! -e "$build/clustersim-mpi.so" ] || echo lib/clustersim/clustersim-mpi.so # if Open MPI is there
     echo share/bash-completion/completions/clustersim
     [ ! -e "$build/clustersim.html" ] || echo share/clustersim/clustersim.html # if it was built
+    find docs -type f | sed 's|^|share/clustersim/|'
     find scenarios -name '*.json' -o -name '*.story' -o -name README.md | sed 's|^|share/clustersim/|'
     echo share/doc/clustersim/copyright
     echo share/man/man1/clustersim.1
@@ -53,6 +54,10 @@ files_of() {
     (cd "$1" && find . -type f -o -type d -empty) | sed 's|^\./||; s|^lib/.*/clustersim/|lib/clustersim/|' | LC_ALL=C sort
 }
 files_of "$place/usr" | diff "$place/wanted" - || fail "other files are installed"
+library=$place/usr/share/clustersim/scenarios
+while read -r link; do
+    [ -e "$library/$link" ] || fail "the README of the library links to $link, which is not installed"
+done < <(grep -o '](\.\./[^)#]*' "$library/README.md" | cut -c3-)
 mv "$place/usr" "$place/Moved here"
 works "$place/Moved here/bin"
 

@@ -2,13 +2,14 @@
 # tests/windows.sh PROGRAM FOLDER: builds the program for Windows in FOLDER and uses it under Wine as
 # people use it there: from a folder whose name has blanks and umlauts, with backslashes in paths. Its
 # results must be those of PROGRAM, the native one.
-set -u
+set -uo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 3
 native=$(realpath -- "$1")
 folder=$2
 tools/build-windows "$folder" || exit 1
 folder=$(cd -- "$folder" && pwd)
 export WINEPREFIX=$folder/wine WINEDEBUG=-all DISPLAY='' XDG_RUNTIME_DIR=$folder LC_ALL=C.UTF-8
+unset CLUSTERSIM_COMMAND
 bad=0
 
 fail() {
@@ -16,9 +17,22 @@ fail() {
     bad=1
 }
 
+notices=$(tools/notices windows "$folder") || fail "no notices"
+for owner in Joyent 'Niels Provos' 'Internet Systems Consortium' 'Dave Gamble' 'mingw-w64'; do
+    [[ $notices == *"$owner"* ]] || fail "the notices lack $owner"
+done
+for call in $(git grep -ohE 'uv_fs_[a-z]+\(' cli scenarios | tr -d '(' | sort -u); do
+    case ${call#uv_fs_} in
+    close | read | write | f* | rename) ;; # they take no path, or files.c calls them
+    *) grep -q "^WRAP(${call#uv_fs_}," cli/system/windows/files.c || fail "$call gets no long paths" ;;
+    esac
+done
+
 here="$folder/Größe und Süd"
 rm -rf "$here"
-mkdir -p "$here/Berichte für Kunden"
+mkdir -p "$here/Berichte für Kunden" "$here/bin"
+x86_64-w64-mingw32-gcc -o "$here/hold.exe" tests/windows/hold.c || exit 1
+x86_64-w64-mingw32-gcc -o "$here/bin/gnuplot.exe" tests/windows/gnuplot.c || exit 1
 cp -r scenarios "$folder/program/clustersim.exe" "$here/"
 cd -- "$here" || exit 3
 windows() {
@@ -36,17 +50,17 @@ drive="Z:${here//\//\\}"
 echo '{"customer": "Müller & Söhne"}' >cover.json
 windows run "$drive\\scenarios\\nodes\\node-restart.json" --quiet --cover '.\cover.json' \
     --report 'Berichte für Kunden\a.html' --report "$drive\\a.md" --trace 'Berichte für Kunden\a.jsonl' \
-    --date '' --seed 7 >out
+    --date= --seed 7 >out
 "$native" run scenarios/nodes/node-restart.json --quiet --cover cover.json --report b.html --report b.md \
-    --trace b.jsonl --date '' --seed 7 >out.native
+    --trace b.jsonl --date= --seed 7 >out.native
 diff out out.native || fail "another answer than natively"
 grep -q 'Müller' 'Berichte für Kunden/a.html' || fail "the cover is not in the report"
 windows judge 'Berichte für Kunden\a.jsonl' --quiet >out
 "$native" judge b.jsonl --quiet | diff out - || fail "the trace is judged otherwise than natively"
 windows run 'scenarios\nodes\node-restart.json' --quiet --trace NUL >out || fail "NUL: $(cat out)"
 mkdir -p there
-windows run 'scenarios\nodes\node-restart.json' --quiet --date '' --report 'there\c.html' --trace 'there\c.jsonl' >out
-"$native" run scenarios/nodes/node-restart.json --quiet --date '' --report c.html --trace c.jsonl >out.native
+windows run 'scenarios\nodes\node-restart.json' --quiet --date= --report 'there\c.html' --trace 'there\c.jsonl' >out
+"$native" run scenarios/nodes/node-restart.json --quiet --date= --report c.html --trace c.jsonl >out.native
 for file in c.html c.jsonl; do
     cmp "$file" "there/$file" || fail "other bytes than natively"
 done
@@ -55,4 +69,94 @@ digest() {
 }
 [ "$(windows run 'scenarios\nodes\node-restart.json' --json | digest)" = \
     "$("$native" run scenarios/nodes/node-restart.json --json | digest)" ] || fail "another digest than natively"
+
+# says STATUS TEXT COMMAND…: the command ends with that status and prints the text.
+says() {
+    local status=$1 text=$2
+    shift 2
+    "$@" >out
+    local found=$?
+    if [ $found -ne "$status" ] || ! grep -qF -- "$text" out; then
+        fail "$*: expected status $status and \"$text\", found $found: $(cat out)"
+    fi
+}
+restart='scenarios\nodes\node-restart.json'
+says 3 'missing.json' windows run missing.json
+
+# --- Patterns are for operands, in any case of letters ---
+says 0 'PASSED: ' windows test 'scenarios\nodes\NODE-RES*.JSON' --quiet
+says 0 'PASSED: ' windows test "$drive\\scenarios\\nodes\\node-res*.json" --quiet
+touch node-restart.txt
+says 0 'PASSED: ' windows test 'scenarios\nodes' --only 'node-res*' --quiet
+
+# --- Network shares, prefixes, the root of a drive, and long paths ---
+mkdir -p "$WINEPREFIX/dosdevices/unc/server"
+ln -sfn "$here" "$WINEPREFIX/dosdevices/unc/server/share"
+ln -sfn "$here/scenarios" "$WINEPREFIX/dosdevices/s:"
+for root in '\\server\share' '\\?\UNC\server\share' "\\\\?\\$drive"; do
+    rm -f junit.xml
+    says 0 'PASSED: ' windows test "$root\\scenarios\\nodes" --only 'node-res*' --require-golden \
+        --junit "$root\\junit.xml" --quiet
+    [ -s junit.xml ] || fail "no JUnit file in $root"
+done
+says 0 'PASSED: ' windows test "S:\\" --only node-restart --require-golden --quiet
+long=$(printf 'a folder with a rather long name %s/' {1..9})
+mkdir -p "$long"
+cp -r scenarios/nodes scenarios/designs "$long"
+for root in . "\\\\?\\$drive" '\\server\share'; do
+    says 0 'PASSED: ' windows test "$root\\${long//\//\\}nodes" --only node-restart --require-golden \
+        --junit "$root\\${long//\//\\}junit.xml" --quiet
+done
+[ -s "$long/junit.xml" ] || fail "no JUnit file at a long path"
+grep -q longPathAware clustersim.exe || fail "no manifest"
+
+# --- NUL, and files that are open in another program ---
+says 0 'expectations met' windows run "$restart" --quiet --trace nul
+[ -z "$(find . -maxdepth 1 -iname 'nul*')" ] || fail "NUL became a file"
+# shellcheck disable=SC2317
+held() { # FILE SHARING ARGUMENTS
+    wine ./hold.exe "$1" "$2" "clustersim.exe $3" 2>&1 | tr -d '\r'
+}
+windows run "$restart" --quiet --report r.csv --seed 1 >out
+cp r.csv earlier.csv
+says 3 'r.csv: it is open in another program and still has the earlier result' \
+    held r.csv read "run $restart --quiet --report r.csv --seed 2"
+cmp r.csv earlier.csv || fail "a file that is open has changed"
+says 0 'expectations met' windows run "$restart" --quiet --report r.csv --seed 2
+! cmp -s r.csv earlier.csv || fail "a report is not replaced"
+[ -z "$(find . -name '*.part[0-9]*')" ] || fail "a temporary file stays"
+cp scenarios/designs/xprotect.json 'my plan.json'
+says 3 'it is open in another program' held 'my plan.json' nothing 'check "my plan.json"'
+
+# --- Pictures and PDF ---
+says 3 'add its folder bin to the PATH' windows run "$restart" --quiet --report r.svg
+says 3 'open it in a browser and print it' windows run "$restart" --quiet --report r.pdf
+WINEPATH="$drive\\bin" says 0 'expectations met' windows run "$restart" --quiet --report r.svg
+grep -q '</svg>' r.svg || fail "no picture"
+! grep -q $'\r' r.svg || fail "the picture has other ends of lines than natively"
+
+# --- Printed commands work in cmd, and begin as the user's did ---
+typed() {
+    printf '@chcp 65001 >NUL\r\n@%s\r\n' "$1" >typed.bat
+    wine cmd /c typed.bat 2>&1 | tr -d '\r'
+}
+options='--fault "PowerLoss Cluster1" --runs 1 --set "Storage.Controllers=[\"A\",\"B\"]"'
+typed ".\\clustersim run \"my plan.json\" $options" >out
+printed=$(sed -n 's/^  \(\.\\clustersim run .* --details\)$/\1/p' out)
+[[ $printed == *'"Storage.Controllers=[A,B]"'* ]] || fail "no command of one line in: $(cat out)"
+"$native" run 'my plan.json' --fault 'PowerLoss Cluster1' --runs 1 --details \
+    --set 'Storage.Controllers=["A","B"]' >out.native
+typed "$printed" | diff out.native - || fail "the printed command has another result: $printed"
+says 3 'Use double quotes' typed ".\\clustersim run \"my plan.json\" --fault 'PowerLoss Cluster1'"
+typed ".\\clustersim run $restart --quiet --title \"the 'new' one\" --report r.md" >out
+! grep 'double quotes' out || fail "single quotes in double quotes are taken for a mistake"
+
+# PowerShell starts a program by its absolute path.
+says 0 '  .\clustersim run ' typed "\"%CD%\\clustersim.exe\" run $restart --runs 1"
+mkdir 'Program Files'
+cp clustersim.exe 'Program Files/'
+ln -sfn "$here" "$WINEPREFIX/dosdevices/t:"
+says 0 '  T:\"Program Files"\clustersim run ' typed "\"T:\\Program Files\\clustersim.exe\" run $restart --runs 1"
+WINEPATH='T:\Program Files' says 0 '  clustersim run ' \
+    typed "\"T:\\Program Files\\clustersim.exe\" run $restart --runs 1"
 exit $bad

@@ -32,6 +32,11 @@ static int read_all(uv_file file, size_t limit, struct cs_text *bytes)
 
 static const char *reason(int error)
 {
+#ifdef _WIN32
+    if (error == UV_EBUSY) {
+        return "it is open in another program";
+    }
+#endif
     return error == UV_EISDIR   ? cs_file_is_folder
            : error == UV_ENOENT ? cs_file_is_missing
                                 : uv_strerror(error);

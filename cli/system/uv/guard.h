@@ -29,6 +29,17 @@ static inline int cs_uv_done(uv_fs_t *request, int result)
 /* Writes all of it; 0, or libuv's number of the error. */
 int cs_uv_write(int file, const char *bytes, size_t length);
 
+/* Whether libuv's error means that another program has the file open and doesn't share it. */
+static inline bool cs_uv_is_locked(int error)
+{
+#ifdef _WIN32
+    return error == UV_EBUSY;
+#else
+    (void)error;
+    return false;
+#endif
+}
+
 /* Adds "cannot VERB PATH: " and the reason of libuv's error; false. */
 bool cs_uv_fail(struct cs_text *why, const char *verb, const char *path, int error);
 

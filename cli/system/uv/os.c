@@ -286,7 +286,9 @@ void cs_os_init(void)
 bool cs_uv_fail(struct cs_text *why, const char *verb, const char *path, int error)
 {
     cs_text_printf(why, "cannot %s %s: %s", verb, path,
-                   error == UV_EISDIR ? "it is a folder" : uv_strerror(error));
+                   error == UV_EISDIR       ? "it is a folder"
+                   : cs_uv_is_locked(error) ? "it is open in another program"
+                                            : uv_strerror(error));
     return false;
 }
 

@@ -4,6 +4,7 @@
 
 #include "cli/system/os.h"
 #include "cli/system/uv/guard.h"
+#include "cli/system/windows/files.h"
 #include "scenarios/reader/file.h"
 
 enum {
@@ -60,6 +61,16 @@ static int open_beside(const struct target *target, struct cs_text *temporary)
     return file;
 }
 
+static int rename_file(const char *from, const char *to)
+{
+#ifdef _WIN32
+    return cs_windows_replace(from, to);
+#else
+    uv_fs_t request;
+    return cs_uv_done(&request, uv_fs_rename(NULL, &request, from, to, NULL));
+#endif
+}
+
 /* Gives the temporary file its name, or removes it when that is NULL or does not work. */
 static int end_temporary(const char *temporary, const char *path)
 {
@@ -67,7 +78,7 @@ static int end_temporary(const char *temporary, const char *path)
     int renamed = 0;
     cs_guard_lock();
     if (path != NULL) {
-        renamed = cs_uv_done(&request, uv_fs_rename(NULL, &request, temporary, path, NULL));
+        renamed = rename_file(temporary, path);
     }
     if (path == NULL || renamed < 0) {
         (void)cs_uv_done(&request, uv_fs_unlink(NULL, &request, temporary, NULL));
@@ -259,7 +270,14 @@ static bool write_file(const char *path, const char *bytes, size_t length, bool 
 {
     struct target target = {.path = path, .bytes = bytes, .length = length, .synced = synced};
     int error = replace(&target);
-    return error == 0 || cs_uv_fail(why, "write to", path, error);
+    if (error == 0) {
+        return true;
+    }
+    (void)cs_uv_fail(why, "write to", path, error);
+    if (target.is_there && cs_uv_is_locked(error)) {
+        cs_text_puts(why, " and still has the earlier result. Close it there and try again");
+    }
+    return false;
 }
 
 bool cs_os_replace(const char *path, const char *bytes, size_t length, struct cs_text *why)

@@ -1,12 +1,14 @@
 /* The start of the program on Windows: arguments in UTF-8, and a console that understands it. */
 #include <stdio.h>
 #include <stdlib.h>
-#include <windows.h>
+#include <uv.h>
 
 #include "cli/cli.h"
+#include "cli/system/os.h"
+#include "cli/system/windows/typed.h"
 
-/* MinGW expands patterns such as *.json, which Windows leaves to programs. */
-int _dowildcard = -1;
+/* MinGW would expand patterns in the values of options too; cli/patterns.c expands operands. */
+int _dowildcard = 0;
 
 static UINT code_page;
 
@@ -42,6 +44,18 @@ static char *utf8_of(const wchar_t *text)
     return bytes;
 }
 
+/* Printed commands begin as the user's did: elsewhere, the launcher sets this variable. */
+static void name_program(const char *first)
+{
+    static const char variable[] = "CLUSTERSIM_COMMAND";
+    struct cs_text program = {0};
+    if (!cs_os_is_set(variable)) {
+        cs_typed_program(&program, first);
+        (void)uv_os_setenv(variable, program.bytes);
+    }
+    cs_text_free(&program);
+}
+
 int wmain(int argc, wchar_t **argv);
 
 int wmain(int argc, wchar_t **argv)
@@ -54,5 +68,12 @@ int wmain(int argc, wchar_t **argv)
         arguments[i] = utf8_of(argv[i]);
     }
     prepare_console();
-    return cs_cli_main(argc, arguments); /* the arguments live as long as the program */
+    cs_os_init();
+    name_program(argc > 0 ? arguments[0] : "");
+    int status = cs_cli_main(argc, arguments); /* the arguments live as long as the program */
+    if (cs_typed_single_quotes()) {
+        cs_say("the command prompt takes single quotes (') as part of a value. Use double quotes "
+               "(\") instead");
+    }
+    return status;
 }
