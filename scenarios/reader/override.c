@@ -111,15 +111,14 @@ void cs_override_quoted(struct cs_text *out, const char *change)
     const cJSON *value = cs_unquoted_read(json, arena, (struct cs_place){"", 1, 1}, path, end + 1);
     struct cs_text bare = {0};
     cs_unquoted_write(&bare, value);
-    bool has_lost_quotes = !cJSON_IsString(value) && strcmp(cs_text_keep(arena, &bare), end + 1) == 0;
-    char *printed = has_lost_quotes ? cJSON_PrintUnformatted(value) : NULL;
+    bool is_bare = strcmp(cs_text_keep(arena, &bare), end + 1) == 0;
+    char *printed = is_bare && !cJSON_IsString(value) ? cJSON_PrintUnformatted(value) : NULL;
     if (printed != NULL && strchr(printed, '"') != NULL) {
         cs_text_printf(out, "%s=%s", path, printed);
     } else {
         cs_text_puts(out, change);
     }
     cJSON_free(printed);
-    cs_text_free(&bare);
     cs_json_free(json);
     cs_arena_free(arena);
 }
