@@ -9,21 +9,33 @@ function send(message: FromWorker): void {
     postMessage(message);
 }
 
+function instantiate(module: WebAssembly.Module, out: string[], err: string[]) {
+    return new Promise<Awaited<ReturnType<typeof start>>>((resolve, reject) => {
+        start({
+            print: (line) => out.push(line),
+            printErr: (line) => err.push(line),
+            onProgress: (taken, jobs) => {
+                send({ progress: { taken, jobs } });
+            },
+            instantiateWasm: (imports, done) => {
+                try {
+                    const instance = new WebAssembly.Instance(module, imports);
+                    done(instance);
+                    return instance.exports;
+                } catch (error) {
+                    // Emscripten would only print it, and never start.
+                    reject(error instanceof Error ? error : new Error(String(error)));
+                    throw error;
+                }
+            },
+        }).then(resolve, reject);
+    });
+}
+
 async function run(module: WebAssembly.Module, { args, files }: Command): Promise<Output> {
     const out: string[] = [];
     const err: string[] = [];
-    const program = await start({
-        print: (line) => out.push(line),
-        printErr: (line) => err.push(line),
-        onProgress: (taken, jobs) => {
-            send({ progress: { taken, jobs } });
-        },
-        instantiateWasm: (imports, done) => {
-            const instance = new WebAssembly.Instance(module, imports);
-            done(instance);
-            return instance.exports;
-        },
-    });
+    const program = await instantiate(module, out, err);
     const { FS } = program;
     FS.mkdir(FOLDER);
     FS.chdir(FOLDER);
