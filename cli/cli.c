@@ -229,6 +229,11 @@ bool cs_args_duration(const struct cs_args *args, const char *name, cs_time leas
         return true;
     }
     if (cs_duration_read(text, &value) && value >= least) {
+        struct cs_text readings = {0};
+        if (cs_duration_readings(text, &readings)) {
+            cs_say("warning: --%s: %s", name, readings.bytes);
+        }
+        cs_text_free(&readings);
         *duration = value;
         return true;
     }

@@ -2,14 +2,17 @@
 #include <string.h>
 
 #include "scenarios/check/checking.h"
+#include "scenarios/reader/windows_names.h"
 
 /* The version that a node has of its own, which may be written as a number; NULL. */
 static const char *own_version(struct cs_checking *c, int node)
 {
     const cJSON *item = c->nodes[node] == NULL ? NULL
                                                : cs_json_member(c->nodes[node], "WindowsServer");
-    return cJSON_IsNumber(item) ? cs_arena_printf(c->arena, "%.0f", item->valuedouble)
-                                : cs_text_of(c->nodes[node], "WindowsServer");
+    const char *text = cJSON_IsNumber(item) ? cs_arena_printf(c->arena, "%.0f", item->valuedouble)
+                                            : cs_text_of(c->nodes[node], "WindowsServer");
+    enum cs_windows version = text == NULL ? CS_WINDOWS : cs_windows_named(text);
+    return version == CS_WINDOWS ? text : cs_windows_name(version);
 }
 
 static void check_windows(struct cs_checking *c)

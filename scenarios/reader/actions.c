@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
+#include "scenarios/reader/numbers.h"
 #include "scenarios/reader/scenario.h"
 #include "scenarios/reader/settings.h"
 #include "scenarios/reader/windows_names.h"
@@ -77,7 +78,7 @@ static bool find_verb(struct cs_reader *reader, const cJSON *item, const char *c
 {
     const char *text = cs_text_at(item);
     for (*choice = 0; *choice < CS_VERBS; (*choice)++) {
-        if (strcmp(text, verbs[*choice]) == 0) {
+        if (cs_is_keyword(item, verbs[*choice])) {
             return true;
         }
     }
@@ -200,8 +201,7 @@ static bool read_owners(struct cs_scenario_reader *s, const cJSON *item,
 {
     const cJSON *name = cs_json_member(item, "property");
     const cJSON *value = cs_json_member(item, "value");
-    if (!cJSON_IsString(name) || strcmp(name->valuestring, "PossibleOwners") != 0 ||
-        cs_json_member(item, "resource") == NULL) {
+    if (!cs_is_keyword(name, "PossibleOwners") || cs_json_member(item, "resource") == NULL) {
         return false;
     }
     action->property = CS_PROPS;
@@ -616,7 +616,7 @@ static void read_chance(struct cs_reader *reader, const cJSON *item, uint32_t *p
     bool possible = chance >= 0.0 && chance <= 1.0;
     uint32_t million = possible ? (uint32_t)(chance * 1e6 + 0.5) : 0;
     if (!possible || fabs(chance * 1e6 - (double)million) > 1e-6) {
-        cs_expected(reader, item, "a probability from 0 to 1 with up to six decimals");
+        cs_expected_literal(reader, item, "a probability from 0 to 1 with up to six decimals");
         return;
     }
     *ppm = million;

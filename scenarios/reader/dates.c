@@ -150,7 +150,7 @@ bool cs_read_date(struct cs_reader *reader, const cJSON *item, const char *what,
 
 bool cs_read_expiry(struct cs_reader *reader, const cJSON *item, const char *what, cs_time *moment)
 {
-    if (cJSON_IsString(item) && strcmp(item->valuestring, "never") == 0) {
+    if (cs_is_keyword(item, "never")) {
         *moment = CS_MOMENT_NEVER;
         return true;
     }

@@ -196,7 +196,7 @@ static const char *read_dist(struct scan *scan, struct cs_dist *dist)
         return NULL;
     }
     for (int i = 0; i < CS_DIST_FAMILIES; i++) {
-        if (strcmp(name, names[i]) == 0 && *scan->at == '(') {
+        if (cs_compare_names(name, names[i]) == 0 && *scan->at == '(') {
             scan->at++;
             dist->family = (enum cs_dist_family)i;
             const char *fault = read_arguments(scan, dist);
@@ -222,4 +222,37 @@ const char *cs_dist_read(struct cs_arena *arena, const char *text, struct cs_dis
     return fault == NULL && !cs_dist_has_mean(dist)
                ? "a distribution with a mean of at most 285 years"
                : fault;
+}
+
+/* `text` in which the commas between digits, but for the first `kept` of them, are points, or are
+ * left out before three digits. */
+static const char *without_commas(struct cs_arena *arena, const char *text, int kept)
+{
+    char *out = cs_arena_text(arena, text, strlen(text));
+    size_t n = 0;
+    for (const char *c = text; *c != '\0'; c++) {
+        bool is_between = *c == ',' && c > text && c[-1] >= '0' && c[-1] <= '9' && c[1] >= '0' &&
+                          c[1] <= '9';
+        bool after_zero = is_between && c[-1] == '0' &&
+                          (c - 1 == text || c[-2] < '0' || c[-2] > '9');
+        if (!is_between || kept-- > 0) {
+            out[n++] = *c;
+        } else if (after_zero || strspn(c + 1, "0123456789") != 3) {
+            out[n++] = '.';
+        }
+    }
+    out[n] = '\0';
+    return out;
+}
+
+const char *cs_dist_with_points(struct cs_arena *arena, const char *text)
+{
+    for (int kept = 0; kept < 2 && strchr(text, '(') != NULL; kept++) { /* 1: after a shape */
+        struct cs_dist dist;
+        const char *meant = without_commas(arena, text, kept);
+        if (cs_dist_read(arena, meant, &dist) == NULL) {
+            return meant;
+        }
+    }
+    return NULL;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/reader/json_scan.h"
+#include "sim/base/ansi.h"
 #include "sim/base/spelling.h"
 
 /* What is known of a value besides cJSON's node. The node's own number is kept in its valueint,
@@ -110,6 +111,7 @@ cJSON *cs_json_read(struct cs_json *json, const char *file, const char *bytes, s
     cJSON *root = NULL;
     const char *kept = cs_arena_text(json->arena, file, strlen(file));
     bytes = cs_saved_text(json->arena, bytes, &length);
+    bytes = length > CS_JSON_BYTES ? bytes : cs_ansi_text(json->arena, bytes, &length);
     if (cs_json_scan(kept, bytes, length, column, &spots, diags)) {
         root = cJSON_ParseWithLengthOpts(bytes, length, NULL, 0);
         if (root == NULL) {
@@ -130,7 +132,7 @@ static void add_placed(struct cs_json *json, cJSON *item, struct cs_place place)
         cs_die("out of memory");
     }
     struct value value = {.file = place.file, .parent = -1};
-    value.spot = (struct cs_spot){place.line, place.column, place.line, place.column};
+    value.spot = (struct cs_spot){place.line, place.column, place.line, place.column, false};
     add_value(json, item, &value);
     add_root(json, item);
 }
@@ -220,6 +222,11 @@ struct cs_place cs_json_key_place(const struct cs_json *json, const cJSON *item)
         return cs_json_place(json, item);
     }
     return (struct cs_place){value->file, value->spot.key_line, value->spot.key_column};
+}
+
+bool cs_json_may_be_grouped(const struct cs_json *json, const cJSON *item)
+{
+    return cJSON_IsNumber(item) && json->values[item->valueint].spot.may_be_grouped;
 }
 
 static bool is_plain(const char *key)

@@ -58,6 +58,9 @@ cJSON *cs_json_copy(struct cs_json *json, const cJSON *value);
 struct cs_place cs_json_place(const struct cs_json *json, const cJSON *item);
 struct cs_place cs_json_key_place(const struct cs_json *json, const cJSON *item);
 
+/* Whether the value is a number whose point may have been meant to separate thousands: 180.000. */
+bool cs_json_may_be_grouped(const struct cs_json *json, const cJSON *item);
+
 /* "$.Nodes[1].Name", ready to be shown. */
 const char *cs_json_path(const struct cs_json *json, struct cs_arena *arena, const cJSON *item);
 

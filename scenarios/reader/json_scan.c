@@ -252,7 +252,7 @@ static bool scan_string(struct scan *s, size_t *first, size_t *length, bool *esc
         }
         size_t bytes = cs_utf8_length(s->bytes + s->at, s->length - s->at);
         if (bytes == 0) {
-            return expected(s, "text in UTF-8");
+            return expected(s, "text in UTF-8. Save the file with that encoding");
         }
         for (size_t i = 0; i < bytes; i++) {
             step(s);
@@ -341,6 +341,17 @@ static void find_repeated(struct scan *s)
     s->n_keys = frame->first_key;
 }
 
+/* Passes the valid number of `length` characters, and notes how it is spelled. */
+static void pass_number(struct scan *s, const char *number, size_t length)
+{
+    struct cs_decimal decimal;
+    s->spots->list[s->spots->count - 1].may_be_grouped = cs_number_read(number, false, &decimal) ==
+                                                             number + length &&
+                                                         decimal.is_unclear;
+    s->column += (uint32_t)length;
+    s->at += length;
+}
+
 static bool scan_number(struct scan *s)
 {
     size_t start = s->at;
@@ -396,9 +407,31 @@ static bool scan_number(struct scan *s)
     if (at == whole && at - digits == 16 && memcmp(s->bytes + digits, "9007199254740992", 16) > 0) {
         return refuse(s, too_large);
     }
-    s->column += (uint32_t)(at - start);
-    s->at = at;
+    pass_number(s, number, at - start);
     return true;
+}
+
+/* How many ASCII letters stand at the present place. */
+static size_t letters_at(const struct scan *s)
+{
+    size_t at = s->at;
+    while (at < s->length && cs_lower(s->bytes[at]) >= 'a' && cs_lower(s->bytes[at]) <= 'z') {
+        at++;
+    }
+    return at - s->at;
+}
+
+/* Reports a word without quotes: NaN, True, or a name. */
+static bool refuse_word(struct scan *s)
+{
+    struct cs_text message = {0};
+    cs_text_puts(&message, "Found ");
+    cs_text_shown(&message, s->bytes + s->at, letters_at(s), CS_FOUND_SHOWN);
+    cs_text_puts(&message, ", expected a JSON value: a number, text in double quotes, true, false "
+                           "or null.");
+    refuse(s, message.bytes);
+    cs_text_free(&message);
+    return false;
 }
 
 static bool scan_word(struct scan *s)
@@ -414,6 +447,9 @@ static bool scan_word(struct scan *s)
     }
     if (peek(s) == '`') {
         return refuse(s, "Found a Markdown code fence (```). Remove it, and the one at the end.");
+    }
+    if (letters_at(s) > 1) {
+        return refuse_word(s);
     }
     return peek(s) == '\'' ? refuse(s, "JSON requires double quotes (\") around text.")
                            : expected(s, "a JSON value");

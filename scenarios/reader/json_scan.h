@@ -8,6 +8,7 @@
 struct cs_spot {
     uint32_t line, column;
     uint32_t key_line, key_column; /* 0 when it has no key */
+    bool may_be_grouped;           /* a number such as 180.000 */
 };
 
 /* A growing list of spots. */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "scenarios/reader/numbers.h"
 #include "scenarios/reader/windows_names.h"
 #include "sim/base/spelling.h"
 
@@ -184,6 +185,16 @@ void cs_missing(struct cs_reader *reader, const cJSON *object, const char *key, 
                 lack_of(reader, object, key), false);
 }
 
+/* A sentence with a blank before it on how a wrong text came about; else "". */
+static const char *likely_cause(struct cs_reader *reader, const char *text)
+{
+    bool is_flattened = strncmp(text, "@{", 2) == 0 || strcmp(text, "System.Object[]") == 0 ||
+                        strncmp(text, "System.Collections.", strlen("System.Collections.")) == 0;
+    return is_flattened ? " PowerShell writes values that are nested too deeply as such texts. "
+                          "Use ConvertTo-Json -Depth 10."
+                        : cs_odd_character(reader, text, NULL, 0);
+}
+
 void cs_expected(struct cs_reader *reader, const cJSON *item, const char *what, ...)
 {
     va_list values;
@@ -192,9 +203,7 @@ void cs_expected(struct cs_reader *reader, const cJSON *item, const char *what, 
     va_end(values);
     bool full = cs_diags_full(reader->diags);
     const char *found = full ? "" : cs_found_text(reader, item);
-    const char *odd = full || !cJSON_IsString(item)
-                          ? ""
-                          : cs_odd_character(reader, item->valuestring, NULL, 0);
+    const char *odd = full || !cJSON_IsString(item) ? "" : likely_cause(reader, item->valuestring);
     add(reader, cs_json_place(reader->json, item), item,
         full ? ""
              : cs_arena_printf(reader->arena, "%s%s",
@@ -402,10 +411,13 @@ bool cs_read_integer(struct cs_reader *reader, const cJSON *item, int64_t least,
     double number = cJSON_IsNumber(item) ? item->valuedouble : NAN;
     if (!(fabs(number) <= 9007199254740992.0) || (double)(int64_t)number != number ||
         (int64_t)number < least || (int64_t)number > most) {
-        cs_expected(reader, item, "an integer from %lld to %lld%s%s", (long long)least,
-                    (long long)most, unit != NULL ? " " : "", unit != NULL ? unit : "");
+        cs_expected_literal(reader, item,
+                            cs_arena_printf(reader->arena, "an integer from %lld to %lld%s%s",
+                                            (long long)least, (long long)most,
+                                            unit != NULL ? " " : "", unit != NULL ? unit : ""));
         return false;
     }
+    cs_warn_of_thousands(reader, item, most, unit);
     *value = (int64_t)number;
     return true;
 }
@@ -413,7 +425,7 @@ bool cs_read_integer(struct cs_reader *reader, const cJSON *item, int64_t least,
 bool cs_read_bool(struct cs_reader *reader, const cJSON *item, bool *value)
 {
     if (!cJSON_IsBool(item)) {
-        cs_expected(reader, item, "true or false");
+        cs_expected_literal(reader, item, "true or false");
         return false;
     }
     *value = cJSON_IsTrue(item);
@@ -457,7 +469,17 @@ bool cs_read_duration(struct cs_reader *reader, const cJSON *item, cs_time least
                     cs_duration_text(most, high, sizeof high));
         return false;
     }
+    cs_warn_of_durations(reader, item);
     *value = duration;
+    return true;
+}
+
+bool cs_is_keyword(const cJSON *item, const char *keyword)
+{
+    if (!cJSON_IsString(item) || cs_compare_names(item->valuestring, keyword) != 0) {
+        return false;
+    }
+    memcpy(item->valuestring, keyword, strlen(keyword) + 1);
     return true;
 }
 
@@ -465,7 +487,7 @@ bool cs_read_choice(struct cs_reader *reader, const cJSON *item, const char *wha
                     const char *const *names, size_t count, size_t *choice)
 {
     for (size_t i = 0; cJSON_IsString(item) && i < count; i++) {
-        if (strcmp(item->valuestring, names[i]) == 0) {
+        if (cs_is_keyword(item, names[i])) {
             *choice = i;
             return true;
         }

@@ -104,7 +104,11 @@ void cs_expected_duration(struct cs_reader *reader, const cJSON *item, const cha
 CS_MUST_USE bool cs_read_duration(struct cs_reader *reader, const cJSON *item, cs_time least,
                                   cs_time most, cs_time *value);
 
-/* Reads one of `names`; sets its place. */
+/* Whether the text at `item` is the keyword, in any letter case. If so, the tree takes the
+ * keyword's own spelling, so that checks and fingerprints see no difference. */
+bool cs_is_keyword(const cJSON *item, const char *keyword);
+
+/* Reads one of `names`, as cs_is_keyword does; sets its place. */
 CS_MUST_USE bool cs_read_choice(struct cs_reader *reader, const cJSON *item, const char *what,
                                 const char *const *names, size_t count, size_t *choice);
 

@@ -1,7 +1,8 @@
 /* Fills schema.json.in from the tables in models/, sim/trace/ and this folder. In that file, "<…>"
  * is a placeholder: a name from its "values", a list or members from a table here, "<#duration>"
  * for a reference and "<list of disk>" for a list of them. "<object>" begins an object that allows
- * no other members than its properties and "Description". */
+ * no other members than its properties and "Description". "<keywords>" is an "enum" whose texts
+ * may have any letter case, as may `those between backticks` in a pattern. */
 #include "scenarios/reader/schema.h"
 
 #include <stdio.h>
@@ -36,6 +37,47 @@ static void text_member(struct cs_text *out, const char *name, const char *text)
 {
     next(out, name);
     cs_text_json(out, text);
+}
+
+/* Adds a pattern for the keyword in any letter case: "[Nn][Oo]" for "No". */
+static void add_any_case(struct cs_text *out, const char *keyword, size_t length)
+{
+    for (size_t i = 0; i < length; i++) {
+        char c = cs_lower(keyword[i]);
+        if (c >= 'a' && c <= 'z') {
+            cs_text_printf(out, "[%c%c]", c - 'a' + 'A', c);
+        } else {
+            cs_text_printf(out, strchr(".()+*?", c) != NULL ? "[%c]" : "%c", c);
+        }
+    }
+}
+
+/* Adds the schema of the keywords in any letter case. Editors propose them from a list beside it.
+ * `keywords` has texts, or objects with a "const". */
+static void add_keywords(struct cs_text *out, const cJSON *keywords)
+{
+    cs_text_puts(out, "{\"type\":\"string\",\"pattern\":\"^(");
+    for (const cJSON *one = keywords->child; one != NULL; one = one->next) {
+        const char *word = cs_text_at(cJSON_IsObject(one) ? cs_json_member(one, "const") : one);
+        cs_text_puts(out, one == keywords->child ? "" : "|");
+        add_any_case(out, word, strlen(word));
+    }
+    cs_text_puts(out, ")$\"}");
+}
+
+/* Adds the alternatives of an "anyOf" for `list`, a JSON list as add_keywords takes it. */
+static void add_choice(struct cs_text *out, const struct cs_text *list)
+{
+    cJSON *keywords = cJSON_Parse(list->bytes);
+    CS_ASSERT(keywords != NULL);
+    if (cJSON_IsObject(keywords->child)) {
+        cs_text_add(out, list->bytes + 1, list->length - 2);
+    } else {
+        cs_text_printf(out, "{\"enum\":%s}", list->bytes);
+    }
+    cs_text_puts(out, ",");
+    add_keywords(out, keywords);
+    cJSON_Delete(keywords);
 }
 
 /* ---- Properties ---- */
@@ -79,7 +121,7 @@ static void add_meaning(struct cs_text *out, const struct cs_prop *prop)
     cs_text_free(&words);
 }
 
-static void add_value(struct cs_text *out, const struct cs_prop *prop)
+static void add_plain_value(struct cs_text *out, const struct cs_prop *prop)
 {
     if (prop->unit == CS_UNIT_US) {
         cs_text_puts(out, "{\"$ref\":\"#/$defs/duration\"}");
@@ -91,16 +133,33 @@ static void add_value(struct cs_text *out, const struct cs_prop *prop)
                        "{\"const\":%lld}]}",
                        (long long)CS_UNLIMITED);
     } else if (prop == &cs_props[CS_P_ROLE]) {
-        cs_text_puts(out, "{\"enum\":[");
-        for (size_t i = 0; i < CS_NETWORK_ROLES; i++) {
-            cs_text_printf(out, "%s%lld,\"%s\"", i > 0 ? "," : "",
-                           (long long)cs_network_roles[i].value, cs_network_roles[i].name);
-        }
-        cs_text_puts(out, "]}");
+        cs_text_puts(out, "{\"enum\":[0,1,3]}");
     } else {
         cs_text_printf(out, "{\"type\":\"integer\",\"minimum\":%lld,\"maximum\":%lld}",
                        (long long)prop->least, (long long)prop->most);
     }
+}
+
+/* The same, or the name of a value. */
+static void add_value(struct cs_text *out, const struct cs_prop *prop)
+{
+    struct cs_text names = {0};
+    for (const struct cs_value_name *one = cs_value_names; one->name != NULL; one++) {
+        if (prop == &cs_props[one->prop]) {
+            cs_text_printf(&names, "%s\"%s\"", names.length == 0 ? "[" : ",", one->name);
+        }
+    }
+    if (names.length == 0) {
+        add_plain_value(out, prop);
+        return;
+    }
+    cs_text_puts(&names, "]");
+    cs_text_puts(out, "{\"anyOf\":[");
+    add_plain_value(out, prop);
+    cs_text_puts(out, ",");
+    add_choice(out, &names);
+    cs_text_puts(out, "]}");
+    cs_text_free(&names);
 }
 
 /* A plain value, or one with its provenance. */
@@ -295,7 +354,7 @@ static const struct {
     {"blank", CS_BLANK_PATTERN},
     {"dash", CS_DASH_PATTERN},
     {"duration", NULL},
-    {"day", "(Mon|Tues|Wednes|Thurs|Fri|Satur|Sun)day"},
+    {"day", "(`Mon|Tues|Wednes|Thurs|Fri|Satur|Sun`)`day`"},
     {"time of day", "(([01]?[0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9])?)"},
     {"date",
      "((19[7-9][0-9]|[2-9][0-9]{3}){dash}"
@@ -307,12 +366,12 @@ static const struct {
     {"number", "[0-9]{1,4}([.][0-9]{1,6})?"},
     {"time", "{blank}*[Pp]?[Tt]?([0-9]+({blank}[0-9]{3})*([.][0-9]+)?{blank}*[^0-9(),. ]+{blank}*)+"
              "([0-9]+([.][0-9]+)?{blank}*)?"},
-    {"family", "((uniform|lognormal)[(]{time},{time}[)]|triangular[(]{time},{time},{time}[)]|"
-               "exponential[(]{time}[)]|(weibull|gamma)[(]{blank}*{number}{blank}*,{time}[)]|"
-               "empirical[(]{time}(,{time})*[)])"},
+    {"family", "((`uniform|lognormal`)[(]{time},{time}[)]|`triangular`[(]{time},{time},{time}[)]|"
+               "`exponential`[(]{time}[)]|(`weibull|gamma`)[(]{blank}*{number}{blank}*,{time}[)]|"
+               "`empirical`[(]{time}(,{time})*[)])"},
     {"weighted", "{blank}*{number}{blank}+({time}|{family}{blank}*)"},
-    {"distribution", "^{blank}*({family}|mixture[(]{weighted}(,{weighted})*[)]){blank}*$"},
-    {"head", "{blank}*({number}{blank}+)?[a-z]+[(]"},
+    {"distribution", "^{blank}*({family}|`mixture`[(]{weighted}(,{weighted})*[)]){blank}*$"},
+    {"head", "{blank}*({number}{blank}+)?[A-Za-z]+[(]"},
     {"value", "{blank}*(({number}{blank}+)?{duration}|{number})?{blank}*[,)]"},
     {"parts of distributions", "^({head}|{value})*{blank}*$"},
 };
@@ -321,6 +380,12 @@ static const struct {
 static void add_pattern(struct cs_text *out, const char *pattern)
 {
     while (*pattern != '\0') {
+        if (*pattern == '`') {
+            size_t letters = strcspn(pattern + 1, "`");
+            add_any_case(out, pattern + 1, letters);
+            pattern += letters + 2;
+            continue;
+        }
         size_t length = *pattern == '{' ? strcspn(pattern + 1, "}") : 0;
         size_t i = 0;
         while (i < CS_LEN(pieces) && (strlen(pieces[i].name) != length ||
@@ -427,6 +492,14 @@ static void put_members(struct cs_text *out, const cJSON *parts, const cJSON *ob
             next(out, member->string);
             put_ascii(out, pattern.bytes);
             cs_text_free(&pattern);
+        } else if (strcmp(member->string, "<keywords>") == 0) {
+            struct cs_text list = {0};
+            put(&list, parts, member);
+            next(out, "anyOf");
+            cs_text_puts(out, "[");
+            add_choice(out, &list);
+            cs_text_puts(out, "]");
+            cs_text_free(&list);
         } else if (!add_members(out, parts, member->string)) {
             next(out, member->string);
             put(out, parts, member);

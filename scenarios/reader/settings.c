@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "scenarios/reader/numbers.h"
 #include "scenarios/reader/windows_names.h"
 
 const char *cs_unit_text(enum cs_unit unit)
@@ -62,7 +63,7 @@ static bool read_flag(struct cs_reader *reader, const cJSON *item, int64_t *valu
         *value = item->valuedouble == 1.0 ? 1 : 0;
         return true;
     }
-    cs_expected(reader, item, "0 or 1 (false or true)");
+    cs_expected_literal(reader, item, "0 or 1 (false or true)");
     return false;
 }
 
@@ -80,24 +81,51 @@ static bool read_hour(struct cs_reader *reader, const cJSON *item, int64_t *valu
         *value = CS_UNLIMITED;
         return true;
     }
-    cs_expected(reader, item, "an hour from 0 to 23, or -1 or 4294967295 for any time");
+    cs_expected_literal(reader, item, "an hour from 0 to 23, or -1 or 4294967295 for any time");
     return false;
 }
 
-/* The role of a network: its number, or the name that Windows prints. */
+/* The role of a network has no other numbers than those with a name. */
 static bool read_network_role(struct cs_reader *reader, const cJSON *item, int64_t *value)
 {
-    for (size_t i = 0; i < CS_NETWORK_ROLES; i++) {
-        const struct cs_network_role *role = &cs_network_roles[i];
-        if (cJSON_IsString(item)
-                ? strcmp(item->valuestring, role->name) == 0
-                : cJSON_IsNumber(item) && item->valuedouble == (double)role->value) {
-            *value = role->value;
+    for (const struct cs_value_name *one = cs_value_names; one->name != NULL; one++) {
+        if (one->prop == CS_P_ROLE && cJSON_IsNumber(item) &&
+            item->valuedouble == (double)one->value) {
+            *value = one->value;
             return true;
         }
     }
-    cs_expected(reader, item, "0 (None), 1 (Cluster) or 3 (ClusterAndClient)");
+    cs_expected_literal(reader, item, "0 (None), 1 (Cluster) or 3 (ClusterAndClient)");
     return false;
+}
+
+/* Reads a value by its name, such as "High"; false, without an error, if it is none. */
+static bool read_named(const cJSON *item, const struct cs_prop *prop, int64_t *value)
+{
+    for (const struct cs_value_name *one = cs_value_names; one->name != NULL; one++) {
+        if (prop == &cs_props[one->prop] && cs_is_keyword(item, one->name)) {
+            *value = one->value;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What a message says after the range of a property: its unit, or "(or High, Medium, Low)". */
+static const char *after_range(struct cs_reader *reader, const cJSON *item,
+                               const struct cs_prop *prop)
+{
+    struct cs_text names = {0};
+    for (const struct cs_value_name *one = cs_value_names; one->name != NULL; one++) {
+        if (prop == &cs_props[one->prop] && cJSON_IsString(item)) {
+            cs_text_printf(&names, "%s%s", names.length == 0 ? "(or " : ", ", one->name);
+        }
+    }
+    if (names.length == 0) {
+        return cs_unit_text(prop->unit);
+    }
+    cs_text_puts(&names, ")");
+    return cs_text_keep(reader->arena, &names);
 }
 
 bool cs_read_prop_value(struct cs_reader *reader, const cJSON *item, const struct cs_prop *prop,
@@ -115,10 +143,13 @@ bool cs_read_prop_value(struct cs_reader *reader, const cJSON *item, const struc
     if (prop->unit == CS_UNIT_HOUR_OF_DAY) {
         return read_hour(reader, item, value);
     }
+    if (read_named(item, prop, value)) {
+        return true;
+    }
     if (prop == &cs_props[CS_P_ROLE]) {
         return read_network_role(reader, item, value);
     }
-    return cs_read_integer(reader, item, least, most, cs_unit_text(prop->unit), value);
+    return cs_read_integer(reader, item, least, most, after_range(reader, item, prop), value);
 }
 
 /* What stands around a value: where it comes from, as the owner says. */
@@ -203,6 +234,7 @@ static bool read_between(struct cs_reader *reader, const cJSON *item, const stru
         cs_text_free(&said);
         return false;
     }
+    cs_warn_of_durations(reader, item);
     *between = read;
     return true;
 }
@@ -216,14 +248,24 @@ bool cs_read_timing(struct cs_reader *reader, const cJSON *item, bool *never,
     }
     struct cs_dist dist = {.family = CS_DIST_CONSTANT};
     const char *text = cJSON_IsString(origin.value) ? origin.value->valuestring : NULL;
-    bool none = never != NULL && text != NULL && strcmp(text, "never") == 0;
+    bool none = never != NULL && cs_is_keyword(origin.value, "never");
     const char *fault = none           ? NULL
                         : text != NULL ? cs_dist_read(reader->arena, text, &dist)
                                        : cs_dist_forms;
+    const char *meant = fault != NULL && text != NULL ? cs_dist_with_points(reader->arena, text)
+                                                      : NULL;
+    if (meant != NULL) {
+        cs_error(reader, origin.value,
+                 "In %s, commas separate the values. Write a point for a decimal comma, and "
+                 "thousands without a separator.%s",
+                 cs_found_text(reader, origin.value), cs_meant(reader, meant));
+        return false;
+    }
     if (fault != NULL) {
         cs_expected(reader, origin.value, "%s%s", never != NULL ? "\"never\", " : "", fault);
         return false;
     }
+    cs_warn_of_durations(reader, origin.value);
     if (never != NULL) {
         *never = none;
     }

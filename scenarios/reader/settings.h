@@ -45,6 +45,10 @@ const char *const *cs_allowed_names(struct cs_arena *arena, const char *const *o
 CS_MUST_USE const char *cs_dist_read(struct cs_arena *arena, const char *text,
                                      struct cs_dist *dist);
 
+/* The distribution that a text with commas inside its numbers, which cs_dist_read refuses, may have
+ * meant: "uniform(1.5s, 2.5s)" for "uniform(1,5s, 2,5s)". NULL if commas aren't the cause. */
+const char *cs_dist_with_points(struct cs_arena *arena, const char *text);
+
 /* The forms that cs_dist_read takes, for a message. */
 extern const char cs_dist_forms[];
 

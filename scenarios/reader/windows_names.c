@@ -2,8 +2,54 @@
 
 #include <string.h>
 
-const struct cs_network_role cs_network_roles[CS_NETWORK_ROLES] = {
-    {0, "None"}, {1, "Cluster"}, {3, "ClusterAndClient"}};
+#include "scenarios/reader/json.h"
+
+const struct cs_value_name cs_value_names[] = {{CS_P_ROLE, 0, "None"},
+                                               {CS_P_ROLE, 1, "Cluster"},
+                                               {CS_P_ROLE, 3, "ClusterAndClient"},
+                                               {CS_P_PRIORITY, 3000, "High"},
+                                               {CS_P_PRIORITY, 2000, "Medium"},
+                                               {CS_P_PRIORITY, 1000, "Low"},
+                                               {CS_P_PRIORITY, 0, "No Auto Start"},
+                                               {CS_P_PRIORITY, 0, "NoAutoStart"},
+                                               {CS_P_AUTO_FAILBACK_TYPE, 0, "PreventFailback"},
+                                               {CS_P_AUTO_FAILBACK_TYPE, 1, "AllowFailback"},
+                                               {CS_P_RESTART_ACTION, 0, "DontRestart"},
+                                               {CS_P_RESTART_ACTION, 1, "RestartNoNotify"},
+                                               {CS_P_RESTART_ACTION, 2, "RestartNotify"},
+                                               {CS_P_STARTUP_TYPE, 2, "Automatic"},
+                                               {CS_P_STARTUP_TYPE, 3, "Manual"},
+                                               {0, 0, NULL}};
+
+/* The text after `word`, in any letter case and perhaps without its blanks; `text` itself if it
+ * doesn't begin with the word. */
+static const char *after(const char *text, const char *word)
+{
+    const char *at = text;
+    for (; *word != '\0'; word++) {
+        if (cs_lower(*at) == cs_lower(*word)) {
+            at++;
+        } else if (*word != ' ') {
+            return text;
+        }
+    }
+    return at;
+}
+
+enum cs_windows cs_windows_named(const char *text)
+{
+    static const char *const editions[] = {"", " Standard", " Datacenter", " Enterprise"};
+    text = after(after(after(text, "Microsoft "), "Windows "), "Server ");
+    for (int i = 0; i < CS_WINDOWS; i++) {
+        const char *rest = after(text, cs_windows_name((enum cs_windows)i));
+        for (size_t k = 0; rest != text && k < CS_LEN(editions); k++) {
+            if (*after(rest, editions[k]) == '\0') {
+                return (enum cs_windows)i;
+            }
+        }
+    }
+    return CS_WINDOWS;
+}
 
 const char cs_quorum_majority[] = "Majority";
 const char cs_share_witness_type[] = "File Share Quorum Witness";

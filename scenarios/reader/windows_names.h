@@ -3,17 +3,24 @@
 #ifndef CS_WINDOWS_NAMES_H
 #define CS_WINDOWS_NAMES_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
+#include "models/design/design.h"
 
-/* The roles of a network: the number in designs, and the name that Get-ClusterNetwork prints. */
-struct cs_network_role {
-    int64_t value;
-    const char *name; /* "ClusterAndClient" */
+/* A value of a property, and the name that the cmdlets, Failover Cluster Manager or the cluster API
+ * have for it. */
+struct cs_value_name {
+    int prop; /* CS_P_ROLE */
+    int value;
+    const char *name; /* "ClusterAndClient"; NULL ends the table */
 };
-enum { CS_NETWORK_ROLES = 3 };
-extern const struct cs_network_role cs_network_roles[CS_NETWORK_ROLES];
+extern const struct cs_value_name cs_value_names[];
+
+/* The version that "2012 R2", "2012R2" or "Microsoft Windows Server 2012 R2 Datacenter" names, in
+ * any letter case; CS_WINDOWS if there is none. */
+enum cs_windows cs_windows_named(const char *text);
+
+/* What ConvertTo-Json makes of the QuorumType of Get-ClusterQuorum (the enumeration
+ * Microsoft.FailoverClusters.PowerShell.ClusterQuorumType) where that prints "Majority". */
+enum { CS_QUORUM_NUMBER_MAJORITY = 1, CS_QUORUM_NUMBER_DISK_ONLY = 2 };
 
 /* The QuorumType that Get-ClusterQuorum prints since Windows Server 2016, with any witness or none.
  */

@@ -331,6 +331,10 @@ static void advise_units(const char *value, struct cs_text *out)
         at += strspn(at, " ");
         size_t length = letters_at(at);
         const struct unit *unit = unit_named(at, length);
+        if (length == 0 && (*at == '.' || *at == ',') && strspn(at + 1, digits) > 0) {
+            cs_text_puts(out, "Write thousands without separators");
+            return;
+        }
         if (length == 0) {
             cs_text_puts(out, *at == '\0' ? "Add a unit, such as \"s\", \"m\" or \"h\"" : "");
             return;
@@ -363,6 +367,90 @@ void cs_duration_advice(const char *string, struct cs_text *out)
     } else {
         advise_units(value, out);
     }
+}
+
+/* ---- Two readings ---- */
+
+/* A number with its unit, inside a duration. */
+struct part {
+    const char *start, *number_end, *name, *end;
+    struct cs_decimal number;
+    const struct unit *unit;   /* NULL: it has none, as the weight in a mixture */
+    const struct unit *before; /* that of the part before it; NULL */
+};
+
+/* "20.000 ms" or "1,250 s": the separator stands before decimals, or before thousands. */
+static bool has_two_numbers(const struct part *part, struct cs_text *out)
+{
+    size_t count = strspn(part->start, digits);
+    const char *separator = part->start + count;
+    bool is_point = *separator == '.';
+    if ((!is_point && *separator != ',') || part->number_end != separator + 4 || count > 3 ||
+        *part->start == '0' || part->before != NULL) {
+        return false;
+    }
+    int all = (int)(is_point ? part->number.whole * 1000 + part->number.fraction
+                             : part->number.whole);
+    /* "1.234s" is how cs_duration_text writes milliseconds; thousands are round numbers. */
+    bool is_own = is_point && all % 10 != 0 && strcmp(part->number_end, "s") == 0;
+    if (is_own || all > CS_TIME_MAX / part->unit->size || (!is_point && part->unit->size == 1)) {
+        return false;
+    }
+    char small[32];
+    char large[32];
+    int length = snprintf(small, sizeof small, "%d.%03d", all / 1000, all % 1000);
+    length -= all % 1000 == 0 ? 4 : all % 100 == 0 ? 2 : all % 10 == 0 ? 1 : 0;
+    small[length] = '\0';
+    (void)snprintf(large, sizeof large, "%d", all);
+    const char *unit = part->unit->size == CS_MINUTE ? "min" : part->unit->name;
+    const char *zero = all % 10 == 0 ? "" : "0"; /* four decimals are no thousands */
+    cs_text_printf(out, "\"%.*s\" is read as %s %s, but can also mean %s %s. ",
+                   (int)(part->end - part->start), part->start, is_point ? small : large, unit,
+                   is_point ? large : small, unit);
+    cs_text_printf(out, "Write \"%s%s%s\" or \"%s%s%s\".", is_point ? small : large,
+                   is_point ? zero : "", unit, is_point ? large : small, is_point ? "" : zero,
+                   unit);
+    return true;
+}
+
+/* "6M" and "1y6m": minutes, or months. Not so next to hours or seconds. */
+static bool may_be_months(const struct part *part, struct cs_text *out)
+{
+    const cs_time month = 30 * CS_DAY;
+    bool is_letter = part->end == part->name + 1 && part->unit->size == CS_MINUTE;
+    bool fits = part->before == NULL ? *part->name == 'M' : part->before == &units[0];
+    cs_time months = cs_number_times(&part->number, month);
+    if (!is_letter || !fits || *part->end != '\0' || months <= 0) {
+        return false;
+    }
+    int length = (int)(part->number_end - part->start);
+    const char *plural = months == month ? "" : "s";
+    cs_text_printf(out,
+                   "\"%.*s\" is read as %.*s minute%s, but can also mean %.*s month%s. "
+                   "Write \"%.*smin\" or \"%" PRId64 "d\".",
+                   (int)(part->end - part->start), part->start, length, part->start, plural, length,
+                   part->start, plural, length, part->start, (months + CS_DAY / 2) / CS_DAY);
+    return true;
+}
+
+bool cs_duration_readings(const char *string, struct cs_text *out)
+{
+    char value[ROOM];
+    struct part part = {.start = value};
+    if (!take(string, value) || strchr(value, ':') != NULL) {
+        return false;
+    }
+    while ((part.number_end = cs_number_read(part.start, true, &part.number)) != NULL) {
+        part.name = part.number_end + strspn(part.number_end, " ");
+        part.end = part.name + letters_at(part.name);
+        part.unit = unit_named(part.name, (size_t)(part.end - part.name));
+        if (part.unit != NULL && (has_two_numbers(&part, out) || may_be_months(&part, out))) {
+            return true;
+        }
+        part.before = part.unit;
+        part.start = part.end + strspn(part.end, " ");
+    }
+    return false;
 }
 
 /* ---- The pattern of JSON Schema ---- */

@@ -70,6 +70,10 @@ CS_MUST_USE bool cs_duration_read(const char *string, cs_time *duration);
  * "10m"'. A sentence without its period, or nothing. */
 void cs_duration_advice(const char *string, struct cs_text *out);
 
+/* Whether a valid duration has a second sensible reading, as "20.000 ms", "1,250 s" and "6M" have.
+ * If so, adds sentences that name both readings and say how to write each. */
+bool cs_duration_readings(const char *string, struct cs_text *out);
+
 /* Adds a pattern of JSON Schema, without anchors, for the texts with a digit that cs_duration_read
  * accepts. */
 void cs_duration_pattern(struct cs_text *out);

@@ -115,10 +115,12 @@ static const struct mistake in_designs[] = {
     {"a broken escape", "\"T\"", "\"\\u12g4\"", NULL, NULL,
      "d.json:1:12: $.Title: Invalid \\u escape. Use four hexadecimal digits, and surrogates "
      "in pairs.\n"},
-    {"bytes that are no UTF-8", "\"T\"", "\"\377\"", NULL, NULL,
-     "d.json:1:12: $.Title: Found \"\\xff\", expected text in UTF-8.\n"},
-    {"an overlong form", "\"T\"", "\"\300\257\"", NULL, NULL,
-     "d.json:1:12: $.Title: Found \"\\xc0\", expected text in UTF-8.\n"},
+    {"bytes that are no UTF-8", "\"T\"", "\"\201\"", NULL, NULL,
+     "d.json:1:12: $.Title: Found \"\\x81\", expected text in UTF-8. Save the file with that "
+     "encoding.\n"},
+    {"an overlong form", "\"T\"", "\"\300\201\"", NULL, NULL,
+     "d.json:1:12: $.Title: Found \"\\xc0\", expected text in UTF-8. Save the file with that "
+     "encoding.\n"},
     {"a leading zero", "\"Role\": 3", "\"Role\": 03", NULL, NULL,
      "d.json:4:38: $.Networks[0].Role: Numbers cannot have leading zeros. Remove them.\n"},
     {"a plus sign", "\"Role\": 3", "\"Role\": +3", NULL, NULL,
@@ -142,7 +144,8 @@ static const struct mistake in_designs[] = {
      "d.json:4:38: $.Networks[0].Role: The number has more than 60 characters. Shorten "
      "it.\n"},
     {"not a number", "\"Role\": 3", "\"Role\": NaN", NULL, NULL,
-     "d.json:4:38: $.Networks[0].Role: Found \"N\", expected a JSON value.\n"},
+     "d.json:4:38: $.Networks[0].Role: Found NaN, expected a JSON value: a number, text in double "
+     "quotes, true, false or null.\n"},
     {"a repeated key", "\"Title\": \"T\",", "\"Title\": \"T\", \"Title\": \"U\",", NULL, NULL,
      "d.json:1:16: $.Title: This member appears twice in the same object. Remove one.\n"},
     {"a repeated key in disguise", "{\"Name\": \"N2\"}",
@@ -224,7 +227,7 @@ static const struct mistake in_designs[] = {
      "3 to 120 heartbeats.\n"},
     {"a property as a text", "\"2019\"", "\"2019\", \"SameSubnetThreshold\": \"5\"", NULL, NULL,
      "d.json:2:74: $.Cluster.SameSubnetThreshold: Found \"5\", expected an integer from "
-     "3 to 120 heartbeats.\n"},
+     "3 to 120 heartbeats. Remove the quotes around the number.\n"},
     {"same subnet above cross subnet", "\"2019\"", "\"2019\", \"SameSubnetThreshold\": 30", NULL,
      NULL,
      "d.json:2:74: $.Cluster.SameSubnetThreshold: SameSubnetThreshold is 30, higher than "

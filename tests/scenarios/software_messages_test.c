@@ -22,8 +22,8 @@ static const struct mistake in_software_designs[] = {
     {"a DNS server that is none", "\"PrimaryDNS\": \"10.0.0.5\"", "\"PrimaryDNS\": \"dns\"",
      "d.json:8:43: $.Networks[1].Interfaces[0].PrimaryDNS: Found \"dns\", expected an "
      "IPv4 address, such as \"10.0.0.213\".\n"},
-    {"a type of storage that is none", "\"Type\": \"iSCSI\"", "\"Type\": \"ISCSI\"",
-     "d.json:10:34: $.Storage.Type: \"ISCSI\" is not a type of storage. Did you mean \"iSCSI\"? "
+    {"a type of storage that is none", "\"Type\": \"iSCSI\"", "\"Type\": \"iSCI\"",
+     "d.json:10:34: $.Storage.Type: \"iSCI\" is not a type of storage. Did you mean \"iSCSI\"? "
      "Valid values: iSCSI, Fibre Channel, Serial attached SCSI, SAS, SMB.\n"},
     {"an address of the storage without its network",
      "{\"Network\": \"Net\", \"Address\": \"10.0.0.100\"}", "{\"Address\": \"10.0.0.100\"}",
@@ -270,8 +270,8 @@ static const struct mistake in_software_designs[] = {
      "d.json:50:95: $.XProtect.RegisteredServices[1].Service: \"Event Server\" is registered "
      "twice. Register each service once.\n"},
     {"a protection that is none", "\"DataProtection\": \"Certificate\"",
-     "\"DataProtection\": \"certificate\"",
-     "d.json:51:55: $.XProtect.DataProtection: \"certificate\" is not a data protection "
+     "\"DataProtection\": \"Certifcate\"",
+     "d.json:51:55: $.XProtect.DataProtection: \"Certifcate\" is not a data protection "
      "method. Did you mean \"Certificate\"? Valid values: DPAPI, Certificate.\n"},
     {"a provider without its node", ", \"EnteredOn\": \"N2\"", "",
      "d.json:52:23: $.XProtect.ExternalProvider: \"EnteredOn\" is missing. Add the name "
@@ -364,8 +364,8 @@ static const struct mistake in_software_scenarios[] = {
      "s.json:2:66: $.actions[0].property: Only a resource of type SQL Server has the property "
      "\"FailureConditionLevel\".\n"},
     {"a state of a database that is none", "\"at\": \"1m\", \"do\"",
-     "\"when\": {\"database\": \"Main\", \"is\": \"Online\"}, \"do\"",
-     "s.json:2:37: $.actions[0].when.is: \"Online\" is not a state of a database. Did "
+     "\"when\": {\"database\": \"Main\", \"is\": \"ONLIN\"}, \"do\"",
+     "s.json:2:37: $.actions[0].when.is: \"ONLIN\" is not a state of a database. Did "
      "you mean \"ONLINE\"? Valid values: OFFLINE, RECOVERING, ONLINE, RECOVERY_PENDING, "
      "SUSPECT, RESTORING.\n"},
     {"an owner of a database", "\"at\": \"1m\", \"do\"",
@@ -417,8 +417,8 @@ static const struct mistake in_software_scenarios[] = {
      "s.json:6:29: $.expect[0].is: \"NotPermitted\" is not a state of a certificate. Valid "
      "values: Valid, Untrusted, Expired, Missing, NoPermission.\n"},
     {"a state of an account that is none", "\"client\": \"Log in\", \"is\": \"working\"",
-     "\"account\": \"D\\\\xp\", \"is\": \"valid\"",
-     "s.json:6:28: $.expect[0].is: \"valid\" is not a state of an account. Did you mean "
+     "\"account\": \"D\\\\xp\", \"is\": \"Vaild\"",
+     "s.json:6:28: $.expect[0].is: \"Vaild\" is not a state of an account. Did you mean "
      "\"Valid\"? Valid values: Valid, Expired.\n"},
 };
 

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/reader/design/design_reader.h"
+#include "scenarios/reader/numbers.h"
 
 /* What can be changed: the last name in the path of a change. */
 static size_t list_changes(const char **names)
@@ -72,6 +73,7 @@ static bool read_cost(struct cs_reader *reader, const cJSON *item, struct cs_cha
         cs_expected(reader, item, "an amount in any currency, such as \"EUR 1,200\"");
         return false;
     }
+    cs_warn_of_thousands(reader, item, INT64_MAX, NULL);
     return true;
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "scenarios/reader/settings.h"
+#include "scenarios/reader/windows_names.h"
 
 int cs_read_items(struct cs_reader *reader, const cJSON *list, const char *kind,
                   const char *example, int most, const cJSON ***items)
@@ -89,11 +90,10 @@ static enum cs_windows read_version(struct cs_reader *reader, const cJSON *item,
     }
     size_t version = 0;
     /* 2019 without its quotes is what `--set Cluster.WindowsServer=2019` gives. */
-    const char *number = cJSON_IsNumber(item) ? cs_found_text(reader, item) : NULL;
-    for (size_t i = 0; number != NULL && i < CS_WINDOWS; i++) {
-        if (strcmp(number, names[i]) == 0) {
-            return (enum cs_windows)i;
-        }
+    enum cs_windows named = cs_windows_named(cJSON_IsNumber(item) ? cs_found_text(reader, item)
+                                                                  : cs_text_at(item));
+    if (named != CS_WINDOWS) {
+        return named;
     }
     return cs_read_choice(reader, item, "a version of Windows Server", names, CS_WINDOWS, &version)
                ? (enum cs_windows)version

@@ -28,7 +28,11 @@ static int day_at(const char *text, const char **end)
 {
     for (int day = 0; day < DAYS; day++) {
         size_t length = strlen(weekdays[day]);
-        if (strncmp(text, weekdays[day], length) == 0) {
+        size_t same = 0;
+        while (same < length && cs_lower(text[same]) == cs_lower(weekdays[day][same])) {
+            same++;
+        }
+        if (same == length) {
             *end = text + length + strspn(text + length, " ");
             return day;
         }

@@ -259,7 +259,7 @@ static enum cs_type_id read_type(struct cs_reader *reader, const cJSON *item)
     if (type == NULL) {
         cs_missing(reader, item, "ResourceType", "a resource type (%s)",
                    cs_diag_list(reader->arena, names, CS_TYPES));
-    } else if (cJSON_IsString(type) && strcmp(type->valuestring, cs_share_witness_type) == 0) {
+    } else if (cs_is_keyword(type, cs_share_witness_type)) {
         choice = CS_TYPE_FILE_SHARE_WITNESS;
     } else if (!cs_read_choice(reader, type, "a resource type", names, CS_TYPES, &choice)) {
         choice = CS_TYPES;
@@ -598,6 +598,34 @@ static bool majority_type(struct cs_design_reader *d, const cJSON *type, const c
     return true;
 }
 
+/* Reads "QuorumType": one of `names`, or what Get-ClusterQuorum prints, or its number. */
+static bool read_quorum_type(struct cs_design_reader *d, const cJSON *quorum,
+                             const char *const *names, size_t *choice)
+{
+    const cJSON *type = cs_json_member(quorum, "QuorumType");
+    bool is_number = cJSON_IsNumber(type) && d->design->windows >= CS_WIN_2016;
+    if (cs_is_keyword(type, cs_quorum_majority) ||
+        (is_number && type->valuedouble == CS_QUORUM_NUMBER_MAJORITY)) {
+        return majority_type(d, type, quorum, choice);
+    }
+    if (is_number && type->valuedouble == CS_QUORUM_NUMBER_DISK_ONLY) {
+        *choice = CS_QUORUM_DISK_ONLY;
+        cs_warn(d->reader, type,
+                "2 is read as DiskOnly, as in Get-ClusterQuorum, but other tools count "
+                "differently. Write the name, such as \"DiskOnly\" or \"NodeAndDiskMajority\".");
+        return true;
+    }
+    if (cJSON_IsNumber(type)) {
+        cs_error(d->reader, type,
+                 "%s is not a known quorum type: only 1 (Majority) and 2 (DiskOnly) are, since "
+                 "Windows Server 2016. Write the name: %s.",
+                 cs_found_text(d->reader, type),
+                 cs_diag_list(d->reader->arena, names, CS_QUORUM_TYPES));
+        return false;
+    }
+    return cs_read_choice(d->reader, type, "a quorum type", names, CS_QUORUM_TYPES, choice);
+}
+
 void cs_design_read_quorum(struct cs_design_reader *d, const cJSON *root)
 {
     static const char *const allowed[] = {"QuorumType", "QuorumResource", "Disk", "Network",
@@ -623,10 +651,7 @@ void cs_design_read_quorum(struct cs_design_reader *d, const cJSON *root)
                    cs_diag_list(d->reader->arena, names, CS_QUORUM_TYPES));
         return;
     }
-    bool majority = cJSON_IsString(type) && strcmp(type->valuestring, cs_quorum_majority) == 0;
-    if (majority
-            ? !majority_type(d, type, quorum, &choice)
-            : !cs_read_choice(d->reader, type, "a quorum type", names, CS_QUORUM_TYPES, &choice)) {
+    if (!read_quorum_type(d, quorum, names, &choice)) {
         return;
     }
     d->design->quorum_type = (enum cs_quorum_type)choice;

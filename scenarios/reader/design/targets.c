@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "scenarios/reader/numbers.h"
 #include "scenarios/reader/scenario.h"
 #include "sim/base/spelling.h"
 
@@ -165,6 +166,16 @@ static int64_t share_of(struct cs_reader *reader, const cJSON *item)
     return good ? cs_number_times(&percent, PER_PERCENT) : -1;
 }
 
+/* The percentage that a number stands for: "99.9" for a share such as "0.999", else the same. */
+static const char *as_percent(struct cs_reader *reader, const char *text)
+{
+    struct cs_decimal number;
+    if (cs_number_read(text, false, &number) == NULL || number.whole > 0 || number.fraction == 0) {
+        return text;
+    }
+    return cs_arena_printf(reader->arena, "%.15g", (double)cs_number_times(&number, 1000000) / 1e4);
+}
+
 /* 99.9, or "99.9%": in millionths. */
 static bool read_availability(struct cs_reader *reader, const cJSON *item, int64_t *share)
 {
@@ -173,9 +184,16 @@ static bool read_availability(struct cs_reader *reader, const cJSON *item, int64
                      item->valuedouble <= CS_TARGET_SHARE_MOST;
     *share = is_number ? (int64_t)(item->valuedouble * PER_PERCENT + 0.5) : share_of(reader, item);
     if (*share <= 0) {
-        cs_expected(reader, item,
-                    "a percentage between 0 and 100, such as 99.9, with at most 4 decimals");
+        cs_expected_literal(
+            reader, item, "a percentage between 0 and 100, such as 99.9, with at most 4 decimals");
         return false;
+    }
+    if (is_number && item->valuedouble < 1) {
+        const char *found = cs_found_text(reader, item);
+        const char *percent = as_percent(reader, found);
+        cs_warn(reader, item,
+                "%s is read as %s %%, but can also mean %s %%. Write \"%s%%\" or \"%s%%\".", found,
+                found, percent, found, percent);
     }
     return true;
 }
@@ -197,7 +215,7 @@ static bool read_limit(struct cs_reader *reader, const cJSON *item, cs_time *lim
         const char *found = cJSON_IsString(item) ? item->valuestring : cs_found_text(reader, item);
         cs_error(reader, item,
                  "%s has no unit. Use \"%s%%\" for an availability, or a duration such as \"5m\".",
-                 cs_found_text(reader, item), found);
+                 cs_found_text(reader, item), as_percent(reader, found));
         return false;
     }
     bool good = cs_read_duration(reader, item, 0, CS_TIME_MAX, limit);
