@@ -31,7 +31,7 @@ struct telling {
 static const char *clean(const struct telling *telling, const char *text)
 {
     struct cs_text out = {0};
-    cs_paper_clean(&out, text == NULL ? "" : text);
+    cs_paper_clean_for_file(&out, text == NULL ? "" : text);
     const char *result = cs_arena_text(telling->document->arena, out.bytes == NULL ? "" : out.bytes,
                                        out.length);
     cs_text_free(&out);

@@ -56,13 +56,14 @@ static unsigned columns_of(uint32_t point)
     return is_in(point, two, CS_LEN(two)) ? 2 : 1;
 }
 
-void cs_paper_clean(struct cs_text *out, const char *string)
+/* `for_log`: GitHub's runner takes "##[" in what a program prints for a command. */
+static void add_clean(struct cs_text *out, const char *string, bool for_log)
 {
     size_t left = strlen(string);
     while (left > 0) {
         size_t length = cs_utf8_length(string, left);
         uint32_t point = length == 0 ? (unsigned char)string[0] : code_point(string, length);
-        if (length == 0 || is_dangerous(point) || strncmp(string, "##[", 3) == 0) {
+        if (length == 0 || is_dangerous(point) || (for_log && strncmp(string, "##[", 3) == 0)) {
             cs_text_printf(out, length > 1 ? "<%04X>" : "<%02X>", (unsigned)point);
         } else {
             cs_text_add(out, string, length);
@@ -71,6 +72,16 @@ void cs_paper_clean(struct cs_text *out, const char *string)
         string += length;
         left -= length;
     }
+}
+
+void cs_paper_clean(struct cs_text *out, const char *string)
+{
+    add_clean(out, string, true);
+}
+
+void cs_paper_clean_for_file(struct cs_text *out, const char *string)
+{
+    add_clean(out, string, false);
 }
 
 void cs_paper_json(struct cs_text *out, const char *string)
@@ -202,7 +213,7 @@ const char *cs_paper_cut(struct cs_arena *arena, const char *text, unsigned colu
         return text;
     }
     struct cs_text clean = {0};
-    cs_paper_clean(&clean, text);
+    cs_paper_clean_for_file(&clean, text); /* what prints the result cleans it again */
     size_t end = 0;
     size_t word = 0; /* the last place where a word ends */
     unsigned taken = 0;

@@ -38,8 +38,12 @@ struct cs_cell {
 };
 
 /* Adds `string` with every control character, format override of writing direction and byte that
- * is no UTF-8 replaced by its number in angle brackets, such as <1B>. */
+ * is no UTF-8 replaced by its number in angle brackets, such as <1B>. So is the start of "##[",
+ * which is a command to GitHub's runner. */
 void cs_paper_clean(struct cs_text *out, const char *string);
+
+/* The same for a report, which no runner reads: "##[" stays as it was typed. */
+void cs_paper_clean_for_file(struct cs_text *out, const char *string);
 
 /* The same as a string of JSON; NULL is null. */
 void cs_paper_json(struct cs_text *out, const char *string);

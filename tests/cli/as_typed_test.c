@@ -1,0 +1,18 @@
+/* tests/cli/as_typed_test.c: what users type reaches them unchanged, or with a warning. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/support.h"
+#include "tests/cli/test/suite_support.h"
+
+Test(as_typed, a_command_to_github_is_plain_text_in_a_pdf)
+{
+    expect("@ report " TRACE " -o o.pdf --customer \"a##[b\" && pdftotext -l 1 o.pdf -", 0,
+           "a##[b");
+}
+
+Test(as_typed, a_duration_of_an_option_with_two_readings_has_a_warning)
+{
+    expect("@ init scenario s.json >/dev/null 2>&1; @ run s.json --runs 1 --until 600M 2>&1 | "
+           "grep months",
+           0, "warning: --until: \"600M\" is read as 600 minutes, but can also mean 600 months.");
+}
