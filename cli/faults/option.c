@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "cli/faults/faults.h"
+#include "cli/warnings.h"
 #include "models/cluster/nodes.h"
 #include "scenarios/reader/override.h"
 #include "scenarios/reader/peek.h"
@@ -76,6 +77,17 @@ static struct choices choices_of(struct cs_arena *arena, const struct cs_part_li
 /* What a time follows: one since the start, or since the failure before it. */
 static const char *const words[] = {" at ", " after "};
 
+/* The scenario gets the time as it was read, so its loader can't see a second reading. */
+static void warn_of_time(struct cs_arena *arena, const char *fault, const char *time)
+{
+    struct cs_text readings = {0};
+    if (cs_duration_readings(time, &readings)) {
+        cs_warnings_add(cs_arena_printf(
+            arena, "--fault %s: %s", cs_diag_quote(arena, fault, strlen(fault)), readings.bytes));
+    }
+    cs_text_free(&readings);
+}
+
 /* Takes " at 20m" or " after 10m" off the end of the text: after the failure before it. */
 static const char *take_time(struct cs_arena *arena, const char *text, cs_time *at)
 {
@@ -88,6 +100,7 @@ static const char *take_time(struct cs_arena *arena, const char *text, cs_time *
         cs_time time = 0;
         if (last != NULL && cs_duration_read(last + strlen(words[i]), &time) && time >= 0 &&
             time <= CS_TIME_MAX / 4) {
+            warn_of_time(arena, text, last + strlen(words[i]));
             *at = i == 0 ? time : *at + time;
             return cs_arena_text(arena, text, (size_t)(last - text));
         }

@@ -16,3 +16,10 @@ Test(as_typed, a_duration_of_an_option_with_two_readings_has_a_warning)
            "grep months",
            0, "warning: --until: \"600M\" is read as 600 minutes, but can also mean 600 months.");
 }
+
+Test(as_typed, a_time_of_a_fault_with_two_readings_has_a_warning)
+{
+    expect("@ init design d.json >/dev/null 2>&1; @ run d.json --runs 1 --quiet "
+           "--fault \"PowerLoss N1 at 1.200 s\" 2>&1 | grep warning",
+           0, "is read as 1.2 s, but can also mean 1200 s.");
+}
