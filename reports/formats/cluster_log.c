@@ -59,7 +59,7 @@ static void begin(struct writer *writer, cs_time at, const char *level)
 
 static void name(struct writer *writer, const char *subject)
 {
-    cs_paper_clean(writer->out, subject == NULL ? "?" : cs_story_name(subject));
+    cs_paper_clean_for_file(writer->out, subject == NULL ? "?" : cs_story_name(subject));
 }
 
 /* ---- Who logs what ---- */
@@ -182,7 +182,7 @@ static void put_refusal(struct writer *writer, const struct cs_record *record)
     name(writer, record->subject);
     cs_text_printf(writer->out, ", failoverCount %" PRId64 ", computedFailoverThreshold ",
                    record->value);
-    cs_paper_clean(writer->out, record->from == NULL ? "?" : record->from);
+    cs_paper_clean_for_file(writer->out, record->from == NULL ? "?" : record->from);
     cs_text_puts(writer->out, "\n");
 }
 
@@ -236,9 +236,9 @@ static void put_route(struct writer *writer, const struct cs_record *record)
     cs_text_add(&left, route, (size_t)(bar - route));
     begin(writer, record->t_us, down ? "WARN" : "INFO");
     cs_text_puts(writer->out, "[IM] Marking Route from ");
-    cs_paper_clean(writer->out, first ? left.bytes : bar + 3);
+    cs_paper_clean_for_file(writer->out, first ? left.bytes : bar + 3);
     cs_text_puts(writer->out, " to ");
-    cs_paper_clean(writer->out, first ? bar + 3 : left.bytes);
+    cs_paper_clean_for_file(writer->out, first ? bar + 3 : left.bytes);
     cs_text_printf(writer->out, " as %s\n", down ? "down" : "up");
     cs_text_free(&left);
 }
@@ -315,7 +315,7 @@ static void put_node(struct writer *writer, const struct cs_told *node)
     writer->host_runs = true;
     writer->service_runs = true;
     cs_text_puts(writer->out, "[=== Cluster Logs ===]\nCurrent node: ");
-    cs_paper_clean(writer->out, node->name);
+    cs_paper_clean_for_file(writer->out, node->name);
     cs_text_printf(writer->out, " (%" PRId64 ")\n", node->number);
     for (size_t i = 0; i < story->trace->count; i++) {
         const struct cs_record *record = &story->trace->records[i];
@@ -347,7 +347,7 @@ bool cs_format_cluster_log(const struct cs_report *report, const struct cs_repor
     cs_text_puts(out, "Simulated by clustersim: no node wrote this. Process and thread numbers are "
                       "0; lines whose shape\nis not published are left out.\n"
                       "[=== Cluster ===]\nName: ");
-    cs_paper_clean(out, cs_story_name(story->cluster));
+    cs_paper_clean_for_file(out, cs_story_name(story->cluster));
     cs_text_puts(out,
                  "\nUTC= localtime + time zone offset; localtime= UTC, time zone offset 0\n\n");
     for (size_t i = 0; i < story->n_told; i++) {

@@ -18,7 +18,7 @@ void cs_csv_text(struct cs_text *out, const char *text)
     struct cs_text clean = {0};
     begin_cell(out);
     cs_text_puts(&clean, "");
-    cs_paper_clean(&clean, text == NULL ? "" : text);
+    cs_paper_clean_for_file(&clean, text == NULL ? "" : text);
     const char *at = clean.bytes == NULL ? "" : clean.bytes;
     cs_text_puts(out, "\"");
     if (*at != '\0' && strchr("=+-@", *at) != NULL) {

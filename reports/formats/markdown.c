@@ -32,7 +32,7 @@ static bool is_markup(const char *text, const char *at)
 static void plain(struct cs_text *out, const char *string)
 {
     struct cs_text clean = {0};
-    cs_paper_clean(&clean, string);
+    cs_paper_clean_for_file(&clean, string);
     const char *text = clean.bytes == NULL ? "" : clean.bytes;
     for (const char *at = text; *at != '\0'; at++) {
         if (*at == '&') {
@@ -239,7 +239,7 @@ static void write_block(const struct cs_document *document, const struct cs_bloc
         table(out, block);
         break;
     case CS_BLOCK_COMMAND:
-        cs_paper_clean(&command, block->words[0].text);
+        cs_paper_clean_for_file(&command, block->words[0].text);
         fenced(out, "sh", command.bytes);
         cs_text_free(&command);
         break;

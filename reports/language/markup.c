@@ -53,7 +53,11 @@ static bool may_break(const char *word, size_t part, size_t at)
 static void add(struct cs_text *out, const char *string, enum place place)
 {
     struct cs_text clean = {0};
-    cs_paper_clean(&clean, string == NULL ? "" : string);
+    if (place == IN_PRINTS) {
+        cs_paper_clean(&clean, string == NULL ? "" : string);
+    } else {
+        cs_paper_clean_for_file(&clean, string == NULL ? "" : string);
+    }
     size_t begin = 0;
     size_t word = 0;
     size_t part = 0;

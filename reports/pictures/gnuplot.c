@@ -76,7 +76,7 @@ static void number(struct cs_text *out, int tenths)
 static void last_column(struct cs_text *out, const char *text)
 {
     struct cs_text clean = {0};
-    cs_paper_clean(&clean, text);
+    cs_paper_clean_for_file(&clean, text);
     for (const char *at = clean.bytes == NULL ? "" : clean.bytes; *at != '\0'; at++) {
         cs_text_puts(out, *at == '\\' ? "\\" : "");
         cs_text_add(out, at, 1);

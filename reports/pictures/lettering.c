@@ -77,7 +77,7 @@ int cs_letters_width(const struct cs_lettering *lettering, const char *text)
 static const char *clean(struct cs_arena *arena, const char *text)
 {
     struct cs_text out = {0};
-    cs_paper_clean(&out, text);
+    cs_paper_clean_for_file(&out, text);
     const char *result = cs_arena_text(arena, out.bytes == NULL ? "" : out.bytes, out.length);
     cs_text_free(&out);
     return result;

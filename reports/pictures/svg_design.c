@@ -124,7 +124,7 @@ static void text(const struct diagram *diagram, const char *class, int x, int y,
 {
     struct cs_text clean = {0};
     struct cs_text shown = {0};
-    cs_paper_clean(&clean, string);
+    cs_paper_clean_for_file(&clean, string);
     const char *bytes = clean.bytes == NULL ? "" : clean.bytes;
     int room = width / LETTER;
     bool whole = (int)cs_paper_columns(bytes) <= room;

@@ -23,3 +23,11 @@ Test(as_typed, a_time_of_a_fault_with_two_readings_has_a_warning)
            "--fault \"PowerLoss N1 at 1.200 s\" 2>&1 | grep warning",
            0, "is read as 1.2 s, but can also mean 1200 s.");
 }
+
+Test(as_typed, a_command_to_github_is_defused_only_on_stdout)
+{
+    expect("@ init scenario s.json >/dev/null 2>&1; @ run s.json --runs 1 --set \"title=a##[b\" "
+           "--report o.html --report o.md >out; grep -cF \"a##[b\" out; "
+           "grep -lF \"a##[b\" o.html; grep -lF \"23&gt;#\" o.html o.md; echo end",
+           0, "0\no.html\nend\n");
+}

@@ -119,7 +119,7 @@ static void put_text(struct cs_text *out, const char *name, const char *text)
 static size_t text_number(struct writer *writer, const char *text)
 {
     struct cs_text clean = {0};
-    cs_paper_clean(&clean, text == NULL ? "" : text);
+    cs_paper_clean_for_file(&clean, text == NULL ? "" : text);
     const char *kept = cs_names_keep(writer->names, clean.bytes == NULL ? "" : clean.bytes,
                                      clean.length);
     cs_text_free(&clean);
@@ -168,7 +168,7 @@ static void read_sentence(struct writer *writer, const struct cs_record *record)
     struct cs_text clean = {0};
     cs_story_what(writer->story, record, &what);
     cs_story_after(writer->story, record, &what);
-    cs_paper_clean(&clean, what.bytes == NULL ? "" : what.bytes);
+    cs_paper_clean_for_file(&clean, what.bytes == NULL ? "" : what.bytes);
     const char *sentence = keep(writer, &clean);
     cs_text_free(&what);
     cs_text_free(&clean);

@@ -108,7 +108,7 @@ const char *cs_brief_cut(struct cs_arena *arena, const struct cs_brief_font *fon
                          int room)
 {
     struct cs_text clean = {0};
-    cs_paper_clean(&clean, text);
+    cs_paper_clean_for_file(&clean, text);
     const char *whole = cs_text_keep(arena, &clean);
     if (cs_brief_width(font, whole) <= room) {
         return whole;
