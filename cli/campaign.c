@@ -412,7 +412,7 @@ static const char *const examples[] = {
     "How available is this installation?",
     "clustersim campaign design.json --years 100000 --precision 5%",
     "Stop as soon as the downtime is known to within 5 %",
-    "clustersim campaign design.json --set 'Quorum={\"QuorumType\":\"NodeMajority\"}'",
+    "clustersim campaign design.json --set \"Quorum={QuorumType:NodeMajority}\"",
     "The same design without a witness",
     "clustersim campaign design.json --shard 2/5 --part part-2",
     "Run the second of five parts, for merge",

@@ -342,9 +342,9 @@ static const struct cs_option options[] = {
 static const char *const examples[] = {
     "clustersim compare standalone.json cluster.json",
     "How much downtime does the cluster save?",
-    "clustersim compare design.json --with 'Quorum={\"QuorumType\":\"NodeMajority\"}'",
+    "clustersim compare design.json --with \"Quorum={QuorumType:NodeMajority}\"",
     "What does the witness contribute?",
-    "clustersim compare design.json --with 'Networks[+]={\"Name\":\"HB2\",\"Role\":1}'",
+    "clustersim compare design.json --with \"Networks[+]={Name:HB2,Role:1}\"",
     "What does a second heartbeat network contribute?",
     NULL,
 };

@@ -74,7 +74,7 @@ static const struct cs_option options[] = {
 };
 
 static const char *const examples[] = {
-    "clustersim explain scenarios/xprotect/xp-disk-lost.json 'Log in=available'",
+    "clustersim explain scenarios/xprotect/xp-disk-lost.json \"Log in=available\"",
     "What restored log-in?",
     "clustersim explain scenarios/nodes/owner-power-loss.json node/Cluster1=Down",
     "Why did the other nodes remove Cluster1 from the cluster?",

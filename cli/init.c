@@ -355,7 +355,7 @@ static const struct cs_option options[] = {
      "(default: "
      "power-loss)"},
     {"target", "SERVICE=TARGET",
-     "a target, such as 'Log in=5m' or 'Log in=99.9%'; may be repeated (default: none)"},
+     "a target, such as \"Log in=5m\" or \"Log in=99.9%\"; may be repeated (default: none)"},
     CS_HEADING("File"),
     {"force", NULL, "overwrite FILE if it exists"},
     {"schema", "PATH", "value of $schema; the schema itself is then not written"},

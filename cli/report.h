@@ -25,7 +25,7 @@ struct cs_report_wish {
         {"title", "TEXT", "title (default: from the scenario or design)"},                         \
         {"customer", "TEXT", "customer's name"}, {"site", "TEXT", "location of the cluster"},      \
         {"author", "TEXT", "author's name or company"},                                            \
-        {"date", "TEXT", "date, printed as given (default: today; '': none)"},                     \
+        {"date", "TEXT", "date, printed as given (default: today; --date=: none)"},                \
         {"confidentiality", "TEXT", "line for every page, such as \"Confidential\""},              \
         {"logo", "FILE", "logo for the cover: PNG, JPEG or SVG"},                                  \
         {"cover", "FILE", "JSON file with these settings (options override it)"},                  \

@@ -91,7 +91,7 @@ bool cs_targets_check(const struct cs_args *args)
         if (equals == NULL || equals == targets[i] || equals[1] == '\0') {
             (void)cs_usage_error(args,
                                  "--target \"%s\": expected a service and its target, such as "
-                                 "'Log in=5m' or 'Log in=99.9%%'",
+                                 "\"Log in=5m\" or \"Log in=99.9%%\"",
                                  targets[i]);
             return false;
         }
@@ -531,10 +531,10 @@ static int command(const struct cs_args *args)
 static const struct cs_option options[] = {
     CS_RUN_RESULT_OPTIONS,
     CS_HEADING("Simulation"),
-    {"fault", "FAULT", "run a design with a failure: 'PowerLoss Node1'; may be repeated"},
+    {"fault", "FAULT", "run a design with a failure: \"PowerLoss Node1\"; may be repeated"},
     {"set", "PATH=VALUE", "change a scenario or design value; may be repeated"},
     {"target", "SERVICE=TARGET",
-     "a target, such as 'Log in=5m' or 'Log in=storage 1h'; may be repeated"},
+     "a target, such as \"Log in=5m\" or \"Log in=storage 1h\"; may be repeated"},
     CS_REQUIRE_TARGETS_OPTION,
     {"runs", "N", "runs for the typical range (default: 100; 1: off)"},
     CS_SEED_OPTION,
@@ -557,7 +557,7 @@ static const struct cs_option options[] = {
 static const char *const examples[] = {
     "clustersim run scenarios/xprotect/xp-owner-power-loss.json",
     "Simulate a power loss of the node that runs all roles",
-    "clustersim run plan.json --fault 'PowerLoss Node1'",
+    "clustersim run plan.json --fault \"PowerLoss Node1\"",
     "Simulate a failure of a design without writing a scenario",
     "clustersim run a.json --details",
     "Show everything: outages and their causes, timeline, rules, assumptions",
@@ -579,8 +579,8 @@ const struct cs_command cs_command_run = {
             "numbers, and the result shows the typical range beside the first run. Scenarios with "
             "very many events are repeated less often. --runs 1 turns this off.\n"
             "With --fault, the file is a design. `clustersim faults FILE --details` lists the "
-            "failures. They happen after 10 minutes, or when the option says so: 'PowerLoss Node1 "
-            "at 20m', or 'PowerLoss Node2 after 5m' (after the failure before it).\n"
+            "failures. They happen after 10 minutes, or when the option says so: \"PowerLoss Node1 "
+            "at 20m\", or \"PowerLoss Node2 after 5m\" (after the failure before it).\n"
             "Use - to read a scenario from standard input. The exit status is that of the first "
             "run, not of its repetitions; with several scenarios, it is the worst of theirs.\n",
     .examples = examples,

@@ -614,7 +614,7 @@ static const struct cs_option options[] = {
 static const char *const examples[] = {
     "clustersim test scenarios/",
     "Run every scenario in a folder and its subfolders",
-    "clustersim test scenarios/ --only 'quorum-*' --details",
+    "clustersim test scenarios/ --only \"quorum-*\" --details",
     "Run some of them, and list each with its result",
     "clustersim test scenarios/ --last-failed --watch",
     "Correct failed cases: run them again whenever you save a file",

@@ -29,7 +29,7 @@ struct cs_plan_of_years {
         {"service", "NAME", "service in the headline: \"Log in\", cluster, node/N1 ..."},          \
         {"set", "PATH=VALUE", "change a design value (PATH[+]: add); may be repeated"},            \
         {"target", "SERVICE=TARGET",                                                               \
-         "a target, such as 'Log in=99.9%' or 'Log in=5m'; may be repeated"},                      \
+         "a target, such as \"Log in=99.9%\" or \"Log in=5m\"; may be repeated"},                  \
         {"seed", "N", "random seed (default: 1)"},                                                 \
         {"jobs", "N", "threads (default: one per processor)"},                                     \
         {"method", "NAME", "auto, plain, splitting or biased (default: auto)"},                    \
