@@ -22,9 +22,8 @@ fake() {
 # --- Characters of regular expressions and patterns in the name: the same sources are compiled ---
 sources_in() {
     local tree=$place/$1
-    mkdir -p "$tree/tests"
-    cp -r CMakeLists.txt clustersim sim models scenarios campaign oracle reports cli tools "$tree/"
-    cp tests/check_layer.cmake "$tree/tests/"
+    mkdir -p "$tree"
+    cp -r CMakeLists.txt cmake clustersim sim models scenarios campaign oracle reports cli tools "$tree/"
     cmake -S "$tree" -B "$tree/build" -G Ninja -DCS_TESTS=OFF >"$place/log" 2>&1 &&
         cmake --build "$tree/build" --target cs_cli_layer cs_reports_formats_layer >"$place/log" 2>&1 &&
         ninja -C "$tree/build" -t targets all | grep '\.c\.o:' | cut -d: -f1 | sort

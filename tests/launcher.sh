@@ -1,7 +1,20 @@
 #!/bin/bash
-# The launcher builds when something changed, and only then.
+# tests/launcher.sh PROGRAM: the launcher builds when something has changed, and only then. It runs in
+# a copy, whose build only links to PROGRAM: other tests use the real build meanwhile.
 set -u
-cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 3
+program=$(realpath -- "$1")
+root=$(cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." && pwd) || exit 3
+copy=$(mktemp -d)
+trap 'rm -rf "$copy"' EXIT
+cd -- "$copy" || exit 3
+mkdir cmake sim models campaign oracle reports cli
+cp -r "$root/clustersim" "$root/tools" "$root/scenarios" .
+: >cli/main.c
+cat >CMakeLists.txt <<END
+cmake_minimum_required(VERSION 3.18)
+project(stand-in LANGUAGES NONE)
+add_custom_target(clustersim COMMAND ln -sf [==[$program]==] clustersim VERBATIM)
+END
 
 fail() {
     echo "$1"
@@ -36,7 +49,7 @@ case $words in
 esac
 
 # It looks for newer sources wherever there are some.
-for folder in $(sed -n 's/^set(LAYERS \(.*\))/\1/p' CMakeLists.txt | tr -dc 'A-Za-z/ _' | tr 'A-Z ' 'a-z\n' |
+for folder in $(sed -n 's/^set(LAYERS \(.*\))/\1/p' "$root/CMakeLists.txt" | tr -dc 'A-Za-z/ _' | tr 'A-Z ' 'a-z\n' |
     cut -d/ -f1 | sort -u); do
     grep -qF "\$here/$folder\"" clustersim || fail "it does not look for what is new in $folder"
 done

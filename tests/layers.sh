@@ -4,9 +4,8 @@ set -u
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 3
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
-mkdir -p "$copy/tree/tests"
-cp -r CMakeLists.txt sim models scenarios campaign oracle reports cli tools "$copy/tree/"
-cp tests/check_layer.cmake "$copy/tree/tests/"
+mkdir -p "$copy/tree"
+cp -r CMakeLists.txt cmake sim models scenarios campaign oracle reports cli tools "$copy/tree/"
 bad=0
 
 build() { # TARGET
@@ -70,6 +69,7 @@ accepts scenarios/good.h cs_scenarios '#include <cjson/cJSON.h>'
 
 # A test that no target claims is lost; so it is an error.
 mkdir -p "$copy/tree/tests/elsewhere"
+cp -r tests/CMakeLists.txt tests/fuzz "$copy/tree/tests/"
 echo 'int main(void) { return 0; }' >"$copy/tree/tests/elsewhere/lost_test.c"
 if words=$(cmake -S "$copy/tree" -B "$copy/build" -DCS_TESTS=ON 2>&1); then
     echo "a lost test is accepted"

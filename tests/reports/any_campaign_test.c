@@ -200,6 +200,7 @@ static bool draw_nothing(const char *const *argv, const struct cs_text *input,
         cs_text_puts(output, "a.ttf: A font\n");
         return true;
     }
+    argv += strchr(argv[0], '=') != NULL; /* a variable of its environment */
     cr_expect_str_eq(argv[0], "gnuplot");
     if (strcmp(argv[1], "--version") == 0) {
         cs_text_puts(output, "gnuplot 5.4 patchlevel 4\n");

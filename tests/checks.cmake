@@ -1,0 +1,111 @@
+# Everything that CTest runs; ./run-tests selects by label. CTest reads this file when it starts, with
+# SOURCE and BUILD (folders) and FOLDERS (of the test programs).
+cmake_policy(SET CMP0057 NEW)  # IN_LIST
+set(TESTS ${SOURCE}/tests)
+set(PROGRAM ${BUILD}/clustersim)
+set(OTHER ${BUILD}/check)  # further builds, and what checks keep
+cmake_host_system_information(RESULT CORES QUERY NUMBER_OF_LOGICAL_CORES)
+
+# check(NAME LABEL [NEEDS builds…] [COST seconds] [ALL_CORES] RUN command…). The longest start first.
+# A command reports with exit status 77 that it was skipped.
+function(check name label)
+  cmake_parse_arguments(PARSE_ARGV 2 check ALL_CORES COST "NEEDS;RUN")
+  add_test(${name} ${check_RUN})
+  set_tests_properties(${name} PROPERTIES LABELS ${label} WORKING_DIRECTORY "${SOURCE}" TIMEOUT 1800
+    SKIP_RETURN_CODE 77 FIXTURES_REQUIRED "${check_NEEDS}" ENVIRONMENT
+    "UBSAN_OPTIONS=print_stacktrace=1;LSAN_OPTIONS=suppressions='${SOURCE}/tests/leaks.txt':print_suppressions=0")
+  if(check_COST)
+    set_tests_properties(${name} PROPERTIES COST ${check_COST})
+  endif()
+  if(check_ALL_CORES)
+    set_tests_properties(${name} PROPERTIES PROCESSORS ${CORES})
+  endif()
+endfunction()
+
+# build(NAME LABEL SOURCE-FOLDER CMAKE-OPTION…): a build in OTHER/NAME, which checks can need.
+function(build name label source)
+  check(build/${name} ${label} COST 1000 ALL_CORES
+        RUN ${TESTS}/build.sh "${source}" "${OTHER}/${name}" ${ARGN})
+  set_tests_properties(build/${name} PROPERTIES FIXTURES_SETUP ${name})
+endfunction()
+
+# --- The Criterion tests: FOLDER/SUITE, and sanitized/FOLDER/SUITE -----------------------------------
+file(STRINGS "${SOURCE}/tests/slow.txt" SLOW REGEX "^[^#]")
+set(NOT_SANITIZED campaign/closed_forms)  # thousands of seeds for each; other suites run the same code
+
+function(suite folder suite)
+  set(name ${folder}/${suite})
+  set(run ${TESTS}/suite.sh "${BUILD}/test_${folder}")
+  set(quick "")
+  foreach(test IN LISTS ARGN)
+    if(${name}/${test} IN_LIST SLOW)
+      check(${name}/${test} slow RUN ${run} ${suite}/${test})
+      list(REMOVE_ITEM SLOW ${name}/${test})
+    else()
+      list(APPEND quick ${test})
+    endif()
+  endforeach()
+  if(quick)
+    string(REPLACE ";" "|" quick "${quick}")
+    check(${name} quick RUN ${run} "${suite}/@(${quick})")
+  endif()
+  if(NOT name IN_LIST NOT_SANITIZED)
+    check(sanitized/${name} sanitizers NEEDS asan
+          RUN ${TESTS}/suite.sh "${OTHER}/asan/test_${folder}" "${suite}/*")
+  endif()
+  set(SLOW "${SLOW}" PARENT_SCOPE)
+endfunction()
+
+foreach(folder IN LISTS FOLDERS)
+  execute_process(COMMAND "${BUILD}/test_${folder}" --list OUTPUT_VARIABLE listing
+                  RESULT_VARIABLE status)
+  if(NOT status EQUAL 0)
+    message(FATAL_ERROR "${BUILD}/test_${folder} cannot list its tests: build it first")
+  endif()
+  string(REGEX MATCHALL "[A-Za-z0-9_]+: [0-9]+ tests?(\n[^\nA-Za-z0-9_][^\n]+)+" suites "${listing}")
+  foreach(text IN LISTS suites)
+    string(REGEX REPLACE ": [0-9]+ tests?| \\(disabled\\)" "" text "${text}")
+    string(REGEX MATCHALL "[A-Za-z0-9_]+" names "${text}")
+    suite(${folder} ${names})
+  endforeach()
+endforeach()
+if(SLOW)
+  message(FATAL_ERROR "tests/slow.txt names tests that don't exist: ${SLOW}")
+endif()
+
+# --- The other checks of ./run-tests ------------------------------------------------------------------
+check(library  quick RUN "${PROGRAM}" test scenarios --require-golden --strict)
+check(random   quick COST 6 RUN "${PROGRAM}" test --random 500)
+check(launcher quick RUN ${TESTS}/launcher.sh "${PROGRAM}")
+
+# --- The other checks of ./run-tests --all ------------------------------------------------------------
+check(random/more slow COST 20 RUN "${PROGRAM}" test --random 1500 --seed 501)
+check(benchmarks  slow RUN "${BUILD}/clustersim-bench" --tiny)
+
+check(lint   lint COST 200 ALL_CORES RUN ${TESTS}/tidy.sh)
+check(layers lint COST 20 RUN ${TESTS}/layers.sh)
+
+build(asan sanitizers "${SOURCE}" -DCMAKE_C_COMPILER=clang -DCS_SANITIZE=ON -DCMAKE_C_FLAGS_RELEASE=-O1)
+build(tsan sanitizers "${SOURCE}" -DCMAKE_C_COMPILER=clang -DCS_TESTS=OFF
+      "-DCMAKE_C_FLAGS_RELEASE=-O0 -gline-tables-only" -DCMAKE_C_FLAGS=-fsanitize=thread)
+check(sanitized/random sanitizers NEEDS asan COST 20
+      RUN "${OTHER}/asan/clustersim" test --random 200 --seed 5001)
+check(races sanitizers NEEDS tsan COST 60 RUN ${TESTS}/races.sh "${OTHER}/tsan/clustersim")
+
+# Another project builds this one with FetchContent, so that this is tested, too.
+build(gcc-O0 determinism "${SOURCE}/tests/fetch-content" "-DFETCHCONTENT_SOURCE_DIR_CLUSTERSIM=${SOURCE}"
+      -DCMAKE_C_COMPILER=gcc -DCMAKE_C_FLAGS_RELEASE=-O0)
+build(clang-O3 determinism "${SOURCE}" -DCMAKE_C_COMPILER=clang -DCS_TESTS=OFF -DCMAKE_C_FLAGS_RELEASE=-O3)
+check(determinism determinism NEEDS gcc-O0 clang-O3 COST 60 RUN ${TESTS}/determinism.sh "${PROGRAM}"
+      "${OTHER}/gcc-O0/_deps/clustersim-build/clustersim" "${OTHER}/clang-O3/clustersim")
+
+check(installation  installation NEEDS gcc-O0 COST 30 RUN ${TESTS}/install.sh "${BUILD}" "${OTHER}/gcc-O0")
+check(other-systems installation COST 10 RUN ${TESTS}/building.sh)
+
+check(browser/reports browsers COST 60 RUN ${TESTS}/browser/run "${BUILD}" "${OTHER}/browser")
+check(browser/page    browsers COST 300 ALL_CORES RUN ${TESTS}/page/run "${PROGRAM}" "${OTHER}/page")
+set_tests_properties(browser/reports browser/page PROPERTIES RESOURCE_LOCK node_modules)
+
+check(windows   windows COST 200 ALL_CORES RUN ${TESTS}/windows.sh "${PROGRAM}" "${OTHER}/windows")
+check(mutations mutations COST 200 ALL_CORES
+      RUN env "CS_MUTATION_BUILD=${OTHER}/mutation" tests/mutation.sh)
