@@ -213,6 +213,6 @@ bool cs_bench_models(int repeats)
     (void)printf("%-36s %28.3f ms\n", "node-restart.json in process", in_process(repeats));
     (void)printf("%-36s %28.3f ms\n", "node-restart.json, whole process",
                  spawn(arguments, repeats));
-    bench_suite(repeats);
+    bench_suite(repeats > 3 ? 3 : 1); /* each round takes ten seconds */
     return true;
 }
