@@ -113,7 +113,7 @@ static int command(const struct cs_args *args)
 
 static const struct cs_option options[] = {
     {"json", NULL, "print the rules as a JSON array"},
-    {"markdown", NULL, "print the reference page, docs/rules.md"},
+    {"markdown", NULL, "print the reference page, docs/reference/rules.md"},
     CS_WIDTH_OPTION,
     CS_HELP_OPTION,
     CS_END,

@@ -593,7 +593,7 @@ static const struct cs_option options[] = {
     {"watch", NULL, "run again after each change of a file, until Ctrl-C"},
     {"fail-fast", NULL, "stop after the first case that fails"},
     {"strict", NULL,
-     "fail on warnings; with --random, on violations that docs/exceptions.md allows"},
+     "fail on warnings; with --random, on violations that docs/reference/exceptions.md allows"},
     {"seeds", "N", "run each case with N random seeds; report each expectation once"},
     {"repeat", "N", "run each case N times; fail if the traces differ"},
     {"max-time", "DURATION", "limit of the simulated time of a case (default: none)"},

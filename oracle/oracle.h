@@ -15,7 +15,7 @@ struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_tra
 size_t cs_oracle_rule_count(void);
 const struct cs_rule *cs_oracle_rule(size_t index);
 
-/* Adds docs/rules.md: every rule, in Markdown. */
+/* Adds docs/reference/rules.md: every rule, in Markdown. */
 void cs_oracle_document(struct cs_text *out);
 
 /* Makes each target that was not tested undecided, and the exit status 4 if it was 0. */

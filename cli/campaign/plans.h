@@ -34,7 +34,8 @@ struct cs_plan_of_years {
         {"jobs", "N", "threads (default: one per processor)"},                                     \
         {"method", "NAME", "auto, plain, splitting or biased (default: auto)"},                    \
         {"replication", "DURATION",                                                                \
-         "length of a replication (default: 10y; 1y if --years < 1000)"},                          \
+         "length of a replication (default: 10y; 1y if --years < 1000); in run, this is a "        \
+         "number"},                                                                                \
     {                                                                                              \
         "warm-up", "DURATION", "warm-up time, not counted (default: 30d or more)"                  \
     }

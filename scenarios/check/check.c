@@ -372,9 +372,10 @@ void cs_check_document(struct cs_text *out)
         "| error | violates a requirement of the guide or of Microsoft, or cannot work |\n"
         "| warning | likely to cause an outage |\n"
         "| advice | a recommendation |\n\n"
-        "Sources: X… are facts in [xprotect-facts.md](xprotect-facts.md); N… and other numbers are "
+        "Sources: X… are facts in [xprotect-facts.md](../xprotect-facts.md); N… and other numbers "
+        "are "
         "in "
-        "[facts.md](facts.md).\n\n"
+        "[facts.md](../facts.md).\n\n"
         "`\"XProtect\": null` states that a design has no XProtect. If no resource runs an "
         "XProtect "
         "component either, these checks do not apply: ",

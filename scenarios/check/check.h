@@ -68,7 +68,7 @@ CS_MUST_USE const struct cs_review *cs_review_read(struct cs_arena *arena, const
 void cs_review_add(struct cs_review *review, enum cs_check_id check, const char *file,
                    uint32_t line, uint32_t column, const char *path, const char *found);
 
-/* The page docs/checks.md. */
+/* The page docs/reference/checks.md. */
 void cs_check_document(struct cs_text *out);
 
 #endif

@@ -224,10 +224,10 @@ static void print_exceptions(struct cs_paper *paper, const struct cs_random_resu
                        kind->count == 1 ? "" : "s", cs_random_limit(result, exception), kind->seed,
                        exception->why);
         if (!told) {
-            cs_paper_text(
-                paper, 2, CS_INK_PLAIN,
-                "exceptions: violations that are not counted as failures (docs/exceptions.md; "
-                "--strict counts them)");
+            cs_paper_text(paper, 2, CS_INK_PLAIN,
+                          "exceptions: violations that are not counted as failures "
+                          "(docs/reference/exceptions.md; "
+                          "--strict counts them)");
             told = true;
         }
         cs_paper_text(paper, 4, exceeded ? CS_INK_BAD : CS_INK_DOUBT, text.bytes);

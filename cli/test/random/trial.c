@@ -33,8 +33,8 @@ static const struct cs_exception exceptions[] = {
 #define EXCEPTION(rule, most, why) {rule, most, why},
 #include "cli/test/random/exceptions.def"
     {CS_EXCEPTION_REST, 3,
-     "what follows from one thing is met by chance with another that undoes it; none of these "
-     "has been seen as often"},
+     "a second random event can undo the outcome that a rule expects of the first. No such rule "
+     "has been seen to reach this limit"},
     {NULL, 0, NULL},
 };
 
