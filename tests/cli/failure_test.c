@@ -258,7 +258,10 @@ static size_t refuse_memory(const char *const words[], unsigned every)
 
 Test(failure, memory_that_is_refused_ends_in_one_sentence_and_status_3)
 {
-    for (size_t i = 0; !SANITIZED && i < CS_LEN(commands); i++) { /* ASan has its own malloc */
+    if (SANITIZED) {
+        cr_skip_test("AddressSanitizer has its own malloc");
+    }
+    for (size_t i = 0; i < CS_LEN(commands); i++) {
         cr_expect_gt(refuse_memory(commands[i], i == 0 ? 200 : 30), 10, "%s", commands[i][0]);
     }
 }
@@ -555,7 +558,8 @@ Test(failure, an_input_of_any_size_ends_in_a_sentence_or_a_result)
          "clustersim: standard input: the trace is empty"},
         {"@ test /dev/zero", 3, "clustersim: /dev/zero cannot be read: it is neither"},
     };
-    for (size_t i = 0; !SANITIZED && i < CS_LEN(rows); i++) { /* ASan needs terabytes */
+    need_memory_limits();
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
         char line[512];
         (void)snprintf(line, sizeof line, "ulimit -v 300000; ulimit -t 60; %s; echo $?",
                        rows[i].command);

@@ -194,13 +194,18 @@ Test(pdf, whole_or_not_at_all)
 {
     expect("mkdir o.pdf; @ report " TRACE " -o o.pdf", 3, "cannot write to o.pdf");
     expect("@ report " TRACE " -o no/o.pdf", 3, "cannot write to no/o.pdf");
-    expect("rmdir o.pdf; echo old >o.pdf; LD_PRELOAD=" CS_INJECT_LIBRARY
-           " CS_INJECT=write:4+:ENOSPC @ report " TRACE " -o o.pdf; [ $? = 3 ] && ls && cat o.pdf",
-           0, "o.pdf\nold\n");
-    if (SANITIZED) {
-        return;
-    }
-    /* Memory that is refused: whole, or status 3 with one sentence and the earlier file. */
+    /* How many other writes come before that of the file depends on the libraries. */
+    expect("rmdir o.pdf; for n in 1 2 3 4 5 6 7 8; do echo old >o.pdf; PATH=/none "
+           "LD_PRELOAD=" CS_INJECT_LIBRARY " CS_INJECT=write:$n:ENOSPC @ report " TRACE
+           " -o o.pdf 2>e; s=$?; grep -q 'cannot write to o.pdf: no space' e && break; done; "
+           "echo status $s; ls; head -c 9 o.pdf",
+           0, "status 3\ne\no.pdf\nold\n");
+}
+
+/* Whole, or status 3 with one sentence and the earlier file. */
+Test(pdf, whole_or_not_at_all_when_memory_is_refused)
+{
+    need_memory_limits();
     expect("for n in 40 60 80 100 130 160 200 240 300 2000; do echo old >o.pdf; "
            "(ulimit -v ${n}000; @ report " TRACE " -o o.pdf) 2>e; s=$?; "
            "{ [ $s = 0 ] && pdfinfo o.pdf >i && [ ! -s e ] && echo whole; } || "

@@ -176,6 +176,9 @@ Test(pictures, an_interruption_ends_gnuplot_too, .timeout = 60)
 /* Memory refused, to us or to gnuplot: one sentence and no picture, or all as if nothing were. */
 Test(pictures, memory_that_is_refused_leaves_no_half_picture)
 {
+    if (SANITIZED) {
+        cr_skip_test("AddressSanitizer has its own malloc");
+    }
     expect("@ report " TRACE " -o whole.svg && for n in 1 40 300 700 1500 2200 3000 5000 9000; do "
            "rm -f a.svg; LD_PRELOAD=" CS_INJECT_LIBRARY
            " CS_INJECT=malloc:$n:ENOMEM @ report " TRACE

@@ -250,12 +250,6 @@ Test(run, a_trace_of_a_changed_run_is_repeated_with_its_changes)
     free(again);
 }
 
-#if SANITIZED
-#define LIMIT ""
-#else
-#define LIMIT "ulimit -v 400000; "
-#endif
-
 Test(run, memory_grows_with_the_number_of_actions_without_effect_alone)
 {
     /* Each of 8000 actions once had a copy of all before it: gigabytes. */
@@ -272,8 +266,12 @@ Test(run, memory_grows_with_the_number_of_actions_without_effect_alone)
         "\"KillService\", \"resource\": \"S\", "
         "\"mayHaveNoEffect\": true},' $((600000 + 100 * i)); done; "
         "printf '{\"at\": \"1h\", \"do\": \"KillService\", "
-        "\"resource\": \"S\", \"mayHaveNoEffect\": true}]}'; } >a.json; " LIMIT
-        "@ run a.json --runs 1 --quiet");
-    cr_expect_eq(outcome->status, 0, "%d: %s", outcome->status, outcome->err);
+        "\"resource\": \"S\", \"mayHaveNoEffect\": true}]}'; } >a.json");
     free(outcome);
+    /* Sanitizers check the run, though they rule out the limit. */
+    outcome = shell(SANITIZED ? "@ run a.json --runs 1 --quiet"
+                              : "ulimit -v 400000; @ run a.json --runs 1 --quiet");
+    cr_assert_eq(outcome->status, 0, "%d: %s", outcome->status, outcome->err);
+    free(outcome);
+    need_memory_limits();
 }

@@ -55,3 +55,10 @@ struct outcome *shell(const char *command)
     slurp(path, outcome->err, sizeof outcome->err);
     return outcome;
 }
+
+void need_memory_limits(void)
+{
+    if (SANITIZED) {
+        cr_skip_test("memory can't be limited: AddressSanitizer reserves terabytes");
+    }
+}

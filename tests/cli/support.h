@@ -17,6 +17,9 @@
 #define SANITIZED 0
 #endif
 
+/* Skips the rest of the test if `ulimit -v` can't be used. */
+void need_memory_limits(void);
+
 struct outcome {
     int status;
     char out[1 << 20];

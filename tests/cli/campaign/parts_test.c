@@ -135,8 +135,11 @@ Test(parts, a_search_for_precision_ends_at_the_same_replication)
 /* Skips the test where Open MPI is not there, or not to be watched for leaks. */
 static void need_mpirun(void)
 {
+    if (SANITIZED) {
+        cr_skip_test("Open MPI is not run under sanitizers");
+    }
     struct outcome *outcome = shell("command -v mpirun && cd $(dirname @) && ls clustersim-mpi.so");
-    bool there = outcome->status == 0 && !SANITIZED;
+    bool there = outcome->status == 0;
     free(outcome);
     if (!there) {
         cr_skip_test("without Open MPI");
