@@ -1,9 +1,12 @@
-// For every template and every failure, the page shows what the command line prints for the scenario
-// that the page saves.
+// For every template, the page offers every failure, and the program in it has the result of the command
+// line for each. One failure of each type is also chosen in the browser: the page then shows what the
+// command line prints for the scenario that the page saves.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { describe, test } from 'node:test';
-import { choose, opening, tab, tableOf, templates, told } from './page.mjs';
-import { walked } from './walk.mjs';
+import { fileURLToPath } from 'node:url';
+import { choose, opening, run, tab, tableOf, templates, told } from './page.mjs';
+import { offersOf, walked } from './walk.mjs';
 
 const FIRST = { fragment: '#design' };
 const names = await opening(async page => {
@@ -14,27 +17,86 @@ const names = await opening(async page => {
 // Typical ranges need many runs and come later.
 const withoutRanges = table => table.map(({ 'Typical (90 %)': range, ...row }) => row);
 
-// An action without its place on the timeline: as the program lists it.
-const listed = ({ id, at, ...action }) => JSON.stringify(action);
+const ONCE = ['--json', '--runs', '1'];
 
-describe('each failure has the result of the command line', { concurrency: names.length }, () => {
+// The failure that an item of a menu names: one of the menu's component, of the role that has the same
+// name, of a part of the component, or of a process on it.
+function failureOf({ id, group, title }, components, failures) {
+    const withId = wanted => components.find(one => one.id === wanted);
+    const owner = withId(id);
+    const isInside = one => one !== undefined && (one === owner || isInside(withId(one.parent)));
+    const found = failures.filter(({ component, fault }) =>
+        component.name === group && fault.title === title && (isInside(component) ||
+            component.id === owner.parent ||
+            (component.parent === null && fault.action.node === owner.name)));
+    assert.equal(found.length, 1, `the menu of ${id} has "${group}: ${title}"`);
+    return found[0];
+}
+
+// The first item of each type that no template has had yet.
+const types = new Set();
+const newTypes = offers => offers.filter(({ failure: { component, fault } }) => {
+    const type = `${component.type} ${fault.action.do} ${Object.keys(fault.action)}`;
+    const isNew = !types.has(type);
+    types.add(type);
+    return isNew;
+});
+
+// The scenario that the page makes for a failure, from one that it saved for another.
+function scenarioFor({ component, fault }, saved) {
+    const [{ id, at }] = saved.actions;
+    const actions = [{ id, ...fault.action, at }];
+    return { ...saved, title: `${component.name}: ${fault.title}`, actions };
+}
+
+async function compareInBrowser(page, chosen, saved) {
+    const seen = await walked(page, chosen.map(({ component, item }) => ({ component, item })));
+    for (const [index, { scenario, ...shown }] of seen.entries()) {
+        assert.deepEqual(scenario, scenarioFor(chosen[index].failure, saved));
+        const result = await told('run', scenario, '--runs', '1');
+        const { headline, sentence, targets } = result.summary;
+        assert.deepEqual(
+            { ...shown, table: withoutRanges(shown.table) },
+            { headline, sentence, title: targets || 'Services', table: tableOf(result) },
+            scenario.title);
+    }
+}
+
+async function compareInNode(scenarios) {
+    const each = fileURLToPath(new URL('each.cjs', import.meta.url));
+    // The memory of each instance starts a collection, which takes twice the time with threads.
+    const node = ['--single-threaded-gc', each, process.env.CS_COMPILED];
+    const outputs = JSON.parse(execFileSync(
+        process.execPath, [...node, 'run', 'scenario.json', ...ONCE],
+        { input: JSON.stringify(scenarios), maxBuffer: 1e9 }));
+    for (const [index, scenario] of scenarios.entries()) {
+        const { out, err } = await run('run', scenario, ...ONCE);
+        assert.ok(out.startsWith('{'), `${scenario.title}: ${err}`);
+        assert.equal(outputs[index], out, scenario.title);
+    }
+}
+
+describe('each failure has the result of the command line', () => {
     for (const name of names) {
-        test(name, () => opening(async page => {
-            await choose(page, name);
-            await tab(page, 'Failures');
-            const seen = await walked(page);
-            const { components } = await told('faults', seen[0].scenario);
-            const offered = seen.map(({ scenario }) => listed(scenario.actions[0]));
-            const known = components.flatMap(({ faults }) => faults.map(one => listed(one.action)));
-            assert.deepEqual(known.filter(one => !offered.includes(one)), [], 'all are offered');
-            for (const { scenario, ...shown } of seen) {
-                const result = await told('run', scenario, '--runs', '1');
-                const { headline, sentence, targets } = result.summary;
-                assert.deepEqual(
-                    { ...shown, table: withoutRanges(shown.table) },
-                    { headline, sentence, title: targets || 'Services', table: tableOf(result) },
-                    scenario.title);
-            }
-        }, FIRST));
+        test(name, async context => {
+            const scenarios = [];
+            await opening(async page => {
+                await choose(page, name);
+                await tab(page, 'Failures');
+                const [{ scenario: saved }] = await walked(page, [{ component: 0, item: 0 }]);
+                const { components } = await told('faults', saved);
+                const failures = components.flatMap(component =>
+                    component.faults.map(fault => ({ component, fault })));
+                const offers = (await offersOf(page))
+                    .map(offer => ({ ...offer, failure: failureOf(offer, components, failures) }));
+                const missing = failures.filter(one => !offers.some(({ failure }) => failure === one));
+                assert.deepEqual(missing.map(({ fault }) => fault.action), [], 'all are offered');
+                const chosen = [offers[0], ...newTypes(offers.slice(1))];
+                await compareInBrowser(page, chosen, saved);
+                scenarios.push(...failures.map(failure => scenarioFor(failure, saved)));
+                context.diagnostic(`${failures.length} failures, ${chosen.length} chosen in the browser`);
+            }, FIRST);
+            await compareInNode(scenarios);
+        });
     }
 });

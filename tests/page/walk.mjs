@@ -1,8 +1,9 @@
 import { until } from './until.mjs';
 
-// Runs in the page: chooses each failure that it offers, notes what it shows, and takes it back. Driven
-// from outside, each of the many steps would take longer than the simulation.
-async function walk() {
+// Runs in the page. Without `chosen`, it returns the items of each component's menu. With some of these
+// items, it chooses each, notes what the page shows, and takes it back. Driven from outside, each of the
+// many steps would take longer than the simulation.
+async function walk(chosen) {
     const all = (role, within = document) => [...within.querySelectorAll(role)];
     const named = text => all('button').find(one => one.textContent === text);
     const components = () => all('[data-component]');
@@ -46,36 +47,54 @@ async function walk() {
     }
 
     // Results of many runs come later than the ones that are compared, and would take most of the time.
-    const { postMessage } = Worker.prototype;
+    const postMessage = (window.postToWorker ??= Worker.prototype.postMessage);
     Worker.prototype.postMessage = function post(message) {
         if (message.args?.[0] !== 'run' || message.args.includes('--runs')) {
             postMessage.call(this, message);
         }
     };
 
-    const seen = [];
-    await until(() => components().length);
-    for (let component = 0; component < components().length; component++) {
-        for (let item = 0, count = 1; item < count; item++) {
+    async function offers() {
+        const found = [];
+        for (const [component, { dataset }] of components().entries()) {
             const offered = await open(component);
-            count = offered.length;
-            offered[item].click();
-            await until(results);
-            seen.push({
-                headline: document.querySelector('h1').textContent,
-                sentence: document.querySelector('h1 + p').textContent,
-                title: results().querySelector('h2').textContent,
-                table: await table(),
-                scenario: JSON.parse(await saved()),
-            });
-            named('Undo').click();
-            await until(() => !results());
+            found.push(...offered.map((one, item) => ({
+                component,
+                item,
+                id: dataset.component,
+                group: one.closest('[role=group]').getAttribute('aria-label'),
+                title: one.textContent,
+            })));
+            offered[0].dispatchEvent(new KeyboardEvent('keydown', { key: 'Escape', bubbles: true }));
+            await until(() => !items().length);
         }
+        return found;
+    }
+
+    await until(() => components().length);
+    if (!chosen) {
+        return offers();
+    }
+    const seen = [];
+    for (const { component, item } of chosen) {
+        (await open(component))[item].click();
+        await until(results);
+        seen.push({
+            headline: document.querySelector('h1').textContent,
+            sentence: document.querySelector('h1 + p').textContent,
+            title: results().querySelector('h2').textContent,
+            table: await table(),
+            scenario: JSON.parse(await saved()),
+        });
+        named('Undo').click();
+        await until(() => !results());
     }
     return seen;
 }
 
-export async function walked(page) {
+export async function walked(page, chosen) {
     await page.evaluate(`window.until = ${until}`);
-    return page.evaluate(walk);
+    return page.evaluate(walk, chosen);
 }
+
+export const offersOf = page => walked(page);
