@@ -115,6 +115,12 @@ const struct tale cs_group_tales[] = {
        "300 Pending 360 PartialOnline Pending 361 PartialOnline Pending 362 Offline @node/N2 "
        "Pending 363 PartialOnline Pending 364 PartialOnline Pending 400 Offline @node/N1 500 "
        "Pending 501 PartialOnline Pending 502 PartialOnline Pending 562 Online"}}},
+    {"arriving, its owner is lost: it starts on the next at once, before that can be paused",
+     "quorum-3",
+     "10m",
+     APP,
+     MOVE("300s", "N2") AND LOSS("380s", "N2") AND WHEN("Offline", ", \"on\": \"N3\"", "N3"),
+     {{"log of group/App", "362 1641 1200 400 1641 1200 462 1201"}, {"node/N3", "400 Paused"}}},
     {"arriving, it is stopped",
      "quorum-3",
      "10m",
@@ -237,6 +243,12 @@ const struct tale cs_group_tales[] = {
      PAUSE("250s", "N2") AND PAUSE("251s", "N3") AND STOP("300s") AND LOSS("310s", "N1")
          AND RESUME("400s", "N3"),
      {{"group/App", "300 Pending 330 Offline @node/N2 400 @node/N3"}}},
+    {"stopping, its owner is lost: it stays with the next, though that is paused at once",
+     "quorum-3",
+     "10m",
+     APP,
+     STOP("300s") AND LOSS("310s", "N1") AND WHEN("Offline", ", \"on\": \"N2\"", "N2"),
+     {{"group/App", "300 Pending 330 Offline @node/N2"}, {"node/N2", "330 Paused"}}},
     {"a move was missed, and the next one goes",
      "quorum-3",
      "10m",
