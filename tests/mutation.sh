@@ -1,10 +1,13 @@
 #!/bin/bash
 # Every change of the models is noticed or has a reason (tools/mutate), and that can fail: one that
 # nobody can notice survives when it has none, and a reason that is not true is refused.
+# A pass is remembered in the build folder, and holds as long as the hash of all inputs is the same.
 set -u
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 3
 folder=$(mktemp -d)
 trap 'rm -rf "$folder"' EXIT
+work=${CS_MUTATION_BUILD:-build/mutation}
+unset CS_MUTATION_REASONS CS_MUTATION_NOTICED
 bad=0
 
 # expect STATUS WHAT WORDS COMMAND…: the command ends so, and its output has the words.
@@ -25,8 +28,21 @@ with() { # REASONS OPTION…: with other reasons
     CS_MUTATION_REASONS=$1 tools/mutate "${@:2}"
 }
 
-tools/mutate --list >"$folder/first" && tools/mutate --list >"$folder/second" || exit 1
-if ! cmp -s "$folder/first" "$folder/second"; then
+inputs() {
+    set -o pipefail
+    { tools/mutate --inputs && find tests/mutation.sh tests/mutation -type f | sort | xargs sha256sum; } |
+        sha256sum | cut -c1-32
+}
+
+key=$(inputs) || exit 1
+if [ -e "$work/passed.key" ] && [ "$(<"$work/passed.key")" = "$key" ]; then
+    echo "not run again: passed before with the same inputs ($key); remove $work/passed.key to repeat it"
+    exit 0
+fi
+
+tools/mutate --list >"$folder/first" &&
+    tests/mutation/mutants.pl . "$folder/again" "$work/no-c.txt" || exit 1
+if ! cmp -s "$work/source/mutants.txt" "$folder/again/mutants.txt"; then
     echo "two lists of the same mutants differ"
     bad=1
 fi
@@ -40,16 +56,7 @@ printf '%s and more\n    Its line is another.\n' "$equivalent" >"$folder/other"
 printf '%s\n' "$equivalent" >"$folder/mute"
 printf '%s\n    This is not true.\n' "$killed" >"$folder/lie"
 
-# What survives and awaits its test stands in open.txt; nothing may join it.
-tools/mutate --quick >"$folder/all" 2>&1
-status=$?
-tail -20 "$folder/all"
-news=$(sed -nE 's/^survived \([a-z]+\): ([0-9a-f]{8}) .*/\1/p' "$folder/all" |
-    grep -vFf <(grep -oE '^[0-9a-f]{8}' tests/mutation/open.txt))
-if [ "$status" -gt 1 ] || [ -n "$news" ]; then
-    echo "the whole: exit status $status; new survivors: ${news:-none}"
-    bad=1
-fi
+tools/mutate --quick || bad=1
 expect 1 "a survivor without a reason" "survived (" with "$folder/none" --only "^$hash"
 expect 2 "a reason for a mutant that is no more" "stale" with "$folder/stale" --only "^$hash"
 expect 2 "a reason for another line" "is not what" with "$folder/other" --only "^$hash"
@@ -64,4 +71,7 @@ for who in "oracle no-such-scenario.json" "unit pure/the_next_tick_is_still_to_c
 done
 expect 2 "an option that is none" "Unknown option" tools/mutate --tyni
 expect 2 "a pattern for nothing" "no mutant" tools/mutate --only 'no such thing'
+if [ "$bad" -eq 0 ] && [ "$(inputs)" = "$key" ]; then # nothing was edited meanwhile
+    echo "$key" >"$work/passed.key"
+fi
 exit $bad

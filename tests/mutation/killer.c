@@ -1,7 +1,10 @@
 /* tests/mutation/killer.c: shows mutants of the models to the scenarios of the library and to the
  * tests of the models, and tells which of them anything notices.
  *
- *     mutant-killer JOBS SCENARIO... <MUTANTS
+ *     mutant-killer JOBS REACHED SCENARIO... <MUTANTS
+ *
+ * The file REACHED keeps the places that each test reaches, which takes a run of all tests to find.
+ * The caller removes it when this program or a scenario has changed.
  *
  * A mutant is a line: its number (mutants.pl), then the scenario or test to begin with and who
  * noticed it there, or "- -". For each the output has a line, in any order, with tabs: number, who
@@ -194,10 +197,8 @@ static void *shared_memory(size_t size)
 }
 
 /* Runs each once, in a child that takes what they leave behind with it. */
-static void prepare_tests(void)
+static void run_tests(unsigned char *reached, size_t places)
 {
-    size_t places = (size_t)cs_mutant_place_count;
-    unsigned char *reached = shared_memory(places * test_count + 1);
     (void)fflush(NULL);
     pid_t child = fork();
     if (child == 0) {
@@ -212,6 +213,38 @@ static void prepare_tests(void)
     int status = 0;
     if (child < 0 || waitpid(child, &status, 0) != child || status != 0) {
         cs_die("the tests cannot be run");
+    }
+}
+
+/* False if the file is missing or incomplete. */
+static bool read_reached(const char *path, unsigned char *reached, size_t size)
+{
+    FILE *file = fopen(path, "rb");
+    if (file == NULL) {
+        return false;
+    }
+    bool whole = fread(reached, 1, size, file) == size && fgetc(file) == EOF;
+    (void)fclose(file);
+    return whole;
+}
+
+static void write_reached(const char *path, const unsigned char *reached, size_t size)
+{
+    FILE *file = fopen(path, "wb");
+    if (file == NULL || fwrite(reached, 1, size, file) != size || fclose(file) != 0) {
+        cs_die("%s cannot be written", path);
+    }
+}
+
+static void prepare_tests(const char *path)
+{
+    size_t places = (size_t)cs_mutant_place_count;
+    size_t size = places * test_count;
+    unsigned char *reached = shared_memory(size + 1);
+    if (!read_reached(path, reached, size)) {
+        memset(reached, 0, size);
+        run_tests(reached, places);
+        write_reached(path, reached, size);
     }
     struct witness *first = &witnesses[witness_count];
     for (size_t i = 0; i < test_count; i++) {
@@ -426,17 +459,17 @@ static size_t read_mutants(struct mutant *mutants)
 int main(int argc, char **argv)
 {
     static struct mutant mutants[MUTANTS_MOST];
-    long jobs = argc < 3 ? 0 : strtol(argv[1], NULL, 10);
+    long jobs = argc < 4 ? 0 : strtol(argv[1], NULL, 10);
     if (jobs < 1 || (size_t)argc + test_count > WITNESSES_MOST) {
-        (void)fputs("mutant-killer JOBS SCENARIO... <MUTANTS\n", stderr);
+        (void)fputs("mutant-killer JOBS REACHED SCENARIO... <MUTANTS\n", stderr);
         return 2;
     }
     size_t count = read_mutants(mutants);
     cs_mutants_begin();
-    for (int i = 2; i < argc; i++) {
+    for (int i = 3; i < argc; i++) {
         prepare_scenario(argv[i]);
     }
-    prepare_tests();
+    prepare_tests(argv[2]);
     atomic_size_t *taken = shared_memory(sizeof *taken);
     for (long job = 0; job < jobs; job++) {
         pid_t child = fork();
