@@ -131,7 +131,8 @@ static struct cs_report report_on(const struct cs_trace *trace, const struct cs_
     struct cs_story *story = cs_story_new(trace->arena, trace);
     story->language = cover->language;
     return cs_report_make(story, judgement, cover,
-                          replay == NULL ? cs_report_replay_with(story, cs_add_replay_option) : replay);
+                          replay == NULL ? cs_report_replay_with(story, cs_add_replay_option)
+                                         : replay);
 }
 
 static struct cs_report sent_report(const struct cs_report *report)
