@@ -1,10 +1,12 @@
 #!/bin/bash
-# The house rules that a machine can check.
+# The house rules that a machine can check. Exit status 77: all checks passed but one, which can't run.
+# What passed clang-tidy is noted in build/tidy/, and is checked again only when one of its inputs changes.
 set -u
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 3
 export LC_ALL=C.UTF-8
 folders="sim models scenarios campaign oracle reports cli bench tests"
 bad=0
+skipped=
 
 sources() { # PATTERN…
     local names=()
@@ -63,13 +65,18 @@ fi
 
 read -ra packages < <(pkg-config --cflags-only-I pangocairo librsvg-2.0 | sed "s/-I/-isystem /g")
 # Each header compiles alone, and twice; but not the templates, which include a file named by a macro.
-while IFS= read -r header; do
-    grep -qE '^#include [A-Z_]+$' "$header" && continue
-    printf '#include "%s"\n#include "%s"\n' "$header" "$header" |
-        gcc -std=c11 -D_POSIX_C_SOURCE=200809L -Wall -Wextra -fsyntax-only -I. "${packages[@]}" -xc - 2>&1 |
-        head -5 | grep . &&
-        { echo "$header does not compile alone"; bad=1; }
-done < <(sources '*.h')
+mapfile -t headers < <(sources '*.h' | xargs grep -LE '^#include [A-Z_]+$')
+units=$(mktemp -d) || exit 3
+trap 'rm -rf "$units"' EXIT
+for header in "${headers[@]}"; do
+    printf '#include "%s"\n#include "%s"\n' "$header" "$header" >"$units/${header//\//-}.c"
+done
+if ! found=$(gcc -std=c11 -D_POSIX_C_SOURCE=200809L -Wall -Wextra -Werror -fsyntax-only -I. \
+    "${packages[@]}" "$units"/*.c 2>&1); then
+    echo "a header does not compile alone:"
+    head -40 <<<"${found//"$units/"/}"
+    bad=1
+fi
 
 # Each file has the format of .clang-format, but for those of tests/unformatted.txt, a list that only gets
 # shorter.
@@ -77,26 +84,67 @@ mapfile -t formatted < <(printf '%s\n' "${code[@]}" | grep -vxFf tests/unformatt
 if [[ $(clang-format --version) = *" version 14."* ]]; then # that of Debian 12; others differ
     clang-format --dry-run --Werror "${formatted[@]}" 2>&1 | grep -m 5 'error:' &&
         { echo "run clang-format -i on what you have changed"; bad=1; }
+else
+    skipped="the format is not checked: that needs version 14 of clang-format"
 fi
 while IFS= read -r file; do
     [ -e "$file" ] || { echo "tests/unformatted.txt names $file, which is not there"; bad=1; }
 done <tests/unformatted.txt
 
+# lint FILE COMMANDS: runs clang-tidy, unless the file has passed with the same inputs. They are the
+# linter, its configuration, the commands that compile the file (one in a line, without the output), and
+# the text of all that these read. Preprocessed text would lack NOLINT comments and repeated includes.
+# shellcheck disable=SC2317 # xargs calls it
+lint() {
+    local file=$1 compiles=$2 note=build/tidy/${1//\//-} key
+    set -o pipefail
+    key=$({
+        echo "$linter $compiles"
+        while IFS= read -r command; do
+            eval "$command -M -MT rule ${file@Q}" || exit
+        done <<<"$compiles" | sed 's/^rule://; s/\\$//' | xargs cat --
+    } 2>/dev/null | b2sum) || key=
+    if [ -n "$key" ] && [ -e "$note" ] && [ "$(<"$note")" = "$key" ]; then
+        echo unchanged
+        return
+    fi
+    clang-tidy -p build --quiet "$file" 2>&1 && echo "$key" >"$note"
+}
+
 # The same files have no findings of clang-tidy, as far as the build compiles them.
 [ -e build/compile_commands.json ] || cmake -S . -B build >/dev/null || exit 3
-found=$(jq -r '.[].file' build/compile_commands.json | sed "s|^$PWD/||" | sort -u |
-    grep -xFf <(printf '%s\n' "${formatted[@]}") |
-    xargs -P "$(nproc)" -n 8 clang-tidy -p build --quiet 2>&1) ||
-    { grep -vE '^[0-9]+ warnings? .*generated' <<<"$found" | head -60; bad=1; }
+mkdir -p build/tidy || exit 3
+linter=$({ clang-tidy --version; declare -f lint; sources .clang-tidy | xargs cat .clang-tidy; } | b2sum)
+export linter
+export -f lint
+jq -j --arg root "$PWD/" '
+    map(.file |= ltrimstr($root) | select(.file | IN($ARGS.positional[]))) | group_by(.file)[] |
+    .[0].file, "\u0000", (map(.command | split(" -o ")[:-1] | join(" -o ")) | join("\n")), "\u0000"
+    ' build/compile_commands.json --args "${formatted[@]}" >"$units/commands" || exit 3
+[ -s "$units/commands" ] || { echo "build/compile_commands.json has no file of this folder"; exit 3; }
+found=$(xargs -0 -P "$(nproc)" -n 2 bash -c 'lint "$@"' lint <"$units/commands") ||
+    { grep -vE '^(unchanged$|[0-9]+ warnings? .*generated)' <<<"$found" | head -60; bad=1; }
+echo "clang-tidy: $(grep -cx unchanged <<<"$found") files are unchanged since they passed"
 
 # Scripts are without warnings.
 mapfile -t scripts < <(grep -dskip -lE '^#!/bin/bash' clustersim run-tests .ci/run tools/* tests/*.sh \
     tests/{browser,page}/run tests/browser/install)
 shellcheck -x -S style "${scripts[@]}" || bad=1
 
-# JSON files are JSON.
+# JSON files are JSON. Each is a text of its own: jq would read its input files as one stream.
+texts=()
 while IFS= read -r file; do
-    jq empty "$file" 2>&1 || { echo "$file is no JSON"; bad=1; }
+    texts+=(--rawfile "$file" "$file")
 done < <(find scenarios -name '*.json')
+found=$(jq -nr "${texts[@]}" '$ARGS.named | to_entries[] | .key as $file |
+    try (.value | fromjson | empty) catch "\($file) is no JSON: \(split(" (while parsing")[0])"') || bad=1
+if [ -n "$found" ]; then
+    echo "$found"
+    bad=1
+fi
 
+if [ -n "$skipped" ]; then
+    echo "skipped: $skipped"
+    [ "$bad" -ne 0 ] || exit 77
+fi
 exit $bad
