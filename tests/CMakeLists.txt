@@ -73,9 +73,12 @@ target_compile_definitions(test_cli PRIVATE CS_BINARY="$<TARGET_FILE:clustersim>
 
 # CTest reads checks.cmake when it starts, so that the test programs can list their suites.
 file(GENERATE OUTPUT ${CMAKE_CURRENT_BINARY_DIR}/checks.cmake CONTENT "
+cmake_policy(PUSH)
+cmake_policy(VERSION 3.18)
 set(SOURCE [==[${PROJECT_SOURCE_DIR}]==])
 set(BUILD [==[${PROJECT_BINARY_DIR}]==])
 set(FOLDERS ${FOLDERS} fuzz)
 include([==[${CMAKE_CURRENT_SOURCE_DIR}/checks.cmake]==])
+cmake_policy(POP)
 ")
 set_property(DIRECTORY PROPERTY TEST_INCLUDE_FILES ${CMAKE_CURRENT_BINARY_DIR}/checks.cmake)

@@ -1,6 +1,5 @@
 # Everything that CTest runs; ./run-tests selects by label. CTest reads this file when it starts, with
 # SOURCE and BUILD (folders) and FOLDERS (of the test programs).
-cmake_policy(SET CMP0057 NEW)  # IN_LIST
 set(TESTS ${SOURCE}/tests)
 set(PROGRAM ${BUILD}/clustersim)
 set(OTHER ${BUILD}/check)  # further builds, and what checks keep
