@@ -11,8 +11,7 @@ function(check name label)
   cmake_parse_arguments(PARSE_ARGV 2 check ALL_CORES COST "NEEDS;RUN")
   add_test(${name} ${check_RUN})
   set_tests_properties(${name} PROPERTIES LABELS ${label} WORKING_DIRECTORY "${SOURCE}" TIMEOUT 1800
-    SKIP_RETURN_CODE 77 FIXTURES_REQUIRED "${check_NEEDS}" ENVIRONMENT
-    "UBSAN_OPTIONS=print_stacktrace=1;LSAN_OPTIONS=suppressions='${SOURCE}/tests/leaks.txt':print_suppressions=0")
+    SKIP_RETURN_CODE 77 FIXTURES_REQUIRED "${check_NEEDS}")
   if(check_COST)
     set_tests_properties(${name} PROPERTIES COST ${check_COST})
   endif()
