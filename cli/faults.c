@@ -136,7 +136,7 @@ static bool is_told(const struct cs_part_list *list, const struct cs_fault *faul
 
 /* A row of all parts of a type: "2 nodes  Power loss, Windows crash …". */
 static void print_type(struct cs_paper *paper, const struct screen *screen, const char *type,
-                       const char *one, const char *many, unsigned lines)
+                       const char *one, const char *many)
 {
     enum { COUNT = 14 };
     const struct cs_part_list *list = screen->list;
@@ -158,11 +158,11 @@ static void print_type(struct cs_paper *paper, const struct screen *screen, cons
             {cs_arena_printf(screen->arena, "%zu %s", count, count == 1 ? one : many), COUNT,
              CS_INK_BOLD},
             {cs_text_keep(screen->arena, &titles), 0, CS_INK_PLAIN}};
-        cs_screen_row(paper, screen->arena, 2, cells, CS_LEN(cells), lines);
+        cs_paper_row(paper, 2, cells, CS_LEN(cells));
     }
 }
 
-static void print_screen(struct cs_paper *paper, const void *argument, unsigned room)
+static void print_screen(struct cs_paper *paper, const struct screen *screen)
 {
     static const struct {
         const char *type, *one, *many;
@@ -177,16 +177,14 @@ static void print_screen(struct cs_paper *paper, const void *argument, unsigned 
                  {"resource", "service", "services"},
                  {"component", "component", "components"},
                  {"database", "database", "databases"}};
-    const struct screen *screen = argument;
     const struct cs_design *design = screen->list->design;
-    cs_screen_text(paper, screen->arena, 0, CS_INK_BOLD,
-                   cs_arena_printf(screen->arena, "%s: %zu possible failures",
-                                   design->title == NULL ? design->name : design->title,
-                                   screen->list->n_faults),
-                   2);
+    cs_paper_text(paper, 0, CS_INK_BOLD,
+                  cs_arena_printf(screen->arena, "%s: %zu possible failures",
+                                  design->title == NULL ? design->name : design->title,
+                                  screen->list->n_faults));
     cs_paper_gap(paper);
     for (size_t i = 0; i < CS_LEN(types); i++) {
-        print_type(paper, screen, types[i].type, types[i].one, types[i].many, room);
+        print_type(paper, screen, types[i].type, types[i].one, types[i].many);
     }
     cs_paper_gap(paper);
     if (screen->example != NULL) {
@@ -242,7 +240,7 @@ static int command(const struct cs_args *args)
         const struct screen screen = {args->arena, list,
                                       cs_command_with(args, args->arena, "--details"),
                                       scenario == NULL ? example(args, list) : NULL};
-        cs_screen_fit(&paper, print_screen, &screen, 4);
+        print_screen(&paper, &screen);
     }
     cs_warnings_print(args, &paper);
     int status = cs_put(&out, CS_EXIT_HELD);
