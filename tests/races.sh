@@ -24,7 +24,7 @@ in_parallel() {
 
 in_parallel test scenarios --repeat 2
 in_parallel test --random 40
-in_parallel run scenarios/xprotect/xp-owner-power-loss.json --runs 20 # with recommendations
+in_parallel run scenarios/xprotect/xp-node-restart.json --runs 20 # with recommendations
 in_parallel campaign $guide --years 100 --details --checkpoint "$folder/checkpoint"
 in_parallel campaign scenarios/availability/both-nodes.json --service cluster --years 2000 # splitting
 in_parallel compare $guide scenarios/availability/no-witness.json --years 50

@@ -6,6 +6,7 @@
 #include "cli/advice/advising.h"
 #include "cli/system/pool.h"
 #include "models/actions/hazards.h"
+#include "scenarios/reader/override.h"
 
 /* A change, and what came of it. */
 struct candidate {
@@ -15,7 +16,9 @@ struct candidate {
     size_t fixes;                       /* missed targets that are met */
     cs_time *times;                     /* downtime, by service */
     cs_time *longest;                   /* longest outage, by service */
+    bool *lasts;                        /* an outage goes on at the end, by service */
     cs_time saved;                      /* of all services */
+    cs_time gain;                       /* the same of the service that is measured */
 };
 
 struct trial {
@@ -102,38 +105,6 @@ static bool is_target(const struct cs_expect_verdict *verdict)
     return verdict->expect != NULL && strcmp(verdict->expect->what, "target-outage") == 0;
 }
 
-static bool misses_target(const struct cs_judgement *judgement, const char *id)
-{
-    for (size_t i = 0; i < judgement->expectation_count; i++) {
-        const struct cs_expect_verdict *verdict = &judgement->expectations[i];
-        if (verdict->verdict == CS_VERDICT_FAIL && is_target(verdict) &&
-            strcmp(verdict->expect->subject, id) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static void find_services(struct cs_search *search)
-{
-    const struct cs_report own = cs_report_make(search->story, search->judgement, NULL, "");
-    enum cs_served_kind kind = cs_doc_has_people(&own) ? CS_SERVED_CLIENT : CS_SERVED_ROLE;
-    search->services = CS_NEW_ARRAY(search->arena, struct cs_advised_service,
-                                    own.outages->count + 1);
-    for (size_t i = 0; i < own.outages->count; i++) {
-        const struct cs_served *served = &own.outages->served[i];
-        if (served->kind == kind && served->known && !served->told->is_core_group) {
-            search->services[search->n_services++] = (struct cs_advised_service){
-                served->told->id,
-                served->told->name,
-                served->total,
-                served->longest,
-                misses_target(search->judgement, served->told->id),
-                served->n_outages > 1};
-        }
-    }
-}
-
 static cs_time own_total(const struct cs_search *search)
 {
     cs_time sum = 0;
@@ -156,6 +127,7 @@ static cs_time total(const struct cs_search *search, const struct cs_story *stor
                 if (candidate != NULL) {
                     candidate->times[j] = outages->served[i].total;
                     candidate->longest[j] = outages->served[i].longest;
+                    candidate->lasts[j] = cs_doc_is_still_out(&outages->served[i]);
                 }
             }
         }
@@ -167,14 +139,21 @@ static cs_time total(const struct cs_search *search, const struct cs_story *stor
 
 const struct cs_review *cs_search_review(const struct cs_search *search, const struct cs_idea *idea)
 {
-    const struct cs_load_options options = cs_search_options(
-        search, idea == NULL ? NULL : idea->sets, idea == NULL ? 0 : idea->n_sets);
+    struct cs_load_options options = cs_search_options(search, idea == NULL ? NULL : idea->sets,
+                                                       idea == NULL ? 0 : idea->n_sets);
+    if (search->made != NULL && search->made->text != NULL) { /* --fault: the file is a design */
+        const char **sets = CS_NEW_ARRAY(search->arena, const char *, options.n_sets + 1);
+        size_t count = 0;
+        for (size_t i = 0; i < options.n_sets; i++) {
+            sets[count] = options.sets[i];
+            count += !cs_override_is_scenarios(&(struct cs_override){.path = sets[count]});
+        }
+        options.sets = sets;
+        options.n_sets = count;
+    }
     struct cs_diags diags;
     cs_diags_init(&diags, search->arena);
-    const char *text = search->made == NULL ? NULL : search->made->text;
-    return text == NULL
-               ? cs_review_load(search->arena, search->path, &options, &diags)
-               : cs_review_read(search->arena, search->path, text, strlen(text), &options, &diags);
+    return cs_review_load(search->arena, search->path, &options, &diags);
 }
 
 size_t cs_objections(const struct cs_review *review)
@@ -183,7 +162,9 @@ size_t cs_objections(const struct cs_review *review)
     size_t count = 0;
     for (size_t i = 0; review != NULL && i < review->n_findings; i++) {
         const struct cs_check *check = &cs_checks[review->sorted[i]->check];
-        count += check->severity != CS_SEVERITY_ADVICE && check->impact >= MATTERS;
+        /* A recommendation can't say where the new share is. */
+        count += check->severity != CS_SEVERITY_ADVICE && check->impact >= MATTERS &&
+                 review->sorted[i]->check != CS_K_QUORUM_SHARE;
     }
     return review == NULL ? SIZE_MAX : count;
 }
@@ -206,6 +187,7 @@ static void find_candidates(struct trial *trial, const struct cs_review *own, si
                 .idea = idea,
                 .scenario = scenario,
                 .times = CS_NEW_ARRAY(search->arena, cs_time, search->n_services + 1),
+                .lasts = CS_NEW_ARRAY(search->arena, bool, search->n_services + 1),
                 .longest = CS_NEW_ARRAY(search->arena, cs_time, search->n_services + 1)};
         }
     }
@@ -282,30 +264,76 @@ static int by_use(const void *a, const void *b)
 {
     const struct candidate *left = a;
     const struct candidate *right = b;
-    return left->fixes != right->fixes   ? (left->fixes < right->fixes ? 1 : -1)
-           : left->saved != right->saved ? (left->saved < right->saved ? 1 : -1)
-                                         : (left->idea > right->idea) - (left->idea < right->idea);
+    return left->fixes != right->fixes ? (left->fixes < right->fixes ? 1 : -1)
+           : left->gain != right->gain ? (left->gain < right->gain ? 1 : -1)
+                                       : (left->idea > right->idea) - (left->idea < right->idea);
 }
 
-/* Keeps the candidates that shorten the run's own outages, the best first. Of several with the same
- * effect, the first of advice.def is enough. */
-static void keep_useful(struct trial *trial)
+/* Whether a difference is worth a change, or speaks against one. */
+static bool is_notable(cs_time difference, cs_time downtime)
 {
-    enum { SHARE = 20 }; /* less than 5 % is not worth a change */
-    cs_time before = own_total(&trial->search);
-    size_t kept = 0;
-    qsort(trial->candidates, trial->count, sizeof *trial->candidates, by_use);
-    for (size_t i = 0; i < trial->count; i++) {
-        const struct candidate *candidate = &trial->candidates[i];
-        const struct candidate *last = kept == 0 ? NULL : &trial->candidates[kept - 1];
-        bool is_alternative = last != NULL && last->saved == candidate->saved &&
-                              last->fixes == candidate->fixes;
-        if (!candidate->spoils && !is_alternative && candidate->saved > 0 &&
-            (candidate->fixes > 0 || candidate->saved >= before / SHARE)) {
-            trial->candidates[kept++] = *candidate;
+    enum { SHARE = 10, SECONDS = 20 };
+    return difference >= downtime / SHARE && difference >= SECONDS * CS_SECOND;
+}
+
+/* Whether it helps the service at this place, without harm to a more important one or the sum. */
+static bool helps(const struct cs_search *search, const struct candidate *candidate, size_t place)
+{
+    const struct cs_advised_service *service = &search->services[place];
+    for (size_t i = 0; i < place; i++) {
+        if (is_notable(candidate->times[i] - search->services[i].own, search->services[i].own)) {
+            return false;
         }
     }
-    trial->count = kept;
+    cs_time gain = service->own - candidate->times[place];
+    return !candidate->spoils && candidate->saved > 0 &&
+           (is_notable(gain, service->own) ||
+            (gain > 0 && service->missed && candidate->fixes > 0));
+}
+
+/* Whether one of the first `count` has the same effect, or is the same advice at another time. */
+static bool is_alternative(const struct trial *trial, size_t count, const struct candidate *one)
+{
+    for (size_t i = 0; i < count; i++) {
+        const struct candidate *other = &trial->candidates[i];
+        const struct cs_reason *a = &one->idea->reason;
+        const struct cs_reason *b = &other->idea->reason;
+        if ((other->saved == one->saved && other->fixes == one->fixes) ||
+            (other->idea->title == one->idea->title && a->role != NULL &&
+             cs_same_text(a->role, b->role) && a->resource == NULL)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Keeps the candidates that help the most important service that any of them helps, the best first.
+ * Returns the place of that service. */
+static size_t keep_useful(struct trial *trial)
+{
+    const struct cs_search *search = &trial->search;
+    size_t kept = 0;
+    size_t place = 0;
+    for (; place < search->n_services; place++) {
+        for (size_t i = 0; i < trial->count; i++) {
+            struct candidate candidate = trial->candidates[i];
+            if (helps(search, &candidate, place)) {
+                candidate.gain = search->services[place].own - candidate.times[place];
+                trial->candidates[kept++] = candidate;
+            }
+        }
+        if (kept > 0) {
+            break;
+        }
+    }
+    qsort(trial->candidates, kept, sizeof *trial->candidates, by_use);
+    trial->count = 0;
+    for (size_t i = 0; i < kept; i++) {
+        if (!is_alternative(trial, trial->count, &trial->candidates[i])) {
+            trial->candidates[trial->count++] = trial->candidates[i];
+        }
+    }
+    return place;
 }
 
 static int by_time(const void *a, const void *b)
@@ -337,12 +365,17 @@ const char *cs_search_span(const struct cs_search *search, cs_time span)
 const char *cs_advice_effect(struct cs_arena *arena, const struct cs_language *language,
                              enum cs_fixed_text text, const struct cs_effect *effect)
 {
-    enum { WIDTH = 64 };
-    const struct cs_hole holes[] = {
-        {"name", ""}, {"before", effect->before}, {"after", effect->after}};
-    const char *bare = cs_filled(arena, language, text, holes, CS_LEN(holes));
-    return cs_arena_printf(arena, "%s%s",
-                           cs_paper_cut(arena, effect->name, WIDTH - cs_paper_columns(bare)), bare);
+    return CS_FILLED(arena, language, text, {"name", effect->name}, {"before", effect->before},
+                     {"after", effect->after});
+}
+
+/* A downtime; one that the end of the run has cut off is a lower bound. */
+static const char *downtime_text(const struct cs_search *search, cs_time span, bool lasts)
+{
+    const struct cs_language *language = search->story->language;
+    const char *text = span == 0 ? language->texts[CS_T_ADVICE_NO_OUTAGE]
+                                 : cs_search_span(search, span);
+    return lasts ? CS_FILLED(search->arena, language, CS_T_ADVICE_OR_MORE, {"span", text}) : text;
 }
 
 /* What the service gains: by its longest outage where that misses a target, else in total. */
@@ -355,9 +388,8 @@ static const char *effect_on(const struct cs_search *search, const struct candid
                       candidate->longest[place] < service->longest;
     cs_time before = is_longest ? service->longest : service->own;
     cs_time after = is_longest ? candidate->longest[place] : candidate->times[place];
-    const struct cs_effect effect = {service->name, cs_search_span(search, before),
-                                     after == 0 ? language->texts[CS_T_ADVICE_NO_OUTAGE]
-                                                : cs_search_span(search, after)};
+    const struct cs_effect effect = {service->name, downtime_text(search, before, service->lasts),
+                                     downtime_text(search, after, candidate->lasts[place])};
     return cs_advice_effect(search->arena, language,
                             is_longest       ? CS_T_ADVICE_FROM_TO_LONGEST
                             : service->often ? CS_T_ADVICE_FROM_TO_TOTAL
@@ -365,12 +397,11 @@ static const char *effect_on(const struct cs_search *search, const struct candid
                             &effect);
 }
 
-static struct cs_advice advice_of(const struct cs_search *search, const struct candidate *candidate)
+static struct cs_advice advice_of(const struct cs_search *search, const struct candidate *candidate,
+                                  size_t place)
 {
     const struct cs_idea *idea = candidate->idea;
     const struct cs_language *language = search->story->language;
-    size_t gains = 0;
-    bool missed = false;
     struct cs_advice advice = {
         .title = cs_idea_text(search->arena, language, idea, idea->title),
         .drawback = cs_idea_text(search->arena, language, idea, idea->drawback),
@@ -378,24 +409,11 @@ static struct cs_advice advice_of(const struct cs_search *search, const struct c
         .changes = idea->sets,
         .n_changes = idea->n_sets,
         .fixes = candidate->fixes,
+        .service = search->services[place].id,
+        .before = search->services[place].own,
+        .after = candidate->times[place],
+        .effect = effect_on(search, candidate, place),
         .saved = candidate->saved};
-    for (size_t i = 0; i < search->n_services; i++) {
-        const struct cs_advised_service *service = &search->services[i];
-        cs_time after = candidate->times[i];
-        cs_time more = service->own - after - (advice.before - advice.after);
-        bool gains_more = more > 0 || (more == 0 && service->own > advice.before);
-        /* Whoever misses a target asks for that service first. */
-        bool is_asked_for = service->missed && after < service->own;
-        if (advice.service == NULL || (is_asked_for && !missed) ||
-            (is_asked_for == missed && gains_more)) {
-            missed = is_asked_for;
-            gains = i;
-            advice.service = service->id;
-            advice.before = service->own;
-            advice.after = after;
-        }
-    }
-    advice.effect = effect_on(search, candidate, gains);
     advice.drawback = cs_advice_with_cost(search->arena, language, search->made->scenario->design,
                                           idea, CS_T_ADVICE_COST, &advice);
     return advice;
@@ -405,7 +423,8 @@ static struct cs_advice advice_of(const struct cs_search *search, const struct c
  * batch at a time is repeated, so that hardly one is in vain. False when Ctrl-C came. */
 static bool confirm(struct trial *trial, const struct cs_review *own, struct cs_advice_list *result)
 {
-    const struct cs_search *search = &trial->search;
+    struct cs_search *search = &trial->search;
+    size_t place = keep_useful(trial);
     size_t objected = cs_objections(own);
     trial->totals = CS_NEW_ARRAY(search->arena, cs_time, (CS_ADVICE_SHOWN + 1) * CS_ADVICE_RUNS);
     while (result->count < CS_ADVICE_SHOWN && trial->first < trial->count) {
@@ -420,7 +439,8 @@ static bool confirm(struct trial *trial, const struct cs_review *own, struct cs_
             const struct candidate *candidate = &trial->candidates[trial->first + i];
             if (median(&trial->totals[(i + 1) * CS_ADVICE_RUNS]) <= median(trial->totals) &&
                 cs_objections(cs_search_review(search, candidate->idea)) <= objected) {
-                result->list[result->count++] = advice_of(search, candidate);
+                result->list[result->count++] = advice_of(search, candidate, place);
+                search->measured = &search->services[place];
             }
         }
         trial->first += batch;
@@ -454,8 +474,8 @@ bool cs_advise(const struct cs_args *args, const char *path, const struct cs_rep
         return true;
     }
     struct cs_advice_list *result = CS_NEW(search->arena, struct cs_advice_list);
-    result->list = CS_NEW_ARRAY(search->arena, struct cs_advice, CS_ADVICE_SHOWN + 1);
-    find_services(search);
+    result->list = CS_NEW_ARRAY(search->arena, struct cs_advice, CS_ADVICE_SHOWN + 2);
+    cs_search_services(search);
     if (own_total(search) > 0) {
         cs_models_prepare();
         const struct cs_review *own = cs_search_review(search, NULL);
@@ -463,10 +483,10 @@ bool cs_advise(const struct cs_args *args, const char *path, const struct cs_rep
         if (!cs_search_all(search, try_candidate, &trial, trial.count)) {
             return false;
         }
-        keep_useful(&trial);
         if (!confirm(&trial, own, result)) {
             return false;
         }
+        result->count += cs_advise_redundancy(search, &result->list[result->count]);
         result->count += cs_advise_measuring(search, &result->list[result->count]);
     }
     *advice = result;

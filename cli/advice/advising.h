@@ -49,7 +49,7 @@ struct cs_effect {
     const char *name, *before, *after;
 };
 
-/* "Log in: 33 min 9 s -> 3 min 12 s", or what else `text` makes of it. A long name is cut. */
+/* "Log in: 33 min 9 s -> 3 min 12 s", or what else `text` makes of it. */
 const char *cs_advice_effect(struct cs_arena *arena, const struct cs_language *language,
                              enum cs_fixed_text text, const struct cs_effect *effect);
 
@@ -58,6 +58,20 @@ const char *cs_advice_effect(struct cs_arena *arena, const struct cs_language *l
 const char *cs_advice_with_cost(struct cs_arena *arena, const struct cs_language *language,
                                 const struct cs_design *design, const struct cs_idea *idea,
                                 enum cs_fixed_text text, const struct cs_advice *advice);
+
+/* ---- Scripted faults (faults.c) ---- */
+
+/* The record of the action that led to `record`; NULL: none did. */
+const struct cs_record *cs_action_behind(const struct cs_story *story,
+                                         const struct cs_record *record);
+
+/* The changes, each after a newline, by which a file share witness fails and is repaired whenever
+ * the witness disk does in the scenario. NULL when a share has no such failure. */
+const char *cs_share_fails_instead(struct cs_arena *arena, const struct cs_scenario *scenario);
+
+/* Whether the random failures of `changed` spare a witness that has replaced a disk that fails in
+ * `design`. */
+bool cs_spares_witness(const struct cs_design *design, const struct cs_design *changed);
 
 /* ---- Simulations ---- */
 
@@ -68,6 +82,8 @@ struct cs_advised_service {
     cs_time longest; /* its longest outage */
     bool missed;     /* its target for the longest outage */
     bool often;      /* it has several outages */
+    bool lasts;      /* its last outage goes on at the end of the run */
+    const struct cs_served *served;
 };
 
 /* The run that recommendations are for. */
@@ -78,9 +94,18 @@ struct cs_search {
     const struct cs_story *story;
     const struct cs_judgement *judgement;
     struct cs_arena *arena;
-    struct cs_advised_service *services;
+    struct cs_advised_service *services; /* the most important first */
     size_t n_services;
+    /* The one that all recommendations are measured on; NULL until there is a recommendation. */
+    const struct cs_advised_service *measured;
 };
+
+/* Finds the services of the search (services.c). */
+void cs_search_services(struct cs_search *search);
+
+/* Names the shared disk or storage whose failure has interrupted the service that is measured, or
+ * else the most important one; false when none has. */
+bool cs_advise_redundancy(struct cs_search *search, struct cs_advice *advice);
 
 /* The options of the run's load, with changes; they are the arena's. */
 struct cs_load_options cs_search_options(const struct cs_search *search, const char *const *sets,

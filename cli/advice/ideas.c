@@ -34,22 +34,6 @@ static int64_t number_of(const struct cs_ideas *ideas, const char *subject, cons
     return set == NULL || !set->has_value ? -1 : set->value;
 }
 
-/* The limit that was reached, raised by as often as it was from this record on until its period,
- * of so many microseconds, is over. */
-static void raise(const struct cs_ideas *ideas, const struct cs_record *record, cs_time period,
-                  struct cs_reason *reason)
-{
-    const struct cs_trace *trace = ideas->story->trace;
-    int64_t limit = record->from == NULL ? 0 : strtoll(record->from, NULL, 10);
-    reason->now = decimal(ideas, limit);
-    for (size_t i = (size_t)(record - trace->records); i < trace->count; i++) {
-        const struct cs_record *other = &trace->records[i];
-        limit += other->t_us <= record->t_us + period && is_refused(other, record->what) &&
-                 strcmp(other->subject, record->subject) == 0;
-    }
-    reason->value = decimal(ideas, limit);
-}
-
 /* Finds the role of a resource; false for what is none. */
 static bool has_role(const struct cs_ideas *ideas, const char *subject, struct cs_reason *reason)
 {
@@ -60,30 +44,6 @@ static bool has_role(const struct cs_ideas *ideas, const char *subject, struct c
     }
     reason->role = cs_story_name(role);
     reason->resource = cs_story_name(subject);
-    return true;
-}
-
-static bool refused_failover(const struct cs_ideas *ideas, const struct cs_record *record,
-                             struct cs_reason *reason)
-{
-    if (!is_refused(record, "FailoverThreshold")) {
-        return false;
-    }
-    enum { MOST = 1000000 }; /* hours: Windows allows more than a cs_time has room for */
-    int64_t hours = number_of(ideas, record->subject, "FailoverPeriod", record->t_us);
-    reason->role = cs_story_name(record->subject);
-    raise(ideas, record, (hours < MOST ? hours : MOST) * CS_HOUR, reason);
-    return true;
-}
-
-static bool refused_restart(const struct cs_ideas *ideas, const struct cs_record *record,
-                            struct cs_reason *reason)
-{
-    if (!is_refused(record, "RestartThreshold") || !has_role(ideas, record->subject, reason)) {
-        return false;
-    }
-    raise(ideas, record, number_of(ideas, record->subject, "RestartPeriod", record->t_us) * CS_MS,
-          reason);
     return true;
 }
 
@@ -115,17 +75,6 @@ static bool left_without_restart(const struct cs_ideas *ideas, const struct cs_r
            number_of(ideas, record->subject, "RestartAction", record->t_us) == 0;
 }
 
-static bool detected_late(const struct cs_ideas *ideas, const struct cs_record *record,
-                          struct cs_reason *reason)
-{
-    enum { LATE = 20, LOWER = 10 };
-    int64_t now = number_of(ideas, ideas->story->cluster, "SameSubnetThreshold", record->t_us);
-    reason->now = decimal(ideas, now);
-    reason->value = decimal(ideas, LOWER);
-    return is_what(record, CS_KIND_DETECT, "heartbeat") &&
-           record->t_us - record->value >= LATE * CS_SECOND && now > LOWER;
-}
-
 static bool failed_back(const struct cs_ideas *ideas, const struct cs_record *record,
                         struct cs_reason *reason)
 {
@@ -136,21 +85,35 @@ static bool failed_back(const struct cs_ideas *ideas, const struct cs_record *re
     return is_what(record, CS_KIND_OWNER, "Failback");
 }
 
+static bool is_quorum_lost(const struct cs_record *record)
+{
+    return record->kind == CS_KIND_QUORUM && strcmp(record->to, "lost") == 0;
+}
+
+static bool has_other_witness(const struct cs_ideas *ideas, int place, struct cs_reason *reason);
+
 /* A share on the first network that clients use. */
 static bool lost_quorum(const struct cs_ideas *ideas, const struct cs_record *record,
                         struct cs_reason *reason)
 {
-    enum { CLIENTS = 3 };
-    const struct cs_story *story = ideas->story;
-    if (record->kind != CS_KIND_QUORUM || strcmp(record->to, "lost") != 0) {
-        return false;
-    }
-    for (size_t i = 0; i < story->n_told && reason->name == NULL; i++) {
-        if (strcmp(story->told[i].type, "network") == 0 && story->told[i].number == CLIENTS) {
-            reason->name = story->told[i].name;
+    for (int i = 0; is_quorum_lost(record) && i < ideas->scenario->design->n_networks; i++) {
+        if (has_other_witness(ideas, i, reason)) {
+            return true;
         }
     }
-    return reason->name != NULL;
+    return false;
+}
+
+static bool lost_quorum_with_share(const struct cs_ideas *ideas, const struct cs_record *record,
+                                   struct cs_reason *reason)
+{
+    const struct cs_design *design = ideas->scenario->design;
+    if (!is_quorum_lost(record) || design->witness_host < 1 ||
+        design->witness_host > design->n_nodes) {
+        return false;
+    }
+    reason->name = design->nodes[design->witness_host - 1].name;
+    return true;
 }
 
 /* Whether somebody did this to the subject from the record on; NULL: to anything. */
@@ -216,18 +179,37 @@ static bool repaired_after_giving_up(const struct cs_ideas *ideas, const struct 
     return reason->role != NULL;
 }
 
-/* What stays Failed although nothing is broken any more needs somebody, not a repair. */
+static bool is_repair_ahead(const struct cs_ideas *ideas, const struct cs_record *record)
+{
+    const struct cs_trace *trace = ideas->story->trace;
+    for (size_t i = (size_t)(record - trace->records); i < trace->count; i++) {
+        if (trace->records[i].kind == CS_KIND_REPAIR) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What stays Failed although nothing is broken any more needs somebody, not a repair. The cluster
+ * logs event 1254 whenever it refuses a failover. */
 static bool given_up(const struct cs_ideas *ideas, const struct cs_record *record,
                      struct cs_reason *reason)
 {
-    if (!is_refused(record, "FailoverThreshold") ||
-        is_done_after(ideas, record, "Start-ClusterGroup", record->subject)) {
+    enum { RESPONSE = 5 }; /* minutes, as ADVICE_START_FAILED_BUT says */
+    if (!is_refused(record, "FailoverThreshold") || is_own_role(ideas, record->subject) ||
+        is_done_after(ideas, record, "Start-ClusterGroup", record->subject) ||
+        is_repair_ahead(ideas, record)) {
         return false;
     }
-    const struct cs_record *root = cs_story_root(ideas->story, record);
+    const struct cs_record *action = cs_action_behind(ideas->story, record);
+    if (action == NULL) {
+        return false;
+    }
     reason->role = cs_story_name(record->subject);
-    reason->name = cs_story_name(root->subject);
-    return root->kind == CS_KIND_ACTION;
+    reason->name = cs_story_name(action->subject);
+    reason->value = cs_arena_printf(ideas->arena, "%" PRId64 "m",
+                                    RESPONSE + (record->t_us - action->t_us) / CS_MINUTE);
+    return true;
 }
 
 static bool left_paused(const struct cs_ideas *ideas, const struct cs_record *record,
@@ -277,6 +259,28 @@ static const char *exchanged(const struct cs_ideas *ideas, int one, int other)
     return cs_text_keep(ideas->arena, &sets);
 }
 
+/* Whether it makes the roles leave the node. */
+static bool vacates_node(const struct cs_action_spec *action)
+{
+    return is_work(action) &&
+           (action->verb == CS_V_RESTART_COMPUTER || action->verb == CS_V_STOP_COMPUTER ||
+            action->verb == CS_V_INSTALL_UPDATES || action->verb == CS_V_STOP_CLUSTER_NODE ||
+            (action->verb == CS_V_SUSPEND_CLUSTER_NODE && (action->flags & CS_A_DRAIN) != 0));
+}
+
+/* Another order would merely keep the roles away from a node that is scripted to fail. */
+static bool has_fault_on_node(const struct cs_scenario *scenario)
+{
+    for (int i = 0; i < scenario->n_actions; i++) {
+        const struct cs_action_spec *action = &scenario->actions[i];
+        if (!action->of_hazard && action->node != CS_NONE &&
+            cs_verbs[action->verb].class == CS_VERB_FAULT) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The roles leave a node for one that is worked on later, and so have to move again. */
 static bool worked_on_owner_first(const struct cs_ideas *ideas, const struct cs_record *record,
                                   struct cs_reason *reason)
@@ -284,7 +288,8 @@ static bool worked_on_owner_first(const struct cs_ideas *ideas, const struct cs_
     const struct cs_scenario *scenario = ideas->scenario;
     for (int i = 0; record->kind == CS_KIND_ACTION && i < scenario->n_actions; i++) {
         const struct cs_action_spec *first = &scenario->actions[i];
-        if (!is_work(first) || strcmp(first->id, cs_story_name(record->subject)) != 0) {
+        if (!vacates_node(first) || strcmp(first->id, cs_story_name(record->subject)) != 0 ||
+            has_fault_on_node(scenario)) {
             continue;
         }
         const struct cs_action_spec *next = same_elsewhere(scenario, first);
@@ -355,11 +360,23 @@ static bool has_one_storage_network(const struct cs_ideas *ideas, int place,
     return true;
 }
 
-/* `place`: of the only controller; 0 where none is described. */
+static bool fails_controller(const struct cs_scenario *scenario)
+{
+    for (int i = 0; i < scenario->n_actions; i++) {
+        if (scenario->actions[i].verb == CS_V_FAIL_CONTROLLER) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* `place`: of the only controller; 0 where none is described. In a run in which none fails, a
+ * second one could only change the timing by accident. */
 static bool has_one_controller(const struct cs_ideas *ideas, int place, struct cs_reason *reason)
 {
     const struct cs_design *design = ideas->scenario->design;
-    if (design->n_disks == 0 || design->n_controllers > 1 || place > 0) {
+    if (design->n_disks == 0 || design->n_controllers > 1 || place > 0 ||
+        (ideas->story != NULL && !fails_controller(ideas->scenario))) {
         return false;
     }
     const char *first = design->n_controllers == 1 ? design->controllers[0].name : NULL;
@@ -402,7 +419,9 @@ static bool has_other_witness(const struct cs_ideas *ideas, int place, struct cs
         return false;
     }
     reason->name = design->networks[place].name;
-    return true;
+    reason->value = ideas->story == NULL ? ""
+                                         : cs_share_fails_instead(ideas->arena, ideas->scenario);
+    return reason->value != NULL;
 }
 
 /* ---- What a campaign's downtime comes from ---- */
@@ -563,10 +582,24 @@ static bool is_set(const struct cs_ideas *ideas, const struct kind *kind, enum c
         if (cs_props[p].scope == scope && strcmp(cs_props[p].name, kind->property) == 0) {
             reason->now = decimal(ideas, settings[p].value);
             reason->value = decimal(ideas, kind->value);
-            return settings[p].value != kind->value;
+            return kind->title == CS_T_ADVICE_HEARTBEATS  ? settings[p].value > kind->value
+                   : kind->title == CS_T_ADVICE_TOLERANCE ? settings[p].value < kind->value
+                                                          : settings[p].value != kind->value;
         }
     }
     return false;
+}
+
+/* Windows refuses a SameSubnetThreshold above CrossSubnetThreshold. */
+static const char *cluster_change(const struct cs_ideas *ideas, const struct kind *kind)
+{
+    const char *change = cs_arena_printf(ideas->arena, "Cluster.%s=%" PRId64, kind->property,
+                                         kind->value);
+    return kind->title == CS_T_ADVICE_TOLERANCE &&
+                   ideas->scenario->design->props[CS_P_CROSS_SUBNET_THRESHOLD].value < kind->value
+               ? cs_arena_printf(ideas->arena, "%s\nCluster.CrossSubnetThreshold=%" PRId64, change,
+                                 kind->value)
+               : change;
 }
 
 /* The change that removes the finding; NULL when it is about something else. */
@@ -582,7 +615,7 @@ static const char *remedy(const struct cs_ideas *ideas, const struct kind *kind,
     }
     if (group == CS_NONE) {
         return is_set(ideas, kind, CS_SCOPE_CLUSTER, design->props, reason)
-                   ? cs_arena_printf(ideas->arena, "Cluster.%s=%s", kind->property, reason->value)
+                   ? cluster_change(ideas, kind)
                    : NULL;
     }
     if (group >= design->n_groups || resource >= design->groups[group].n_resources) {

@@ -6,6 +6,7 @@
 #include "cli/advice/advising.h"
 #include "cli/cli.h"
 #include "reports/document/targets.h"
+#include "scenarios/reader/json.h"
 
 enum { VALUES = 8 }; /* the widest ranges */
 
@@ -14,7 +15,7 @@ struct value {
     const struct cs_record *set;
     const char *subject, *path;
     const char *ends[2]; /* shortest and longest, "30s" */
-    cs_time width;
+    cs_time shortest, width;
     const struct cs_scenario *scenarios[2];
     const struct cs_targets *targets[2];
 };
@@ -43,6 +44,7 @@ static bool find_ends(struct cs_arena *arena, struct value *value)
         !cs_duration_read(value->ends[1], &ends[1])) {
         return false;
     }
+    value->shortest = ends[0];
     value->width = ends[1] - ends[0];
     return value->width > 0;
 }
@@ -121,8 +123,10 @@ static const struct cs_targets *targets_of(const struct cs_story *story,
 
 /* ---- The answer ---- */
 
-/* The target that is met at one end alone, the longest outage of which differs most; NULL. */
-static const struct cs_target *decided(const struct value *value, cs_time *longest)
+/* The target that is met at one end alone, the longest outage of which differs most; NULL. After
+ * other recommendations, only a target of their service. */
+static const struct cs_target *decided(const struct cs_search *search, const struct value *value,
+                                       cs_time *longest)
 {
     const struct cs_target *found = NULL;
     cs_time most = 0;
@@ -130,7 +134,8 @@ static const struct cs_target *decided(const struct value *value, cs_time *longe
         const struct cs_target *low = &value->targets[0]->list[i];
         const struct cs_target *high = cs_targets_of(value->targets[1], low->subject);
         if (high != NULL && low->verdict == CS_VERDICT_PASS && high->verdict == CS_VERDICT_FAIL &&
-            high->longest - low->longest > most) {
+            high->longest - low->longest > most &&
+            (search->measured == NULL || strcmp(search->measured->id, low->subject) == 0)) {
             found = low;
             most = high->longest - low->longest;
             *longest = high->longest;
@@ -139,15 +144,27 @@ static const struct cs_target *decided(const struct value *value, cs_time *longe
     return found;
 }
 
+/* "start time" of "StartTime". */
+static const char *in_words(struct cs_arena *arena, const char *property)
+{
+    struct cs_text words = {0};
+    for (const char *at = property; *at != '\0'; at++) {
+        char small = cs_lower(*at);
+        cs_text_printf(&words, "%s%c", small != *at && at != property ? " " : "", small);
+    }
+    return cs_text_keep(arena, &words);
+}
+
 static struct cs_advice advice_of(const struct cs_search *search, const struct value *value,
                                   const struct cs_target *target, cs_time longest)
 {
     const struct cs_language *language = search->story->language;
-    const struct cs_idea idea = {.reason = {.role = target->name,
-                                            .name = cs_story_name(value->subject),
-                                            .other = value->set->what,
-                                            .now = value->ends[0],
-                                            .value = value->ends[1]}};
+    const struct cs_idea idea = {
+        .reason = {.role = target->name,
+                   .name = cs_story_name(value->subject),
+                   .other = in_words(search->arena, value->set->what),
+                   .now = cs_search_span(search, value->shortest),
+                   .value = cs_search_span(search, value->shortest + value->width)}};
     const struct cs_effect effect = {target->name, cs_search_span(search, target->longest),
                                      cs_search_span(search, longest)};
     return (struct cs_advice){
@@ -179,8 +196,9 @@ bool cs_advise_measuring(const struct cs_search *search, struct cs_advice *advic
             value->targets[end] = targets_of(story, cs_oracle_judge(arena, story->trace));
         }
         cs_time longest = 0;
-        const struct cs_target *target = value->targets[1] == NULL ? NULL
-                                                                   : decided(value, &longest);
+        const struct cs_target *target = value->targets[1] == NULL
+                                             ? NULL
+                                             : decided(search, value, &longest);
         if (target != NULL && longest - target->longest > most) {
             struct cs_target own = *target;
             own.subject = cs_arena_text(search->arena, target->subject, strlen(target->subject));

@@ -64,6 +64,7 @@ static void find_candidates(struct trial *trial, const struct cs_review *review)
         const struct cs_scenario *scenario = cs_load_for_years_with(search->arena, search->path,
                                                                     &options, NULL);
         if (scenario != NULL && is_comparable(trial, scenario) &&
+            !cs_spares_witness(trial->own->scenario->design, scenario->design) &&
             cs_objections(cs_search_review(search, idea)) <= objected) {
             trial->candidates[trial->count++] = (struct candidate){.idea = idea,
                                                                    .scenario = scenario};

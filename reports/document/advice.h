@@ -1,5 +1,5 @@
-/* reports/document/advice.h: recommendations for a run or a campaign. Each was simulated. Plain
- * data: cli/advice/advice.c and cli/advice/years.c find them. */
+/* reports/document/advice.h: recommendations for a run or a campaign. Each change was simulated.
+ * Plain data: cli/advice/advice.c and cli/advice/years.c find them. */
 #ifndef CS_ADVICE_H
 #define CS_ADVICE_H
 
@@ -12,14 +12,18 @@ enum cs_advice_kind {
     /* A value is assumed, and whether a target is met depends on it. `before` and `after` are the
      * longest outage with the shortest and longest value; there is no option. */
     CS_ADVICE_MEASURE,
+    /* Names a single point of failure whose removal can't be simulated. `before` and `after` are
+     * both the downtime of the run; there is no option. */
+    CS_ADVICE_REDUNDANCY,
     CS_ADVICE_KINDS
 };
 
 struct cs_advice {
     enum cs_advice_kind kind;
-    const char *title; /* what to do: "Raise the failover limit of SQL Server from 1 to 3" */
-    const char
-        *service; /* "client/Log in": the service (without XProtect: the role) that gains most */
+    const char *title; /* what to do: "Use a file share witness" */
+    /* "client/Log in": the most important service (without XProtect: role) that a change helps.
+     * The same in all of a list. */
+    const char *service;
     cs_time before, after;      /* its total downtime in the run (campaign: a year), microseconds */
     cs_time saved;              /* the same for all services or roles together */
     size_t fixes;               /* so many missed targets are met */

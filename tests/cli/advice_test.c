@@ -75,7 +75,14 @@ static int check_each(const char *command, const cJSON *result, const char *key)
         char repeated[3000];
         const char *id = text_of(advice, "service");
         double before = number_of(advice, "before_us"), after = number_of(advice, "after_us");
+        const char *option = text_of(advice, "option");
         cr_expect_null(strstr(text_of(advice, "title"), "..."), "%s", text_of(advice, "title"));
+        cr_expect_null(strstr(text_of(advice, "effect"), "..."), "%s", text_of(advice, "effect"));
+        cr_expect_str_eq(id, text_of(list->child, "service"), "%s", command);
+        cr_expect_null(strstr(option, "SameSubnetThreshold=10"), "%s", command);
+        if (option[0] == '\0') {
+            continue;
+        }
         /* Expectations that describe the design as it is may fail. */
         (void)snprintf(repeated, sizeof repeated, "%s %s; true", command,
                        text_of(advice, "option"));
@@ -83,11 +90,12 @@ static int check_each(const char *command, const cJSON *result, const char *key)
         cr_expect_eq(service_has(result, id, key), before, "%s", repeated);
         cr_expect_eq(service_has(changed, id, key), after, "%s", repeated);
         cr_expect_lt(after, before, "%s", repeated);
+        cr_expect(before - after >= 20e6 || number_of(advice, "targetsFixed") > 0, "trivial: %s",
+                  repeated);
         cr_expect_geq(number_of(advice, "saved_us"), before - after, "%s", repeated);
-        cr_expect(number_of(advice, "targetsFixed") < fixes ||
-                      number_of(advice, "saved_us") <= last,
+        cr_expect(number_of(advice, "targetsFixed") < fixes || before - after <= last,
                   "%s: the best is not first", repeated);
-        last = number_of(advice, "saved_us");
+        last = before - after;
         fixes = number_of(advice, "targetsFixed");
         cJSON_Delete(changed);
     }
@@ -115,12 +123,12 @@ static int check_scenarios(const char *pattern, const char *options)
 
 Test(advice, printed_options_give_the_printed_durations)
 {
-    cr_expect_geq(check_scenarios("[!adr]*/*.json", ""), 50);
+    cr_expect_geq(check_scenarios("[!adr]*/*.json", ""), 30);
 }
 
 Test(advice, printed_options_give_them_in_regressions)
 {
-    cr_expect_geq(check_scenarios("regressions/*/*.json", ""), 20);
+    cr_expect_geq(check_scenarios("regressions/*/*.json", ""), 10);
 }
 
 Test(advice, campaigns_with_printed_options_have_the_printed_downtimes)
@@ -173,20 +181,22 @@ Test(advice, names_the_flaw_of_a_design_first)
          "Let the cluster restart App Service after a failure"},
         {"quorum-2-witness.json", "\"" APP "RestartAction\": 1", BREAK,
          "Fail over App when App Service fails"},
-        {"quorum-2-witness.json", "\"" APP "RestartThreshold\": 0", KILL,
-         "Raise the restart limit of App Service from 0 to 1"},
+        {"quorum-2-witness.json",
+         "\"" APP "RestartThreshold\": 0, \"" APP "RestartAction\": 2, \"" APP
+         "PossibleOwners\": [\"N1\"]",
+         KILL, "Raise the restart limit of App Service from 0 to 1"},
         {"quorum-2-witness.json",
          "\"" APP "LooksAlivePollInterval\": 3600000, \"" APP "IsAlivePollInterval\": 3600000",
          KILL, "Check App Service every 5 s (LooksAlive)"},
         {"quorum-2-witness.json", "\"Groups[App].FailoverThreshold\": 0", BREAK,
-         "Raise the failover limit of App from 0 to 3"},
+         "Raise the failover limit of App from 0 to 2"},
         {"quorum-2-witness.json",
          "\"Groups[App].AutoFailbackType\": 1, \"Groups[App].PreferredOwners\": [\"N1\"]",
          LOSE_N1 ", {\"at\": \"40m\", \"do\": \"PowerOn\", \"node\": \"N1\"}",
          "Turn off automatic failback of App"},
         {"quorum-2-witness.json",
-         "\"Cluster.SameSubnetThreshold\": 40, \"Cluster.CrossSubnetThreshold\": 40", LOSE_N1,
-         "Lower SameSubnetThreshold from 40 to 10"},
+         "\"Cluster.SameSubnetThreshold\": 90, \"Cluster.CrossSubnetThreshold\": 90", LOSE_N1,
+         "Lower SameSubnetThreshold from 90 to 40"},
         {"two-node.json", "",
          "{\"at\": \"10m\", \"do\": \"FailNetwork\", \"network\": \"iSCSI\"}, "
          "{\"at\": \"30m\", \"do\": \"RepairNetwork\", \"network\": \"iSCSI\"}",
@@ -217,6 +227,81 @@ Test(advice, names_the_flaw_of_a_design_first)
     }
 }
 
+#define GUIDE LIBRARY "designs/xprotect.json "
+
+/* All titles, a line each. */
+static void expect_titles(const char *arguments, const char *titles)
+{
+    char command[1000];
+    (void)snprintf(command, sizeof command,
+                   "@ run %s --runs 2 --json | jq -r '.recommendations[].title'", arguments);
+    struct outcome *outcome = shell(command);
+    cr_expect_str_eq(outcome->out, titles, "%s: %s%s", arguments, outcome->out, outcome->err);
+    cr_expect_str_eq(outcome->err, "", "%s: %s", arguments, outcome->err);
+    free(outcome);
+}
+
+Test(advice, never_lowers_heartbeats_below_what_microsoft_recommends)
+{
+    expect_titles(GUIDE "--fault 'PowerLoss Cluster1'", "");
+    expect_titles(GUIDE "--fault 'PowerLoss Cluster1' --set Cluster.SameSubnetThreshold=40 "
+                        "--set Cluster.CrossSubnetThreshold=40",
+                  "");
+    expect_titles(GUIDE "--fault 'PowerLoss Cluster1' --set Cluster.SameSubnetThreshold=120 "
+                        "--set Cluster.CrossSubnetThreshold=120",
+                  "Lower SameSubnetThreshold from 120 to 40\n");
+}
+
+Test(advice, fits_no_limit_to_the_scripted_crashes)
+{
+    expect_titles(LIBRARY "xprotect/xp-six-hour-threshold.json",
+                  "Alert on event 1254, and start the role Management Server manually\n");
+    expect_titles(LIBRARY "services/service-crash-twice.json", "");
+}
+
+Test(advice, a_new_witness_fails_in_place_of_the_old_one)
+{
+    expect_titles(GUIDE "--fault 'FailDisk Quorum' --fault 'PowerLoss Cluster1 after 5m'", "");
+    expect_titles(GUIDE "--fault 'CorruptVolume Quorum' --fault 'PowerLoss Cluster1 after 5m'", "");
+    expect_titles(LIBRARY "quorum/witness-share-on-a-node.json",
+                  "Move the witness share from N1 to a computer outside the cluster\n");
+}
+
+/* A share is better than this disk, but only a design that says how often it fails can tell. */
+Test(advice, a_campaign_does_not_recommend_a_witness_that_cannot_fail)
+{
+    struct outcome *outcome = shell(
+        "for share in '' ',WitnessFailure:{Every:exponential(700d)}'; do "
+        "@ campaign " LIBRARY "designs/quorum-2-witness.json --years 30 --quiet --report r.json "
+        "--set \"Failures={Defaults:false,DiskFailure:{Every:exponential(20d),Repair:10d},"
+        "ServerHardware:{Every:exponential(100d)}$share}\" >t; "
+        "jq -c '[.recommendations[].title]' r.json; done");
+    cr_expect_str_eq(outcome->out, "[]\n[\"Use a file share witness\"]\n", "%s%s", outcome->out,
+                     outcome->err);
+    free(outcome);
+}
+
+Test(advice, names_a_single_point_of_failure)
+{
+    expect_titles(LIBRARY "xprotect/xp-disk-lost.json",
+                  "Mirror disk Data, a single point of failure, and keep backups elsewhere\n");
+    expect_titles(GUIDE "--fault FailStorage --fault 'RepairStorage after 5m'",
+                  "Start SQL Server (SQLCLUSTER) manually right after the repair\n"
+                  "Replicate the shared storage, a single point of failure, and keep backups "
+                  "elsewhere\n");
+}
+
+Test(advice, is_measured_on_the_most_important_service)
+{
+    struct outcome *outcome = shell(
+        "for t in 'Recording=1h' 'Logging=1m'; do @ run " GUIDE "--fault 'FailNetwork iSCSI' "
+        "--fault 'RepairNetwork iSCSI after 9m' --runs 2 --json --target $t | "
+        "jq -c '[.recommendations[].service] | [length > 1] + unique'; done");
+    cr_expect_str_eq(outcome->out, "[true,\"client/Log in\"]\n[true,\"client/Logging\"]\n", "%s%s",
+                     outcome->out, outcome->err);
+    free(outcome);
+}
+
 /* Met with a short start of the Management Server, and missed with a long one. */
 Test(advice, an_assumed_value_that_decides_is_to_be_measured)
 {
@@ -225,7 +310,7 @@ Test(advice, an_assumed_value_that_decides_is_to_be_measured)
     const cJSON *list = cJSON_GetObjectItem(run, "recommendations");
     const cJSON *last = cJSON_GetArrayItem(list, cJSON_GetArraySize(list) - 1);
     cr_expect_str_eq(text_of(last, "title"),
-                     "Measure StartTime of Management Server (assumed: 30s to 2m)");
+                     "Measure the start time of Management Server (assumed: 30 s to 2 min)");
     cr_expect_str_eq(text_of(last, "option"), "");
     cr_expect_leq(number_of(last, "before_us"), 100e6);
     cr_expect_gt(number_of(last, "after_us"), 100e6);
@@ -247,12 +332,11 @@ Test(advice, there_is_none_without_outages)
 Test(advice, is_printed_where_runs_are_repeated)
 {
     struct outcome *outcome = shell(
-        "f=" LIBRARY "xprotect/xp-owner-power-loss.json; for o in '' --details '--runs 1' --quiet "
-        "'--jobs 1' '--jobs 5'; do @ run $f $o | grep -c -e '^Recommendation: Lower "
-        "SameSubnetThreshold from 20 to 10 (saves 10 s)' -e '^  --set "
-        "Cluster.SameSubnetThreshold=10'; "
+        "f=" LIBRARY "xprotect/xp-node-restart.json; for o in '' --details '--runs 1' --quiet "
+        "'--jobs 1' '--jobs 5'; do @ run $f $o | grep -c -e '^Recommendation: Start the "
+        "maintenance with Cluster2' -e '^  --set .*node=Cluster2'; "
         "done; @ run $f --quiet --report r.html --report r.md --report r.json >t; "
-        "grep -c 'Lower SameSubnetThreshold' r.html r.md r.json; "
+        "grep -c 'Start the maintenance' r.html r.md r.json; "
         "sed 's|designs/|" LIBRARY "&|' $f | @ run - --json | grep -c recommendations");
     cr_expect_str_eq(outcome->out, "1\n1\n0\n0\n1\n1\nr.html:2\nr.md:2\nr.json:1\n0\n", "%s",
                      outcome->err);
@@ -275,15 +359,15 @@ Test(advice, a_long_run_has_fewer_candidates)
 /* Prices are the design's, in any currency; nothing is said without one. */
 Test(advice, has_the_cost_of_a_saved_minute_if_the_design_says_what_a_change_costs)
 {
-#define CRASHES "@ run " LIBRARY "xprotect/xp-six-hour-threshold.json --runs 5 --report r.md "
+#define CRASHES "@ run " LIBRARY "storage/iscsi-lost-both.json --runs 5 --report r.md "
     struct outcome *outcome = shell(
-        CRASHES "--set 'Costs={\"RestartThreshold\":\"EUR 1,200\"}' >t; "
+        CRASHES "--set 'Costs={\"Networks\":\"EUR 1,200\"}' >t; "
                 "grep -o 'Costs EUR 1,200: EUR [0-9.]* per minute saved[.]$' r.md; " CRASHES
-                "--set 'Costs.FailoverThreshold=80,50 CHF' >t; "
+                "--set 'Costs.Networks=80,50 CHF' >t; "
                 "grep -o 'Costs 80,50 CHF: [0-9.]* CHF per minute saved[.]$' r.md; " CRASHES
                 ">t; grep -c 'per minute saved' r.md");
-    cr_expect_str_eq(outcome->out, "Costs EUR 1,200: EUR 19.67 per minute saved.\n"
-                                   "Costs 80,50 CHF: 1.36 CHF per minute saved.\n0\n");
+    cr_expect_str_eq(outcome->out, "Costs EUR 1,200: EUR 30.00 per minute saved.\n"
+                                   "Costs 80,50 CHF: 2.01 CHF per minute saved.\n0\n");
     free(outcome);
     outcome = shell(CRASHES "--set 'Costs={\"RestartThreshol\":1,\"Networks\":\"dear\"}' 2>&1");
     cr_expect_eq(outcome->status, 2);

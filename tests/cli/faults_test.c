@@ -156,10 +156,10 @@ Test(faults, can_be_simulated_without_a_scenario)
 Test(faults, have_recommendations_and_can_be_repeated)
 {
     struct outcome *outcome = shell(
-        "cp " DESIGN " plan.json; @ run plan.json --fault 'PowerLoss Cluster1' --json >a && "
+        "cp " DESIGN " plan.json; @ run plan.json --fault 'FailNetwork iSCSI' --json >a && "
         "sh -c \"$(jq -r .replay a | sed 's|^clustersim|@|') --json\" >b; "
         "grep -o 'digestBytes\":\"[^\"]*' a; grep -o 'digestBytes\":\"[^\"]*' b; "
-        "grep -c SameSubnetThreshold a; @ run plan.json --fault 'PowerLoss Cluster1' --runs 1 "
+        "grep -c 'Add a second network' a; @ run plan.json --fault 'PowerLoss Cluster1' --runs 1 "
         "--trace t >/dev/null; @ judge t --details | grep 'clustersim run'");
     char digest[40];
     cr_assert_eq(sscanf(outcome->out, "%39s", digest), 1, "%s", outcome->err);

@@ -152,8 +152,8 @@ Test(first_run, a_what_if_run_is_not_called_documented)
 
 Test(first_run, says_whether_the_recommendation_is_enough)
 {
-    struct outcome *outcome = shell(SIX_HOURS " --target 'Log in=5m; Events and alarms=2m; Mobile "
-                                              "and web=5m' | tr '\\n' ' '");
+    struct outcome *outcome = shell(SIX_HOURS " --target 'Log in=8m; Events and alarms=2m; Mobile "
+                                              "and web=8m' | tr '\\n' ' '");
     cr_expect_not_null(strstr(outcome->out, "Recommendation: "), "%s", outcome->out);
     cr_expect_not_null(strstr(outcome->out, " 2 of 3 missed targets are then met."), "%s",
                        outcome->out);
