@@ -299,7 +299,6 @@ static void say_begin(const struct screen *screen, struct cs_text *out)
 
 static void print_answer(struct cs_paper *paper, const struct screen *screen)
 {
-    enum { LINES = 4 };
     const struct cs_record *left = is_good(screen->record) ? left_at(screen) : NULL;
     struct cs_text text = {0};
     if (left != NULL) {
@@ -307,7 +306,7 @@ static void print_answer(struct cs_paper *paper, const struct screen *screen)
     } else {
         say_begin(screen, &text);
     }
-    cs_screen_text(paper, screen->story->arena, 0, CS_INK_BOLD, text.bytes, LINES);
+    cs_paper_text(paper, 0, CS_INK_BOLD, text.bytes);
     cs_text_free(&text);
 }
 
@@ -325,22 +324,19 @@ static void print_step(struct cs_paper *paper, const struct screen *screen, size
     const struct cs_cell cells[] = {
         {clock, cs_paper_columns(clock), CS_INK_FAINT},
         {what.bytes, 0, record == screen->record ? CS_INK_BOLD : CS_INK_PLAIN}};
-    cs_screen_row(paper, screen->story->arena, 2, cells, CS_LEN(cells), 2);
+    cs_paper_row(paper, 2, cells, CS_LEN(cells));
     cs_text_free(&what);
 }
 
-/* `room`: how many steps are printed, and one more. */
-static void print_screen(struct cs_paper *paper, const void *argument, unsigned room)
+static void print_screen(struct cs_paper *paper, const struct screen *screen)
 {
-    const struct screen *screen = argument;
     struct cs_arena *arena = screen->story->arena;
-    size_t most = room > 2 ? room - 1 : 2;
+    const size_t most = 8;
     const bool *chosen = choose(screen, most);
     print_answer(paper, screen);
     if (screen->decided != NULL) {
         const struct cs_document document = {.arena = arena};
-        cs_screen_text(paper, arena, 0, CS_INK_PLAIN,
-                       cs_doc_without_types(&document, screen->decided), 2);
+        cs_paper_text(paper, 0, CS_INK_PLAIN, cs_doc_without_types(&document, screen->decided));
     }
     cs_paper_gap(paper);
     for (size_t i = 0; i < screen->length; i++) {
@@ -361,7 +357,6 @@ static void print_screen(struct cs_paper *paper, const void *argument, unsigned 
 void cs_explain_screen(struct cs_paper *paper, const struct cs_story *story,
                        const struct cs_record *record, const char *decided, const char *details)
 {
-    enum { STEPS = 8 };
     struct screen screen = {.story = story,
                             .record = record,
                             .root = cs_story_root(story, record),
@@ -369,5 +364,5 @@ void cs_explain_screen(struct cs_paper *paper, const struct cs_story *story,
                             .details = details};
     screen.length = cs_explain_chain(story, record, &screen.chain);
     weigh(&screen);
-    cs_screen_fit(paper, print_screen, &screen, STEPS + 1);
+    print_screen(paper, &screen);
 }

@@ -123,45 +123,23 @@ static const char *sentence_of(const struct screen *screen, const struct cs_prob
                : cs_doc_sentence(&document, cs_doc_without_types(&document, problem->sentence));
 }
 
-/* A name in `columns` columns: names that begin alike differ at the end. */
-static const char *end_of(struct cs_arena *arena, const char *name, unsigned columns)
-{
-    static const char dots[] = "...";
-    const char *end = name;
-    if (cs_paper_columns(name) <= columns) {
-        return name;
-    }
-    while (*end != '\0' && cs_paper_columns(end) + strlen(dots) > columns) {
-        size_t step = cs_utf8_length(end, strlen(end));
-        end += step == 0 ? 1 : step;
-    }
-    return cs_arena_printf(arena, "%s%s", dots, end);
-}
-
-/* Its name, and its first `most` problems of up to `lines` lines. */
+/* Its name, and its first `most` problems. */
 static void print_block(struct cs_paper *paper, const struct screen *screen,
-                        const struct block *block, size_t most, unsigned lines)
+                        const struct block *block, size_t most)
 {
-    enum { LABEL = 9, MARGIN = 2 + LABEL + 2 };
-    struct cs_arena *arena = screen->arena;
+    enum { LABEL = 9 };
     const struct cs_suite_case *test = block->test;
     bool wrote = test->outcome == CS_OUTCOME_PASSED;
-    const char *name = wrote ? test->golden_file : test->name;
+    const char *name = block->cases > 1 ? block->names : wrote ? test->golden_file : test->name;
     const char *label = wrote ? cs_golden_state_text(test->golden) : cs_outcome_text(test->outcome);
-    unsigned room = paper->width > 2 * MARGIN ? (paper->width - MARGIN) * lines : MARGIN;
-    if (block->cases > 1) {
-        bool fits = cs_paper_columns(block->names) <= room;
-        name = fits ? block->names
-                    : cs_arena_printf(arena, "%s and %zu more", name, block->cases - 1);
-    } else if (block->n_problems > most) {
-        name = cs_arena_printf(arena, "%s (%zu of %zu problems)", name, most, block->n_problems);
+    if (block->n_problems > most) {
+        name = cs_arena_printf(screen->arena, "%s (%zu of %zu problems)", name, most,
+                               block->n_problems);
     }
-    const struct cs_cell cells[] = {{label, LABEL, CS_INK_PLAIN},
-                                    {end_of(arena, name, room), 0, CS_INK_BOLD}};
-    cs_screen_row(paper, arena, 2, cells, CS_LEN(cells), lines);
+    const struct cs_cell cells[] = {{label, LABEL, CS_INK_PLAIN}, {name, 0, CS_INK_BOLD}};
+    cs_paper_row(paper, 2, cells, CS_LEN(cells));
     for (size_t i = 0; i < block->n_problems && i < most; i++) {
-        cs_screen_text(paper, arena, 4, CS_INK_PLAIN, sentence_of(screen, block->problems[i]),
-                       lines);
+        cs_paper_text(paper, 4, CS_INK_PLAIN, sentence_of(screen, block->problems[i]));
     }
 }
 
@@ -171,8 +149,7 @@ static void print_notes(struct cs_paper *paper, const struct screen *screen)
     cs_text_puts(&notes, "");
     cs_suite_notes(screen->suite, true, &notes);
     if (notes.length > 0) {
-        cs_screen_text(paper, screen->arena, 2, CS_INK_FAINT, notes.bytes,
-                       screen->n_worst == 0 ? 3 : 1);
+        cs_paper_text(paper, 2, CS_INK_FAINT, notes.bytes);
     }
     cs_text_free(&notes);
 }
@@ -204,9 +181,9 @@ static void print_command(struct cs_paper *paper, const struct screen *screen)
     if (first != NULL && first->n_problems > 0 && first->replay != NULL) {
         const char *cause = first->problems[0].cause;
         if (cause != NULL) {
-            cs_screen_text(
-                paper, screen->arena, 0, CS_INK_PLAIN,
-                cs_arena_printf(screen->arena, "Initial cause of the first failure: %s", cause), 1);
+            cs_paper_text(
+                paper, 0, CS_INK_PLAIN,
+                cs_arena_printf(screen->arena, "Initial cause of the first failure: %s", cause));
         }
         cs_paper_text(paper, 0, CS_INK_PLAIN, "Repeat the first failure with all details:");
         command = cs_arena_printf(screen->arena, "%s --details", first->replay);
@@ -216,11 +193,8 @@ static void print_command(struct cs_paper *paper, const struct screen *screen)
     cs_screen_command(paper, command, "Add --details to the same command.");
 }
 
-/* `room`: 4 = several problems of each test case, 3 = one problem, 2 = no empty lines, 1 =
- * sentences of one line. */
-static void print_screen(struct cs_paper *paper, const void *argument, unsigned room)
+static void print_screen(struct cs_paper *paper, const struct screen *screen)
 {
-    const struct screen *screen = argument;
     struct cs_text verdict = {0};
     int status = screen->suite->exit_status;
     cs_suite_verdict(screen->suite, &verdict);
@@ -231,19 +205,18 @@ static void print_screen(struct cs_paper *paper, const void *argument, unsigned 
                   verdict.bytes);
     cs_text_free(&verdict);
     print_notes(paper, screen);
-    if (room >= 3 && screen->n_worst > 0) {
+    if (screen->n_worst > 0) {
         cs_paper_gap(paper);
     }
     for (size_t i = 0; i < screen->n_worst; i++) {
-        print_block(paper, screen, &screen->worst[i], room == 4 ? WORST / screen->n_worst : 1,
-                    room > 1 ? 2 : 1);
+        print_block(paper, screen, &screen->worst[i], WORST / screen->n_worst);
     }
     if (screen->left > 0) {
         cs_paper_text(
             paper, 2, CS_INK_PLAIN,
             cs_arena_printf(screen->arena, "and %zu more (--details lists all)", screen->left));
     }
-    if (room >= 3 && screen->n_worst > 0) {
+    if (screen->n_worst > 0) {
         cs_paper_gap(paper);
     }
     print_command(paper, screen);
@@ -255,5 +228,5 @@ void cs_suite_screen(struct cs_paper *paper, struct cs_arena *arena, const struc
     struct screen screen = {.arena = arena, .suite = suite, .details = details};
     screen.cases = cs_suite_without_seeds(arena, suite, &screen.count);
     find_worst(&screen);
-    cs_screen_fit(paper, print_screen, &screen, 4);
+    print_screen(paper, &screen);
 }

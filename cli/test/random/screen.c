@@ -47,23 +47,22 @@ static void find_worst(struct screen *screen)
 }
 
 static void print_kind(struct cs_paper *paper, const struct screen *screen,
-                       const struct cs_random_kind *kind, unsigned lines)
+                       const struct cs_random_kind *kind)
 {
     const struct cs_exception *exception = cs_trial_exception(kind->first.what);
     const char *limit = kind->first.excepted && exception != NULL
                             ? cs_arena_printf(screen->arena, " (limit: %" PRIu64 ")",
                                               cs_random_limit(screen->result, exception))
                             : "";
-    cs_screen_text(paper, screen->arena, 2, CS_INK_BOLD,
-                   cs_arena_printf(screen->arena,
-                                   "%s: %" PRIu64 " scenario%s%s, first with seed %" PRIu64,
-                                   kind->first.what, kind->count, kind->count == 1 ? "" : "s",
-                                   limit, kind->seed),
-                   1);
+    cs_paper_text(paper, 2, CS_INK_BOLD,
+                  cs_arena_printf(screen->arena,
+                                  "%s: %" PRIu64 " scenario%s%s, first with seed %" PRIu64,
+                                  kind->first.what, kind->count, kind->count == 1 ? "" : "s", limit,
+                                  kind->seed));
     const struct cs_document document = {.arena = screen->arena};
     const char *sentence = cs_random_sentence(screen->arena, &kind->first);
-    cs_screen_text(paper, screen->arena, 4, CS_INK_PLAIN,
-                   cs_doc_sentence(&document, cs_doc_without_types(&document, sentence)), lines);
+    cs_paper_text(paper, 4, CS_INK_PLAIN,
+                  cs_doc_sentence(&document, cs_doc_without_types(&document, sentence)));
 }
 
 static void print_coverage(struct cs_paper *paper, const struct screen *screen)
@@ -98,21 +97,19 @@ static void print_command(struct cs_paper *paper, const struct screen *screen)
     cs_text_free(&command);
 }
 
-/* `room`: 3 = with empty lines, 2 = sentences of two lines, 1 = sentences of one line. */
-static void print_screen(struct cs_paper *paper, const void *argument, unsigned room)
+static void print_screen(struct cs_paper *paper, const struct screen *screen)
 {
-    const struct screen *screen = argument;
     struct cs_text verdict = {0};
     bool passed = cs_random_status(screen->result) == CS_EXIT_HELD && !screen->result->unwritten;
     cs_random_answer(&verdict, screen->result);
     cs_paper_text(paper, 0, passed ? CS_INK_GOOD : CS_INK_BAD, verdict.bytes);
     cs_text_free(&verdict);
     print_coverage(paper, screen);
-    if (room == 3 && screen->n_worst > 0) {
+    if (screen->n_worst > 0) {
         cs_paper_gap(paper);
     }
     for (size_t i = 0; i < screen->n_worst; i++) {
-        print_kind(paper, screen, screen->worst[i], room > 1 ? 2 : 1);
+        print_kind(paper, screen, screen->worst[i]);
     }
     if (screen->count > screen->n_worst) {
         cs_paper_text(paper, 2, CS_INK_PLAIN,
@@ -120,7 +117,7 @@ static void print_screen(struct cs_paper *paper, const void *argument, unsigned 
                                       "and %zu more kinds of failure (--details lists all)",
                                       screen->count - screen->n_worst));
     }
-    if (room == 3 && screen->n_worst > 0) {
+    if (screen->n_worst > 0) {
         cs_paper_gap(paper);
     }
     print_command(paper, screen);
@@ -131,5 +128,5 @@ void cs_random_screen(struct cs_paper *paper, struct cs_arena *arena,
 {
     struct screen screen = {.arena = arena, .result = result, .details = details};
     find_worst(&screen);
-    cs_screen_fit(paper, print_screen, &screen, 3);
+    print_screen(paper, &screen);
 }
