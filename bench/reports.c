@@ -83,8 +83,9 @@ static bool bench_format(const struct cs_text *bytes, const struct cs_format *fo
         if (!read_report(bytes, &subject)) {
             return false;
         }
+        const struct cs_result result = cs_run_result(&subject.report);
         uint64_t begin = uv_hrtime();
-        bool good = format->make(&subject.report, &tools, &out, &why);
+        bool good = cs_format_write(format, &result, &tools, &out, &why);
         double took = since_ms(begin);
         best = i == 0 || took < best ? took : best;
         length = out.length;
@@ -124,7 +125,7 @@ static bool bench_trace(const char *name, const struct cs_text *bytes, int repea
     (void)printf("%-36s %10.1f ms %12.2f\n", "judging it, and finding outages", judging,
                  judging / reading);
     for (const struct cs_format *format = cs_formats; format->ending != NULL; format++) {
-        if (!bench_format(bytes, format, reading, repeats)) {
+        if ((format->of & CS_OF_RUN) != 0 && !bench_format(bytes, format, reading, repeats)) {
             return false;
         }
     }

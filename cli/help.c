@@ -91,7 +91,7 @@ static void help_formats(struct cs_paper *paper)
     for (const struct cs_format *format = cs_formats; format->ending != NULL; format++) {
         const struct cs_cell cells[] = {{format->ending, 13, CS_INK_PLAIN},
                                         {format->what, 0, CS_INK_PLAIN}};
-        if (format->what[0] != '\0') { /* else another one mentions it */
+        if (format->what[0] != '\0') { /* else another one mentions it, or it is not of runs */
             cs_paper_row(paper, 2, cells, CS_LEN(cells));
         }
     }

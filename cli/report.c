@@ -8,7 +8,7 @@
 static bool check_comparison(const struct cs_args *args, const struct cs_report_wish *wish)
 {
     for (size_t i = 0; args->n_operands > 1 && i < wish->n_files; i++) {
-        if (!cs_format_for(wish->files[i])->compares) {
+        if (!cs_format_is_document(cs_format_for(wish->files[i], CS_OF_RUN))) {
             (void)cs_usage_error(args, "-o \"%s\": this format takes one trace, found %zu",
                                  wish->files[i], args->n_operands);
             return false;

@@ -11,7 +11,7 @@
 struct cs_report_wish {
     const char *const *files;
     size_t n_files;
-    int of;           /* 0: a run; -1: a design review; else enum cs_sizing_of */
+    enum cs_result_kind of;
     const char *keep; /* the folder for what pictures are drawn from; NULL: it is not kept */
     struct cs_cover cover;
 };
@@ -42,16 +42,12 @@ CS_MUST_USE bool cs_report_wish_read(const struct cs_args *args, const char *opt
 
 /* The same of reports on a campaign, comparison or sweep. */
 CS_MUST_USE bool cs_sizing_wish_read(const struct cs_args *args, const char *option,
-                                     enum cs_sizing_of of, struct cs_report_wish *wish,
+                                     enum cs_result_kind of, struct cs_report_wish *wish,
                                      int *status);
 
 /* The same of reports on design reviews: some formats take one design only. */
 CS_MUST_USE bool cs_review_wish_read(const struct cs_args *args, const char *option,
                                      struct cs_report_wish *wish, int *status);
-
-/* How the name of a file of its format ends, such as ".html"; NULL when a report has no such
- * format. */
-const char *cs_report_ending(const struct cs_report_wish *wish, const char *path);
 
 /* Makes every report of the wish, and writes them with the command's other results
  * (cs_outputs_write). `spread`, `advice` and `review` may be NULL. Returns `status`, or what is

@@ -6,62 +6,12 @@
 #include "cli/system/os.h"
 #include "scenarios/reader/cover.h"
 
-/* What a wish is of, beside enum cs_sizing_of. */
-enum { OF_RUN = 0, OF_REVIEW = -1 };
-
-/* How the name of a file ends that is a report of `of`; NULL when it is none. */
-static const char *ending_for(int of, const char *path)
-{
-    if (of == OF_RUN) {
-        const struct cs_format *format = cs_format_for(path);
-        return format == NULL ? NULL : format->ending;
-    }
-    if (of == OF_REVIEW) {
-        const struct cs_review_format *format = cs_review_format_for(path);
-        return format == NULL ? NULL : format->ending;
-    }
-    const struct cs_sizing_format *format = cs_sizing_format_for(path, (enum cs_sizing_of)of);
-    return format == NULL ? NULL : format->ending;
-}
-
-const char *cs_report_ending(const struct cs_report_wish *wish, const char *path)
-{
-    static const int others[] = {OF_RUN, CS_OF_ANY};
-    const char *own = ending_for(wish->of, path);
-    const char *slash = strrchr(path, '/');
-    size_t length = strlen(slash == NULL ? path : slash + 1);
-    for (size_t i = 0; own != NULL && i < CS_LEN(others); i++) {
-        bool is_same = others[i] == wish->of || (others[i] == CS_OF_ANY && wish->of > 0);
-        const char *other = is_same ? NULL : ending_for(others[i], path);
-        /* "x.timeline.svg" is no picture of a campaign, nor "x.budget.pdf" one of a run; what is
-         * called "budget.pdf" may be anything. */
-        if (other != NULL && strlen(other) > strlen(own) && length > strlen(other)) {
-            return NULL;
-        }
-    }
-    return own;
-}
-
-static void add_ending(struct cs_text *out, const char *ending)
-{
-    cs_text_printf(out, "%s%s", out->length == 0 ? "" : ", ", ending);
-}
-
 /* ".html, .md, …" */
 static void list_endings(const struct cs_report_wish *wish, struct cs_text *out)
 {
-    for (const struct cs_format *format = cs_formats; wish->of == OF_RUN && format->ending != NULL;
-         format++) {
-        add_ending(out, format->ending);
-    }
-    for (const struct cs_review_format *format = cs_review_formats;
-         wish->of == OF_REVIEW && format->ending != NULL; format++) {
-        add_ending(out, format->ending);
-    }
-    for (const struct cs_sizing_format *format = cs_sizing_formats;
-         wish->of > 0 && format->ending != NULL; format++) {
-        if ((format->of & wish->of) != 0) {
-            add_ending(out, format->ending);
+    for (const struct cs_format *format = cs_formats; format->ending != NULL; format++) {
+        if ((format->of & (int)wish->of) != 0) {
+            cs_text_printf(out, "%s%s", out->length == 0 ? "" : ", ", format->ending);
         }
     }
 }
@@ -70,7 +20,7 @@ static bool check_files(const struct cs_args *args, const char *option,
                         const struct cs_report_wish *wish)
 {
     for (size_t i = 0; i < wish->n_files; i++) {
-        if (cs_report_ending(wish, wish->files[i]) == NULL) {
+        if (cs_format_for(wish->files[i], wish->of) == NULL) {
             struct cs_text endings = {0};
             list_endings(wish, &endings);
             (void)cs_usage_error(args,
@@ -221,7 +171,7 @@ static bool read_date(const struct cs_args *args, struct cs_cover *cover)
     return true;
 }
 
-static bool read_wish(const struct cs_args *args, const char *option, int of,
+static bool read_wish(const struct cs_args *args, const char *option, enum cs_result_kind of,
                       struct cs_report_wish *wish, int *status)
 {
     struct cs_cover_file file = {0};
@@ -254,17 +204,18 @@ static bool read_wish(const struct cs_args *args, const char *option, int of,
 bool cs_report_wish_read(const struct cs_args *args, const char *option,
                          struct cs_report_wish *wish, int *status)
 {
-    return read_wish(args, option, OF_RUN, wish, status);
+    return read_wish(args, option, CS_OF_RUN, wish, status);
 }
 
 bool cs_review_wish_read(const struct cs_args *args, const char *option,
                          struct cs_report_wish *wish, int *status)
 {
-    if (!read_wish(args, option, OF_REVIEW, wish, status)) {
+    if (!read_wish(args, option, CS_OF_REVIEW, wish, status)) {
         return false;
     }
     for (size_t i = 0; i < wish->n_files && args->n_operands > 1; i++) {
-        if (!cs_review_format_for(wish->files[i])->takes_several) {
+        const struct cs_format *format = cs_format_for(wish->files[i], CS_OF_REVIEW);
+        if (!cs_format_is_data(format) || format->type == CS_FILE_JSON) {
             *status = cs_usage_error(args, "--%s \"%s\": this format takes one design, found %zu",
                                      option, wish->files[i], args->n_operands);
             return false;
@@ -273,8 +224,8 @@ bool cs_review_wish_read(const struct cs_args *args, const char *option,
     return true;
 }
 
-bool cs_sizing_wish_read(const struct cs_args *args, const char *option, enum cs_sizing_of of,
+bool cs_sizing_wish_read(const struct cs_args *args, const char *option, enum cs_result_kind of,
                          struct cs_report_wish *wish, int *status)
 {
-    return read_wish(args, option, (int)of, wish, status);
+    return read_wish(args, option, of, wish, status);
 }

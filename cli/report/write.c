@@ -8,26 +8,12 @@
 #include "reports/document/spread.h"
 #include "reports/story/folders.h"
 
-/* What reports are made from: a run or a result, and the same for customers, without folders. */
+/* What reports are made from: a result for data, and the same for documents and pictures, which
+ * go to people who do not know our folders. */
 struct content {
     struct cs_arena *arena;
-    const struct cs_report *report, *sent_report;
-    const struct cs_sizing_result *result, *sent_result;
-    const struct cs_review_report *reviews; /* which know themselves what customers get */
-    size_t n_reviews;
+    struct cs_result own, sent;
 };
-
-/* Whether people who do not know our folders get the file: documents and pictures, not data. */
-static bool is_sent(const char *file)
-{
-    static const char *const endings[] = {".html", ".pdf", ".md", ".svg", ".png"};
-    for (size_t i = 0; i < CS_LEN(endings); i++) {
-        if (cs_format_fits(file, endings[i])) {
-            return true;
-        }
-    }
-    return false;
-}
 
 /* What is kept of the report that is made. */
 struct keeping {
@@ -56,24 +42,16 @@ static bool make_one(const struct cs_report_wish *wish, const struct content *co
                      struct cs_text *bytes, struct cs_text *why)
 {
     const char *file = wish->files[i];
-    struct keeping keeping = {wish->keep, file, cs_report_ending(wish, file)};
+    const struct cs_format *format = cs_format_for(file, wish->of);
+    struct keeping keeping = {wish->keep, file, format->ending};
     const struct cs_report_tools tools = {
         .start = cs_os_start,
         .load = cs_os_load,
         .keep = wish->keep == NULL ? NULL : keep,
         .keep_argument = &keeping,
     };
-    bool sent = is_sent(file);
-    if (content->report != NULL) {
-        return cs_format_for(file)->make(sent ? content->sent_report : content->report, &tools,
-                                         bytes, why);
-    }
-    if (content->reviews != NULL) {
-        return cs_review_format_for(file)->make(content->reviews, content->n_reviews, &tools, bytes,
-                                                why);
-    }
-    return cs_sizing_format_for(file, (enum cs_sizing_of)wish->of)
-        ->make(sent ? content->sent_result : content->result, &wish->cover, &tools, bytes, why);
+    return cs_format_write(format, cs_format_is_data(format) ? &content->own : &content->sent,
+                           &tools, bytes, why);
 }
 
 /* Files that cannot be made for the same reason are one sentence. */
@@ -165,7 +143,7 @@ int cs_report_write(const struct cs_report_wish *wish, const struct cs_trace *tr
     sent.advice = advice;
     report.review = review;
     sent.review = review;
-    const struct content content = {.arena = trace->arena, .report = &report, .sent_report = &sent};
+    const struct content content = {trace->arena, cs_run_result(&report), cs_run_result(&sent)};
     return write_all(wish, &content, status);
 }
 
@@ -186,7 +164,7 @@ int cs_comparison_write(const struct cs_report_wish *wish, struct cs_arena *aren
     sent[0].others = others; /* only documents compare */
     sent[0].n_others = count - 1;
     /* The reports were made: what they say is in them, and no failure of this command. */
-    const struct content content = {.arena = arena, .report = &reports[0], .sent_report = &sent[0]};
+    const struct content content = {arena, cs_run_result(&reports[0]), cs_run_result(&sent[0])};
     return write_all(wish, &content, CS_EXIT_HELD);
 }
 
@@ -197,13 +175,15 @@ int cs_sizing_write(const struct cs_args *args, const struct cs_report_wish *wis
         return cs_outputs_write(status);
     }
     const struct cs_sizing_result sent = cs_sizing_without_folders(args->arena, result);
-    const struct content content = {.arena = args->arena, .result = result, .sent_result = &sent};
+    const struct content content = {args->arena, cs_campaign_result(result, &wish->cover),
+                                    cs_campaign_result(&sent, &wish->cover)};
     return write_all(wish, &content, status);
 }
 
 int cs_review_write(const struct cs_args *args, const struct cs_report_wish *wish,
                     const struct cs_review_report *reports, size_t count, int status)
 {
-    const struct content content = {.arena = args->arena, .reviews = reports, .n_reviews = count};
+    const struct cs_result result = cs_review_result(reports, count); /* it has no folders */
+    const struct content content = {args->arena, result, result};
     return write_all(wish, &content, status);
 }

@@ -62,15 +62,9 @@ static void put_table(struct cs_text *out, const struct cs_sizing_result *result
 }
 
 #define CSV(name, names, put)                                                                      \
-    bool cs_sizing_##name(const struct cs_sizing_result *result, const struct cs_cover *cover,     \
-                          const struct cs_report_tools *tools, struct cs_text *out,                \
-                          struct cs_text *why)                                                     \
+    void cs_sizing_##name(const struct cs_sizing_result *result, struct cs_text *out)              \
     {                                                                                              \
-        (void)cover;                                                                               \
-        (void)tools;                                                                               \
-        (void)why;                                                                                 \
         put_table(out, result, names, CS_LEN(names), put);                                         \
-        return true;                                                                               \
     }
 
 /* ---- Services ---- */

@@ -42,12 +42,3 @@ void cs_unbind_units(struct cs_text *text, size_t from)
         text->bytes[to] = '\0';
     }
 }
-
-struct cs_document *cs_report_tell(void *of, unsigned brevity)
-{
-    struct cs_report *report = of;
-    report->brevity = brevity;
-    struct cs_document *document = cs_document_make(report);
-    cs_bind_units(document);
-    return document;
-}

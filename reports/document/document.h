@@ -423,7 +423,4 @@ enum { CS_DOC_MOST_LINES = 1500 };
 void cs_bind_units(struct cs_document *document);
 void cs_unbind_units(struct cs_text *text, size_t from);
 
-/* cs_document_make of the struct cs_report at `of`, which gets this brevity, with bound units. */
-struct cs_document *cs_report_tell(void *of, unsigned brevity);
-
 #endif

@@ -2,36 +2,57 @@
 
 #include <string.h>
 
-const struct cs_format cs_formats[] = {
-    {".html", "interactive page in a single file", cs_format_html, true},
-    {".pdf", "document to print and sign", cs_format_pdf, true},
-    {".md", "Markdown, for tickets and wikis", cs_format_markdown, true},
-    {".svg", "picture of the timeline; also .png", cs_format_timeline_svg, false},
-    {".png", "", cs_format_timeline_png, false},
-    {".timeline.svg", "the same; also .timeline.png, .timeline.pdf", cs_format_timeline_svg, false},
-    {".timeline.png", "", cs_format_timeline_png, false},
-    {".timeline.pdf", "", cs_format_timeline_pdf, false},
-    {".outages.svg", "picture of all outages; also .png, .pdf", cs_format_outages_svg, false},
-    {".outages.png", "", cs_format_outages_png, false},
-    {".outages.pdf", "", cs_format_outages_pdf, false},
-    {".phases.svg", "picture of the phases of each outage; also .png, .pdf", cs_format_phases_svg,
-     false},
-    {".phases.png", "", cs_format_phases_png, false},
-    {".phases.pdf", "", cs_format_phases_pdf, false},
-    {".slide.svg", "slide (16:9) with the services affected; also .png, .pdf", cs_format_slide_svg,
-     false},
-    {".slide.png", "", cs_format_slide_png, false},
-    {".slide.pdf", "", cs_format_slide_pdf, false},
-    {".csv", "every record of the trace, for a spreadsheet", cs_format_csv, false},
-    {".outages.csv", "every outage with its start, end and cause", cs_format_outages_csv, false},
-    {".targets.csv", "every target with its limit and result", cs_format_targets_csv, false},
-    {".events.csv", "Windows events of all nodes", cs_format_events_csv, false},
-    {".log", "simulated cluster.log of every node", cs_format_cluster_log, false},
-    {".xml", "JUnit XML with a case for each expectation and rule", cs_format_junit, false},
-    {".json", "result, as printed by --json", cs_format_json, false},
-    {".jsonl", "trace, for judge, explain and report", cs_format_trace, false},
-    {NULL, NULL, NULL, false},
+enum {
+    RUN = CS_OF_RUN,
+    REVIEW = CS_OF_REVIEW,
+    YEARS = CS_OF_CAMPAIGN | CS_OF_COMPARISON | CS_OF_SWEEP,
+    ALL = RUN | REVIEW | YEARS
 };
+
+/* clang-format off */
+#define PICTURE(name, content, of, what)                                                           \
+    {name ".svg", CS_FILE_SVG, CS_CONTENT_##content, of, what},                                    \
+    {name ".png", CS_FILE_PNG, CS_CONTENT_##content, of, ""},                                      \
+    {name ".pdf", CS_FILE_PDF, CS_CONTENT_##content, of, ""}
+#define TABLE(name, content, of, what) {name ".csv", CS_FILE_CSV, CS_CONTENT_##content, of, what}
+/* clang-format on */
+
+const struct cs_format cs_formats[] = {
+    {".html", CS_FILE_HTML, CS_CONTENT_MAIN, ALL, "interactive page in a single file"},
+    {".pdf", CS_FILE_PDF, CS_CONTENT_MAIN, ALL, "document to print and sign"},
+    {".md", CS_FILE_MARKDOWN, CS_CONTENT_MAIN, ALL, "Markdown, for tickets and wikis"},
+    {".svg", CS_FILE_SVG, CS_CONTENT_MAIN, ALL, "picture of the timeline; also .png"},
+    {".png", CS_FILE_PNG, CS_CONTENT_MAIN, ALL, ""},
+    PICTURE(".timeline", TIMELINE, RUN, "the same; also .timeline.png, .timeline.pdf"),
+    PICTURE(".outages", OUTAGES, RUN, "picture of all outages; also .png, .pdf"),
+    PICTURE(".phases", PHASES, RUN, "picture of the phases of each outage; also .png, .pdf"),
+    PICTURE(".slide", SLIDE, RUN | REVIEW,
+            "slide (16:9) with the services affected; also .png, .pdf"),
+    PICTURE(".nines", NINES, YEARS, ""),
+    PICTURE(".differences", DIFFERENCES, CS_OF_COMPARISON, ""),
+    PICTURE(".budget", BUDGET, CS_OF_CAMPAIGN, ""),
+    PICTURE(".lengths", LENGTHS, CS_OF_CAMPAIGN | CS_OF_COMPARISON, ""),
+    PICTURE(".influences", INFLUENCES, CS_OF_CAMPAIGN, ""),
+    PICTURE(".curve", CURVE, CS_OF_SWEEP, ""),
+    TABLE("", MAIN, ALL, "every record of the trace, for a spreadsheet"),
+    TABLE(".outages", OUTAGES, RUN, "every outage with its start, end and cause"),
+    TABLE(".targets", TARGETS, RUN, "every target with its limit and result"),
+    TABLE(".events", EVENTS, RUN, "Windows events of all nodes"),
+    TABLE(".causes", CAUSES, YEARS, ""),
+    TABLE(".failures", FAILURES, YEARS, ""),
+    TABLE(".influences", INFLUENCES, YEARS, ""),
+    TABLE(".guesses", GUESSES, YEARS, ""),
+    TABLE(".lengths", LENGTHS, YEARS, ""),
+    {".log", CS_FILE_LOG, CS_CONTENT_MAIN, RUN, "simulated cluster.log of every node"},
+    {".xml", CS_FILE_JUNIT, CS_CONTENT_MAIN, RUN | REVIEW,
+     "JUnit XML with a case for each expectation and rule"},
+    {".json", CS_FILE_JSON, CS_CONTENT_MAIN, ALL, "result, as printed by --json"},
+    {".jsonl", CS_FILE_JSON_LINES, CS_CONTENT_MAIN, RUN | REVIEW,
+     "trace, for judge, explain and report"},
+    {.ending = NULL},
+};
+
+/* ---- Names of files ---- */
 
 static char lower(char c)
 {
@@ -47,25 +68,81 @@ static bool is_same(const char *a, const char *b)
     return *a == *b;
 }
 
-bool cs_format_fits(const char *path, const char *ending)
+static const char *name_of(const char *path)
 {
     const char *slash = strrchr(path, '/');
-    const char *name = slash == NULL ? path : slash + 1;
-    size_t length = strlen(name);
-    size_t tail = strlen(ending);
-    bool two_parts = strchr(ending + 1, '.') != NULL;
-    return (length > tail && is_same(name + length - tail, ending)) ||
-           (two_parts && is_same(name, ending + 1));
+    return slash == NULL ? path : slash + 1;
 }
 
-const struct cs_format *cs_format_for(const char *path)
+bool cs_format_fits(const char *path, const char *ending)
+{
+    const char *name = name_of(path);
+    size_t length = strlen(name);
+    size_t tail = strlen(ending);
+    return length > tail && is_same(name + length - tail, ending);
+}
+
+const struct cs_format *cs_format_for(const char *path, enum cs_result_kind of)
 {
     const struct cs_format *best = NULL;
     for (const struct cs_format *format = cs_formats; format->ending != NULL; format++) {
-        if (cs_format_fits(path, format->ending) &&
+        /* "x.budget.pdf" is no report of a run, but "budget.pdf" may be one of anything. */
+        bool is_bare = (format->of & (int)of) != 0 && format->content != CS_CONTENT_MAIN &&
+                       is_same(name_of(path), format->ending + 1);
+        if ((is_bare || cs_format_fits(path, format->ending)) &&
             (best == NULL || strlen(format->ending) > strlen(best->ending))) {
             best = format;
         }
     }
-    return best;
+    return best != NULL && (best->of & (int)of) != 0 ? best : NULL;
+}
+
+/* ---- Their bytes ---- */
+
+bool cs_format_is_document(const struct cs_format *format)
+{
+    return format->type <= CS_FILE_MARKDOWN && format->content == CS_CONTENT_MAIN;
+}
+
+bool cs_format_is_data(const struct cs_format *format)
+{
+    return format->type >= CS_FILE_CSV;
+}
+
+static bool write_document(enum cs_file_type type, const struct cs_result *result,
+                           const struct cs_report_tools *tools, struct cs_text *out,
+                           struct cs_text *why)
+{
+    struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
+    struct cs_document *document = result->tell(result, arena);
+    size_t begin = out->length;
+    bool made = true;
+    if (type == CS_FILE_MARKDOWN) {
+        cs_document_markdown(document, out);
+        cs_unbind_units(out, begin);
+    } else if (type == CS_FILE_HTML) {
+        cs_bind_units(document);
+        cs_document_html(document, out);
+    } else {
+        cs_bind_units(document);
+        made = cs_document_pdf(document, tools, out, why);
+    }
+    cs_arena_free(arena);
+    return made;
+}
+
+bool cs_format_write(const struct cs_format *format, const struct cs_result *result,
+                     const struct cs_report_tools *tools, struct cs_text *out, struct cs_text *why)
+{
+    if (cs_format_is_data(format)) {
+        result->write(result, format, out);
+        return true;
+    }
+    if (cs_format_is_document(format)) {
+        return write_document(format->type, result, tools, out, why);
+    }
+    enum cs_picture_type type = format->type == CS_FILE_SVG   ? CS_PICTURE_SVG
+                                : format->type == CS_FILE_PNG ? CS_PICTURE_PNG
+                                                              : CS_PICTURE_PDF;
+    return result->draw(result, format->content, type, tools, out, why);
 }

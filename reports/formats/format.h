@@ -1,63 +1,124 @@
-/* reports/formats/format.h: the files that a report can be written as. A format is chosen by how
- * the file's name ends; a new one is a function and a line in format.c. */
+/* reports/formats/format.h: the files that a result can be written as. A format is chosen by how
+ * the file's name ends. All of them stand in one table, in format.c: a new kind of result gets a
+ * bit in enum cs_result_kind, and a struct cs_result that makes its document, pictures and data. */
 #ifndef CS_FORMAT_H
 #define CS_FORMAT_H
 
 #include "reports/document/document.h"
-#include "reports/pictures/tools.h"
+#include "reports/pictures/gnuplot.h"
 
-/* Writes the report; false after one sentence in `why`: the environment failed. True with words
- * in `why` that go on after "FILE is made": what it lacks. */
-typedef bool cs_format_make(const struct cs_report *report, const struct cs_report_tools *tools,
-                            struct cs_text *out, struct cs_text *why);
+/* What a result is. Each is one bit, so that they form sets. */
+enum cs_result_kind {
+    CS_OF_CAMPAIGN = 1,
+    CS_OF_COMPARISON = 2,
+    CS_OF_SWEEP = 4,
+    CS_OF_RUN = 8,
+    CS_OF_REVIEW = 16
+};
+
+enum cs_file_type {
+    CS_FILE_HTML,
+    CS_FILE_PDF,
+    CS_FILE_MARKDOWN,
+    CS_FILE_SVG,
+    CS_FILE_PNG,
+    CS_FILE_CSV, /* data from here on */
+    CS_FILE_LOG,
+    CS_FILE_JUNIT,
+    CS_FILE_JSON,
+    CS_FILE_JSON_LINES
+};
+
+/* Which part of a result a file has: the first part of an ending such as ".outages.csv". */
+enum cs_file_content {
+    CS_CONTENT_MAIN, /* the document, or the result's main picture or table */
+    CS_CONTENT_TIMELINE,
+    CS_CONTENT_OUTAGES,
+    CS_CONTENT_PHASES,
+    CS_CONTENT_SLIDE,
+    CS_CONTENT_TARGETS,
+    CS_CONTENT_EVENTS,
+    CS_CONTENT_CAUSES,
+    CS_CONTENT_FAILURES,
+    CS_CONTENT_INFLUENCES,
+    CS_CONTENT_GUESSES,
+    CS_CONTENT_LENGTHS,
+    CS_CONTENT_NINES,
+    CS_CONTENT_DIFFERENCES,
+    CS_CONTENT_BUDGET,
+    CS_CONTENT_CURVE,
+    CS_CONTENTS
+};
 
 struct cs_format {
     const char *ending; /* of the file's name: ".html", ".events.csv" */
-    const char *what;   /* for the help */
-    cs_format_make *make;
-    bool compares; /* it is laid out from a document, and so from one that compares runs, too */
+    enum cs_file_type type;
+    enum cs_file_content content;
+    int of;           /* what it can be made from: a set of enum cs_result_kind */
+    const char *what; /* for the help on runs; "": it is not listed there */
 };
 
-/* The formats; `ending` of NULL ends them. Where two endings fit a name, the longer one does. */
+/* The formats; `ending` of NULL ends them. */
 extern const struct cs_format cs_formats[];
 
-/* The format of a file of this name; NULL when there is none. Letters' case does not matter; a name
- * may be the ending alone, without its point: "events.csv". */
-const struct cs_format *cs_format_for(const char *path);
+/* The format of a file of this name that is made from `of`; the longest ending decides. NULL when
+ * there is none, or when the name is that of another result's picture or table ("x.curve.svg" of a
+ * run). Case does not matter; a name may be an ending of two parts alone: "events.csv". */
+const struct cs_format *cs_format_for(const char *path, enum cs_result_kind of);
 
-/* A document that was made already, laid out. */
+/* Whether the name of the file ends in `ending`, in any case, and is more than that. */
+bool cs_format_fits(const char *path, const char *ending);
+
+/* True for HTML, PDF and Markdown that is laid out from a document. */
+bool cs_format_is_document(const struct cs_format *format);
+
+/* True for what programs read: neither a document nor a picture. */
+bool cs_format_is_data(const struct cs_format *format);
+
+/* A result that files are made from. `of` and `cover` must outlive it. */
+struct cs_result {
+    const void *of;
+    size_t count;                 /* of a list at `of` */
+    const struct cs_cover *cover; /* NULL where `of` has its own */
+    /* Its document, in `arena` or in one that lives longer. */
+    struct cs_document *(*tell)(const struct cs_result *result, struct cs_arena *arena);
+    /* Adds one of its pictures; `why` as cs_format_write has it. */
+    bool (*draw)(const struct cs_result *result, enum cs_file_content content,
+                 enum cs_picture_type type, const struct cs_report_tools *tools,
+                 struct cs_text *out, struct cs_text *why);
+    /* Adds it in a format of data. */
+    void (*write)(const struct cs_result *result, const struct cs_format *format,
+                  struct cs_text *out);
+};
+
+/* Adds the file's bytes; the format is one for this kind of result. False after one sentence in
+ * `why`: the environment failed. True with words in `why` that go on after "FILE was written": what
+ * it lacks. */
+CS_MUST_USE bool cs_format_write(const struct cs_format *format, const struct cs_result *result,
+                                 const struct cs_report_tools *tools, struct cs_text *out,
+                                 struct cs_text *why);
+
+/* A document that was made already, laid out. What does not fit on a page goes on on the next. */
 void cs_document_html(const struct cs_document *document, struct cs_text *out);
 void cs_document_markdown(const struct cs_document *document, struct cs_text *out);
 CS_MUST_USE bool cs_document_pdf(const struct cs_document *document,
                                  const struct cs_report_tools *tools, struct cs_text *out,
                                  struct cs_text *why);
 
-/* Makes a document whose brief parts have lists that are as short as this brevity, from 0 to
- * CS_MOST_BREVITY, makes them. */
-typedef struct cs_document *cs_document_teller(void *of, unsigned brevity);
+/* ---- Runs ---- */
 
-/* The same from the least brevity at which each brief part (each that another part follows; every
- * part of a short report) takes one page of paper. */
-void cs_document_html_brief(cs_document_teller *tell, void *of, struct cs_text *out);
-CS_MUST_USE bool cs_document_pdf_brief(cs_document_teller *tell, void *of,
-                                       const struct cs_report_tools *tools, struct cs_text *out,
-                                       struct cs_text *why);
+struct cs_result cs_run_result(const struct cs_report *report);
 
 /* A small timeline of letters: a line for each thing that people use, or role, that was out, with #
  * where it was; as wide for its time as that of every run in the whole report. False when there was
  * none. */
 bool cs_text_bars(const struct cs_report *run, const struct cs_report *whole, struct cs_text *out);
 
-/* Whether a file of this name ends in `ending`. Letters' case does not matter; an ending of two
- * parts may be the whole name, without its point. */
-bool cs_format_fits(const char *path, const char *ending);
+/* The data of a run. None of them fails. */
+typedef bool cs_format_make(const struct cs_report *report, const struct cs_report_tools *tools,
+                            struct cs_text *out, struct cs_text *why);
 
-/* Each of them. */
-cs_format_make cs_format_html, cs_format_markdown, cs_format_csv, cs_format_outages_csv,
-    cs_format_targets_csv, cs_format_events_csv, cs_format_junit, cs_format_json, cs_format_trace,
-    cs_format_cluster_log, cs_format_timeline_svg, cs_format_timeline_png, cs_format_timeline_pdf,
-    cs_format_outages_svg, cs_format_outages_png, cs_format_outages_pdf, cs_format_phases_svg,
-    cs_format_phases_png, cs_format_phases_pdf, cs_format_slide_svg, cs_format_slide_png,
-    cs_format_slide_pdf, cs_format_pdf;
+cs_format_make cs_format_csv, cs_format_outages_csv, cs_format_targets_csv, cs_format_events_csv,
+    cs_format_junit, cs_format_json, cs_format_trace, cs_format_cluster_log;
 
 #endif

@@ -313,12 +313,3 @@ void cs_document_markdown(const struct cs_document *document, struct cs_text *ou
         }
     }
 }
-
-bool cs_format_markdown(const struct cs_report *report, const struct cs_report_tools *tools,
-                        struct cs_text *out, struct cs_text *why)
-{
-    (void)tools;
-    (void)why;
-    cs_document_markdown(cs_document_make(report), out);
-    return true;
-}

@@ -23,7 +23,6 @@ struct telling {
     const struct cs_pdf_functions *paper;
     struct picture *pictures; /* of each block */
     struct cs_text logo;
-    size_t count; /* so many blocks are told */
 };
 
 /* ---- Texts ---- */
@@ -214,7 +213,7 @@ static void draw_all(struct telling *telling, const struct cs_report_tools *tool
 {
     const struct cs_document *document = telling->document;
     telling->pictures = CS_NEW_ARRAY(document->arena, struct picture, document->count + 1);
-    for (size_t i = 0; i < telling->count; i++) {
+    for (size_t i = 0; i < telling->document->count; i++) {
         const struct cs_block *block = &document->blocks[i];
         if (block->kind == CS_BLOCK_PICTURE && is_svg(block)) {
             telling->pictures[i] = draw_svg(telling, block);
@@ -413,7 +412,7 @@ static size_t last_part(const struct cs_document *document)
     return last;
 }
 
-/* How many blocks belong to brief parts, each of which is to fit on a page: all that another part
+/* How many blocks belong to brief parts, which are set closer than the rest: all that another part
  * follows, and all of a short report. */
 static size_t brief_count(const struct cs_document *document)
 {
@@ -456,7 +455,7 @@ static void tell(struct cs_pdf *pdf, void *argument)
     size_t last = last_part(document);
     size_t sections = 0;
     begin_document(pdf, telling);
-    for (size_t i = 0; i < telling->count; i++) {
+    for (size_t i = 0; i < telling->document->count; i++) {
         const struct cs_block *block = &document->blocks[i];
         bool is_part = block->kind == CS_BLOCK_PART;
         sections += block->kind == CS_BLOCK_SECTION;
@@ -540,8 +539,6 @@ static struct cs_pdf_wish wish_of(struct telling *telling)
     const struct cs_cover *cover = telling->document->cover;
     return (struct cs_pdf_wish){
         .is_letter = cover->is_letter,
-        .is_dense = telling->document->report != NULL &&
-                    telling->document->report->brevity == CS_MOST_BREVITY,
         .title = clean(telling, telling->document->title),
         .author = cover->author == NULL ? NULL : clean(telling, cover->author),
         .created = cover->day != NULL ? cover->day : date_of(cover->date),
@@ -556,7 +553,7 @@ static struct cs_pdf_wish wish_of(struct telling *telling)
 
 static void free_telling(struct telling *telling)
 {
-    for (size_t i = 0; i < telling->count; i++) {
+    for (size_t i = 0; i < telling->document->count; i++) {
         free_picture(&telling->pictures[i]);
     }
     cs_text_free(&telling->logo);
@@ -575,7 +572,7 @@ static bool make_paper(const struct cs_document *document, const struct cs_repor
     if (paper == NULL) {
         return false;
     }
-    struct telling telling = {.document = document, .paper = paper, .count = document->count};
+    struct telling telling = {.document = document, .paper = paper};
     if (!make_logo(&telling)) {
         cs_text_free(&telling.logo);
         cs_text_puts(why, "the logo cannot be drawn: the file is damaged");
@@ -595,51 +592,4 @@ bool cs_document_pdf(const struct cs_document *document, const struct cs_report_
                      struct cs_text *out, struct cs_text *why)
 {
     return cs_glyphs_any(tools, why) && make_paper(document, tools, out, why);
-}
-
-/* Whether each brief part takes one page. */
-static bool fits_paper(const struct cs_document *document, const struct cs_report_tools *tools)
-{
-    struct cs_text why = {0};
-    size_t count = brief_count(document);
-    const struct cs_pdf_functions *paper = count == 0
-                                               ? NULL
-                                               : tools->load(CS_PDF_MODULE, CS_PDF_FUNCTIONS, &why);
-    bool fits = true;
-    if (paper != NULL) {
-        struct telling telling = {.document = document, .paper = paper, .count = count};
-        size_t parts = 1;
-        for (size_t i = 1; i < count; i++) {
-            parts += document->blocks[i].kind == CS_BLOCK_PART;
-        }
-        (void)make_logo(&telling);
-        draw_all(&telling, tools, &why);
-        const struct cs_pdf_wish wish = wish_of(&telling);
-        fits = paper->pages(&wish, tell) <= parts;
-        free_telling(&telling);
-    }
-    cs_text_free(&why);
-    return fits;
-}
-
-bool cs_document_pdf_brief(cs_document_teller *teller, void *of,
-                           const struct cs_report_tools *tools, struct cs_text *out,
-                           struct cs_text *why)
-{
-    if (!cs_glyphs_any(tools, why)) { /* nothing has a length without them */
-        return false;
-    }
-    unsigned brevity = 0;
-    struct cs_document *document = teller(of, brevity);
-    while (brevity < CS_MOST_BREVITY && !fits_paper(document, tools)) {
-        document = teller(of, ++brevity);
-    }
-    return make_paper(document, tools, out, why);
-}
-
-bool cs_format_pdf(const struct cs_report *report, const struct cs_report_tools *tools,
-                   struct cs_text *out, struct cs_text *why)
-{
-    struct cs_report shorter = *report;
-    return cs_document_pdf_brief(cs_report_tell, &shorter, tools, out, why);
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/formats/format.h"
+#include "reports/formats/junit.h"
 #include "reports/formats/terminal.h"
 #include "reports/language/markup.h"
 
@@ -41,73 +42,55 @@ bool cs_format_json(const struct cs_report *report, const struct cs_report_tools
 
 /* ---- JUnit XML: a case for each expectation and each rule that the run exercised ---- */
 
-static void begin_case(struct cs_text *out, const struct cs_report *report, const char *group,
-                       const char *id, const char *says)
-{
-    struct cs_text name = {0};
-    struct cs_text class = {0};
-    cs_text_printf(&name, "%s: %s", id, says);
-    cs_text_printf(&class, "%s.%s", report->story->begin->what, group);
-    cs_text_puts(out, "    <testcase");
-    cs_markup_attribute(out, "classname", class.bytes);
-    cs_markup_attribute(out, "name", name.bytes);
-    cs_text_free(&name);
-    cs_text_free(&class);
-}
-
-static void end_case(struct cs_text *out, enum cs_verdict verdict, const char *sentence,
-                     const char *replay)
-{
-    if (verdict == CS_VERDICT_PASS) {
-        cs_text_puts(out, "/>\n");
-        return;
-    }
-    if (verdict == CS_VERDICT_NOT_EXERCISED) {
-        cs_text_puts(out, ">\n      <skipped");
-        cs_markup_attribute(out, "message", sentence == NULL ? "" : sentence);
-        cs_text_puts(out, "/>\n    </testcase>\n");
-        return;
-    }
-    cs_text_puts(out, ">\n      <failure");
-    cs_markup_attribute(out, "type", cs_verdict_text(verdict));
-    cs_markup_attribute(out, "message", sentence == NULL ? "" : sentence);
-    cs_text_puts(out, ">");
-    if (sentence != NULL) { /* GitLab shows only the text, not the message */
-        cs_markup(out, sentence);
-        cs_text_puts(out, "\n");
-    }
-    cs_markup(out, replay);
-    cs_text_puts(out, "</failure>\n    </testcase>\n");
-}
-
-struct tally {
-    size_t tests, failures;
+struct verdict {
+    const char *group, *id, *says;
+    enum cs_verdict verdict;
+    const char *sentence; /* NULL: none */
 };
 
-static void count(struct tally *tally, enum cs_verdict verdict)
+static void put_case(struct cs_junit *junit, const struct cs_report *report,
+                     const struct verdict *found)
 {
-    tally->tests++;
-    tally->failures += verdict != CS_VERDICT_PASS && verdict != CS_VERDICT_NOT_EXERCISED;
+    struct cs_arena *arena = report->story->arena;
+    struct cs_text text = {0};
+    struct cs_junit_case test = {
+        .classname = cs_arena_printf(arena, "%s.%s", report->story->begin->what, found->group),
+        .name = cs_arena_printf(arena, "%s: %s", found->id, found->says),
+        .message = found->sentence == NULL ? "" : found->sentence};
+    if (found->verdict == CS_VERDICT_NOT_EXERCISED) {
+        test.outcome = CS_JUNIT_SKIPPED;
+    } else if (found->verdict != CS_VERDICT_PASS) {
+        cs_markup(&text, found->sentence); /* GitLab shows only the text, not the message */
+        cs_text_puts(&text, found->sentence == NULL ? "" : "\n");
+        cs_markup(&text, report->replay);
+        test.outcome = CS_JUNIT_FAILURE;
+        test.type = cs_verdict_text(found->verdict);
+        test.text = cs_text_keep(arena, &text);
+    }
+    cs_junit_add_case(junit, &test);
 }
 
-static void put_cases(struct cs_text *out, const struct cs_report *report, struct tally *tally)
+bool cs_format_junit(const struct cs_report *report, const struct cs_report_tools *tools,
+                     struct cs_text *out, struct cs_text *why)
 {
     const struct cs_judgement *judgement = report->judgement;
+    struct cs_junit junit = {0};
+    (void)tools;
+    (void)why;
     for (size_t i = 0; i < judgement->expectation_count; i++) {
-        const struct cs_expect_verdict *verdict = &judgement->expectations[i];
-        count(tally, verdict->verdict);
-        begin_case(out, report, "expectations", verdict->id, verdict->expected);
-        end_case(out, verdict->verdict, verdict->sentence, report->replay);
+        const struct cs_expect_verdict *one = &judgement->expectations[i];
+        put_case(
+            &junit, report,
+            &(struct verdict){"expectations", one->id, one->expected, one->verdict, one->sentence});
     }
     for (size_t i = 0; i < judgement->no_effect_count; i++) {
         const struct cs_no_effect_finding *finding = &judgement->no_effects[i];
-        struct cs_text id = {0};
-        cs_text_printf(&id, "%s #%" PRIu64, cs_story_name(finding->record->subject),
-                       finding->record->seq);
-        count(tally, CS_VERDICT_FAIL);
-        begin_case(out, report, "actions", id.bytes, "has an effect");
-        end_case(out, CS_VERDICT_FAIL, finding->sentence, report->replay);
-        cs_text_free(&id);
+        const char *id = cs_arena_printf(report->story->arena, "%s #%" PRIu64,
+                                         cs_story_name(finding->record->subject),
+                                         finding->record->seq);
+        put_case(
+            &junit, report,
+            &(struct verdict){"actions", id, "has an effect", CS_VERDICT_FAIL, finding->sentence});
     }
     for (size_t i = 0; i < judgement->rule_count; i++) {
         const struct cs_rule_verdict *rule = &judgement->rules[i];
@@ -115,28 +98,11 @@ static void put_cases(struct cs_text *out, const struct cs_report *report, struc
             continue; /* nothing was proven: neither passed nor failed */
         }
         enum cs_verdict verdict = rule->fail_expected ? CS_VERDICT_PASS : rule->verdict;
-        count(tally, verdict);
-        begin_case(out, report, "rules", rule->rule->id, rule->rule->title);
-        end_case(out, verdict, rule->sentence, report->replay);
+        put_case(
+            &junit, report,
+            &(struct verdict){"rules", rule->rule->id, rule->rule->title, verdict, rule->sentence});
     }
-}
-
-bool cs_format_junit(const struct cs_report *report, const struct cs_report_tools *tools,
-                     struct cs_text *out, struct cs_text *why)
-{
-    struct cs_text cases = {0};
-    struct tally tally = {0, 0};
-    (void)tools;
-    (void)why;
-    put_cases(&cases, report, &tally);
-    cs_text_puts(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites");
-    cs_text_printf(out, " tests=\"%zu\" failures=\"%zu\" errors=\"0\">\n  <testsuite", tally.tests,
-                   tally.failures);
-    cs_markup_attribute(out, "name", report->story->begin->what);
-    cs_text_printf(out, " tests=\"%zu\" failures=\"%zu\" errors=\"0\" skipped=\"0\">\n",
-                   tally.tests, tally.failures);
-    cs_text_puts(out, cases.bytes == NULL ? "" : cases.bytes);
-    cs_text_puts(out, "  </testsuite>\n</testsuites>\n");
-    cs_text_free(&cases);
+    cs_junit_end_suite(&junit, report->story->begin->what, NULL);
+    cs_junit_end(&junit, NULL, out);
     return true;
 }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/formats/csv.h"
+#include "reports/formats/junit.h"
 #include "reports/language/markup.h"
 #include "reports/review/review_report.h"
 #include "sim/base/json_writer.h"
@@ -70,29 +71,13 @@ void cs_checks_json(struct cs_text *out, const struct cs_design_check *checks, s
     cs_text_puts(out, "]\n");
 }
 
-bool cs_review_file_json(const struct cs_review_report *reports, size_t count,
-                         const struct cs_report_tools *tools, struct cs_text *out,
-                         struct cs_text *why)
-{
-    (void)tools;
-    (void)why;
-    for (size_t i = 0; i < count; i++) {
-        cs_review_json(out, reports[i].review);
-    }
-    return true;
-}
-
 /* ---- CSV ---- */
 
-bool cs_review_file_csv(const struct cs_review_report *reports, size_t count,
-                        const struct cs_report_tools *tools, struct cs_text *out,
-                        struct cs_text *why)
+void cs_review_csv(const struct cs_review_report *reports, size_t count, struct cs_text *out)
 {
     static const char *const names[] = {"design", "severity", "check",      "title",
                                         "found",  "impact",   "what_to_do", "source",
                                         "file",   "line",     "column",     "path"};
-    (void)tools;
-    (void)why;
     cs_csv_header(out, names, CS_LEN(names));
     for (size_t i = 0; i < count; i++) {
         const struct cs_design_review *review = reports[i].review;
@@ -115,7 +100,6 @@ bool cs_review_file_csv(const struct cs_review_report *reports, size_t count,
         }
     }
     cs_csv_mark(out);
-    return true;
 }
 
 /* ---- JUnit XML: a case for each check. As the exit status does, it fails for errors alone ---- */
@@ -147,55 +131,39 @@ static const char *first_found(const struct cs_design_review *review,
     return review->findings[i].found;
 }
 
-static void put_case(struct cs_text *out, const struct cs_design_review *review,
+static void put_case(struct cs_junit *junit, const struct cs_design_review *review,
                      const struct cs_design_check *check)
 {
     struct cs_text name = {0};
+    struct cs_text findings = {0};
     cs_text_printf(&name, "%s: %s", check->id, check->title);
-    cs_text_puts(out, "    <testcase");
-    cs_markup_attribute(out, "classname", review->file);
-    cs_markup_attribute(out, "name", name.bytes);
-    cs_text_free(&name);
+    put_findings(&findings, review, check);
+    struct cs_junit_case test = {.classname = review->file, .name = name.bytes};
     if (!check->applies) {
-        cs_text_puts(out, "><skipped message=\"not applicable\"/></testcase>\n");
-    } else if (check->n_findings == 0) {
-        cs_text_puts(out, "/>\n");
-    } else if (check->priority == CS_PRIORITY_ERROR) {
-        cs_text_puts(out, ">\n      <failure type=\"error\"");
-        cs_markup_attribute(out, "message", first_found(review, check));
-        cs_text_puts(out, ">");
-        put_findings(out, review, check);
-        cs_text_puts(out, "</failure>\n    </testcase>\n");
+        test.outcome = CS_JUNIT_SKIPPED;
+        test.message = "not applicable";
+    } else if (check->n_findings > 0 && check->priority == CS_PRIORITY_ERROR) {
+        test.outcome = CS_JUNIT_FAILURE;
+        test.type = "error";
+        test.message = first_found(review, check);
+        test.text = findings.bytes;
     } else {
-        cs_text_puts(out, ">\n      <system-out>");
-        put_findings(out, review, check);
-        cs_text_puts(out, "</system-out>\n    </testcase>\n");
+        test.output = findings.bytes;
     }
+    cs_junit_add_case(junit, &test);
+    cs_text_free(&name);
+    cs_text_free(&findings);
 }
 
-bool cs_review_file_junit(const struct cs_review_report *reports, size_t count,
-                          const struct cs_report_tools *tools, struct cs_text *out,
-                          struct cs_text *why)
+void cs_review_junit(const struct cs_review_report *reports, size_t count, struct cs_text *out)
 {
-    (void)tools;
-    (void)why;
-    cs_text_puts(out, "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n");
+    struct cs_junit junit = {.is_compact = true};
     for (size_t i = 0; i < count; i++) {
         const struct cs_design_review *review = reports[i].review;
-        size_t failures = 0;
         for (size_t j = 0; j < review->n_checks; j++) {
-            const struct cs_design_check *check = &review->checks[j];
-            failures += check->n_findings > 0 && check->priority == CS_PRIORITY_ERROR;
+            put_case(&junit, review, &review->checks[j]);
         }
-        cs_text_puts(out, "  <testsuite");
-        cs_markup_attribute(out, "name", review->file);
-        cs_text_printf(out, " tests=\"%zu\" failures=\"%zu\" errors=\"0\" skipped=\"%zu\">\n",
-                       review->n_checks, failures, review->not_applicable);
-        for (size_t j = 0; j < review->n_checks; j++) {
-            put_case(out, review, &review->checks[j]);
-        }
-        cs_text_puts(out, "  </testsuite>\n");
+        cs_junit_end_suite(&junit, review->file, NULL);
     }
-    cs_text_puts(out, "</testsuites>\n");
-    return true;
+    cs_junit_end(&junit, NULL, out);
 }

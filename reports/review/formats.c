@@ -1,78 +1,37 @@
-#include <string.h>
-
+/* What the files of design reviews are made from: the document, the slide and the data. */
 #include "reports/review/review_report.h"
 
-const struct cs_review_format cs_review_formats[] = {
-    {".html", cs_review_file_html, false},
-    {".pdf", cs_review_file_pdf, false},
-    {".md", cs_review_file_markdown, false},
-    {".csv", cs_review_file_csv, true},
-    {".svg", cs_review_slide_svg, false},
-    {".png", cs_review_slide_png, false},
-    {".slide.svg", cs_review_slide_svg, false},
-    {".slide.png", cs_review_slide_png, false},
-    {".slide.pdf", cs_review_slide_pdf, false},
-    {".json", cs_review_file_json, false},
-    {".jsonl", cs_review_file_json, true},
-    {".xml", cs_review_file_junit, true},
-    {NULL, NULL, false},
-};
-
-const struct cs_review_format *cs_review_format_for(const char *path)
+static struct cs_document *tell(const struct cs_result *result, struct cs_arena *arena)
 {
-    const struct cs_review_format *best = NULL;
-    for (const struct cs_review_format *format = cs_review_formats; format->ending != NULL;
-         format++) {
-        if (cs_format_fits(path, format->ending) &&
-            (best == NULL || strlen(format->ending) > strlen(best->ending))) {
-            best = format;
+    CS_ASSERT(result->count == 1);
+    return cs_tell_review(arena, result->of);
+}
+
+static bool draw(const struct cs_result *result, enum cs_file_content content,
+                 enum cs_picture_type type, const struct cs_report_tools *tools,
+                 struct cs_text *out, struct cs_text *why)
+{
+    (void)content; /* there is one picture */
+    CS_ASSERT(result->count == 1);
+    return cs_review_slide(result->of, type, tools, out, why);
+}
+
+static void write_data(const struct cs_result *result, const struct cs_format *format,
+                       struct cs_text *out)
+{
+    const struct cs_review_report *reports = result->of;
+    if (format->type == CS_FILE_CSV) {
+        cs_review_csv(reports, result->count, out);
+    } else if (format->type == CS_FILE_JUNIT) {
+        cs_review_junit(reports, result->count, out);
+    } else {
+        for (size_t i = 0; i < result->count; i++) {
+            cs_review_json(out, reports[i].review);
         }
     }
-    return best;
 }
 
-/* ---- Documents ---- */
-
-static struct cs_document *tell(const struct cs_review_report *reports, size_t count)
+struct cs_result cs_review_result(const struct cs_review_report *reports, size_t count)
 {
-    CS_ASSERT(count == 1);
-    struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
-    struct cs_document *document = cs_tell_review(arena, reports);
-    cs_bind_units(document);
-    return document;
-}
-
-bool cs_review_file_html(const struct cs_review_report *reports, size_t count,
-                         const struct cs_report_tools *tools, struct cs_text *out,
-                         struct cs_text *why)
-{
-    struct cs_document *document = tell(reports, count);
-    (void)tools;
-    (void)why;
-    cs_document_html(document, out);
-    cs_arena_free(document->arena);
-    return true;
-}
-
-bool cs_review_file_markdown(const struct cs_review_report *reports, size_t count,
-                             const struct cs_report_tools *tools, struct cs_text *out,
-                             struct cs_text *why)
-{
-    struct cs_document *document = tell(reports, count);
-    (void)tools;
-    (void)why;
-    cs_document_markdown(document, out);
-    cs_unbind_units(out, 0);
-    cs_arena_free(document->arena);
-    return true;
-}
-
-bool cs_review_file_pdf(const struct cs_review_report *reports, size_t count,
-                        const struct cs_report_tools *tools, struct cs_text *out,
-                        struct cs_text *why)
-{
-    struct cs_document *document = tell(reports, count);
-    bool made = cs_document_pdf(document, tools, out, why);
-    cs_arena_free(document->arena);
-    return made;
+    return (struct cs_result){reports, count, NULL, tell, draw, write_data};
 }

@@ -1,6 +1,4 @@
-/* reports/review/review_report.h: reports of design reviews, and the files that they can be written
- * as. A format is chosen by how the file's name ends; a new one is a function and a line in
- * formats.c. */
+/* reports/review/review_report.h: reports of design reviews, and what their files are made from. */
 #ifndef CS_REVIEW_REPORT_H
 #define CS_REVIEW_REPORT_H
 
@@ -28,22 +26,8 @@ const char *cs_review_first_step(struct cs_arena *arena, const struct cs_design_
 /* The whole document. Everything is the arena's; the report must live as long. */
 struct cs_document *cs_tell_review(struct cs_arena *arena, const struct cs_review_report *report);
 
-/* Writes the reports; as cs_format_make otherwise. */
-typedef bool cs_review_make(const struct cs_review_report *reports, size_t count,
-                            const struct cs_report_tools *tools, struct cs_text *out,
-                            struct cs_text *why);
-
-struct cs_review_format {
-    const char *ending; /* of the file's name: ".html" */
-    cs_review_make *make;
-    bool takes_several; /* files with a design; the others take one */
-};
-
-/* The formats; `ending` of NULL ends them. */
-extern const struct cs_review_format cs_review_formats[];
-
-/* The format of a file of this name; NULL when there is none. */
-const struct cs_review_format *cs_review_format_for(const char *path);
+/* Reviews of `count` designs, at least one. Only formats of data but JSON take more than one. */
+struct cs_result cs_review_result(const struct cs_review_report *reports, size_t count);
 
 /* One JSON object and a newline; the order of the keys never changes. */
 void cs_review_json(struct cs_text *out, const struct cs_design_review *review);
@@ -54,8 +38,13 @@ void cs_checks_json(struct cs_text *out, const struct cs_design_check *checks, s
 /* "error", "warning", "advice": as data has it. */
 const char *cs_priority_name(enum cs_priority priority);
 
-cs_review_make cs_review_file_html, cs_review_file_pdf, cs_review_file_markdown,
-    cs_review_file_json, cs_review_file_csv, cs_review_file_junit, cs_review_slide_svg,
-    cs_review_slide_png, cs_review_slide_pdf;
+/* The findings as a table, and a JUnit test case for each check. */
+void cs_review_csv(const struct cs_review_report *reports, size_t count, struct cs_text *out);
+void cs_review_junit(const struct cs_review_report *reports, size_t count, struct cs_text *out);
+
+/* The findings as a picture; `why` as cs_format_write has it. */
+CS_MUST_USE bool cs_review_slide(const struct cs_review_report *report, enum cs_picture_type type,
+                                 const struct cs_report_tools *tools, struct cs_text *out,
+                                 struct cs_text *why);
 
 #endif

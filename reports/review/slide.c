@@ -58,8 +58,8 @@ static void draw_findings(struct cs_drawing *drawing, const struct cs_design_rev
     }
 }
 
-static bool draw(const struct cs_review_report *report, enum cs_picture_type type,
-                 const struct cs_report_tools *tools, struct cs_text *out, struct cs_text *why)
+bool cs_review_slide(const struct cs_review_report *report, enum cs_picture_type type,
+                     const struct cs_report_tools *tools, struct cs_text *out, struct cs_text *why)
 {
     struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
     const struct cs_cover *cover = cs_review_cover(arena, report->cover);
@@ -88,16 +88,3 @@ static bool draw(const struct cs_review_report *report, enum cs_picture_type typ
     cs_arena_free(arena);
     return good;
 }
-
-#define FORMAT(name, type)                                                                         \
-    bool cs_review_slide_##name(const struct cs_review_report *reports, size_t count,              \
-                                const struct cs_report_tools *tools, struct cs_text *out,          \
-                                struct cs_text *why)                                               \
-    {                                                                                              \
-        CS_ASSERT(count == 1);                                                                     \
-        return draw(reports, type, tools, out, why);                                               \
-    }
-
-FORMAT(svg, CS_PICTURE_SVG)
-FORMAT(png, CS_PICTURE_PNG)
-FORMAT(pdf, CS_PICTURE_PDF)

@@ -1,6 +1,8 @@
 #include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
+#include "reports/formats/junit.h"
 #include "reports/language/markup.h"
 #include "reports/suite/suite.h"
 
@@ -34,13 +36,6 @@ static void each_expected(struct cs_text *out, const struct cs_suite_case *test,
         put(out, line.bytes);
         cs_text_free(&line);
     }
-}
-
-static void put_attribute(struct cs_text *out, const char *name, const char *value)
-{
-    cs_text_printf(out, " %s=\"", name);
-    cs_markup_printed(out, value);
-    cs_text_puts(out, "\"");
 }
 
 /* Where a problem is, and what it is: "a.json:12: expectation e3: …". */
@@ -90,128 +85,91 @@ static const char *type_of(const struct cs_suite_case *test)
     return strcmp(kind, "file") == 0 ? "unreadable" : kind;
 }
 
-/* Readers take the first failure of a case: so there is one, and it holds all. GitLab shows its
- * text alone, without the attributes. */
-static void junit_problems(struct cs_text *out, const struct cs_suite_case *test)
-{
-    bool error = test->outcome == CS_OUTCOME_ERROR;
-    const char *element = error ? "error" : "failure";
-    struct cs_text message = {0};
-    cs_text_puts(&message, test->n_problems == 0 ? "" : test->problems[0].sentence);
-    if (test->n_problems > 1) {
-        cs_text_printf(&message, " (and %zu more)", test->n_problems - 1);
-    }
-    cs_text_printf(out, "      <%s", element);
-    put_attribute(out, "type", type_of(test));
-    put_attribute(out, "message", message.bytes);
-    cs_text_puts(out, ">");
-    cs_suite_reasons(out, test);
-    cs_text_printf(out, "</%s>\n", element);
-    cs_text_free(&message);
-}
-
 /* The folder of the case, with points: what build servers group by. */
-static void put_class(struct cs_text *out, const char *name)
+static void name_class(struct cs_text *out, const char *name)
 {
     const char *slash = strrchr(name, '/');
-    struct cs_text text = {0};
     for (const char *at = name; slash != NULL && at < slash; at++) {
         if (*at != '/' || at > name) {
-            cs_text_add(&text, *at == '/' ? "." : at, 1);
+            cs_text_add(out, *at == '/' ? "." : at, 1);
         }
     }
-    put_attribute(out, "classname", text.length == 0 ? "clustersim" : text.bytes);
-    cs_text_free(&text);
+    cs_text_puts(out, out->length == 0 ? "clustersim" : "");
 }
 
-/* Seconds, if they were measured. */
-static void put_time(struct cs_text *out, const struct cs_suite *suite, cs_time took)
+enum { NUMBER = 32 };
+
+/* Seconds, written to `room`; NULL if they were not measured. */
+static const char *seconds(char room[NUMBER], const struct cs_suite *suite, cs_time took)
 {
-    if (suite->timed) {
-        cs_text_printf(out, " time=\"%" PRId64 ".%03" PRId64 "\"", took / CS_SECOND,
-                       took % CS_SECOND / CS_MS);
-    }
+    (void)snprintf(room, NUMBER, "%" PRId64 ".%03" PRId64, took / CS_SECOND,
+                   took % CS_SECOND / CS_MS);
+    return suite->timed ? room : NULL;
 }
 
-static void junit_case(struct cs_text *out, const struct cs_suite *suite,
+/* Readers take the first failure of a case: so there is one, and it holds all. GitLab shows its
+ * text alone, without the attributes. */
+static void junit_case(struct cs_junit *junit, const struct cs_suite *suite,
                        const struct cs_suite_case *test)
 {
-    cs_text_puts(out, "    <testcase");
-    put_class(out, test->name);
-    put_attribute(out, "name", test->name);
-    put_time(out, suite, test->took);
-    if (test->outcome == CS_OUTCOME_PASSED && cs_suite_title(test) == NULL && test->runs <= 1) {
-        cs_text_puts(out, "/>\n");
-        return;
-    }
-    cs_text_puts(out, ">\n");
+    struct cs_text class = {0}, message = {0}, text = {0}, output = {0};
+    char time[NUMBER];
+    name_class(&class, test->name);
+    struct cs_junit_case one = {
+        .classname = class.bytes, .name = test->name, .time = seconds(time, suite, test->took)};
+    cs_text_puts(&text, "");
     if (test->outcome == CS_OUTCOME_SKIPPED) {
-        cs_text_puts(out, "      <skipped");
-        put_attribute(out, "message", test->skipped_because);
-        cs_text_puts(out, ">");
-        cs_markup_printed(out, test->skipped_because);
-        cs_text_puts(out, "</skipped>\n");
+        one.outcome = CS_JUNIT_SKIPPED;
+        cs_text_puts(&message, test->skipped_because == NULL ? "" : test->skipped_because);
+        cs_markup_printed(&text, test->skipped_because);
     } else if (test->outcome != CS_OUTCOME_PASSED) {
-        junit_problems(out, test);
+        one.outcome = test->outcome == CS_OUTCOME_ERROR ? CS_JUNIT_ERROR : CS_JUNIT_FAILURE;
+        one.type = type_of(test);
+        cs_text_puts(&message, test->n_problems == 0 ? "" : test->problems[0].sentence);
+        if (test->n_problems > 1) {
+            cs_text_printf(&message, " (and %zu more)", test->n_problems - 1);
+        }
+        cs_suite_reasons(&text, test);
     }
     if (cs_suite_title(test) != NULL || test->runs > 1) {
         /* The name is an identity, so it does not have the title. */
-        cs_text_puts(out, "      <system-out>");
-        cs_markup_printed(out, cs_suite_title(test) == NULL ? "" : test->title);
-        each_expected(out, test, "\n", cs_markup_printed);
-        cs_text_puts(out, "</system-out>\n");
+        cs_text_puts(&output, "");
+        cs_markup_printed(&output, cs_suite_title(test) == NULL ? "" : test->title);
+        each_expected(&output, test, "\n", cs_markup_printed);
     }
-    cs_text_puts(out, "    </testcase>\n");
-}
-
-static void put_property(struct cs_text *out, const char *name, const char *value)
-{
-    cs_text_puts(out, "      <property");
-    put_attribute(out, "name", name);
-    put_attribute(out, "value", value);
-    cs_text_puts(out, "/>\n");
-}
-
-static void junit_properties(struct cs_text *out, const struct cs_suite *suite)
-{
-    struct cs_text text = {0};
-    cs_text_puts(out, "    <properties>\n");
-    cs_text_tight_span(&text, suite->simulated);
-    put_property(out, "simulated", text.bytes);
-    text.length = 0;
-    cs_text_printf(&text, "%" PRIu64, suite->events);
-    put_property(out, "events", text.bytes);
-    if (suite->shard != NULL) {
-        put_property(out, "shard", suite->shard);
-    }
-    put_property(out, "partial", cs_suite_is_partial(suite) ? "true" : "false");
-    cs_text_puts(out, "    </properties>\n");
+    one.message = message.bytes;
+    one.text = text.bytes;
+    one.output = output.bytes;
+    cs_junit_add_case(junit, &one);
+    cs_text_free(&class);
+    cs_text_free(&message);
     cs_text_free(&text);
+    cs_text_free(&output);
 }
 
 void cs_suite_junit(struct cs_text *out, const struct cs_suite *suite)
 {
-    size_t failures = suite->of[CS_OUTCOME_FAILED] + suite->of[CS_OUTCOME_UNDECIDED];
-    size_t errors = suite->of[CS_OUTCOME_ERROR];
-    cs_text_printf(out,
-                   "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
-                   "<testsuites name=\"clustersim\" tests=\"%zu\" failures=\"%zu\" "
-                   "errors=\"%zu\">\n  <testsuite",
-                   suite->count, failures, errors);
-    put_attribute(out, "name", suite->title == NULL ? "clustersim test" : suite->title);
-    cs_text_printf(out, " tests=\"%zu\" failures=\"%zu\" errors=\"%zu\" skipped=\"%zu\"",
-                   suite->count, failures, errors, suite->of[CS_OUTCOME_SKIPPED]);
+    struct cs_junit junit = {.is_printed = true};
+    struct cs_text simulated = {0};
+    char events[NUMBER];
+    char time[NUMBER];
+    cs_text_tight_span(&simulated, suite->simulated);
+    (void)snprintf(events, sizeof events, "%" PRIu64, suite->events);
+    const char *const properties[][2] = {
+        {"simulated", simulated.bytes},
+        {"events", events},
+        {"shard", suite->shard},
+        {"partial", cs_suite_is_partial(suite) ? "true" : "false"}};
+    cs_junit_add_properties(&junit, properties, CS_LEN(properties));
+    cs_text_free(&simulated);
     cs_time took = 0;
     for (size_t i = 0; i < suite->count; i++) {
+        junit_case(&junit, suite, &suite->cases[i]);
         took += suite->cases[i].took;
     }
-    put_time(out, suite, took);
-    cs_text_puts(out, ">\n");
-    junit_properties(out, suite);
-    for (size_t i = 0; i < suite->count; i++) {
-        junit_case(out, suite, &suite->cases[i]);
-    }
-    cs_text_puts(out, "  </testsuite>\n</testsuites>\n");
+    cs_junit_end_suite(&junit, suite->title == NULL ? "clustersim test" : suite->title,
+                       seconds(time, suite, took));
+    cs_junit_end(&junit, "clustersim", out);
 }
 
 /* ---- TAP ---- */

@@ -178,16 +178,17 @@ Test(first_suite, a_long_chain_of_causes_fits)
 
 /* ---- Whatever the names ---- */
 
-Test(first_suite, of_long_names_the_end_is_shown)
+Test(first_suite, long_names_are_shown_in_full)
 {
     free(shell(SETTING FAILING
                "n=$(printf 'long_name_%s_' 1 2 3 4 5); for i in 1 2 3 4 5 6; do sed s/1s/${i}s/ "
                "all/failing.json >all/${n}more$i.json; done; @ test all --only '*name*' >six; @ "
                "test all --only "
                "'*more2' >one"));
-    measure_one("cat six", "\n  failed     ...ong_name_1_long_name_2_long_name_3_long_name_4_long_"
-                           "name_5_more5\n");
-    measure_one("cat six", "\n  and 1 more (--details lists all)\n");
+    expect("tr -d ' \\n' <six", 0,
+           "failedall/long_name_1_long_name_2_long_name_3_long_name_4_long_name_5_more5");
+    expect("grep -c '[.][.][.]' six", 1, "0\n");
+    expect("cat six", 0, "\n  and 1 more (--details lists all)\n");
     measure_one("cat one",
                 "\n  failed     all/long_name_1_long_name_2_long_name_3_long_name_4_long_"
                 "name_5_mor\n             e2\n");

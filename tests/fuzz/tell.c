@@ -83,7 +83,7 @@ static size_t times(const struct cs_text *text, const char *word)
  * is a letter. */
 static void check_written(const struct cs_format *format, struct cs_text *text)
 {
-    bool is_json = format->make == cs_format_json || format->make == cs_format_trace;
+    bool is_json = format->type == CS_FILE_JSON || format->type == CS_FILE_JSON_LINES;
     for (size_t i = 0; i < text->length; i++) {
         CS_ASSERT(text->bytes[i] != '\0');
         if (text->bytes[i] == '\r' || text->bytes[i] == '\t' ||
@@ -92,7 +92,7 @@ static void check_written(const struct cs_format *format, struct cs_text *text)
         }
     }
     cs_fuzz_shown(text->bytes, text->length);
-    if (format->make == cs_format_html) {
+    if (format->type == CS_FILE_HTML) {
         CS_ASSERT(times(text, "<script") == times(text, "</script"));
         CS_ASSERT(times(text, "<html") == 1 && times(text, "<body") == 1);
         CS_ASSERT(times(text, "<img") + times(text, "<iframe") + times(text, "=\"javascript:") ==
@@ -112,9 +112,14 @@ void cs_fuzz_write(const struct cs_trace *trace, const struct cs_cover *cover, s
     twice.others = others;
     twice.n_others = size % 4 == 0;
     for (const struct cs_format *format = cs_formats; format->ending != NULL; format++) {
+        if ((format->of & CS_OF_RUN) == 0) {
+            continue;
+        }
         struct cs_text text = {0};
         struct cs_text why = {0};
-        if (format->make(format->compares ? &twice : &report, &tools, &text, &why)) {
+        const struct cs_result result = cs_run_result(cs_format_is_document(format) ? &twice
+                                                                                    : &report);
+        if (cs_format_write(format, &result, &tools, &text, &why)) {
             check_written(format, &text);
         } else {
             CS_ASSERT(why.length > 0);

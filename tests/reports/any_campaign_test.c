@@ -225,7 +225,7 @@ static const void *load_nothing(const char *module, const char *name, struct cs_
 }
 
 static struct cs_sizing_result result_of(struct cs_arena *arena, const struct made_sizing *made,
-                                         enum cs_sizing_of of)
+                                         enum cs_result_kind of)
 {
     struct cs_sizing_result result = {0};
     if (of == CS_OF_CAMPAIGN) {
@@ -238,8 +238,8 @@ static struct cs_sizing_result result_of(struct cs_arena *arena, const struct ma
     return result;
 }
 
-static struct cs_text made_file(const struct made_sizing *made, enum cs_sizing_of of,
-                                const struct cs_sizing_format *format)
+static struct cs_text made_file(const struct made_sizing *made, enum cs_result_kind of,
+                                const struct cs_format *format)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     const struct cs_cover cover = {.language = cs_language_find("en"), .customer = HOSTILE};
@@ -247,7 +247,8 @@ static struct cs_text made_file(const struct made_sizing *made, enum cs_sizing_o
     const struct cs_sizing_result result = result_of(arena, made, of);
     struct cs_text out = {0};
     struct cs_text why = {0};
-    bool good = format->make(&result, &cover, &tools, &out, &why);
+    const struct cs_result from = cs_campaign_result(&result, &cover);
+    bool good = cs_format_write(format, &from, &tools, &out, &why);
     cr_expect_eq(good, strcmp(format->ending, ".pdf") != 0, "%s: %s", format->ending, why.bytes);
     cs_text_free(&why);
     cs_arena_free(arena);
@@ -286,10 +287,9 @@ static void check_places(const char *page)
 Test(sizing, every_format_bears_anything, .timeout = 300)
 {
     for (size_t i = 0; i < CS_LEN(extremes); i++) {
-        for (enum cs_sizing_of of = CS_OF_CAMPAIGN; of <= CS_OF_SWEEP;
-             of = (enum cs_sizing_of)(of * 2)) {
-            for (const struct cs_sizing_format *format = cs_sizing_formats; format->ending != NULL;
-                 format++) {
+        for (enum cs_result_kind of = CS_OF_CAMPAIGN; of <= CS_OF_SWEEP;
+             of = (enum cs_result_kind)(of * 2)) {
+            for (const struct cs_format *format = cs_formats; format->ending != NULL; format++) {
                 if ((format->of & (int)of) == 0) {
                     continue;
                 }
@@ -342,12 +342,12 @@ Test(sizing, every_format_bears_any_number, .timeout = 300)
         sizing->influences[0].without_us = sizing->influences[1].twice_often_us = estimate.value;
         sizing->processes[0].strikes = sizing->rates[0].value.value = estimate.value;
         sizing->rates[2].value = sizing->rates[3].value = estimate;
-        for (const struct cs_sizing_format *format = cs_sizing_formats; format->ending != NULL;
-             format++) {
+        for (const struct cs_format *format = cs_formats; format->ending != NULL; format++) {
             struct cs_text out = {0};
             struct cs_text why = {0};
-            if ((format->of & CS_OF_CAMPAIGN) != 0 && format->make != cs_sizing_pdf) {
-                cr_expect(format->make(&result, &cover, &tools, &out, &why));
+            if ((format->of & CS_OF_CAMPAIGN) != 0 && strcmp(format->ending, ".pdf") != 0) {
+                const struct cs_result from = cs_campaign_result(&result, &cover);
+                cr_expect(cs_format_write(format, &from, &tools, &out, &why));
                 cr_expect(out.length > 0 && !has_word(out.bytes, "nan") &&
                               !has_word(out.bytes, "inf"),
                           "%s of %g", format->ending, estimate.value);
@@ -363,7 +363,7 @@ Test(sizing, the_longer_ending_decides_and_only_what_can_be_made)
 {
     static const struct {
         const char *path;
-        enum cs_sizing_of of;
+        enum cs_result_kind of;
         const char *ending;
     } rows[] = {
         {"a.html", CS_OF_SWEEP, ".html"},    {"a.causes.csv", CS_OF_CAMPAIGN, ".causes.csv"},
@@ -373,15 +373,16 @@ Test(sizing, the_longer_ending_decides_and_only_what_can_be_made)
         {"a.doc", CS_OF_CAMPAIGN, NULL},
     };
     for (size_t i = 0; i < CS_LEN(rows); i++) {
-        const struct cs_sizing_format *format = cs_sizing_format_for(rows[i].path, rows[i].of);
+        const struct cs_format *format = cs_format_for(rows[i].path, rows[i].of);
         if (rows[i].ending == NULL) {
             cr_expect(format == NULL);
         } else {
             cr_expect_str_eq(format->ending, rows[i].ending);
         }
     }
-    cr_expect(cs_sizing_format_for("a.svg", CS_OF_SWEEP)->make == cs_sizing_curve_svg);
-    cr_expect(cs_sizing_format_for("a.svg", CS_OF_CAMPAIGN)->make == cs_sizing_nines_svg);
+    cr_expect(cs_format_for("a.timeline.svg", CS_OF_CAMPAIGN) == NULL);
+    cr_expect(cs_format_for("a.budget.pdf", CS_OF_RUN) == NULL);
+    cr_expect(cs_format_is_document(cs_format_for("budget.pdf", CS_OF_RUN)));
 }
 
 /* Each row has as many cells as the first. */
@@ -392,7 +393,7 @@ Test(sizing, tables_have_the_same_cells_in_every_row)
                                           "a.guesses.csv",  "a.lengths.csv"};
     for (size_t i = 0; i < CS_LEN(endings); i++) {
         struct cs_text out = made_file(&extremes[5], CS_OF_SWEEP,
-                                       cs_sizing_format_for(endings[i], CS_OF_SWEEP));
+                                       cs_format_for(endings[i], CS_OF_SWEEP));
         size_t first = 0;
         size_t cells = 1;
         bool quoted = false;

@@ -427,15 +427,15 @@ Test(document, who_reads_minutes_is_spared_milliseconds)
 
 Test(document, format_is_how_the_name_ends)
 {
-    cr_assert(cs_format_for("a/b.MD") != NULL);
-    cr_expect_str_eq(cs_format_for("a/b.MD")->ending, ".md");
-    cr_expect(cs_format_for(".md") == NULL, "a name is more than its ending");
-    cr_expect(cs_format_for("a.docx") == NULL);
-    cr_expect_str_eq(cs_format_for("a.csv")->ending, ".csv");
-    cr_expect_str_eq(cs_format_for("b/Events.csv")->ending, ".events.csv");
-    cr_expect_str_eq(cs_format_for("run.events.csv")->ending, ".events.csv");
-    cr_expect_str_eq(cs_format_for("myevents.csv")->ending, ".csv");
-    cr_expect(cs_format_for("csv") == NULL);
+    cr_assert(cs_format_for("a/b.MD", CS_OF_RUN) != NULL);
+    cr_expect_str_eq(cs_format_for("a/b.MD", CS_OF_RUN)->ending, ".md");
+    cr_expect(cs_format_for(".md", CS_OF_RUN) == NULL, "a name is more than its ending");
+    cr_expect(cs_format_for("a.docx", CS_OF_RUN) == NULL);
+    cr_expect_str_eq(cs_format_for("a.csv", CS_OF_RUN)->ending, ".csv");
+    cr_expect_str_eq(cs_format_for("b/Events.csv", CS_OF_RUN)->ending, ".events.csv");
+    cr_expect_str_eq(cs_format_for("run.events.csv", CS_OF_RUN)->ending, ".events.csv");
+    cr_expect_str_eq(cs_format_for("myevents.csv", CS_OF_RUN)->ending, ".csv");
+    cr_expect(cs_format_for("csv", CS_OF_RUN) == NULL);
 }
 
 /* What a user names cannot become markup: no bar ends a cell, no line begins anew. */

@@ -2,7 +2,7 @@
 #ifndef CS_TEST_MADE_H
 #define CS_TEST_MADE_H
 
-#include "reports/formats/format.h"
+#include "tests/reports/files.h"
 
 struct made {
     size_t clients; /* things that people depend on */

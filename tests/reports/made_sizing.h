@@ -2,7 +2,7 @@
 #ifndef CS_TEST_MADE_SIZING_H
 #define CS_TEST_MADE_SIZING_H
 
-#include "reports/campaigns/sizing_report.h"
+#include "tests/reports/files.h"
 
 struct made_sizing {
     size_t services; /* people's, and behind them a role and a node */

@@ -225,12 +225,12 @@ Test(spread, a_report_says_that_it_is_one_run_or_of_how_many)
     struct cs_text out = {0};
     const struct cs_report_tools tools = {0};
     bench->report.replay = "again --runs 40";
-    cr_assert(cs_format_for("x.md")->make(&bench->report, &tools, &out, &why));
+    cr_assert(cs_format_markdown(&bench->report, &tools, &out, &why));
     expect_said(out.bytes, "This is one run.");
     cr_expect(strstr(out.bytes, "random draws") == NULL);
     out.length = 0;
     bench->report.spread = in_disorder(bench, 40);
-    cr_assert(cs_format_for("x.md")->make(&bench->report, &tools, &out, &why));
+    cr_assert(cs_format_markdown(&bench->report, &tools, &out, &why));
     expect_said(out.bytes, "The range covers 40 runs");
     expect_said(out.bytes, "**Total outage in 40 runs with different random draws**");
     expect_said(out.bytes, "| Component | This run | Median | 36 of 40 runs | Longest |");

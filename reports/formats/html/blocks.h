@@ -30,8 +30,4 @@ void cs_html_gauge_axis(struct cs_text *out, const struct cs_block *table);
 void cs_html_block(struct cs_text *out, const struct cs_document *document,
                    const struct cs_block *block, bool in_column);
 
-/* How much of a page of paper the part takes that begins with this block, which is the document's
- * first or a CS_BLOCK_PART: about 1 is all. */
-double cs_html_fullness(const struct cs_document *document, const struct cs_block *part);
-
 #endif

@@ -231,13 +231,6 @@ static void write_headline(struct page *page, const struct cs_words *words)
     cs_text_puts(page->out, "</hgroup>\n");
 }
 
-/* A part that is to fit on a page of paper. */
-static void begin_page(struct page *page, const struct cs_block *block)
-{
-    bool is_full = page->document->report != NULL && cs_html_fullness(page->document, block) > 1;
-    cs_text_printf(page->out, "<div class=\"part%s\">\n", is_full ? " dense" : "");
-}
-
 static void begin_part(struct page *page, const struct cs_block *block)
 {
     end_section(page);
@@ -247,7 +240,7 @@ static void begin_part(struct page *page, const struct cs_block *block)
         cs_html_words(page->out, &block->words[0]);
         cs_text_puts(page->out, "</h2>\n");
     } else {
-        begin_page(page, block);
+        cs_text_puts(page->out, "<div class=\"part\">\n");
     }
 }
 
@@ -301,7 +294,7 @@ static void write_main(struct cs_text *out, const struct cs_document *document, 
         write_headline(&page, &title);
     }
     if (!has_parts) {
-        begin_page(&page, document->blocks);
+        cs_text_puts(out, "<div class=\"part\">\n");
     }
     for (size_t i = 0; i < document->count; i++) {
         if (i == page.contents) {
@@ -353,37 +346,4 @@ void cs_document_html(const struct cs_document *document, struct cs_text *out)
     }
     add_parts(out, document, true);
     cs_text_puts(out, "</body>\n</html>\n");
-}
-
-/* Whether each part but the appendix has room on a page of paper. */
-static bool fits_paper(const struct cs_document *document)
-{
-    for (size_t i = 0; i < document->count; i++) {
-        const struct cs_block *block = &document->blocks[i];
-        bool begins = i == 0 || block->kind == CS_BLOCK_PART;
-        if (begins && !is_appendix(block) && cs_html_fullness(document, block) > 1) {
-            return false;
-        }
-    }
-    return true;
-}
-
-void cs_document_html_brief(cs_document_teller *tell, void *of, struct cs_text *out)
-{
-    unsigned brevity = 0;
-    struct cs_document *document = tell(of, brevity);
-    while (!fits_paper(document) && brevity < CS_MOST_BREVITY) {
-        document = tell(of, ++brevity);
-    }
-    cs_document_html(document, out);
-}
-
-bool cs_format_html(const struct cs_report *report, const struct cs_report_tools *tools,
-                    struct cs_text *out, struct cs_text *why)
-{
-    (void)tools;
-    (void)why;
-    struct cs_report shorter = *report;
-    cs_document_html_brief(cs_report_tell, &shorter, out);
-    return true;
 }

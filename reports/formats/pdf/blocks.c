@@ -29,7 +29,7 @@ void cs_pdf_headline(struct cs_pdf *pdf, const struct cs_pdf_words *words)
     const struct cs_pdf_words title = {.text = words->text, .ink = CS_PDF_PLAIN};
     bool has_sentence = words->more != NULL && words->more[0] != '\0';
     struct cs_pdf_row row = one_cell(pdf, CS_FACE_HEADLINE, &title, 0);
-    if (pango_layout_get_line_count(row.cells[0].layout) > (pdf->wish->is_dense ? 1 : 2)) {
+    if (pango_layout_get_line_count(row.cells[0].layout) > (pdf->is_dense ? 1 : 2)) {
         cs_pdf_free_row(&row);
         row = one_cell(pdf, CS_FACE_LONG_HEADLINE, &title, 0);
     }

@@ -5,7 +5,6 @@ extern const struct cs_pdf_functions cs_pdf_functions;
 
 __attribute__((visibility("default"))) const struct cs_pdf_functions cs_pdf_functions = {
     .make = cs_pdf_make,
-    .pages = cs_pdf_pages,
     .cover = cs_pdf_cover,
     .part = cs_pdf_part,
     .contents = cs_pdf_contents,

@@ -9,7 +9,7 @@
 /* Above a section, in points. */
 #define GAP       22.0
 #define BRIEF_GAP 12.0 /* where room is scarce */
-#define DENSE_GAP 7.0  /* where there is none */
+#define DENSE_GAP 7.0  /* where that saves a page of the brief parts */
 #define TIGHT_GAP 15.0 /* where that saves a page */
 #define MOST_MORE 36.0 /* what is added at most: no page is torn apart */
 
@@ -27,7 +27,7 @@ double cs_pdf_most(const struct cs_pdf *pdf)
 
 double cs_pdf_gap(const struct cs_pdf *pdf)
 {
-    return pdf->is_brief   ? (pdf->wish->is_dense ? DENSE_GAP : BRIEF_GAP)
+    return pdf->is_brief   ? (pdf->is_dense ? DENSE_GAP : BRIEF_GAP)
            : pdf->is_tight ? TIGHT_GAP
                            : GAP;
 }
@@ -404,11 +404,19 @@ void cs_pdf_repeat(struct cs_pdf *pdf, const struct cs_pdf_row *row)
 void cs_pdf_part(struct cs_pdf *pdf, const char *title, bool is_brief)
 {
     cs_pdf_flush(pdf);
-    if (!is_at_top(pdf)) {
+    /* The end of a brief part that ran over does not stand alone on its page. */
+    bool ran_over = pdf->is_brief && pdf->page > pdf->part_page;
+    bool goes_on = ran_over && (is_brief || pdf->y - pdf->head < cs_pdf_most(pdf) / 3);
+    pdf->overruns += ran_over;
+    if (!is_at_top(pdf) && !goes_on) {
         turn(pdf);
     }
+    pdf->part_page = pdf->page;
     pdf->is_brief = is_brief;
     pdf->ends_group = false;
+    if (goes_on && !is_brief) {
+        pdf->y += GAP;
+    }
     if (title[0] != '\0') {
         const struct cs_pdf_words words = {.text = title, .ink = CS_PDF_PLAIN};
         cs_pdf_headline(pdf, &words);
@@ -475,11 +483,12 @@ static cairo_status_t tear_down(struct cs_pdf *pdf)
 static cairo_status_t run(struct cs_pdf *pdf, cs_pdf_tell *tell, struct cs_text *out)
 {
     set_up(pdf, out);
-    pdf->page = pdf->places = pdf->sections = pdf->pair = 0;
+    pdf->page = pdf->overruns = pdf->places = pdf->sections = pdf->pair = 0;
     pdf->is_brief = pdf->ends_group = pdf->after_table = false;
     begin_page(pdf);
     tell(pdf, pdf->wish->argument);
     cs_pdf_flush(pdf);
+    pdf->overruns += pdf->is_brief && pdf->page > pdf->part_page;
     end_page(pdf);
     return tear_down(pdf);
 }
@@ -497,10 +506,26 @@ static cairo_status_t settle(struct cs_pdf *pdf, cs_pdf_tell *tell)
     return status;
 }
 
+/* Brief parts are set closer where that keeps them on their pages. Nothing is left out for it. */
+static cairo_status_t settle_brief(struct cs_pdf *pdf, cs_pdf_tell *tell)
+{
+    cairo_status_t status = settle(pdf, tell);
+    size_t overruns = pdf->overruns;
+    if (status == CAIRO_STATUS_SUCCESS && overruns > 0) {
+        pdf->is_dense = true;
+        status = settle(pdf, tell);
+        if (status == CAIRO_STATUS_SUCCESS && pdf->overruns >= overruns) {
+            pdf->is_dense = false;
+            status = settle(pdf, tell);
+        }
+    }
+    return status;
+}
+
 /* A last page with little on it is saved, where closer rows do that. */
 static cairo_status_t measure(struct cs_pdf *pdf, cs_pdf_tell *tell)
 {
-    cairo_status_t status = settle(pdf, tell);
+    cairo_status_t status = settle_brief(pdf, tell);
     bool is_short = pdf->y - pdf->head < cs_pdf_most(pdf) / 3;
     size_t pages = pdf->pages;
     if (status == CAIRO_STATUS_SUCCESS && is_short && !pdf->is_brief && pages > 1) {
@@ -538,22 +563,10 @@ static bool has_memory(struct cs_text *why)
     enum { NEEDED = 320 << 20 };
     void *memory = g_try_malloc(NEEDED);
     g_free(memory);
-    if (memory == NULL && why != NULL) {
+    if (memory == NULL) {
         cs_text_puts(why, "not enough memory to lay out the PDF (it may take 320 MB)");
     }
     return memory != NULL;
-}
-
-size_t cs_pdf_pages(const struct cs_pdf_wish *wish, cs_pdf_tell *tell)
-{
-    struct cs_pdf pdf = {.wish = wish};
-    if (!has_memory(NULL)) {
-        return 0;
-    }
-    (void)g_log_set_default_handler(die, NULL);
-    cairo_status_t status = measure(&pdf, tell);
-    forget(&pdf);
-    return status == CAIRO_STATUS_SUCCESS ? pdf.pages : 0;
 }
 
 bool cs_pdf_make(const struct cs_pdf_wish *wish, cs_pdf_tell *tell, struct cs_text *out,

@@ -100,6 +100,8 @@ struct cs_pdf {
     double top;        /* where the page's text or column begins */
     double y;
     size_t page, pages;           /* from 1; how many: known the last time */
+    size_t part_page;             /* on which the present part began */
+    size_t overruns;              /* brief parts that went on on a further page, this time */
     size_t places;                /* so many were told this time */
     struct cs_pdf_section *known; /* of the time before */
     size_t n_known, room;         /* how many of them */
@@ -111,6 +113,7 @@ struct cs_pdf {
     bool in_column;
     bool again;      /* something must be laid out in another way */
     bool is_brief;   /* the part */
+    bool is_dense;   /* sections of brief parts are closer to each other: that saves a page */
     bool is_tight;   /* rows are closer to each other: that saves the last page */
     bool ends_group; /* what follows is apart from what was told */
     bool after_table;
@@ -232,7 +235,6 @@ void cs_pdf_draw_shape(struct cs_pdf *pdf, enum cs_pdf_ink ink, double x, double
 /* What the module offers: see struct cs_pdf_functions. */
 bool cs_pdf_make(const struct cs_pdf_wish *wish, cs_pdf_tell *tell, struct cs_text *out,
                  struct cs_text *why);
-size_t cs_pdf_pages(const struct cs_pdf_wish *wish, cs_pdf_tell *tell);
 void cs_pdf_cover(struct cs_pdf *pdf, const struct cs_pdf_cover *cover);
 void cs_pdf_part(struct cs_pdf *pdf, const char *title, bool is_brief);
 void cs_pdf_contents(struct cs_pdf *pdf, const char *title, const char *const *titles,

@@ -80,7 +80,6 @@ struct cs_pdf_cover {
 /* What is told of the whole. */
 struct cs_pdf_wish {
     bool is_letter; /* and not A4 */
-    bool is_dense;  /* sections of brief parts may be closer to each other than looks good */
     const char *title;
     const char *author;   /* NULL: nobody is named */
     const char *created;  /* "2026-01-31"; NULL: no date */
@@ -106,15 +105,13 @@ struct cs_pdf_functions {
     bool (*make)(const struct cs_pdf_wish *wish, cs_pdf_tell *tell, struct cs_text *out,
                  struct cs_text *why);
 
-    /* How many pages it would have; 0 when it cannot be laid out. */
-    size_t (*pages)(const struct cs_pdf_wish *wish, cs_pdf_tell *tell);
-
     /* ---- For those who tell ---- */
 
     void (*cover)(struct cs_pdf *pdf, const struct cs_pdf_cover *cover);
 
-    /* What follows begins on a new page. The sections of a brief part are close to each other where
-     * room is scarce, and share what is left of their page. `title` may be "". */
+    /* What follows begins on a new page, or below the end of a brief part that ran over. The
+     * sections of a brief part are close to each other where room is scarce, and share what is left
+     * of their page. `title` may be "". */
     void (*part)(struct cs_pdf *pdf, const char *title, bool is_brief);
 
     /* The list of the sections that follow, whose titles these are, with their pages. */
