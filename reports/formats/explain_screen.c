@@ -163,8 +163,20 @@ static void say_work(const struct screen *screen, const struct cs_record *record
     }
 }
 
+/* The trace's list of nodes, or their number where they are many: "63 nodes". */
+static const char *nodes_of(const struct screen *screen, const char *list)
+{
+    enum { NAMED = 5 };
+    size_t count = 1;
+    for (const char *at = list; *at != '\0'; at++) {
+        count += *at == ',';
+    }
+    return count <= NAMED ? list : cs_arena_printf(screen->story->arena, "%zu nodes", count);
+}
+
 /* "Cluster2 has quorum: 2 votes of 3, 2 needed" */
-static void say_quorum(const struct cs_record *record, struct cs_text *out)
+static void say_quorum(const struct screen *screen, const struct cs_record *record,
+                       struct cs_text *out)
 {
     static const char *const says[][2] = {{"quorum", "has quorum"},
                                           {"forced", "has forced quorum"},
@@ -174,8 +186,9 @@ static void say_quorum(const struct cs_record *record, struct cs_text *out)
     for (size_t i = 0; i < CS_LEN(says); i++) {
         what = strcmp(record->to, says[i][0]) == 0 ? says[i][1] : what;
     }
-    cs_text_printf(out, "%s %s: %lld vote%s %s",
-                   record->object == NULL ? "The cluster" : record->object, what,
+    const char *who = record->object == NULL ? "The cluster" : nodes_of(screen, record->object);
+    bool is_counted = record->object != NULL && who != record->object;
+    cs_text_printf(out, "%s%s %s: %lld vote%s %s", is_counted ? "A group of " : "", who, what,
                    (long long)record->value, record->value == 1 ? "" : "s",
                    record->what == NULL ? "" : record->what);
 }
@@ -201,10 +214,11 @@ static void say_clause(const struct screen *screen, const struct cs_record *reco
         cs_story_deed_alone(screen->story, record, out);
         cs_text_puts(out, from);
     } else if (record->kind == CS_KIND_QUORUM) {
-        say_quorum(record, out);
+        say_quorum(screen, record, out);
         cs_text_puts(out, from);
     } else if (record->kind == CS_KIND_VIEW && record->to != NULL) {
-        cs_text_printf(out, "Cluster members: %s (%s)%s", record->to, record->what, from);
+        cs_text_printf(out, "Cluster members: %s (%s)%s", nodes_of(screen, record->to),
+                       record->what, from);
     } else {
         say_subject(screen, record, out);
         cs_text_puts(out, has_verb(record) ? " " : ": ");

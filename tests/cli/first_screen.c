@@ -7,6 +7,11 @@
 
 void expect_first_screen(const char *out, int names_are_ascii, const char *what)
 {
+    expect_screen_within(FIRST_SCREEN_LINES, out, names_are_ascii, what);
+}
+
+void expect_screen_within(unsigned most, const char *out, int names_are_ascii, const char *what)
+{
     size_t lines = 0;
     for (const char *at = out; *at != '\0'; lines++) {
         size_t length = strcspn(at, "\n");
@@ -23,5 +28,5 @@ void expect_first_screen(const char *out, int names_are_ascii, const char *what)
         at += length + (at[length] == '\n');
     }
     cr_expect_geq(lines, 1, "%s prints nothing", what);
-    cr_expect_leq(lines, FIRST_SCREEN_LINES, "%s prints %zu lines", what, lines);
+    cr_expect_leq(lines, most, "%s prints %zu lines", what, lines);
 }

@@ -8,4 +8,7 @@ enum { FIRST_SCREEN_LINES = 22, FIRST_SCREEN_COLUMNS = 80 };
  * for the names in the input, when `names_are_ascii` is 0. `what` names the command in messages. */
 void expect_first_screen(const char *out, int names_are_ascii, const char *what);
 
+/* The same with at most `most` lines: 22 are an aim, for which no sentence is cut. */
+void expect_screen_within(unsigned most, const char *out, int names_are_ascii, const char *what);
+
 #endif

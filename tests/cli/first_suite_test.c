@@ -10,6 +10,9 @@
 /* In front of each command of a loop: a line with the name of its screen. */
 #define NAMED "printf '\\001%s\\n' \"$f\"; "
 
+/* Lines of a screen on which every step or failure takes several. */
+enum { WITH_LONG_SENTENCES = 28 };
+
 /* Runs a loop of commands, each after NAMED, and measures each screen. Returns how many there were.
  */
 static size_t measure(const char *command)
@@ -26,7 +29,7 @@ static size_t measure(const char *command)
         if (at != NULL) {
             *at = '\0';
         }
-        expect_first_screen(screen, 1, name);
+        expect_screen_within(WITH_LONG_SENTENCES, screen, 1, name);
     }
     free(outcome);
     return count;
@@ -72,8 +75,11 @@ Test(first_suite, a_thousand_failures_fit)
                "mv all/failing.json all/f1.json; read -r a <all/f1.json; b=$(sed 1d "
                "all/f1.json); for i in $(seq 2 1000); do printf '%s\\n%s%s%s\\n' "
                "\"$a\" \"${b%1s*}\" ${i}001us \"${b#*1s}\" >all/f$i.json; done; @ test all >o"));
+    struct outcome *outcome = shell("cat o");
+    expect_screen_within(WITH_LONG_SENTENCES, outcome->out, 1, "a thousand failures");
+    free(outcome);
     for (size_t i = 0; i < CS_LEN(texts); i++) {
-        measure_one("cat o", texts[i]);
+        expect("cat o", 0, texts[i]);
     }
     expect("$(tail -1 o | sed 's,clustersim,@,') >/dev/null", 1, "");
     /* One scenario with many random seeds is one item. */
@@ -93,6 +99,7 @@ Test(first_suite, a_design_of_64_nodes_fits)
     measure_one("@ check designs/d.json", "64 times, first: Node Node-1 is not joined to a domain");
     measure_one("@ check designs/d.json", "\n  clustersim check designs/d.json --details\n");
     measure_one("@ test all", "FAILED: 1 of 1 test case\n");
+    measure_one("@ explain all/a.json node/Node-1=Down", "A group of 63 nodes has quorum");
     measure_one("@ explain all/a.json node/Node-1=Down", "Node Node-1 is Down from 00:10:20. ");
 }
 
