@@ -102,35 +102,6 @@ static struct summary summary_of(const struct cs_outages *outages, enum cs_serve
     return summary;
 }
 
-/* Of the services that have a target, the one that misses it by most, else the one that was out
- * longest; NULL: none of them was. */
-static const struct cs_served *asked_about(const struct cs_report *report)
-{
-    const struct cs_targets *targets = cs_targets_find(report);
-    const struct cs_served *longest = NULL;
-    for (size_t i = 0; i < targets->count; i++) {
-        const struct cs_served *served = cs_served_find(report->outages, targets->list[i].subject);
-        if (served == NULL || served->n_outages == 0) {
-            continue;
-        }
-        if (targets->list[i].verdict == CS_VERDICT_FAIL) {
-            return served; /* those come first, the worst before all */
-        }
-        longest = longest == NULL || served->total > longest->total ? served : longest;
-    }
-    return longest;
-}
-
-const struct cs_served *cs_doc_worst(const struct cs_report *report)
-{
-    const struct cs_served *asked = asked_about(report);
-    if (asked != NULL) {
-        return asked;
-    }
-    bool people = cs_doc_has_people(report);
-    return summary_of(report->outages, people ? CS_SERVED_CLIENT : CS_SERVED_ROLE).longest;
-}
-
 static void add_fact(struct cs_document *document, enum cs_fixed_text label, enum cs_ink ink,
                      const char *text)
 {
@@ -477,30 +448,6 @@ const char *cs_doc_answer_text(const struct cs_document *document, struct cs_ans
 {
     return CS_FILLED(document->arena, document->report->cover->language, CS_T_SENTENCE,
                      {"text", cs_doc_sentence(document, cs_doc_fixed(document, answer.text))});
-}
-
-const char *cs_doc_targets_text(const struct cs_document *document,
-                                const struct cs_targets *targets)
-{
-    size_t tested = cs_targets_asked(targets, CS_VERDICTS);
-    size_t counted = cs_targets_asked(targets,
-                                      targets->missed > 0 ? CS_VERDICT_FAIL : CS_VERDICT_UNDECIDED);
-    bool one = tested == 1;
-    bool always = true; /* whatever the random durations */
-    for (size_t i = 0; i < targets->count; i++) {
-        always = always && !cs_target_varies(&targets->list[i]);
-    }
-    enum cs_fixed_text text = targets->missed > 0
-                                  ? (one ? CS_T_TARGETS_MISSED_ONE : CS_T_TARGETS_MISSED)
-                              : targets->undecided > 0
-                                  ? (one ? CS_T_TARGETS_UNDECIDED_ONE : CS_T_TARGETS_UNDECIDED)
-                              : tested == 0 ? CS_T_TARGETS_UNTESTED
-                              : always      ? (one ? CS_T_TARGETS_MET_ONE : CS_T_TARGETS_MET)
-                              : one         ? CS_T_TARGETS_MET_ONE_HERE
-                                            : CS_T_TARGETS_MET_HERE;
-    return CS_FILLED(document->arena, document->report->cover->language, text,
-                     {"count", cs_doc_number(document, counted)},
-                     {"total", cs_doc_number(document, tested)});
 }
 
 void cs_doc_test_section(struct cs_document *document)

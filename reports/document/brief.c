@@ -59,30 +59,6 @@ static struct brief brief_of(struct cs_document *document)
     return brief;
 }
 
-const char *cs_doc_minutes(struct cs_arena *arena, cs_time span)
-{
-    long long seconds = (span + CS_SECOND / 2) / CS_SECOND;
-    return seconds < 3600 ? cs_arena_printf(arena, "%lld:%02lld", seconds / 60, seconds % 60)
-                          : cs_arena_printf(arena, "%lld:%02lld:%02lld", seconds / 3600,
-                                            seconds / 60 % 60, seconds % 60);
-}
-
-cs_time cs_doc_fault_time(const struct cs_report *report)
-{
-    const struct cs_outage *first = NULL;
-    for (size_t i = 0; i < report->outages->count; i++) {
-        const struct cs_served *served = &report->outages->served[i];
-        if (served->n_outages > 0 && served->outages[0].root != NULL &&
-            (first == NULL || served->outages[0].from < first->from)) {
-            first = &served->outages[0];
-        }
-    }
-    const struct cs_deeds *deeds = first == NULL ? cs_deeds_find(report->story) : NULL;
-    return first != NULL       ? first->root->t_us
-           : deeds->count == 0 ? 0
-                               : deeds->list[0].times[0]->t_us;
-}
-
 /* ---- The verdict ---- */
 
 /* What failed besides targets; NULL: nothing. */
@@ -292,7 +268,7 @@ struct cs_lead cs_doc_lead(struct cs_document *document)
                still_out(&brief) != NULL;
     return (struct cs_lead){
         headline, sentence == NULL ? deeds_text(&brief) : sentence,
-        brief.targets->count == 0 ? "" : cs_doc_targets_text(document, brief.targets),
+        brief.targets->count == 0 ? "" : cs_targets_text(document->report, brief.targets),
         bad                                 ? CS_INK_BAD
         : brief.hit == 0 && trouble == NULL ? CS_INK_GOOD
                                             : CS_INK_PLAIN};
@@ -627,7 +603,7 @@ static void add_services(const struct brief *brief)
         hours = hours || brief->targets->list[i].limit >= hour;
     }
     const char *title = brief->targets->count > 0
-                            ? cs_doc_targets_text(document, brief->targets)
+                            ? cs_targets_text(document->report, brief->targets)
                             : fixed(brief, brief->kind == CS_SERVED_CLIENT ? CS_T_LEAD_SERVICES
                                                                            : CS_T_LEAD_ROLES);
     cs_doc_section_named(document, "answer", title);

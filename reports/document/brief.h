@@ -3,7 +3,7 @@
 #ifndef CS_DOCUMENT_BRIEF_H
 #define CS_DOCUMENT_BRIEF_H
 
-#include "reports/document/document.h"
+#include "reports/document/summary.h"
 
 struct cs_timeline;
 
@@ -40,13 +40,6 @@ struct cs_moments {
 /* The first `most` of them, in their order. */
 struct cs_moments *cs_doc_moments(struct cs_document *document, const struct cs_timeline *timeline,
                                   size_t most);
-
-/* When the fault or action behind the first outage happened; without an outage the first thing that
- * was done; 0: nothing was. T+0 of pictures and tables. */
-cs_time cs_doc_fault_time(const struct cs_report *report);
-
-/* "2:48", "1:02:48" from an hour on; rounded to the second. */
-const char *cs_doc_minutes(struct cs_arena *arena, cs_time span);
 
 /* How the cluster keeps quorum, with the name of its witness; NULL: the trace does not say. */
 const char *cs_doc_quorum(const struct cs_document *document);

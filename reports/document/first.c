@@ -256,7 +256,7 @@ static void say_score(struct cs_overview *first)
         (judgement->exit_status == 0 || untested)) {
         cs_first_say(first, untested ? CS_INK_DOUBT : CS_INK_GOOD,
                      cs_arena_printf(first->arena, "%s.",
-                                     cs_doc_targets_text(&first->document, first->targets)));
+                                     cs_targets_text(first->report, first->targets)));
         if (!untested) {
             say_untested(first);
         }

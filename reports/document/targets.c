@@ -23,13 +23,19 @@ static void count_met(const struct cs_report *report, size_t first, struct cs_ta
     target->runs = report->spread == NULL ? 0 : report->spread->count;
     for (size_t run = 0; run < target->runs; run++) {
         bool met = true;
-        for (size_t i = first; met && i < judgement->expectation_count; i++) {
-            met = !is_same_target(judgement->expectations[first].expect,
-                                  judgement->expectations[i].expect) ||
-                  cs_spread_held(report->spread, run, i);
+        bool missed = false;
+        for (size_t i = first; i < judgement->expectation_count; i++) {
+            if (is_same_target(judgement->expectations[first].expect,
+                               judgement->expectations[i].expect)) {
+                enum cs_verdict verdict = cs_spread_verdict(report->spread, run, i);
+                met = met && verdict == CS_VERDICT_PASS;
+                missed = missed || verdict == CS_VERDICT_FAIL;
+            }
         }
         target->met += met;
+        target->misses += missed;
     }
+    target->overall = target->misses > 0 ? CS_VERDICT_FAIL : target->verdict;
 }
 
 static const char *name_of(const struct cs_report *report, const struct cs_target *target)
@@ -305,4 +311,26 @@ const char *cs_doc_targets_missed(const struct cs_document *document,
                      {"over", lost_all ? "" : excess_text(report, worst)},
                      {"count", cs_doc_number(document, missed)},
                      {"total", cs_doc_number(document, cs_targets_asked(targets, CS_VERDICTS))});
+}
+
+const char *cs_targets_text(const struct cs_report *report, const struct cs_targets *targets)
+{
+    struct cs_arena *arena = report->story->arena;
+    size_t tested = cs_targets_asked(targets, CS_VERDICTS);
+    size_t counted = cs_targets_asked(targets,
+                                      targets->missed > 0 ? CS_VERDICT_FAIL : CS_VERDICT_UNDECIDED);
+    bool one = tested == 1;
+    if (targets->count == 0) {
+        return "";
+    }
+    enum cs_fixed_text text = targets->missed > 0
+                                  ? (one ? CS_T_TARGETS_MISSED_ONE : CS_T_TARGETS_MISSED)
+                              : targets->undecided > 0
+                                  ? (one ? CS_T_TARGETS_UNDECIDED_ONE : CS_T_TARGETS_UNDECIDED)
+                              : tested == 0 ? CS_T_TARGETS_UNTESTED
+                              : one         ? CS_T_TARGETS_MET_ONE
+                                            : CS_T_TARGETS_MET;
+    return CS_FILLED(arena, report->story->language, text,
+                     {"count", cs_arena_printf(arena, "%zu", counted)},
+                     {"total", cs_arena_printf(arena, "%zu", tested)});
 }

@@ -20,13 +20,16 @@ struct cs_target {
     cs_time longest;            /* outage of the run, or most data lost; CS_TIME_MAX: all data */
     /* CS_VERDICT_NOT_EXERCISED: the run had no failure of that type. */
     enum cs_verdict verdict;
+    /* Of all repetitions: CS_VERDICT_FAIL if any of them misses it, else the same. */
+    enum cs_verdict overall;
+    size_t misses;    /* so many of the repetitions missed it */
     bool lasts;       /* the outage goes on at the end of the run: it is missed by more than that */
     size_t met, runs; /* so many of the repetitions met it; 0 of 0: there were none */
 };
 
 struct cs_targets {
-    /* Missed ones first, the one that is missed by most before all; those that were not tested
-     * last. */
+    /* Missed ones (in any repetition) first, the one that is missed by most before all; those that
+     * were not tested last. */
     struct cs_target *list;
     size_t count, missed, undecided, untested;
     size_t expectations, failures; /* of the judgement: those that the targets are, and so many of
@@ -79,7 +82,6 @@ const char *cs_doc_targets_missed(const struct cs_document *document,
                                   const struct cs_targets *targets);
 
 /* "1 of 4 targets missed", "All 4 targets met", of those that were tested; "" when none was. */
-const char *cs_doc_targets_text(const struct cs_document *document,
-                                const struct cs_targets *targets);
+const char *cs_targets_text(const struct cs_report *report, const struct cs_targets *targets);
 
 #endif

@@ -1,6 +1,5 @@
-/* What a screen beside a diagram shows of a run: the verdict, the services, and the states. */
+/* The summary of a run, and the states for a diagram beside it. */
 #include "reports/document/brief.h"
-#include "reports/document/first_parts.h"
 #include "reports/formats/json.h"
 #include "reports/pictures/states.h"
 #include "sim/base/json_writer.h"
@@ -10,40 +9,139 @@ static const char *tone_name(enum cs_ink ink)
     return ink == CS_INK_BAD ? "bad" : ink == CS_INK_GOOD ? "good" : "plain";
 }
 
-static void put_summary(struct cs_text *out, const struct cs_report *report)
+/* A fault or action; null if there is none. */
+static void put_deed(struct cs_text *out, const char *name, const struct cs_story *story,
+                     const struct cs_record *record)
 {
-    struct cs_document document = {.arena = report->story->arena,
-                                   .cover = report->cover,
-                                   .report = report,
-                                   .deeds = cs_deeds_find(report->story)};
-    const struct cs_lead lead = cs_doc_lead(&document);
-    cs_json_begin(out, "summary", "{");
-    cs_json_text(out, "headline", lead.headline);
-    cs_json_text(out, "sentence", lead.sentence);
-    cs_json_text(out, "tone", tone_name(lead.ink));
-    cs_json_text(out, "targets", lead.targets);
+    if (record == NULL) {
+        cs_json_text(out, name, NULL);
+        return;
+    }
+    struct cs_text text = {0};
+    cs_story_deed_alone(story, record, &text);
+    cs_json_begin(out, name, "{");
+    cs_json_integer(out, "t_us", record->t_us);
+    cs_json_integer(out, "seq", (int64_t)record->seq);
+    cs_json_text(out, "subject", cs_story_target(record));
+    cs_json_text(out, "text", text.bytes);
     cs_text_puts(out, "}");
-    cs_json_integer(out, "fault_us", cs_doc_fault_time(report));
+    cs_text_free(&text);
 }
 
-static void put_table(struct cs_text *out, const struct cs_report *report)
+static void put_statements(struct cs_text *out, const char *name,
+                           const struct cs_statements *statements)
 {
-    const struct cs_overview first = cs_first_of_each(report);
+    cs_json_begin(out, name, "[");
+    for (size_t i = 0; i < statements->count; i++) {
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "kind", statements->list[i].kind);
+        cs_json_text(out, "text", statements->list[i].text);
+        cs_json_integer(out, "seq", (int64_t)statements->list[i].seq);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+}
+
+static void put_events(struct cs_text *out, const struct cs_summary *summary)
+{
+    cs_json_begin(out, "events", "[");
+    for (size_t i = 0; i < summary->events.count; i++) {
+        const struct cs_key_event *event = &summary->events.list[i];
+        cs_json_begin(out, NULL, "{");
+        cs_json_integer(out, "t_us", event->at);
+        cs_json_text(out, "time",
+                     cs_summary_clock(summary->report->story->arena, summary->zero, event->at));
+        cs_json_text(out, "kind", cs_event_kind_name(event->kind));
+        cs_json_text(out, "subject", event->subject);
+        cs_json_text(out, "text", event->text);
+        cs_json_text(out, "detail", event->detail);
+        cs_json_flag(out, "minor", event->is_minor);
+        cs_json_begin(out, "seqs", "[");
+        for (size_t j = 0; j < event->count; j++) {
+            cs_json_integer(out, NULL, (int64_t)event->records[j]->seq);
+        }
+        cs_text_puts(out, "]}");
+    }
+    cs_text_puts(out, "]");
+}
+
+static void put_rows(struct cs_text *out, const struct cs_summary *summary)
+{
+    const struct cs_report *report = summary->report;
+    const struct cs_summary_services *services = &summary->services;
+    cs_json_begin(out, "rows", "[");
+    for (size_t i = 0; i < services->n_main; i++) {
+        const struct cs_summary_row *row = &services->rows[i];
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "id", row->served == NULL ? row->target->subject : row->served->told->id);
+        cs_json_text(out, "name", row->name);
+        cs_json_integer(out, "count", (int64_t)row->count);
+        cs_json_text(out, "thisRun", cs_summary_figure(report, row));
+        cs_json_text(out, "range", row->spread == NULL ? NULL : cs_doc_range(report, row->spread));
+        cs_json_text(out, "target",
+                     row->target == NULL ? NULL : cs_target_limit(report, row->target));
+        cs_json_text(out, "result",
+                     row->target == NULL ? NULL : cs_target_verdict(report, row->target));
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+    cs_json_text(out, "others", services->others);
+    cs_json_text(out, "notAffected", services->unaffected);
+}
+
+static void put_summary(struct cs_text *out, const struct cs_summary *summary)
+{
+    static const char *const states[] = {"uninterrupted", "recovered", "after-repair",
+                                         "after-action", "still-out"};
+    const struct cs_story *story = summary->report->story;
+    const struct cs_served *lead = summary->services.lead;
+    cs_json_begin(out, "summary", "{");
+    struct cs_document document = {.arena = story->arena,
+                                   .cover = summary->report->cover,
+                                   .report = summary->report,
+                                   .deeds = cs_deeds_find(story)};
+    cs_json_text(out, "headline", cs_doc_lead(&document).headline);
+    cs_json_text(out, "sentence", cs_doc_lead(&document).sentence);
+    cs_json_text(out, "tone", tone_name(summary->tone));
+    cs_json_text(out, "targets", summary->verdict);
+    cs_json_text(out, "service", lead == NULL ? NULL : lead->told->id);
+    if (summary->outage != NULL) {
+        cs_json_integer(out, "from_us", summary->outage->from);
+        cs_json_integer(out, "to_us", summary->outage->to);
+    }
+    cs_json_integer(out, "zero_us", summary->zero);
+    cs_json_text(out, "clock", summary->clock);
+    put_deed(out, "trigger", story, summary->trigger);
+    put_statements(out, "delays", &summary->delays);
+    put_rows(out, summary);
+    put_events(out, summary);
+    cs_json_text(out, "finalState", states[summary->ending.state]);
+    put_deed(out, "endedBy", story, summary->ending.help);
+    put_statements(out, "risks", &summary->risks);
+    put_statements(out, "notices", &summary->notices);
+    cs_json_integer(out, "moment_us", summary->moment);
+    cs_json_text(out, "moment", summary->moment_name);
+    cs_text_puts(out, "}");
+    cs_json_integer(out, "fault_us", summary->zero);
+}
+
+static void put_table(struct cs_text *out, const struct cs_summary *summary)
+{
+    const struct cs_report *report = summary->report;
     cs_json_begin(out, "table", "[");
-    for (size_t i = 0; i < first.n_affected; i++) {
-        const struct cs_first_row *row = &first.affected[i];
+    for (size_t i = 0; i < summary->services.count; i++) {
+        const struct cs_summary_service *row = &summary->services.list[i];
         const struct cs_target *target = row->target;
         bool affected = row->served->n_outages > 0;
-        bool met = target != NULL && target->verdict == CS_VERDICT_PASS;
-        bool bad = row->misses || cs_doc_is_still_out(row->served);
+        bool met = target != NULL && target->overall == CS_VERDICT_PASS;
+        bool bad = (target != NULL && target->overall == CS_VERDICT_FAIL) ||
+                   cs_doc_is_still_out(row->served);
         cs_json_begin(out, NULL, "{");
         cs_json_text(out, "id", row->served->told->id);
         cs_json_text(out, "name", row->served->told->name);
         cs_json_flag(out, "affected", affected);
         cs_json_text(out, "target", target == NULL ? NULL : cs_target_limit(report, target));
-        cs_json_text(out, "thisRun",
-                     affected ? cs_first_own(&first, row->served)
-                              : cs_first_text(&first, CS_T_FIRST_NONE));
+        cs_json_text(out, "thisRun", cs_doc_downtime(report, row->served));
         cs_json_text(out, "range", row->spread == NULL ? NULL : cs_doc_range(report, row->spread));
         cs_json_text(out, "result", target == NULL ? NULL : cs_target_verdict(report, target));
         cs_json_text(out, "tone",
@@ -80,7 +178,8 @@ static void put_states(struct cs_text *out, const struct cs_report *report)
 
 void cs_screen_json(struct cs_text *out, const struct cs_report *report)
 {
-    put_summary(out, report);
-    put_table(out, report);
+    const struct cs_summary *summary = cs_summary_make(report);
+    put_summary(out, summary);
+    put_table(out, summary);
     put_states(out, report);
 }

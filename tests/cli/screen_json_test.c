@@ -42,7 +42,8 @@ Test(screen_json, has_the_verdict_in_the_words_of_the_report)
     const cJSON *summary = cJSON_GetObjectItem(result, "summary");
     struct outcome *report = shell(RUN " --runs 1 --target 'Logging=2m' --report r.md >/dev/null "
                                        "&& cat r.md");
-    const char *headline = text_of(summary, "headline");
+    cJSON *same = result_of(RUN " --json --runs 1 --target 'Logging=2m'");
+    const char *headline = text_of(cJSON_GetObjectItem(same, "summary"), "headline");
     const char *end = strchr(headline, '.');
     cr_assert_not_null(end, "%s", headline);
     cr_expect_str_eq(end, ". Recording is not affected.");
@@ -54,6 +55,7 @@ Test(screen_json, has_the_verdict_in_the_words_of_the_report)
     cr_expect_str_eq(text_of(summary, "targets"), "1 of 2 targets missed");
     cr_expect_eq(cJSON_GetObjectItem(result, "fault_us")->valuedouble, 600e6);
     free(report);
+    cJSON_Delete(same);
     cJSON_Delete(result);
 }
 

@@ -1,0 +1,647 @@
+/* The story of a run to its end: faults, failovers, limits, what people did, and the return of the
+ * services. What is alike shares a step, so that the story does not grow with the run. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "reports/document/summary.h"
+
+#define FILLED(teller, text, ...)                                                                  \
+    CS_FILLED((teller)->arena, (teller)->story->language, (text), __VA_ARGS__)
+
+/* What happens more often than TWICE is one step. Among so many of the latest steps one is looked
+ * for that is alike. */
+enum { TWICE = 2, LOOKED_BACK = 64 };
+
+/* A record that belongs to the story. */
+struct item {
+    enum cs_event_kind kind;
+    const struct cs_record *record;
+    const struct cs_served *served; /* of an outage or a recovery */
+    size_t group;                   /* the place of the first item that is alike */
+    size_t times;                   /* of that first one: how many are alike */
+};
+
+struct teller {
+    const struct cs_report *report;
+    const struct cs_story *story;
+    const struct cs_summary_services *services;
+    struct cs_arena *arena;
+    cs_time zero;
+    struct item *items;
+    size_t count;
+};
+
+const char *cs_event_kind_name(enum cs_event_kind kind)
+{
+    static const char *const names[CS_EVENT_KINDS] = {
+        "fault",  "repair",   "action",   "no-effect", "restart", "failover",
+        "move",   "limit",    "retry",    "quorum",    "node",    "data-loss",
+        "outage", "recovery", "all-back", "still-out", "omitted"};
+    return names[kind];
+}
+
+static const char *fixed(const struct teller *teller, enum cs_fixed_text text)
+{
+    return teller->story->language->texts[text];
+}
+
+static const char *number(const struct teller *teller, int64_t value)
+{
+    return cs_arena_printf(teller->arena, "%" PRId64, value);
+}
+
+/* ---- Which records belong to the story ---- */
+
+/* The fault or repair that an action carries out; NULL: it is a person's action. */
+static const struct cs_record *effect_of(const struct cs_story *story,
+                                         const struct cs_record *action)
+{
+    const struct cs_record *next = action + 1;
+    bool is_own = next < story->trace->records + story->trace->count &&
+                  (next->kind == CS_KIND_FAULT || next->kind == CS_KIND_REPAIR) &&
+                  next->cause == action->seq && strcmp(next->what, action->what) == 0;
+    return is_own ? next : NULL;
+}
+
+/* The next count of failovers at the same instant that `restarts` led to; NULL: none. */
+static const struct cs_record *failover_after(const struct cs_story *story,
+                                              const struct cs_record *restarts)
+{
+    const struct cs_record *end = story->trace->records + story->trace->count;
+    for (const struct cs_record *at = restarts + 1; at < end && at->t_us == restarts->t_us; at++) {
+        if (at->kind == CS_KIND_COUNT && at->cause == restarts->seq) {
+            return at;
+        }
+    }
+    return NULL;
+}
+
+static enum cs_event_kind kind_of_count(const struct cs_story *story,
+                                        const struct cs_record *record)
+{
+    bool is_restart = strcmp(record->what, "RestartThreshold") == 0;
+    if (!cs_same_text(record->to, "refused")) {
+        return is_restart ? CS_EVENT_RESTART : CS_EVENT_KINDS;
+    }
+    /* The step of the failover names the restart limit. */
+    return is_restart && failover_after(story, record) != NULL ? CS_EVENT_KINDS : CS_EVENT_LIMIT;
+}
+
+static enum cs_event_kind kind_of_state(const struct cs_story *story,
+                                        const struct cs_record *record)
+{
+    const struct cs_record *cause = cs_story_cause(story, record);
+    bool is_up = strcmp(record->to, "Up") == 0;
+    bool is_down = strcmp(record->to, "Down") == 0;
+    if (cause != NULL && cs_story_is_retry(cause) && strcmp(cause->subject, record->subject) == 0) {
+        return CS_EVENT_RETRY;
+    }
+    if (cs_story_is(record->subject, "cluster") || cs_story_is(record->subject, "second")) {
+        return (is_up || is_down) && strcmp(record->from, record->to) != 0 ? CS_EVENT_QUORUM
+                                                                           : CS_EVENT_KINDS;
+    }
+    if (!cs_story_is(record->subject, "node")) {
+        return CS_EVENT_KINDS;
+    }
+    bool is_news = is_up ? strcmp(record->from, "Paused") != 0
+                         : is_down && cs_story_root(story, record)->kind == CS_KIND_FAULT;
+    return is_news ? CS_EVENT_NODE : CS_EVENT_KINDS;
+}
+
+static enum cs_event_kind kind_of_owner(const struct cs_story *story,
+                                        const struct cs_record *record)
+{
+    const struct cs_told *role = cs_story_entity(story, record->subject);
+    if (record->to == NULL || role == NULL || role->is_core_group) {
+        return CS_EVENT_KINDS;
+    }
+    bool failed = strcmp(record->what, "Failover") == 0 || strcmp(record->what, "NodeDown") == 0;
+    return failed && record->from != NULL ? CS_EVENT_FAILOVER : CS_EVENT_MOVE;
+}
+
+/* CS_EVENT_KINDS: the story does without it. */
+static enum cs_event_kind kind_of(const struct cs_story *story, const struct cs_record *record)
+{
+    switch ((int)record->kind) {
+    case CS_KIND_ACTION:
+        return effect_of(story, record) == NULL ? CS_EVENT_ACTION : CS_EVENT_KINDS;
+    case CS_KIND_FAULT:
+        return CS_EVENT_FAULT;
+    case CS_KIND_REPAIR:
+        return CS_EVENT_REPAIR;
+    case CS_KIND_NO_EFFECT:
+        return CS_EVENT_NO_EFFECT;
+    case CS_KIND_LOSS:
+        return CS_EVENT_DATA_LOSS;
+    case CS_KIND_COUNT:
+        return kind_of_count(story, record);
+    case CS_KIND_OWNER:
+        return kind_of_owner(story, record);
+    case CS_KIND_STATE:
+        return kind_of_state(story, record);
+    case CS_KIND_QUORUM:
+        return strcmp(record->to, "lost") == 0 || strcmp(record->to, "forced") == 0
+                   ? CS_EVENT_QUORUM
+                   : CS_EVENT_KINDS;
+    default:
+        return CS_EVENT_KINDS;
+    }
+}
+
+static void add(struct teller *teller, enum cs_event_kind kind, const struct cs_record *record,
+                const struct cs_served *served)
+{
+    if (record != NULL) {
+        teller->items[teller->count++] = (struct item){kind, record, served, 0, 0};
+    }
+}
+
+/* Whether all services are available once `outage` has ended. */
+static bool is_last_to_end(const struct teller *teller, const struct cs_outage *outage)
+{
+    for (size_t i = 0; i < teller->services->interrupted; i++) {
+        const struct cs_served *served = teller->services->list[i].served;
+        size_t low = 0; /* the last outage that has begun by then */
+        for (size_t high = served->n_outages; low + 1 < high;) {
+            size_t middle = low + (high - low) / 2;
+            *(served->outages[middle].from <= outage->to ? &low : &high) = middle;
+        }
+        const struct cs_outage *other = &served->outages[low];
+        if (other->from <= outage->to &&
+            (other->lasts || other->to > outage->to ||
+             (other->to == outage->to && other->ended->seq > outage->ended->seq))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The most important service and log-in have steps of their own: their return, and their loss if
+ * it comes long after what caused it. */
+static void add_services(struct teller *teller)
+{
+    const struct cs_summary_services *services = teller->services;
+    bool lasts = false;
+    for (size_t i = 0; i < services->interrupted; i++) {
+        const struct cs_served *served = services->list[i].served;
+        bool is_told = i == 0 || services->list[i].rank == CS_SERVICE_LOG_IN;
+        for (size_t j = 0; j < served->n_outages; j++) {
+            const struct cs_outage *outage = &served->outages[j];
+            if (is_told && outage->root != NULL && outage->from - outage->root->t_us > CS_MINUTE) {
+                add(teller, CS_EVENT_OUTAGE, outage->began, served);
+            }
+            if (outage->lasts) {
+                lasts = true;
+            } else if (is_last_to_end(teller, outage)) {
+                add(teller, CS_EVENT_ALL_BACK, outage->ended, NULL);
+            } else if (is_told) {
+                add(teller, CS_EVENT_RECOVERY, outage->ended, served);
+            }
+        }
+    }
+    if (lasts) {
+        add(teller, CS_EVENT_STILL_OUT, teller->story->end, NULL);
+    }
+}
+
+static int by_record(const void *a, const void *b)
+{
+    const struct item *left = a;
+    const struct item *right = b;
+    return left->record != right->record ? (left->record < right->record ? -1 : 1)
+                                         : (int)left->kind - (int)right->kind;
+}
+
+static void find_items(struct teller *teller)
+{
+    const struct cs_trace *trace = teller->story->trace;
+    size_t room = 1;
+    for (size_t i = 0; i < teller->services->interrupted; i++) {
+        room += 2 * teller->services->list[i].served->n_outages;
+    }
+    teller->items = CS_NEW_ARRAY(teller->arena, struct item, trace->count + room);
+    for (size_t i = 0; i < trace->count; i++) {
+        const struct cs_record *record = &trace->records[i];
+        enum cs_event_kind kind = record->seq == 0 || cs_story_is_setup(teller->story, record)
+                                      ? CS_EVENT_KINDS
+                                      : kind_of(teller->story, record);
+        add(teller, kind, kind == CS_EVENT_KINDS ? NULL : record, NULL);
+    }
+    add_services(teller);
+    qsort(teller->items, teller->count, sizeof *teller->items, by_record);
+}
+
+/* ---- What is alike ---- */
+
+static bool is_deed(enum cs_event_kind kind)
+{
+    return kind == CS_EVENT_FAULT || kind == CS_EVENT_REPAIR || kind == CS_EVENT_ACTION;
+}
+
+static const char *deed_text(const struct teller *teller, const struct cs_record *record)
+{
+    struct cs_text text = {0};
+    cs_story_deed_alone(teller->story, record, &text);
+    return cs_text_keep(teller->arena, &text);
+}
+
+/* The options of the action behind a deed. */
+static const char *options_of(const struct teller *teller, const struct cs_record *record)
+{
+    const struct cs_record *action = record->kind == CS_KIND_ACTION
+                                         ? record
+                                         : cs_story_cause(teller->story, record);
+    return action != NULL && action->kind == CS_KIND_ACTION ? action->to : NULL;
+}
+
+/* The same happens again to the same thing. */
+static bool is_repetition(const struct teller *teller, const struct item *one,
+                          const struct item *other)
+{
+    const struct cs_record *a = one->record;
+    const struct cs_record *b = other->record;
+    if (one->kind != other->kind || one->served != other->served) {
+        return false;
+    }
+    if (one->served != NULL || one->kind == CS_EVENT_ALL_BACK) {
+        return true;
+    }
+    if (is_deed(one->kind)) {
+        return strcmp(a->what, b->what) == 0 &&
+               cs_same_text(cs_story_target(a), cs_story_target(b)) &&
+               cs_same_text(options_of(teller, a), options_of(teller, b));
+    }
+    return one->kind != CS_EVENT_NO_EFFECT && strcmp(a->subject, b->subject) == 0 &&
+           cs_same_text(a->to, b->to) && cs_same_text(a->what, b->what) &&
+           (a->kind != CS_KIND_OWNER || cs_same_text(a->from, b->from));
+}
+
+/* The same happens to several things for one reason: roles move together. */
+static bool is_companion(const struct teller *teller, const struct item *one,
+                         const struct item *other)
+{
+    const struct cs_record *a = one->record;
+    const struct cs_record *b = other->record;
+    return one->kind == other->kind && a->kind == CS_KIND_OWNER &&
+           strcmp(a->subject, b->subject) != 0 && cs_same_text(a->from, b->from) &&
+           cs_same_text(a->to, b->to) && b->t_us - a->t_us <= CS_MINUTE &&
+           cs_story_root(teller->story, a) == cs_story_root(teller->story, b);
+}
+
+/* Of what returns again and again the last time matters, of all else the first. */
+static bool is_told_last(enum cs_event_kind kind)
+{
+    return kind == CS_EVENT_RECOVERY || kind == CS_EVENT_ALL_BACK;
+}
+
+static void find_groups(struct teller *teller)
+{
+    struct item *items = teller->items;
+    size_t *firsts = CS_NEW_ARRAY(teller->arena, size_t, teller->count + 1);
+    size_t n_firsts = 0;
+    for (size_t i = 0; i < teller->count; i++) {
+        items[i].group = i;
+        for (size_t j = n_firsts; j > 0 && n_firsts - j < LOOKED_BACK; j--) {
+            if (is_repetition(teller, &items[firsts[j - 1]], &items[i])) {
+                items[i].group = firsts[j - 1];
+                break;
+            }
+        }
+        if (items[items[i].group].times++ == 0) {
+            firsts[n_firsts++] = i;
+        }
+    }
+    for (size_t i = teller->count; i-- > 0;) { /* what happens twice is told twice */
+        struct item *first = &items[items[i].group];
+        if (first != &items[i] && first->times <= TWICE && first->kind != CS_EVENT_RESTART) {
+            first->times--;
+            items[i].group = i;
+            items[i].times = 1;
+        }
+    }
+    for (size_t i = 1; i < teller->count; i++) {
+        struct item *before = &items[items[i - 1].group];
+        bool is_single = items[i].times == 1;
+        bool repeats = before != &items[i - 1] && is_repetition(teller, before, &items[i - 1]);
+        if (is_single && !repeats && (before->times == 1 || before != &items[i - 1]) &&
+            is_companion(teller, before, &items[i])) {
+            items[i].group = items[i - 1].group;
+            items[i].times = 0;
+            before->times++;
+        }
+    }
+}
+
+/* ---- Their words ---- */
+
+/* A resource with the disk that it stands for: "Cluster Disk 2 (disk Data)". */
+static const char *name_of(const struct teller *teller, const char *subject)
+{
+    const struct cs_trace *trace = teller->story->trace;
+    for (size_t i = 0; i < trace->count && trace->records[i].t_us == 0; i++) {
+        const struct cs_record *link = &trace->records[i];
+        if (link->kind == CS_KIND_LINK && strcmp(link->what, "holds") == 0 &&
+            strcmp(link->subject, subject) == 0 &&
+            strcmp(cs_story_name(subject), cs_story_name(link->object)) != 0) {
+            return FILLED(teller, CS_T_STEP_DISK, {"name", cs_story_name(subject)},
+                          {"disk", cs_story_name(link->object)});
+        }
+    }
+    return cs_story_name(subject);
+}
+
+static void add_detail(const struct teller *teller, struct cs_key_event *event, const char *text)
+{
+    event->detail = cs_arena_printf(teller->arena, "%s%s%s", event->detail,
+                                    event->detail[0] == '\0' ? "" : " ", text);
+}
+
+static const char *limit_of(const struct teller *teller, const struct cs_record *count)
+{
+    return count->from == NULL ? fixed(teller, CS_T_ANY_NUMBER) : count->from;
+}
+
+/* The restart limit and the count of failovers that led to `record`, where there are any. */
+static void add_counts(const struct teller *teller, struct cs_key_event *event,
+                       const struct cs_record *record)
+{
+    for (const struct cs_record *at = record; at != NULL && at->kind != CS_KIND_FAULT;
+         at = cs_story_cause(teller->story, at)) {
+        if (at->kind == CS_KIND_COUNT && strcmp(at->what, "RestartThreshold") == 0) {
+            add_detail(
+                teller, event,
+                FILLED(teller, CS_T_STEP_AFTER_RESTARTS, {"name", name_of(teller, at->subject)}));
+            return;
+        }
+        if (at != record && at->kind == CS_KIND_COUNT && at->from != NULL &&
+            strcmp(at->subject, record->subject) == 0) {
+            event->text = FILLED(
+                teller, CS_T_STEP_COUNTED,
+                {"text", cs_arena_text(teller->arena, event->text, strlen(event->text) - 1)},
+                {"count", number(teller, at->value)}, {"limit", at->from});
+        }
+    }
+}
+
+static void tell_move(const struct teller *teller, struct cs_key_event *event, bool together)
+{
+    const struct cs_record *record = event->records[0];
+    const struct cs_record *last = event->records[event->count - 1];
+    struct cs_name_list names = {0};
+    for (size_t i = 0; i < (together ? event->count : 1); i++) {
+        cs_name_list_add(&names, cs_story_name(event->records[i]->subject));
+    }
+    static const enum cs_fixed_text texts[3][2] = {{CS_T_STEP_MOVE, CS_T_STEP_MOVES},
+                                                   {CS_T_STEP_FAILOVER, CS_T_STEP_FAILOVERS},
+                                                   {CS_T_STEP_PLACE, CS_T_STEP_PLACES}};
+    size_t form = record->from == NULL ? 2 : event->kind == CS_EVENT_FAILOVER;
+    event->text = FILLED(teller, texts[form][together],
+                         {"names", cs_name_list_text(teller->report, &names)},
+                         {"to", cs_story_name(record->to)});
+    if (together && last->t_us - record->t_us >= CS_SECOND) {
+        add_detail(teller, event,
+                   FILLED(teller, CS_T_STEP_LAST_AT,
+                          {"time", cs_summary_clock(teller->arena, teller->zero, last->t_us)}));
+    } else if (event->count == 1 && strcmp(record->what, "Failover") == 0) {
+        add_counts(teller, event, record);
+    }
+}
+
+static void tell_count(const struct teller *teller, struct cs_key_event *event)
+{
+    const struct cs_record *record = event->records[0];
+    bool of_role = strcmp(record->what, "FailoverThreshold") == 0;
+    enum cs_fixed_text text = event->kind == CS_EVENT_RESTART ? CS_T_STEP_RESTART
+                              : of_role                       ? CS_T_TELL_FAILOVERS_USED
+                              : strcmp(record->what, "RestartThreshold") == 0
+                                  ? CS_T_TELL_RESTARTS_USED
+                                  : CS_T_TELL_QUARANTINE;
+    event->text = FILLED(teller, text, {"name", name_of(teller, record->subject)},
+                         {"count", number(teller, record->value)},
+                         {"limit", limit_of(teller, record)});
+    if (of_role) {
+        add_counts(teller, event, record);
+    }
+}
+
+static const char *state_text(const struct teller *teller, const struct cs_record *record)
+{
+    bool is_up = strcmp(record->to, "Up") == 0;
+    enum cs_fixed_text text = is_up ? CS_T_TELL_CLUSTER_UP : CS_T_TELL_CLUSTER_DOWN;
+    if (record->kind == CS_KIND_QUORUM) {
+        text = strcmp(record->to, "lost") == 0 ? CS_T_TELL_QUORUM_LOST : CS_T_TELL_QUORUM_FORCED;
+    } else if (cs_story_is(record->subject, "node")) {
+        text = is_up ? CS_T_TELL_NODE_UP : CS_T_TELL_NODE_DOWN;
+    } else if (cs_story_is(record->subject, "second")) {
+        text = is_up ? CS_T_TELL_SECOND_UP : CS_T_TELL_SECOND_DOWN;
+    }
+    const char *name = cs_story_name(record->subject);
+    return FILLED(teller, text, {"name", name},
+                  {"nodes", record->object == NULL ? name : cs_story_name(record->object)});
+}
+
+/* How many services a fault or action interrupted, and the most important one. */
+static void add_impact(const struct teller *teller, struct cs_key_event *event)
+{
+    const struct cs_summary_services *services = teller->services;
+    const struct cs_served *first = NULL;
+    int64_t count = 0;
+    for (size_t i = 0; i < services->interrupted; i++) {
+        const struct cs_served *served = services->list[i].served;
+        size_t j = 0;
+        while (j < served->n_outages &&
+               (served->outages[j].root != event->records[0] ||
+                served->outages[j].from - event->records[0]->t_us > CS_MINUTE)) {
+            j++;
+        }
+        count += j < served->n_outages;
+        first = first == NULL && j < served->n_outages ? served : first;
+    }
+    if (first != NULL) {
+        add_detail(teller, event,
+                   FILLED(teller, count == 1 ? CS_T_STEP_IMPACT_ONE : CS_T_STEP_IMPACT,
+                          {"name", first->told->name}, {"count", number(teller, count - 1)}));
+    }
+}
+
+/* What the record says, as a sentence. */
+static const char *record_text(const struct teller *teller, const struct cs_record *record)
+{
+    struct cs_text text = {0};
+    if (record->kind == CS_KIND_NO_EFFECT) {
+        cs_story_idle(teller->story, record, &text);
+    } else {
+        cs_story_brief(teller->story, record, &text);
+        cs_story_enlarge(&text, 0);
+    }
+    return FILLED(teller, CS_T_SENTENCE, {"text", cs_text_keep(teller->arena, &text)});
+}
+
+static const char *text_of(const struct teller *teller, const struct item *item)
+{
+    const char *name = item->served == NULL ? "" : item->served->told->name;
+    switch ((int)item->kind) {
+    case CS_EVENT_RETRY:
+        return FILLED(teller, CS_T_STEP_RETRY, {"name", name_of(teller, item->record->subject)});
+    case CS_EVENT_QUORUM:
+    case CS_EVENT_NODE:
+        return state_text(teller, item->record);
+    case CS_EVENT_OUTAGE:
+        return FILLED(teller, CS_T_STEP_OUT, {"name", name});
+    case CS_EVENT_RECOVERY:
+        return FILLED(teller, CS_T_STEP_BACK, {"name", name});
+    case CS_EVENT_ALL_BACK:
+        return fixed(teller, teller->services->kind == CS_SERVED_CLIENT ? CS_T_STEP_ALL_BACK
+                                                                        : CS_T_STEP_ROLES_BACK);
+    case CS_EVENT_STILL_OUT:
+        return FILLED(teller, CS_T_STEP_STILL_OUT,
+                      {"names", cs_summary_still_out(teller->report, teller->services)});
+    default:
+        return is_deed(item->kind)
+                   ? FILLED(teller, CS_T_SENTENCE, {"text", deed_text(teller, item->record)})
+                   : record_text(teller, item->record);
+    }
+}
+
+/* "Again at 3:00, 20:00 and 2 more times." */
+static void add_repetitions(const struct teller *teller, struct cs_key_event *event)
+{
+    struct cs_text times = {0};
+    size_t shown = event->count < CS_MOST_TIMES ? event->count : CS_MOST_TIMES;
+    for (size_t i = 1; i < shown; i++) {
+        cs_text_printf(&times, "%s%s", i == 1 ? "" : ", ",
+                       cs_summary_clock(teller->arena, teller->zero, event->records[i]->t_us));
+    }
+    enum cs_fixed_text text = is_told_last(event->kind) ? CS_T_STEP_LAST_OF
+                              : shown < event->count    ? CS_T_STEP_AGAIN_MORE
+                                                        : CS_T_STEP_AGAIN;
+    add_detail(teller, event,
+               FILLED(teller, text, {"times", cs_text_keep(teller->arena, &times)},
+                      {"count", number(teller, (int64_t)event->count)}));
+}
+
+static void tell(const struct teller *teller, const struct item *item, struct cs_key_event *event)
+{
+    bool is_move = item->record->kind == CS_KIND_OWNER;
+    bool together = is_move && event->count > 1 &&
+                    strcmp(event->records[0]->subject, event->records[1]->subject) != 0;
+    if (is_move) {
+        tell_move(teller, event, together);
+    } else if (item->record->kind == CS_KIND_COUNT) {
+        tell_count(teller, event);
+    } else {
+        event->text = text_of(teller, item);
+    }
+    if (is_deed(item->kind)) {
+        add_impact(teller, event);
+    }
+    if (event->count > 1 && !together) {
+        add_repetitions(teller, event);
+    }
+}
+
+/* ---- The steps ---- */
+
+/* The step of the group that begins with the item `first`, without its words. */
+static struct cs_key_event step_of(const struct teller *teller, size_t first)
+{
+    const struct item *item = &teller->items[first];
+    struct cs_key_event event = {
+        .kind = item->kind,
+        .records = CS_NEW_ARRAY(teller->arena, const struct cs_record *, item->times),
+        .detail = "",
+        .is_minor = item->kind == CS_EVENT_NODE};
+    for (size_t i = first; event.count < item->times; i++) {
+        if (teller->items[i].group == first) {
+            event.records[event.count++] = teller->items[i].record;
+        }
+    }
+    const struct cs_record *told = event.records[is_told_last(item->kind) ? event.count - 1 : 0];
+    event.at = told->t_us;
+    event.subject = is_deed(item->kind) && cs_story_target(told) != NULL ? cs_story_target(told)
+                                                                         : told->subject;
+    return event;
+}
+
+/* One step for all items of the groups that are marked: how many there are of each kind. */
+static struct cs_key_event omitted_step(const struct teller *teller, const bool *omitted)
+{
+    static const enum cs_fixed_text labels[] = {
+        [CS_EVENT_FAULT] = CS_T_STEP_N_FAULTS,     [CS_EVENT_REPAIR] = CS_T_STEP_N_REPAIRS,
+        [CS_EVENT_ACTION] = CS_T_STEP_N_ACTIONS,   [CS_EVENT_NO_EFFECT] = CS_T_STEP_N_NO_EFFECTS,
+        [CS_EVENT_RESTART] = CS_T_STEP_N_RESTARTS, [CS_EVENT_FAILOVER] = CS_T_STEP_N_FAILOVERS,
+        [CS_EVENT_MOVE] = CS_T_STEP_N_MOVES,       [CS_EVENT_LIMIT] = CS_T_STEP_N_LIMITS,
+        [CS_EVENT_RETRY] = CS_T_STEP_N_OTHERS};
+    int64_t counts[CS_LEN(labels)] = {0};
+    struct cs_key_event event = {
+        .kind = CS_EVENT_OMITTED,
+        .records = CS_NEW_ARRAY(teller->arena, const struct cs_record *, teller->count)};
+    for (size_t i = 0; i < teller->count; i++) {
+        const struct item *item = &teller->items[i];
+        if (omitted[item->group]) {
+            event.records[event.count++] = item->record;
+            counts[item->kind < CS_EVENT_RETRY ? item->kind : CS_EVENT_RETRY]++;
+        }
+    }
+    struct cs_text kinds = {0};
+    for (size_t i = 0; i < CS_LEN(labels); i++) {
+        if (counts[i] > 0) {
+            cs_text_puts(&kinds, kinds.length == 0 ? "" : ", ");
+            CS_FILL(&kinds, teller->story->language, labels[i],
+                    {"count", number(teller, counts[i])});
+        }
+    }
+    event.subject = teller->story->cluster;
+    event.text = FILLED(teller, CS_T_STEP_OMITTED, {"count", number(teller, (int64_t)event.count)},
+                        {"kinds", cs_text_keep(teller->arena, &kinds)});
+    event.detail = fixed(teller, CS_T_STEP_OMITTED_WHERE);
+    return event;
+}
+
+/* The groups in the order in which they are told; returns their number. */
+static size_t list_groups(const struct teller *teller, size_t *groups, bool with_context)
+{
+    size_t *seen = CS_NEW_ARRAY(teller->arena, size_t, teller->count + 1);
+    size_t count = 0;
+    for (size_t i = 0; i < teller->count; i++) {
+        const struct item *item = &teller->items[i];
+        size_t told_at = is_told_last(item->kind) ? teller->items[item->group].times : 1;
+        if (++seen[item->group] == told_at && (with_context || item->kind != CS_EVENT_NODE)) {
+            groups[count++] = item->group;
+        }
+    }
+    return count;
+}
+
+struct cs_key_events cs_key_events_find(const struct cs_report *report,
+                                        const struct cs_summary_services *services)
+{
+    enum { BEGINNING = 8, END = CS_MOST_KEY_EVENTS - BEGINNING - 1 };
+    struct teller teller = {.report = report,
+                            .story = report->story,
+                            .services = services,
+                            .arena = report->story->arena,
+                            .zero = cs_doc_fault_time(report)};
+    find_items(&teller);
+    find_groups(&teller);
+    size_t *groups = CS_NEW_ARRAY(teller.arena, size_t, teller.count + 1);
+    size_t count = list_groups(&teller, groups, true);
+    count = count > CS_MOST_KEY_EVENTS ? list_groups(&teller, groups, false) : count;
+    bool *omitted = CS_NEW_ARRAY(teller.arena, bool, teller.count + 1);
+    for (size_t i = BEGINNING; count > CS_MOST_KEY_EVENTS && i < count - END; i++) {
+        omitted[groups[i]] = true;
+    }
+    struct cs_key_events events = {
+        CS_NEW_ARRAY(teller.arena, struct cs_key_event, CS_MOST_KEY_EVENTS), 0};
+    for (size_t i = 0; i < count; i++) {
+        if (!omitted[groups[i]]) {
+            events.list[events.count] = step_of(&teller, groups[i]);
+            tell(&teller, &teller.items[groups[i]], &events.list[events.count++]);
+        } else if (i == BEGINNING) {
+            events.list[events.count] = omitted_step(&teller, omitted);
+            events.list[events.count++].at = step_of(&teller, groups[i]).at;
+        }
+    }
+    return events;
+}

@@ -1,0 +1,463 @@
+/* The summary of a run: its headline, why it took so long, how it ended, and what is at risk. */
+#include "reports/document/summary.h"
+
+#include <string.h>
+
+#define FILLED(report, text, ...)                                                                  \
+    CS_FILLED((report)->story->arena, (report)->story->language, (text), __VA_ARGS__)
+
+enum { MOST_CAUSES = 3 };
+
+static const char *fixed(const struct cs_report *report, enum cs_fixed_text text)
+{
+    return report->story->language->texts[text];
+}
+
+static const char *number(const struct cs_report *report, size_t value)
+{
+    return cs_arena_printf(report->story->arena, "%zu", value);
+}
+
+/* Adds a sentence; it gets a full stop if it has none. */
+static void say(struct cs_text *out, const char *sentence)
+{
+    if (sentence != NULL && sentence[0] != '\0') {
+        cs_text_printf(out, "%s%s%s", out->length == 0 ? "" : " ", sentence,
+                       sentence[strlen(sentence) - 1] == '.' ? "" : ".");
+    }
+}
+
+/* ---- The clock ---- */
+
+const char *cs_doc_minutes(struct cs_arena *arena, cs_time span)
+{
+    long long seconds = (span + CS_SECOND / 2) / CS_SECOND;
+    return seconds < 3600 ? cs_arena_printf(arena, "%lld:%02lld", seconds / 60, seconds % 60)
+                          : cs_arena_printf(arena, "%lld:%02lld:%02lld", seconds / 3600,
+                                            seconds / 60 % 60, seconds % 60);
+}
+
+const char *cs_summary_clock(struct cs_arena *arena, cs_time zero, cs_time at)
+{
+    return at < zero ? cs_arena_printf(arena, "-%s", cs_doc_minutes(arena, zero - at))
+                     : cs_doc_minutes(arena, at - zero);
+}
+
+/* The fault or action at the zero of the clock; NULL: nothing was done. */
+static const struct cs_record *first_cause(const struct cs_report *report)
+{
+    const struct cs_outage *first = NULL;
+    for (size_t i = 0; i < report->outages->count; i++) {
+        const struct cs_served *served = &report->outages->served[i];
+        if (served->n_outages > 0 && served->outages[0].root != NULL &&
+            (first == NULL || served->outages[0].from < first->from)) {
+            first = &served->outages[0];
+        }
+    }
+    if (first != NULL) {
+        return first->root;
+    }
+    const struct cs_deeds *deeds = cs_deeds_find(report->story);
+    return deeds->count == 0 ? NULL : cs_story_root(report->story, deeds->list[0].times[0]);
+}
+
+cs_time cs_doc_fault_time(const struct cs_report *report)
+{
+    const struct cs_record *cause = first_cause(report);
+    return cause == NULL ? 0 : cause->t_us;
+}
+
+enum cs_fixed_text cs_phase_source(const struct cs_phase *phase)
+{
+    static const struct {
+        const char *mark;
+        enum cs_fixed_text text;
+    } marks[] = {{"(assumed", CS_T_FIRST_ASSUMED},
+                 {"(measured", CS_T_FIRST_MEASURED},
+                 {"(given", CS_T_FIRST_CONFIGURED},
+                 {"(default", CS_T_FIRST_DOCUMENTED},
+                 {"(derived", CS_T_FIRST_DOCUMENTED}};
+    if (phase->is_chosen) {
+        return CS_T_FIRST_CHOSEN;
+    }
+    for (size_t i = 0; i < CS_LEN(marks); i++) {
+        if (strstr(phase->basis, marks[i].mark) != NULL) {
+            return marks[i].text;
+        }
+    }
+    return CS_FIXED_TEXTS;
+}
+
+/* ---- How it ended ---- */
+
+/* Whether what was waited for has changed its state since, by itself or by somebody. */
+static bool is_over(const struct cs_story *story, size_t wait)
+{
+    const struct cs_record *records = story->trace->records;
+    for (size_t i = wait + 1; i < story->trace->count; i++) {
+        if (records[i].kind == CS_KIND_STATE &&
+            strcmp(records[i].subject, records[wait].subject) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What is out in the end; and whether the cluster would try again what it has given up. */
+static const char *still_out_text(const struct cs_report *report, const char *names)
+{
+    const struct cs_story *story = report->story;
+    const char *text = FILLED(report, CS_T_SUMMARY_STILL, {"names", names});
+    for (size_t i = 0; i < story->trace->count; i++) {
+        const struct cs_record *wait = &story->trace->records[i];
+        if (cs_story_is_retry(wait) && wait->value > story->horizon && !is_over(story, i)) {
+            return FILLED(report, CS_T_SUMMARY_RETRY, {"still", text});
+        }
+    }
+    return text;
+}
+
+/* The repair that an outage waited for although it was the cluster's retry that ended it. */
+static const struct cs_record *repair_before_retry(const struct cs_story *story,
+                                                   const struct cs_outage *outage)
+{
+    const struct cs_record *repair = NULL;
+    for (const struct cs_record *at = &story->trace->records[cs_story_place(story, outage->from)];
+         at < outage->ended; at++) {
+        const struct cs_record *cause = cs_story_cause(story, at);
+        repair = at->kind == CS_KIND_REPAIR ? at : repair;
+        if (repair != NULL && cause != NULL && cs_story_is_retry(cause)) {
+            return repair;
+        }
+    }
+    return NULL;
+}
+
+/* The repair or action that ended an outage; NULL: it ended by itself, or not at all. */
+static const struct cs_record *help_of(const struct cs_story *story, const struct cs_outage *outage)
+{
+    if (outage->ended == NULL) {
+        return NULL;
+    }
+    const struct cs_record *root = cs_story_root(story, outage->ended);
+    if (root == outage->root || root->kind != CS_KIND_ACTION || root->t_us < outage->from) {
+        return repair_before_retry(story, outage);
+    }
+    const struct cs_record *next = root + 1; /* at least the end of the run follows */
+    return next->kind == CS_KIND_REPAIR && next->cause == root->seq ? next : root;
+}
+
+static const char *helped_text(const struct cs_report *report, const struct cs_final *final,
+                               const struct cs_outage *outage, cs_time end)
+{
+    if (final->state == CS_FINAL_AFTER_REPAIR) {
+        bool thaws = strcmp(final->help->what, "Thaw") == 0;
+        return FILLED(report, thaws ? CS_T_FINAL_THAWED : CS_T_FINAL_REPAIRED,
+                      {"span", cs_doc_span(report, end - final->help->t_us)});
+    }
+    struct cs_text deed = {0};
+    cs_story_deed(report->story, final->help, &deed);
+    bool planned = outage->root != NULL && outage->root->kind == CS_KIND_ACTION;
+    cs_time since = outage->root == NULL ? outage->from : outage->root->t_us;
+    const char *text = cs_text_keep(report->story->arena, &deed);
+    return FILLED(report, CS_T_SUMMARY_HELPED,
+                  {"deed", planned
+                               ? text
+                               : FILLED(report, CS_T_SUMMARY_AFTER, {"deed", text},
+                                        {"span", cs_doc_span(report, final->help->t_us - since)})});
+}
+
+struct cs_final cs_summary_ending(const struct cs_report *report,
+                                  const struct cs_summary_services *services)
+{
+    const char *names = cs_summary_still_out(report, services);
+    if (names[0] != '\0') {
+        return (struct cs_final){CS_FINAL_STILL_OUT, NULL, still_out_text(report, names)};
+    }
+    struct cs_final final = {CS_FINAL_UNINTERRUPTED, NULL, NULL};
+    const struct cs_outage *helped = NULL; /* by the last help; a person's counts more */
+    cs_time end = 0;
+    bool planned = true;
+    for (size_t i = 0; i < services->interrupted; i++) {
+        const struct cs_served *served = services->list[i].served;
+        for (size_t j = 0; j < served->n_outages; j++) {
+            const struct cs_outage *outage = &served->outages[j];
+            const struct cs_record *help = help_of(report->story, outage);
+            enum cs_final_state state = help == NULL                   ? CS_FINAL_RECOVERED
+                                        : help->kind == CS_KIND_REPAIR ? CS_FINAL_AFTER_REPAIR
+                                                                       : CS_FINAL_AFTER_ACTION;
+            if (state > final.state ||
+                (state == final.state && help != NULL && help > final.help)) {
+                final = (struct cs_final){state, help, NULL};
+                helped = outage;
+            }
+            end = outage->to > end ? outage->to : end;
+            planned = planned && outage->root != NULL && outage->root->kind == CS_KIND_ACTION;
+        }
+    }
+    if (helped != NULL) {
+        final.text = final.help != NULL
+                         ? helped_text(report, &final, helped, end)
+                         : fixed(report, planned ? CS_T_FINAL_PLANNED : CS_T_SUMMARY_BACK);
+    }
+    return final;
+}
+
+/* ---- The headline ---- */
+
+/* What became of a service, and of those like it. */
+static const char *fate_of(const struct cs_summary *summary, size_t place)
+{
+    static const enum cs_fixed_text texts[2][3] = {
+        {CS_T_HEAD_OUT, CS_T_HEAD_OUT_OFTEN, CS_T_HEAD_ONGOING},
+        {CS_T_HEAD_LOG_IN, CS_T_HEAD_LOG_IN_OFTEN, CS_T_HEAD_ONGOING}};
+    const struct cs_report *report = summary->report;
+    const struct cs_summary_service *service = &summary->services.list[place];
+    const struct cs_served *served = service->served;
+    const struct cs_outage *last = &served->outages[served->n_outages - 1];
+    size_t count = 0;
+    bool differs = false;
+    for (size_t i = 0; i < summary->services.interrupted; i++) {
+        const struct cs_summary_service *other = &summary->services.list[i];
+        if (other == service || (other->rank == service->rank && other->rank != CS_SERVICE_OTHER &&
+                                 (!last->lasts || cs_doc_is_still_out(other->served)))) {
+            count++;
+            differs = differs || other->served->total != served->total;
+        }
+    }
+    const char *span = cs_doc_span(report, last->lasts ? last->to - last->from : served->total);
+    size_t form = last->lasts ? 2 : served->n_outages > 1;
+    return FILLED(report, texts[service->rank == CS_SERVICE_LOG_IN][form],
+                  {"name", cs_summary_name(report, &summary->services, served, count)},
+                  {"span", differs ? FILLED(report, CS_T_HEAD_UP_TO, {"span", span}) : span},
+                  {"count", number(report, served->n_outages)});
+}
+
+/* The place of the first service of a class; the number of services when there is none. */
+static size_t place_of(const struct cs_summary_services *services, enum cs_service_class rank)
+{
+    size_t place = 0;
+    while (place < services->count && services->list[place].rank != rank) {
+        place++;
+    }
+    return place;
+}
+
+/* The most important service, log-in, and whether recording continued. */
+static const char *headline_of(const struct cs_summary *summary)
+{
+    const struct cs_report *report = summary->report;
+    const struct cs_summary_services *services = &summary->services;
+    bool people = services->kind == CS_SERVED_CLIENT;
+    if (services->lead == NULL) {
+        return summary->risks.count > 0
+                   ? fixed(report, people ? CS_T_HEAD_AT_RISK : CS_T_HEAD_ROLES_AT_RISK)
+                   : fixed(report, people ? CS_T_FIRST_NOBODY : CS_T_FIRST_NO_ROLE);
+    }
+    struct cs_text text = {0};
+    size_t log_in = place_of(services, CS_SERVICE_LOG_IN);
+    size_t recording = place_of(services, CS_SERVICE_RECORDING);
+    say(&text, fate_of(summary, 0));
+    if (log_in > 0 && log_in < services->interrupted &&
+        (cs_doc_is_still_out(services->list[log_in].served) ||
+         services->list[0].rank < CS_SERVICE_LOG_IN)) {
+        say(&text, fate_of(summary, log_in));
+    }
+    if (recording > 0 && recording < services->count) {
+        say(&text, recording < services->interrupted ? fate_of(summary, recording)
+                                                     : fixed(report, CS_T_HEAD_RECORDS));
+    }
+    return cs_text_keep(report->story->arena, &text);
+}
+
+/* ---- The explanation ---- */
+
+/* Whether a step of the story interrupted a service. */
+static bool has_interrupted(const struct cs_summary *summary, const struct cs_deeds *deeds,
+                            size_t deed)
+{
+    for (size_t i = 0; i < summary->services.interrupted; i++) {
+        const struct cs_served *served = summary->services.list[i].served;
+        for (size_t j = 0; j < served->n_outages; j++) {
+            const struct cs_record *root = served->outages[j].root;
+            if (root != NULL && cs_deed_number(summary->report->story, deeds, root) == deed + 1) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* What interrupted the services; if nothing did, what was done. */
+static void say_causes(const struct cs_summary *summary, struct cs_text *out)
+{
+    const struct cs_report *report = summary->report;
+    const struct cs_deeds *deeds = cs_deeds_find(report->story);
+    const struct cs_outage *outage = summary->outage;
+    size_t own = outage == NULL || outage->root == NULL
+                     ? 0
+                     : cs_deed_number(report->story, deeds, outage->root);
+    size_t count = 0;
+    size_t left_out = 0;
+    for (size_t i = 0; i < deeds->count; i++) {
+        if (outage != NULL && !has_interrupted(summary, deeds, i)) {
+            continue;
+        }
+        if (++count > MOST_CAUSES && own != i + 1) {
+            left_out++;
+            continue;
+        }
+        struct cs_text cause = {0};
+        cs_story_deed_alone(report->story, deeds->list[i].times[0], &cause);
+        size_t times = deeds->list[i].count;
+        say(out, FILLED(report, times > 1 ? CS_T_LEAD_CAUSE_OFTEN : CS_T_LEAD_CAUSE,
+                        {"what", cs_text_keep(report->story->arena, &cause)},
+                        {"count", number(report, times)}));
+    }
+    if (outage != NULL && outage->root == NULL) {
+        say(out,
+            FILLED(report, CS_T_FIRST_CAUSE_START, {"name", summary->services.lead->told->name}));
+    } else if (outage != NULL && own == 0) { /* one of very many */
+        struct cs_text cause = {0};
+        cs_story_deed_alone(report->story, outage->root, &cause);
+        say(out, cs_text_keep(report->story->arena, &cause));
+    }
+    if (left_out > 0 && outage != NULL) {
+        say(out, FILLED(report, CS_T_HEAD_MORE_CAUSES, {"count", number(report, left_out)}));
+    }
+}
+
+static const char *explanation_of(const struct cs_summary *summary)
+{
+    const struct cs_report *report = summary->report;
+    struct cs_text text = {0};
+    for (size_t i = 0; i < report->notices->count; i++) { /* nobody can repeat such a run */
+        if (report->notices->list[i].kind == CS_NOTICE_NO_COMMAND) {
+            say(&text, report->notices->list[i].brief);
+        }
+    }
+    say_causes(summary, &text);
+    for (size_t i = 0; i < summary->delays.count; i++) {
+        say(&text, summary->delays.list[i].text);
+    }
+    say(&text, summary->ending.text);
+    return cs_text_keep(report->story->arena, &text);
+}
+
+/* ---- Delays, risks and notices ---- */
+
+static bool is_limit(const struct cs_story *story, uint64_t seq)
+{
+    for (size_t i = 0; i < story->trace->count; i++) {
+        if (story->trace->records[i].seq == seq) {
+            return story->trace->records[i].kind == CS_KIND_COUNT;
+        }
+    }
+    return false;
+}
+
+static void find_statements(struct cs_summary *summary)
+{
+    const struct cs_report *report = summary->report;
+    const struct cs_notices *notices = report->notices;
+    struct cs_arena *arena = report->story->arena;
+    summary->notices.list = CS_NEW_ARRAY(arena, struct cs_statement, notices->count + 1);
+    summary->risks.list = CS_NEW_ARRAY(arena, struct cs_statement, notices->count + 1);
+    for (size_t i = 0; i < notices->count; i++) {
+        const struct cs_notice *notice = &notices->list[i];
+        /* The explanation has what-ifs, and the story has limits. */
+        if (notice->brief == NULL || notice->kind == CS_NOTICE_NO_COMMAND ||
+            is_limit(report->story, notice->seq)) {
+            continue;
+        }
+        summary->notices.list[summary->notices.count++] = (struct cs_statement){
+            "notice", notice->brief, notice->seq};
+    }
+}
+
+/* ---- The moment of the diagram ---- */
+
+static void set_moment(struct cs_summary *summary, cs_time at, enum cs_fixed_text name)
+{
+    const struct cs_report *report = summary->report;
+    const struct cs_served *lead = summary->services.lead;
+    summary->moment = at;
+    summary->moment_name = FILLED(
+        report, name, {"time", cs_summary_clock(report->story->arena, summary->zero, at)},
+        {"name", lead == NULL ? "" : lead->told->name});
+}
+
+/* The state that explains the outage: what it waited in, else the one in which it ended. Without
+ * an outage, the state while the fault lasts. */
+static void find_moment(struct cs_summary *summary)
+{
+    const struct cs_story *story = summary->report->story;
+    const struct cs_outage *outage = summary->outage;
+    set_moment(summary, story->horizon, CS_T_MOMENT_END);
+    if (outage != NULL && outage->lasts) {
+        return;
+    }
+    const struct cs_record *help = outage == NULL ? NULL : help_of(story, outage);
+    for (size_t i = cs_story_place(story, outage == NULL ? summary->zero : outage->from);
+         i < story->trace->count; i++) {
+        const struct cs_record *record = &story->trace->records[i];
+        if (outage != NULL && record->t_us > outage->to) {
+            break;
+        }
+        if (outage != NULL && record->kind == CS_KIND_COUNT &&
+            cs_same_text(record->to, "refused") && strcmp(record->what, "FailoverThreshold") == 0) {
+            set_moment(summary, record->t_us, CS_T_MOMENT_LIMIT);
+            return;
+        }
+        bool is_repair = record->kind == CS_KIND_REPAIR && (outage == NULL || help != NULL);
+        if ((is_repair || record == help) && record->t_us > summary->zero) {
+            set_moment(summary, record->t_us - 1,
+                       is_repair ? CS_T_MOMENT_BEFORE_REPAIR : CS_T_MOMENT_BEFORE_ACTION);
+            return;
+        }
+    }
+    if (outage != NULL) {
+        set_moment(summary, outage->to, CS_T_MOMENT_BACK);
+    }
+}
+
+/* ---- The whole ---- */
+
+static enum cs_ink tone_of(const struct cs_summary *summary)
+{
+    const struct cs_report *report = summary->report;
+    if (summary->services.targets->missed > 0 || report->judgement->exit_status == 1 ||
+        summary->ending.state == CS_FINAL_STILL_OUT) {
+        return CS_INK_BAD;
+    }
+    bool is_clear = summary->services.lead == NULL && summary->risks.count == 0 &&
+                    summary->notices.count == 0 && cs_doc_answer_of(report).ink == CS_INK_GOOD;
+    return is_clear ? CS_INK_GOOD : CS_INK_PLAIN;
+}
+
+const struct cs_summary *cs_summary_make(const struct cs_report *report)
+{
+    struct cs_summary *summary = CS_NEW(report->story->arena, struct cs_summary);
+    const struct cs_record *first = first_cause(report);
+    summary->report = report;
+    summary->services = cs_summary_services(report);
+    const struct cs_served *lead = summary->services.lead;
+    if (lead != NULL) {
+        summary->outage = cs_doc_is_still_out(lead) ? &lead->outages[lead->n_outages - 1]
+                                                    : cs_doc_longest(lead);
+    }
+    summary->trigger = summary->outage == NULL ? first : summary->outage->root;
+    summary->zero = first == NULL ? 0 : first->t_us;
+    summary->clock = fixed(report, first == NULL                  ? CS_T_LEAD_SINCE_START
+                                   : first->kind == CS_KIND_FAULT ? CS_T_LEAD_SINCE
+                                                                  : CS_T_CLOCK_WORK);
+    summary->events = cs_key_events_find(report, &summary->services);
+    summary->ending = cs_summary_ending(report, &summary->services);
+    find_statements(summary);
+    find_moment(summary);
+    summary->headline = headline_of(summary);
+    summary->explanation = explanation_of(summary);
+    summary->verdict = cs_targets_text(report, summary->services.targets);
+    summary->tone = tone_of(summary);
+    return summary;
+}

@@ -1,0 +1,350 @@
+/* Which services were interrupted, in the order of their importance. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "reports/document/summary.h"
+
+#define FILLED(report, text, ...)                                                                  \
+    CS_FILLED((report)->story->arena, (report)->story->language, (text), __VA_ARGS__)
+
+/* Lines of the table: at least so many if there are as many rows, and at most so many. */
+enum { FEW_ROWS = 3, MOST_ROWS = 12 };
+
+const char *cs_doc_span(const struct cs_report *report, cs_time span)
+{
+    struct cs_text text = {0};
+    cs_story_short_span(report->story, span, &text);
+    return cs_text_keep(report->story->arena, &text);
+}
+
+const char *cs_doc_downtime(const struct cs_report *report, const struct cs_served *served)
+{
+    if (served->n_outages == 0) {
+        return report->story->language->texts[CS_T_FIRST_NONE];
+    }
+    const char *span = cs_doc_span(report, served->total);
+    return cs_doc_is_still_out(served) ? FILLED(report, CS_T_FIRST_ONGOING, {"span", span}) : span;
+}
+
+static const char *number(const struct cs_report *report, size_t value)
+{
+    return cs_arena_printf(report->story->arena, "%zu", value);
+}
+
+void cs_name_list_add(struct cs_name_list *names, const char *name)
+{
+    if (names->count++ < CS_MOST_NAMES) {
+        cs_text_printf(&names->text, "%s%s", names->text.length == 0 ? "" : ", ", name);
+    }
+}
+
+const char *cs_name_list_text(const struct cs_report *report, struct cs_name_list *names)
+{
+    const char *text = cs_text_keep(report->story->arena, &names->text);
+    return names->count <= CS_MOST_NAMES
+               ? text
+               : FILLED(report, CS_T_FIRST_AND_OTHERS, {"name", text},
+                        {"count", number(report, names->count - CS_MOST_NAMES)});
+}
+
+/* ---- The order ---- */
+
+/* The length of "client/Recording" in "client/Recording, Recording Server REC1". */
+static size_t family_length(const char *id)
+{
+    return cs_story_is(id, "client") ? strcspn(id, ",") : strlen(id);
+}
+
+static bool is_same_family(const char *one, const char *other)
+{
+    size_t length = family_length(one);
+    return length == family_length(other) && strncmp(one, other, length) == 0;
+}
+
+static enum cs_service_class class_of(const struct cs_served *served)
+{
+    static const char *const ids[] = {[CS_SERVICE_RECORDING] = "client/Recording",
+                                      [CS_SERVICE_VIDEO] = "client/Live and playback",
+                                      [CS_SERVICE_LOG_IN] = "client/Log in",
+                                      [CS_SERVICE_ALARMS] = "client/Events and alarms"};
+    size_t i = 0;
+    while (i < CS_LEN(ids) && !is_same_family(ids[i], served->told->id)) {
+        i++;
+    }
+    return (enum cs_service_class)i;
+}
+
+static bool misses(const struct cs_summary_service *service)
+{
+    return service->target != NULL && service->target->overall == CS_VERDICT_FAIL;
+}
+
+static int by_importance(const void *a, const void *b)
+{
+    const struct cs_summary_service *left = a;
+    const struct cs_summary_service *right = b;
+    const cs_time ahead[] = {(left->served->n_outages > 0) - (right->served->n_outages > 0),
+                             misses(left) - misses(right),
+                             (int)right->rank - (int)left->rank,
+                             cs_doc_is_still_out(left->served) - cs_doc_is_still_out(right->served),
+                             (left->target != NULL) - (right->target != NULL),
+                             left->served->total - right->served->total,
+                             right->served -
+                                 left->served}; /* as in the trace: both are of one array */
+    for (size_t i = 0; i < CS_LEN(ahead); i++) {
+        if (ahead[i] != 0) {
+            return ahead[i] > 0 ? -1 : 1;
+        }
+    }
+    return 0;
+}
+
+static void list_services(const struct cs_report *report, struct cs_summary_services *services)
+{
+    const struct cs_outages *outages = report->outages;
+    services->list = CS_NEW_ARRAY(report->story->arena, struct cs_summary_service,
+                                  outages->count + 1);
+    for (size_t i = 0; i < outages->count; i++) {
+        const struct cs_served *served = &outages->served[i];
+        if (served->kind == services->kind && served->known && !served->told->is_core_group) {
+            services->list[services->count++] = (struct cs_summary_service){
+                served, class_of(served), cs_targets_of(services->targets, served->told->id),
+                cs_spread_find(report->spread, served->told->id)};
+            services->interrupted += served->n_outages > 0;
+        }
+    }
+    qsort(services->list, services->count, sizeof *services->list, by_importance);
+    services->lead = services->interrupted == 0 ? NULL : services->list[0].served;
+}
+
+const char *cs_summary_name(const struct cs_report *report,
+                            const struct cs_summary_services *services,
+                            const struct cs_served *served, size_t count)
+{
+    const char *id = served->told->id;
+    size_t total = 0;
+    for (size_t i = 0; i < services->count; i++) {
+        total += is_same_family(services->list[i].served->told->id, id);
+    }
+    const char *name = cs_story_name(cs_arena_text(report->story->arena, id, family_length(id)));
+    return total <= 1 ? name
+                      : FILLED(report, CS_T_FIRST_SOME_OF, {"name", name},
+                               {"count", number(report, count)}, {"total", number(report, total)});
+}
+
+/* ---- The rows ---- */
+
+static bool is_same_verdict(const struct cs_target *one, const struct cs_target *other)
+{
+    return one == NULL || other == NULL
+               ? one == other
+               : cs_target_is_alike(one, other) && one->limit == other->limit &&
+                     one->verdict == other->verdict && one->met == other->met &&
+                     one->misses == other->misses;
+}
+
+static bool shares_row(const struct cs_summary_row *row, const struct cs_served *served,
+                       const struct cs_target *target)
+{
+    return row->served != NULL && served != NULL &&
+           is_same_family(row->served->told->id, served->told->id) &&
+           (row->served->n_outages > 0) == (served->n_outages > 0) &&
+           cs_doc_is_still_out(row->served) == cs_doc_is_still_out(served) &&
+           is_same_verdict(row->target, target);
+}
+
+static void add_row(const struct cs_report *report, struct cs_summary_services *services,
+                    const struct cs_served *served, const struct cs_target *target)
+{
+    for (size_t i = 0; i < services->n_rows; i++) {
+        struct cs_summary_row *row = &services->rows[i];
+        if (shares_row(row, served, target)) {
+            row->count++;
+            row->differs = row->differs || served->total != row->served->total;
+            return;
+        }
+    }
+    /* The repetitions are known for all outages of a service together. */
+    bool has_range = served != NULL && (target == NULL || (target->kind == CS_TARGET_OUTAGE &&
+                                                           target->after == CS_AFTER_OTHER));
+    services->rows[services->n_rows++] = (struct cs_summary_row){
+        .served = served,
+        .target = target,
+        .spread = has_range ? cs_spread_find(report->spread, served->told->id) : NULL,
+        .count = 1};
+}
+
+/* The targets that are missed, or the others, in the order of their services. */
+static void add_targets(const struct cs_report *report, struct cs_summary_services *services,
+                        const struct cs_summary_service *service, bool missed, bool *done)
+{
+    for (size_t i = 0; i < services->targets->count; i++) {
+        const struct cs_target *target = &services->targets->list[i];
+        bool is_due = !done[i] && (target->overall == CS_VERDICT_FAIL) == missed;
+        if (is_due &&
+            (service == NULL || strcmp(target->subject, service->served->told->id) == 0)) {
+            add_row(report, services, cs_served_find(report->outages, target->subject), target);
+            done[i] = true;
+        }
+    }
+}
+
+static bool is_essential(const struct cs_summary_row *row)
+{
+    return row->target != NULL || class_of(row->served) != CS_SERVICE_OTHER;
+}
+
+static void list_rows(const struct cs_report *report, struct cs_summary_services *services)
+{
+    struct cs_arena *arena = report->story->arena;
+    bool *done = CS_NEW_ARRAY(arena, bool, services->targets->count + 1);
+    services->rows = CS_NEW_ARRAY(arena, struct cs_summary_row,
+                                  services->count + services->targets->count + 1);
+    for (size_t i = 0; i <= services->count; i++) {
+        add_targets(report, services, i < services->count ? &services->list[i] : NULL, true, done);
+    }
+    for (size_t i = 0; i < services->count; i++) {
+        const struct cs_summary_service *service = &services->list[i];
+        add_targets(report, services, service, false, done);
+        if (service->target == NULL && service->served->n_outages > 0 &&
+            service->rank != CS_SERVICE_OTHER) {
+            add_row(report, services, service->served, NULL);
+        }
+    }
+    add_targets(report, services, NULL, false, done);
+    for (size_t i = 0; i < services->interrupted; i++) {
+        if (services->list[i].target == NULL && services->list[i].rank == CS_SERVICE_OTHER) {
+            add_row(report, services, services->list[i].served, NULL);
+        }
+    }
+    for (size_t i = 0; i < services->n_rows; i++) {
+        struct cs_summary_row *row = &services->rows[i];
+        const struct cs_target *target = row->target;
+        /* ", data loss" */
+        const char *what = target == NULL ? ""
+                                          : target->name + strlen(cs_story_name(target->subject));
+        row->name = row->served == NULL
+                        ? (target == NULL ? "" : target->name)
+                        : cs_arena_printf(
+                              arena, "%s%s",
+                              cs_summary_name(report, services, row->served, row->count), what);
+        services->n_main += i < MOST_ROWS && (i < FEW_ROWS || is_essential(row));
+    }
+}
+
+const char *cs_summary_figure(const struct cs_report *report, const struct cs_summary_row *row)
+{
+    const struct cs_target *target = row->target;
+    if (target != NULL && (row->served == NULL || target->kind == CS_TARGET_DATA ||
+                           target->after != CS_AFTER_OTHER)) {
+        return cs_target_found(report, target);
+    }
+    const char *text = cs_doc_downtime(report, row->served);
+    return row->differs ? FILLED(report, CS_T_HEAD_UP_TO, {"span", text}) : text;
+}
+
+/* ---- What has no line in the table ---- */
+
+static const char *others_of(const struct cs_report *report,
+                             const struct cs_summary_services *services)
+{
+    struct cs_name_list names = {0};
+    size_t targets = 0;
+    size_t missed = 0;
+    cs_time most = 0;
+    for (size_t i = services->n_main; i < services->n_rows; i++) {
+        const struct cs_summary_row *row = &services->rows[i];
+        targets += row->target != NULL;
+        missed += row->target != NULL && row->target->overall == CS_VERDICT_FAIL;
+        if (row->served != NULL && row->served->n_outages > 0) {
+            cs_name_list_add(&names, row->name);
+            most = row->served->total > most ? row->served->total : most;
+        }
+    }
+    const char *text = names.count == 0 ? ""
+                                        : FILLED(report, CS_T_FIRST_REST,
+                                                 {"names", cs_name_list_text(report, &names)},
+                                                 {"span", cs_doc_span(report, most)});
+    if (targets == 0) {
+        return text;
+    }
+    return cs_arena_printf(report->story->arena, "%s%s%s", text, text[0] == '\0' ? "" : ". ",
+                           FILLED(report, CS_T_FIRST_MORE_TARGETS,
+                                  {"count", number(report, targets)},
+                                  {"missed", number(report, missed)}));
+}
+
+/* Whether a recording server was interrupted: the video of its cameras is then missing. */
+static bool lacks_cameras(const struct cs_summary_services *services)
+{
+    for (size_t i = 0; i < services->interrupted; i++) {
+        if (services->list[i].rank == CS_SERVICE_RECORDING) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static const char *unaffected_of(const struct cs_report *report,
+                                 const struct cs_summary_services *services)
+{
+    struct cs_name_list names = {0};
+    bool *done = CS_NEW_ARRAY(report->story->arena, bool, services->count + 1);
+    for (size_t i = services->interrupted; i < services->count; i++) {
+        const struct cs_served *served = services->list[i].served;
+        if (done[i] || (services->list[i].rank == CS_SERVICE_VIDEO && lacks_cameras(services))) {
+            continue;
+        }
+        size_t count = 0;
+        for (size_t j = i; j < services->count; j++) {
+            bool same = is_same_family(services->list[j].served->told->id, served->told->id);
+            count += same;
+            done[j] = done[j] || same;
+        }
+        const char *name = cs_summary_name(report, services, served, count);
+        bool for_all = cs_served_unhurt(report->story, report->outages, served) ==
+                       served->told->name;
+        cs_name_list_add(&names,
+                         for_all ? name : FILLED(report, CS_T_FIRST_LOGGED_IN, {"name", name}));
+    }
+    return cs_name_list_text(report, &names);
+}
+
+struct cs_summary_services cs_summary_services(const struct cs_report *report)
+{
+    struct cs_summary_services services = {.kind = cs_doc_has_people(report) ? CS_SERVED_CLIENT
+                                                                             : CS_SERVED_ROLE,
+                                           .targets = cs_targets_find(report)};
+    list_services(report, &services);
+    list_rows(report, &services);
+    services.others = others_of(report, &services);
+    services.unaffected = unaffected_of(report, &services);
+    return services;
+}
+
+const char *cs_summary_still_out(const struct cs_report *report,
+                                 const struct cs_summary_services *services)
+{
+    struct cs_name_list names = {0};
+    bool *done = CS_NEW_ARRAY(report->story->arena, bool, services->count + 1);
+    for (size_t i = 0; i < services->interrupted; i++) {
+        const struct cs_served *served = services->list[i].served;
+        size_t count = 0;
+        for (size_t j = i; j < services->interrupted && cs_doc_is_still_out(served); j++) {
+            const struct cs_served *other = services->list[j].served;
+            bool same = !done[j] && cs_doc_is_still_out(other) &&
+                        is_same_family(other->told->id, served->told->id);
+            count += same;
+            done[j] = done[j] || same;
+        }
+        if (count > 0) {
+            cs_name_list_add(&names, cs_summary_name(report, services, served, count));
+        }
+    }
+    return cs_name_list_text(report, &names);
+}
+
+const struct cs_served *cs_doc_worst(const struct cs_report *report)
+{
+    return cs_summary_services(report).lead;
+}
