@@ -541,8 +541,8 @@ static int test_files(const struct cs_args *args, bool *ran)
         *ran = true;
         run_all(&session);
         find_orphans(&session);
-        put_all(&session);
         cs_failed_keep(args->arena, &session.suite, &session.rules);
+        put_all(&session);
         cs_warnings_end(true); /* of this round of --watch */
         say_real_time(&session, began);
         status = cs_worse(session.status, session.suite.exit_status);
