@@ -2,6 +2,7 @@
 #include "campaign/measure.h"
 
 #include "models/xprotect/clients.h"
+#include "sim/trace/auxiliary.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -95,11 +96,11 @@ void cs_observer_free(struct cs_observer *observer)
     observer->room = 0;
 }
 
-/* That the job scheduler of SQL Server does not run is for the cluster a role that is not Online,
- * or has failed. Who uses the databases does not notice. */
+/* Without an auxiliary resource the cluster reports a role as not Online, or as Failed. Its users
+ * do not notice. */
 static bool is_unnoticed(const struct cs_world *w, int resource)
 {
-    return w->design->resources[resource].type == CS_TYPE_SQL_SERVER_AGENT;
+    return cs_is_auxiliary(cs_types[w->design->resources[resource].type].name);
 }
 
 static bool is_depended_on(const struct cs_world *w, int resource)

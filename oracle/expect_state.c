@@ -8,7 +8,10 @@
 /* Whether a role lacks the resource: of addresses in several subnets it needs one. */
 bool cs_expect_lacks(const struct cs_expects *expects, int resource)
 {
-    return expects->meant[resource] && expects->world->resources[resource].work != CS_OWS_WORKING &&
+    const struct cs_ow_resource *it = &expects->world->resources[resource];
+    /* The databases are usable without their job scheduler (KB835185, KB883732). */
+    return expects->meant[resource] && it->work != CS_OWS_WORKING &&
+           !cs_same_text(it->type, "SQL Server Agent") &&
            !cs_told_is_replaced(expects->world, resource);
 }
 

@@ -23,7 +23,7 @@ static void add(struct finder *finder, struct cs_text *text, uint64_t seq, enum 
         found->list = list;
     }
     const char *copy = cs_arena_text(finder->story->arena, text->bytes, text->length);
-    found->list[found->count++] = (struct cs_notice){kind, copy, NULL, seq};
+    found->list[found->count++] = (struct cs_notice){.kind = kind, .text = copy, .seq = seq};
     text->length = 0;
 }
 

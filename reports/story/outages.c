@@ -1,7 +1,9 @@
 #include <string.h>
 
 #include "reports/language/language.h"
+#include "reports/story/partial.h"
 #include "reports/story/story.h"
+#include "sim/trace/auxiliary.h"
 
 /* Whether something works, and whether it is meant to. */
 struct piece {
@@ -42,6 +44,7 @@ static size_t add_served(struct tally *tally, const struct cs_told *told, enum c
     struct cs_served *served = &tally->result->served[tally->result->count];
     served->told = told;
     served->kind = kind;
+    served->is_auxiliary = told->is_resource && cs_is_auxiliary(told->type);
     served->known = kind == CS_SERVED_ROLE || kind == CS_SERVED_SERVICE;
     return tally->result->count++;
 }
@@ -95,7 +98,7 @@ static void list_roles(struct tally *tally)
             if (told->is_resource && is_in(told, group)) {
                 bool shown = cs_story_is_service(told) || failed[j];
                 size_t place = shown ? add_served(tally, told, CS_SERVED_SERVICE) : SIZE_MAX;
-                add_piece(tally, told, role, place);
+                add_piece(tally, told, cs_is_auxiliary(told->type) ? SIZE_MAX : role, place);
             }
         }
     }
@@ -416,6 +419,7 @@ struct cs_outages *cs_outages_find(const struct cs_story *story)
             close_outage(&tally, place, story->horizon);
         }
     }
+    cs_partial_losses_find(story, tally.result);
     return tally.result;
 }
 

@@ -196,6 +196,16 @@ enum cs_served_kind {
     CS_SERVED_COMPONENT
 };
 
+/* The time in which a service worked for only a part of what it delivers: live video without the
+ * cameras of some recording servers. It is no outage, but the service was affected. */
+struct cs_partial_loss {
+    size_t servers;  /* all recording servers */
+    size_t affected; /* those whose cameras were missing at some time */
+    size_t ongoing;  /* those whose cameras are still missing at the end of the run */
+    cs_time from, total;
+    const struct cs_record *began; /* NULL: from the start */
+};
+
 /* Something that can be out, and when it did not work. */
 struct cs_served {
     const struct cs_told *told;
@@ -204,6 +214,10 @@ struct cs_served {
     struct cs_outage *outages;
     size_t n_outages;
     cs_time total, longest;
+    /* A resource that users do not need (sim/trace/auxiliary.h). Its `outages` are none of its
+     * role, and a summary does not list it as a service: cs_caveats_find has its notice. */
+    bool is_auxiliary;
+    const struct cs_partial_loss *partial; /* NULL: none. With one, it is never "not affected" */
 };
 
 struct cs_outages {
@@ -213,9 +227,9 @@ struct cs_outages {
     size_t count;
 };
 
-/* A role serves while all its resources that are meant to be online work; a service or client while
- * it works. What the trace says by `work`; where it has none, what the cluster believes by `state`.
- * Databases and components go by their states. */
+/* A role serves while all its resources that are meant to be online work, except auxiliary ones; a
+ * service or client while it works. What the trace says by `work`; where it has none, what the
+ * cluster believes by `state`. Databases and components go by their states. */
 struct cs_outages *cs_outages_find(const struct cs_story *story);
 
 /* What led to an outage that has a root, and what kept another node from taking over: "Cluster1
@@ -244,6 +258,49 @@ const struct cs_served *cs_served_find(const struct cs_outages *outages, const c
 
 /* The same as cs_outage_works_on of all its outages; false when it had none. */
 bool cs_served_works_on(const struct cs_outages *outages, const struct cs_served *served);
+
+/* ---- What prevented or delayed recovery ---- */
+
+/* In the order in which they are listed: what explains most comes first. */
+enum cs_obstacle_kind {
+    CS_OBSTACLE_QUORUM_LOST,
+    CS_OBSTACLE_PASSWORD_EXPIRED,
+    CS_OBSTACLE_SHARED_STORAGE, /* all nodes use the disk or storage that failed */
+    CS_OBSTACLE_SHARED_NETWORK,
+    CS_OBSTACLE_DATABASE_DAMAGED,
+    CS_OBSTACLE_OTHER_FAULT, /* a second failure, of something that the service needs */
+    CS_OBSTACLE_UNSEEN_HANG,
+    CS_OBSTACLE_UNMONITORED, /* the cluster does not look after what failed */
+    CS_OBSTACLE_NODE_PAUSED,
+    CS_OBSTACLE_NO_OTHER_NODE,
+    CS_OBSTACLE_FAILOVER_LIMIT,
+    CS_OBSTACLE_RESTART_ACTION, /* the resource is set not to cause a failover */
+    CS_OBSTACLE_START_FAILED,   /* for a reason that none of the others gives */
+    CS_OBSTACLE_NO_STANDBY,     /* no failover recording server took over */
+    CS_OBSTACLE_CACHED_ADDRESS,
+    CS_OBSTACLE_RETRY_WAIT, /* the outage ended with the cluster's periodic retry */
+    CS_OBSTACLE_KINDS
+};
+
+struct cs_obstacle {
+    enum cs_obstacle_kind kind;
+    const char *name;               /* for programs: "failover-limit" */
+    const char *subject;            /* id of the role, node, account, disk … */
+    const char *text;               /* whole sentences, with their full stops */
+    const struct cs_record *record; /* the evidence; it may be earlier than the outage */
+};
+
+struct cs_obstacles {
+    struct cs_obstacle list[CS_OBSTACLE_KINDS]; /* the first of each kind */
+    size_t count;
+};
+
+/* What kept the service from returning, or from returning as fast as after an ordinary restart or
+ * failover; none for such an outage. Reads the whole trace: call it for the outages that are shown.
+ * The arena is the story's. */
+const struct cs_obstacles *cs_obstacles_find(const struct cs_story *story,
+                                             const struct cs_served *served,
+                                             const struct cs_outage *outage);
 
 /* ---- Phases ---- */
 
@@ -295,7 +352,14 @@ enum cs_notice_kind {
      * run did not do what it was for. */
     CS_NOTICE_UNDONE,
     /* Something was done that Windows has no command for: nobody can repeat the run as it is. */
-    CS_NOTICE_NO_COMMAND
+    CS_NOTICE_NO_COMMAND,
+    /* Of cs_caveats_find: an auxiliary resource failed; a service was partly lost; a service
+     * continued only because of an assumption. */
+    CS_NOTICE_AUXILIARY,
+    CS_NOTICE_PARTIAL,
+    CS_NOTICE_ASSUMED,
+    /* Of cs_risks_find. */
+    CS_NOTICE_RISK
 };
 
 /* Something that a reader must know of, and that no table of outages tells him. */
@@ -304,6 +368,7 @@ struct cs_notice {
     const char *text;
     const char *brief; /* the same in one sentence, for a first screen; NULL: not worth its room */
     uint64_t seq;      /* the record that tells of it; 0: none alone does */
+    const char *subject; /* of a caveat or risk: the id of (the first of) what it is about */
 };
 
 struct cs_notices {
@@ -315,8 +380,17 @@ struct cs_notices {
 const char *cs_notices_text(const struct cs_story *story, const struct cs_notices *notices,
                             enum cs_notice_kind kind);
 
-/* All of them, kind by kind in this order. */
+/* Those of the first three kinds, kind by kind in this order. */
 struct cs_notices *cs_notices_find(const struct cs_story *story, const struct cs_outages *outages);
+
+/* What "not affected" and the table of outages must not be read without. Each has a `brief`, and
+ * their number does not grow with the design. */
+struct cs_notices *cs_caveats_find(const struct cs_story *story, const struct cs_outages *outages);
+
+/* What is still at risk when the run ends: failures that disable the next restart or failover, lost
+ * redundancy, tokens that are about to expire. The gravest comes first. Each has a `brief`, and
+ * what is alike is one notice. */
+struct cs_notices *cs_risks_find(const struct cs_story *story, const struct cs_outages *outages);
 
 /* ---- Assumptions ---- */
 

@@ -1,0 +1,167 @@
+#include "reports/story/lookup.h"
+
+#include <string.h>
+
+#include "reports/language/language.h"
+
+const struct cs_record *cs_last_record(const struct cs_story *story, enum cs_kind kind,
+                                       const char *subject, cs_time at)
+{
+    size_t end = at >= story->horizon ? story->trace->count : cs_story_place(story, at + 1);
+    for (size_t i = end; i > 0; i--) {
+        const struct cs_record *record = &story->trace->records[i - 1];
+        if (record->kind == kind && cs_same_text(record->subject, subject)) {
+            return record;
+        }
+    }
+    return NULL;
+}
+
+bool cs_is_in_state(const struct cs_story *story, const char *subject, const char *state,
+                    cs_time at)
+{
+    const struct cs_record *record = cs_last_record(story, CS_KIND_STATE, subject, at);
+    return record != NULL && strcmp(record->to, state) == 0;
+}
+
+static bool matches(const char *wanted, const char *text)
+{
+    return wanted == NULL || cs_same_text(wanted, text);
+}
+
+const struct cs_record *cs_next_link(const struct cs_story *story, const struct cs_record *after,
+                                     const char *subject, const char *what, const char *object)
+{
+    const struct cs_record *record = after == NULL ? story->begin : after + 1;
+    for (; record < story->end && record->t_us == 0; record++) {
+        if (record->kind == CS_KIND_LINK && matches(what, record->what) &&
+            matches(subject, record->subject) && matches(object, record->object)) {
+            return record;
+        }
+    }
+    return NULL;
+}
+
+bool cs_is_component(const struct cs_story *story, const char *id, const char *type)
+{
+    const struct cs_told *told = cs_story_is(id, "component") ? cs_story_entity(story, id) : NULL;
+    if (told == NULL) {
+        return false;
+    }
+    bool is_copy = strcmp(told->type, "copy") == 0 && told->container != NULL;
+    const struct cs_record *set = cs_story_set(story, is_copy ? told->container : id,
+                                               "ComponentType", 0);
+    return set != NULL && cs_same_text(set->to, type);
+}
+
+bool cs_is_client(const struct cs_served *served, const char *name)
+{
+    size_t length = strlen(name);
+    const char *own = served->told->name;
+    return served->kind == CS_SERVED_CLIENT && strncmp(own, name, length) == 0 &&
+           (own[length] == '\0' || own[length] == ',');
+}
+
+static const struct {
+    const char *fault, *repair;
+    bool per_node; /* the repair is for the fault's node only */
+} repairs[] = {
+    {"PullCable", "PlugCable", false},
+    {"BlockInterface", "UnblockInterface", false},
+    {"FailNetwork", "RepairNetwork", false},
+    {"SplitNetwork", "MendNetwork", false},
+    {"LoseOneWay", "MendOneWay", true},
+    {"LosePackets", "LosePackets", false},
+    {"FailStorage", "RepairStorage", false},
+    {"FailController", "RepairController", false},
+    {"FailDisk", "RepairDisk", false},
+    {"CorruptVolume", "RepairVolume", false},
+    {"FailPath", "RepairPath", true},
+    {"BreakService", "RepairService", false},
+    {"StallService", "RepairService", false},
+    {"StallStop", "RepairService", false},
+    {"DeleteComputerObject", "RestoreComputerObject", false},
+    {"RefuseDnsUpdate", "AcceptDnsUpdate", false},
+    {"DuplicateAddress", "RemoveDuplicate", false},
+};
+
+/* After 2008 R2, Windows repairs a deleted computer object when the name comes online. */
+static bool is_repaired_by_windows(const struct cs_story *story, const struct cs_record *fault)
+{
+    const struct cs_record *version = cs_story_set(story, story->cluster, "WindowsServer", 0);
+    return strcmp(fault->what, "DeleteComputerObject") == 0 &&
+           (version == NULL || !cs_same_text(version->to, "2008 R2"));
+}
+
+bool cs_fault_stands(const struct cs_story *story, const struct cs_record *fault, cs_time at)
+{
+    if (fault->kind != CS_KIND_FAULT || is_repaired_by_windows(story, fault)) {
+        return false;
+    }
+    size_t type = 0;
+    while (type < CS_LEN(repairs) && strcmp(repairs[type].fault, fault->what) != 0) {
+        type++;
+    }
+    if (type == CS_LEN(repairs) || fault->t_us > at) {
+        return false;
+    }
+    for (const struct cs_record *next = fault; next < story->end && next->t_us <= at; next++) {
+        if (next->kind == CS_KIND_REPAIR && strcmp(next->what, repairs[type].repair) == 0 &&
+            strcmp(next->subject, fault->subject) == 0 &&
+            (!repairs[type].per_node || cs_same_text(next->object, fault->object))) {
+            return false;
+        }
+    }
+    return true;
+}
+
+void cs_few_names_add(struct cs_few_names *list, const char *name)
+{
+    for (size_t i = 0; i < list->count && i < CS_NAMES_SHOWN; i++) {
+        if (strcmp(list->shown[i], name) == 0) {
+            return;
+        }
+    }
+    if (list->count < CS_NAMES_SHOWN) {
+        list->shown[list->count] = name;
+    }
+    list->count++;
+}
+
+const char *cs_few_names_text(const struct cs_story *story, const struct cs_few_names *list,
+                              const char *separator)
+{
+    const char *names = "";
+    for (size_t i = 0; i < list->count && i < CS_NAMES_SHOWN; i++) {
+        names = cs_arena_printf(story->arena, "%s%s%s", names, i == 0 ? "" : separator,
+                                list->shown[i]);
+    }
+    if (list->count <= CS_NAMES_SHOWN) {
+        return names;
+    }
+    return CS_FILLED(story->arena, story->language, CS_T_NAMES_AND_MORE, {"names", names},
+                     {"count", cs_count_text(story, list->count - CS_NAMES_SHOWN)});
+}
+
+const char *cs_count_text(const struct cs_story *story, size_t count)
+{
+    return cs_arena_printf(story->arena, "%zu", count);
+}
+
+const char *cs_span_text(const struct cs_story *story, cs_time span)
+{
+    struct cs_text text = {0};
+    cs_story_short_span(story, span, &text);
+    return cs_text_keep(story->arena, &text);
+}
+
+void cs_notice_add(const struct cs_story *story, struct cs_notices *notices,
+                   enum cs_notice_kind kind, const char *text, const struct cs_record *record)
+{
+    notices->list[notices->count++] = (struct cs_notice){
+        .kind = kind,
+        .text = text,
+        .brief = cs_arena_printf(story->arena, "%s.", text),
+        .seq = record == NULL ? 0 : record->seq,
+        .subject = record == NULL ? NULL : record->subject};
+}

@@ -1,0 +1,462 @@
+/* What prevented or delayed the recovery from an outage: see cs_obstacles_find. Each obstacle rests
+ * on a record about something that the service needs. */
+#include <string.h>
+
+#include "reports/language/language.h"
+#include "reports/story/lookup.h"
+#include "reports/story/needs.h"
+
+static const char *const names[CS_OBSTACLE_KINDS] = {
+    [CS_OBSTACLE_QUORUM_LOST] = "quorum-lost",
+    [CS_OBSTACLE_PASSWORD_EXPIRED] = "password-expired",
+    [CS_OBSTACLE_SHARED_STORAGE] = "shared-storage",
+    [CS_OBSTACLE_SHARED_NETWORK] = "shared-network",
+    [CS_OBSTACLE_DATABASE_DAMAGED] = "database-damaged",
+    [CS_OBSTACLE_OTHER_FAULT] = "other-fault",
+    [CS_OBSTACLE_UNSEEN_HANG] = "unseen-hang",
+    [CS_OBSTACLE_UNMONITORED] = "unmonitored",
+    [CS_OBSTACLE_NODE_PAUSED] = "node-paused",
+    [CS_OBSTACLE_NO_OTHER_NODE] = "no-other-node",
+    [CS_OBSTACLE_FAILOVER_LIMIT] = "failover-limit",
+    [CS_OBSTACLE_RESTART_ACTION] = "restart-action",
+    [CS_OBSTACLE_START_FAILED] = "start-failed",
+    [CS_OBSTACLE_NO_STANDBY] = "no-standby",
+    [CS_OBSTACLE_CACHED_ADDRESS] = "cached-address",
+    [CS_OBSTACLE_RETRY_WAIT] = "retry-wait",
+};
+
+/* The default interval of the thorough health check: what ends sooner had no chance to be seen. */
+#define USUAL_POLL CS_MINUTE
+
+struct finder {
+    const struct cs_story *story;
+    const struct cs_outage *outage;
+    struct cs_needs needs;
+    struct cs_obstacle by_kind[CS_OBSTACLE_KINDS];
+    bool start_explained; /* a fault is known that kept a resource from starting */
+};
+
+/* The text's hole {name} is the subject's name. */
+static void note(struct finder *finder, enum cs_obstacle_kind kind, const struct cs_record *record,
+                 enum cs_fixed_text text, const char *other)
+{
+    const struct cs_story *story = finder->story;
+    if (finder->by_kind[kind].record == NULL) {
+        finder->by_kind[kind] = (struct cs_obstacle){
+            .kind = kind,
+            .name = names[kind],
+            .subject = record->subject,
+            .text = CS_FILLED(story->arena, story->language, text,
+                              {"name", cs_story_name(record->subject)}, {"other", other}),
+            .record = record};
+    }
+}
+
+static bool is_needed(const struct finder *finder, const char *id)
+{
+    return cs_is_needed(&finder->needs, id);
+}
+
+static bool is_what(const struct cs_record *record, enum cs_kind kind, const char *what)
+{
+    return record->kind == kind && strcmp(record->what, what) == 0;
+}
+
+static bool is_state(const struct cs_record *record, const char *type, const char *state)
+{
+    return record->kind == CS_KIND_STATE && cs_story_is(record->subject, type) &&
+           strcmp(record->to, state) == 0;
+}
+
+static bool needs_cluster(const struct finder *finder)
+{
+    for (size_t i = 0; i < finder->story->n_told; i++) {
+        if (finder->needs.needed[i] && finder->story->told[i].is_resource) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- Why a start failed ---- */
+
+static bool is_linked(const struct cs_story *story, const char *subject, const char *what,
+                      const char *object)
+{
+    return cs_next_link(story, NULL, subject, what, object) != NULL;
+}
+
+/* Whether the fault keeps `resource` from coming online on `node`. */
+static bool blocks(const struct cs_story *story, const struct cs_record *fault,
+                   const char *resource, const char *node)
+{
+    const struct cs_record *holds = cs_next_link(story, NULL, resource, "holds", NULL);
+    const char *part = fault->subject;
+    if (cs_story_is(part, "resource")) {
+        return strcmp(part, resource) == 0 && strcmp(fault->what, "StallStop") != 0 &&
+               strcmp(fault->what, "RefuseDnsUpdate") != 0 &&
+               (fault->object == NULL || cs_same_text(fault->object, node));
+    }
+    if (cs_story_is(part, "interface")) {
+        const struct cs_record *on = cs_next_link(story, NULL, part, "on", NULL);
+        if (on == NULL || !cs_same_text(cs_story_container(story, part), node)) {
+            return false;
+        }
+        part = on->object;
+    } else if (cs_story_is(part, "network") && strcmp(fault->what, "FailNetwork") != 0) {
+        return false;
+    }
+    if (holds == NULL) {
+        return is_linked(story, resource, "runs-on", part);
+    }
+    if (cs_story_is(part, "disk")) {
+        return strcmp(part, holds->object) == 0 &&
+               (fault->object == NULL || cs_same_text(fault->object, node));
+    }
+    return cs_story_is(part, "target") || cs_story_is(part, "controller") ||
+           is_linked(story, holds->object, "reached-by", part);
+}
+
+/* Whether no other network could do what this one does for the resource. */
+static bool is_only_network(const struct cs_story *story, const char *resource, const char *network)
+{
+    const struct cs_record *holds = cs_next_link(story, NULL, resource, "holds", NULL);
+    const char *relation = holds == NULL ? "runs-on" : "reached-by";
+    const char *role = cs_story_container(story, resource);
+    const struct cs_record *link = NULL;
+    while ((link = cs_next_link(story, link, NULL, relation, NULL)) != NULL) {
+        bool ours = holds == NULL ? cs_same_text(cs_story_container(story, link->subject), role)
+                                  : strcmp(link->subject, holds->object) == 0;
+        if (ours && strcmp(link->object, network) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Whether the fault is of a storage controller, and leaves none that works. */
+static bool is_last_controller(const struct cs_story *story, const struct cs_record *fault)
+{
+    for (size_t i = 0; i < story->n_told; i++) {
+        const char *id = story->told[i].id;
+        if (cs_story_is(id, "controller")) {
+            const struct cs_record *failed = cs_last_record(story, CS_KIND_FAULT, id, fault->t_us);
+            if (failed == NULL || !cs_fault_stands(story, failed, fault->t_us)) {
+                return false;
+            }
+        }
+    }
+    return cs_story_is(fault->subject, "controller");
+}
+
+static void note_blocking(struct finder *finder, const struct cs_record *fault,
+                          const char *resource)
+{
+    const struct cs_story *story = finder->story;
+    struct cs_obstacle *other = &finder->by_kind[CS_OBSTACLE_OTHER_FAULT];
+    if (cs_story_is(fault->subject, "target") || is_last_controller(story, fault)) {
+        note(finder, CS_OBSTACLE_SHARED_STORAGE, fault, CS_T_OBSTACLE_STORAGE, NULL);
+    } else if (cs_story_is(fault->subject, "disk") && fault->object == NULL) {
+        note(finder, CS_OBSTACLE_SHARED_STORAGE, fault, CS_T_OBSTACLE_DISK, NULL);
+    } else if (cs_story_is(fault->subject, "network") &&
+               is_only_network(story, resource, fault->subject)) {
+        note(finder, CS_OBSTACLE_SHARED_NETWORK, fault, CS_T_OBSTACLE_NETWORK, NULL);
+    } else if (fault != finder->outage->root && other->record == NULL) {
+        struct cs_text deed = {0};
+        cs_story_deed(story, fault, &deed);
+        note(finder, CS_OBSTACLE_OTHER_FAULT, fault, CS_T_OBSTACLE_OTHER_FAULT, NULL);
+        other->text = CS_FILLED(story->arena, story->language, CS_T_OBSTACLE_OTHER_FAULT,
+                                {"name", cs_text_keep(story->arena, &deed)},
+                                {"other", cs_story_name(resource)});
+    }
+    finder->start_explained = true;
+}
+
+static void note_password(struct finder *finder, const char *account,
+                          const struct cs_record *failed)
+{
+    const struct cs_record *state = cs_last_record(finder->story, CS_KIND_STATE, account,
+                                                   failed->t_us);
+    if (state != NULL && strcmp(state->to, "Expired") == 0) {
+        note(finder, CS_OBSTACLE_PASSWORD_EXPIRED, state, CS_T_OBSTACLE_PASSWORD,
+             cs_story_name(failed->subject));
+        finder->start_explained = true;
+    }
+}
+
+/* `failed`: a needed resource went from OnlinePending to Failed. */
+static void see_failed_start(struct finder *finder, const struct cs_record *failed)
+{
+    const struct cs_story *story = finder->story;
+    const char *resource = failed->subject;
+    const struct cs_record *owner = cs_last_record(
+        story, CS_KIND_OWNER, cs_story_container(story, resource), failed->t_us - 1);
+    const char *node = owner == NULL ? NULL : owner->to;
+    const struct cs_record *account = cs_next_link(story, NULL, resource, "logs-on-as", NULL);
+    if (account != NULL) {
+        note_password(finder, account->object, failed);
+    }
+    for (const struct cs_record *at = story->begin; at < failed; at++) {
+        if (cs_fault_stands(story, at, failed->t_us - 1) && blocks(story, at, resource, node)) {
+            note_blocking(finder, at, resource);
+        }
+    }
+    if (node != NULL) {
+        note(finder, CS_OBSTACLE_START_FAILED, failed, CS_T_OBSTACLE_START, cs_story_name(node));
+    }
+}
+
+/* ---- Why the cluster did not fail over ---- */
+
+/* Whether the resource whose failure led to a record about its role is one that is needed. */
+static bool is_for_needed(const struct finder *finder, const struct cs_record *record)
+{
+    const struct cs_record *cause = cs_story_cause(finder->story, record);
+    bool by_resource = cause != NULL && cs_story_is(cause->subject, "resource");
+    return is_needed(finder, by_resource ? cause->subject : record->subject);
+}
+
+/* `record`: the role found no node. A paused node is named first: resuming it is all it takes. */
+static void see_no_node(struct finder *finder, const struct cs_record *record)
+{
+    const struct cs_story *story = finder->story;
+    const char *role = cs_story_name(record->subject);
+    const struct cs_record *root = finder->outage->root;
+    const char *target = root == NULL ? NULL : cs_story_target(root);
+    const struct cs_record *down = NULL;
+    for (size_t i = 0; i < story->n_told; i++) {
+        const struct cs_told *node = &story->told[i];
+        const struct cs_record *state = cs_story_is(node->id, "node")
+                                            ? cs_last_record(story, CS_KIND_STATE, node->id,
+                                                             record->t_us)
+                                            : NULL;
+        if (state == NULL || strcmp(state->to, "Up") == 0) {
+            continue;
+        }
+        if (strcmp(state->to, "Paused") == 0) {
+            note(finder, CS_OBSTACLE_NODE_PAUSED, state, CS_T_OBSTACLE_PAUSED, role);
+            return;
+        }
+        if (record->kind == CS_KIND_NOTE || target == NULL ||
+            strcmp(cs_story_name(target), node->name) != 0) {
+            down = state;
+        }
+    }
+    if (down != NULL) {
+        note(finder, CS_OBSTACLE_NO_OTHER_NODE, down, CS_T_OBSTACLE_NODE_DOWN, role);
+    } else {
+        note(finder, CS_OBSTACLE_NO_OTHER_NODE, record, CS_T_OBSTACLE_NO_OWNER, NULL);
+    }
+}
+
+static void see_refusal(struct finder *finder, const struct cs_record *count)
+{
+    const struct cs_story *story = finder->story;
+    if (strcmp(count->what, "FailoverThreshold") == 0 && is_for_needed(finder, count)) {
+        const struct cs_record *period = cs_story_set(story, count->subject, "FailoverPeriod",
+                                                      count->t_us);
+        const char *hours = cs_arena_printf(story->arena, "%lld",
+                                            period == NULL ? 0 : (long long)period->value);
+        note(finder, CS_OBSTACLE_FAILOVER_LIMIT, count, CS_T_OBSTACLE_LIMIT,
+             CS_FILLED(story->arena, story->language, CS_T_OBSTACLE_LIMIT_VALUE,
+                       {"count", count->from}, {"hours", hours}));
+    } else if (strcmp(count->what, "RestartThreshold") == 0 && is_needed(finder, count->subject)) {
+        const struct cs_record *action = cs_story_set(story, count->subject, "RestartAction",
+                                                      count->t_us);
+        if (action != NULL && action->value == 1) {
+            note(finder, CS_OBSTACLE_RESTART_ACTION, count, CS_T_OBSTACLE_NO_FAILOVER, NULL);
+        }
+    }
+}
+
+static void see_failed_resource(struct finder *finder, const struct cs_record *failed)
+{
+    const struct cs_record *action = cs_story_set(finder->story, failed->subject, "RestartAction",
+                                                  failed->t_us);
+    if (action != NULL && action->value == 0) {
+        note(finder, CS_OBSTACLE_RESTART_ACTION, failed, CS_T_OBSTACLE_NO_RESTART, NULL);
+    }
+    if (strcmp(failed->from, "OnlinePending") == 0) {
+        see_failed_start(finder, failed);
+    }
+}
+
+/* ---- What the cluster did not notice ---- */
+
+/* For how long the failure stayed undetected, if the cluster did not notice it by itself before
+ * anything else happened to the resource; else 0. */
+static cs_time time_unseen(const struct cs_story *story, const struct cs_record *work)
+{
+    for (const struct cs_record *at = work + 1; at < story->end; at++) {
+        if (!cs_same_text(at->subject, work->subject)) {
+            continue;
+        }
+        if (at->kind == CS_KIND_DETECT || is_state(at, "resource", "Failed")) {
+            return 0;
+        }
+        if (at->kind == CS_KIND_STATE || at->kind == CS_KIND_WORK || at->kind == CS_KIND_REPAIR ||
+            is_what(at, CS_KIND_FAULT, "KillService")) {
+            return at->t_us - work->t_us;
+        }
+    }
+    return story->horizon - work->t_us;
+}
+
+static void see_stopped_work(struct finder *finder, const struct cs_record *work)
+{
+    const struct cs_story *story = finder->story;
+    bool hangs = strcmp(work->what, "hung") == 0;
+    const char *role = cs_story_container(story, work->subject);
+    if ((!hangs && strcmp(work->what, "killed") != 0) || role == NULL ||
+        time_unseen(story, work) <= USUAL_POLL) {
+        return;
+    }
+    const struct cs_record *monitoring = cs_last_record(
+        story, CS_KIND_STATE, cs_arena_printf(story->arena, "monitoring/%s", cs_story_name(role)),
+        work->t_us);
+    if (monitoring != NULL && strcmp(monitoring->to, "Paused") == 0) {
+        note(finder, CS_OBSTACLE_UNMONITORED, monitoring, CS_T_OBSTACLE_MONITORING, NULL);
+    } else if (hangs) {
+        note(finder, CS_OBSTACLE_UNSEEN_HANG, work, CS_T_OBSTACLE_HANG, NULL);
+    } else {
+        note(finder, CS_OBSTACLE_UNMONITORED, work, CS_T_OBSTACLE_ENDED, NULL);
+    }
+}
+
+/* A component that is no resource of the cluster failed on a node, and nothing started it. */
+static void see_killed_component(struct finder *finder, const struct cs_record *fault)
+{
+    const struct cs_story *story = finder->story;
+    const char *component = cs_story_container(story, fault->subject);
+    const struct cs_record *on = cs_next_link(story, NULL, fault->subject, "on", NULL);
+    if (is_needed(finder, component) && on != NULL && cs_story_is(on->object, "node") &&
+        fault == finder->outage->root && !is_linked(story, component, "runs-as", NULL) &&
+        (finder->outage->lasts || cs_story_root(story, finder->outage->ended) != fault)) {
+        note(finder, CS_OBSTACLE_UNMONITORED, fault, CS_T_OBSTACLE_UNMANAGED, NULL);
+    }
+}
+
+static void see_state(struct finder *finder, const struct cs_record *record)
+{
+    const struct cs_story *story = finder->story;
+    if (is_state(record, "cluster", "Down") && needs_cluster(finder)) {
+        note(finder, CS_OBSTACLE_QUORUM_LOST, record, CS_T_OBSTACLE_QUORUM, NULL);
+    } else if (is_state(record, "resource", "Failed") && is_needed(finder, record->subject)) {
+        see_failed_resource(finder, record);
+    } else if (is_state(record, "database", "SUSPECT") && is_needed(finder, record->subject)) {
+        note(finder, CS_OBSTACLE_DATABASE_DAMAGED, record, CS_T_OBSTACLE_DATABASE, NULL);
+    } else if (is_state(record, "component", "Failed")) {
+        const char *component = cs_story_container(story, record->subject);
+        const struct cs_record *account = cs_story_set(story, story->cluster, "ServiceAccount", 0);
+        if (is_needed(finder, component) && account != NULL && account->to != NULL &&
+            strcmp(record->from, "Starting") == 0) {
+            note_password(finder, cs_arena_printf(story->arena, "account/%s", account->to), record);
+        }
+    }
+}
+
+static void see(struct finder *finder, const struct cs_record *record)
+{
+    if (record->kind == CS_KIND_STATE) {
+        see_state(finder, record);
+    } else if (record->kind == CS_KIND_COUNT && cs_same_text(record->to, "refused")) {
+        see_refusal(finder, record);
+    } else if (is_what(record, CS_KIND_NOTE, "not failed over: no other node may own it") ||
+               is_what(record, CS_KIND_WAIT, "candidates")) {
+        if (is_for_needed(finder, record)) {
+            see_no_node(finder, record);
+        }
+    } else if (record->kind == CS_KIND_WORK && cs_story_is(record->subject, "resource")) {
+        if (is_needed(finder, record->subject)) {
+            see_stopped_work(finder, record);
+        }
+    } else if (is_what(record, CS_KIND_FAULT, "KillComponent")) {
+        see_killed_component(finder, record);
+    }
+}
+
+/* ---- What the end of the outage waited for ---- */
+
+static void see_retry(struct finder *finder, const struct cs_record *wait, cs_time retried)
+{
+    const struct cs_story *story = finder->story;
+    const struct cs_record *repair = NULL;
+    for (const struct cs_record *at = wait; at < story->end && at->t_us < retried; at++) {
+        repair = at->kind == CS_KIND_REPAIR && is_needed(finder, at->subject) ? at : repair;
+    }
+    note(finder, CS_OBSTACLE_RETRY_WAIT, wait,
+         repair == NULL ? CS_T_OBSTACLE_RETRY : CS_T_OBSTACLE_RETRY_REPAIRED,
+         cs_span_text(story, retried - (repair == NULL ? wait : repair)->t_us));
+}
+
+static void see_end(struct finder *finder)
+{
+    const struct cs_record *after = finder->outage->ended;
+    while (after != NULL && after->t_us > finder->outage->from) {
+        const struct cs_record *at = cs_story_cause(finder->story, after);
+        if (at != NULL && cs_story_is_retry(at)) {
+            see_retry(finder, at, after->t_us);
+        } else if (at != NULL && is_what(at, CS_KIND_WAIT, "HostRecordTTL")) {
+            note(finder, CS_OBSTACLE_CACHED_ADDRESS, at, CS_T_OBSTACLE_CACHED, NULL);
+        }
+        after = at;
+    }
+}
+
+/* Recording goes on elsewhere only if a standby takes over: then it is not where it was. */
+static void see_recording(struct finder *finder, const struct cs_served *served)
+{
+    const struct cs_story *story = finder->story;
+    const struct cs_outage *outage = finder->outage;
+    const struct cs_record *cause = outage->ended == NULL ? NULL
+                                                          : cs_story_cause(story, outage->ended);
+    if (outage->began == NULL || served->told->container == NULL ||
+        (cause != NULL && is_state(cause, "component", "StandingIn"))) {
+        return;
+    }
+    struct cs_obstacle *obstacle = &finder->by_kind[CS_OBSTACLE_NO_STANDBY];
+    note(finder, CS_OBSTACLE_NO_STANDBY, outage->began, CS_T_OBSTACLE_NO_STANDBY, NULL);
+    obstacle->text = CS_FILLED(story->arena, story->language, CS_T_OBSTACLE_NO_STANDBY,
+                               {"name", cs_story_name(served->told->container)});
+}
+
+/* Live video outlasts the Management Server by hours: what matters began with the failure. */
+static cs_time start_of(const struct cs_outage *outage)
+{
+    return outage->root == NULL || outage->root->t_us > outage->from ? outage->from
+                                                                     : outage->root->t_us;
+}
+
+const struct cs_obstacles *cs_obstacles_find(const struct cs_story *story,
+                                             const struct cs_served *served,
+                                             const struct cs_outage *outage)
+{
+    struct finder finder = {story, outage, cs_needs_find(story, served), {{0}}, false};
+    bool by_token = outage->began != NULL && cs_story_cause(story, outage->began) != NULL &&
+                    is_state(cs_story_cause(story, outage->began), "component", "LoggedOut");
+    size_t first = cs_story_place(story, by_token ? start_of(outage) : outage->from);
+    for (const struct cs_record *at = &story->trace->records[first];
+         at < story->end && (at->t_us < outage->to || outage->lasts); at++) {
+        if (!cs_story_is_setup(story, at)) {
+            see(&finder, at);
+        }
+    }
+    see_end(&finder);
+    if (cs_is_client(served, "Recording")) {
+        see_recording(&finder, served);
+    }
+    /* Where no node could have run the role, it does not matter why none was tried. */
+    bool hopeless = finder.by_kind[CS_OBSTACLE_SHARED_STORAGE].record != NULL ||
+                    finder.by_kind[CS_OBSTACLE_SHARED_NETWORK].record != NULL ||
+                    finder.by_kind[CS_OBSTACLE_PASSWORD_EXPIRED].record != NULL;
+    struct cs_obstacles *found = CS_NEW(story->arena, struct cs_obstacles);
+    for (int kind = 0; kind < CS_OBSTACLE_KINDS; kind++) {
+        bool is_moot = (kind == CS_OBSTACLE_START_FAILED && finder.start_explained) ||
+                       (hopeless && kind >= CS_OBSTACLE_NODE_PAUSED &&
+                        kind <= CS_OBSTACLE_RESTART_ACTION);
+        if (finder.by_kind[kind].record != NULL && !is_moot) {
+            found->list[found->count++] = finder.by_kind[kind];
+        }
+    }
+    return found;
+}

@@ -1,0 +1,13 @@
+/* reports/story/partial.h: services that worked only in part. For reports/story only. */
+#ifndef CS_STORY_PARTIAL_H
+#define CS_STORY_PARTIAL_H
+
+#include "reports/story/story.h"
+
+/* Sets `partial` of each service that has such a loss. All outages must be complete. */
+void cs_partial_losses_find(const struct cs_story *story, struct cs_outages *outages);
+
+/* How long the service was available between two times. */
+cs_time cs_time_available(const struct cs_served *served, cs_time from, cs_time to);
+
+#endif

@@ -1,0 +1,398 @@
+/* What is still at risk when a run ends: see cs_risks_find. */
+#include <string.h>
+
+#include "reports/language/language.h"
+#include "reports/story/lookup.h"
+
+/* The risks that name what they are about, the gravest first. */
+static const enum cs_fixed_text listed[] = {
+    CS_T_RISK_PASSWORD,      CS_T_RISK_START_FAILS,     CS_T_RISK_START_HANGS,
+    CS_T_RISK_START_ON_NODE, CS_T_RISK_COMPUTER_OBJECT, CS_T_RISK_DUPLICATE,
+    CS_T_RISK_CLIENT_LINK,   CS_T_RISK_STORAGE_LINK,    CS_T_RISK_DISK_PATH,
+    CS_T_RISK_COMPONENT,     CS_T_RISK_CERTIFICATE,     CS_T_RISK_MONITORING,
+    CS_T_RISK_LIMIT,         CS_T_RISK_STANDBY,         CS_T_RISK_STOP_HANGS,
+    CS_T_RISK_DNS,           CS_T_RISK_STORAGE_PATHS,   CS_T_RISK_HEARTBEATS,
+    CS_T_RISK_NOT_REPAIRED,
+};
+
+enum { OTHER_RISKS = 3 }; /* tokens, the witness, nodes */
+
+struct finder {
+    const struct cs_story *story;
+    const struct cs_outages *outages;
+    const struct cs_serving *serving;
+    struct cs_notices *found;
+    struct {
+        struct cs_few_names names;
+        const struct cs_record *first;
+    } risks[CS_LEN(listed)];
+};
+
+static void note(struct finder *finder, enum cs_fixed_text risk, const char *name,
+                 const struct cs_record *record)
+{
+    for (size_t i = 0; i < CS_LEN(listed); i++) {
+        if (listed[i] == risk) {
+            cs_few_names_add(&finder->risks[i].names, name);
+            finder->risks[i].first = finder->risks[i].first == NULL ? record
+                                                                    : finder->risks[i].first;
+        }
+    }
+}
+
+/* A failure whose outage lasts is no risk: it has happened, and the summary tells of it. */
+static bool has_lasting_outage(const struct finder *finder, const struct cs_record *fault)
+{
+    for (size_t i = 0; i < finder->outages->count; i++) {
+        const struct cs_served *served = &finder->outages->served[i];
+        const struct cs_outage *last = served->n_outages == 0
+                                           ? NULL
+                                           : &served->outages[served->n_outages - 1];
+        if (last != NULL && last->lasts && last->root == fault &&
+            served->kind != CS_SERVED_COMPONENT) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- Faults that are not repaired ---- */
+
+static bool is_only_storage_network(const struct cs_story *story, const char *network)
+{
+    const struct cs_record *link = NULL;
+    while ((link = cs_next_link(story, link, NULL, "reached-by", NULL)) != NULL) {
+        if (strcmp(link->object, network) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static enum cs_fixed_text risk_of_network(const struct cs_story *story,
+                                          const struct cs_record *fault)
+{
+    const struct cs_record *on = cs_next_link(story, NULL, fault->subject, "on", NULL);
+    const char *network = on == NULL ? fault->subject : on->object;
+    const struct cs_told *told = cs_story_entity(story, network);
+    if (on != NULL && cs_next_link(story, NULL, NULL, "runs-on", network) != NULL) {
+        return CS_T_RISK_CLIENT_LINK;
+    }
+    if (cs_next_link(story, NULL, NULL, "reached-by", network) != NULL) {
+        if (!is_only_storage_network(story, network)) {
+            return CS_T_RISK_STORAGE_PATHS;
+        }
+        return on != NULL ? CS_T_RISK_STORAGE_LINK : CS_T_RISK_NOT_REPAIRED;
+    }
+    return told != NULL && told->number != 0 ? CS_T_RISK_HEARTBEATS : CS_T_RISK_NOT_REPAIRED;
+}
+
+static void note_fault(struct finder *finder, const struct cs_record *fault)
+{
+    static const struct {
+        const char *fault;
+        enum cs_fixed_text everywhere, on_one_node;
+    } risks[] = {
+        {"BreakService", CS_T_RISK_START_FAILS, CS_T_RISK_START_ON_NODE},
+        {"StallService", CS_T_RISK_START_HANGS, CS_T_RISK_START_ON_NODE},
+        {"StallStop", CS_T_RISK_STOP_HANGS, CS_T_RISK_STOP_HANGS},
+        {"DeleteComputerObject", CS_T_RISK_COMPUTER_OBJECT, CS_T_RISK_COMPUTER_OBJECT},
+        {"DuplicateAddress", CS_T_RISK_DUPLICATE, CS_T_RISK_DUPLICATE},
+        {"RefuseDnsUpdate", CS_T_RISK_DNS, CS_T_RISK_DNS},
+        {"FailPath", CS_T_RISK_DISK_PATH, CS_T_RISK_DISK_PATH},
+    };
+    const struct cs_story *story = finder->story;
+    const char *name = cs_story_name(fault->subject);
+    for (size_t i = 0; i < CS_LEN(risks); i++) {
+        if (strcmp(risks[i].fault, fault->what) != 0) {
+            continue;
+        }
+        if (fault->object == NULL) {
+            note(finder, risks[i].everywhere, name, fault);
+        } else {
+            note(finder, risks[i].on_one_node,
+                 CS_FILLED(story->arena, story->language, CS_T_NAME_ON_NODE, {"name", name},
+                           {"node", cs_story_name(fault->object)}),
+                 fault);
+        }
+        return;
+    }
+    enum cs_fixed_text risk = CS_T_RISK_NOT_REPAIRED;
+    if (cs_story_is(fault->subject, "interface") || cs_story_is(fault->subject, "network")) {
+        risk = risk_of_network(story, fault);
+    } else if (cs_story_is(fault->subject, "controller")) {
+        risk = CS_T_RISK_STORAGE_PATHS;
+    }
+    struct cs_text who = {0};
+    cs_story_who(story, fault->subject, &who);
+    note(finder, risk, cs_text_keep(story->arena, &who), fault);
+}
+
+/* ---- States in which something was left ---- */
+
+static void note_copy(struct finder *finder, const struct cs_record *state)
+{
+    const struct cs_story *story = finder->story;
+    const char *component = cs_story_container(story, state->subject);
+    const char *machine = cs_serving_machine(finder->serving, state->subject);
+    if (component == NULL || machine == NULL ||
+        (strcmp(state->to, "Stopped") != 0 && strcmp(state->to, "Failed") != 0)) {
+        return;
+    }
+    if (cs_is_component(story, component, "Failover Recording Server")) {
+        note(finder, CS_T_RISK_STANDBY, cs_story_name(component), state);
+        return;
+    }
+    /* What stopped with its node or with IIS is not named again. */
+    const struct cs_record *root = cs_story_root(story, state);
+    const char *target = cs_story_target(root);
+    bool itself = cs_same_text(target, state->subject) || cs_same_text(target, component);
+    if (itself && cs_serving_hosted(finder->serving, component) &&
+        !cs_same_text(machine, cs_serving_on(finder->serving, story->end->seq))) {
+        note(finder, CS_T_RISK_COMPONENT, cs_story_name(state->subject), state);
+    }
+}
+
+/* A computer that is off, and whose loss shows nowhere else: a domain controller, a file server. */
+static void note_computer(struct finder *finder, const struct cs_record *state)
+{
+    const struct cs_story *story = finder->story;
+    const struct cs_record *root = cs_story_root(story, state);
+    if (strcmp(state->to, "Off") != 0 || root->kind != CS_KIND_FAULT ||
+        has_lasting_outage(finder, root)) {
+        return;
+    }
+    const struct cs_record *copy = cs_next_link(story, NULL, NULL, "on", state->subject);
+    if (copy == NULL || !cs_is_component(story, copy->subject, "Failover Recording Server")) {
+        note(finder, CS_T_RISK_NOT_REPAIRED, cs_story_name(state->subject), state);
+    }
+}
+
+static void note_state(struct finder *finder, const struct cs_record *state)
+{
+    const char *name = cs_story_name(state->subject);
+    if (cs_story_is(state->subject, "account") && strcmp(state->to, "Expired") == 0) {
+        note(finder, CS_T_RISK_PASSWORD, name, state);
+    } else if (cs_story_is(state->subject, "certificate") && strcmp(state->to, "Valid") != 0) {
+        note(finder, CS_T_RISK_CERTIFICATE, name, state);
+    } else if (cs_story_is(state->subject, "component")) {
+        note_copy(finder, state);
+    } else if (cs_story_is(state->subject, "computer")) {
+        note_computer(finder, state);
+    }
+}
+
+/* The period begins with the first failover that counts. */
+static void note_limit(struct finder *finder, const char *role)
+{
+    const struct cs_story *story = finder->story;
+    const struct cs_record *last = cs_last_record(story, CS_KIND_COUNT, role, story->horizon);
+    const struct cs_record *period = cs_story_set(story, role, "FailoverPeriod", story->horizon);
+    if (last == NULL || period == NULL ||
+        !cs_same_text(last->from, cs_arena_printf(story->arena, "%lld", (long long)last->value))) {
+        return;
+    }
+    for (const struct cs_record *at = last; at > story->begin; at--) {
+        if (at->kind == CS_KIND_COUNT && at->value == 1 && cs_same_text(at->to, "allowed") &&
+            strcmp(at->subject, role) == 0) {
+            if ((story->horizon - at->t_us) / CS_HOUR < period->value) {
+                note(finder, CS_T_RISK_LIMIT, cs_story_name(role), last);
+            }
+            return;
+        }
+    }
+}
+
+static void note_role(struct finder *finder, const struct cs_told *role)
+{
+    const struct cs_story *story = finder->story;
+    const char *monitoring = cs_arena_printf(story->arena, "monitoring/%s", role->name);
+    const struct cs_record *state = cs_last_record(story, CS_KIND_STATE, monitoring,
+                                                   story->horizon);
+    if (state != NULL && strcmp(state->to, "Paused") == 0) {
+        note(finder, CS_T_RISK_MONITORING, role->name, state);
+    }
+    if (!role->is_core_group && cs_is_in_state(story, role->id, "Online", story->horizon)) {
+        note_limit(finder, role->id);
+    }
+}
+
+/* ---- Tokens ---- */
+
+static void add_tokens(struct finder *finder)
+{
+    const struct cs_story *story = finder->story;
+    const struct cs_record *lifetime = cs_story_set(story, story->cluster, "TokenLifetime",
+                                                    story->horizon);
+    for (size_t i = 0; lifetime != NULL && i < finder->outages->count; i++) {
+        const struct cs_served *video = &finder->outages->served[i];
+        if (!cs_is_client(video, "Live and playback") ||
+            (video->n_outages > 0 && video->outages[video->n_outages - 1].lasts)) {
+            continue;
+        }
+        for (size_t k = 0; k < story->n_told; k++) {
+            const struct cs_told *copy = &story->told[k];
+            const struct cs_record *state = cs_same_text(copy->container, video->told->container)
+                                                ? cs_last_record(story, CS_KIND_STATE, copy->id,
+                                                                 story->horizon)
+                                                : NULL;
+            if (state != NULL && strcmp(state->to, "Waiting") == 0) {
+                cs_notice_add(story, finder->found, CS_NOTICE_RISK,
+                              CS_FILLED(story->arena, story->language, CS_T_RISK_TOKENS,
+                                        {"span", cs_span_text(story, lifetime->value)}),
+                              state);
+                return;
+            }
+        }
+    }
+}
+
+/* ---- Nodes, the witness and their votes ---- */
+
+struct members {
+    size_t nodes, usable;         /* all nodes; those that can run roles */
+    size_t running;               /* paused ones, too */
+    size_t votes, present;        /* all votes; those of what works */
+    struct cs_few_names voters;   /* running nodes that have a vote */
+    struct cs_few_names missing;  /* "Cluster1 is Down" */
+    const struct cs_record *left; /* why the first of these cannot run roles */
+    const char *last;             /* a usable node */
+    const struct cs_record *lost; /* the witness stopped working; NULL: it works, or is none */
+};
+
+static bool has_vote(const struct cs_story *story, const char *id)
+{
+    const struct cs_record *vote = cs_last_record(story, CS_KIND_VOTE, id, story->horizon);
+    return vote != NULL && strcmp(vote->to, "1") == 0;
+}
+
+static void count_node(const struct cs_story *story, const struct cs_told *node,
+                       struct members *members)
+{
+    const struct cs_record *state = cs_last_record(story, CS_KIND_STATE, node->id, story->horizon);
+    const struct cs_record *host = cs_last_record(
+        story, CS_KIND_STATE, cs_arena_printf(story->arena, "host/%s", node->name), story->horizon);
+    bool host_runs = host == NULL || strcmp(host->to, "Running") == 0;
+    bool is_up = state == NULL || strcmp(state->to, "Up") == 0;
+    bool runs = host_runs && (is_up || strcmp(state->to, "Paused") == 0);
+    bool votes = has_vote(story, node->id);
+    members->nodes++;
+    members->running += runs;
+    members->votes += votes;
+    if (runs && votes) {
+        members->present++;
+        cs_few_names_add(&members->voters, node->name);
+    }
+    if (runs && is_up) {
+        members->usable++;
+        members->last = node->name;
+        return;
+    }
+    cs_few_names_add(&members->missing,
+                     CS_FILLED(story->arena, story->language,
+                               is_up ? CS_T_RISK_NODE_UNNOTICED : CS_T_RISK_NODE_STATE,
+                               {"node", node->name}, {"state", is_up ? "" : state->to}));
+    const struct cs_record *why = is_up ? host : state;
+    if (members->left == NULL && !cs_story_is_setup(story, why)) {
+        members->left = why;
+    }
+}
+
+static struct members count_members(const struct cs_story *story)
+{
+    struct members members = {0};
+    for (size_t i = 0; i < story->n_told; i++) {
+        const struct cs_told *told = &story->told[i];
+        if (cs_story_is(told->id, "node")) {
+            count_node(story, told, &members);
+        } else if (told->is_resource && cs_story_set(story, told->id, "IsWitness", 0) != NULL) {
+            const struct cs_record *work = cs_last_record(story, CS_KIND_WORK, told->id,
+                                                          story->horizon);
+            bool works = work == NULL || strcmp(work->to, "working") == 0;
+            bool votes = has_vote(story, told->id);
+            members.votes += votes;
+            members.present += votes && works;
+            members.lost = works ? NULL : work;
+        }
+    }
+    return members;
+}
+
+/* Adds whose failure would now stop the cluster; false when it survives that of any node. */
+static bool add_quorum(const struct cs_story *story, const struct members *members,
+                       struct cs_text *text)
+{
+    if (members->voters.count == 0 || 2 * (members->present - 1) > members->votes) {
+        return false;
+    }
+    const char *separator = story->language->texts[CS_T_RISK_QUORUM_OR];
+    bool any = members->voters.count == members->running && members->running > 1;
+    CS_FILL(text, story->language, any ? CS_T_RISK_QUORUM_ANY : CS_T_RISK_QUORUM_SOME,
+            {"node", cs_few_names_text(story, &members->voters, separator)});
+    return true;
+}
+
+static void add_members(struct finder *finder)
+{
+    const struct cs_story *story = finder->story;
+    const char *const *texts = story->language->texts;
+    const struct members members = count_members(story);
+    if (members.lost != NULL && members.running > 0) {
+        struct cs_text text = {0};
+        bool failed = cs_is_in_state(story, members.lost->subject, "Failed", story->horizon);
+        cs_text_puts(&text, texts[failed ? CS_T_RISK_WITNESS_FAILED : CS_T_RISK_WITNESS_LOST]);
+        if (!add_quorum(story, &members, &text)) {
+            cs_text_puts(&text, texts[CS_T_RISK_FEWER_VOTES]);
+        }
+        cs_notice_add(story, finder->found, CS_NOTICE_RISK, cs_text_keep(story->arena, &text),
+                      members.lost);
+    }
+    if (members.left != NULL && members.usable > 0) {
+        struct cs_text text = {0};
+        cs_text_puts(&text, cs_few_names_text(story, &members.missing, ", "));
+        if (members.usable == 1) {
+            CS_FILL(&text, story->language, CS_T_RISK_LAST_NODE, {"node", members.last});
+        } else if (!add_quorum(story, &members, &text)) {
+            CS_FILL(&text, story->language, CS_T_RISK_NODES_LEFT,
+                    {"count", cs_count_text(story, members.usable)},
+                    {"nodes", cs_count_text(story, members.nodes)});
+        }
+        cs_notice_add(story, finder->found, CS_NOTICE_RISK, cs_text_keep(story->arena, &text),
+                      members.left);
+    }
+}
+
+struct cs_notices *cs_risks_find(const struct cs_story *story, const struct cs_outages *outages)
+{
+    struct finder finder = {.story = story, .outages = outages, .serving = cs_serving_find(story)};
+    finder.found = CS_NEW(story->arena, struct cs_notices);
+    finder.found->list = CS_NEW_ARRAY(story->arena, struct cs_notice, CS_LEN(listed) + OTHER_RISKS);
+    add_tokens(&finder);
+    if (!cs_is_in_state(story, story->cluster, "Down", story->horizon)) {
+        add_members(&finder);
+    }
+    for (const struct cs_record *at = story->begin; at < story->end; at++) {
+        if (cs_fault_stands(story, at, story->horizon) && !has_lasting_outage(&finder, at)) {
+            note_fault(&finder, at);
+        }
+    }
+    for (size_t i = 0; i < story->n_told; i++) {
+        const struct cs_told *told = &story->told[i];
+        const struct cs_record *state = cs_last_record(story, CS_KIND_STATE, told->id,
+                                                       story->horizon);
+        if (cs_story_is(told->id, "group")) {
+            note_role(&finder, told);
+        } else if (state != NULL && !cs_story_is_setup(story, state)) {
+            note_state(&finder, state);
+        }
+    }
+    for (size_t i = 0; i < CS_LEN(listed); i++) {
+        if (finder.risks[i].first != NULL) {
+            const char *names = cs_few_names_text(story, &finder.risks[i].names, ", ");
+            cs_notice_add(story, finder.found, CS_NOTICE_RISK,
+                          CS_FILLED(story->arena, story->language, listed[i], {"names", names}),
+                          finder.risks[i].first);
+        }
+    }
+    return finder.found;
+}
