@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "oracle/observed/faults.h"
+#include "oracle/observed/software.h"
 
 /* ---- Targets ---- */
 
@@ -112,9 +113,51 @@ static const char *why_untested(const struct cs_expects *expects, const struct c
                : cs_arena_printf(arena, "the run had no %s", cs_failure_types[type].title);
 }
 
+/* Whether a Smart Client that sees the service lives on its token alone (X41, X42). */
+static bool has_expiring_token(const struct cs_observed *world, const struct cs_ow_thing *client)
+{
+    for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
+        const struct cs_ow_copy *copy = &world->copies[i];
+        if (copy->state == CS_OWS_WAITING && cs_ow_set_has(&client->seen_by, copy->component)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the Identity Provider that serves the client runs on with a certificate that it will not
+ * start with, once IIS recycles its pool (X94). */
+static bool awaits_recycling(const struct cs_observed *world, const struct cs_ow_thing *client)
+{
+    const struct cs_ow_thing *certificate = cs_told_thing_of(world, CS_OW_CERTIFICATE,
+                                                             client->machine);
+    return certificate != NULL && certificate->since > 0 && certificate->state != CS_OWS_VALID &&
+           certificate->state != CS_OWS_NO_PERMISSION &&
+           cs_ow_alike(world->data_protection, "Certificate");
+}
+
+/* What has begun and will interrupt the target's service after the end of the run; NULL: nothing.
+ */
+static const char *pending_consequence(const struct cs_observed *world, const struct cs_expect *it)
+{
+    if (it->form != TARGET_OUTAGE || it->who.type != CS_OW_CLIENT) {
+        return NULL;
+    }
+    const struct cs_ow_thing *client = &world->things[CS_OW_CLIENT][it->who.index];
+    bool needs_token = cs_ow_begins(client->name, "Live and playback") ||
+                       cs_ow_begins(client->name, "Events and alarms");
+    if (needs_token && has_expiring_token(world, client)) {
+        return "the operators' tokens expire";
+    }
+    bool logs_in = cs_ow_begins(client->name, "Log in") ||
+                   cs_ow_begins(client->name, "Configuration");
+    return logs_in && awaits_recycling(world, client) ? "IIS restarts the Identity Provider" : NULL;
+}
+
 static void review_target(const struct cs_expects *expects, struct cs_expect *it)
 {
     struct cs_expect_verdict *verdict = it->verdict;
+    const char *pending = pending_consequence(expects->world, it);
     bool is_doubtful = false;
     const char *why = why_untested(expects, it, &is_doubtful);
     if (why != NULL) {
@@ -124,6 +167,14 @@ static void review_target(const struct cs_expects *expects, struct cs_expect *it
         verdict->took = -1;
         verdict->sentence = cs_arena_printf(expects->world->arena, "the %s%s was not tested: %s",
                                             verdict->id, strchr(verdict->id, ',') ? "," : "", why);
+    } else if (pending != NULL && verdict->verdict == CS_VERDICT_PASS) {
+        verdict->verdict = CS_VERDICT_UNDECIDED;
+        verdict->is_explained = true;
+        verdict->sentence = cs_arena_printf(
+            expects->world->arena,
+            "the %s%s is undecided: the run ended at %s, before %s. Simulate a longer time",
+            verdict->id, strchr(verdict->id, ',') ? "," : "",
+            cs_expect_clock(expects, expects->world->now), pending);
     }
 }
 

@@ -1,6 +1,7 @@
 /* run DESIGN --fault: a scenario for a question that needs no file. */
 #include <string.h>
 
+#include "cli/faults/duration.h"
 #include "cli/faults/faults.h"
 #include "cli/warnings.h"
 #include "models/cluster/nodes.h"
@@ -9,7 +10,7 @@
 #include "sim/base/json_writer.h"
 
 /* The first failure happens when the cluster has run for a while; the run ends when it should have
- * recovered from the last one. */
+ * recovered from the last one, unless consequences are still to come. */
 enum { FIRST_MINUTES = 10, LAST_MINUTES = 60 };
 
 /* All that can be asked for: the faults of the design, and their repairs. */
@@ -224,7 +225,8 @@ static bool add_action(const struct cs_args *args, const struct cs_design *desig
     actions->length--; /* its last brace */
     cs_json_text(actions, "id", cs_arena_printf(args->arena, "fault%zu", number));
     cs_json_text(actions, "at", cs_duration_text(at, time, sizeof time));
-    cs_text_puts(actions, "}");
+    /* The question is what happens: that a failure changes nothing is an answer, not an error. */
+    cs_text_puts(actions, ",\"mayHaveNoEffect\":true}");
     if (choices->titles[found] != NULL) {
         cs_text_printf(title, "%s%s", title->length == 0 ? "" : "; ", choices->titles[found]);
     }
@@ -267,6 +269,42 @@ static const struct cs_design *load(const struct cs_args *args, struct cs_arena 
     return design;
 }
 
+struct what_if {
+    const char *title, *path;
+    const char *actions; /* JSON objects, with commas between them */
+    cs_time last;        /* when the last of them happens */
+};
+
+static void write_scenario(const struct what_if *what_if, cs_time until, struct cs_text *out)
+{
+    const char *slash = strrchr(what_if->path, '/');
+    char time[32];
+    cs_text_puts(out, "{");
+    cs_json_text(out, "title", what_if->title);
+    cs_json_text(out, "design", slash == NULL ? what_if->path : slash + 1);
+    cs_json_text(out, "until", cs_duration_text(until, time, sizeof time));
+    cs_json_begin(out, "actions", "[");
+    cs_text_printf(out, "%s]}\n", what_if->actions);
+}
+
+static cs_time until_of(const struct cs_args *args, struct cs_arena *arena,
+                        const struct what_if *what_if)
+{
+    const cs_time usual = what_if->last + LAST_MINUTES * CS_MINUTE;
+    if (cs_args_has(args, "until")) {
+        return usual;
+    }
+    const struct cs_load_options options = cs_load_options_of(args);
+    struct cs_text text = {0};
+    struct cs_diags diags; /* the caller reports them when it loads the scenario */
+    cs_diags_init(&diags, arena);
+    write_scenario(what_if, usual, &text);
+    const struct cs_scenario *scenario = cs_scenario_read(arena, what_if->path, text.bytes,
+                                                          text.length, &options, &diags);
+    cs_text_free(&text);
+    return scenario == NULL ? usual : cs_what_if_until(arena, scenario, what_if->last);
+}
+
 bool cs_fault_scenario(const struct cs_args *args, struct cs_arena *arena, const char *path,
                        struct cs_text *out, int *status)
 {
@@ -275,7 +313,6 @@ bool cs_fault_scenario(const struct cs_args *args, struct cs_arena *arena, const
         return false;
     }
     const struct choices choices = choices_of(arena, cs_parts_of(arena, design));
-    const char *slash = strrchr(path, '/');
     struct cs_text actions = {0};
     struct cs_text title = {0};
     size_t count = 0;
@@ -290,14 +327,9 @@ bool cs_fault_scenario(const struct cs_args *args, struct cs_arena *arena, const
         good = add_action(args, design, &choices, name, i + 1, at, &actions, &title);
     }
     if (good) {
-        char until[32];
-        cs_text_puts(out, "{");
-        cs_json_text(out, "title", title.length == 0 ? faults[0] : title.bytes);
-        cs_json_text(out, "design", slash == NULL ? path : slash + 1);
-        cs_json_text(out, "until",
-                     cs_duration_text(last + LAST_MINUTES * CS_MINUTE, until, sizeof until));
-        cs_json_begin(out, "actions", "[");
-        cs_text_printf(out, "%s]}\n", actions.bytes);
+        const struct what_if what_if = {title.length == 0 ? faults[0] : title.bytes, path,
+                                        actions.bytes, last};
+        write_scenario(&what_if, until_of(args, arena, &what_if), out);
     } else {
         *status = CS_EXIT_USAGE;
     }

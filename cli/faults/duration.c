@@ -1,0 +1,128 @@
+#include "cli/faults/duration.h"
+
+#include <string.h>
+
+#include "models/run.h"
+
+/* How far to look ahead, besides the delays that the design names: a failover period and some
+ * retries. The limit on events keeps a run with constant packet loss fast. */
+#define LOOK_AHEAD (8 * CS_HOUR)
+/* A consequence is watched for at least so long. */
+#define WATCHED (10 * CS_MINUTE)
+enum { MOST_EVENTS = 50000 };
+
+/* Something that can be lost: a service that people use or, in a design without any, a resource or
+ * database. Of a component only `waiting` is of interest. */
+struct watched {
+    const char *subject;
+    bool works, worked; /* now; at the usual end */
+    cs_time changed;    /* when it first did after the usual end; 0: never */
+    cs_time waiting;    /* since when it has been without what it needs */
+};
+
+struct probe {
+    struct cs_arena *arena;
+    const struct cs_design *design;
+    cs_time usual_end;
+    struct watched *list;
+    size_t count, room;
+    bool has_clients;
+    cs_time latest; /* by when the consequences appear, whatever the random numbers are */
+};
+
+/* Subjects are the run's own texts, so their addresses tell them apart. */
+static struct watched *watched(struct probe *probe, const char *subject)
+{
+    for (size_t i = 0; i < probe->count; i++) {
+        if (probe->list[i].subject == subject) {
+            return &probe->list[i];
+        }
+    }
+    if (probe->count == probe->room) {
+        probe->room = 2 * probe->room + 64;
+        struct watched *list = CS_NEW_ARRAY(probe->arena, struct watched, probe->room);
+        for (size_t i = 0; i < probe->count; i++) {
+            list[i] = probe->list[i];
+        }
+        probe->list = list;
+    }
+    probe->list[probe->count] = (struct watched){.subject = subject};
+    return &probe->list[probe->count++];
+}
+
+static bool begins(const char *text, const char *prefix)
+{
+    return strncmp(text, prefix, strlen(prefix)) == 0;
+}
+
+static void wait_until(struct probe *probe, cs_time at)
+{
+    probe->latest = at > probe->latest ? at : probe->latest;
+}
+
+static void see_work(struct probe *probe, const struct cs_record *record, bool works)
+{
+    struct watched *it = watched(probe, record->subject);
+    if (record->t_us <= probe->usual_end) {
+        it->worked = works;
+    } else if (it->changed == 0 && works != it->works) {
+        it->changed = record->t_us;
+    }
+    it->works = works;
+}
+
+/* When a token expires and when IIS recycles a pool is chance: wait for the latest time. */
+static void see_component(struct probe *probe, const struct cs_record *record)
+{
+    struct watched *it = watched(probe, record->subject);
+    if (strcmp(record->to, "Waiting") == 0) {
+        it->waiting = record->t_us;
+    } else if (strcmp(record->to, "LoggedOut") == 0) {
+        wait_until(probe, it->waiting + probe->design->xprotect.props[CS_P_TOKEN_LIFETIME].value);
+    }
+}
+
+static void see(void *argument, const struct cs_record *record)
+{
+    struct probe *probe = argument;
+    if (record->kind == CS_KIND_WORK) {
+        probe->has_clients = probe->has_clients || begins(record->subject, "client/");
+        see_work(probe, record, strcmp(record->to, "working") == 0);
+    } else if (record->kind == CS_KIND_STATE && begins(record->subject, "database/")) {
+        see_work(probe, record, strcmp(record->to, "ONLINE") == 0);
+    } else if (record->kind == CS_KIND_STATE && begins(record->subject, "component/")) {
+        see_component(probe, record);
+    }
+}
+
+static cs_time delay(const struct cs_design *design, enum cs_prop_id property)
+{
+    return design->xprotect.present ? design->xprotect.props[property].value : 0;
+}
+
+cs_time cs_what_if_until(struct cs_arena *arena, const struct cs_scenario *scenario, cs_time last)
+{
+    const struct cs_design *design = scenario->design;
+    const cs_time recycle = delay(design, CS_P_APP_POOL_RECYCLE);
+    struct probe probe = {.arena = arena, .design = design, .usual_end = scenario->until};
+    const struct cs_run_options options = {.seed = scenario->seed,
+                                           .until = last + LOOK_AHEAD + recycle +
+                                                    delay(design, CS_P_TOKEN_LIFETIME),
+                                           .sink = see,
+                                           .sink_argument = &probe,
+                                           .event_limit = MOST_EVENTS};
+    (void)cs_run(arena, scenario, &options, NULL);
+    const cs_time tokens = probe.latest;
+    for (size_t i = 0; i < probe.count; i++) {
+        const struct watched *it = &probe.list[i];
+        /* What only comes and goes with the hourly retries is no news. */
+        if (it->works != it->worked && begins(it->subject, "client/") == probe.has_clients) {
+            wait_until(&probe, it->changed);
+            wait_until(&probe, !it->works && it->changed > tokens ? last + recycle : 0);
+        }
+    }
+    if (probe.latest <= scenario->until) {
+        return scenario->until;
+    }
+    return last + ((probe.latest + WATCHED - last) / CS_HOUR + 1) * CS_HOUR;
+}

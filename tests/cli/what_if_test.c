@@ -1,0 +1,61 @@
+/* What counts as an outage, and how long a run with --fault lasts. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/green_support.h"
+
+#define GUIDE "@ run " CS_SOURCE_DIR "/scenarios/designs/xprotect.json --runs 1 "
+#define SQL   "@ init design sql.json --template sql >/dev/null && @ run sql.json --runs 1 "
+#define HOURS " --trace - | tail -1 | jq '(.t_us - 600000000) / 3600000000'"
+#define VIDEO "--target 'Live and playback=5m' "
+
+Test(what_if, lasts_until_the_tokens_have_expired)
+{
+    expect_of(1, "Live and playback", GUIDE VIDEO "--fault FailStorage");
+    expect_of(0, "5\n", GUIDE "--fault FailStorage" HOURS);
+    expect_of(0, "5\n", GUIDE "--fault FailStorage --replication 7 --seed 3" HOURS);
+    expect_of(0, "11\n", GUIDE "--fault FailStorage --set XProtect.TokenLifetime=10h" HOURS);
+}
+
+Test(what_if, lasts_until_iis_has_recycled_the_identity_provider)
+{
+    expect_of(1, "Log in", GUIDE "--target 'Log in=5m' --fault 'RemoveCertificate Cluster1'");
+    expect_of(0, "30\n", GUIDE "--fault 'RemoveCertificate Cluster1'" HOURS);
+}
+
+Test(what_if, lasts_until_a_retry_has_brought_the_role_back)
+{
+    expect_of(0, "true\n",
+              SQL "--fault 'KillService SQL Server' --fault 'BreakService SQL Server after 0s' "
+                  "--fault 'RepairService SQL Server after 1m' --trace - | "
+                  "jq -s '[.[] | select(.subject == \"group/SQL Server\" and .kind == \"state\")]"
+                  "| last.to == \"Online\"'");
+}
+
+Test(what_if, ends_after_an_hour_when_nothing_is_pending)
+{
+    expect_of(0, "1\n", GUIDE "--fault 'PowerLoss Cluster1'" HOURS);
+    expect_of(0, "1\n", GUIDE "--fault 'FailDisk Quorum'" HOURS);
+    expect_of(0, "1\n", SQL "--fault FailStorage" HOURS);
+}
+
+Test(what_if, a_target_is_undecided_while_a_consequence_is_pending)
+{
+    expect_of(4, "tokens expire", GUIDE VIDEO "--fault FailStorage --until 1h --width 200");
+    expect_of(4, "IIS restarts",
+              GUIDE "--target 'Log in=5m' --fault 'RemoveCertificate Cluster1' --until 11m "
+                    "--width 200");
+    expect_of(0, "", GUIDE VIDEO "--fault 'PowerLoss Cluster1'");
+    expect_of(0, "", GUIDE "--target 'Log in=5m' --fault 'RemoveCertificate Cluster2'");
+}
+
+Test(what_if, a_failure_without_effect_is_a_notice_that_names_it)
+{
+    expect_of(0, "SQL Server Agent hangs, but this had no effect",
+              GUIDE "--fault 'PowerLoss Cluster1' --fault 'HangService SQL Server Agent after 5s' "
+                    "--width 300");
+}
+
+Test(what_if, the_agent_is_no_outage_of_its_role)
+{
+    expect_of(0, "", SQL "--fault 'HangService SQL Server Agent' --target 'SQL Server=1s'");
+}
