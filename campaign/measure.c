@@ -115,6 +115,20 @@ static bool is_depended_on(const struct cs_world *w, int resource)
     return false;
 }
 
+/* Whether all that depends on the resource is Online without it: a name that has another address.
+ */
+static bool is_replaced(const struct cs_world *w, int resource)
+{
+    const struct cs_resource *design = &w->design->resources[resource];
+    for (int i = 0; i < design->n_dependents; i++) {
+        const struct cs_resource_run *other = &w->resources[design->dependents[i]];
+        if (!other->absent && other->state != CS_RES_ONLINE) {
+            return false;
+        }
+    }
+    return cs_types[design->type].class == CS_CLASS_ADDRESS && is_depended_on(w, resource);
+}
+
 /* Whether the role is not Online, and for more than what nobody notices. */
 static bool is_offline(const struct cs_world *w, int group)
 {
@@ -126,7 +140,7 @@ static bool is_offline(const struct cs_world *w, int group)
     for (int i = 0; i < design->n_resources; i++) {
         int r = design->resources[i];
         uint8_t state = w->resources[r].state;
-        if (is_unnoticed(w, r)) {
+        if (is_unnoticed(w, r) || (state != CS_RES_ONLINE && is_replaced(w, r))) {
             without = true;
         } else if (!w->resources[r].absent && state != CS_RES_ONLINE &&
                    (state != CS_RES_OFFLINE || !is_depended_on(w, r))) {
@@ -281,6 +295,11 @@ static void see_resource(struct cs_observer *o, const struct cs_record *r, bool 
         run->idle++;
     } else if (run->idle > 0) { /* others did not work from the beginning */
         run->idle--;
+    }
+    /* A role that is Failed for a resource that it does without tells of no further change. */
+    int group = w->design->resources[resource].group;
+    if (works && run->offline && w->groups[group].shown == CS_GROUP_FAILED) {
+        run->offline = is_offline(w, group);
     }
     change(o, role, run->offline || run->idle > 0, r);
     see_databases(o, r);

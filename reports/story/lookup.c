@@ -57,7 +57,7 @@ bool cs_is_component(const struct cs_story *story, const char *id, const char *t
 bool cs_is_client(const struct cs_served *served, const char *name)
 {
     size_t length = strlen(name);
-    const char *own = served->told->name;
+    const char *own = cs_story_name(served->told->id);
     return served->kind == CS_SERVED_CLIENT && strncmp(own, name, length) == 0 &&
            (own[length] == '\0' || own[length] == ',');
 }

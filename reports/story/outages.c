@@ -31,6 +31,7 @@ struct tally {
     const struct cs_serving *serving;
     const char *serving_on; /* the machine that the Management Server is on; NULL: unknown */
     bool *hosted;           /* by place: the copy on that machine is the one that counts */
+    size_t database_role; /* the place of the role without which no database is of use; SIZE_MAX */
 };
 
 static bool meant(const struct cs_story *story, const char *id, cs_time at)
@@ -133,6 +134,24 @@ static void list_components(struct tally *tally)
     }
 }
 
+/* Where people use the databases themselves, these are unavailable with the role of their instance,
+ * even while their state is ONLINE. XProtect's clients tell by themselves what they miss. */
+static size_t find_database_role(const struct tally *tally)
+{
+    const struct cs_story *story = tally->story;
+    const char *role = NULL;
+    for (size_t i = 0; i < story->n_told; i++) {
+        if (cs_story_is(story->told[i].id, "client")) {
+            return SIZE_MAX;
+        }
+        if (cs_story_is(story->told[i].id, "instance")) {
+            role = cs_story_container(story, story->told[i].container);
+        }
+    }
+    const struct cs_served *served = cs_served_find(tally->result, role);
+    return served == NULL ? SIZE_MAX : (size_t)(served - tally->result->served);
+}
+
 static bool is_there(const struct tally *tally, const struct piece *piece)
 {
     return piece->on != NULL && tally->serving_on != NULL &&
@@ -193,6 +212,11 @@ static bool serves(const struct tally *tally, size_t place)
     const struct cs_served *served = &tally->result->served[place];
     if (!served->known) {
         return true;
+    }
+    /* Roles come first, so that theirs is settled. */
+    if (served->kind == CS_SERVED_DATABASE && tally->database_role != SIZE_MAX &&
+        tally->out[tally->database_role]) {
+        return false;
     }
     bool any = served->kind == CS_SERVED_COMPONENT;
     bool bound = is_bound(tally, place);
@@ -268,11 +292,8 @@ static struct piece *piece_of(struct tally *tally, const char *id)
     return NULL;
 }
 
-static void note(struct tally *tally, size_t place, const struct cs_record *record, bool good)
+static void note_one(struct tally *tally, size_t place, const struct cs_record *record, bool good)
 {
-    if (place == SIZE_MAX) {
-        return;
-    }
     tally->touched[place] = true;
     tally->result->served[place].known = true;
     if (cs_story_is_setup(tally->story, record)) {
@@ -282,6 +303,19 @@ static void note(struct tally *tally, size_t place, const struct cs_record *reco
         tally->mend[place] = record;
     } else if (tally->change[place] == NULL) {
         tally->change[place] = record;
+    }
+}
+
+static void note(struct tally *tally, size_t place, const struct cs_record *record, bool good)
+{
+    if (place == SIZE_MAX) {
+        return;
+    }
+    note_one(tally, place, record, good);
+    for (size_t i = 0; place == tally->database_role && i < tally->result->count; i++) {
+        if (tally->result->served[i].kind == CS_SERVED_DATABASE && tally->result->served[i].known) {
+            note_one(tally, i, record, good);
+        }
     }
 }
 
@@ -399,6 +433,7 @@ struct cs_outages *cs_outages_find(const struct cs_story *story)
     list_alone(&tally, "client", CS_SERVED_CLIENT);
     list_alone(&tally, "database", CS_SERVED_DATABASE);
     list_components(&tally);
+    tally.database_role = find_database_role(&tally);
     for (size_t place = 0; place < tally.result->count; place++) {
         tally.touched[place] = true;
     }

@@ -190,7 +190,7 @@ enum cs_served_kind {
     CS_SERVED_ROLE,
     CS_SERVED_SERVICE,  /* a resource that people use, or one that failed */
     CS_SERVED_CLIENT,   /* something that people depend on, as they see it */
-    CS_SERVED_DATABASE, /* works while it is ONLINE */
+    CS_SERVED_DATABASE, /* works while it is ONLINE and, without XProtect, its role serves */
     /* A part of XProtect: works while one of its copies does; what IIS hosts, while the copy
      * beside the Management Server does. */
     CS_SERVED_COMPONENT

@@ -98,8 +98,8 @@ Test(first_run, phases_add_up_to_the_outage)
         const char *name, *total;
         int seconds;
     } runs[] = {{"xp-owner-power-loss", "(2 min 48 s):", 168},
-                {"node-restart", "(1 min 23 s):", 83},
-                {"owner-power-loss", "(1 min 16 s):", 76},
+                {"node-restart", "(1 min 9 s):", 69},
+                {"owner-power-loss", "(1 min 13 s):", 73},
                 {"xp-disk-lost", "(33 min 52 s):", 2032}};
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
         char command[256];

@@ -147,7 +147,9 @@ Test(spread, is_in_every_report_that_is_read)
 Test(spread, a_range_without_a_width_is_one_value)
 {
     struct outcome *outcome = shell("@ init scenario --template sql --fault storage | "
-                                    "@ run - --details >out; grep -A4 'Total outage in 100' out | "
+                                    "@ run - --details --set 'Groups[SQL Server].Resources[SQL "
+                                    "Server].OnlineTime=45s' >out; "
+                                    "grep -A4 'Total outage in 100' out | "
                                     "grep -c '1 h 1 min' && ! grep -E '([0-9]+ .+) – \\1' out");
     cr_expect_eq(outcome->status, 0, "%s%s", outcome->out, outcome->err);
     free(outcome);

@@ -36,7 +36,7 @@ Test(targets, a_name_can_be_of_several_services_or_of_a_role)
     expect("@ run " LOSS " --runs 1 --target Recording=1s --details", 0, "The target is met", "");
     expect("@ run " LOSS " --runs 1 --target Recording=0s --target login=0s", 1,
            "FAILED: Log in unavailable 2 min too long.", "");
-    expect("@ run " SCENARIO " --runs 1 --target 'SQL Server (SQLCLUSTER)=1m'", 1, "missed by 16 s",
+    expect("@ run " SCENARIO " --runs 1 --target 'SQL Server (SQLCLUSTER)=1m'", 1, "missed by 13 s",
            "");
 }
 
