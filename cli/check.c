@@ -67,8 +67,8 @@ static void review_text(const struct cs_design_review *review, struct cs_arena *
         line.length = 0;
         cs_text_printf(&line, "%s:%u:%u: %s %s: %s. %s. [%s]", cs_path_settle(arena, finding->file),
                        (unsigned)finding->line, (unsigned)finding->column,
-                       priority_text(check->priority), check->id, finding->found, check->what_to_do,
-                       check->source);
+                       priority_text(check->priority), check->id, finding->found,
+                       finding->what_to_do, check->source);
         cs_paper_text(paper, 0, ink_of(check->priority), line.bytes);
     }
     line.length = 0;
@@ -145,6 +145,13 @@ struct reviews {
     size_t count;
 };
 
+/* The first screen of several files only counts their findings. */
+static bool shows_remedies(const struct cs_args *args)
+{
+    return args->n_operands == 1 || cs_args_has(args, "json") || cs_args_has(args, "details") ||
+           cs_args_has(args, "report");
+}
+
 static int review_files(const struct cs_args *args, const bool chosen[CS_CHECKS],
                         struct reviews *reviews)
 {
@@ -157,7 +164,11 @@ static int review_files(const struct cs_args *args, const bool chosen[CS_CHECKS]
         struct cs_diags *diags = &reviews->diags[reviews->count];
         const struct cs_review *review = load(args, args->operands[i], diags, &status);
         if (review != NULL) {
-            reviews->list[reviews->count] = cs_design_review_of(args->arena, review, chosen);
+            struct cs_design_review *result = cs_design_review_of(args->arena, review, chosen);
+            if (shows_remedies(args)) {
+                cs_review_add_costs(args, args->arena, args->operands[i], result);
+            }
+            reviews->list[reviews->count] = result;
             bool failed = reviews->list[reviews->count]->of[CS_PRIORITY_ERROR] > 0;
             status = cs_worse(status, failed ? CS_EXIT_FAILED : CS_EXIT_HELD);
             reviews->places[reviews->count++] = i;

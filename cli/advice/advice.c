@@ -6,6 +6,7 @@
 #include "cli/advice/advising.h"
 #include "cli/system/pool.h"
 #include "models/actions/hazards.h"
+#include "reports/document/summary.h"
 #include "scenarios/reader/override.h"
 
 /* A change, and what came of it. */
@@ -105,6 +106,26 @@ static bool is_target(const struct cs_expect_verdict *verdict)
     return verdict->expect != NULL && strcmp(verdict->expect->what, "target-outage") == 0;
 }
 
+void cs_search_services(struct cs_search *search)
+{
+    const struct cs_report own = cs_report_make(search->story, search->judgement, NULL, "");
+    const struct cs_summary_services services = cs_summary_services(&own);
+    search->services = CS_NEW_ARRAY(search->arena, struct cs_advised_service, services.count + 1);
+    for (size_t i = 0; i < services.count; i++) {
+        const struct cs_served *served = services.list[i].served;
+        const struct cs_target *target = services.list[i].target;
+        search->services[search->n_services++] = (struct cs_advised_service){
+            .id = served->told->id,
+            .name = served->told->name,
+            .own = served->total,
+            .longest = served->longest,
+            .missed = target != NULL && target->verdict == CS_VERDICT_FAIL,
+            .often = served->n_outages > 1,
+            .lasts = cs_doc_is_still_out(served),
+            .served = served};
+    }
+}
+
 static cs_time own_total(const struct cs_search *search)
 {
     cs_time sum = 0;
@@ -137,20 +158,27 @@ static cs_time total(const struct cs_search *search, const struct cs_story *stor
 
 /* ---- Candidates ---- */
 
-const struct cs_review *cs_search_review(const struct cs_search *search, const struct cs_idea *idea)
+struct cs_load_options cs_search_design_options(const struct cs_search *search,
+                                                const char *const *sets, size_t n_sets)
 {
-    struct cs_load_options options = cs_search_options(search, idea == NULL ? NULL : idea->sets,
-                                                       idea == NULL ? 0 : idea->n_sets);
-    if (search->made != NULL && search->made->text != NULL) { /* --fault: the file is a design */
-        const char **sets = CS_NEW_ARRAY(search->arena, const char *, options.n_sets + 1);
+    struct cs_load_options options = cs_search_options(search, sets, n_sets);
+    if (cs_args_has(search->args, "fault")) {
+        const char **own = CS_NEW_ARRAY(search->arena, const char *, options.n_sets + 1);
         size_t count = 0;
         for (size_t i = 0; i < options.n_sets; i++) {
-            sets[count] = options.sets[i];
-            count += !cs_override_is_scenarios(&(struct cs_override){.path = sets[count]});
+            own[count] = options.sets[i];
+            count += !cs_override_is_scenarios(&(struct cs_override){.path = own[count]});
         }
-        options.sets = sets;
+        options.sets = own;
         options.n_sets = count;
     }
+    return options;
+}
+
+const struct cs_review *cs_search_review(const struct cs_search *search, const struct cs_idea *idea)
+{
+    const struct cs_load_options options = cs_search_design_options(
+        search, idea == NULL ? NULL : idea->sets, idea == NULL ? 0 : idea->n_sets);
     struct cs_diags diags;
     cs_diags_init(&diags, search->arena);
     return cs_review_load(search->arena, search->path, &options, &diags);
@@ -276,12 +304,14 @@ static bool is_notable(cs_time difference, cs_time downtime)
     return difference >= downtime / SHARE && difference >= SECONDS * CS_SECOND;
 }
 
-/* Whether it helps the service at this place, without harm to a more important one or the sum. */
+/* Whether it helps the service at this place, without harm to a more important one, to one that was
+ * not interrupted, or to the sum. */
 static bool helps(const struct cs_search *search, const struct candidate *candidate, size_t place)
 {
     const struct cs_advised_service *service = &search->services[place];
-    for (size_t i = 0; i < place; i++) {
-        if (is_notable(candidate->times[i] - search->services[i].own, search->services[i].own)) {
+    for (size_t i = 0; i < search->n_services; i++) {
+        if ((i < place || search->services[i].own == 0) &&
+            is_notable(candidate->times[i] - search->services[i].own, search->services[i].own)) {
             return false;
         }
     }
@@ -369,8 +399,7 @@ const char *cs_advice_effect(struct cs_arena *arena, const struct cs_language *l
                      {"after", effect->after});
 }
 
-/* A downtime; one that the end of the run has cut off is a lower bound. */
-static const char *downtime_text(const struct cs_search *search, cs_time span, bool lasts)
+const char *cs_search_downtime(const struct cs_search *search, cs_time span, bool lasts)
 {
     const struct cs_language *language = search->story->language;
     const char *text = span == 0 ? language->texts[CS_T_ADVICE_NO_OUTAGE]
@@ -388,8 +417,9 @@ static const char *effect_on(const struct cs_search *search, const struct candid
                       candidate->longest[place] < service->longest;
     cs_time before = is_longest ? service->longest : service->own;
     cs_time after = is_longest ? candidate->longest[place] : candidate->times[place];
-    const struct cs_effect effect = {service->name, downtime_text(search, before, service->lasts),
-                                     downtime_text(search, after, candidate->lasts[place])};
+    const struct cs_effect effect = {service->name,
+                                     cs_search_downtime(search, before, service->lasts),
+                                     cs_search_downtime(search, after, candidate->lasts[place])};
     return cs_advice_effect(search->arena, language,
                             is_longest       ? CS_T_ADVICE_FROM_TO_LONGEST
                             : service->often ? CS_T_ADVICE_FROM_TO_TOTAL

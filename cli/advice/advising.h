@@ -35,6 +35,10 @@ struct cs_ideas {
 /* Finds them, in the order of advice.def. The members above `list` and `room` are set. */
 void cs_ideas_find(struct cs_ideas *ideas);
 
+/* Finds the change that removes a finding of this check at this path of the design, if there is
+ * one. `arena` and `scenario` are set. */
+void cs_ideas_find_remedy(struct cs_ideas *ideas, const char *check, const char *path);
+
 /* A text about the change, its holes filled. */
 const char *cs_idea_text(struct cs_arena *arena, const struct cs_language *language,
                          const struct cs_idea *idea, enum cs_fixed_text text);
@@ -100,7 +104,7 @@ struct cs_search {
     const struct cs_advised_service *measured;
 };
 
-/* Finds the services of the search (services.c). */
+/* Finds the services of the search, in the order of the run's summary. */
 void cs_search_services(struct cs_search *search);
 
 /* Names the shared disk or storage whose failure has interrupted the service that is measured, or
@@ -110,6 +114,11 @@ bool cs_advise_redundancy(struct cs_search *search, struct cs_advice *advice);
 /* The options of the run's load, with changes; they are the arena's. */
 struct cs_load_options cs_search_options(const struct cs_search *search, const char *const *sets,
                                          size_t n_sets);
+
+/* The same to read only the design. With --fault the file is no scenario, so changes of "actions"
+ * and the like are left out. */
+struct cs_load_options cs_search_design_options(const struct cs_search *search,
+                                                const char *const *sets, size_t n_sets);
 
 /* The review of the design with the change (NULL: none). NULL when errors keep it from one. */
 const struct cs_review *cs_search_review(const struct cs_search *search,
@@ -133,6 +142,9 @@ CS_MUST_USE bool cs_search_all(const struct cs_search *search, cs_search_job *jo
 
 /* "3 min 12 s" */
 const char *cs_search_span(const struct cs_search *search, cs_time span);
+
+/* The same of a downtime: "no outage"; "1 h or more" if it `lasts` when the run ends. */
+const char *cs_search_downtime(const struct cs_search *search, cs_time span, bool lasts);
 
 /* Recommends to measure the assumed value that decides whether a target of the run is met; false
  * when none does. */

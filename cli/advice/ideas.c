@@ -603,11 +603,11 @@ static const char *cluster_change(const struct cs_ideas *ideas, const struct kin
 }
 
 /* The change that removes the finding; NULL when it is about something else. */
-static const char *remedy(const struct cs_ideas *ideas, const struct kind *kind,
-                          const struct cs_finding *finding, struct cs_reason *reason)
+static const char *remedy(const struct cs_ideas *ideas, const struct kind *kind, const char *place,
+                          struct cs_reason *reason)
 {
     const struct cs_design *design = ideas->scenario->design;
-    const char *path = finding->path + strlen("$.");
+    const char *path = place + strspn(place, "$.");
     int group = place_in(&path, "Groups");
     int resource = place_in(&path, "Resources");
     if (*path != '\0' && strcmp(path, kind->property) != 0 && strncmp(path, "Cluster", 7) != 0) {
@@ -689,8 +689,9 @@ static void look_in_findings(struct cs_ideas *ideas, const struct kind *kind)
     for (size_t i = 0; i < ideas->review->n_findings && has_room(ideas, before); i++) {
         const struct cs_finding *finding = ideas->review->sorted[i];
         struct cs_reason reason = {0};
-        const char *change = finding->check == kind->check ? remedy(ideas, kind, finding, &reason)
-                                                           : NULL;
+        const char *change = finding->check == kind->check
+                                 ? remedy(ideas, kind, finding->path, &reason)
+                                 : NULL;
         if (change != NULL) {
             add(ideas, kind, &reason, change);
         }
@@ -709,6 +710,19 @@ void cs_ideas_find(struct cs_ideas *ideas)
             look_in_years(ideas, &kinds[i]);
         } else if (kinds[i].property != NULL && ideas->review != NULL) {
             look_in_findings(ideas, &kinds[i]);
+        }
+    }
+}
+
+void cs_ideas_find_remedy(struct cs_ideas *ideas, const char *check, const char *path)
+{
+    ideas->list = CS_NEW(ideas->arena, struct cs_idea);
+    for (size_t i = 0; i < CS_LEN(kinds) && ideas->count == 0; i++) {
+        struct cs_reason reason = {0};
+        bool fits = kinds[i].property != NULL && strcmp(cs_checks[kinds[i].check].id, check) == 0;
+        const char *change = fits ? remedy(ideas, &kinds[i], path, &reason) : NULL;
+        if (change != NULL) {
+            add(ideas, &kinds[i], &reason, change);
         }
     }
 }

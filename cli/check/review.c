@@ -2,11 +2,59 @@
 
 #include <string.h>
 
+#include "cli/advice/advising.h"
 #include "models/run.h"
 #include "reports/story/folders.h"
 
-const struct cs_design_review *
-cs_design_review_of(struct cs_arena *arena, const struct cs_review *review, const bool *chosen)
+/* The higher, the earlier. Errors must be corrected whatever their impact; of the rest, a loss of
+ * recording comes first among its equals. */
+static int urgency(enum cs_check_id id)
+{
+    const struct cs_check *check = &cs_checks[id];
+    return (check->severity == CS_SEVERITY_ERROR ? 100 : 0) + 10 * check->impact +
+           (check->severity == CS_SEVERITY_WARNING ? 2 : 0) + (id == CS_K_XP_FAILOVER_RECORDER);
+}
+
+/* The most urgent check with findings that are not yet added; CS_CHECKS: none is left. */
+static enum cs_check_id next_check(const struct cs_review *review,
+                                   struct cs_design_check *const checks[CS_CHECKS])
+{
+    enum cs_check_id next = CS_CHECKS;
+    for (size_t i = 0; i < review->n_findings; i++) {
+        enum cs_check_id id = review->sorted[i]->check;
+        if (checks[id] != NULL && checks[id]->n_findings == 0 &&
+            (next == CS_CHECKS || urgency(id) > urgency(next))) {
+            next = id;
+        }
+    }
+    return next;
+}
+
+static void add_findings(struct cs_design_review *result, const struct cs_review *review,
+                         enum cs_check_id id, struct cs_design_check *check)
+{
+    for (size_t i = 0; i < review->n_findings; i++) {
+        const struct cs_finding *finding = review->sorted[i];
+        if (finding->check == id) {
+            result->findings[result->n_findings] = (struct cs_design_finding){
+                .number = result->n_findings + 1,
+                .check = check,
+                .file = finding->file,
+                .line = finding->line,
+                .column = finding->column,
+                .path = finding->path,
+                .found = finding->found,
+                .plain = id == CS_K_ASSUMED_UNSAID ? review->unsaid : finding->found,
+                .what_to_do = check->what_to_do};
+            result->n_findings++;
+            result->of[check->priority]++;
+            check->n_findings++;
+        }
+    }
+}
+
+struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struct cs_review *review,
+                                             const bool *chosen)
 {
     struct cs_design_review *result = CS_NEW(arena, struct cs_design_review);
     struct cs_design_check *checks[CS_CHECKS] = {NULL};
@@ -27,16 +75,9 @@ cs_design_review_of(struct cs_arena *arena, const struct cs_review *review, cons
         }
     }
     result->n_left_out = CS_CHECKS - result->n_checks;
-    for (size_t i = 0; i < review->n_findings; i++) {
-        const struct cs_finding *finding = review->sorted[i];
-        struct cs_design_check *check = checks[finding->check];
-        if (check != NULL) {
-            result->findings[result->n_findings++] = (struct cs_design_finding){
-                check,           finding->file, finding->line,
-                finding->column, finding->path, finding->found};
-            result->of[check->priority]++;
-            check->n_findings++;
-        }
+    for (enum cs_check_id id = next_check(review, checks); id != CS_CHECKS;
+         id = next_check(review, checks)) {
+        add_findings(result, review, id, checks[id]);
     }
     for (size_t i = 0; i < result->n_checks; i++) {
         const struct cs_design_check *check = &result->checks[i];
@@ -51,41 +92,42 @@ cs_design_review_of(struct cs_arena *arena, const struct cs_review *review, cons
     return result;
 }
 
-/* Options to read a file once more. False for what can be read only once. */
-static bool read_again(const struct cs_args *args, const char *path,
-                       struct cs_load_options *options)
-{
-    *options = cs_load_options_of(args);
-    options->regular = true;
-    return strcmp(path, "-") != 0;
-}
-
 const struct cs_design_review *cs_review_again(const struct cs_args *args, struct cs_arena *arena,
                                                const char *path)
 {
-    struct cs_load_options options;
-    struct cs_diags diags;
-    cs_diags_init(&diags, arena);
-    if (!read_again(args, path, &options)) {
+    const struct cs_search search = {.args = args, .path = path, .arena = arena};
+    const struct cs_review *review = strcmp(path, "-") == 0 ? NULL
+                                                            : cs_search_review(&search, NULL);
+    if (review == NULL) {
         return NULL;
     }
-    const struct cs_review *review = cs_review_load(arena, path, &options, &diags);
-    return review == NULL ? NULL : cs_design_review_of(arena, review, NULL);
+    struct cs_design_review *result = cs_design_review_of(arena, review, NULL);
+    cs_review_add_costs(args, arena, path, result);
+    return result;
+}
+
+const struct cs_design *cs_design_again(const struct cs_args *args, struct cs_arena *arena,
+                                        const char *path, const char *const *sets, size_t n_sets)
+{
+    const struct cs_search search = {.args = args, .arena = arena};
+    const struct cs_load_options options = cs_search_design_options(&search, sets, n_sets);
+    const struct cs_scenario *scenario = NULL;
+    const struct cs_design *design = NULL;
+    struct cs_diags diags;
+    cs_diags_init(&diags, arena);
+    if (strcmp(path, "-") == 0 || !cs_any_load(arena, path, &options, &diags, &scenario, &design)) {
+        return NULL;
+    }
+    return scenario == NULL ? design : scenario->design;
 }
 
 const struct cs_report *cs_plan_of_design(const struct cs_args *args, const char *path,
                                           const struct cs_cover *cover)
 {
-    struct cs_load_options options;
-    struct cs_diags diags;
-    const struct cs_scenario *scenario = NULL;
-    const struct cs_design *design = NULL;
-    cs_diags_init(&diags, args->arena);
-    if (!read_again(args, path, &options) ||
-        !cs_any_load(args->arena, path, &options, &diags, &scenario, &design)) {
+    const struct cs_design *design = cs_design_again(args, args->arena, path, NULL, 0);
+    if (design == NULL) {
         return NULL;
     }
-    design = scenario == NULL ? design : scenario->design;
     const struct cs_scenario nothing = {.design = design, .name = "", .file = path};
     struct cs_trace *trace = cs_trace_new(args->arena);
     const struct cs_run_options run = {.until = 1, .sink = cs_trace_add, .sink_argument = trace};

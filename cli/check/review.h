@@ -8,8 +8,19 @@
 
 /* The review with the results of the checks that are `chosen`; NULL: all. The arena's; its texts
  * are those of `review`. */
-const struct cs_design_review *
-cs_design_review_of(struct cs_arena *arena, const struct cs_review *review, const bool *chosen);
+struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struct cs_review *review,
+                                             const bool *chosen);
+
+/* Simulates the remedies that are a change of settings, and notes in their findings which outage
+ * they lengthen (cost.c). Does nothing if the design at `path` cannot be simulated, or read again.
+ */
+void cs_review_add_costs(const struct cs_args *args, struct cs_arena *arena, const char *path,
+                         struct cs_design_review *review);
+
+/* The design at `path`, or that of the scenario, with the command's changes and then these. NULL
+ * when it cannot be simulated, or read again. */
+const struct cs_design *cs_design_again(const struct cs_args *args, struct cs_arena *arena,
+                                        const char *path, const char *const *sets, size_t n_sets);
 
 /* Reviews the design of a scenario that was loaded from `path` before, for the report of its run.
  * NULL when it cannot be read again, as from a pipe. */

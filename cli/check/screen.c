@@ -5,14 +5,12 @@
 #include "cli/paths.h"
 #include "reports/language/screen.h"
 #include "reports/review/review_report.h"
-#include "scenarios/check/check.h"
 
 struct screen {
     struct cs_arena *arena;
     const struct cs_design_review *const *reviews;
     size_t count, n_unread;
     size_t of[CS_PRIORITIES]; /* in all files */
-    const char *details;
 };
 
 void cs_check_counts(const size_t of[CS_PRIORITIES], bool all, struct cs_text *out)
@@ -67,104 +65,64 @@ static void print_verdict(struct cs_paper *paper, const struct screen *screen)
         cs_text_printf(&text, "; %zu file%s could not be checked", screen->n_unread,
                        screen->n_unread == 1 ? "" : "s");
     }
-    cs_screen_text(paper, screen->arena, 0, passed ? CS_INK_GOOD : CS_INK_BAD, text.bytes, 3);
+    cs_paper_text(paper, 0, passed ? CS_INK_GOOD : CS_INK_BAD, text.bytes);
     cs_text_free(&text);
 }
 
-/* "file: " before a finding in another file than the design. */
+/* "line 12", or where else the finding is. */
 static const char *place_of(const struct screen *screen, const struct cs_design_finding *finding)
 {
-    bool here = strcmp(finding->file, screen->reviews[0]->file) == 0;
-    return here ? ""
-                : cs_arena_printf(screen->arena,
-                                  "%s: ", cs_path_settle(screen->arena, finding->file));
+    if (strncmp(finding->file, "--", 2) == 0) { /* an option of the command */
+        return finding->file;
+    }
+    return strcmp(finding->file, screen->reviews[0]->file) == 0
+               ? cs_arena_printf(screen->arena, "line %u", (unsigned)finding->line)
+               : cs_arena_printf(screen->arena, "%s:%u",
+                                 cs_path_settle(screen->arena, finding->file),
+                                 (unsigned)finding->line);
 }
 
-/* All findings of a check. Where they differ in a name: "A failure of Log Server causes a failover
- * (also: Data Collector)", else a sentence each. */
-static const char *join_findings(const struct screen *screen, const struct cs_design_finding *first)
+static void print_findings(struct cs_paper *paper, const struct screen *screen,
+                           const struct cs_review_summary *summary)
 {
-    struct cs_arena *arena = screen->arena;
+    unsigned width = 0;
+    for (size_t i = 0; i < summary->n_checks; i++) {
+        unsigned columns = cs_paper_columns(summary->checks[i].numbers);
+        width = summary->checks[i].is_key && columns > width ? columns : width;
+    }
+    for (size_t i = 0; i < summary->n_checks; i++) {
+        const struct cs_review_item *item = &summary->checks[i];
+        const struct cs_cell cells[] = {
+            {item->numbers, width, CS_INK_FAINT},
+            {cs_arena_printf(screen->arena, "%s, %s: %s. %s.", item->severity,
+                             place_of(screen, item->first), item->found, item->first_step),
+             0, CS_INK_PLAIN}};
+        if (item->is_key) {
+            cs_paper_row(paper, 2, cells, CS_LEN(cells));
+        }
+    }
+    if (summary->left_out != NULL) {
+        cs_paper_text(paper, 2, CS_INK_PLAIN, summary->left_out);
+    }
+}
+
+static void print_review(struct cs_paper *paper, const struct screen *screen)
+{
     const struct cs_design_review *review = screen->reviews[0];
-    size_t left = 0;
-    const char *names = cs_finding_names(arena, review, first, SIZE_MAX, &left);
-    if (names != NULL) {
-        return cs_arena_printf(arena, "%s (also: %s)", first->found, names);
+    const struct cs_review_summary *summary = cs_review_summary_make(
+        screen->arena, cs_language_find("en"), review);
+    if (review->n_findings > 0) {
+        cs_paper_gap(paper);
+        cs_paper_text(paper, 0, summary->tone,
+                      CS_FILLED(screen->arena, cs_language_find("en"), CS_T_REVIEW_FIRST,
+                                {"headline", summary->headline}));
+        print_findings(paper, screen, summary);
+        cs_paper_gap(paper);
     }
-    const char *sentences = first->found;
-    for (size_t i = 0; i < review->n_findings; i++) {
-        const struct cs_design_finding *finding = &review->findings[i];
-        if (finding->check == first->check && finding != first) {
-            sentences = cs_arena_printf(arena, "%s. %s%s", sentences, place_of(screen, finding),
-                                        finding->found);
-        }
-    }
-    return sentences;
-}
-
-/* Prints the findings of a check: all of them where they have room, else the first one and how many
- * there are. */
-static void print_finding(struct cs_paper *paper, const struct screen *screen,
-                          const struct cs_design_finding *finding, size_t count)
-{
-    enum { PLACE = 9, LINES = 3, MOST = 4, INDENT = 2 };
-    struct cs_arena *arena = screen->arena;
-    const char *line = cs_arena_printf(arena, "line %u", (unsigned)finding->line);
-    const char *to_do = cs_review_first_step(arena, finding->check);
-    const char *place = place_of(screen, finding);
-    struct cs_cell cells[] = {{line, PLACE, CS_INK_FAINT}, {"", 0, CS_INK_PLAIN}};
-    bool fits = count <= MOST;
-    if (count > 1 && fits) {
-        struct cs_text scratch = {0};
-        struct cs_paper draft = {.out = &scratch, .width = paper->width};
-        cells[1].text = cs_arena_printf(arena, "%s%s. %s.", place, join_findings(screen, finding),
-                                        to_do);
-        cs_paper_row(&draft, INDENT, cells, CS_LEN(cells));
-        fits = cs_screen_lines(&scratch) <= LINES;
-        cs_text_free(&scratch);
-    }
-    if (count == 1 || !fits) {
-        const char *many = count == 1 ? "" : cs_arena_printf(arena, "%zu times, first: ", count);
-        cells[1].text = cs_arena_printf(arena, "%s%s%s. %s.", many, place, finding->found, to_do);
-    }
-    cs_screen_row(paper, arena, INDENT, cells, CS_LEN(cells), LINES);
-}
-
-/* Prints the findings of the first `most` checks that have any in the only file, and counts the
- * others. Returns whether the number of assumed values was among them. */
-static bool print_findings(struct cs_paper *paper, const struct screen *screen, size_t most)
-{
-    static const char *const titles[CS_PRIORITIES] = {"Errors", "Warnings", "Recommendations"};
-    static const enum cs_ink inks[CS_PRIORITIES] = {CS_INK_BAD, CS_INK_DOUBT, CS_INK_BOLD};
-    const struct cs_design_review *review = screen->reviews[0];
-    size_t left[CS_PRIORITIES];
-    int priority = -1;
-    bool told_assumed = false;
-    memcpy(left, screen->of, sizeof left);
-    for (size_t i = 0; i < review->n_findings && most > 0; i++) {
-        const struct cs_design_finding *finding = &review->findings[i];
-        const struct cs_design_check *check = finding->check;
-        if (!cs_finding_is_first(review, finding)) {
-            continue;
-        }
-        if ((int)check->priority != priority) {
-            priority = (int)check->priority;
-            cs_paper_text(paper, 0, inks[priority], titles[priority]);
-        }
-        print_finding(paper, screen, finding, check->n_findings);
-        told_assumed = told_assumed || strcmp(check->id, cs_checks[CS_K_ASSUMED_NUMBERS].id) == 0;
-        left[priority] -= check->n_findings;
-        most--;
-    }
-    struct cs_text text = {0};
-    cs_text_puts(&text, "not shown: ");
-    size_t length = text.length;
-    cs_check_counts(left, false, &text);
-    if (text.length > length) {
-        cs_paper_text(paper, 2, CS_INK_PLAIN, text.bytes);
-    }
-    cs_text_free(&text);
-    return told_assumed;
+    cs_paper_text(paper, 0, CS_INK_PLAIN,
+                  cs_arena_printf(screen->arena,
+                                  "Checks: %zu passed, %zu not applicable. Assumed values: %zu",
+                                  review->passed, review->not_applicable, review->n_assumed));
 }
 
 /* Prints the counts of the `most` worst files. */
@@ -184,7 +142,7 @@ static void print_files(struct cs_paper *paper, const struct screen *screen, siz
         const struct cs_cell cells[] = {
             {counts, cs_paper_columns(counts), CS_INK_PLAIN},
             {cs_path_settle(screen->arena, file->file), 0, CS_INK_PLAIN}};
-        cs_screen_row(paper, screen->arena, 2, cells, CS_LEN(cells), 2);
+        cs_paper_row(paper, 2, cells, CS_LEN(cells));
     }
     if (screen->count > most) {
         cs_paper_text(paper, 2, CS_INK_PLAIN,
@@ -193,48 +151,27 @@ static void print_files(struct cs_paper *paper, const struct screen *screen, siz
     }
 }
 
-/* `room`: how many checks with findings, or files, are printed, and one more. */
-static void print_screen(struct cs_paper *paper, const void *argument, unsigned room)
-{
-    const struct screen *screen = argument;
-    const struct cs_design_review *first = screen->reviews[0];
-    print_verdict(paper, screen);
-    if (screen->count > 1) {
-        cs_paper_gap(paper);
-        print_files(paper, screen, room - 1);
-        cs_paper_gap(paper);
-        cs_paper_text(paper, 0, CS_INK_PLAIN, "Show all details of the first file:");
-    } else {
-        bool told = false;
-        if (first->n_findings > 0) {
-            cs_paper_gap(paper);
-            told = print_findings(paper, screen, room - 1);
-            cs_paper_gap(paper);
-        }
-        cs_paper_text(paper, 0, CS_INK_PLAIN,
-                      cs_arena_printf(screen->arena, "Checks: %zu passed, %zu not applicable.%s",
-                                      first->passed, first->not_applicable,
-                                      told ? ""
-                                           : cs_arena_printf(screen->arena, " Assumed values: %zu",
-                                                             first->n_assumed)));
-        cs_paper_text(paper, 0, CS_INK_PLAIN, "Show all details:");
-    }
-    cs_screen_command(paper, screen->details, "Add --details to the same command.");
-}
-
 void cs_check_screen(struct cs_paper *paper, struct cs_arena *arena,
                      const struct cs_design_review *const *reviews, size_t count, size_t n_unread,
                      const char *details)
 {
-    struct screen screen = {.arena = arena,
-                            .reviews = reviews,
-                            .count = count,
-                            .n_unread = n_unread,
-                            .details = details};
+    enum { MOST_FILES = 10 };
+    struct screen screen = {
+        .arena = arena, .reviews = reviews, .count = count, .n_unread = n_unread};
     for (size_t i = 0; i < count; i++) {
         for (int k = 0; k < CS_PRIORITIES; k++) {
             screen.of[k] += reviews[i]->of[k];
         }
     }
-    cs_screen_fit(paper, print_screen, &screen, CS_SCREEN_LINES);
+    print_verdict(paper, &screen);
+    if (count > 1) {
+        cs_paper_gap(paper);
+        print_files(paper, &screen, MOST_FILES);
+        cs_paper_gap(paper);
+    } else {
+        print_review(paper, &screen);
+    }
+    cs_paper_text(paper, 0, CS_INK_PLAIN,
+                  count > 1 ? "Show all details of the first file:" : "Show all details:");
+    cs_screen_command(paper, details, "Add --details to the same command.");
 }

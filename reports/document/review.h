@@ -18,12 +18,23 @@ struct cs_design_check {
     size_t n_findings; /* 0: passed, if it applies */
 };
 
+/* How much longer a simulated outage is when the remedy of a finding is followed. */
+struct cs_remedy_cost {
+    const char *service;   /* "client/Log in" */
+    cs_time before, after; /* its downtime without and with the remedy: medians, microseconds */
+    const char *text;      /* the same as a sentence, with the change and the failure */
+};
+
 struct cs_design_finding {
+    size_t number; /* from 1 */
     const struct cs_design_check *check;
     const char *file;
     uint32_t line, column;
     const char *path; /* "$.Nodes[1].Name" */
     const char *found;
+    const char *plain;                 /* the same for who doesn't have the file */
+    const char *what_to_do;            /* the remedy of the check, and its cost */
+    const struct cs_remedy_cost *cost; /* NULL: none was found, or the remedy wasn't simulated */
 };
 
 /* An assumed value: neither documented nor set by the design. */
@@ -32,43 +43,17 @@ struct cs_design_value {
 };
 
 struct cs_design_review {
-    const char *file, *title;           /* the design's; the title may be NULL */
-    struct cs_design_check *checks;     /* those that were run */
-    size_t n_checks, n_left_out;        /* by --only */
-    struct cs_design_finding *findings; /* by priority, then by impact and place */
+    const char *file, *title;       /* the design's; the title may be NULL */
+    struct cs_design_check *checks; /* those that were run */
+    size_t n_checks, n_left_out;    /* by --only */
+    /* Errors first, then by impact and priority. Those of a check follow each other. */
+    struct cs_design_finding *findings;
     size_t n_findings;
     size_t of[CS_PRIORITIES];      /* findings of each priority */
     size_t passed, not_applicable; /* checks */
     struct cs_design_value *assumed;
     size_t n_assumed;
 };
-
-/* True for the first finding of its check; tables tell of the others with it. */
-bool cs_finding_is_first(const struct cs_design_review *review,
-                         const struct cs_design_finding *finding);
-
-/* The names in which the other findings of its check differ from `first`: "Data Collector, Event
- * Server", at most `most` of them; `left`: how many more there are. NULL when they differ in more
- * than a name, are in several files, or there is no other. */
-const char *cs_finding_names(struct cs_arena *arena, const struct cs_design_review *review,
-                             const struct cs_design_finding *first, size_t most, size_t *left);
-
-/* "5 warnings and 10 recommendations", "no errors, warnings or recommendations". */
-const char *cs_doc_finding_counts(const struct cs_document *document,
-                                  const struct cs_design_review *review);
-
-/* All findings of a check in a line: "Node N2 is virtual, like other nodes (also: N3, N4)". */
-const char *cs_doc_found(const struct cs_document *document, const struct cs_design_review *review,
-                         const struct cs_design_finding *first);
-
-/* "Warnings (5)" */
-const char *cs_review_list_title(struct cs_arena *arena, const struct cs_language *language,
-                                 const struct cs_design_review *review, enum cs_priority priority);
-
-/* A table of the findings of each priority, with their lines in the design's file if `has_places`.
- * Returns the set of their sources, as cs_review_source_text adds them. */
-uint32_t cs_doc_findings(struct cs_document *document, const struct cs_design_review *review,
-                         bool has_places);
 
 /* The title and address of each source in the set. */
 void cs_doc_finding_sources(struct cs_document *document, uint32_t used);

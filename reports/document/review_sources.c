@@ -205,7 +205,7 @@ const char *cs_review_source_text(const struct cs_document *document, const char
     add_titles(&text, source, titles & ~named);
     *used |= titles | named;
     if (text.length == 0) {
-        CS_FILL(&text, document->cover->language, CS_T_REVIEW_OWN, {"source", source});
+        cs_text_puts(&text, cs_doc_fixed(document, CS_T_REVIEW_OWN));
     }
     return cs_text_keep(document->arena, &text);
 }

@@ -25,9 +25,45 @@ static void put_finding(struct cs_text *out, const struct cs_design_finding *fin
     cs_json_count(out, "column", finding->column);
     cs_json_text(out, "path", finding->path);
     cs_json_text(out, "found", finding->found);
-    cs_json_text(out, "what_to_do", finding->check->what_to_do);
+    cs_json_text(out, "what_to_do", finding->what_to_do);
     cs_json_text(out, "source", finding->check->source);
+    cs_json_count(out, "number", finding->number);
+    cs_json_integer(out, "impact", finding->check->impact);
+    if (finding->cost != NULL) {
+        cs_json_begin(out, "cost", "{");
+        cs_json_text(out, "service", finding->cost->service);
+        cs_json_integer(out, "before_us", finding->cost->before);
+        cs_json_integer(out, "after_us", finding->cost->after);
+        cs_json_text(out, "text", finding->cost->text);
+        cs_text_puts(out, "}");
+    }
     cs_text_puts(out, "}");
+}
+
+static void put_summary(struct cs_text *out, const struct cs_design_review *review)
+{
+    static const char *const verdicts[] = {[CS_REVIEW_ERRORS] = "errors",
+                                           [CS_REVIEW_WARNINGS] = "warnings",
+                                           [CS_REVIEW_SOUND] = "sound"};
+    struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
+    const struct cs_review_summary *summary = cs_review_summary_make(arena, cs_language_find("en"),
+                                                                     review);
+    cs_json_begin(out, "summary", "{");
+    cs_json_text(out, "verdict", verdicts[summary->verdict]);
+    cs_json_text(out, "headline", summary->headline);
+    cs_json_begin(out, "risks", "[");
+    for (size_t i = 0; i < summary->n_risks; i++) {
+        const struct cs_review_item *risk = summary->risks[i];
+        cs_json_begin(out, NULL, "{");
+        cs_json_count(out, "number", risk->first->number);
+        cs_json_count(out, "count", risk->count);
+        cs_json_text(out, "found", risk->found);
+        cs_json_text(out, "risk", risk->risk);
+        cs_json_text(out, "what_to_do", risk->first_step);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]}");
+    cs_arena_free(arena);
 }
 
 void cs_review_json(struct cs_text *out, const struct cs_design_review *review)
@@ -39,6 +75,7 @@ void cs_review_json(struct cs_text *out, const struct cs_design_review *review)
     cs_json_count(out, "advice", review->of[CS_PRIORITY_ADVICE]);
     cs_json_count(out, "nothing_to_object", review->passed);
     cs_json_count(out, "did_not_apply", review->not_applicable);
+    put_summary(out, review);
     cs_json_begin(out, "findings", "[");
     for (size_t i = 0; i < review->n_findings; i++) {
         put_finding(out, &review->findings[i]);
@@ -90,7 +127,7 @@ void cs_review_csv(const struct cs_review_report *reports, size_t count, struct 
             cs_csv_text(out, check->title);
             cs_csv_text(out, finding->found);
             cs_csv_number(out, check->impact);
-            cs_csv_text(out, check->what_to_do);
+            cs_csv_text(out, finding->what_to_do);
             cs_csv_text(out, check->source);
             cs_csv_text(out, finding->file);
             cs_csv_number(out, finding->line);
@@ -113,7 +150,7 @@ static void put_findings(struct cs_text *out, const struct cs_design_review *rev
         if (finding->check == check) {
             struct cs_text line = {0};
             cs_text_printf(&line, "%s:%u: %s: %s. %s.", finding->file, (unsigned)finding->line,
-                           cs_priority_name(check->priority), finding->found, check->what_to_do);
+                           cs_priority_name(check->priority), finding->found, finding->what_to_do);
             cs_markup(out, line.bytes);
             cs_text_puts(out, "\n");
             cs_text_free(&line);

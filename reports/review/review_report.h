@@ -2,7 +2,7 @@
 #ifndef CS_REVIEW_REPORT_H
 #define CS_REVIEW_REPORT_H
 
-#include "reports/document/review.h"
+#include "reports/document/review_summary.h"
 #include "reports/formats/format.h"
 
 struct cs_review_report {
@@ -19,9 +19,6 @@ const char *cs_review_title(struct cs_arena *arena, const struct cs_review_repor
 
 /* The cover, with the note that the report is of a review and not of a simulation. */
 const struct cs_cover *cs_review_cover(struct cs_arena *arena, const struct cs_cover *cover);
-
-/* The remedy without the reason that may follow it. */
-const char *cs_review_first_step(struct cs_arena *arena, const struct cs_design_check *check);
 
 /* The whole document. Everything is the arena's; the report must live as long. */
 struct cs_document *cs_tell_review(struct cs_arena *arena, const struct cs_review_report *report);

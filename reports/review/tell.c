@@ -1,4 +1,4 @@
-/* The document of a design review: the verdict, the findings, the design. */
+/* The document of a design review: the verdict, the largest risks, the findings, the design. */
 #include <string.h>
 
 #include "reports/review/review_report.h"
@@ -25,43 +25,30 @@ const char *cs_review_title(struct cs_arena *arena, const struct cs_review_repor
 
 /* ---- Summary ---- */
 
-const char *cs_review_first_step(struct cs_arena *arena, const struct cs_design_check *check)
+static void add_summary(struct cs_document *document, const struct cs_review_summary *summary)
 {
-    const char *end = strstr(check->what_to_do, ". ");
-    return end == NULL ? check->what_to_do
-                       : cs_arena_text(arena, check->what_to_do, (size_t)(end - check->what_to_do));
-}
-
-static void add_summary(struct cs_document *document, const struct cs_design_review *review)
-{
-    size_t errors = review->of[CS_PRIORITY_ERROR];
-    size_t warnings = review->of[CS_PRIORITY_WARNING];
-    size_t with_findings = review->n_checks - review->passed - review->not_applicable;
-    cs_doc_section(document, "answer", CS_T_ANSWER);
-    cs_doc_answer(document,
-                  errors > 0     ? CS_INK_BAD
-                  : warnings > 0 ? CS_INK_DOUBT
-                                 : CS_INK_GOOD,
-                  cs_doc_sentence(document, cs_doc_finding_counts(document, review)));
-    cs_doc_facts(document);
-    cs_doc_fact(document, CS_T_REVIEW_FILE, file_name(review));
-    cs_doc_fact(document, CS_T_REVIEW_CHECKS,
-                SAID(document, CS_T_REVIEW_CHECKS_ARE,
-                     {"passed", cs_doc_number(document, review->passed)},
-                     {"failed", cs_doc_number(document, with_findings)},
-                     {"idle", cs_doc_number(document, review->not_applicable)}));
-    if (review->n_findings > 0) {
-        cs_doc_text(document, CS_INK_PLAIN,
-                    cs_doc_fixed(document, errors > 0     ? CS_T_REVIEW_IS_BAD
-                                           : warnings > 0 ? CS_T_REVIEW_IS_DOUBTFUL
-                                                          : CS_T_REVIEW_IS_GOOD));
+    cs_doc_headline(document, summary->tone, summary->headline, summary->counts);
+    if (summary->n_risks == 0) {
+        return;
+    }
+    cs_doc_section(document, "risks", CS_T_REVIEW_RISKS);
+    cs_doc_recommendations(document);
+    for (size_t i = 0; i < summary->n_risks; i++) {
+        const struct cs_review_item *risk = summary->risks[i];
+        cs_doc_add(document, risk->found, CS_INK_BOLD, 0);
+        cs_doc_add(document, risk->first_step, CS_INK_PLAIN, 0);
+        cs_doc_add(
+            document,
+            SAID(document, CS_T_REVIEW_RISK_OF, {"risk", risk->risk}, {"numbers", risk->numbers}),
+            CS_INK_FAINT, 0);
     }
 }
 
 /* ---- The rest ---- */
 
 /* Those who write the design's section read it from a run. Paper has its diagram and not its
- * tables, which repeat the design's file. */
+ * tables, which repeat the design's file. The diagram is the last thing on paper: it cannot be
+ * divided, so the last page never has only a few lines. */
 static void add_design(struct cs_document *document, const struct cs_report *plan)
 {
     size_t first = document->count;
@@ -75,6 +62,13 @@ static void add_design(struct cs_document *document, const struct cs_report *pla
         struct cs_block *block = &document->blocks[i];
         if (block->kind == CS_BLOCK_TABLE && block->caption != NULL) {
             block->depth = CS_DEPTH_SCREEN;
+        } else if (block->kind == CS_BLOCK_PICTURE) {
+            block->words[0].text = cs_doc_fixed(document, CS_T_REVIEW_DESIGN_SHOWS);
+            if (i + 1 < document->count && block[1].kind == CS_BLOCK_FACTS) {
+                const struct cs_block picture = *block;
+                block[0] = block[1];
+                block[1] = picture;
+            }
         }
     }
 }
@@ -93,12 +87,22 @@ static void add_assumed(struct cs_document *document, const struct cs_design_rev
     cs_doc_set_depth(document, CS_DEPTH_SCREEN);
     for (size_t i = 0; i < review->n_assumed; i++) {
         const struct cs_design_value *value = &review->assumed[i];
-        cs_doc_add(document, value->subject, CS_INK_PLAIN, 0);
+        cs_doc_add(document, cs_story_name(value->subject), CS_INK_PLAIN, 0);
         cs_doc_add(document, value->name, CS_INK_BOLD, 0);
         cs_doc_add(document, value->value, CS_INK_PLAIN, 0);
         cs_doc_add(document, value->source, CS_INK_FAINT, 0);
     }
     (void)cs_doc_drop_if_empty(document);
+}
+
+static bool has_costs(const struct cs_design_review *review)
+{
+    for (size_t i = 0; i < review->n_findings; i++) {
+        if (review->findings[i].cost != NULL) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static void add_limits(struct cs_document *document, const struct cs_review_report *report)
@@ -107,12 +111,8 @@ static void add_limits(struct cs_document *document, const struct cs_review_repo
     cs_doc_section(document, "limits", CS_T_LIMITS);
     cs_doc_list(document);
     cs_doc_add(document, cs_doc_fixed(document, CS_T_REVIEW_LIMIT_PLAN), CS_INK_PLAIN, 0);
-    if (review->n_left_out > 0) {
-        cs_doc_add(document,
-                   SAID(document, CS_T_REVIEW_LIMIT_ONLY,
-                        {"count", cs_doc_number(document, review->n_checks)},
-                        {"all", cs_doc_number(document, review->n_checks + review->n_left_out)}),
-                   CS_INK_DOUBT, 0);
+    if (has_costs(review)) {
+        cs_doc_add(document, cs_doc_fixed(document, CS_T_REVIEW_LIMIT_COST), CS_INK_PLAIN, 0);
     }
     if (review->not_applicable > 0) {
         cs_doc_add(document, cs_doc_fixed(document, CS_T_REVIEW_LIMIT_IDLE), CS_INK_PLAIN, 0);
@@ -145,17 +145,20 @@ struct cs_document *cs_tell_review(struct cs_arena *arena, const struct cs_revie
     document->arena = arena;
     document->cover = cs_review_cover(arena, report->cover);
     document->title = cs_review_title(arena, report);
-    add_summary(document, report->review);
+    const struct cs_review_summary *summary = cs_review_summary_make(
+        arena, document->cover->language, report->review);
+    add_summary(document, summary);
     uint32_t used = 0;
-    if (report->review->n_findings > 0) {
+    if (summary->n_rows > 0) {
         cs_doc_section(document, "findings", CS_T_REVIEW_FINDINGS);
-        used = cs_doc_findings(document, report->review, true);
+        cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_REVIEW_FINDINGS_ARE));
+        used = cs_doc_findings(document, summary);
     }
-    add_design(document, report->plan);
     add_limits(document, report);
     if (used != 0) {
         cs_doc_section(document, "sources", CS_T_REVIEW_SOURCES);
         cs_doc_finding_sources(document, used);
     }
+    add_design(document, report->plan);
     return document;
 }

@@ -50,6 +50,7 @@ struct cs_review {
     bool applied[CS_CHECKS]; /* the design has what the check is about */
     struct cs_assumed_number *assumed;
     size_t n_assumed;
+    const char *unsaid; /* the finding of CHK-ASSUMED-UNSAID without the names of members; NULL */
 };
 
 /* Loads and reviews the design at `path`, or the scenario's design with its changes. Objections of

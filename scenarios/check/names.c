@@ -226,49 +226,53 @@ static void collect_all(struct cs_checking *c)
     collect_assumed(c, "xprotect", CS_SCOPE_XPROTECT, d->xprotect.props, NULL);
 }
 
-/* Adds `name` to the list when none of the list's elements, or not the object, has the member. */
-static void unsaid(struct cs_text *out, const cJSON *object, const char *list, const char *key,
-                   const char *name)
+/* Whether one of the list's elements, or without a list the object, has the member. */
+static bool is_said(const cJSON *object, const char *list, const char *key)
 {
     bool said = list == NULL && object != NULL && cs_json_member(object, key) != NULL;
     const cJSON *item = list != NULL ? cs_first(object, list) : NULL;
     for (; item != NULL; item = item->next) {
         said = said || cs_json_member(item, key) != NULL;
     }
-    if (!said) {
-        cs_text_printf(out, "%s%s", out->length == 0 ? "" : ", ", name);
-    }
+    return said;
 }
 
 static void check_unsaid(struct cs_checking *c)
 {
-    struct cs_text out = {0};
-    unsaid(&out, c->cluster, NULL, "Validated", "Cluster.Validated");
-    unsaid(&out, c->root, "Nodes", "Edition", "Nodes[].Edition");
-    unsaid(&out, c->root, "Nodes", "Hardware", "Nodes[].Hardware");
-    unsaid(&out, c->root, "Nodes", "CPU", "Nodes[].CPU");
-    unsaid(&out, c->root, "Nodes", "RAM", "Nodes[].RAM");
-    unsaid(&out, c->root, "Nodes", "LocalAdministrator", "Nodes[].LocalAdministrator");
-    unsaid(&out, c->storage, NULL, "Type", "Storage.Type");
-    unsaid(&out, c->root, "ServiceAccounts", "PasswordExpires",
-           "ServiceAccounts[].PasswordExpires");
-    if (!c->without_xprotect) {
-        unsaid(&out, c->root, NULL, "SqlServer", "SqlServer");
-    }
-    unsaid(&out, c->root, NULL, "XProtect", "XProtect");
     bool dns = false;
     for (int i = 0; i < c->design->n_networks; i++) {
-        const cJSON *item = cs_first(c->networks[i], "Interfaces");
-        for (; item != NULL; item = item->next) {
-            dns = dns || cs_json_member(item, "PrimaryDNS") != NULL;
+        dns = dns || is_said(c->networks[i], "Interfaces", "PrimaryDNS");
+    }
+    const struct {
+        bool said;
+        const char *member, *words;
+    } wanted[] = {{is_said(c->cluster, NULL, "Validated"), "Cluster.Validated",
+                   "the result of the cluster validation"},
+                  {is_said(c->root, "Nodes", "Edition"), "Nodes[].Edition", "the Windows edition"},
+                  {is_said(c->root, "Nodes", "Hardware"), "Nodes[].Hardware", "the hardware"},
+                  {is_said(c->root, "Nodes", "CPU"), "Nodes[].CPU", "the processors"},
+                  {is_said(c->root, "Nodes", "RAM"), "Nodes[].RAM", "the memory"},
+                  {is_said(c->root, "Nodes", "LocalAdministrator"), "Nodes[].LocalAdministrator",
+                   "the rights of the installing account"},
+                  {is_said(c->storage, NULL, "Type"), "Storage.Type", "the type of storage"},
+                  {is_said(c->root, "ServiceAccounts", "PasswordExpires"),
+                   "ServiceAccounts[].PasswordExpires", "the expiry of passwords"},
+                  {c->without_xprotect || is_said(c->root, NULL, "SqlServer"), "SqlServer",
+                   "the SQL Server installation"},
+                  {is_said(c->root, NULL, "XProtect"), "XProtect", "the XProtect installation"},
+                  {dns, "Networks[].Interfaces[].PrimaryDNS", "the DNS servers"}};
+    const char *members = "The design does not specify";
+    const char *words = members;
+    const char *comma = "";
+    for (size_t i = 0; i < CS_LEN(wanted); i++) {
+        if (!wanted[i].said) {
+            members = cs_arena_printf(c->arena, "%s%s %s", members, comma, wanted[i].member);
+            words = cs_arena_printf(c->arena, "%s%s %s", words, comma, wanted[i].words);
+            c->review->unsaid = words;
+            comma = ",";
         }
     }
-    if (!dns) {
-        cs_text_printf(&out, "%sNetworks[].Interfaces[].PrimaryDNS", out.length == 0 ? "" : ", ");
-    }
-    CS_FIND_IF(out.length > 0, c, CS_K_ASSUMED_UNSAID, c->root, "The design does not specify %s",
-               out.bytes != NULL ? out.bytes : "");
-    cs_text_free(&out);
+    CS_FIND_IF(comma[0] != '\0', c, CS_K_ASSUMED_UNSAID, c->root, "%s", members);
 }
 
 void cs_check_assumed(struct cs_checking *c)

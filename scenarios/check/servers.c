@@ -84,7 +84,8 @@ static void check_flags(struct cs_checking *c)
         if (cs_mentions(cs_text_of(c->nodes[n], "Hardware"), "virtual") &&
             cs_mentions(cs_text_of(c->nodes[n - 1], "Hardware"), "virtual")) {
             cs_find(c, CS_K_SERVER_HOSTS, cs_place_of(c->nodes[n], "Hardware"),
-                    "Node %s is virtual, like other nodes", c->design->nodes[n].name);
+                    "Node %s is virtual and may share a host with another node",
+                    c->design->nodes[n].name);
             break;
         }
     }

@@ -105,8 +105,11 @@ static void check_disks(struct cs_checking *c)
     int n = c->design->n_disks;
     const struct cs_sql *sql = &c->design->sql;
     bool keeps_data = !sql->present || sql->computer == CS_NONE; /* else it is on another machine */
+    enum cs_quorum_type quorum = c->design->quorum_type;
+    bool needs_no_disk = quorum == CS_QUORUM_FILE_SHARE || quorum == CS_QUORUM_CLOUD ||
+                         (quorum == CS_QUORUM_NODE_MAJORITY && c->design->n_nodes % 2 == 1);
     if (keeps_data) {
-        CS_FIND_IF(n < 2, c, CS_K_STORAGE_TWO,
+        CS_FIND_IF(n < (needs_no_disk ? 1 : 2), c, CS_K_STORAGE_TWO,
                    c->storage != NULL ? cs_place_of(c->storage, "Disks") : c->root, "%s",
                    n == 0 ? "The design has no shared disk"
                           : "The design has only one shared disk");

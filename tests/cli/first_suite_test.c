@@ -96,7 +96,7 @@ Test(first_suite, a_design_of_64_nodes_fits)
                "\"../designs/d.json\",\"until\":\"1h\",\"actions\":[{\"id\":\"off\",\"at\":\"10m\","
                "\"do\":\"PowerLoss\",\"node\":\"Node-1\"}],\"expect\":[{\"node\":\"Node-1\",\"is\":"
                "\"Up\",\"atEnd\":true}]}' >all/a.json"));
-    measure_one("@ check designs/d.json", "64 times, first: Node Node-1 is not joined to a domain");
+    measure_one("@ check designs/d.json", "Node Node-1 is not joined to a domain (also: Node-2,");
     measure_one("@ check designs/d.json", "\n  clustersim check designs/d.json --details\n");
     measure_one("@ test all", "FAILED: 1 of 1 test case\n");
     measure_one("@ explain all/a.json node/Node-1=Down", "A group of 63 nodes has quorum");
@@ -125,13 +125,15 @@ Test(first_suite, a_review_begins_with_what_costs_most_availability)
 {
     static const char *const texts[] = {
         " in\n  scenarios/designs/xprotect.json\n",
-        "Warnings\n  line 135   A failure of Milestone XProtect Log Server causes a failover of the"
-        "\n             whole role (also: Data Collector). Set RestartAction to 1.\n",
-        " Network Heartbeat uses the public range\n             199.160.0.0/24 (free: "
+        "Most important:\n  1      Recommendation, line 62: All shared disks are in one storage ",
+        "  8-9    Warning, line 135: A failure of Milestone XProtect Log Server causes a\n"
+        "         failover of the whole role (also: Data Collector). Set RestartAction to\n",
+        " Network Heartbeat uses the public range\n         199.160.0.0/24 (free: "
         "172.17.0.0/24). Use a free private range.\n",
-        "Recommendations\n  line 62    All shared disks are in one storage system "};
+        "\n  Not shown: 1 warning and 8 recommendations\n"};
+    cr_expect_eq(measure(LIBRARY NAMED "@ check scenarios/availability/guide.json"), 1);
     for (size_t i = 0; i < CS_LEN(texts); i++) {
-        measure_one(LIBRARY "@ check scenarios/availability/guide.json", texts[i]);
+        expect(LIBRARY "@ check scenarios/availability/guide.json", 0, texts[i]);
     }
 }
 

@@ -43,8 +43,8 @@ Test(check_report, a_document_has_the_cover_and_no_folder)
 Test(check_report, a_design_without_findings_has_a_report)
 {
     expect("@ check " CORRECTED " --only CHK-SERVER-TWO --report x.md; cat x.md", 0,
-           "**No errors, warnings or recommendations**", "");
-    expect("cat x.md", 0, "- Only 1 of ", "");
+           "The design meets all requirements that were checked", "");
+    expect("cat x.md", 0, " Only 1 of ", "");
     expect("grep -c '^## Findings' x.md", 1, "0\n", "");
 }
 
@@ -74,7 +74,7 @@ Test(check_report, a_picture_has_the_worst_findings_and_how_many_it_leaves_out)
         "@ check " PRINTED " --report x.svg --report x.png --report x.slide.pdf >/dev/null; "
         "head -c 5 x.slide.pdf; head -c 4 x.png | tail -c 3; "
         "grep -o 'No role provides a name and an address for the Management Server' x.svg; "
-        "grep -o 'Not shown: [0-9]* more findings' x.svg",
+        "grep -o 'Not shown: [0-9]* warnings' x.svg",
         0,
         "%PDF-PNGNo role provides a name and an address for the Management Server\nNot shown:", "");
 }
@@ -87,9 +87,53 @@ Test(check_report, several_designs_share_a_table)
            0, "3\n2\n2\n", "");
 }
 
-Test(check_report, the_report_of_a_run_has_the_findings_by_priority)
+Test(check_report, the_report_of_a_run_has_the_findings_by_impact)
 {
     expect("@ run " SCENARIO " --runs 1 --report x.md >/dev/null; "
            "sed -n '/^## Design review/,/^## [^D]/p' x.md",
-           0, "**Recommendations (", "");
+           0, "| 1 | All shared disks are in one storage system", "");
+}
+
+#define GUIDE CS_SOURCE_DIR "/scenarios/designs/xprotect.json"
+
+Test(check_report, begins_with_a_verdict_and_the_three_largest_risks)
+{
+    expect("@ check " GUIDE " --report x.md >/dev/null; sed '/^## Findings/q' x.md | "
+           "grep -o -e 'No errors, but resolve 5 warnings' -e '## Largest risks' "
+           "-e 'one storage system' -e 'REC2 has no failover' -e 'share a host'",
+           0,
+           "No errors, but resolve 5 warnings\n## Largest risks\none storage system\n"
+           "REC2 has no failover\nshare a host\n",
+           "");
+    expect("@ check " PRINTED " --json | jq -c '.summary | [.verdict, .headline, (.risks|length)]'",
+           0, "[\"errors\",\"Not ready to build: correct 6 errors first\",3]\n", "");
+}
+
+Test(check_report, findings_are_numbered_by_impact_and_their_rows_match_the_counts)
+{
+    expect(
+        "@ check " GUIDE " --report x.md --json | jq -c '[.warnings, .advice, "
+        "([.findings[].impact] | . == (sort | reverse)), "
+        "[.findings[].number] == [range(1; 17)]]'; "
+        "grep -c '^| [0-9]* |.*| Warning[.]' x.md; grep -c '^| [0-9]* |.*Recommendation[.]' x.md",
+        0, "[5,11,true,true]\n5\n11\n", "");
+}
+
+Test(check_report, many_findings_of_a_check_share_a_row_that_has_their_numbers)
+{
+    expect(
+        "jq -n '{Cluster:{Name:\"C\",WindowsServer:\"2019\"},Nodes:[range(1;41)|{Name:\"N\\(.)\"}],"
+        "Networks:[{Name:\"Net\",Role:3}],Quorum:{QuorumType:\"NodeMajority\"}}' >d.json; "
+        "@ check d.json --only CHK-DOMAIN-MISSING --report x.md >/dev/null; grep '^| [0-9]' x.md",
+        0, "| 1-40 | Node N1 is not joined to a domain (also: N2, N3, N4 and 36 more) |", "");
+}
+
+Test(check_report, a_customer_sees_nothing_of_the_files)
+{
+    expect(
+        "for f in " GUIDE " " PRINTED "; do @ check $f --report x.md >/dev/null; "
+        "grep -E 'X[0-9]{1,3}\\b|docs/|facts [0-9]|\\\\?\\[\\\\?\\]|[|] Line' x.md; done | wc -l",
+        0, "0\n", "");
+    expect("@ check " GUIDE " --report x.md >/dev/null; grep -c -e PrimaryDNS -e X100 x.md", 1,
+           "0\n", "");
 }
