@@ -132,6 +132,15 @@ static struct cs_advised_service median_of(const struct trial *trial, size_t des
     return runs[RUNS / 2];
 }
 
+/* A role also counts as unavailable while only one of its services is. */
+static const char *name_of(const struct cs_search *run, const struct cs_advised_service *service)
+{
+    return service->served->kind != CS_SERVED_ROLE
+               ? service->name
+               : CS_FILLED(run->arena, run->story->language, CS_T_REVIEW_COST_ROLE,
+                           {"name", service->name});
+}
+
 /* Of the most important service whose downtime is longer; NULL when none is. Only what is longer
  * in the first run is repeated. The result is of `arena`. */
 static const struct cs_remedy_cost *measure(const struct trial *trial, const struct cs_idea *idea,
@@ -153,7 +162,8 @@ static const struct cs_remedy_cost *measure(const struct trial *trial, const str
                 cs_arena_printf(arena, "%s", after.id), before.own, after.own,
                 CS_FILLED(arena, own.story->language, CS_T_REVIEW_COST,
                           {"change", change_text(arena, idea)}, {"failure", trial->failure},
-                          {"name", after.name}, {"before", cs_search_span(&own, before.own)},
+                          {"name", name_of(&own, &after)},
+                          {"before", cs_search_span(&own, before.own)},
                           {"after", cs_search_downtime(&own, after.own, after.lasts)})};
             return cost;
         }

@@ -179,6 +179,19 @@ static void add_titles(struct cs_text *out, const char *source, uint32_t found)
     }
 }
 
+/* "page 7, page 11" of "page 7 (requirements), page 11 (shared storage)". */
+static void add_pages(struct cs_text *out, const char *pages, size_t length)
+{
+    bool is_note = false;
+    for (size_t i = 0; i < length; i++) {
+        is_note = is_note || (pages[i] == ' ' && pages[i + 1] == '(');
+        if (!is_note) {
+            cs_text_add(out, &pages[i], 1);
+        }
+        is_note = is_note && pages[i] != ')';
+    }
+}
+
 const char *cs_review_source_text(const struct cs_document *document, const char *source,
                                   uint32_t *used)
 {
@@ -191,8 +204,8 @@ const char *cs_review_source_text(const struct cs_document *document, const char
         const char *before = text.length == 0 ? "" : "; ";
         if (begins(at, guide)) {
             named |= (uint32_t)1 << GUIDE;
-            cs_text_printf(&text, "%s%s, %.*s", before, sources[GUIDE].title,
-                           (int)(length - strlen(guide)), at + strlen(guide));
+            cs_text_printf(&text, "%s%s, ", before, sources[GUIDE].title);
+            add_pages(&text, at + strlen(guide), length - strlen(guide));
         } else if (begins(at, "RFC ")) {
             named |= (uint32_t)1 << find_source(at, strcspn(at, ",;"));
             cs_text_printf(&text, "%s%.*s", before, (int)length, at);

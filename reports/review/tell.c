@@ -46,6 +46,25 @@ static void add_summary(struct cs_document *document, const struct cs_review_sum
 
 /* ---- The rest ---- */
 
+/* Removes the facts that only list what the diagram shows. */
+static void drop_drawn_facts(const struct cs_document *document, struct cs_block *facts)
+{
+    static const enum cs_fixed_text drawn[] = {CS_T_NODES, CS_T_COMPUTERS, CS_T_DISKS};
+    size_t kept = 0;
+    for (size_t i = 0; i + 1 < facts->n_words; i += 2) {
+        bool is_drawn = false;
+        for (size_t j = 0; j < CS_LEN(drawn); j++) {
+            is_drawn = is_drawn ||
+                       strcmp(facts->words[i].text, cs_doc_fixed(document, drawn[j])) == 0;
+        }
+        if (!is_drawn) {
+            facts->words[kept++] = facts->words[i];
+            facts->words[kept++] = facts->words[i + 1];
+        }
+    }
+    facts->n_words = kept;
+}
+
 /* Those who write the design's section read it from a run. Paper has its diagram and not its
  * tables, which repeat the design's file. The diagram is the last thing on paper: it cannot be
  * divided, so the last page never has only a few lines. */
@@ -68,6 +87,7 @@ static void add_design(struct cs_document *document, const struct cs_report *pla
                 const struct cs_block picture = *block;
                 block[0] = block[1];
                 block[1] = picture;
+                drop_drawn_facts(document, block);
             }
         }
     }
@@ -117,7 +137,7 @@ static void add_limits(struct cs_document *document, const struct cs_review_repo
     if (review->not_applicable > 0) {
         cs_doc_add(document, cs_doc_fixed(document, CS_T_REVIEW_LIMIT_IDLE), CS_INK_PLAIN, 0);
     }
-    if (review->n_assumed > 0) {
+    if (review->n_assumed > 0 && review->n_left_out > 0) { /* else it is a finding */
         cs_doc_add(document,
                    SAID(document, CS_T_REVIEW_LIMIT_ASSUMED,
                         {"count", cs_doc_number(document, review->n_assumed)}),
