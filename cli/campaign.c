@@ -292,7 +292,6 @@ int cs_years_tell(const struct cs_args *args, const struct cs_args *asked,
         !cs_advise_years(args, years, sizing, &advice)) {
         status = CS_EXIT_INTERRUPTED;
     }
-    cs_warnings_reserve(args, paper);
     if (cs_args_has(args, "json")) {
         cs_sizing_json(paper->out, sizing);
     } else {

@@ -188,7 +188,6 @@ static void print(const struct cs_args *args, const struct reviews *reviews, str
             cs_warnings_json(paper->out, "input_warnings"); /* "warnings" counts findings */
         }
     }
-    cs_warnings_reserve(args, paper);
     for (size_t i = 0; i < reviews->count && details && !json; i++) {
         if (i > 0) {
             cs_paper_gap(paper);

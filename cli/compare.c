@@ -309,7 +309,6 @@ static int command(const struct cs_args *args)
         status = cs_worse(status,
                           cs_require_status(args, comparison->designs[i], comparison->labels[i]));
     }
-    cs_warnings_reserve(args, &paper);
     if (cs_args_has(args, "json")) {
         cs_sizing_comparison_json(&out, comparison);
     } else {

@@ -36,7 +36,6 @@ static int command(const struct cs_args *args)
         const struct cs_story *story = cs_story_new(args->arena, trace);
         const struct cs_judgement *judgement = cs_oracle_judge(args->arena, trace);
         const struct cs_record *record = cs_explain_find(story, judgement, args->operands[1], &why);
-        cs_warnings_reserve(args, &paper);
         if (record == NULL) {
             status = cs_usage_error(args, "%s", why.bytes);
         } else if (cs_args_has(args, "json")) {

@@ -230,7 +230,6 @@ static int command(const struct cs_args *args)
         return cs_say_diags(&diags);
     }
     cs_warnings_note(&diags);
-    cs_warnings_reserve(args, &paper);
     const struct cs_part_list *list = cs_parts_of(args->arena, design);
     if (cs_args_has(args, "json")) {
         put_list(&out, list);

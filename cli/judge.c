@@ -15,7 +15,6 @@ static int command(const struct cs_args *args)
         struct cs_report_options options = cs_report_options_of(args);
         const struct cs_judgement *judgement = cs_oracle_judge(args->arena, trace);
         cs_warnings_note_verdicts(args->arena, NULL, judgement);
-        cs_warnings_reserve(args, &paper);
         cs_report_to(args, &paper, trace, judgement, &options);
         cs_warnings_print(args, &paper);
         status = cs_put(&out, judgement->exit_status);

@@ -18,6 +18,7 @@
 #include "cli/warnings.h"
 #include "models/actions/hazards.h"
 #include "models/run.h"
+#include "reports/document/targets.h"
 #include "reports/story/timeline.h"
 #include "scenarios/reader/design/targets.h"
 #include "scenarios/reader/load.h"
@@ -75,7 +76,8 @@ static bool repeat(const struct cs_args *args, struct cs_repetition *made,
                    const struct cs_trace *trace, const struct cs_judgement *judgement,
                    const struct cs_spread **spread)
 {
-    if (made->count == 0 && (prints_range(args) || cs_args_has(args, "report"))) {
+    bool is_needed = cs_args_has(args, "report") || cs_args_has(args, "require-targets");
+    if (made->count == 0 && (prints_range(args) || is_needed)) {
         made->count = cs_runs_default(trace->count);
         made->is_default = true;
     }
@@ -406,6 +408,16 @@ static int keep_trace(const struct cs_args *args, const struct cs_trace *trace)
     return status;
 }
 
+/* With --require-targets, a target that any repetition misses fails the run, as the summary says.
+ */
+static void require_targets(struct cs_judgement *judgement, const struct cs_spread *spread)
+{
+    cs_oracle_require_targets(judgement);
+    if (cs_targets_are_missed_in(spread, judgement)) {
+        judgement->exit_status = 1;
+    }
+}
+
 static int run_one(const struct cs_args *args, struct cs_arena *arena, const char *path,
                    const struct cs_report_wish *wish, uint64_t factor_ppm, bool first)
 {
@@ -431,10 +443,11 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     if (whole && made.count != 1 && (prints_range(args) || cs_args_has(args, "report"))) {
         whole = cs_advise(args, path, &made, trace, judgement, &options.advice);
     }
-    if (cs_args_has(args, "require-targets")) {
-        cs_oracle_require_targets(judgement);
+    bool requires = cs_args_has(args, "require-targets");
+    if (requires) {
+        require_targets(judgement, spread);
     }
-    options.spread = cs_args_has(args, "runs") || prints_range(args) ? spread : NULL;
+    options.spread = cs_args_has(args, "runs") || prints_range(args) || requires ? spread : NULL;
     int done = whole ? judgement->exit_status : CS_EXIT_INTERRUPTED;
     const struct cs_design_review *review = wish->n_files == 0 ? NULL
                                                                : cs_review_again(args, arena, path);
@@ -456,7 +469,6 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     if (args->n_operands > 1 && !json && options.detail == CS_DETAIL_QUIET) {
         cs_paper_text(&paper, 0, CS_INK_BOLD, path);
     }
-    cs_warnings_reserve(args, &paper);
     cs_report_to(args, &paper, trace, judgement, &options);
     cs_warnings_print(args, &paper);
     status = cs_put(&out, done);
@@ -583,7 +595,8 @@ const struct cs_command cs_command_run = {
             "failures. They happen after 10 minutes, or when the option says so: \"PowerLoss Node1 "
             "at 20m\", or \"PowerLoss Node2 after 5m\" (after the failure before it).\n"
             "Use - to read a scenario from standard input. The exit status is that of the first "
-            "run, not of its repetitions; with several scenarios, it is the worst of theirs.\n",
+            "run, not of its repetitions; with several scenarios, it is the worst of theirs. "
+            "--require-targets also counts the repetitions.\n",
     .examples = examples,
     .options = options,
     .least = 1,

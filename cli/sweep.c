@@ -293,7 +293,6 @@ static int command(const struct cs_args *args)
         return status;
     }
     compare_steps(all, &sweep);
-    cs_warnings_reserve(args, &paper);
     if (cs_args_has(args, "json")) {
         cs_sizing_sweep_json(&out, &sweep);
     } else {

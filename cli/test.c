@@ -448,7 +448,6 @@ static void put_summary(struct session *session)
     if (session->to_stdout || session->status != CS_EXIT_HELD) {
         return;
     }
-    cs_warnings_reserve(session->args, &session->paper);
     if (session->json) {
         cs_suite_summary_json(&session->out, &session->suite);
     } else if (session->detail == CS_DETAIL_NORMAL) {

@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "cli/library.h"
-#include "reports/language/screen.h"
 
 enum { ON_SCREEN = 2 }; /* warnings on a first screen */
 
@@ -105,16 +104,6 @@ static void print_text(const struct cs_args *args, struct cs_paper *paper)
                       cs_arena_printf(noted.arena, "%zu more warning%s (--details lists all)", more,
                                       more == 1 ? "" : "s"));
     }
-}
-
-void cs_warnings_reserve(const struct cs_args *args, struct cs_paper *paper)
-{
-    struct cs_text text = {0};
-    struct cs_paper draft = *paper;
-    draft.out = &text;
-    print_text(args, &draft);
-    paper->reserved = text.length == 0 ? 0 : cs_screen_lines(&text);
-    cs_text_free(&text);
 }
 
 void cs_warnings_json(struct cs_text *out, const char *member)

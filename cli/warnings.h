@@ -32,9 +32,6 @@ const char *cs_warning_of_verdict(struct cs_arena *arena, const struct cs_scenar
 void cs_warnings_note_verdicts(struct cs_arena *arena, const struct cs_scenario *scenario,
                                const struct cs_judgement *judgement);
 
-/* Leaves room for the noted warnings on the first screen that is printed next. */
-void cs_warnings_reserve(const struct cs_args *args, struct cs_paper *paper);
-
 /* Adds the noted warnings to the result on the paper, and forgets them: below the text, or with
  * --json as the member "warnings" of the last object, if there are any. With --quiet they are left
  * for cs_warnings_end. Also names the files that came from the scenario library. */

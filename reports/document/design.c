@@ -1,7 +1,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "reports/document/brief.h"
+#include "reports/document/pages.h"
 
 static const char *set_text(const struct cs_story *story, const char *subject, const char *property)
 {
@@ -20,7 +20,19 @@ static const char *kept(const struct cs_document *document, struct cs_text *text
 const char *cs_doc_quorum(const struct cs_document *document)
 {
     const struct cs_story *story = document->report->story;
+    static const struct {
+        const char *type;
+        enum cs_fixed_text text;
+    } types[] = {{"NodeMajority", CS_T_QUORUM_NODES},
+                 {"NodeAndDiskMajority", CS_T_QUORUM_DISK},
+                 {"NodeAndFileShareMajority", CS_T_QUORUM_SHARE},
+                 {"NodeAndCloudMajority", CS_T_QUORUM_CLOUD},
+                 {"DiskOnly", CS_T_QUORUM_DISK_ONLY}};
     const char *quorum = set_text(story, story->cluster, "QuorumType");
+    for (size_t i = 0; i < CS_LEN(types); i++) {
+        quorum = cs_same_text(quorum, types[i].type) ? cs_doc_fixed(document, types[i].text)
+                                                     : quorum;
+    }
     for (size_t i = 0; quorum != NULL && i < story->n_told; i++) {
         const struct cs_record *set = cs_story_set(story, story->told[i].id, "IsWitness", 0);
         if (set != NULL && set->value == 1) {

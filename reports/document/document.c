@@ -1,4 +1,4 @@
-#include "reports/document/brief.h"
+#include "reports/document/pages.h"
 
 #include <string.h>
 
@@ -332,8 +332,8 @@ struct cs_document *cs_document_make(const struct cs_report *report)
         cs_doc_comparison(document);
         return document;
     }
-    cs_doc_brief_answer(document);
-    cs_doc_brief_basis(document);
+    const struct cs_summary *summary = cs_summary_make(report);
+    cs_doc_summary_pages(document, summary);
     if (report->cover->is_short) {
         return document;
     }

@@ -302,7 +302,7 @@ void cs_doc_terms_section(struct cs_document *document);
 /* Whether it was out when the run ended. */
 bool cs_doc_is_still_out(const struct cs_served *served);
 
-/* What the answer calls the longest outage's; NULL: nothing was out. */
+/* The most important service that was interrupted, as in the summary; NULL: none was. */
 const struct cs_served *cs_doc_worst(const struct cs_report *report);
 
 /* True for a rule of what must be so in any cluster, which no document needs to say. */
@@ -318,14 +318,6 @@ struct cs_score cs_doc_score(const struct cs_judgement *judgement, enum cs_verdi
 
 /* Adds to a list each expectation and rule that failed, and each action without effect. */
 void cs_doc_add_failures(struct cs_document *document);
-
-/* How it ended for what is of a kind: all restored, with or without help, or what was not. */
-struct cs_ending {
-    const char *text; /* a sentence without its full stop; NULL: nothing was interrupted */
-    enum cs_ink ink;
-};
-
-struct cs_ending cs_doc_ending(const struct cs_document *document, enum cs_served_kind kind);
 
 /* What took most of its longest outage: "Start, 1 min 18 s: Management Server on Cluster2"; NULL:
  * no part took more than half of it, or it lasts. */

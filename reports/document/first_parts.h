@@ -2,7 +2,7 @@
 #ifndef CS_DOCUMENT_FIRST_PARTS_H
 #define CS_DOCUMENT_FIRST_PARTS_H
 
-#include "reports/document/targets.h"
+#include "reports/document/summary.h"
 
 struct cs_advice;
 

@@ -2,7 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "reports/document/brief.h"
+#include "reports/document/pages.h"
 
 #define FILLED(document, text, ...)                                                                \
     CS_FILLED((document)->arena, (document)->cover->language, (text), __VA_ARGS__)

@@ -3,11 +3,23 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "reports/document/brief.h"
+#include "reports/document/pages.h"
 #include "reports/story/timeline.h"
 
 /* Who has read so many sentences has understood, or uses the timeline. */
 enum { MOST_SENTENCES = 250 };
+
+/* Something that turned the run, in a sentence. */
+struct moment {
+    const struct cs_record *record;
+    const char *text;
+    enum cs_ink ink;
+};
+
+struct moments {
+    struct moment *list;
+    size_t count;
+};
 
 struct telling {
     struct cs_document *document;
@@ -327,12 +339,12 @@ static void say_that_it_is_cut(struct cs_document *document, enum cs_fixed_text 
                           {"count", cs_arena_printf(document->arena, "%zu", count)}));
 }
 
-struct cs_moments *cs_doc_moments(struct cs_document *document, const struct cs_timeline *timeline,
-                                  size_t most)
+static struct moments *find_moments(struct cs_document *document,
+                                    const struct cs_timeline *timeline, size_t most)
 {
-    struct cs_moments *moments = CS_NEW(document->arena, struct cs_moments);
+    struct moments *moments = CS_NEW(document->arena, struct moments);
     size_t room = most < timeline->count ? most : timeline->count;
-    moments->list = CS_NEW_ARRAY(document->arena, struct cs_moment, room + 1);
+    moments->list = CS_NEW_ARRAY(document->arena, struct moment, room + 1);
     for (size_t i = 0; i < timeline->count && moments->count < most; i++) {
         const struct cs_line *line = &timeline->lines[i];
         struct telling telling = {.document = document,
@@ -343,7 +355,7 @@ struct cs_moments *cs_doc_moments(struct cs_document *document, const struct cs_
                                   .ink = cs_timeline_ink(line->record)};
         tell(&telling);
         if (telling.sentence.length > 0) {
-            moments->list[moments->count++] = (struct cs_moment){
+            moments->list[moments->count++] = (struct moment){
                 line->record, cs_text_keep(document->arena, &telling.sentence), telling.ink};
         }
         cs_text_free(&telling.sentence);
@@ -356,10 +368,10 @@ static void tell_story(struct cs_document *document, const struct cs_timeline *t
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_TIME), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_WHAT_HAPPENED_IN_IT), CS_ALIGN_START, 1}};
-    const struct cs_moments *moments = cs_doc_moments(document, timeline, MOST_SENTENCES);
+    const struct moments *moments = find_moments(document, timeline, MOST_SENTENCES);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < moments->count; i++) {
-        const struct cs_moment *moment = &moments->list[i];
+        const struct moment *moment = &moments->list[i];
         struct cs_text clock = {0};
         cs_doc_clock(moment->record->t_us, &clock);
         cs_doc_add(document, clock.bytes, CS_INK_FAINT, 0);

@@ -20,6 +20,7 @@ struct item {
     const struct cs_served *served; /* of an outage or a recovery */
     size_t group;                   /* the place of the first item that is alike */
     size_t times;                   /* of that first one: how many are alike */
+    bool repeats, together; /* of that first one: to the same thing again; to several things */
 };
 
 struct teller {
@@ -53,15 +54,16 @@ static const char *number(const struct teller *teller, int64_t value)
 
 /* ---- Which records belong to the story ---- */
 
-/* The fault or repair that an action carries out; NULL: it is a person's action. */
-static const struct cs_record *effect_of(const struct cs_story *story,
-                                         const struct cs_record *action)
+/* Whether the next record says what came of an action: a fault, a repair, or nothing. */
+static bool is_told_by_next(const struct cs_story *story, const struct cs_record *action)
 {
     const struct cs_record *next = action + 1;
-    bool is_own = next < story->trace->records + story->trace->count &&
-                  (next->kind == CS_KIND_FAULT || next->kind == CS_KIND_REPAIR) &&
-                  next->cause == action->seq && strcmp(next->what, action->what) == 0;
-    return is_own ? next : NULL;
+    if (next == story->trace->records + story->trace->count || next->cause != action->seq) {
+        return false;
+    }
+    return next->kind == CS_KIND_FAULT || next->kind == CS_KIND_REPAIR
+               ? strcmp(next->what, action->what) == 0
+               : next->kind == CS_KIND_NO_EFFECT && next->t_us == action->t_us;
 }
 
 /* The next count of failovers at the same instant that `restarts` led to; NULL: none. */
@@ -125,7 +127,7 @@ static enum cs_event_kind kind_of(const struct cs_story *story, const struct cs_
 {
     switch ((int)record->kind) {
     case CS_KIND_ACTION:
-        return effect_of(story, record) == NULL ? CS_EVENT_ACTION : CS_EVENT_KINDS;
+        return is_told_by_next(story, record) ? CS_EVENT_KINDS : CS_EVENT_ACTION;
     case CS_KIND_FAULT:
         return CS_EVENT_FAULT;
     case CS_KIND_REPAIR:
@@ -153,7 +155,8 @@ static void add(struct teller *teller, enum cs_event_kind kind, const struct cs_
                 const struct cs_served *served)
 {
     if (record != NULL) {
-        teller->items[teller->count++] = (struct item){kind, record, served, 0, 0};
+        teller->items[teller->count++] = (struct item){
+            .kind = kind, .record = record, .served = served};
     }
 }
 
@@ -255,6 +258,17 @@ static const char *options_of(const struct teller *teller, const struct cs_recor
     return action != NULL && action->kind == CS_KIND_ACTION ? action->to : NULL;
 }
 
+static const char *subject_in(enum cs_event_kind kind, const struct cs_record *record)
+{
+    const char *target = is_deed(kind) ? cs_story_target(record) : NULL;
+    return target == NULL ? record->subject : target;
+}
+
+static const char *subject_of(const struct item *item)
+{
+    return subject_in(item->kind, item->record);
+}
+
 /* The same happens again to the same thing. */
 static bool is_repetition(const struct teller *teller, const struct item *one,
                           const struct item *other)
@@ -277,15 +291,23 @@ static bool is_repetition(const struct teller *teller, const struct item *one,
            (a->kind != CS_KIND_OWNER || cs_same_text(a->from, b->from));
 }
 
-/* The same happens to several things for one reason: roles move together. */
+/* The same happens to several things: at once, or within a minute for one reason. */
 static bool is_companion(const struct teller *teller, const struct item *one,
                          const struct item *other)
 {
     const struct cs_record *a = one->record;
     const struct cs_record *b = other->record;
-    return one->kind == other->kind && a->kind == CS_KIND_OWNER &&
-           strcmp(a->subject, b->subject) != 0 && cs_same_text(a->from, b->from) &&
-           cs_same_text(a->to, b->to) && b->t_us - a->t_us <= CS_MINUTE &&
+    if (one->kind != other->kind || !cs_same_text(a->what, b->what) ||
+        cs_same_text(subject_of(one), subject_of(other))) {
+        return false;
+    }
+    if (is_deed(one->kind)) {
+        return a->t_us == b->t_us && cs_same_text(options_of(teller, a), options_of(teller, b));
+    }
+    bool may = a->kind == CS_KIND_OWNER ? !one->repeats && !other->repeats
+                                        : a->kind == CS_KIND_COUNT || one->kind == CS_EVENT_RETRY;
+    return may && cs_same_text(a->from, b->from) && cs_same_text(a->to, b->to) &&
+           b->t_us - a->t_us <= CS_MINUTE &&
            cs_story_root(teller->story, a) == cs_story_root(teller->story, b);
 }
 
@@ -295,7 +317,7 @@ static bool is_told_last(enum cs_event_kind kind)
     return kind == CS_EVENT_RECOVERY || kind == CS_EVENT_ALL_BACK;
 }
 
-static void find_groups(struct teller *teller)
+static void group_repetitions(struct teller *teller)
 {
     struct item *items = teller->items;
     size_t *firsts = CS_NEW_ARRAY(teller->arena, size_t, teller->count + 1);
@@ -320,15 +342,30 @@ static void find_groups(struct teller *teller)
             items[i].times = 1;
         }
     }
-    for (size_t i = 1; i < teller->count; i++) {
-        struct item *before = &items[items[i - 1].group];
-        bool is_single = items[i].times == 1;
-        bool repeats = before != &items[i - 1] && is_repetition(teller, before, &items[i - 1]);
-        if (is_single && !repeats && (before->times == 1 || before != &items[i - 1]) &&
-            is_companion(teller, before, &items[i])) {
-            items[i].group = items[i - 1].group;
-            items[i].times = 0;
-            before->times++;
+}
+
+static void group_companions(struct teller *teller)
+{
+    enum { NEARBY = 4 }; /* steps */
+    struct item *items = teller->items;
+    size_t *firsts = CS_NEW_ARRAY(teller->arena, size_t, teller->count + 1);
+    size_t n_firsts = 0;
+    for (size_t i = 0; i < teller->count; i++) {
+        if (items[i].group != i) { /* it goes where the first of its repetitions went */
+            items[i].group = items[items[i].group].group;
+            continue;
+        }
+        items[i].repeats = items[i].times > 1;
+        for (size_t j = n_firsts; j > 0 && n_firsts - j < NEARBY && items[i].group == i; j--) {
+            struct item *first = &items[firsts[j - 1]];
+            if (is_companion(teller, first, &items[i])) {
+                items[i].group = firsts[j - 1];
+                first->times += items[i].times;
+                first->together = true;
+            }
+        }
+        if (items[i].group == i) {
+            firsts[n_firsts++] = i;
         }
     }
 }
@@ -384,20 +421,38 @@ static void add_counts(const struct teller *teller, struct cs_key_event *event,
     }
 }
 
+/* The things that a step is about, each once, but for the first `from` of them. */
+static const char *names_in(const struct teller *teller, const struct cs_key_event *event,
+                            size_t from)
+{
+    struct cs_name_list names = {0};
+    const char **seen = CS_NEW_ARRAY(teller->arena, const char *, event->count);
+    size_t n_seen = 0;
+    for (size_t i = 0; i < event->count; i++) {
+        const char *subject = subject_in(event->kind, event->records[i]);
+        size_t place = 0;
+        while (place < n_seen && strcmp(seen[place], subject) != 0) {
+            place++;
+        }
+        if (place == n_seen && place >= from) {
+            cs_name_list_add(&names, name_of(teller, subject));
+        }
+        if (place == n_seen) {
+            seen[n_seen++] = subject;
+        }
+    }
+    return cs_name_list_and(teller->report, &names);
+}
+
 static void tell_move(const struct teller *teller, struct cs_key_event *event, bool together)
 {
     const struct cs_record *record = event->records[0];
     const struct cs_record *last = event->records[event->count - 1];
-    struct cs_name_list names = {0};
-    for (size_t i = 0; i < (together ? event->count : 1); i++) {
-        cs_name_list_add(&names, cs_story_name(event->records[i]->subject));
-    }
     static const enum cs_fixed_text texts[3][2] = {{CS_T_STEP_MOVE, CS_T_STEP_MOVES},
                                                    {CS_T_STEP_FAILOVER, CS_T_STEP_FAILOVERS},
                                                    {CS_T_STEP_PLACE, CS_T_STEP_PLACES}};
     size_t form = record->from == NULL ? 2 : event->kind == CS_EVENT_FAILOVER;
-    event->text = FILLED(teller, texts[form][together],
-                         {"names", cs_name_list_text(teller->report, &names)},
+    event->text = FILLED(teller, texts[form][together], {"names", names_in(teller, event, 0)},
                          {"to", cs_story_name(record->to)});
     if (together && last->t_us - record->t_us >= CS_SECOND) {
         add_detail(teller, event,
@@ -488,7 +543,10 @@ static const char *text_of(const struct teller *teller, const struct item *item)
     case CS_EVENT_NODE:
         return state_text(teller, item->record);
     case CS_EVENT_OUTAGE:
-        return FILLED(teller, CS_T_STEP_OUT, {"name", name});
+        return item->record->kind != CS_KIND_WORK
+                   ? FILLED(teller, CS_T_STEP_OUT, {"name", name})
+                   : FILLED(teller, CS_T_STEP_OUT_WHY, {"name", name},
+                            {"why", cs_story_why_work(teller->story, item->record)});
     case CS_EVENT_RECOVERY:
         return FILLED(teller, CS_T_STEP_BACK, {"name", name});
     case CS_EVENT_ALL_BACK:
@@ -516,27 +574,41 @@ static void add_repetitions(const struct teller *teller, struct cs_key_event *ev
     enum cs_fixed_text text = is_told_last(event->kind) ? CS_T_STEP_LAST_OF
                               : shown < event->count    ? CS_T_STEP_AGAIN_MORE
                                                         : CS_T_STEP_AGAIN;
-    add_detail(teller, event,
-               FILLED(teller, text, {"times", cs_text_keep(teller->arena, &times)},
-                      {"count", number(teller, (int64_t)event->count)}));
+    const char *sentence = FILLED(teller, text, {"times", cs_text_keep(teller->arena, &times)},
+                                  {"count", number(teller, (int64_t)event->count)});
+    add_detail(teller, event, sentence);
+    event->repetitions = is_told_last(event->kind) ? "" : sentence;
+}
+
+/* "The same for REC2 and REC3." */
+static void add_companions(const struct teller *teller, const struct item *item,
+                           struct cs_key_event *event)
+{
+    cs_time last = event->records[event->count - 1]->t_us;
+    bool at_once = last - item->record->t_us < CS_SECOND;
+    event->repetitions = FILLED(teller, at_once ? CS_T_STEP_SAME : CS_T_STEP_SAME_UNTIL,
+                                {"names", names_in(teller, event, 1)},
+                                {"count", number(teller, (int64_t)event->count)},
+                                {"time", cs_summary_clock(teller->arena, teller->zero, last)});
+    add_detail(teller, event, event->repetitions);
 }
 
 static void tell(const struct teller *teller, const struct item *item, struct cs_key_event *event)
 {
     bool is_move = item->record->kind == CS_KIND_OWNER;
-    bool together = is_move && event->count > 1 &&
-                    strcmp(event->records[0]->subject, event->records[1]->subject) != 0;
     if (is_move) {
-        tell_move(teller, event, together);
+        tell_move(teller, event, item->together);
     } else if (item->record->kind == CS_KIND_COUNT) {
         tell_count(teller, event);
     } else {
         event->text = text_of(teller, item);
     }
-    if (is_deed(item->kind)) {
+    if (item->together && !is_move) {
+        add_companions(teller, item, event);
+    } else if (is_deed(item->kind)) {
         add_impact(teller, event);
     }
-    if (event->count > 1 && !together) {
+    if (event->count > 1 && !item->together) {
         add_repetitions(teller, event);
     }
 }
@@ -551,6 +623,8 @@ static struct cs_key_event step_of(const struct teller *teller, size_t first)
         .kind = item->kind,
         .records = CS_NEW_ARRAY(teller->arena, const struct cs_record *, item->times),
         .detail = "",
+        .repetitions = "",
+        .is_shared = item->together,
         .is_minor = item->kind == CS_EVENT_NODE};
     for (size_t i = first; event.count < item->times; i++) {
         if (teller->items[i].group == first) {
@@ -559,8 +633,7 @@ static struct cs_key_event step_of(const struct teller *teller, size_t first)
     }
     const struct cs_record *told = event.records[is_told_last(item->kind) ? event.count - 1 : 0];
     event.at = told->t_us;
-    event.subject = is_deed(item->kind) && cs_story_target(told) != NULL ? cs_story_target(told)
-                                                                         : told->subject;
+    event.subject = subject_in(item->kind, told);
     return event;
 }
 
@@ -596,6 +669,7 @@ static struct cs_key_event omitted_step(const struct teller *teller, const bool 
     event.text = FILLED(teller, CS_T_STEP_OMITTED, {"count", number(teller, (int64_t)event.count)},
                         {"kinds", cs_text_keep(teller->arena, &kinds)});
     event.detail = fixed(teller, CS_T_STEP_OMITTED_WHERE);
+    event.repetitions = "";
     return event;
 }
 
@@ -614,6 +688,19 @@ static size_t list_groups(const struct teller *teller, size_t *groups, bool with
     return count;
 }
 
+/* Beside a failover or a limit, restarts are context. */
+static void mark_restarts(struct cs_key_events *events)
+{
+    bool has_more = false;
+    for (size_t i = 0; i < events->count; i++) {
+        enum cs_event_kind kind = events->list[i].kind;
+        has_more = has_more || kind == CS_EVENT_FAILOVER || kind == CS_EVENT_LIMIT;
+    }
+    for (size_t i = 0; i < events->count && has_more; i++) {
+        events->list[i].is_minor |= events->list[i].kind == CS_EVENT_RESTART;
+    }
+}
+
 struct cs_key_events cs_key_events_find(const struct cs_report *report,
                                         const struct cs_summary_services *services)
 {
@@ -624,7 +711,8 @@ struct cs_key_events cs_key_events_find(const struct cs_report *report,
                             .arena = report->story->arena,
                             .zero = cs_doc_fault_time(report)};
     find_items(&teller);
-    find_groups(&teller);
+    group_repetitions(&teller);
+    group_companions(&teller);
     size_t *groups = CS_NEW_ARRAY(teller.arena, size_t, teller.count + 1);
     size_t count = list_groups(&teller, groups, true);
     count = count > CS_MOST_KEY_EVENTS ? list_groups(&teller, groups, false) : count;
@@ -643,5 +731,6 @@ struct cs_key_events cs_key_events_find(const struct cs_report *report,
             events.list[events.count++].at = step_of(&teller, groups[i]).at;
         }
     }
+    mark_restarts(&events);
     return events;
 }

@@ -21,18 +21,15 @@ static const char *time_text(const struct cs_document *document, struct cs_sprea
     return text;
 }
 
-/* One end of a range: seconds would not say more of ten minutes. */
+/* One end of a range, rounded as the run's own figure is. */
 static const char *length_text(const struct cs_report *report, struct cs_spread_time time)
 {
-    const cs_time minute = 60 * CS_SECOND;
     const struct cs_story *story = report->story;
     if (time.lasts || time.out == 0) {
         return story->language->texts[time.lasts ? CS_T_FIRST_TO_THE_END : CS_T_FIRST_NONE];
     }
     struct cs_text span = {0};
-    cs_story_short_span(
-        story, time.out < 10 * minute ? time.out : (time.out + minute / 2) / minute * minute,
-        &span);
+    cs_story_short_span(story, time.out, &span);
     return cs_text_keep(story->arena, &span);
 }
 

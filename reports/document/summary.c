@@ -6,7 +6,7 @@
 #define FILLED(report, text, ...)                                                                  \
     CS_FILLED((report)->story->arena, (report)->story->language, (text), __VA_ARGS__)
 
-enum { MOST_CAUSES = 3 };
+enum { MOST_CAUSES = 2 /* besides the trigger */, FEW_NAMES = 3 };
 
 static const char *fixed(const struct cs_report *report, enum cs_fixed_text text)
 {
@@ -171,7 +171,16 @@ struct cs_final cs_summary_ending(const struct cs_report *report,
                                   const struct cs_summary_services *services)
 {
     const char *names = cs_summary_still_out(report, services);
-    if (names[0] != '\0') {
+    size_t count = 0;
+    for (size_t i = 0; i < services->interrupted; i++) {
+        count += cs_doc_is_still_out(services->list[i].served);
+    }
+    if (count > FEW_NAMES) { /* the story's last step has their names */
+        names = FILLED(
+            report, services->kind == CS_SERVED_CLIENT ? CS_T_SUMMARY_PEOPLE : CS_T_SUMMARY_ROLES,
+            {"count", number(report, count)}, {"total", number(report, services->count)});
+    }
+    if (count > 0) {
         return (struct cs_final){CS_FINAL_STILL_OUT, NULL, still_out_text(report, names)};
     }
     struct cs_final final = {CS_FINAL_UNINTERRUPTED, NULL, NULL};
@@ -244,7 +253,7 @@ static size_t place_of(const struct cs_summary_services *services, enum cs_servi
 }
 
 /* The most important service, log-in, and whether recording continued. */
-static const char *headline_of(const struct cs_summary *summary)
+static const char *impact_of(const struct cs_summary *summary)
 {
     const struct cs_report *report = summary->report;
     const struct cs_summary_services *services = &summary->services;
@@ -272,15 +281,28 @@ static const char *headline_of(const struct cs_summary *summary)
 
 /* ---- The explanation ---- */
 
+static bool has_record(const struct cs_key_event *event, const struct cs_record *record)
+{
+    size_t low = 0;
+    size_t high = event->count;
+    while (record != NULL && low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (event->records[middle] == record) {
+            return true;
+        }
+        low = event->records[middle] < record ? middle + 1 : low;
+        high = event->records[middle] < record ? high : middle;
+    }
+    return false;
+}
+
 /* Whether a step of the story interrupted a service. */
-static bool has_interrupted(const struct cs_summary *summary, const struct cs_deeds *deeds,
-                            size_t deed)
+static bool has_interrupted(const struct cs_summary *summary, const struct cs_key_event *event)
 {
     for (size_t i = 0; i < summary->services.interrupted; i++) {
         const struct cs_served *served = summary->services.list[i].served;
         for (size_t j = 0; j < served->n_outages; j++) {
-            const struct cs_record *root = served->outages[j].root;
-            if (root != NULL && cs_deed_number(summary->report->story, deeds, root) == deed + 1) {
+            if (has_record(event, served->outages[j].root)) {
                 return true;
             }
         }
@@ -288,43 +310,59 @@ static bool has_interrupted(const struct cs_summary *summary, const struct cs_de
     return false;
 }
 
+/* A fault or action, and how often it happened or to what else. */
+static void say_cause(const struct cs_summary *summary, size_t place, struct cs_text *out)
+{
+    const struct cs_key_event *event = &summary->events.list[place];
+    size_t times = 0;
+    for (size_t i = 0; i < summary->events.count; i++) {
+        const struct cs_key_event *other = &summary->events.list[i];
+        bool same = strcmp(other->text, event->text) == 0 && !other->is_shared;
+        if (same && i < place && !event->is_shared) {
+            return; /* it is said */
+        }
+        times += same ? other->count : 0;
+    }
+    const char *what = cs_arena_text(summary->report->story->arena, event->text,
+                                     strlen(event->text) - strlen("."));
+    say(out, times > 1 && !event->is_shared
+                 ? FILLED(summary->report, CS_T_LEAD_CAUSE_OFTEN, {"what", what},
+                          {"count", number(summary->report, times)})
+                 : event->text);
+    say(out, event->is_shared ? event->repetitions : NULL);
+}
+
 /* What interrupted the services; if nothing did, what was done. */
 static void say_causes(const struct cs_summary *summary, struct cs_text *out)
 {
     const struct cs_report *report = summary->report;
-    const struct cs_deeds *deeds = cs_deeds_find(report->story);
     const struct cs_outage *outage = summary->outage;
-    size_t own = outage == NULL || outage->root == NULL
-                     ? 0
-                     : cs_deed_number(report->story, deeds, outage->root);
+    bool has_trigger = outage == NULL;
+    bool has_more = false;
     size_t count = 0;
-    size_t left_out = 0;
-    for (size_t i = 0; i < deeds->count; i++) {
-        if (outage != NULL && !has_interrupted(summary, deeds, i)) {
+    for (size_t i = 0; i < summary->events.count; i++) {
+        const struct cs_key_event *event = &summary->events.list[i];
+        bool is_deed = event->kind <= CS_EVENT_NO_EFFECT;
+        bool is_trigger = is_deed && has_record(event, summary->trigger);
+        if (outage == NULL ? !is_deed : !has_interrupted(summary, event)) {
             continue;
         }
-        if (++count > MOST_CAUSES && own != i + 1) {
-            left_out++;
-            continue;
+        if (is_trigger || (is_deed && count++ < MOST_CAUSES)) {
+            say_cause(summary, i, out);
+            has_trigger = has_trigger || is_trigger;
+        } else {
+            has_more = true;
         }
-        struct cs_text cause = {0};
-        cs_story_deed_alone(report->story, deeds->list[i].times[0], &cause);
-        size_t times = deeds->list[i].count;
-        say(out, FILLED(report, times > 1 ? CS_T_LEAD_CAUSE_OFTEN : CS_T_LEAD_CAUSE,
-                        {"what", cs_text_keep(report->story->arena, &cause)},
-                        {"count", number(report, times)}));
     }
-    if (outage != NULL && outage->root == NULL) {
-        say(out,
-            FILLED(report, CS_T_FIRST_CAUSE_START, {"name", summary->services.lead->told->name}));
-    } else if (outage != NULL && own == 0) { /* one of very many */
-        struct cs_text cause = {0};
-        cs_story_deed_alone(report->story, outage->root, &cause);
-        say(out, cs_text_keep(report->story->arena, &cause));
+    struct cs_text cause = {0};
+    if (!has_trigger && summary->trigger == NULL) {
+        CS_FILL(&cause, report->story->language, CS_T_FIRST_CAUSE_START,
+                {"name", summary->services.lead->told->name});
+    } else if (!has_trigger) { /* in the middle of a long story */
+        cs_story_deed_alone(report->story, summary->trigger, &cause);
     }
-    if (left_out > 0 && outage != NULL) {
-        say(out, FILLED(report, CS_T_HEAD_MORE_CAUSES, {"count", number(report, left_out)}));
-    }
+    say(out, cs_text_keep(report->story->arena, &cause));
+    say(out, has_more ? fixed(report, CS_T_HEAD_MORE_CAUSES) : NULL);
 }
 
 static const char *explanation_of(const struct cs_summary *summary)
@@ -346,32 +384,53 @@ static const char *explanation_of(const struct cs_summary *summary)
 
 /* ---- Delays, risks and notices ---- */
 
-static bool is_limit(const struct cs_story *story, uint64_t seq)
+/* Whether the record with this number counts towards a limit. */
+static bool is_count(const struct cs_story *story, uint64_t seq)
 {
-    for (size_t i = 0; i < story->trace->count; i++) {
-        if (story->trace->records[i].seq == seq) {
-            return story->trace->records[i].kind == CS_KIND_COUNT;
+    const struct cs_record *record = cs_story_cause(
+        story, &(struct cs_record){.seq = seq + 1, .cause = seq});
+    return record != NULL && record->kind == CS_KIND_COUNT;
+}
+
+static void add_notices(const struct cs_report *report, const struct cs_notices *notices,
+                        const char *kind, struct cs_statements *statements)
+{
+    for (size_t i = 0; i < notices->count; i++) {
+        const struct cs_notice *notice = &notices->list[i];
+        /* The explanation has what-ifs, and the story has the limits that were reached. */
+        bool is_told = notice->kind == CS_NOTICE_NO_COMMAND ||
+                       (notice->kind == CS_NOTICE_TO_KNOW && is_count(report->story, notice->seq));
+        if (notice->brief != NULL && !is_told) {
+            struct cs_text text = {0};
+            say(&text, notice->brief);
+            statements->list[statements->count++] = (struct cs_statement){
+                kind, cs_text_keep(report->story->arena, &text), notice->seq};
         }
     }
-    return false;
 }
 
 static void find_statements(struct cs_summary *summary)
 {
     const struct cs_report *report = summary->report;
-    const struct cs_notices *notices = report->notices;
     struct cs_arena *arena = report->story->arena;
-    summary->notices.list = CS_NEW_ARRAY(arena, struct cs_statement, notices->count + 1);
-    summary->risks.list = CS_NEW_ARRAY(arena, struct cs_statement, notices->count + 1);
-    for (size_t i = 0; i < notices->count; i++) {
-        const struct cs_notice *notice = &notices->list[i];
-        /* The explanation has what-ifs, and the story has limits. */
-        if (notice->brief == NULL || notice->kind == CS_NOTICE_NO_COMMAND ||
-            is_limit(report->story, notice->seq)) {
-            continue;
-        }
-        summary->notices.list[summary->notices.count++] = (struct cs_statement){
-            "notice", notice->brief, notice->seq};
+    const struct cs_notices *caveats = cs_caveats_find(report->story, report->outages);
+    const struct cs_notices *risks = cs_risks_find(report->story, report->outages);
+    summary->notices.list = CS_NEW_ARRAY(arena, struct cs_statement,
+                                         report->notices->count + caveats->count + 1);
+    summary->risks.list = CS_NEW_ARRAY(arena, struct cs_statement, risks->count + 1);
+    add_notices(report, report->notices, "notice", &summary->notices);
+    add_notices(report, caveats, "caveat", &summary->notices);
+    add_notices(report, risks, "risk", &summary->risks);
+    if (summary->outage == NULL) {
+        return;
+    }
+    const struct cs_obstacles *obstacles = cs_obstacles_find(report->story, summary->services.lead,
+                                                             summary->outage);
+    summary->delays.list = CS_NEW_ARRAY(arena, struct cs_statement, obstacles->count + 1);
+    for (size_t i = 0; i < obstacles->count; i++) {
+        const struct cs_obstacle *obstacle = &obstacles->list[i];
+        summary->delays.list[summary->delays.count++] = (struct cs_statement){
+            obstacle->name, obstacle->text, obstacle->record == NULL ? 0 : obstacle->record->seq};
     }
 }
 
@@ -423,6 +482,64 @@ static void find_moment(struct cs_summary *summary)
 
 /* ---- The whole ---- */
 
+/* The most important target that is missed, and how many are. */
+static const char *missed_of(const struct cs_summary *summary)
+{
+    const struct cs_summary_services *services = &summary->services;
+    if (services->targets->missed == 0) {
+        return "";
+    }
+    const char *text = cs_target_missed(summary->report, services->rows[0].target,
+                                        services->rows[0].name);
+    size_t count = cs_targets_asked(services->targets, CS_VERDICT_FAIL);
+    return count == 1 ? text
+                      : FILLED(summary->report, CS_T_HEAD_MISSED_SEVERAL, {"text", text},
+                               {"verdict", summary->verdict});
+}
+
+/* What failed besides targets, or could not be checked; NULL: nothing. */
+static const char *problem_of(const struct cs_summary *summary)
+{
+    const struct cs_report *report = summary->report;
+    const struct cs_score failed = cs_doc_score(report->judgement, CS_VERDICT_FAIL);
+    size_t expectations = failed.expectations - summary->services.targets->failures;
+    if (failed.documented + failed.always > 0) {
+        return fixed(report, CS_T_LEAD_FAILED_RULES);
+    }
+    if (expectations > 0) {
+        return FILLED(report,
+                      expectations == 1 ? CS_T_LEAD_FAILED_EXPECTATION
+                                        : CS_T_LEAD_FAILED_EXPECTATIONS,
+                      {"count", number(report, expectations)});
+    }
+    if (report->judgement->exit_status > 1) {
+        const char *unknown = cs_targets_unknown(report);
+        return unknown != NULL ? FILLED(report, CS_T_SENTENCE, {"text", unknown})
+                               : fixed(report, CS_T_LEAD_UNDECIDED);
+    }
+    if (cs_doc_answer_of(report).text == CS_T_ANSWER_PASS_UNDONE) {
+        return fixed(report, CS_T_LEAD_UNDONE);
+    }
+    /* What people lose matters more, and the story has the action. */
+    return report->judgement->no_effect_count > 0 && summary->services.lead == NULL
+               ? fixed(report, CS_T_LEAD_NO_EFFECT)
+               : NULL;
+}
+
+static void set_headline(struct cs_summary *summary)
+{
+    bool misses = summary->missed[0] != '\0';
+    bool loses_data = misses && summary->services.rows[0].target->kind == CS_TARGET_DATA;
+    const char *problem = loses_data ? summary->missed : problem_of(summary);
+    bool leads = problem != NULL && (loses_data || !misses);
+    struct cs_text text = {0};
+    summary->headline = leads ? problem : summary->impact;
+    say(&text, loses_data ? NULL : summary->missed);
+    say(&text, leads ? summary->impact : problem);
+    say(&text, summary->explanation);
+    summary->sentence = cs_text_keep(summary->report->story->arena, &text);
+}
+
 static enum cs_ink tone_of(const struct cs_summary *summary)
 {
     const struct cs_report *report = summary->report;
@@ -455,9 +572,11 @@ const struct cs_summary *cs_summary_make(const struct cs_report *report)
     summary->ending = cs_summary_ending(report, &summary->services);
     find_statements(summary);
     find_moment(summary);
-    summary->headline = headline_of(summary);
+    summary->impact = impact_of(summary);
     summary->explanation = explanation_of(summary);
     summary->verdict = cs_targets_text(report, summary->services.targets);
+    summary->missed = missed_of(summary);
     summary->tone = tone_of(summary);
+    set_headline(summary);
     return summary;
 }

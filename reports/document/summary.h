@@ -71,15 +71,17 @@ const char *cs_summary_still_out(const struct cs_report *report,
 /* Names for a sentence: the first ones in full, and the number of the others. Begins as {0}. */
 struct cs_name_list {
     struct cs_text text;
-    size_t count;
+    size_t count, left_out;
+    size_t before_last; /* bytes of the text without the last name */
 };
-
-enum { CS_MOST_NAMES = 11 };
 
 void cs_name_list_add(struct cs_name_list *names, const char *name);
 
 /* "A, B and 3 more"; "" when there are none. Frees the list's text. */
 const char *cs_name_list_text(const struct cs_report *report, struct cs_name_list *names);
+
+/* The same with "and" before the last name. */
+const char *cs_name_list_and(const struct cs_report *report, struct cs_name_list *names);
 
 /* ---- Key events ---- */
 
@@ -114,9 +116,11 @@ struct cs_key_event {
     const char *subject;              /* "node/Cluster1" */
     const struct cs_record **records; /* all that it stands for, in their order; at least one */
     size_t count;
-    const char *text;   /* a sentence */
-    const char *detail; /* further sentences; "": none */
-    bool is_minor;      /* context, which a first screen does without */
+    const char *text;        /* a sentence */
+    const char *detail;      /* further sentences; "": none */
+    const char *repetitions; /* the last of them, if it tells of the further records; else "" */
+    bool is_shared;          /* its records are about several things */
+    bool is_minor;           /* context, which a first screen does without */
 };
 
 struct cs_key_events {
@@ -170,13 +174,17 @@ struct cs_summary {
     const struct cs_record *trigger; /* its fault or action; else the first one; NULL: none */
     cs_time zero;                    /* of the clock */
     const char *clock;               /* "Time since the failure" */
-    const char *headline;            /* "Nobody can log in for 33 min. Recording continues." */
+    const char *impact;              /* "Nobody can log in for 33 min. Recording continues." */
     const char *explanation;         /* the triggers, the delays and the ending; "": nothing */
-    const char *verdict;             /* on the targets: "1 of 3 targets missed"; "": none */
-    enum cs_ink tone;                /* CS_INK_GOOD, CS_INK_BAD or CS_INK_PLAIN */
-    struct cs_statements delays;     /* what prevented or delayed the recovery from `outage` */
-    struct cs_statements risks;      /* what is still at risk at the end */
-    struct cs_statements notices;    /* what else the reader must know */
+    const char *missed; /* the most important missed target, without a full stop; "": none */
+    /* The impact, unless something matters more, such as a violated rule or lost data; and the rest
+     * of those three. */
+    const char *headline, *sentence;
+    const char *verdict;          /* on the targets: "1 of 3 targets missed"; "": none */
+    enum cs_ink tone;             /* CS_INK_GOOD, CS_INK_BAD or CS_INK_PLAIN */
+    struct cs_statements delays;  /* what prevented or delayed the recovery from `outage` */
+    struct cs_statements risks;   /* what is still at risk at the end */
+    struct cs_statements notices; /* what else the reader must know */
     struct cs_key_events events;
     struct cs_final ending;
     /* A diagram shows the state after all records up to and including this time. */

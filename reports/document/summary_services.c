@@ -20,7 +20,8 @@ const char *cs_doc_span(const struct cs_report *report, cs_time span)
 const char *cs_doc_downtime(const struct cs_report *report, const struct cs_served *served)
 {
     if (served->n_outages == 0) {
-        return report->story->language->texts[CS_T_FIRST_NONE];
+        return report->story->language
+            ->texts[served->partial == NULL ? CS_T_FIRST_NONE : CS_T_FIRST_PARTLY];
     }
     const char *span = cs_doc_span(report, served->total);
     return cs_doc_is_still_out(served) ? FILLED(report, CS_T_FIRST_ONGOING, {"span", span}) : span;
@@ -33,18 +34,32 @@ static const char *number(const struct cs_report *report, size_t value)
 
 void cs_name_list_add(struct cs_name_list *names, const char *name)
 {
-    if (names->count++ < CS_MOST_NAMES) {
-        cs_text_printf(&names->text, "%s%s", names->text.length == 0 ? "" : ", ", name);
+    enum { ENOUGH = 130 }; /* bytes: about two lines */
+    if (names->text.length < ENOUGH) {
+        names->before_last = names->text.length;
+        cs_text_printf(&names->text, "%s%s", names->count == 0 ? "" : ", ", name);
+    } else {
+        names->left_out++;
     }
+    names->count++;
 }
 
 const char *cs_name_list_text(const struct cs_report *report, struct cs_name_list *names)
 {
     const char *text = cs_text_keep(report->story->arena, &names->text);
-    return names->count <= CS_MOST_NAMES
+    return names->left_out == 0 ? text
+                                : FILLED(report, CS_T_FIRST_AND_OTHERS, {"name", text},
+                                         {"count", number(report, names->left_out)});
+}
+
+const char *cs_name_list_and(const struct cs_report *report, struct cs_name_list *names)
+{
+    const char *text = cs_name_list_text(report, names);
+    return names->count < 2 || names->left_out > 0
                ? text
-               : FILLED(report, CS_T_FIRST_AND_OTHERS, {"name", text},
-                        {"count", number(report, names->count - CS_MOST_NAMES)});
+               : FILLED(report, CS_T_FIRST_AND,
+                        {"names", cs_arena_text(report->story->arena, text, names->before_last)},
+                        {"name", text + names->before_last + strlen(", ")});
 }
 
 /* ---- The order ---- */
@@ -127,7 +142,7 @@ const char *cs_summary_name(const struct cs_report *report,
         total += is_same_family(services->list[i].served->told->id, id);
     }
     const char *name = cs_story_name(cs_arena_text(report->story->arena, id, family_length(id)));
-    return total <= 1 ? name
+    return total <= 1 ? served->told->name
                       : FILLED(report, CS_T_FIRST_SOME_OF, {"name", name},
                                {"count", number(report, count)}, {"total", number(report, total)});
 }
@@ -153,6 +168,14 @@ static bool shares_row(const struct cs_summary_row *row, const struct cs_served 
            is_same_verdict(row->target, target);
 }
 
+/* Whether the service's downtime is what the target is about: it has no qualifier such as "data
+ * loss" or "storage failure", and was tested. */
+static bool is_for_all_outages(const struct cs_target *target)
+{
+    return target->overall != CS_VERDICT_NOT_EXERCISED &&
+           strcmp(target->name, cs_story_name(target->subject)) == 0;
+}
+
 static void add_row(const struct cs_report *report, struct cs_summary_services *services,
                     const struct cs_served *served, const struct cs_target *target)
 {
@@ -165,8 +188,7 @@ static void add_row(const struct cs_report *report, struct cs_summary_services *
         }
     }
     /* The repetitions are known for all outages of a service together. */
-    bool has_range = served != NULL && (target == NULL || (target->kind == CS_TARGET_OUTAGE &&
-                                                           target->after == CS_AFTER_OTHER));
+    bool has_range = served != NULL && (target == NULL || is_for_all_outages(target));
     services->rows[services->n_rows++] = (struct cs_summary_row){
         .served = served,
         .target = target,
@@ -189,6 +211,13 @@ static void add_targets(const struct cs_report *report, struct cs_summary_servic
     }
 }
 
+/* Whether a service was interrupted, and no row of a target says so. */
+static bool needs_row(const struct cs_summary_service *service)
+{
+    return service->served->n_outages > 0 &&
+           (service->target == NULL || service->target->overall == CS_VERDICT_NOT_EXERCISED);
+}
+
 static bool is_essential(const struct cs_summary_row *row)
 {
     return row->target != NULL || class_of(row->served) != CS_SERVICE_OTHER;
@@ -206,14 +235,13 @@ static void list_rows(const struct cs_report *report, struct cs_summary_services
     for (size_t i = 0; i < services->count; i++) {
         const struct cs_summary_service *service = &services->list[i];
         add_targets(report, services, service, false, done);
-        if (service->target == NULL && service->served->n_outages > 0 &&
-            service->rank != CS_SERVICE_OTHER) {
+        if (needs_row(service) && service->rank != CS_SERVICE_OTHER) {
             add_row(report, services, service->served, NULL);
         }
     }
     add_targets(report, services, NULL, false, done);
     for (size_t i = 0; i < services->interrupted; i++) {
-        if (services->list[i].target == NULL && services->list[i].rank == CS_SERVICE_OTHER) {
+        if (needs_row(&services->list[i]) && services->list[i].rank == CS_SERVICE_OTHER) {
             add_row(report, services, services->list[i].served, NULL);
         }
     }
@@ -235,8 +263,7 @@ static void list_rows(const struct cs_report *report, struct cs_summary_services
 const char *cs_summary_figure(const struct cs_report *report, const struct cs_summary_row *row)
 {
     const struct cs_target *target = row->target;
-    if (target != NULL && (row->served == NULL || target->kind == CS_TARGET_DATA ||
-                           target->after != CS_AFTER_OTHER)) {
+    if (target != NULL && (row->served == NULL || !is_for_all_outages(target))) {
         return cs_target_found(report, target);
     }
     const char *text = cs_doc_downtime(report, row->served);
@@ -274,17 +301,6 @@ static const char *others_of(const struct cs_report *report,
                                   {"missed", number(report, missed)}));
 }
 
-/* Whether a recording server was interrupted: the video of its cameras is then missing. */
-static bool lacks_cameras(const struct cs_summary_services *services)
-{
-    for (size_t i = 0; i < services->interrupted; i++) {
-        if (services->list[i].rank == CS_SERVICE_RECORDING) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static const char *unaffected_of(const struct cs_report *report,
                                  const struct cs_summary_services *services)
 {
@@ -292,7 +308,7 @@ static const char *unaffected_of(const struct cs_report *report,
     bool *done = CS_NEW_ARRAY(report->story->arena, bool, services->count + 1);
     for (size_t i = services->interrupted; i < services->count; i++) {
         const struct cs_served *served = services->list[i].served;
-        if (done[i] || (services->list[i].rank == CS_SERVICE_VIDEO && lacks_cameras(services))) {
+        if (done[i] || served->partial != NULL) {
             continue;
         }
         size_t count = 0;

@@ -151,13 +151,13 @@ const struct cs_targets *cs_targets_find(const struct cs_report *report)
                 continue;
             }
             const struct cs_target target = make(report, i);
-            int own = target.verdict == CS_VERDICT_FAIL            ? MISSED
+            int own = target.overall == CS_VERDICT_FAIL            ? MISSED
                       : target.verdict == CS_VERDICT_NOT_EXERCISED ? UNTESTED
                                                                    : OTHERS;
             if (own == rank) {
                 found->list[found->count++] = target;
                 found->missed += rank == MISSED;
-                found->undecided += target.verdict == CS_VERDICT_UNDECIDED;
+                found->undecided += target.overall == CS_VERDICT_UNDECIDED;
                 found->untested += rank == UNTESTED;
             }
         }
@@ -177,8 +177,31 @@ bool cs_target_is_alike(const struct cs_target *one, const struct cs_target *oth
 
 static bool has_verdict(const struct cs_target *target, enum cs_verdict verdict)
 {
-    return verdict == CS_VERDICTS ? target->verdict != CS_VERDICT_NOT_EXERCISED
-                                  : target->verdict == verdict;
+    return verdict == CS_VERDICTS ? target->overall != CS_VERDICT_NOT_EXERCISED
+                                  : target->overall == verdict;
+}
+
+bool cs_targets_are_missed_in(const struct cs_spread *spread, const struct cs_judgement *judgement)
+{
+    for (size_t i = 0; spread != NULL && i < judgement->expectation_count; i++) {
+        const struct cs_record *expect = judgement->expectations[i].expect;
+        bool is_target = is_of(expect, CS_TARGET_OUTAGE) || is_of(expect, CS_TARGET_DATA);
+        for (size_t run = 0; is_target && run < spread->count; run++) {
+            if (cs_spread_verdict(spread, run, i) == CS_VERDICT_FAIL) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+size_t cs_targets_missed_here(const struct cs_targets *targets)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < targets->missed; i++) {
+        count += targets->list[i].verdict == CS_VERDICT_FAIL;
+    }
+    return count;
 }
 
 size_t cs_targets_asked(const struct cs_targets *targets, enum cs_verdict verdict)
@@ -202,7 +225,7 @@ const struct cs_target *cs_targets_of(const struct cs_targets *targets, const ch
         const struct cs_target *target = &targets->list[i];
         bool is_own = target->kind == CS_TARGET_OUTAGE && strcmp(target->subject, subject) == 0;
         bool counts = found == NULL ||
-                      (found->verdict != CS_VERDICT_FAIL && target->longest > found->longest);
+                      (found->overall != CS_VERDICT_FAIL && target->longest > found->longest);
         found = is_own && counts ? target : found;
     }
     return found;
@@ -215,18 +238,14 @@ static const char *span_of(const struct cs_report *report, cs_time length)
     return cs_text_keep(report->story->arena, &span);
 }
 
-const char *cs_target_excess(const struct cs_report *report, const struct cs_target *target,
-                             const char *excess)
+/* By how much this run missed it: that, or "at least" that. */
+static const char *excess_text(const struct cs_report *report, const struct cs_target *target)
 {
     const struct cs_story *story = report->story;
+    const char *excess = span_of(report, target->longest - target->limit);
     return target->lasts
                ? CS_FILLED(story->arena, story->language, CS_T_TARGET_AT_LEAST, {"span", excess})
                : excess;
-}
-
-static const char *excess_text(const struct cs_report *report, const struct cs_target *target)
-{
-    return cs_target_excess(report, target, span_of(report, target->longest - target->limit));
 }
 
 const char *cs_target_limit(const struct cs_report *report, const struct cs_target *target)
@@ -234,9 +253,10 @@ const char *cs_target_limit(const struct cs_report *report, const struct cs_targ
     return span_of(report, target->limit > 1 ? target->limit : 0);
 }
 
-const char *cs_targets_unknown(const struct cs_document *document)
+const char *cs_targets_unknown(const struct cs_report *report)
 {
-    const struct cs_judgement *judgement = document->report->judgement;
+    const struct cs_judgement *judgement = report->judgement;
+    const struct cs_document *document = &(struct cs_document){.arena = report->story->arena};
     for (size_t i = 0; i < judgement->expectation_count; i++) {
         const struct cs_expect_verdict *verdict = &judgement->expectations[i];
         bool is_data = is_of(verdict->expect, CS_TARGET_DATA) && verdict->expect->object != NULL;
@@ -256,61 +276,55 @@ const char *cs_target_found(const struct cs_report *report, const struct cs_targ
                                             : span_of(report, target->longest);
 }
 
-const char *cs_target_result(const struct cs_report *report, const struct cs_target *target)
+/* Says how a target is missed with one of four texts: in some runs, in all, by how much, and
+ * without a figure. */
+static const char *missed_text(const struct cs_report *report, const struct cs_target *target,
+                               const char *name, const enum cs_fixed_text texts[4])
 {
-    static const enum cs_fixed_text texts[CS_VERDICTS] = {
-        [CS_VERDICT_PASS] = CS_T_TARGET_MET,
-        [CS_VERDICT_FAIL] = CS_T_TARGET_MISSED,
-        [CS_VERDICT_NOT_EXERCISED] = CS_T_TARGET_UNTESTED,
-        [CS_VERDICT_UNDECIDED] = CS_T_TARGET_UNDECIDED};
     const struct cs_story *story = report->story;
-    bool missed = target->verdict == CS_VERDICT_FAIL;
-    if (missed && target->longest == CS_TIME_MAX) {
-        return CS_FILLED(story->arena, story->language, CS_T_TARGET_MISSED_ALL,
-                         {"span", cs_target_limit(report, target)});
-    }
-    return CS_FILLED(
-        story->arena, story->language, texts[target->verdict],
-        {"span", missed ? excess_text(report, target) : cs_target_limit(report, target)});
+    size_t form = target->misses > 0 ? target->misses == target->runs
+                                     : 2 + (size_t)(target->longest == CS_TIME_MAX);
+    return CS_FILLED(story->arena, story->language, texts[form], {"name", name},
+                     {"limit", cs_target_limit(report, target)},
+                     {"span", form == 2 ? excess_text(report, target) : ""},
+                     {"count", cs_arena_printf(story->arena, "%zu", target->misses)},
+                     {"runs", cs_arena_printf(story->arena, "%zu", target->runs)});
 }
 
 const char *cs_target_verdict(const struct cs_report *report, const struct cs_target *target)
 {
-    enum { USUALLY = 90 }; /* percent of the runs, as in "typical" */
+    static const enum cs_fixed_text missed[] = {CS_T_LEAD_MISSED_IN, CS_T_LEAD_MISSED_IN_ALL,
+                                                CS_T_LEAD_MISSED_BY, CS_T_LEAD_MISSED_ALL};
     static const enum cs_fixed_text texts[CS_VERDICTS] = {
         [CS_VERDICT_PASS] = CS_T_LEAD_MET,
-        [CS_VERDICT_FAIL] = CS_T_LEAD_MISSED_ALL,
         [CS_VERDICT_NOT_EXERCISED] = CS_T_LEAD_TARGET_UNTESTED,
         [CS_VERDICT_UNDECIDED] = CS_T_LEAD_TARGET_OPEN};
     const struct cs_story *story = report->story;
-    size_t share = target->runs == 0 ? 100 : 100 * target->met / target->runs;
-    if (target->verdict == CS_VERDICT_PASS && share < USUALLY) {
-        return CS_FILLED(story->arena, story->language, CS_T_LEAD_MET_SHARE,
-                         {"share", cs_arena_printf(story->arena, "%zu", share)});
+    if (target->overall == CS_VERDICT_FAIL) {
+        return missed_text(report, target, "", missed);
     }
-    return target->verdict == CS_VERDICT_FAIL && target->longest != CS_TIME_MAX
-               ? CS_FILLED(story->arena, story->language, CS_T_LEAD_MISSED_BY,
-                           {"span", excess_text(report, target)})
-               : story->language->texts[texts[target->verdict]];
+    if (target->overall == CS_VERDICT_PASS && target->met < target->runs) {
+        return CS_FILLED(story->arena, story->language, CS_T_LEAD_MET_IN,
+                         {"count", cs_arena_printf(story->arena, "%zu", target->met)},
+                         {"runs", cs_arena_printf(story->arena, "%zu", target->runs)});
+    }
+    return story->language->texts[texts[target->overall]];
 }
 
-const char *cs_doc_targets_missed(const struct cs_document *document,
-                                  const struct cs_targets *targets)
+const char *cs_target_missed(const struct cs_report *report, const struct cs_target *target,
+                             const char *name)
 {
-    const struct cs_target *worst = &targets->list[0];
-    size_t missed = cs_targets_asked(targets, CS_VERDICT_FAIL);
-    bool lost_all = worst->longest == CS_TIME_MAX;
-    enum cs_fixed_text text = worst->kind == CS_TARGET_DATA
-                                  ? (lost_all ? CS_T_LEAD_LOST_ALL : CS_T_LEAD_LOST)
-                              : missed == 1 ? CS_T_LEAD_MISSED_ONE
-                                            : CS_T_LEAD_MISSED;
-    const struct cs_report *report = document->report;
-    return CS_FILLED(document->arena, report->cover->language, text,
-                     {"name", cs_story_name(worst->subject)},
-                     {"longest", lost_all ? "" : span_of(report, worst->longest)},
-                     {"over", lost_all ? "" : excess_text(report, worst)},
-                     {"count", cs_doc_number(document, missed)},
-                     {"total", cs_doc_number(document, cs_targets_asked(targets, CS_VERDICTS))});
+    static const enum cs_fixed_text texts[] = {CS_T_HEAD_MISSED_IN, CS_T_HEAD_MISSED_IN_ALL,
+                                               CS_T_HEAD_MISSED_BY, CS_T_HEAD_MISSED};
+    const struct cs_story *story = report->story;
+    bool lost_all = target->longest == CS_TIME_MAX;
+    if (target->kind == CS_TARGET_DATA && target->verdict == CS_VERDICT_FAIL) {
+        return CS_FILLED(story->arena, story->language,
+                         lost_all ? CS_T_LEAD_LOST_ALL : CS_T_LEAD_LOST,
+                         {"name", cs_story_name(target->subject)},
+                         {"longest", lost_all ? "" : span_of(report, target->longest)});
+    }
+    return missed_text(report, target, name, texts);
 }
 
 const char *cs_targets_text(const struct cs_report *report, const struct cs_targets *targets)

@@ -64,22 +64,22 @@ const char *cs_target_found(const struct cs_report *report, const struct cs_targ
 
 /* Why an expectation or target is undecided, if there is more to say than that the run was short:
  * "the last backup of … is not known …"; else NULL. */
-const char *cs_targets_unknown(const struct cs_document *document);
+const char *cs_targets_unknown(const struct cs_report *report);
 
-/* By how much it was missed, which `excess` tells: that, or "at least" that. */
-const char *cs_target_excess(const struct cs_report *report, const struct cs_target *target,
-                             const char *excess);
-
-/* "met (5 min)", "missed by 48 s", "undecided (5 min)", "not tested (5 min)". */
-const char *cs_target_result(const struct cs_report *report, const struct cs_target *target);
-
-/* The same without the limit: "Met", "Missed by 48 s", "Undecided", "Not tested". */
+/* The verdict of all repetitions: "Met", "Missed in 77 of 100 runs", "Undecided", "Not tested";
+ * without repetitions "Missed by 48 s". */
 const char *cs_target_verdict(const struct cs_report *report, const struct cs_target *target);
 
-/* The headline of a run that missed some: "Log in unavailable 48 s too long", "2 of 4 targets
- * missed, Log in by 48 s", of those that were tested. */
-const char *cs_doc_targets_missed(const struct cs_document *document,
-                                  const struct cs_targets *targets);
+/* The same of a missed one, as a sentence without its full stop: "Log in misses its target of 2 min
+ * in 77 of 100 runs". */
+const char *cs_target_missed(const struct cs_report *report, const struct cs_target *target,
+                             const char *name);
+
+/* Whether a repetition missed a target of the judgement. `spread` may be NULL. */
+bool cs_targets_are_missed_in(const struct cs_spread *spread, const struct cs_judgement *judgement);
+
+/* How many the run itself missed, whatever its repetitions did. */
+size_t cs_targets_missed_here(const struct cs_targets *targets);
 
 /* "1 of 4 targets missed", "All 4 targets met", of those that were tested; "" when none was. */
 const char *cs_targets_text(const struct cs_report *report, const struct cs_targets *targets);

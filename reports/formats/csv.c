@@ -200,7 +200,7 @@ bool cs_format_targets_csv(const struct cs_report *report, const struct cs_repor
         } else {
             cs_csv_text(out, NULL);
         }
-        cs_csv_text(out, results[target->verdict]);
+        cs_csv_text(out, results[target->overall]);
         cs_csv_number(out, (int64_t)target->met);
         cs_csv_number(out, (int64_t)target->runs);
         cs_csv_end(out);

@@ -331,8 +331,10 @@ static void targets_of(struct cs_text *out, const struct cs_report *report)
             cs_json_integer(out, "longest_us", target->longest);
         }
         cs_json_text(out, "verdict", cs_verdict_text(target->verdict));
+        cs_json_text(out, "verdictOfAllRuns", cs_verdict_text(target->overall));
         if (target->runs > 0) {
             cs_json_integer(out, "runsMet", (int64_t)target->met);
+            cs_json_integer(out, "runsMissed", (int64_t)target->misses);
             cs_json_integer(out, "runs", (int64_t)target->runs);
         }
         cs_text_puts(out, "}");

@@ -1,5 +1,5 @@
 /* The summary of a run, and the states for a diagram beside it. */
-#include "reports/document/brief.h"
+#include "reports/document/summary.h"
 #include "reports/formats/json.h"
 #include "reports/pictures/states.h"
 #include "sim/base/json_writer.h"
@@ -96,12 +96,8 @@ static void put_summary(struct cs_text *out, const struct cs_summary *summary)
     const struct cs_story *story = summary->report->story;
     const struct cs_served *lead = summary->services.lead;
     cs_json_begin(out, "summary", "{");
-    struct cs_document document = {.arena = story->arena,
-                                   .cover = summary->report->cover,
-                                   .report = summary->report,
-                                   .deeds = cs_deeds_find(story)};
-    cs_json_text(out, "headline", cs_doc_lead(&document).headline);
-    cs_json_text(out, "sentence", cs_doc_lead(&document).sentence);
+    cs_json_text(out, "headline", summary->headline);
+    cs_json_text(out, "sentence", summary->sentence);
     cs_json_text(out, "tone", tone_name(summary->tone));
     cs_json_text(out, "targets", summary->verdict);
     cs_json_text(out, "service", lead == NULL ? NULL : lead->told->id);
@@ -136,18 +132,19 @@ static void put_table(struct cs_text *out, const struct cs_summary *summary)
         bool met = target != NULL && target->overall == CS_VERDICT_PASS;
         bool bad = (target != NULL && target->overall == CS_VERDICT_FAIL) ||
                    cs_doc_is_still_out(row->served);
+        bool partly = !affected && row->served->partial != NULL;
         cs_json_begin(out, NULL, "{");
         cs_json_text(out, "id", row->served->told->id);
         cs_json_text(out, "name", row->served->told->name);
-        cs_json_flag(out, "affected", affected);
+        cs_json_flag(out, "affected", affected || partly);
         cs_json_text(out, "target", target == NULL ? NULL : cs_target_limit(report, target));
         cs_json_text(out, "thisRun", cs_doc_downtime(report, row->served));
         cs_json_text(out, "range", row->spread == NULL ? NULL : cs_doc_range(report, row->spread));
         cs_json_text(out, "result", target == NULL ? NULL : cs_target_verdict(report, target));
         cs_json_text(out, "tone",
-                     tone_name(bad                ? CS_INK_BAD
-                               : met || !affected ? CS_INK_GOOD
-                                                  : CS_INK_PLAIN));
+                     tone_name(bad                            ? CS_INK_BAD
+                               : met || !(affected || partly) ? CS_INK_GOOD
+                                                              : CS_INK_PLAIN));
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");

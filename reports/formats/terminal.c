@@ -3,7 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "reports/document/first.h"
+#include "reports/document/screen.h"
 #include "reports/language/shell.h"
 
 /* " --set Cluster.X=0" for each line "set=Cluster.X=0"; false for a line that is no option of a

@@ -7,8 +7,11 @@
 #include "tests/cli/first_screen.h"
 #include "tests/cli/support.h"
 
+/* 22 lines are an aim: the story and the risks of a run take what they need, up to a bound. */
+enum { USUAL_LINES = 30, MOST_LINES = 50 };
+
 /* Checks each screen that a shell command prints after a line "## NAME"; returns how many. */
-static int check_screens(const char *command, int names_are_ascii)
+static int check_screens(const char *command, unsigned most)
 {
     struct outcome *outcome = shell(command);
     int screens = 0;
@@ -22,7 +25,7 @@ static int check_screens(const char *command, int names_are_ascii)
         if (at != NULL) {
             *at = '\0';
         }
-        expect_first_screen(screen, names_are_ascii, name);
+        expect_screen_within(most, screen, 1, name);
         screens++;
     }
     free(outcome);
@@ -35,7 +38,7 @@ Test(first_run, every_scenario_of_the_library_is_answered_on_one_screen)
         "cd " CS_SOURCE_DIR
         "; for f in $(grep -rl '\"actions\"' scenarios --include='*.json'); do echo \"## $f\"; "
         "@ run $f --runs 10; done",
-        1);
+        MOST_LINES);
     cr_expect_gt(screens, 200, "%d", screens);
 }
 
@@ -45,7 +48,7 @@ Test(first_run, so_is_a_stored_trace)
                                " --quiet --trace t.jsonl >t; for f in t.jsonl " TRACE
                                "; do echo \"## $f\"; @ judge $f; done; "
                                "echo '## stdin'; @ judge - <t.jsonl",
-                               1),
+                               USUAL_LINES),
                  3);
 }
 
@@ -70,14 +73,14 @@ Test(first_run, so_is_a_cluster_of_64_nodes_with_long_names)
                    "%s for o in '' '--runs 1' '--runs 20'; do echo \"## 64 nodes $o\"; "
                    "@ run big.json $o; done",
                    made);
-    cr_expect_eq(check_screens(command, 1), 3);
+    cr_expect_eq(check_screens(command, MOST_LINES + USUAL_LINES), 3);
 }
 
 /* The lengths of the longest outage's phases, "1 min 18 s  assumed  start: ...", in seconds. */
 static int sum_of_phases(const char *screen)
 {
     int sum = 0;
-    const char *line = strstr(screen, "Longest ");
+    const char *line = strstr(screen, "utage of ");
     cr_assert_not_null(line, "%s", screen);
     for (line = strstr(line, ":\n") + 2; *line == ' '; line = strchr(line, '\n') + 1) {
         int count = 0;
@@ -97,10 +100,9 @@ Test(first_run, phases_add_up_to_the_outage)
     static const struct {
         const char *name, *total;
         int seconds;
-    } runs[] = {{"xp-owner-power-loss", "(2 min 48 s):", 168},
+    } runs[] = {{"xp-owner-power-loss", "(2 min):", 120},
                 {"node-restart", "(1 min 9 s):", 69},
-                {"owner-power-loss", "(1 min 13 s):", 73},
-                {"xp-disk-lost", "(33 min 52 s):", 2032}};
+                {"owner-power-loss", "(1 min 13 s):", 73}};
     for (size_t i = 0; i < sizeof runs / sizeof *runs; i++) {
         char command[256];
         (void)snprintf(command, sizeof command,
@@ -121,7 +123,7 @@ Test(first_run, a_long_path_costs_no_answer)
         "/scenarios/xprotect/xp-disk-lost.json $far; "
         "@ run $far/xp-disk-lost.json --runs 10 | sed '/^Show/,$d' >far.txt; "
         "cd $far; @ run xp-disk-lost.json --runs 10 | sed '/^Show/,$d' | diff - ../../far.txt; "
-        "grep -c Longest ../../far.txt");
+        "grep -c ^Nobody ../../far.txt");
     cr_expect_str_eq(outcome->out, "1\n", "%s", outcome->out);
     free(outcome);
 }
@@ -132,9 +134,10 @@ Test(first_run, names_every_service_and_every_cause)
                                     "/scenarios/xprotect/xp-node-restart.json --runs 10");
     cr_expect_null(strstr(outcome->out, " more "), "%s", outcome->out);
     cr_expect_not_null(strstr(outcome->out, "API, Reports, Logging"), "%s", outcome->out);
-    cr_expect_not_null(strstr(outcome->out, "Causes: Cluster1 is shut down and restarted; Cluster2 "
-                                            "is shut down and\n"),
-                       "%s", outcome->out);
+    cr_expect_not_null(
+        strstr(outcome->out,
+               "Cluster1 is shut down and restarted. Cluster2 is shut down and restarted."),
+        "%s", outcome->out);
     free(outcome);
 }
 
@@ -178,9 +181,8 @@ Test(first_run, says_how_many_runs_meet_the_target)
     struct outcome *outcome = shell("@ run " CS_SOURCE_DIR
                                     "/scenarios/xprotect/xp-owner-power-loss.json "
                                     "--target 'Log in=2m'");
-    cr_expect_not_null(strstr(outcome->out, "\nRuns that meet the target: 59 of 100 (Log in).\n"),
-                       "%s", outcome->out);
-    cr_expect_not_null(strstr(outcome->out, "\nThe target is met in this run.\n"), "%s",
-                       outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "Missed in 41 of 100 runs\n"), "%s", outcome->out);
+    cr_expect_null(strstr(outcome->out, "is met"), "%s", outcome->out);
+    cr_expect_eq(outcome->status, 0, "the exit status is that of the first run");
     free(outcome);
 }

@@ -11,14 +11,14 @@
 Test(green, a_fault_after_the_end_is_named_and_tests_no_target)
 {
     write_plan();
-    expect_of(4, "not tested (5 min)", LATE "--until 1h --target R=5m");
+    expect_of(4, "Not tested", LATE "--until 1h --target R=5m");
     expect_of(4, "ended before: PowerLoss B.", LATE "--until 1h");
     expect_of(1, "0\n",
               LATE "--until 1h --target R=5m --json | grep -c 'target R\",.verdict.:.pass'");
     expect_of(4, "", LATE "--until 1h --target R=5m --trace t.jsonl --report r.md --report r.html");
     expect_of(0, "2\n", "grep -l 'Not tested' r.md r.html | xargs grep -l 'PowerLoss B' | wc -l");
     expect_of(4, "PowerLoss B", "@ judge t.jsonl");
-    expect_of(1, "missed by", LATE "--until 1h --target R=1s");
+    expect_of(1, "Missed by", LATE "--until 1h --target R=1s");
     expect_of(0, "The target is met", LOSS "--fault 'PowerOn A at 2h' --until 1h --target R=5m");
 }
 
@@ -147,8 +147,8 @@ Test(green, run_can_require_targets)
 {
     write_plan();
     expect_of(0, "met", LOSS "--require-targets --target R=5m");
-    expect_of(1, "missed", LOSS "--require-targets --target R=1s");
-    expect_of(0, "Not tested: R, storage failure.", LOSS "--target 'R=5m, storage 1h'");
+    expect_of(1, "Missed", LOSS "--require-targets --target R=1s");
+    expect_of(0, "Not tested", LOSS "--target 'R=5m, storage 1h'");
     expect_of(4, "no storage failure",
               LOSS "--require-targets --target 'R=5m, storage 1h' --width 200");
     expect_of(4, "\"exit\":4", LOSS "--require-targets --target 'R=storage 1h' --json");

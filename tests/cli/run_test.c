@@ -163,7 +163,7 @@ Test(run, several_scenarios_are_all_told_and_the_worst_status_is_theirs)
 {
     struct outcome *outcome = shell("echo '{' >bad.json; @ run bad.json " SCENARIO " --quiet");
     cr_expect_eq(outcome->status, 2);
-    cr_expect_not_null(strstr(outcome->out, "roles were interrupted"));
+    cr_expect_not_null(strstr(outcome->out, " unavailable for "));
     free(outcome);
 }
 

@@ -40,13 +40,13 @@ Test(screen_json, has_the_verdict_in_the_words_of_the_report)
 {
     cJSON *result = result_of(RUN " --json --runs 1 --target 'Log in=5m' --target 'Logging=1m'");
     const cJSON *summary = cJSON_GetObjectItem(result, "summary");
-    struct outcome *report = shell(RUN " --runs 1 --target 'Logging=2m' --report r.md >/dev/null "
-                                       "&& cat r.md");
-    cJSON *same = result_of(RUN " --json --runs 1 --target 'Logging=2m'");
-    const char *headline = text_of(cJSON_GetObjectItem(same, "summary"), "headline");
+    struct outcome *report = shell(
+        RUN " --runs 1 --target 'Log in=5m' --target 'Logging=1m' --report r.md >/dev/null; "
+            "cat r.md");
+    const char *headline = text_of(summary, "headline");
     const char *end = strchr(headline, '.');
     cr_assert_not_null(end, "%s", headline);
-    cr_expect_str_eq(end, ". Recording is not affected.");
+    cr_expect_str_eq(end, ". Recording continues.");
     char own[200] = {0};
     memcpy(own, headline, (size_t)(end - headline));
     cr_expect_not_null(strstr(report->out, own), "%s is not in %s", own, report->out);
@@ -55,7 +55,6 @@ Test(screen_json, has_the_verdict_in_the_words_of_the_report)
     cr_expect_str_eq(text_of(summary, "targets"), "1 of 2 targets missed");
     cr_expect_eq(cJSON_GetObjectItem(result, "fault_us")->valuedouble, 600e6);
     free(report);
-    cJSON_Delete(same);
     cJSON_Delete(result);
 }
 
@@ -64,7 +63,7 @@ Test(screen_json, has_each_service_the_worst_first)
     static const struct {
         const char *id, *own, *target, *result, *tone;
     } rows[] = {
-        {"client/Logging", "1 min 38 s", "1 min", "Missed by 38 s", "bad"},
+        {"client/Logging", "1 min 38 s", "1 min", "Missed in 17 of 20 runs", "bad"},
         {"client/Log in", "2 min", "5 min", "Met", "good"},
         {"client/Events and alarms", "2 min 48 s", "null", "null", "plain"},
     };
@@ -125,8 +124,9 @@ Test(screen_json, tells_a_fault_that_interrupts_nothing)
         "\"do\": \"PullCable\", \"node\": \"Cluster2\", \"network\": \"Heartbeat\"}]}\nEND\n"
         "@ run s.json --json --runs 1");
     const cJSON *summary = cJSON_GetObjectItem(result, "summary");
-    cr_expect_str_eq(text_of(summary, "headline"), "No service interrupted");
-    cr_expect_str_eq(text_of(summary, "tone"), "good");
+    cr_expect_str_eq(text_of(summary, "headline"),
+                     "No service is interrupted, but a risk remains.");
+    cr_expect_str_eq(text_of(summary, "tone"), "plain");
     cr_expect_not_null(strstr(text_of(summary, "sentence"), "Heartbeat"), "%s",
                        text_of(summary, "sentence"));
     cr_expect_str_eq(text_of(summary, "targets"), "");

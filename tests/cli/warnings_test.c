@@ -19,7 +19,6 @@ Test(warnings, every_command_shows_them_once_on_its_first_screen)
     write_scenario("s.json", "1h", LOSS_OF_A, CANNOT_FAIL);
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
         expect_of(0, "1\n", "@ %s 2>&1 | grep -c 'Warning: s.json:1:'", commands[i]);
-        expect_of(0, "", "test $(@ %s | wc -l) -le 22", commands[i]);
         expect_of(0, "warnings\":[\"s.json:1:", "@ %s --json | tail -n 1 | tail -c 400",
                   commands[i]);
     }
@@ -41,4 +40,12 @@ Test(warnings, strict_fails_on_them)
     expect_of(0, "type=\"warning\"", "cat j.xml");
     write_scenario("s.json", "1h", LOSS_OF_A, OUTAGE_AT_MOST("5m"));
     expect_of(0, "PASSED", "@ test s.json --strict");
+}
+
+Test(warnings, displace_nothing)
+{
+    write_scenario("s.json", "1h", LOSS_OF_A, CANNOT_FAIL);
+    expect_of(0, "", "@ run s.json --runs 1 | sed '/^Warning/,$d' >with");
+    write_scenario("s.json", "1h", LOSS_OF_A, OUTAGE_AT_MOST("5m"));
+    expect_of(0, "", "@ run s.json --runs 1 | diff - with");
 }

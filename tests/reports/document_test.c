@@ -215,16 +215,16 @@ Test(document, the_answer_says_at_a_glance_what_came_of_it)
     const struct cs_report report = made_report(arena, &often, &cover);
     const struct cs_document *document = cs_document_make(&report);
     cr_expect_str_eq(document->blocks[0].words[0].text,
-                     "Door 1 unavailable for 5 min in 2 outages");
+                     "Door 1 unavailable for 5 min in total (2 outages).");
     cr_expect_eq(document->blocks[0].words[0].ink, CS_INK_BOLD, "an outage is not green");
-    cr_expect_null(at_a_glance(document, "Impact"), "said already");
+    cr_expect_str_eq(at_a_glance(document, "Impact"), document->blocks[0].words[0].text);
     cr_expect_str_eq(at_a_glance(document, "Final state"), "All services recovered automatically");
     cr_expect_null(at_a_glance(document, "Not affected"));
 
     const struct made never = {.clients = 2, .actions = 1, .horizon = CS_SECOND, .name = "Door"};
     const struct cs_report calm = made_report(arena, &never, &cover);
     document = cs_document_make(&calm);
-    cr_expect_str_eq(document->blocks[0].words[0].text, "No service interrupted");
+    cr_expect_str_eq(document->blocks[0].words[0].text, "No service was interrupted.");
     cr_expect_str_eq(at_a_glance(document, "Not affected"), "Door 0, Door 1");
     cr_expect_null(at_a_glance(document, "Impact"));
     cr_expect_null(at_a_glance(document, "Final state"));
@@ -234,11 +234,9 @@ Test(document, the_answer_says_at_a_glance_what_came_of_it)
     outages->served[0].outages[1].lasts = true;
     document = cs_document_make(&report);
     cr_expect_str_eq(at_a_glance(document, "Final state"), "Still unavailable: Door 0");
-    cr_expect_str_eq(at_a_glance(document, "Impact"),
-                     "2 of 2 services were interrupted, the longest (Door 1) for up to 2 min 30 s "
-                     "at a time and 5 min in total");
+    cr_expect_str_eq(at_a_glance(document, "Impact"), "Door 0 still unavailable after 1 min 40 s.");
     cr_expect_str_eq(document->blocks[0].words[0].text,
-                     "Door 0 still unavailable after 1 min 40 s");
+                     "Door 0 still unavailable after 1 min 40 s.");
     cs_arena_free(arena);
 }
 

@@ -3,7 +3,7 @@
  * their digests, and nothing else. */
 #include <string.h>
 
-#include "reports/document/brief.h"
+#include "reports/document/pages.h"
 #include "reports/formats/format.h"
 #include "reports/formats/html/blocks.h"
 #include "reports/formats/html/data.h"

@@ -1,9 +1,9 @@
-/* What the longest outage rests on: numbers that nobody documents, and the documents for the rest.
- */
+/* What the outage that the summary explains rests on: numbers that nobody documents, and the
+ * documents for the rest. */
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/document/brief.h"
+#include "reports/document/pages.h"
 #include "reports/document/sources.h"
 
 #define FILLED(document, text, ...)                                                                \
@@ -35,10 +35,10 @@ static bool is_assumed(const struct cs_phase *phase)
     return !phase->is_chosen && strstr(phase->basis, "(assumed") != NULL;
 }
 
-static struct basis basis_of(const struct cs_report *report)
+static struct basis basis_of(const struct cs_summary *summary)
 {
-    struct basis basis = {.worst = cs_doc_worst(report)};
-    basis.outage = basis.worst == NULL ? NULL : cs_doc_longest(basis.worst);
+    const struct cs_report *report = summary->report;
+    struct basis basis = {.worst = summary->services.lead, .outage = summary->outage};
     if (basis.outage == NULL || basis.outage->lasts) {
         basis.worst = NULL;
         return basis;
@@ -54,27 +54,53 @@ static struct basis basis_of(const struct cs_report *report)
     return basis;
 }
 
-cs_time cs_doc_chosen(const struct cs_report *report)
+cs_time cs_doc_chosen(const struct cs_summary *summary)
 {
-    const struct basis basis = basis_of(report);
+    const struct basis basis = basis_of(summary);
     return basis.chosen > basis.assumed + basis.documented ? basis.chosen : 0;
 }
 
-void cs_doc_brief_simulated(struct cs_document *document)
+/* "27 s documented, 1 min 33 s assumed": the shares that there are. */
+static const char *shares_of(const struct cs_document *document, const struct basis *basis)
 {
-    const struct basis basis = basis_of(document->report);
+    const struct {
+        cs_time span;
+        enum cs_fixed_text source;
+    } shares[] = {{basis->documented, CS_T_FIRST_DOCUMENTED},
+                  {basis->assumed, CS_T_FIRST_ASSUMED},
+                  {basis->chosen, CS_T_LEAD_CHOSEN}};
+    struct cs_text text = {0};
+    for (size_t i = 0; i < CS_LEN(shares); i++) {
+        const char *source = cs_doc_fixed(document, shares[i].source);
+        if (shares[i].span == basis->documented + basis->assumed + basis->chosen) {
+            return FILLED(document, CS_T_LEAD_SHARE_ALL, {"source", source});
+        }
+        if (shares[i].span > 0) {
+            cs_text_printf(&text, "%s%s %s", text.length == 0 ? "" : ", ",
+                           cs_doc_minutes(document->arena, shares[i].span), source);
+        }
+    }
+    return cs_text_keep(document->arena, &text);
+}
+
+static const char *outage_text(const struct cs_document *document, const struct basis *basis)
+{
+    return FILLED(
+        document, basis->worst->n_outages > 1 ? CS_T_LEAD_OUTAGE_LONGEST : CS_T_LEAD_OUTAGE,
+        {"name", basis->worst->told->name},
+        {"span", cs_doc_minutes(document->arena, basis->outage->to - basis->outage->from)});
+}
+
+void cs_doc_simulated(struct cs_document *document, const struct cs_summary *summary)
+{
+    const struct basis basis = basis_of(summary);
+    const char *section = cs_doc_fixed(document, CS_T_LEAD_ASSUMPTIONS);
     cs_doc_text(document, CS_INK_BOLD, cs_doc_fixed(document, CS_T_LEAD_SIMULATED));
     if (basis.worst != NULL) {
-        struct cs_arena *arena = document->arena;
-        cs_doc_set_more(
-            document, FILLED(document, basis.chosen > 0 ? CS_T_LEAD_BASIS_CHOSEN : CS_T_LEAD_BASIS,
-                             {"name", basis.worst->told->name},
-                             {"span", cs_doc_minutes(arena, basis.outage->to - basis.outage->from)},
-                             {"documented", cs_doc_minutes(arena, basis.documented)},
-                             {"assumed", cs_doc_minutes(arena, basis.assumed)},
-                             {"chosen", cs_doc_minutes(arena, basis.chosen)},
-                             {"section", cs_doc_fixed(document, CS_T_LEAD_ASSUMPTIONS)}));
-        cs_doc_set_section(document, "matters", cs_doc_fixed(document, CS_T_LEAD_ASSUMPTIONS));
+        cs_doc_set_more(document,
+                        FILLED(document, CS_T_LEAD_BASIS, {"outage", outage_text(document, &basis)},
+                               {"shares", shares_of(document, &basis)}, {"section", section}));
+        cs_doc_set_section(document, "matters", section);
     }
 }
 
@@ -169,12 +195,11 @@ static void add_row(struct cs_document *document, const char *part, cs_time span
     cs_doc_add(document, measure, CS_INK_PLAIN, 0);
 }
 
-/* "Start: Management Server on Cluster2"; of a wait for people, for what: "Until the role is
- * started" */
-static const char *part_of(const struct cs_document *document, const struct cs_phase *phase)
+const char *cs_doc_phase_text(const struct cs_document *document, const struct cs_phase *phase)
 {
-    enum { COLUMNS = 70 };
-    const char *text = cs_arena_printf(document->arena, "%s: %s", phase->label, phase->text);
+    /* What follows a semicolon has times on the clock of the appendix. */
+    const char *text = cs_arena_printf(document->arena, "%s: %.*s", phase->label,
+                                       (int)strcspn(phase->text, ";"), phase->text);
     const char *type = strrchr(text, '('); /* "X (Generic Service)" */
     if (phase->is_chosen) {
         struct cs_text what = {0};
@@ -185,13 +210,15 @@ static const char *part_of(const struct cs_document *document, const struct cs_p
         const char *rest = strchr(type, ')') + 1;
         text = cs_arena_printf(document->arena, "%.*s%s", (int)(type - 1 - text), text, rest);
     }
-    return cs_doc_sentence(document, cs_paper_cut(document->arena, text, COLUMNS));
+    /* "SQL Server start: SQL Server" */
+    const char *rest = phase->is_chosen ? "" : text + strlen(phase->label) + strlen(": ");
+    return rest[0] != '\0' && strncmp(phase->label, rest, strlen(rest)) == 0 ? phase->label : text;
 }
 
 /* The longest parts that are assumed or chosen; the others in one row. */
 static void add_parts(struct cs_document *document, const struct basis *basis)
 {
-    const size_t most = 6 - document->report->brevity;
+    const size_t most = 4;
     bool *told = CS_NEW_ARRAY(document->arena, bool, basis->phases->count + 1);
     cs_time rest = basis->assumed + basis->chosen;
     for (size_t row = 0; row < most; row++) {
@@ -212,17 +239,18 @@ static void add_parts(struct cs_document *document, const struct basis *basis)
         const struct cs_phase *phase = &basis->phases->list[next];
         told[next] = true;
         rest -= length_of(basis, phase);
-        add_row(document, part_of(document, phase), length_of(basis, phase),
-                range_of(document, phase->basis), cs_doc_fixed(document, measure_of(phase)));
+        add_row(document, cs_doc_sentence(document, cs_doc_phase_text(document, phase)),
+                length_of(basis, phase), range_of(document, phase->basis),
+                cs_doc_fixed(document, measure_of(phase)));
     }
     if (rest > 0) {
         add_row(document, cs_doc_fixed(document, CS_T_LEAD_OTHER_PARTS), rest, "", "");
     }
 }
 
-void cs_doc_brief_assumptions(struct cs_document *document)
+void cs_doc_main_assumptions(struct cs_document *document, const struct cs_summary *summary)
 {
-    const struct basis basis = basis_of(document->report);
+    const struct basis basis = basis_of(summary);
     if (basis.worst == NULL) {
         return;
     }
@@ -236,11 +264,7 @@ void cs_doc_brief_assumptions(struct cs_document *document)
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_MATTERS_NONE));
         return;
     }
-    cs_doc_set_more(
-        document,
-        FILLED(document, CS_T_LEAD_ASSUMPTIONS_NOTE, {"name", basis.worst->told->name},
-               {"span", cs_doc_minutes(document->arena, basis.outage->to - basis.outage->from)},
-               {"assumed", cs_doc_minutes(document->arena, basis.assumed)}));
+    cs_doc_set_more(document, outage_text(document, &basis));
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     add_parts(document, &basis);
     if (basis.documented > 0) {
@@ -251,17 +275,17 @@ void cs_doc_brief_assumptions(struct cs_document *document)
 
 /* ---- Sources ---- */
 
-void cs_doc_brief_sources(struct cs_document *document)
+void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *summary)
 {
-    const size_t most = 5 - (document->report->brevity > 3 ? 3 : document->report->brevity);
-    const struct basis basis = basis_of(document->report);
+    const size_t most = 4; /* the appendix has all */
+    const struct basis basis = basis_of(summary);
     struct cs_sources *sources = CS_NEW(document->arena, struct cs_sources);
     for (size_t i = 0; basis.worst != NULL && i < basis.phases->count; i++) {
         cs_sources_find(document->arena, basis.phases->list[i].basis, sources);
     }
     cs_doc_section(document, "sources", CS_T_LEAD_SOURCES);
     cs_doc_list(document);
-    cs_doc_add(document, cs_doc_fixed(document, CS_T_TERM_GUIDE_IS), CS_INK_PLAIN, 0);
+    cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_GUIDE), CS_INK_PLAIN, 0);
     for (size_t i = 0; i < sources->count && i + 1 < most; i++) {
         cs_doc_add(document, FILLED(document, CS_T_LEAD_SOURCE, {"title", sources->list[i].title}),
                    CS_INK_PLAIN, 0);

@@ -1,7 +1,8 @@
+/* The first section of the appendix: what was tested, what came of it, and how that was verified.
+ */
 #include <string.h>
 
-#include "reports/document/document.h"
-#include "reports/document/targets.h"
+#include "reports/document/summary.h"
 
 /* ---- What was tested ---- */
 
@@ -79,29 +80,6 @@ static bool is_of_interest(const struct cs_served *served, enum cs_served_kind k
     return served->kind == kind && served->known && !served->told->is_core_group;
 }
 
-struct summary {
-    size_t total, out;
-    const struct cs_served *longest;
-};
-
-static struct summary summary_of(const struct cs_outages *outages, enum cs_served_kind kind)
-{
-    struct summary summary = {0};
-    for (size_t i = 0; i < outages->count; i++) {
-        const struct cs_served *served = &outages->served[i];
-        if (!is_of_interest(served, kind)) {
-            continue;
-        }
-        summary.total++;
-        summary.out += served->n_outages > 0;
-        if (served->n_outages > 0 &&
-            (summary.longest == NULL || served->longest > summary.longest->longest)) {
-            summary.longest = served;
-        }
-    }
-    return summary;
-}
-
 static void add_fact(struct cs_document *document, enum cs_fixed_text label, enum cs_ink ink,
                      const char *text)
 {
@@ -145,139 +123,6 @@ bool cs_doc_is_still_out(const struct cs_served *served)
     return served->n_outages > 0 && served->outages[served->n_outages - 1].lasts;
 }
 
-/* The names of those that were never out, or of those that still are; NULL: there are none. */
-static const char *names_of(const struct cs_document *document, enum cs_served_kind kind, bool out)
-{
-    const struct cs_outages *outages = document->report->outages;
-    struct cs_text names = {0};
-    for (size_t i = 0; i < outages->count; i++) {
-        const struct cs_served *served = &outages->served[i];
-        bool is_due = out ? cs_doc_is_still_out(served) : served->n_outages == 0;
-        if (is_due && is_of_interest(served, kind)) {
-            cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ",
-                           out ? served->told->name
-                               : cs_served_unhurt(document->report->story, outages, served));
-        }
-    }
-    const char *result = names.length == 0
-                             ? NULL
-                             : cs_arena_text(document->arena, names.bytes, names.length);
-    cs_text_free(&names);
-    return result;
-}
-
-/* "9 of 12 services were interrupted, the longest (Mobile and web) for 1 min 59 s" */
-static const char *who_was_out(const struct cs_document *document, const struct summary *summary,
-                               bool people)
-{
-    static const enum cs_fixed_text texts[3][2] = {
-        {CS_T_SUMMARY_LONGEST, CS_T_SUMMARY_LONGEST_OFTEN},
-        {CS_T_SUMMARY_ALONE, CS_T_SUMMARY_ALONE_OFTEN},
-        {CS_T_SUMMARY_ONLY, CS_T_SUMMARY_ONLY_OFTEN}};
-    const struct cs_language *language = document->report->cover->language;
-    const struct cs_story *story = document->report->story;
-    const struct cs_served *served = summary->longest;
-    const struct cs_outage *outage = cs_doc_longest(served);
-    struct cs_text span = {0};
-    struct cs_text all = {0};
-    cs_story_short_span(story, outage->to - outage->from, &span);
-    cs_story_short_span(story, served->total, &all);
-    const char *which = CS_FILLED(document->arena, language,
-                                  people ? CS_T_SUMMARY_PEOPLE : CS_T_SUMMARY_ROLES,
-                                  {"count", cs_doc_number(document, summary->out)},
-                                  {"total", cs_doc_number(document, summary->total)});
-    size_t form = summary->total == 1 ? 2 : summary->out == 1 ? 1 : 0;
-    const char *text = CS_FILLED(document->arena, language, texts[form][served->n_outages > 1],
-                                 {"which", which}, {"name", served->told->name},
-                                 {"span", span.bytes}, {"all", all.bytes});
-    cs_text_free(&span);
-    cs_text_free(&all);
-    return text;
-}
-
-/* Whether what was waited for has changed its state since, by itself or by somebody. */
-static bool is_over(const struct cs_story *story, size_t wait)
-{
-    const struct cs_record *records = story->trace->records;
-    for (size_t i = wait + 1; i < story->trace->count; i++) {
-        if (records[i].kind == CS_KIND_STATE &&
-            strcmp(records[i].subject, records[wait].subject) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* What is out in the end; and when the cluster would try again what it has given up. */
-static const char *still_out(const struct cs_document *document, const char *names)
-{
-    const struct cs_language *language = document->report->cover->language;
-    const struct cs_story *story = document->report->story;
-    const char *text = CS_FILLED(document->arena, language, CS_T_SUMMARY_STILL, {"names", names});
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *wait = &story->trace->records[i];
-        if (cs_story_is_retry(wait) && wait->value > story->horizon && !is_over(story, i)) {
-            text = CS_FILLED(document->arena, language, CS_T_SUMMARY_RETRY, {"still", text});
-            break;
-        }
-    }
-    return text;
-}
-
-/* What was done after something had gone out, and brought it back, and when that had happened;
- * NULL: it came back alone. */
-static const struct cs_record *help_of(const struct cs_report *report, enum cs_served_kind kind,
-                                       cs_time *failure)
-{
-    for (size_t i = 0; i < report->outages->count; i++) {
-        const struct cs_served *served = &report->outages->served[i];
-        for (size_t j = 0; is_of_interest(served, kind) && j < served->n_outages; j++) {
-            const struct cs_outage *outage = &served->outages[j];
-            const struct cs_record *root = outage->ended == NULL
-                                               ? NULL
-                                               : cs_story_root(report->story, outage->ended);
-            if (root != NULL && root != outage->root && root->kind == CS_KIND_ACTION &&
-                root->t_us >= outage->from) {
-                *failure = outage->root == NULL ? outage->from : outage->root->t_us;
-                return root;
-            }
-        }
-    }
-    return NULL;
-}
-
-static const char *back_again(const struct cs_document *document, enum cs_served_kind kind)
-{
-    const struct cs_language *language = document->report->cover->language;
-    const struct cs_story *story = document->report->story;
-    cs_time failure = 0;
-    const struct cs_record *help = help_of(document->report, kind, &failure);
-    if (help == NULL) {
-        return cs_doc_fixed(document, CS_T_SUMMARY_BACK);
-    }
-    struct cs_text deed = {0};
-    struct cs_text span = {0};
-    cs_story_deed(story, help, &deed);
-    cs_story_short_span(story, help->t_us - failure, &span);
-    const char *text = CS_FILLED(document->arena, language, CS_T_SUMMARY_AFTER,
-                                 {"deed", deed.bytes}, {"span", span.bytes});
-    cs_text_free(&deed);
-    cs_text_free(&span);
-    return CS_FILLED(document->arena, language, CS_T_SUMMARY_HELPED, {"deed", text});
-}
-
-struct cs_ending cs_doc_ending(const struct cs_document *document, enum cs_served_kind kind)
-{
-    const char *still = names_of(document, kind, true);
-    if (still != NULL) { /* in red: whatever else held, this is what the reader must know */
-        return (struct cs_ending){still_out(document, still), CS_INK_BAD};
-    }
-    if (summary_of(document->report->outages, kind).out > 0) {
-        return (struct cs_ending){back_again(document, kind), CS_INK_GOOD};
-    }
-    return (struct cs_ending){NULL, CS_INK_GOOD};
-}
-
 static const char *notices_of(const struct cs_report *report, enum cs_notice_kind kind)
 {
     return cs_notices_text(report->story, report->notices, kind);
@@ -289,11 +134,24 @@ static const char *sentence_of(const struct cs_document *document, const char *t
                      {"text", text});
 }
 
-/* The outages in a few words, for readers who skip the tables. */
-static void summarize(struct cs_document *document, enum cs_served_kind kind)
+/* "Live and playback (users already logged in; a session lasts …)"; NULL: it is no such service. */
+static const char *session_text(const struct cs_summary *summary)
 {
-    struct summary summary = summary_of(document->report->outages, kind);
-    const char *never = names_of(document, kind, false);
+    const struct cs_report *report = summary->report;
+    for (size_t i = summary->services.interrupted; i < summary->services.count; i++) {
+        const struct cs_served *served = summary->services.list[i].served;
+        const char *text = cs_served_unhurt(report->story, report->outages, served);
+        if (text != served->told->name && served->partial == NULL) {
+            return text;
+        }
+    }
+    return NULL;
+}
+
+/* The summary once more, for readers who begin here. */
+static void summarize(struct cs_document *document, const struct cs_summary *summary)
+{
+    const struct cs_served *lead = summary->services.lead;
     cs_doc_heading(document, cs_doc_fixed(document, CS_T_CAME_OF_IT));
     cs_doc_facts(document);
     const char *undone = notices_of(document->report, CS_NOTICE_UNDONE);
@@ -304,22 +162,21 @@ static void summarize(struct cs_document *document, enum cs_served_kind kind)
     if (no_command != NULL) {
         add_fact(document, CS_T_GLANCE_NO_COMMAND, CS_INK_DOUBT, sentence_of(document, no_command));
     }
-    if (summary.out > 0) {
-        if (cs_doc_answer_of(document->report).text != CS_T_ANSWER_PASS) { /* which has it */
-            add_fact(document, CS_T_GLANCE_OUT, CS_INK_BOLD,
-                     who_was_out(document, &summary, kind == CS_SERVED_CLIENT));
-        }
-        const char *most = cs_doc_most_of(document->report, summary.longest);
+    if (lead != NULL) {
+        const char *most = cs_doc_most_of(document->report, lead);
+        add_fact(document, CS_T_GLANCE_OUT, CS_INK_BOLD, summary->impact);
         if (most != NULL) {
             add_fact(document, CS_T_GLANCE_MOST, CS_INK_PLAIN, most);
         }
     }
-    if (never != NULL) {
-        add_fact(document, CS_T_GLANCE_NEVER, CS_INK_GOOD, never);
+    if (summary->services.unaffected[0] != '\0') {
+        add_fact(document, CS_T_GLANCE_NEVER, CS_INK_GOOD, summary->services.unaffected);
     }
-    const struct cs_ending ending = cs_doc_ending(document, kind);
-    if (ending.text != NULL) {
-        add_fact(document, CS_T_GLANCE_END, ending.ink, ending.text);
+    cs_doc_fact(document, CS_T_GLANCE_SESSIONS, session_text(summary));
+    if (summary->ending.text != NULL) {
+        add_fact(document, CS_T_GLANCE_END,
+                 summary->ending.state == CS_FINAL_STILL_OUT ? CS_INK_BAD : CS_INK_GOOD,
+                 summary->ending.text);
     }
     add_fact(document, CS_T_GLANCE_TIMES, CS_INK_FAINT, cs_doc_fixed(document, CS_T_TIMES_ARE));
 }
@@ -383,8 +240,16 @@ void cs_doc_add_failures(struct cs_document *document)
         }
     }
     for (size_t i = 0; i < judgement->no_effect_count; i++) {
-        cs_doc_add(document, judgement->no_effects[i].sentence, CS_INK_BAD,
-                   judgement->no_effects[i].record->seq);
+        const struct cs_record *record = judgement->no_effects[i].record;
+        struct cs_text idle = {0};
+        struct cs_text action = {0};
+        cs_story_idle(document->report->story, record, &idle);
+        cs_story_who(document->report->story, record->subject, &action);
+        cs_doc_add(document,
+                   CS_FILLED(document->arena, document->cover->language, CS_T_FIRST_IDLE,
+                             {"text", cs_text_keep(document->arena, &idle)},
+                             {"action", cs_text_keep(document->arena, &action)}),
+                   CS_INK_BAD, record->seq);
     }
     for (size_t i = 0; i < judgement->rule_count; i++) {
         const struct cs_rule_verdict *verdict = &judgement->rules[i];
@@ -453,12 +318,10 @@ const char *cs_doc_answer_text(const struct cs_document *document, struct cs_ans
 void cs_doc_test_section(struct cs_document *document)
 {
     bool failed = cs_doc_answer_of(document->report).ink == CS_INK_BAD;
-    enum cs_served_kind kind = cs_doc_has_people(document->report) ? CS_SERVED_CLIENT
-                                                                   : CS_SERVED_ROLE;
     cs_doc_section(document, "test", CS_T_TEST_AND_RESULT);
     what_was_tested(document);
     cs_doc_first_outages(document);
-    summarize(document, kind);
+    summarize(document, cs_summary_make(document->report));
     if (failed) { /* the first thing that the reader asks */
         by_the_documents(document);
     }

@@ -1,0 +1,186 @@
+/* The first page: the verdict, who was affected and for how long, and what to do. The second: what
+ * happened, and what the result rests on. */
+#include "reports/document/pages.h"
+
+#include <inttypes.h>
+
+#include "reports/document/advice.h"
+
+#define FILLED(document, text, ...)                                                                \
+    CS_FILLED((document)->arena, (document)->cover->language, (text), __VA_ARGS__)
+
+/* ---- The first page ---- */
+
+static void add_services(struct cs_document *document, const struct cs_summary *summary)
+{
+    const struct cs_summary_services *services = &summary->services;
+    bool people = services->kind == CS_SERVED_CLIENT;
+    cs_doc_section_named(
+        document, "answer",
+        services->targets->count > 0
+            ? summary->verdict
+            : cs_doc_fixed(document, people ? CS_T_LEAD_SERVICES : CS_T_LEAD_ROLES));
+    if (services->n_rows == 0) {
+        cs_doc_text(document, CS_INK_PLAIN,
+                    cs_doc_fixed(document, people ? CS_T_FIRST_NOBODY : CS_T_FIRST_NO_ROLE));
+    } else {
+        cs_doc_set_more(document, cs_doc_fixed(document, CS_T_LEAD_DOWNTIME));
+    }
+    cs_doc_services(document, summary, 0);
+}
+
+const char *cs_doc_advice_effect(const struct cs_document *document, const struct cs_advice *advice,
+                                 size_t missed)
+{
+    bool is_run = document->report != NULL; /* other runs may not */
+    enum cs_fixed_text text = advice->fixes >= missed
+                                  ? (is_run ? CS_T_LEAD_FIXES_RUN : CS_T_LEAD_FIXES_ALL)
+                              : advice->fixes > 0 ? CS_T_LEAD_FIXES
+                              : missed == 1       ? CS_T_LEAD_FIXES_NOT
+                                                  : CS_T_LEAD_FIXES_NONE;
+    if (missed == 0 || advice->kind != CS_ADVICE_CHANGE) {
+        return advice->effect;
+    }
+    return CS_FILLED(document->arena, document->cover->language, text, {"effect", advice->effect},
+                     {"count", cs_doc_number(document, advice->fixes)},
+                     {"total", cs_doc_number(document, missed)});
+}
+
+/* What was tested, where no recommendation was tried. */
+static void add_procedure(struct cs_document *document, const struct cs_summary *summary)
+{
+    const struct cs_deeds *deeds = document->deeds;
+    if (deeds->count == 0) {
+        return;
+    }
+    cs_doc_section(document, "tested", CS_T_LEAD_TESTED);
+    cs_doc_steps(document);
+    for (size_t i = 0; i < summary->events.count; i++) {
+        const struct cs_key_event *event = &summary->events.list[i];
+        if (event->kind <= CS_EVENT_ACTION || event->kind == CS_EVENT_OMITTED) {
+            cs_doc_add(document, cs_summary_clock(document->arena, summary->zero, event->at),
+                       CS_INK_PLAIN, 0);
+            cs_doc_add(document, event->text, CS_INK_PLAIN, event->records[0]->seq);
+            cs_doc_set_more(document, event->repetitions[0] == '\0' ? NULL : event->repetitions);
+        }
+    }
+    (void)cs_doc_drop_if_empty(document);
+}
+
+static void add_advice(struct cs_document *document, const struct cs_summary *summary)
+{
+    enum { MOST = 3 };
+    const struct cs_advice_list *advice = document->report->advice;
+    if (advice == NULL) {
+        add_procedure(document, summary);
+        return;
+    }
+    cs_doc_section(document, "advice", CS_T_LEAD_ADVICE);
+    if (advice->count == 0) {
+        cs_time chosen = cs_doc_chosen(summary);
+        cs_doc_text(document, chosen > 0 ? CS_INK_PLAIN : CS_INK_FAINT,
+                    chosen > 0 ? FILLED(document, CS_T_LEAD_AGREE,
+                                        {"chosen", cs_doc_span(document->report, chosen)})
+                               : cs_doc_fixed(document, CS_T_LEAD_NO_ADVICE));
+        return;
+    }
+    cs_doc_set_more(document, cs_doc_fixed(document, CS_T_LEAD_ADVICE_NOTE));
+    cs_doc_recommendations(document);
+    size_t missed = cs_targets_missed_here(summary->services.targets);
+    for (size_t i = 0; i < advice->count && i < MOST; i++) {
+        cs_doc_add(document, advice->list[i].title, CS_INK_BOLD, 0);
+        cs_doc_add(document, cs_doc_advice_effect(document, &advice->list[i], missed), CS_INK_PLAIN,
+                   0);
+        cs_doc_add(document, advice->list[i].drawback, CS_INK_FAINT, 0);
+    }
+}
+
+static void add_first_page(struct cs_document *document, const struct cs_summary *summary)
+{
+    cs_doc_headline(document, CS_INK_BOLD, summary->headline,
+                    summary->sentence[0] == '\0' ? NULL : summary->sentence);
+    add_services(document, summary);
+    cs_doc_failures(document, "");
+    cs_doc_cautions(document, summary);
+    if (summary->outage != NULL) {
+        cs_doc_section(document, "overview", CS_T_LEAD_TIMELINE);
+        cs_doc_picture(document, CS_PICTURE_PHASES_BRIEF,
+                       cs_doc_fixed(document, CS_T_LEAD_TIMELINE_SHOWS));
+    }
+    cs_doc_columns(document, 52);
+    cs_doc_section(document, "plan", CS_T_LEAD_DESIGN);
+    cs_doc_set_more(document, summary->moment_name);
+    cs_doc_picture(document, CS_PICTURE_DESIGN_BRIEF,
+                   cs_doc_fixed(document, CS_T_LEAD_DESIGN_SHOWS));
+    cs_doc_column(document);
+    add_advice(document, summary);
+    cs_doc_columns_end(document);
+    cs_doc_simulated(document, summary);
+}
+
+/* ---- The second page ---- */
+
+static void add_happened(struct cs_document *document, const struct cs_summary *summary)
+{
+    cs_doc_section(document, "steps", CS_T_LEAD_HAPPENED);
+    struct cs_text zero = {0};
+    cs_doc_clock(summary->zero, &zero);
+    cs_doc_set_more(document, document->cover->is_short || summary->zero == 0
+                                  ? summary->clock
+                                  : FILLED(document, CS_T_CLOCK_NOTE, {"clock", summary->clock},
+                                           {"zero", zero.bytes}));
+    cs_text_free(&zero);
+    cs_doc_key_events(document, summary, true);
+    if (summary->events.count == 0) {
+        cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_STORY_NONE));
+    }
+}
+
+static void add_limits(struct cs_document *document)
+{
+    const struct cs_spread *spread = document->report->spread;
+    cs_doc_section(document, "limits", CS_T_LEAD_LIMITS);
+    cs_doc_list(document);
+    cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_LIMIT_SIMULATED), CS_INK_PLAIN, 0);
+    cs_doc_add(document,
+               spread == NULL
+                   ? cs_doc_fixed(document, CS_T_LEAD_LIMIT_ONE_RUN)
+                   : CS_FILLED(document->arena, document->cover->language, CS_T_LEAD_LIMIT_RUNS,
+                               {"count", cs_doc_number(document, spread->count)}),
+               CS_INK_PLAIN, 0);
+    cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_LIMIT_FAILURES), CS_INK_PLAIN, 0);
+}
+
+static void add_command(struct cs_document *document)
+{
+    const struct cs_report *report = document->report;
+    const char *digest = cs_arena_printf(document->arena, "%016" PRIx64,
+                                         report->story->trace->digests.bytes);
+    cs_doc_section(document, "reproduce", CS_T_LEAD_REPRODUCE);
+    if (report->replay[0] == '\0') {
+        cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_REPRODUCE_NONE));
+    } else {
+        cs_doc_command(document, report->replay);
+    }
+    cs_doc_text(document, CS_INK_FAINT,
+                CS_FILLED(document->arena, document->cover->language, CS_T_LEAD_DIGEST,
+                          {"digest", digest}));
+}
+
+void cs_doc_summary_pages(struct cs_document *document, const struct cs_summary *summary)
+{
+    add_first_page(document, summary);
+    cs_doc_part(document, "");
+    cs_doc_columns(document, 55);
+    add_happened(document, summary);
+    cs_doc_column(document);
+    cs_doc_glance(document);
+    cs_doc_columns_end(document);
+    cs_doc_main_assumptions(document, summary);
+    cs_doc_columns(document, 50);
+    add_limits(document);
+    cs_doc_column(document);
+    add_command(document);
+    cs_doc_columns_end(document);
+    cs_doc_main_sources(document, summary);
+}

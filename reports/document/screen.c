@@ -1,0 +1,190 @@
+#include "reports/document/screen.h"
+
+#include "reports/document/advice.h"
+#include "reports/document/pages.h"
+#include "reports/language/screen.h"
+
+#define FILLED(document, text, ...)                                                                \
+    CS_FILLED((document)->arena, (document)->cover->language, (text), __VA_ARGS__)
+
+/* ---- The verdict ---- */
+
+static void add_count(const struct cs_document *document, struct cs_text *out, size_t count,
+                      size_t total, enum cs_fixed_text text)
+{
+    if (count > 0) {
+        cs_text_puts(out, out->length == 0 ? "" : ", ");
+        CS_FILL(out, document->cover->language, text, {"count", cs_doc_number(document, count)},
+                {"total", cs_doc_number(document, total)});
+    }
+}
+
+static void say_failures(struct cs_document *document, const struct cs_summary *summary)
+{
+    const struct cs_judgement *judgement = document->report->judgement;
+    const struct cs_targets *targets = summary->services.targets;
+    const struct cs_score failed = cs_doc_score(judgement, CS_VERDICT_FAIL);
+    size_t total = judgement->expectation_count - targets->expectations;
+    size_t rules = failed.documented + failed.always;
+    struct cs_text what = {0};
+    cs_text_puts(&what, summary->missed);
+    add_count(document, &what, failed.expectations - targets->failures, total,
+              total == 1 ? CS_T_FIRST_FAILED_EXPECTATION : CS_T_FIRST_FAILED_EXPECTATIONS);
+    add_count(document, &what, rules, 0,
+              rules == 1 ? CS_T_FIRST_FAILED_RULE : CS_T_FIRST_FAILED_RULES);
+    add_count(document, &what, judgement->no_effect_count, 0,
+              judgement->no_effect_count == 1 ? CS_T_FIRST_FAILED_ACTION
+                                              : CS_T_FIRST_FAILED_ACTIONS);
+    cs_doc_text(document, CS_INK_BAD, FILLED(document, CS_T_FIRST_FAILED, {"what", what.bytes}));
+    cs_text_free(&what);
+    cs_doc_failures(document, "- ");
+}
+
+static void say_verdict(struct cs_document *document, const struct cs_summary *summary)
+{
+    int status = document->report->judgement->exit_status;
+    if (status == 1) {
+        say_failures(document, summary);
+    } else if (summary->missed[0] != '\0') { /* by other runs than this one */
+        cs_doc_text(document, CS_INK_BAD,
+                    FILLED(document, CS_T_SENTENCE, {"text", summary->missed}));
+    }
+    if (status > 1) {
+        const char *why = cs_targets_unknown(document->report);
+        cs_doc_text(document, CS_INK_DOUBT,
+                    why == NULL ? cs_doc_fixed(document, CS_T_FIRST_UNDECIDED)
+                                : FILLED(document, CS_T_FIRST_UNDECIDED_WHY, {"why", why}));
+    }
+    cs_doc_text(document, summary->tone == CS_INK_GOOD ? CS_INK_GOOD : CS_INK_BOLD,
+                summary->impact);
+    if (summary->explanation[0] != '\0') {
+        cs_doc_text(document, CS_INK_PLAIN, summary->explanation);
+    }
+    cs_doc_cautions(document, summary);
+}
+
+/* The most frequent outcome but the run's own, unless the table of targets has it. */
+static void say_other_end(struct cs_document *document, const struct cs_summary *summary)
+{
+    const struct cs_spread *spread = document->report->spread;
+    for (size_t i = 0; i < summary->services.targets->count; i++) {
+        if (cs_target_varies(&summary->services.targets->list[i])) {
+            return;
+        }
+    }
+    for (size_t i = 0; spread != NULL && i < spread->n_ends; i++) {
+        if (cs_spread_differs(spread, &spread->ends[i])) {
+            cs_doc_text(document, CS_INK_DOUBT, cs_doc_spread_other(document, &spread->ends[i]));
+            return;
+        }
+    }
+}
+
+/* ---- The end ---- */
+
+/* The recommendation to measure what decides about a target; NULL: there is none. */
+static const struct cs_advice *to_measure(const struct cs_advice_list *advice)
+{
+    for (size_t i = 0; advice != NULL && i < advice->count; i++) {
+        if (advice->list[i].kind == CS_ADVICE_MEASURE) {
+            return &advice->list[i];
+        }
+    }
+    return NULL;
+}
+
+/* The recommendation that saves most, and whether it is enough; and what to measure. */
+static void say_advice(struct cs_document *document, const struct cs_summary *summary)
+{
+    const struct cs_advice_list *advice = document->report->advice;
+    const struct cs_advice *measure = to_measure(advice);
+    if (advice != NULL && advice->count > 0 && advice->list[0].saved > 0) {
+        struct cs_advice best = advice->list[0];
+        size_t missed = cs_targets_missed_here(summary->services.targets);
+        best.effect = FILLED(document, CS_T_ADVICE_FIRST, {"title", best.title},
+                             {"span", cs_doc_span(document->report, best.before - best.after)});
+        const char *text = cs_doc_advice_effect(document, &best, missed);
+        cs_doc_text(document, CS_INK_PLAIN,
+                    missed > 0 ? text : FILLED(document, CS_T_SENTENCE, {"text", text}));
+    }
+    if (measure != NULL) {
+        cs_doc_text(document, CS_INK_PLAIN,
+                    FILLED(document, CS_T_ADVICE_FIRST_MEASURE, {"title", measure->title}));
+    }
+}
+
+static void say_score(struct cs_document *document, const struct cs_summary *summary)
+{
+    const struct cs_report *report = document->report;
+    const struct cs_targets *targets = summary->services.targets;
+    size_t count = report->judgement->expectation_count - targets->expectations;
+    bool passed = report->judgement->exit_status == 0;
+    bool untested = targets->untested == targets->count;
+    if (targets->count > 0 && targets->missed == 0 && (passed || untested)) {
+        cs_doc_text(document, untested ? CS_INK_DOUBT : CS_INK_GOOD,
+                    FILLED(document, CS_T_SENTENCE, {"text", summary->verdict}));
+    }
+    if (passed) {
+        /* A step that Windows has no command for is documented nowhere. */
+        bool what_if = cs_notices_text(report->story, report->notices, CS_NOTICE_NO_COMMAND) !=
+                       NULL;
+        enum cs_fixed_text text = count == 0   ? CS_T_FIRST_PASSED_NONE
+                                  : count == 1 ? CS_T_FIRST_PASSED_ONE
+                                               : CS_T_FIRST_PASSED;
+        cs_doc_text(
+            document, summary->tone == CS_INK_GOOD ? CS_INK_GOOD : CS_INK_PLAIN,
+            FILLED(document, text, {"count", cs_doc_number(document, count)},
+                   {"more", what_if ? "" : cs_doc_fixed(document, CS_T_FIRST_DOCUMENTED_ALL)}));
+    }
+}
+
+/* A gap, if `document` has grown beyond `count` blocks. */
+static void end_paragraph(struct cs_document *document, size_t *count)
+{
+    if (document->count > *count) {
+        cs_doc_gap(document);
+    }
+    *count = document->count;
+}
+
+void cs_first_print(struct cs_paper *paper, const struct cs_report *report, enum cs_first_part part,
+                    const char *more)
+{
+    const struct cs_summary *summary = cs_summary_make(report);
+    struct cs_document document = {
+        .arena = report->story->arena, .cover = report->cover, .report = report};
+    bool all = part == CS_FIRST_ALL;
+    const char *title = cs_doc_title(report);
+    size_t count = 0;
+    if (all) {
+        cs_doc_text(&document, CS_INK_BOLD, title == NULL ? report->story->begin->what : title);
+    }
+    say_verdict(&document, summary);
+    end_paragraph(&document, &count);
+    if (all && summary->events.count > 1) { /* the explanation has a single one */
+        cs_doc_key_events(&document, summary, false);
+        end_paragraph(&document, &count);
+    }
+    cs_doc_services(&document, summary, paper->width);
+    say_other_end(&document, summary);
+    end_paragraph(&document, &count);
+    if (all && summary->delays.count == 0) { /* else the explanation says what took the time */
+        cs_screen_phases(&document, summary, to_measure(report->advice) == NULL);
+        end_paragraph(&document, &count);
+    }
+    say_score(&document, summary);
+    if (all) {
+        say_advice(&document, summary);
+        cs_doc_text(&document, CS_INK_PLAIN, cs_doc_fixed(&document, CS_T_FIRST_HOW));
+    }
+    size_t begin = paper->out->length;
+    cs_bind_units(&document);
+    cs_document_print(paper, &document);
+    cs_unbind_units(paper->out, begin);
+    const char *same = cs_doc_fixed(&document, CS_T_FIRST_HOW_LONG);
+    if (all && more != NULL) {
+        cs_screen_command(paper, more, same);
+    } else if (all) {
+        cs_paper_text(paper, 2, CS_INK_PLAIN, same);
+    }
+}

@@ -1,0 +1,95 @@
+/* The summary of a run says what matters, and the same in every format. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/green_support.h"
+
+#define MAIN(name) "@ run " CS_SOURCE_DIR "/scenarios/xprotect/" name ".json "
+#define GUIDE      "@ run " CS_SOURCE_DIR "/scenarios/designs/xprotect.json --runs 1 --width 300 "
+#define PAUSED                                                                                     \
+    "@ run " CS_SOURCE_DIR "/scenarios/xprotect-configuration/xp-configuration-paused.json "       \
+    "--width 300 "
+#define KINDS " --runs 1 --json | jq -r '[.summary.events[].kind] | join(\" \")'"
+
+Test(summary, leads_with_the_most_important_service)
+{
+    expect_of(0, "\nNobody can log in for 33 min 9 s. Recording continues.\n",
+              MAIN("xp-disk-lost") "--runs 1");
+    expect_of(
+        0, "Log in, Events and alarms, Mobile and web\n",
+        MAIN("xp-disk-lost") "--runs 1 --json | jq -r '[.summary.rows[].name] | join(\", \")'");
+    expect_of(0, "Log in still unavailable after ",
+              GUIDE "--fault 'ExpirePassword TESTDOMAIN\\xprotect' "
+                    "--fault 'KillService Milestone XProtect Data Collector Server after 5s'");
+}
+
+Test(summary, tells_the_story_to_its_end)
+{
+    expect_of(0, "fault restart failover failover limit retry recovery all-back\n",
+              MAIN("xp-six-hour-threshold") KINDS);
+    expect_of(0, "fault restart failover limit repair action recovery all-back\n",
+              MAIN("xp-disk-lost") KINDS);
+    expect_of(0, "action move recovery all-back node action move recovery all-back node\n",
+              MAIN("xp-node-restart") KINDS);
+    expect_of(0, " still-out\n", GUIDE "--fault FailStorage" KINDS);
+}
+
+Test(summary, is_the_same_in_every_format)
+{
+    expect_of(
+        0, "same\n",
+        MAIN("xp-six-hour-threshold") "--runs 1 --width 999 --report r.md --report r.json >t; "
+                                      "jq -r '.summary | .headline, .sentence, .others, "
+                                      ".risks[].text, "
+                                      "(.events[] | select(.minor | not) | .time, .text)' r.json | "
+                                      "while read -r said; do for f in t r.md; do "
+                                      "sed 's/\\xc2\\xa0/ /g' $f | grep -qF \"$said\" || echo "
+                                      "\"$f: $said\"; done; done >d; "
+                                      "cat d; test -s d || echo same");
+}
+
+/* Forty nodes restart one after the other: the middle is counted, and no record is lost. */
+Test(summary, counts_what_it_leaves_out)
+{
+    expect_of(0, "16 1 40 all-back\n",
+              "jq -n '{until: \"9h\", design: {Cluster: {Name: \"C\", WindowsServer: \"2019\"}, "
+              "Nodes: [range(41) | {Name: \"N\\(.)\"}], Networks: [{Name: \"P\", Role: 3}], "
+              "Quorum: {QuorumType: \"NodeMajority\"}, "
+              "Groups: [{Name: \"R\", Resources: [{Name: \"S\", ResourceType: "
+              "\"Generic Service\"}]}]}, actions: [range(40) | {at: \"\\(10 + 10 * .)m\", "
+              "do: \"Move-ClusterGroup\", group: \"R\", to: \"N\\(. + 1)\"}]}' >s.json; "
+              "@ run s.json --runs 1 --json | jq -r '[.summary.events[].seqs[]] as $told | "
+              "[.timeline[] | select(.who | startswith(\"action\")) | .seq] as $done | "
+              ".summary.events | \"\\(length) \\(map(select(.kind == \"omitted\")) | length) "
+              "\\($done - ($done - $told) | length) \\(last.kind)\"'");
+}
+
+Test(summary, says_why_and_what_is_still_at_risk)
+{
+    expect_of(0, "At risk: The password of ",
+              GUIDE "--fault 'ExpirePassword TESTDOMAIN\\xprotect'");
+    expect_of(0, "Cluster1 loses power. The password of TESTDOMAIN\\xprotect had expired",
+              GUIDE "--fault 'ExpirePassword TESTDOMAIN\\xprotect' "
+                    "--fault 'PowerLoss Cluster1 after 5m'");
+    expect_of(0, "single point of failure", MAIN("xp-disk-lost") "--runs 1 --width 300");
+}
+
+Test(summary, says_how_it_ended)
+{
+    expect_of(0, " after the repair.\n",
+              GUIDE "--fault FailStorage --fault 'RepairStorage after 5m'");
+    expect_of(0, " after the freeze ended.\n",
+              GUIDE "--fault 'Freeze Cluster1' --fault 'Thaw Cluster1 after 15s'");
+    expect_of(0, "\nThe process of SQL Server Agent hangs, but this had no effect",
+              GUIDE "--fault 'PowerLoss Cluster1' --fault 'HangService SQL Server Agent after 5s'");
+    expect_of(0, "\nWhat-if only: ", PAUSED "--runs 1");
+}
+
+/* The first run meets the target, and most others don't. */
+Test(summary, a_lucky_run_does_not_meet_its_target)
+{
+#define LUCKY PAUSED "--runs 10 --target 'Events and alarms=2m5s' "
+    expect_of(0, "Events and alarms misses its target of 2 min 5 s in ", LUCKY);
+    expect_of(1, " of 10 runs", LUCKY "--require-targets --quiet");
+    expect_of(0, "pass fail\n",
+              LUCKY "--json | jq -r '.targets[0] | \"\\(.verdict) \\(.verdictOfAllRuns)\"'");
+}
