@@ -89,16 +89,6 @@ static struct cs_pdf_words *words_of(const struct telling *telling, const struct
 
 /* ---- Pictures ---- */
 
-/* The classes of the diagram, as page.css has them for a page that is light. */
-static const char diagram_style[] =
-    "<style>text{font:12px \"Open Sans\",\"DejaVu "
-    "Sans\";fill:#14202b;text-anchor:middle}text.small{font-size:11px}"
-    "text.soft{fill:#4a5865}text.start{text-anchor:start}"
-    ".network{stroke:#788794;stroke-width:3}.storage{stroke:#4a5865;stroke-width:3}"
-    ".cable{stroke:#788794}.joint{fill:#14202b}.machine{fill:#fff;stroke:#4a5865}"
-    ".machine.other{fill:none;stroke:#788794}.chip{fill:#fff;stroke:#0b5c75}"
-    ".chip.own{fill:none;stroke:#c9d1d8}.disk{fill:none;stroke:#4a5865;stroke-width:1.5}</style>";
-
 /* A picture of a page as a file of its own: with its style and the name of its language. */
 static struct picture with_style(const struct telling *telling, const struct cs_text *svg,
                                  const char *style)
@@ -123,9 +113,7 @@ static struct picture draw_svg(const struct telling *telling, const struct cs_bl
                      ? cs_svg_phases_brief(&svg, block->of, CS_BRIEF_WIDTH, shows)
                      : cs_svg_design_brief(&svg, block->of, CS_BRIEF_HALF_WIDTH, shows);
     if (drawn) {
-        picture = with_style(telling, &svg,
-                             block->picture == CS_PICTURE_DESIGN ? diagram_style
-                                                                 : cs_svg_brief_style);
+        picture = with_style(telling, &svg, cs_svg_brief_style);
     }
     cs_text_free(&svg);
     return picture;
@@ -257,11 +245,10 @@ static void tell_picture(struct cs_pdf *pdf, const struct telling *telling,
     bool drawn = picture->count > 0;
     for (size_t i = 0; i < picture->count; i++) {
         drawn = telling->paper->picture(pdf, &picture->parts[i],
-                                        i == 0 && !is_brief(block) ? shows : NULL,
-                                        is_brief(block)) &&
+                                        i == 0 && !is_brief(block) ? shows : NULL, is_svg(block)) &&
                 drawn;
     }
-    /* A diagram of too much is left to its tables. */
+    /* A diagram of nothing is not missed. */
     if (!drawn && !is_svg(block)) {
         const struct cs_pdf_words words = {
             .text = CS_FILLED(telling->document->arena, telling->document->cover->language,

@@ -3,6 +3,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "reports/document/summary.h"
+
 enum {
     MOST_CUTS = 20,
     CUT_WIDTH = 450,   /* room for "27 min 12 s" above it */
@@ -271,6 +273,17 @@ int cs_axis_at(const struct cs_axis *axis, cs_time at)
 
 /* ---- Ticks ---- */
 
+/* "2:48", "-5:00"; "0:01.500" between seconds. */
+static const char *since_zero(struct cs_arena *arena, cs_time span)
+{
+    cs_time length = span < 0 ? -span : span;
+    int ms = (int)(length % SECOND / 1000);
+    const char *whole = cs_doc_minutes(arena, length - length % SECOND);
+    const char *sign = span < 0 ? "-" : "";
+    return ms == 0 ? cs_arena_printf(arena, "%s%s", sign, whole)
+                   : cs_arena_printf(arena, "%s%s.%03d", sign, whole, ms);
+}
+
 /* "00:10:00" rather than "00:10:00.000", "30d" rather than "30d 00:00:00". */
 static const char *text_of(struct cs_arena *arena, cs_time time)
 {
@@ -287,7 +300,7 @@ static const char *text_of(struct cs_arena *arena, cs_time time)
     return cs_arena_printf(arena, "%s", clock);
 }
 
-/* `shown` is the time as it is written: a rounded one where that is near enough. */
+/* `shown` is the time on the clock of the axis: a rounded one where that is near enough. */
 static void add_tick(struct cs_arena *arena, struct cs_axis *axis, cs_time time, cs_time shown,
                      int *coarse)
 {
@@ -297,7 +310,8 @@ static void add_tick(struct cs_arena *arena, struct cs_axis *axis, cs_time time,
         return;
     }
     bool is_coarse = at >= *coarse;
-    axis->ticks[axis->n_ticks++] = (struct cs_tick){at, time, text_of(arena, shown), is_coarse};
+    const char *text = axis->zero == NULL ? text_of(arena, shown) : since_zero(arena, shown);
+    axis->ticks[axis->n_ticks++] = (struct cs_tick){at, time, text, is_coarse};
     *coarse = is_coarse ? at + COARSE_ROOM : *coarse;
 }
 
@@ -316,6 +330,7 @@ static cs_time step_of(const struct cs_axis_piece *piece)
 static void add_ticks(struct cs_arena *arena, struct cs_axis *axis)
 {
     int coarse = 0;
+    cs_time zero = axis->zero == NULL ? 0 : *axis->zero;
     axis->ticks = CS_NEW_ARRAY(arena, struct cs_tick, CS_AXIS_WIDTH / TICK_ROOM + 2);
     for (size_t i = 0; i < axis->count; i++) {
         const struct cs_axis_piece *piece = &axis->pieces[i];
@@ -323,14 +338,14 @@ static void add_ticks(struct cs_arena *arena, struct cs_axis *axis)
             continue;
         }
         cs_time step = step_of(piece);
-        cs_time first = (piece->from + step - 1) / step * step;
+        cs_time from = piece->from - zero;
+        cs_time first = zero + (from > 0 ? from + step - 1 : from) / step * step;
         if (first > piece->to) {
-            cs_time from = piece->from;
-            cs_time rounded = (from + SECOND / 2) / SECOND * SECOND;
-            add_tick(arena, axis, from, step < SECOND ? from : rounded, &coarse);
+            cs_time rounded = (from + (from < 0 ? -SECOND : SECOND) / 2) / SECOND * SECOND;
+            add_tick(arena, axis, piece->from, step < SECOND ? from : rounded, &coarse);
         }
         for (cs_time time = first; time <= piece->to; time += step) {
-            add_tick(arena, axis, time, time, &coarse);
+            add_tick(arena, axis, time, time - zero, &coarse);
         }
     }
 }
@@ -356,6 +371,7 @@ static struct cs_axis *make(struct cs_arena *arena, const struct cs_lanes *lanes
     bool *cut = choose_cuts(arena, &times, spared, &cuts, &shown);
     axis->pieces = CS_NEW_ARRAY(arena, struct cs_axis_piece, 2 * (size_t)cuts + 2);
     lay_out(axis, &times, cut, cuts, shown);
+    axis->zero = lanes->zero;
     add_ticks(arena, axis);
     return axis;
 }

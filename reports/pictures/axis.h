@@ -29,6 +29,7 @@ struct cs_axis {
     size_t count;
     struct cs_tick *ticks;
     size_t n_ticks;
+    const cs_time *zero; /* as that of its lanes */
 };
 
 struct cs_axis *cs_axis_make(struct cs_arena *arena, const struct cs_lanes *lanes);

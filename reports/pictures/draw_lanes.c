@@ -3,6 +3,7 @@
 
 #include "reports/pictures/drawing.h"
 #include "reports/pictures/flags.h"
+#include "reports/pictures/missed.h"
 
 enum {
     FINEST = CS_PIXEL,         /* bars that are narrower are drawn together */
@@ -10,7 +11,6 @@ enum {
     FLAG_SIZE = 8 * CS_PIXEL,  /* half of its width */
     LIST_INDENT = 2 * FLAG_SIZE + 8 * CS_PIXEL,
     LIST_GAP = 12 * CS_PIXEL,
-    MOST_LINES = 3,   /* of what was done */
     MOST_LANES = 400, /* that a picture can hold */
     MOST_TOLD = 60    /* bars in the words for who cannot see the picture */
 };
@@ -81,7 +81,7 @@ static const char *words_of(const struct cs_drawing *drawing, const struct crowd
  * nobody does. */
 static void draw_word(const struct scene *scene, const struct crowd *crowd, int y)
 {
-    enum { PAD = 3 * CS_PIXEL, WORTH_SHORTENING = 60 * CS_PIXEL };
+    enum { PAD = 3 * CS_PIXEL };
     struct cs_sheet *sheet = scene->drawing->sheet;
     const struct cs_bar *bar = crowd->first;
     struct cs_lettering lettering = cs_layer_lettering(CS_ON_LIGHT);
@@ -104,8 +104,7 @@ static void draw_word(const struct scene *scene, const struct crowd *crowd, int 
                                       right - left - 2 * PAD);
     int width = cs_letters_width(&lettering, word);
     int middle = (left + right) / 2;
-    bool too_short = strcmp(word, whole) != 0 && (!by_holder || width < WORTH_SHORTENING);
-    if (width == 0 || too_short) {
+    if (width == 0 || strcmp(word, whole) != 0) { /* a name is never cut */
         return;
     }
     if (crowd->tone == CS_TONE_PENDING) {
@@ -232,6 +231,35 @@ static void draw_bars(const struct scene *scene, const struct cs_lane *lane, int
     }
     hold(scene, lane, &held, &crowd, y);
     draw_crowd(scene, lane, &held, y);
+}
+
+/* The target that the lane misses; 0: none. */
+static cs_time limit_of(const struct scene *scene, const struct cs_lane *lane)
+{
+    return lane == NULL ? 0 : cs_missed_limit(scene->drawing->summary->services.targets, lane->id);
+}
+
+/* What is beyond a target is red, and higher than its bar. */
+static void draw_beyond(struct cs_sheet *sheet, int left, int right, int y)
+{
+    enum { HALF = CS_BAR / 2 + 2 * CS_PIXEL };
+    right = right < left + 2 * CS_PIXEL ? left + 2 * CS_PIXEL : right;
+    cs_sheet_box(sheet, CS_ON_MISSED, left, right, y - HALF, y + HALF, NULL);
+}
+
+static void draw_missed(const struct scene *scene, const struct cs_lane *lane, int y)
+{
+    cs_time limit = limit_of(scene, lane);
+    const struct cs_served *served = cs_served_find(scene->drawing->report->outages, lane->id);
+    int drawn = 0; /* up to there: of thousands, few can be told apart */
+    for (size_t i = 0; limit > 0 && served != NULL && i < served->n_outages; i++) {
+        const struct cs_outage *outage = &served->outages[i];
+        int right = place_of(scene, outage->to);
+        if (outage->to - outage->from > limit && right > drawn) {
+            draw_beyond(scene->drawing->sheet, place_of(scene, outage->from + limit), right, y);
+            drawn = right + CS_PIXEL;
+        }
+    }
 }
 
 /* ---- Marks ---- */
@@ -452,6 +480,14 @@ static void draw_legend(const struct scene *scene)
                          NULL);
         }
     }
+    for (size_t i = 0; i < scene->n_rows; i++) {
+        if (limit_of(scene, scene->rows[i].content) > 0) {
+            int x = cs_legend_place(drawing, &legend,
+                                    drawing->language->texts[CS_T_PICTURE_BEYOND]);
+            draw_beyond(drawing->sheet, x, x + 26 * CS_PIXEL, drawing->y + CS_ROW / 2);
+            break;
+        }
+    }
     for (size_t i = 0; i < CS_LEN(shapes); i++) {
         if (has_kind(scene, shapes[i].kind)) {
             const char *text = drawing->language->texts[shapes[i].text];
@@ -472,7 +508,18 @@ static const char *told_of(const struct scene *scene, size_t place)
     const struct cs_deeds *deeds = scene->lanes->deeds;
     struct cs_text text = {0};
     if (place < deeds->count) {
-        cs_doc_deed(drawing->report, &deeds->list[place], CS_FEW_TIMES, &text);
+        const struct cs_deed *deed = &deeds->list[place];
+        for (size_t i = 0; i < deed->count && i < CS_FEW_TIMES; i++) {
+            cs_text_printf(&text, "%s%s", i == 0 ? "" : ", ",
+                           cs_drawing_clock(drawing, deed->times[i]->t_us));
+        }
+        if (deed->count > CS_FEW_TIMES) {
+            cs_text_puts(&text, " ");
+            CS_FILL(&text, drawing->language, CS_T_TIMES_MORE,
+                    {"count", cs_arena_printf(drawing->arena, "%zu", deed->count - CS_FEW_TIMES)});
+        }
+        cs_text_puts(&text, " ");
+        cs_story_deed_alone(drawing->report->story, deed->times[0], &text);
     } else {
         const struct cs_hole hole = {"count",
                                      cs_arena_printf(drawing->arena, "%zu", deeds->left_out)};
@@ -502,17 +549,17 @@ static size_t columns_of(const struct scene *scene)
 
 /* A text that has no room beside another one may have several lines. */
 static size_t break_told(const struct scene *scene, size_t place, size_t columns,
-                         const char *lines[MOST_LINES])
+                         const char *lines[CS_MOST_LINES])
 {
     struct cs_lettering lettering = cs_layer_lettering(CS_ON_LABEL);
     int width = (scene->drawing->width - 2 * scene->drawing->margin) / (int)columns;
     return cs_letters_wrap(scene->drawing->arena, &lettering, told_of(scene, place),
-                           width - LIST_INDENT - LIST_GAP, lines, MOST_LINES);
+                           width - LIST_INDENT - LIST_GAP, lines, CS_MOST_LINES);
 }
 
 static int list_height(const struct scene *scene)
 {
-    const char *lines[MOST_LINES];
+    const char *lines[CS_MOST_LINES];
     size_t columns = columns_of(scene);
     int height = listed(scene) == 0 ? 0 : 10 * CS_PIXEL;
     for (size_t i = 0; i < listed(scene); i += columns) {
@@ -528,7 +575,7 @@ static void list_deeds(const struct scene *scene)
     size_t rows = (listed(scene) + columns - 1) / columns;
     int y = 0;
     for (size_t i = 0; i < listed(scene); i++) {
-        const char *lines[MOST_LINES];
+        const char *lines[CS_MOST_LINES];
         size_t count = break_told(scene, i, columns, lines);
         int x = drawing->margin +
                 (int)(i / rows) * (drawing->width - 2 * drawing->margin) / (int)columns;
@@ -558,6 +605,7 @@ static void draw_rows(const struct scene *scene, size_t first, size_t count)
         if (lane != NULL) {
             int y = drawing->y + row->height / 2;
             draw_bars(scene, lane, y);
+            draw_missed(scene, lane, y);
             if (scene->figures != NULL) {
                 cs_sheet_write(drawing->sheet, CS_ON_FIGURE, CS_SIDE_RIGHT,
                                drawing->width - drawing->margin, y,
@@ -581,8 +629,14 @@ static void make_rows(struct scene *scene)
             scene->rows[scene->n_rows++] = (struct cs_row){
                 .label = drawing->language->texts[cs_lanes_title(kind)], .heading = true};
         }
-        scene->rows[scene->n_rows++] = (struct cs_row){.label = cs_lane_name(lane),
-                                                       .content = lane};
+        struct cs_row *row = &scene->rows[scene->n_rows++];
+        *row = (struct cs_row){.label = cs_lane_name(lane), .content = lane};
+        if (limit_of(scene, lane) > 0) {
+            const struct cs_target *target = cs_targets_of(drawing->summary->services.targets,
+                                                           lane->id);
+            row->small = CS_FILLED(drawing->arena, drawing->language, CS_T_PICTURE_TARGET,
+                                   {"limit", cs_target_limit(drawing->report, target)});
+        }
     }
 }
 
@@ -611,11 +665,19 @@ static const char *tell(const struct scene *scene, const char *subtitle)
     return cs_text_keep(drawing->arena, &text);
 }
 
+/* Which clock the axis shows, and that it has gaps. */
+static const char *axis_note(const struct scene *scene)
+{
+    const struct cs_drawing *drawing = scene->drawing;
+    return cs_arena_printf(drawing->arena, "%s %s", cs_drawing_clock_note(drawing),
+                           is_cut(scene->axis) ? drawing->language->texts[CS_T_AXIS_BROKEN] : "");
+}
+
 static int height_below(const struct scene *scene, const char *calm)
 {
-    enum { LINE = 14 * CS_PIXEL, NOTE = 4 * CS_PIXEL };
+    enum { LINE = 14 * CS_PIXEL };
     int notes = (calm == NULL ? 0 : cs_note_height(scene->drawing, calm)) +
-                (is_cut(scene->axis) ? LINE + NOTE : 0);
+                cs_note_height(scene->drawing, axis_note(scene));
     return list_height(scene) + notes + 2 * LINE;
 }
 
@@ -624,9 +686,11 @@ void cs_draw_lanes(struct cs_drawing *drawing, const struct cs_lanes *lanes,
 {
     struct scene scene = {.drawing = drawing, .lanes = lanes, .figures = figures};
     size_t first = 0;
+    struct cs_lanes clocked = *lanes;
+    clocked.zero = &drawing->summary->zero;
     scene.axis = drawing->wish->beside != NULL ? cs_axis_make_for_all(drawing->wish->beside)
-                 : figures == NULL             ? cs_axis_make(drawing->arena, lanes)
-                                               : cs_axis_make_sparing(drawing->arena, lanes);
+                 : figures == NULL             ? cs_axis_make(drawing->arena, &clocked)
+                                               : cs_axis_make_sparing(drawing->arena, &clocked);
     make_rows(&scene);
     cs_drawing_place(drawing, scene.rows, scene.n_rows, figures == NULL ? 0 : CS_FIGURE_ROOM);
     scene.flags = cs_flags_place(
@@ -653,9 +717,7 @@ void cs_draw_lanes(struct cs_drawing *drawing, const struct cs_lanes *lanes,
         if (calm != NULL) {
             cs_draw_note(drawing, calm, CS_NOTE_LINES);
         }
-        if (is_cut(scene.axis)) {
-            cs_draw_note(drawing, drawing->language->texts[CS_T_AXIS_BROKEN], 1);
-        }
+        cs_draw_note(drawing, axis_note(&scene), CS_NOTE_LINES);
     }
     cs_draw_end(drawing);
 }

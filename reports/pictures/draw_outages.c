@@ -54,26 +54,13 @@ static void fill_lane(struct cs_drawing *drawing, struct cs_lane *lane,
             CS_TONE_GOOD);
 }
 
-/* Who was never out: of what people use, else of the roles. */
+/* Who was never out; NULL: nobody. */
 static const char *name_unhurt(const struct cs_drawing *drawing)
 {
-    const struct cs_report *report = drawing->report;
-    enum cs_served_kind kind = cs_doc_has_people(report) ? CS_SERVED_CLIENT : CS_SERVED_ROLE;
-    struct cs_text names = {0};
-    const char *result = NULL;
-    for (size_t i = 0; i < report->outages->count; i++) {
-        const struct cs_served *served = &report->outages->served[i];
-        if (served->kind == kind && served->known && served->total == 0) {
-            cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ",
-                           cs_served_unhurt(report->story, report->outages, served));
-        }
-    }
-    if (names.length > 0) {
-        result = CS_FILLED(drawing->arena, drawing->language, CS_T_NEVER_OUT,
-                           {"names", names.bytes});
-    }
-    cs_text_free(&names);
-    return result;
+    const char *names = drawing->summary->services.unaffected;
+    return names[0] == '\0'
+               ? NULL
+               : CS_FILLED(drawing->arena, drawing->language, CS_T_NEVER_OUT, {"names", names});
 }
 
 static const char *figure_of(const struct cs_drawing *drawing, const struct cs_served *served)
@@ -120,48 +107,32 @@ void cs_draw_outages(struct cs_drawing *drawing)
         both(drawing, name_unhurt(drawing), cs_doc_worked_on(drawing->report)));
 }
 
-/* What the longest outage was spent on, as page 1 of the report has it. */
-static const char *name_most(const struct cs_drawing *drawing)
-{
-    const struct cs_served *worst = cs_doc_worst(drawing->report);
-    const char *most = worst == NULL ? NULL : cs_doc_most_of(drawing->report, worst);
-    return most == NULL ? NULL
-                        : cs_arena_printf(drawing->arena, "%s: %s.",
-                                          drawing->language->texts[CS_T_GLANCE_MOST], most);
-}
-
-/* On a slide: what the answer is of, and what was out alike in one row. */
+/* On a slide: the summary's headline and the rows of its table. */
 void cs_draw_slide(struct cs_drawing *drawing)
 {
-    enum { MOST_ROWS = 12 };
-    const struct cs_report *report = drawing->report;
-    const struct cs_outages *outages = report->outages;
-    enum cs_served_kind kind = cs_doc_has_people(report) ? CS_SERVED_CLIENT : CS_SERVED_ROLE;
-    struct cs_lanes lanes = *cs_lanes_make(report->story, report->outages); /* for its marks */
-    const char *figures[MOST_ROWS];
-    size_t left_out = 0;
-    lanes.list = CS_NEW_ARRAY(drawing->arena, struct cs_lane, MOST_ROWS);
+    const struct cs_summary *summary = drawing->summary;
+    const struct cs_summary_services *services = &summary->services;
+    struct cs_lanes lanes = *cs_lanes_make(drawing->report->story,
+                                           drawing->report->outages); /* for its marks */
+    const char **figures = CS_NEW_ARRAY(drawing->arena, const char *, services->n_main + 1);
+    lanes.list = CS_NEW_ARRAY(drawing->arena, struct cs_lane, services->n_main + 1);
     lanes.count = 0;
-    for (size_t i = 0; i < outages->count; i++) {
-        const struct cs_served *served = &outages->served[i];
-        const char *names = served->kind == kind && served->total > 0
-                                ? cs_doc_out_alike(report, served)
-                                : NULL;
-        if (names != NULL && lanes.count < MOST_ROWS) {
+    for (size_t i = 0; i < services->n_main; i++) {
+        const struct cs_served *served = services->rows[i].served;
+        bool is_due = served != NULL && served->n_outages > 0;
+        for (size_t k = 0; is_due && k < i; k++) { /* a service may have several targets */
+            is_due = services->rows[k].served != served;
+        }
+        if (is_due) {
             figures[lanes.count] = figure_of(drawing, served);
             fill_lane(drawing, &lanes.list[lanes.count], served);
-            lanes.list[lanes.count++].label = names;
-        } else {
-            left_out += names != NULL;
+            lanes.list[lanes.count++].label = services->rows[i].name;
         }
     }
+    const char *others = services->others[0] == '\0'
+                             ? NULL
+                             : cs_arena_printf(drawing->arena, "%s.", services->others);
     drawing->words.file = "slide";
-    cs_draw_lanes(
-        drawing, &lanes, figures,
-        drawing->language->texts[lanes.count == 0 ? CS_T_NOBODY_OUT : CS_T_PICTURE_OUTAGES],
-        both(drawing,
-             left_out == 0 ? NULL
-                           : CS_FILLED(drawing->arena, drawing->language, CS_T_AND_MORE,
-                                       {"count", cs_arena_printf(drawing->arena, "%zu", left_out)}),
-             both(drawing, name_most(drawing), name_unhurt(drawing))));
+    cs_draw_lanes(drawing, &lanes, figures, summary->headline,
+                  both(drawing, summary->explanation, both(drawing, others, name_unhurt(drawing))));
 }

@@ -15,11 +15,11 @@ struct scene {
     int figures; /* the room that the longest figure needs */
 };
 
-static const char *small_label(struct cs_arena *arena, const struct cs_outage *outage)
+static const char *small_label(const struct cs_drawing *drawing, const struct cs_outage *outage)
 {
-    struct cs_text text = {0};
-    cs_doc_from_to(outage->from, outage->to, &text);
-    return cs_text_keep(arena, &text);
+    return cs_arena_printf(drawing->arena, "%s\xe2\x80\x93%s",
+                           cs_drawing_clock(drawing, outage->from),
+                           cs_drawing_clock(drawing, outage->to));
 }
 
 /* As the tables of the report have them. */
@@ -44,7 +44,7 @@ static void make_rows(struct scene *scene)
         scene->rows[scene->n_rows++] = (struct cs_row){
             .label = breakdown->names,
             .content = breakdown,
-            .small = small_label(arena, breakdown->outage)};
+            .small = small_label(scene->drawing, breakdown->outage)};
     }
 }
 
@@ -210,6 +210,7 @@ void cs_draw_phases(struct cs_drawing *drawing)
 {
     struct scene scene = {.drawing = drawing};
     size_t first = 0;
+    const char *clock = cs_drawing_clock_note(drawing);
     make_rows(&scene);
     const char *subtitle =
         drawing->language->texts[scene.n_rows == 0 ? CS_T_PHASES_NONE : CS_T_PICTURE_PHASES];
@@ -218,8 +219,8 @@ void cs_draw_phases(struct cs_drawing *drawing)
     drawing->words.shows = tell(&scene, subtitle);
     cs_draw_title(drawing, subtitle);
     draw_legend(&scene);
-    size_t count = cs_drawing_part(drawing, scene.rows, scene.n_rows, drawing->y + CS_ROW, 0,
-                                   &first);
+    size_t count = cs_drawing_part(drawing, scene.rows, scene.n_rows, drawing->y + CS_ROW,
+                                   cs_note_height(drawing, clock), &first);
     if (count > 0) {
         draw_bars(&scene, first, count);
     }
@@ -228,6 +229,9 @@ void cs_draw_phases(struct cs_drawing *drawing)
                      CS_FILLED(drawing->arena, drawing->language, CS_T_PHASES_MORE,
                                {"count", cs_arena_printf(drawing->arena, "%zu", scene.left_out)}),
                      2);
+    }
+    if (scene.n_rows > 0 && cs_drawing_is_last(drawing)) {
+        cs_draw_note(drawing, clock, CS_NOTE_LINES);
     }
     cs_draw_end(drawing);
 }

@@ -13,11 +13,13 @@ static bool is_due(const struct cs_drawing *drawing, const struct cs_lane *lane)
 
 static const char *name_calm_ones(const struct cs_drawing *drawing, const struct cs_lanes *lanes)
 {
+    enum { MOST = 40 };
+    size_t count = 0;
     struct cs_text names = {0};
     const char *result = NULL;
     for (size_t i = 0; i < lanes->count; i++) {
         const struct cs_lane *lane = &lanes->list[i];
-        if (!changes(lane) && is_due(drawing, lane)) {
+        if (!changes(lane) && is_due(drawing, lane) && count++ < MOST) {
             const struct cs_hole holes[] = {{"name", cs_lane_name(lane)},
                                             {"state", lane->bars[0].state}};
             cs_text_puts(&names, names.length == 0 ? "" : ", ");
@@ -25,8 +27,13 @@ static const char *name_calm_ones(const struct cs_drawing *drawing, const struct
         }
     }
     if (names.length > 0) {
-        result = CS_FILLED(drawing->arena, drawing->language, CS_T_LANES_CALM,
-                           {"names", names.bytes});
+        const char *list = count <= MOST
+                               ? names.bytes
+                               : CS_FILLED(drawing->arena, drawing->language, CS_T_BRIEF_AND_MORE,
+                                           {"list", names.bytes},
+                                           {"count",
+                                            cs_arena_printf(drawing->arena, "%zu", count - MOST)});
+        result = CS_FILLED(drawing->arena, drawing->language, CS_T_LANES_CALM, {"names", list});
     }
     cs_text_free(&names);
     return result;

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "reports/pictures/missed.h"
+
 static int max(int a, int b)
 {
     return a > b ? a : b;
@@ -22,13 +24,9 @@ static struct cs_lettering lettering_of(const struct cs_row *row)
 static void break_label(struct cs_drawing *drawing, struct cs_row *row)
 {
     struct cs_lettering lettering = lettering_of(row);
-    struct cs_lettering small = cs_layer_lettering(CS_ON_SMALL);
     int room = (row->heading ? drawing->width : drawing->left) - drawing->margin - CS_PIXEL * 12;
     row->n_lines = cs_letters_wrap(drawing->arena, &lettering, row->label, room, row->lines,
-                                   row->heading ? 1 : CS_LABEL_LINES);
-    if (row->small != NULL) {
-        row->small = cs_letters_fit(drawing->arena, &small, row->small, room);
-    }
+                                   CS_MOST_LINES);
     size_t lines = row->n_lines + (row->small != NULL);
     row->height = (row->heading ? CS_ROW + 4 * CS_PIXEL : CS_ROW) +
                   (lines > 1 ? (int)(lines - 1) * CS_LINE - 2 * CS_PIXEL : 0);
@@ -149,7 +147,12 @@ static const char *warning_of(const struct cs_drawing *drawing)
     }
     const char *undone = cs_notices_text(report->story, report->notices, CS_NOTICE_UNDONE);
     const char *no_command = cs_notices_text(report->story, report->notices, CS_NOTICE_NO_COMMAND);
-    if (undone != NULL || no_command != NULL || report->judgement->exit_status != 1) {
+    const struct cs_targets *targets = drawing->summary->services.targets;
+    const struct cs_score failed = cs_doc_score(report->judgement, CS_VERDICT_FAIL);
+    bool only_targets = targets->failures > 0 && failed.expectations == targets->failures &&
+                        failed.documented + failed.always == 0; /* which have their own sentence */
+    if (undone != NULL || no_command != NULL || report->judgement->exit_status != 1 ||
+        only_targets) {
         return undone != NULL ? undone : no_command;
     }
     struct cs_text text = {0};
@@ -160,17 +163,21 @@ static const char *warning_of(const struct cs_drawing *drawing)
 
 void cs_draw_title(struct cs_drawing *drawing, const char *subtitle)
 {
-    const char *warning = warning_of(drawing);
     if (drawing->wish->bare) {
         return;
     }
+    const char *warning = warning_of(drawing);
+    const char *missed = drawing->report == NULL ? NULL : cs_missed_text(drawing->report);
     drawing->y += 12 * CS_PIXEL;
-    cs_draw_lines(drawing, CS_ON_TITLE, drawing->words.title, 2);
+    cs_draw_lines(drawing, CS_ON_TITLE, drawing->words.title, CS_NOTE_LINES);
     drawing->y += 2 * CS_PIXEL;
     if (warning != NULL) {
-        cs_draw_lines(drawing, CS_ON_WARNING, warning, 4);
+        cs_draw_lines(drawing, CS_ON_WARNING, warning, CS_NOTE_LINES);
     }
-    cs_draw_lines(drawing, CS_ON_SUBTITLE, subtitle, 2);
+    if (missed != NULL) {
+        cs_draw_lines(drawing, CS_ON_WARNING, missed, CS_NOTE_LINES);
+    }
+    cs_draw_lines(drawing, CS_ON_SUBTITLE, subtitle, CS_NOTE_LINES);
     drawing->y += 8 * CS_PIXEL;
 }
 
@@ -190,14 +197,54 @@ int cs_note_height(const struct cs_drawing *drawing, const char *text)
     return trial.y - drawing->y;
 }
 
+/* "Ortega Ltd · Confidential · Simulation result, …" */
+static const char *foot_of(const struct cs_drawing *drawing)
+{
+    const struct cs_cover *cover = drawing->cover;
+    const char *const parts[] = {cover->customer, cover->site, cover->author,
+                                 cover->confidentiality, cs_cover_note(drawing->arena, cover)};
+    struct cs_text text = {0};
+    for (size_t i = 0; i < CS_LEN(parts); i++) {
+        if (parts[i] != NULL && parts[i][0] != '\0') {
+            cs_text_printf(&text, "%s%s", text.length == 0 ? "" : " \xc2\xb7 ", parts[i]);
+        }
+    }
+    return cs_text_keep(drawing->arena, &text);
+}
+
 void cs_draw_end(struct cs_drawing *drawing)
 {
     if (!drawing->wish->bare) {
-        cs_draw_note(drawing, cs_cover_note(drawing->arena, drawing->cover), 2);
+        cs_draw_note(drawing, foot_of(drawing), CS_NOTE_LINES);
         drawing->y += 8 * CS_PIXEL;
     }
     drawing->y += 4 * CS_PIXEL;
     drawing->sheet->height = (drawing->y + CS_PIXEL - 1) / CS_PIXEL;
+}
+
+/* ---- The clock ---- */
+
+static const char *trace_clock(struct cs_arena *arena, cs_time at)
+{
+    char text[48];
+    cs_clock_text((at + CS_SECOND / 2) / CS_SECOND * CS_SECOND, text, sizeof text);
+    return cs_arena_text(arena, text, strcspn(text, "."));
+}
+
+const char *cs_drawing_clock(const struct cs_drawing *drawing, cs_time at)
+{
+    return drawing->wish->beside != NULL
+               ? trace_clock(drawing->arena, at)
+               : cs_summary_clock(drawing->arena, drawing->summary->zero, at);
+}
+
+const char *cs_drawing_clock_note(const struct cs_drawing *drawing)
+{
+    return drawing->wish->beside != NULL
+               ? ""
+               : CS_FILLED(drawing->arena, drawing->language, CS_T_PICTURE_CLOCK,
+                           {"clock", drawing->summary->clock},
+                           {"time", trace_clock(drawing->arena, drawing->summary->zero)});
 }
 
 /* ---- Bars ---- */
@@ -258,7 +305,8 @@ int cs_legend_place(struct cs_drawing *drawing, struct cs_legend *legend, const 
 {
     enum { SWATCH = 26 * CS_PIXEL, GAP = 22 * CS_PIXEL };
     struct cs_lettering lettering = cs_layer_lettering(CS_ON_SMALL);
-    const char *fits = cs_letters_fit(drawing->arena, &lettering, text, drawing->width / 2);
+    const char *fits = cs_letters_fit(drawing->arena, &lettering, text,
+                                      drawing->width - 2 * drawing->margin - 2 * SWATCH);
     int width = SWATCH + 6 * CS_PIXEL + cs_letters_width(&lettering, fits);
     if (legend->x == 0) {
         legend->x = drawing->margin;

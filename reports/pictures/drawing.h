@@ -3,6 +3,7 @@
 #ifndef CS_DRAWING_H
 #define CS_DRAWING_H
 
+#include "reports/document/summary.h"
 #include "reports/pictures/axis.h"
 #include "reports/pictures/picture.h"
 
@@ -13,12 +14,12 @@ enum {
     CS_LINE = 13 * CS_PIXEL,         /* what every further line of a label needs */
     CS_BAR = 13 * CS_PIXEL,          /* how high a bar is */
     CS_FIGURE_ROOM = 164 * CS_PIXEL, /* for what stands at the end of a lane */
-    CS_LABEL_LINES = 2,
-    CS_NOTE_LINES = 40
+    CS_NOTE_LINES = CS_MOST_LINES
 };
 
 struct cs_drawing {
-    const struct cs_report *report;
+    const struct cs_report *report;   /* NULL: it is not of a run */
+    const struct cs_summary *summary; /* of that */
     const struct cs_cover *cover;
     const struct cs_language *language;
     struct cs_arena *arena;
@@ -37,7 +38,7 @@ struct cs_row {
     const char *label;
     bool heading;
     const void *content; /* of bars: the picture's own */
-    const char *lines[CS_LABEL_LINES];
+    const char *lines[CS_MOST_LINES];
     size_t n_lines;
     const char *small; /* a further line, in small letters; NULL: none */
     int height;
@@ -69,9 +70,16 @@ void cs_draw_note(struct cs_drawing *drawing, const char *text, size_t most);
 /* The height of such a note with all its lines. */
 int cs_note_height(const struct cs_drawing *drawing, const char *text);
 
-/* That the run was simulated, unless the picture is to be bare; then the sheet's height is known.
+/* Whom it is for and that it was simulated, unless the picture is to be bare; then the sheet's
+ * height is known.
  */
 void cs_draw_end(struct cs_drawing *drawing);
+
+/* A time of the run on the clock of the picture: the summary's, or in a comparison the trace's. */
+const char *cs_drawing_clock(const struct cs_drawing *drawing, cs_time at);
+
+/* A sentence that says which clock that is; "" in a comparison. */
+const char *cs_drawing_clock_note(const struct cs_drawing *drawing);
 
 /* A bar of a tone, around y. */
 void cs_draw_tone(struct cs_drawing *drawing, enum cs_tone tone, int left, int right, int y,

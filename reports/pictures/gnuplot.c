@@ -6,7 +6,7 @@
 #include "reports/language/markup.h"
 #include "reports/pictures/glyphs.h"
 
-#define FONT      "DejaVu Sans"
+#define FONT      "Open Sans"  /* that of the reports */
 #define TEXT_LINE "\t\t<text>" /* how gnuplot's SVG has a text, on a line of its own */
 
 /* ---- The look ---- */
@@ -22,6 +22,7 @@ const struct cs_look cs_looks[CS_ON_LAYERS] = {
     [CS_ON_PENDING] = {CS_FORM_BOX, "pending", "#ffffff", 0, false, NULL},
     [CS_ON_HATCH] = {CS_FORM_LINE, "hatch", "#5a6b79", 16, false, NULL},
     [CS_ON_BAD] = {CS_FORM_BOX, "bad", "#5a6b79", 0, false, NULL},
+    [CS_ON_MISSED] = {CS_FORM_BOX, "missed", "#b0241b", 0, false, NULL},
     [CS_ON_PHASES + 0] = {CS_FORM_BOX, "phase_1", "#0b5c75", 0, false, NULL},
     [CS_ON_PHASES + 1] = {CS_FORM_BOX, "phase_2", "#d3dce2", 0, false, NULL},
     [CS_ON_PHASES + 2] = {CS_FORM_BOX, "phase_3", "#5a6b79", 0, false, NULL},
@@ -282,7 +283,7 @@ static void put_font(struct cs_text *out, const char *line, const char *end)
     bool bold = begins(behind, end, ":Bold");
     behind += bold ? strlen(":Bold") : 0;
     cs_text_add(out, line, (size_t)(at - line));
-    cs_text_puts(out, "font-family=\"" FONT ", Verdana, sans-serif");
+    cs_text_puts(out, "font-family=\"" FONT ", Segoe UI, DejaVu Sans, sans-serif");
     cs_text_puts(out, bold ? "\" font-weight=\"bold" : "");
     cs_text_add(out, behind, (size_t)(end - behind));
 }

@@ -20,6 +20,7 @@ enum cs_layer {
     CS_ON_PENDING,
     CS_ON_HATCH, /* lines across it */
     CS_ON_BAD,
+    CS_ON_MISSED,                   /* the part of an outage that is beyond its target */
     CS_ON_PHASES,                   /* the first of nine: the last is for all the rest */
     CS_ON_PLATE = CS_ON_PHASES + 9, /* behind a text on what is hatched */
     CS_ON_GAP,                      /* lines of the paper's colour between bars */

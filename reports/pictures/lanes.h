@@ -74,6 +74,7 @@ struct cs_lanes {
     size_t n_marks;
     const struct cs_deeds *deeds; /* what the marks' numbers stand for */
     cs_time horizon;
+    const cs_time *zero; /* of the clock that its axis shows; NULL: that of the trace */
 };
 
 /* The lanes of a run, by kind and then in the order of the trace. What the trace says nothing of

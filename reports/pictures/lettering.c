@@ -159,7 +159,7 @@ size_t cs_letters_wrap(struct cs_arena *arena, const struct cs_lettering *letter
         }
         size_t fits = bytes_in(lettering, rest, width * 10 / lettering->size);
         size_t end = fits;
-        while (end > 0 && rest[end] != ' ') {
+        while (end > 0 && rest[end] != ' ' && rest[end - 1] != '-') {
             end--;
         }
         end = end > 0 ? end : fits > 0 ? fits : next_character(rest);

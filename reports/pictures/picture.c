@@ -37,6 +37,7 @@ static struct cs_drawing begin(const struct cs_report *report, const struct cs_p
     *sheet = (struct cs_sheet){.arena = report->story->arena, .width = width};
     return (struct cs_drawing){
         .report = report,
+        .summary = cs_summary_make(report),
         .cover = report->cover,
         .language = report->cover->language,
         .arena = report->story->arena,
@@ -52,11 +53,13 @@ static struct cs_drawing begin(const struct cs_report *report, const struct cs_p
 /* As wide as it has to be for its height: 16 to 9. */
 static void lay_out_slide(struct cs_drawing *drawing)
 {
-    enum { TRIES = 4 };
+    enum { TRIES = 24 };
     struct cs_sheet *sheet = drawing->sheet;
     lay_out(drawing);
     for (int i = 0; i < TRIES && sheet->height * 16 > sheet->width * 9; i++) {
         int width = (sheet->height * 16 / 9 + 16) / 16 * 16;
+        int step = (sheet->width * 9 / 8 + 15) / 16 * 16; /* wider, its texts take fewer lines */
+        width = width < step ? width : step;
         cs_sheet_free(sheet);
         *drawing = begin(drawing->report, drawing->wish, sheet, width < WIDEST ? width : WIDEST);
         lay_out(drawing);

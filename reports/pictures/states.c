@@ -16,13 +16,6 @@ const char *cs_state_tone_name(enum cs_state_tone tone)
     return names[tone];
 }
 
-/* A fault while it lasts. */
-struct lasting {
-    const char *id, *source; /* the part; what the trace says it of: "host/A" */
-    cs_time from, to;
-    struct cs_brief_fault fault;
-};
-
 /* An entity that a diagram shows. */
 struct part {
     const struct cs_told *told;
@@ -35,7 +28,7 @@ struct finder {
     const struct cs_story *story;
     const struct cs_outages *outages;
     const struct cs_lanes *lanes;
-    struct lasting *faults;
+    const struct cs_lasting_fault *faults;
     size_t n_faults;
     cs_time *moments; /* at which the part at hand may change */
     size_t n_moments, room;
@@ -43,55 +36,15 @@ struct finder {
 
 /* ---- Faults ---- */
 
-/* The part of a diagram that a fault belongs to; NULL: none. */
-static const char *part_of(const struct cs_story *story, const struct cs_record *record)
-{
-    const char *subject = record->subject;
-    if (cs_story_is(subject, "host") || cs_story_is(subject, "service")) {
-        return cs_arena_printf(story->arena, "node/%s", cs_story_name(subject));
-    }
-    if (cs_story_is(subject, "interface")) {
-        return cs_story_container(story, subject);
-    }
-    if (cs_story_is(subject, "disk") && record->object != NULL) {
-        return record->object; /* the node that lost its path */
-    }
-    bool hidden = cs_story_is(subject, "account") || cs_story_is(subject, "certificate");
-    return hidden ? NULL : subject;
-}
-
-static void find_faults(struct finder *finder)
-{
-    const struct cs_story *story = finder->story;
-    size_t most = 1;
-    for (size_t i = 0; i < story->trace->count; i++) {
-        most += story->trace->records[i].kind == CS_KIND_FAULT;
-    }
-    finder->faults = CS_NEW_ARRAY(story->arena, struct lasting, most);
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *record = &story->trace->records[i];
-        for (size_t k = 0; k < finder->n_faults && cs_brief_is_well(record); k++) {
-            struct lasting *fault = &finder->faults[k];
-            if (fault->to > record->t_us && strcmp(fault->source, record->subject) == 0) {
-                fault->to = record->t_us;
-            }
-        }
-        const char *part = record->kind == CS_KIND_FAULT ? part_of(story, record) : NULL;
-        if (part != NULL) {
-            finder->faults[finder->n_faults++] = (struct lasting){
-                part, record->subject, record->t_us, CS_TIME_MAX, cs_brief_fault_of(record)};
-        }
-    }
-}
-
 /* The fault of the part at the time: one of all of it before others; NULL: none. */
-static const struct lasting *fault_at(const struct finder *finder, const char *id, cs_time at)
+static const struct cs_lasting_fault *fault_at(const struct finder *finder, const char *id,
+                                               cs_time at)
 {
-    const struct lasting *found = NULL;
+    const struct cs_lasting_fault *found = NULL;
     for (size_t i = 0; i < finder->n_faults; i++) {
-        const struct lasting *fault = &finder->faults[i];
-        if (fault->from <= at && at < fault->to && strcmp(fault->id, id) == 0 &&
-            (found == NULL || !found->fault.whole)) {
+        const struct cs_lasting_fault *fault = &finder->faults[i];
+        if (cs_fault_lasts_at(fault, at) && strcmp(fault->id, id) == 0 &&
+            (found == NULL || !found->whole)) {
             found = fault;
         }
     }
@@ -117,6 +70,9 @@ static const struct cs_bar *bar_at(const struct cs_lane *lane, cs_time at)
 {
     size_t from = 0;
     size_t to = lane == NULL ? 0 : lane->count;
+    if (to > 0 && at >= lane->bars[to - 1].to) { /* the end of the run */
+        return &lane->bars[to - 1];
+    }
     while (from < to) {
         size_t middle = from + (to - from) / 2;
         if (at >= lane->bars[middle].to) {
@@ -155,6 +111,32 @@ static const char *text_of(const struct finder *finder, enum cs_fixed_text text)
     return finder->story->language->texts[text];
 }
 
+/* Of a role that is Failed: on how many nodes it has failed since it last worked. */
+static const char *failed_text(const struct finder *finder, const struct cs_lane *lane,
+                               const struct cs_bar *bar)
+{
+    size_t nodes = 0;
+    size_t failed = 0;
+    for (size_t i = 0; i < finder->lanes->count; i++) {
+        const struct cs_lane *node = &finder->lanes->list[i];
+        bool there = false;
+        for (size_t k = (size_t)(bar - lane->bars) + 1; node->kind == CS_LANE_NODE && !there &&
+                                                        k-- > 0 &&
+                                                        lane->bars[k].tone != CS_TONE_GOOD;) {
+            there = strcmp(lane->bars[k].state, "Failed") == 0 &&
+                    cs_same_text(lane->bars[k].holder, cs_story_name(node->id));
+        }
+        nodes += node->kind == CS_LANE_NODE;
+        failed += there;
+    }
+    struct cs_arena *arena = finder->story->arena;
+    return CS_FILLED(arena, finder->story->language,
+                     failed < 2   ? CS_T_BRIEF_FAILED
+                     : nodes == 2 ? CS_T_BRIEF_FAILED_ON_BOTH
+                                  : CS_T_BRIEF_FAILED_ON_NODES,
+                     {"count", cs_arena_printf(arena, "%zu", failed)});
+}
+
 static struct cs_state_change state_of_bar(const struct finder *finder, const struct cs_lane *lane,
                                            const struct cs_bar *bar)
 {
@@ -162,8 +144,14 @@ static struct cs_state_change state_of_bar(const struct finder *finder, const st
                                     .text = text_of(finder, CS_T_BRIEF_AVAILABLE)};
     bool role = lane != NULL && lane->kind == CS_LANE_ROLE;
     enum cs_tone tone = bar == NULL ? CS_TONE_GOOD : bar->tone;
-    state.on = role && bar != NULL && tone != CS_TONE_BAD ? bar->holder : NULL;
-    if (tone == CS_TONE_PENDING && !is_stopping(bar->state)) {
+    for (size_t i = role && bar != NULL ? (size_t)(bar - lane->bars) + 1 : 0;
+         i > 0 && state.on == NULL; i--) {
+        state.on = lane->bars[i - 1].holder; /* a bar of an outage may name none */
+    }
+    if (role && bar != NULL && strcmp(bar->state, "Failed") == 0) {
+        state.tone = CS_STATE_FAILED;
+        state.text = failed_text(finder, lane, bar);
+    } else if (tone == CS_TONE_PENDING && !is_stopping(bar->state)) {
         state.tone = CS_STATE_STARTING;
         state.text = text_of(finder, CS_T_BRIEF_STARTING);
     } else if (tone == CS_TONE_PENDING || tone == CS_TONE_OFF) {
@@ -191,14 +179,15 @@ static struct cs_state_change state_at(const struct finder *finder, const struct
     const struct cs_bar *windows = bar_at(part->host, at);
     bar = windows != NULL && windows->tone != CS_TONE_GOOD ? windows : bar;
     struct cs_state_change state = state_of_bar(finder, part->lane, bar);
-    const struct lasting *lasting = fault_at(finder, told->id, at);
+    const struct cs_lasting_fault *lasting = fault_at(finder, told->id, at);
     /* A service can have a fault that matters only when it starts next. */
-    bool shows = lasting != NULL && state.tone != CS_STATE_STARTING &&
+    bool waits = lasting != NULL && lasting->text == CS_T_BRIEF_NO_QUORUM && bar != windows;
+    bool shows = lasting != NULL && (state.tone != CS_STATE_STARTING || waits) &&
                  (!cs_story_is_service(told) || state.tone != CS_STATE_GOOD);
     if (shows) {
         state.tone = CS_STATE_FAILED;
-        state.partial = !lasting->fault.whole;
-        state.text = CS_FILLED(finder->story->arena, finder->story->language, lasting->fault.text,
+        state.partial = !lasting->whole;
+        state.text = CS_FILLED(finder->story->arena, finder->story->language, lasting->text,
                                {"name", told->name});
     } else if (part->host != NULL && state.tone == CS_STATE_GOOD &&
                took_over(finder, told->name, at)) {
@@ -236,7 +225,7 @@ static int by_time(const void *left, const void *right)
 
 static void add_moment(struct finder *finder, cs_time at)
 {
-    if (at >= finder->story->horizon) {
+    if (at > finder->story->horizon) {
         return;
     }
     if (finder->n_moments == finder->room) {
@@ -276,7 +265,7 @@ static void find_moments(struct finder *finder, const struct part *part)
     }
     for (size_t i = 0; i < finder->n_faults; i++) {
         if (strcmp(finder->faults[i].id, part->told->id) == 0) {
-            add_moment(finder, finder->faults[i].from);
+            add_moment(finder, finder->faults[i].record->t_us);
             add_moment(finder, finder->faults[i].to);
         }
     }
@@ -363,8 +352,10 @@ struct cs_diagram_states cs_states_find(const struct cs_story *story,
     struct finder finder = {
         .story = story, .outages = outages, .lanes = cs_lanes_make(story, outages)};
     struct cs_diagram_states states = {
-        CS_NEW_ARRAY(story->arena, struct cs_part_states, story->n_told), 0};
-    find_faults(&finder);
+        .list = CS_NEW_ARRAY(story->arena, struct cs_part_states, story->n_told)};
+    cs_lasting_faults_find(story, &states);
+    finder.faults = states.faults;
+    finder.n_faults = states.n_faults;
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
         struct part part = {.told = told, .component = component_of(&finder, told)};
@@ -376,4 +367,18 @@ struct cs_diagram_states cs_states_find(const struct cs_story *story,
         add_part(&finder, &states, &part);
     }
     return states;
+}
+
+const struct cs_state_change *cs_state_at(const struct cs_diagram_states *states, const char *id,
+                                          cs_time at)
+{
+    const struct cs_state_change *found = NULL;
+    for (size_t i = 0; i < states->count; i++) {
+        const struct cs_part_states *part = &states->list[i];
+        for (size_t k = 0;
+             strcmp(part->id, id) == 0 && k < part->count && part->changes[k].at <= at; k++) {
+            found = &part->changes[k];
+        }
+    }
+    return found;
 }

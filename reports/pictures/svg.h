@@ -1,24 +1,25 @@
 /* reports/pictures/svg.h: diagrams that are SVGs from the beginning; their classes are
- * pictures.css's and brief.css's. `report` is the run that is drawn. */
+ * brief.css's. `report` is the run that is drawn. */
 #ifndef CS_SVG_H
 #define CS_SVG_H
 
 #include "reports/document/document.h"
 
-/* A diagram of nodes, networks, disks and computers. False without anything where there is none, or
- * too much for a picture. `shows` says what it shows. */
+/* Nodes, networks, storage and other computers before anything happens, CS_BRIEF_WIDTH wide. Of the
+ * report it needs the story alone. False without anything where there is no node. `shows` says what
+ * it shows. */
 bool cs_svg_design(struct cs_text *out, const struct cs_report *report, const char *shows);
 
 /* The pictures of a report's first page, drawn 1:1 in points: `width` wide. They name classes and
  * no colours: page.css has those of a page, cs_svg_brief_style those of paper. Both say false,
  * without anything drawn, where there is nothing to show.
  *
- * The phases of the worst outage to scale from the fault (T+0) on, with the services' outages below
+ * The phases of the summary's outage to scale on its clock, with the services' outages below
  * them; what is longer than its target is hatched. */
 bool cs_svg_phases_brief(struct cs_text *out, const struct cs_report *report, int width,
                          const char *shows);
 
-/* Nodes, networks, storage and other computers, with what failed and who took over. */
+/* The design at the summary's moment, with what failed and who took over. */
 bool cs_svg_design_brief(struct cs_text *out, const struct cs_report *report, int width,
                          const char *shows);
 

@@ -136,10 +136,11 @@ void cs_sheet_svg(const struct cs_sheet *sheet, const char *shows, bool standalo
 {
     cs_text_puts(out, "<svg");
     if (standalone) {
-        cs_text_printf(out,
-                       " xmlns=\"http://www.w3.org/2000/svg\" font-family=\"DejaVu Sans\""
-                       " width=\"%d\" height=\"%d\"",
-                       sheet->width, sheet->height);
+        cs_text_printf(
+            out,
+            " xmlns=\"http://www.w3.org/2000/svg\" font-family=\"Open Sans, DejaVu Sans\""
+            " width=\"%d\" height=\"%d\"",
+            sheet->width, sheet->height);
     }
     cs_text_printf(out, " class=\"sheet\" role=\"img\" viewBox=\"0 0 %d %d\"", sheet->width,
                    sheet->height);

@@ -114,6 +114,10 @@ static struct cs_report report_of(struct cs_arena *arena, const struct design *d
                "\"subject\":\"group/%s%zu\",\"to\":\"node/%s1\",\"what\":\"initially\"", name, i,
                name);
         RECORD(&writer, 0, "state",
+               "\"subject\":\"group/%s%zu\",\"from\":\"Unknown\",\"to\":\"Online\",\"what\":"
+               "\"initially\"",
+               name, i);
+        RECORD(&writer, 0, "state",
                "\"subject\":\"resource/%s%zu\",\"from\":\"Unknown\",\"to\":\"Online\",\"what\":"
                "\"initially\"",
                name, i);
@@ -181,7 +185,7 @@ static size_t read_texts(struct cs_arena *arena, const char *svg, struct placed 
 
 static void expect_tidy(struct cs_arena *arena, const char *svg, size_t number)
 {
-    enum { MOST = 200 };
+    enum { MOST = 600 };
     static struct placed list[MOST];
     size_t count = read_texts(arena, svg, list, MOST);
     int height = (int)attribute(svg, " height=\"") * CS_POINT;
@@ -210,7 +214,9 @@ Test(brief, no_text_of_the_design_lies_over_another_or_outside)
     };
     for (size_t i = 0; i < CS_LEN(designs); i++) {
         struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
-        expect_tidy(arena, draw(arena, &designs[i]), i);
+        const char *svg = draw(arena, &designs[i]);
+        expect_tidy(arena, svg, i);
+        cr_expect_null(strstr(svg, "\xe2\x80\xa6"), "design %zu: a name is cut", i);
         cs_arena_free(arena);
     }
 }
@@ -220,8 +226,8 @@ Test(brief, the_design_shows_what_failed_and_who_took_over_among_64_nodes)
     struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
     const struct design design = {64, 2, 2, 2, 0, "Node", 1, 40};
     const char *svg = draw(arena, &design);
-    static const char *const shown[] = {">Node1<",      ">power<", ">Node40<", ">Took over<",
-                                        ">+ 61 nodes<", "b-hatch", "b-cross",  "b-moved"};
+    static const char *const shown[] = {">Node1<",      ">No power<", ">Node40<", ">Took over<",
+                                        ">+ 61 nodes<", "b-hatch",    "b-cross",  "b-moved"};
     for (size_t i = 0; i < CS_LEN(shown); i++) {
         cr_expect(strstr(svg, shown[i]) != NULL, "%s", shown[i]);
     }

@@ -82,7 +82,7 @@ struct sheet {
     size_t count, room;
 };
 
-/* "…with labels left noenhanced font "DejaVu Sans:Bold,11"" of the block $name. */
+/* "…with labels left noenhanced font "Open Sans:Bold,11"" of the block $name. */
 static struct cs_lettering lettering_of(const char *name, char *side, size_t size)
 {
     char wanted[64];
@@ -91,7 +91,7 @@ static struct cs_lettering lettering_of(const char *name, char *side, size_t siz
     cr_assert(at != NULL, "%s", name);
     at += strlen(wanted);
     (void)snprintf(side, size, "%.*s", (int)strcspn(at, " "), at);
-    const char *font = strstr(at, "DejaVu Sans") + strlen("DejaVu Sans");
+    const char *font = strstr(at, "Open Sans") + strlen("Open Sans");
     bool bold = strncmp(font, ":Bold", 5) == 0;
     return (struct cs_lettering){(int)strtol(font + (bold ? 6 : 1), NULL, 10), bold};
 }

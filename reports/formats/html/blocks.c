@@ -200,9 +200,9 @@ static void write_picture(struct cs_text *out, const struct cs_document *documen
                            cs_doc_fixed(document, CS_T_PICTURE_SCROLLS));
         }
         cs_text_printf(out, "<div class=\"picture%s\"%s>\n",
-                       is_half    ? " half"
-                       : is_brief ? " full"
-                                  : "",
+                       is_half                                           ? " half"
+                       : is_brief || block->picture == CS_PICTURE_DESIGN ? " full"
+                                                                         : "",
                        scrolls ? " tabindex=\"0\"" : "");
         cs_text_add(out, picture.bytes, picture.length);
         cs_text_puts(out, "</div>\n</figure>\n");

@@ -978,7 +978,7 @@ function ticksOf(context) {
         const end = Math.min(i + 1 < axis.time.length ? axis.time[i + 1] : axis.end,
             timeAt(view.to));
         const begin = Math.max(axis.time[i], timeAt(view.from));
-        const first = Math.ceil(begin / step) * step;
+        const first = data.fault + Math.ceil((begin - data.fault) / step) * step;
         if (first > end) {
             add(begin, false);
         }
@@ -989,12 +989,16 @@ function ticksOf(context) {
     return ticks;
 }
 
+/* On the clock of the report's first page: "T+2:48"; "T+0:01.500" between seconds. */
 function tickText(time, step) {
-    if (step >= DAY) {
-        return Math.floor(time / DAY) + 'd';
-    }
-    const text = clock(time, step < 1000 ? 6 : step < SECOND ? 3 : 0);
-    return step >= MINUTE ? text.slice(0, -3) : text;
+    const since = time - data.fault;
+    const length = step < SECOND ? Math.abs(since) : Math.round(Math.abs(since) / SECOND) * SECOND;
+    const hours = Math.floor(length / HOUR);
+    const minutes = Math.floor(length / MINUTE) % 60;
+    const digits = step < 1000 ? 6 : step < SECOND ? 3 : 0;
+    const fraction = String(Math.floor(length % SECOND)).padStart(6, '0').slice(0, digits);
+    return (since < 0 ? 'T\u2212' : 'T+') + (hours > 0 ? hours + ':' + two(minutes) : minutes) +
+        ':' + two(Math.floor(length / SECOND) % 60) + (digits > 0 ? '.' + fraction : '');
 }
 
 function drawAxis(context) {

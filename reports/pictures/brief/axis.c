@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "reports/document/summary.h"
+
 enum {
     BREAK = 12 * CS_POINT,                     /* between two stretches */
     LEAD = 8 * CS_POINT,                       /* before the first outage of a stretch */
@@ -29,7 +31,6 @@ static size_t merge(struct cs_brief_interval *list, size_t count)
             continue;
         }
         last->to = list[i].to > last->to ? list[i].to : last->to;
-        last->fault = list[i].fault < last->fault ? list[i].fault : last->fault;
     }
     return merged + 1;
 }
@@ -101,15 +102,16 @@ struct cs_brief_axis cs_brief_axis_make(struct cs_brief_interval *intervals, siz
     size_t merged = merge(intervals, count);
     size_t kept = keep_longest(intervals, merged, worst);
     size_t n = 1;
-    axis.zero = intervals[0].fault;
-    list[0] = (struct cs_brief_interval){axis.zero, axis.zero, axis.zero};
+    cs_time start = intervals[0].from < place->zero ? intervals[0].from : place->zero;
+    axis.zero = place->zero;
+    list[0] = (struct cs_brief_interval){start, start};
     for (size_t i = 0; i < kept; i++) {
         list[n++] = intervals[i];
     }
     int cut = place->after + BREAK + LEAD;
     axis.scale = find_scale(list, n, place->right - place->left - place->after, cut);
     struct cs_brief_stretch *last = &axis.list[axis.count++];
-    *last = (struct cs_brief_stretch){axis.zero, axis.zero, axis.zero, place->left, place->left};
+    *last = (struct cs_brief_stretch){start, start, start, place->left, place->left};
     for (size_t i = 1; i < n; i++) {
         double gap = (double)(list[i].from - list[i - 1].to) * axis.scale;
         if (gap > cut) {
@@ -172,24 +174,23 @@ static int draw_time(const struct cs_brief *brief, const char *text, int x, int 
     int width = cs_brief_width(&times, text);
     cs_brief_line(brief, "b-grid", x, top, x, bottom);
     cs_brief_text(brief, "b-soft", &times, from ? CS_BRIEF_START : CS_BRIEF_MIDDLE, x,
-                  top - 4 * CS_POINT, width, text, NULL);
+                  top - 4 * CS_POINT, text, NULL);
     return from ? x + width : x + width / 2;
 }
 
-void cs_brief_axis_draw(const struct cs_brief *brief, const struct cs_language *language,
-                        const struct cs_brief_axis *axis, int top, int bottom)
+void cs_brief_axis_draw(const struct cs_brief *brief, const struct cs_brief_axis *axis, int top,
+                        int bottom)
 {
     enum { GAP = 6 * CS_POINT };
     cs_time step = step_of(axis);
     for (size_t i = 0; i < axis->count; i++) {
         const struct cs_brief_stretch *stretch = &axis->list[i];
         cs_time since = stretch->begins - axis->zero;
-        const char *text = i == 0 ? language->texts[CS_T_BRIEF_FAULT]
-                                  : cs_brief_clock(brief->arena, language, since);
+        const char *text = cs_summary_clock(brief->arena, axis->zero, stretch->begins);
         int end = draw_time(brief, text, cs_brief_axis_x(axis, stretch->begins), top, bottom, true);
         for (cs_time at = (since / step + 1) * step; axis->zero + at <= stretch->to; at += step) {
             int x = cs_brief_axis_x(axis, axis->zero + at);
-            text = cs_brief_clock(brief->arena, language, at);
+            text = cs_summary_clock(brief->arena, 0, at);
             int half = cs_brief_width(&times, text) / 2;
             if (x - half > end + GAP && (i + 1 == axis->count || x + half < stretch->right)) {
                 end = draw_time(brief, text, x, top, bottom, false);

@@ -1,34 +1,27 @@
-/* reports/pictures/brief/boxes.h: the boxes of the diagram on a report's first page: nodes with
- * their roles, servers and the storage. What failed is hatched and has a cross. */
+/* reports/pictures/brief/boxes.h: the boxes of a report's diagram: nodes with their roles, servers
+ * and the storage. What failed is hatched and has a cross.
+ *
+ * A box is as high as its texts need, and at least as high as it is asked for. The functions
+ * that draw one return its height. */
 #ifndef CS_BRIEF_BOXES_H
 #define CS_BRIEF_BOXES_H
 
 #include "reports/pictures/brief/design.h"
 
-enum { CS_BRIEF_SERVER_HEIGHT = 222 };
+/* A node, or a server, which has no roles. Roles begin at least `head` below the top. */
+int cs_brief_machine_draw(const struct cs_brief *brief, const struct cs_story *story,
+                          const struct cs_brief_machine *machine, const struct cs_brief_box *box,
+                          int head);
 
-/* Boxes of nodes that stand beside each other. */
-struct cs_brief_node_size {
-    int width;
-    int lines; /* of text below the name, at most: 0 to 2 */
-    int height;
-};
+/* How high the name and the state of a machine are, in a box of this width. */
+int cs_brief_machine_head(const struct cs_brief *brief, const struct cs_story *story,
+                          const struct cs_brief_machine *machine, int width);
 
-struct cs_brief_node_size cs_brief_node_size(const struct cs_brief *brief,
-                                             const struct cs_language *language,
-                                             const struct cs_brief_machines *nodes, int width);
+/* How wide its box must be, so that no word of its name is broken. */
+int cs_brief_machine_width(struct cs_arena *arena, const struct cs_brief_machine *machine);
 
-void cs_brief_node_draw(const struct cs_brief *brief, const struct cs_story *story,
-                        const struct cs_brief_machine *node, const struct cs_brief_node_size *size,
-                        int x, int y);
-
-void cs_brief_server_draw(const struct cs_brief *brief, const struct cs_language *language,
-                          const struct cs_brief_machine *server, const struct cs_brief_box *box);
-
-/* How high the box of the storage is; 0: there are no disks. */
-int cs_brief_storage_height(const struct cs_brief_marks *marks);
-
-void cs_brief_storage_draw(const struct cs_brief *brief, const struct cs_brief_marks *marks,
-                           const struct cs_brief_box *box);
+/* Returns 0, without anything drawn, where there are no disks. */
+int cs_brief_storage_draw(const struct cs_brief *brief, const struct cs_brief_marks *marks,
+                          const struct cs_brief_box *box);
 
 #endif

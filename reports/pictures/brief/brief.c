@@ -1,6 +1,5 @@
 #include "reports/pictures/brief/brief.h"
 
-#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -101,69 +100,67 @@ int cs_brief_width(const struct cs_brief_font *font, const char *text)
 {
     /* Of a font so many pixels high, lettering.h says tenths: here that are hundredths. */
     const struct cs_lettering lettering = {font->size, font->strong};
-    return (cs_letters_width(&lettering, text) + CS_POINT - 1) / CS_POINT;
+    struct cs_text clean = {0};
+    cs_text_puts(&clean, "");
+    cs_paper_clean_for_file(&clean, text);
+    int width = (cs_letters_width(&lettering, clean.bytes) + CS_POINT - 1) / CS_POINT;
+    cs_text_free(&clean);
+    return width;
 }
 
-const char *cs_brief_cut(struct cs_arena *arena, const struct cs_brief_font *font, const char *text,
-                         int room)
+int cs_brief_word_width(struct cs_arena *arena, const struct cs_brief_font *font, const char *text)
 {
-    struct cs_text clean = {0};
-    cs_paper_clean_for_file(&clean, text);
-    const char *whole = cs_text_keep(arena, &clean);
-    if (cs_brief_width(font, whole) <= room) {
-        return whole;
+    int widest = 0;
+    while (*text != '\0') {
+        size_t length = strcspn(text, " ");
+        int width = cs_brief_width(font, cs_arena_text(arena, text, length));
+        widest = width > widest ? width : widest;
+        text += length + (text[length] == ' ');
     }
-    size_t length = strlen(whole);
-    size_t fits = 0; /* bytes */
-    for (size_t at = 0; at < length;) {
-        at += cs_utf8_length(whole + at, length - at);
-        if (cs_brief_width(font, cs_arena_printf(arena, "%.*s…", (int)at, whole)) > room) {
-            break;
-        }
-        fits = at;
-    }
-    while (fits > 0 && strchr(" ,(", whole[fits - 1]) != NULL) {
-        fits--;
-    }
-    return cs_arena_printf(arena, "%.*s…", (int)fits, whole);
+    return widest;
 }
 
 void cs_brief_text(const struct cs_brief *brief, const char *class,
                    const struct cs_brief_font *font, enum cs_brief_anchor anchor, int x, int y,
-                   int room, const char *text, const char *whole)
+                   const char *text, const char *title)
 {
     static const char *const anchors[] = {"start", "middle", "end"};
-    const char *shown = cs_brief_cut(brief->arena, font, text, room);
     cs_text_printf(brief->out, "<text class=\"%s%s b-%s b-%d\"", class,
                    font->strong ? " b-strong" : "", anchors[anchor], font->size);
     number(brief->out, "x", x);
     number(brief->out, "y", y);
     number(brief->out, "font-size", font->size);
     cs_text_printf(brief->out, " text-anchor=\"%s\">", anchors[anchor]);
-    if (whole != NULL || !cs_same_text(shown, cs_brief_cut(brief->arena, font, text, INT32_MAX))) {
+    if (title != NULL) {
         cs_text_puts(brief->out, "<title>");
-        cs_markup(brief->out, whole == NULL ? text : whole);
+        cs_markup(brief->out, title);
         cs_text_puts(brief->out, "</title>");
     }
-    cs_markup(brief->out, shown);
+    cs_markup(brief->out, text);
     cs_text_puts(brief->out, "</text>");
 }
 
-const char *cs_brief_clock(struct cs_arena *arena, const struct cs_language *language, cs_time span)
+int cs_brief_paragraph(const struct cs_brief *brief, const struct cs_brief_paragraph *paragraph,
+                       int x, int top, int room)
 {
-    int64_t seconds = (span + CS_SECOND / 2) / CS_SECOND;
-    int64_t hours = seconds / 3600;
-    if (hours >= 24) {
-        hours = (seconds + 1800) / 3600;
-        return CS_FILLED(arena, language, hours % 24 == 0 ? CS_T_BRIEF_DAYS : CS_T_BRIEF_DAYS_HOURS,
-                         {"days", cs_arena_printf(arena, "%" PRId64, hours / 24)},
-                         {"hours", cs_arena_printf(arena, "%" PRId64, hours % 24)});
+    const struct cs_brief_font *font = paragraph->font;
+    const struct cs_lettering lettering = {font->size, font->strong};
+    const char *lines[CS_MOST_LINES];
+    size_t count = paragraph->text == NULL
+                       ? 0
+                       : cs_letters_wrap(brief->arena, &lettering, paragraph->text, room * CS_POINT,
+                                         lines, CS_MOST_LINES);
+    int height = font->size * 6 / 5;
+    for (size_t i = 0; i < count; i++, top += height) {
+        if (paragraph->on_paper) {
+            const struct cs_brief_box ground = {x - CS_POINT, top,
+                                                cs_brief_width(font, lines[i]) + CS_POINT, height};
+            cs_brief_rect(brief, "b-paper", &ground, 0);
+        }
+        cs_brief_text(brief, paragraph->class, font, CS_BRIEF_START, x, top + font->size * 19 / 20,
+                      lines[i], paragraph->title);
     }
-    if (hours > 0) {
-        return cs_arena_printf(arena, "%" PRId64 ":%02d:%02d", hours, (int)(seconds / 60 % 60),
-                               (int)(seconds % 60));
-    }
-    return cs_arena_printf(arena, "%d:%02d", (int)(seconds / 60), (int)(seconds % 60));
+    return top;
 }
 
 void cs_brief_close(struct cs_text *out, struct cs_text *parts, int width, int height,

@@ -1,6 +1,6 @@
 /* reports/pictures/brief/brief.h: what the pictures of a report's first page are drawn with: lines,
- * boxes, hatching and texts that fit. All lengths are tenths of a point, except in names of
- * classes.
+ * boxes, hatching and texts, which are never cut. All lengths are tenths of a point, except in
+ * names of classes.
  *
  * Colours and fonts are those of classes, which cs_svg_brief_style and brief.css both have. */
 #ifndef CS_BRIEF_H
@@ -43,19 +43,27 @@ void cs_brief_tick(const struct cs_brief *brief, int x, int y);
 
 int cs_brief_width(const struct cs_brief_font *font, const char *text);
 
-/* As much of the text, clean, as `room` has place for, with "…" for the rest. */
-const char *cs_brief_cut(struct cs_arena *arena, const struct cs_brief_font *font, const char *text,
-                         int room);
-
-/* The text from, around or up to `x` on the line `y`. What does not fit into `room` is cut; `whole`
- * is then its title, or NULL for the text itself. */
+/* One line from, around or up to `x` on the baseline `y`. `title` is shown where a pointer rests on
+ * it; NULL: nothing is. */
 void cs_brief_text(const struct cs_brief *brief, const char *class,
                    const struct cs_brief_font *font, enum cs_brief_anchor anchor, int x, int y,
-                   int room, const char *text, const char *whole);
+                   const char *text, const char *title);
 
-/* A moment or a length on an axis: "2:48", "1:02:03", "3 d 4 h". */
-const char *cs_brief_clock(struct cs_arena *arena, const struct cs_language *language,
-                           cs_time span);
+/* A text in as many lines as it needs. */
+struct cs_brief_paragraph {
+    const char *class;
+    const struct cs_brief_font *font;
+    const char *text;  /* NULL: nothing */
+    const char *title; /* as that of cs_brief_text */
+    bool on_paper;     /* it has a ground of its own: there is hatching behind it */
+};
+
+/* Draws it below `top`, from `x` on and at most `room` wide. Returns where it ends. */
+int cs_brief_paragraph(const struct cs_brief *brief, const struct cs_brief_paragraph *paragraph,
+                       int x, int top, int room);
+
+/* The width of the longest word. */
+int cs_brief_word_width(struct cs_arena *arena, const struct cs_brief_font *font, const char *text);
 
 /* Adds the picture that was drawn to `out`, `width` x `height`; `shows` says what it shows. */
 void cs_brief_close(struct cs_text *out, struct cs_text *parts, int width, int height,

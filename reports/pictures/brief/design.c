@@ -13,7 +13,8 @@ static void keep(struct cs_brief_machines *machines, size_t most)
         }
         const struct cs_brief_machine *machine = &machines->list[least];
         machines->more++;
-        machines->more_failed += machine->mark != NULL && machine->mark->failed;
+        machines->more_failed += machine->mark != NULL &&
+                                 (machine->mark->failed || machine->is_recorder);
         machines->more_record = machines->more_record && machine->is_recorder;
         machines->count--;
         memmove(&machines->list[least], &machines->list[least + 1],
@@ -38,17 +39,18 @@ static struct cs_brief_machines room_for_all(const struct cs_story *story)
 
 /* ---- Nodes ---- */
 
-static void add_role(struct cs_brief_machine *node, const struct cs_brief_role *role)
+static void add_role(const struct cs_brief_marks *marks, struct cs_brief_machine *node,
+                     const struct cs_brief_role *role)
 {
-    if (node->n_roles < CS_BRIEF_MOST_ROLES) {
+    if (node->n_roles + 1 < marks->most) {
         node->roles[node->n_roles++] = *role;
         return;
     }
     node->more_roles++;
     for (size_t i = 0; i < node->n_roles; i++) { /* what failed or moved stands before the others */
         const struct cs_brief_role *other = &node->roles[i];
-        bool matters = role->failure != NULL || role->place != CS_BRIEF_STAYS;
-        if (matters && other->failure == NULL && other->place == CS_BRIEF_STAYS) {
+        bool matters = role->mark != NULL || role->place != CS_BRIEF_STAYS;
+        if (matters && other->mark == NULL && other->place == CS_BRIEF_STAYS) {
             node->roles[i] = *role;
             return;
         }
@@ -72,11 +74,11 @@ static void find_roles(const struct cs_brief_marks *marks, struct cs_brief_machi
             bool has = cs_same_text(after, node->told->id);
             enum cs_brief_place place = !had ? CS_BRIEF_CAME : has ? CS_BRIEF_STAYS : CS_BRIEF_LEFT;
             const struct cs_brief_role role = {name, told->name, place,
-                                               cs_brief_role_failure(marks, told, had, has)};
+                                               has ? cs_brief_role_mark(marks, told) : NULL};
             if (had || has) {
-                add_role(node, &role);
+                add_role(marks, node, &role);
             }
-            node->took_over = node->took_over || (has && !had && role.failure == NULL);
+            node->took_over = node->took_over || (has && !had && role.mark == NULL);
         }
     }
 }
@@ -96,8 +98,9 @@ static const struct cs_told *runs_on_computer(const struct cs_story *story,
 }
 
 /* Its databases, then the parts of XProtect. */
-static void find_parts(const struct cs_story *story, struct cs_brief_machine *computer)
+static void find_parts(const struct cs_brief_marks *marks, struct cs_brief_machine *computer)
 {
+    const struct cs_story *story = marks->story;
     for (int pass = 0; pass < 2; pass++) {
         for (size_t i = 0; i < story->trace->count && story->trace->records[i].seq < story->first;
              i++) {
@@ -108,8 +111,10 @@ static void find_parts(const struct cs_story *story, struct cs_brief_machine *co
                 instance == (pass == 0)) {
                 const char *name = instance ? story->language->texts[CS_T_BRIEF_SQL]
                                             : cs_story_name(told->container);
-                const struct cs_brief_role part = {name, name, CS_BRIEF_STAYS, NULL};
-                add_role(computer, &part);
+                const struct cs_brief_role part = {
+                    name, name, CS_BRIEF_STAYS,
+                    instance ? NULL : cs_brief_mark_of(marks, told->container)};
+                add_role(marks, computer, &part);
             }
         }
     }
@@ -123,7 +128,7 @@ static void find_standalone(const struct cs_brief_marks *marks, struct cs_brief_
     for (size_t i = 0; i < marks->story->n_told; i++) {
         if (cs_brief_is(&marks->story->told[i], "computer")) {
             struct cs_brief_machine *computer = add(&found, marks, &marks->story->told[i]);
-            find_parts(marks->story, computer);
+            find_parts(marks, computer);
             found.count -= computer->n_roles < 2;
         }
     }
@@ -154,17 +159,13 @@ struct cs_brief_machines cs_brief_nodes(const struct cs_brief_marks *marks)
     }
     for (size_t i = 0; i < nodes.count; i++) {
         struct cs_brief_machine *node = &nodes.list[i];
-        if (node->took_over && node->mark != NULL && node->mark->text == CS_T_BRIEF_NO_QUORUM) {
-            node->mark = NULL; /* it has got it back */
-        }
         node->rank = node->mark != NULL && node->mark->failed ? 0
                      : node->took_over                        ? 1
                      : node->mark != NULL                     ? 2
                      : node->n_roles > 0                      ? 3
                                                               : 4;
     }
-    keep(&nodes, nodes.count > CS_BRIEF_MOST_MACHINES ? CS_BRIEF_MOST_MACHINES - 1
-                                                      : CS_BRIEF_MOST_MACHINES);
+    keep(&nodes, nodes.count > marks->most ? marks->most - 1 : marks->most);
     return nodes;
 }
 
@@ -177,7 +178,7 @@ static const char *component_type(const struct cs_story *story, const char *comp
 }
 
 /* Takes up what runs on it. */
-static void add_purpose(const struct cs_story *story, struct cs_brief_machine *server,
+static void add_purpose(const struct cs_brief_marks *marks, struct cs_brief_machine *server,
                         const struct cs_told *runs)
 {
     static const struct {
@@ -187,11 +188,15 @@ static void add_purpose(const struct cs_story *story, struct cs_brief_machine *s
                     {"Management Server", CS_T_BRIEF_MANAGEMENT},
                     {"Failover Recording Server", CS_T_BRIEF_FAILOVER},
                     {"Mobile Server", CS_T_BRIEF_MOBILE}};
+    const struct cs_story *story = marks->story;
     const char *type = strcmp(runs->type, "copy") == 0 ? component_type(story, runs->container)
                                                        : NULL;
     if (type != NULL && strstr(type, "Client") != NULL) {
         server->has_clients = true;
     } else if (server->purpose == NULL) {
+        if (server->mark == NULL && type != NULL) {
+            server->mark = cs_brief_mark_of(marks, runs->container);
+        }
         server->purpose = type == NULL ? story->language->texts[CS_T_BRIEF_SQL] : type;
         for (size_t i = 0; i < CS_LEN(purposes); i++) {
             if (type != NULL && strcmp(purposes[i].type, type) == 0) {
@@ -202,15 +207,16 @@ static void add_purpose(const struct cs_story *story, struct cs_brief_machine *s
     }
 }
 
-static void find_purposes(const struct cs_story *story, struct cs_brief_machines *servers)
+static void find_purposes(const struct cs_brief_marks *marks, struct cs_brief_machines *servers)
 {
+    const struct cs_story *story = marks->story;
     for (size_t i = 0; i < story->trace->count && story->trace->records[i].seq < story->first;
          i++) {
         const struct cs_record *record = &story->trace->records[i];
         const struct cs_told *runs = runs_on_computer(story, record);
         for (size_t j = 0; j < servers->count && runs != NULL; j++) {
             if (strcmp(servers->list[j].told->id, record->object) == 0) {
-                add_purpose(story, &servers->list[j], runs);
+                add_purpose(marks, &servers->list[j], runs);
             }
         }
     }
@@ -250,7 +256,7 @@ struct cs_brief_machines cs_brief_servers(const struct cs_brief_marks *marks,
             (void)add(&servers, marks, &story->told[i]);
         }
     }
-    find_purposes(story, &servers);
+    find_purposes(marks, &servers);
     size_t count = 0;
     for (size_t i = 0; i < servers.count; i++) {
         struct cs_brief_machine server = servers.list[i];
@@ -259,16 +265,18 @@ struct cs_brief_machines cs_brief_servers(const struct cs_brief_marks *marks,
         for (size_t j = 0; j < nodes->count; j++) {
             is_node = is_node || nodes->list[j].told == server.told;
         }
-        server.rank = server.mark != NULL        ? 0
+        bool matters = server.mark != NULL && (server.mark->failed || server.is_recorder);
+        server.rank = matters                    ? 0
                       : server.told->is_resource ? 1
-                      : server.is_recorder       ? 3
-                                                 : 2;
+                      : server.mark != NULL      ? 2
+                      : server.is_recorder       ? 4
+                                                 : 3;
         if (!is_node && (!only_clients || server.mark != NULL)) {
             servers.list[count++] = server;
         }
     }
     servers.count = count;
-    keep(&servers, CS_BRIEF_MOST_MACHINES);
+    keep(&servers, marks->most);
     return servers;
 }
 

@@ -1,11 +1,12 @@
-/* reports/pictures/brief/design.h: what the diagram of a report's first page shows: of many nodes,
+/* reports/pictures/brief/design.h: what the diagram of a report shows: of many nodes,
  * servers, roles and disks those that failed or took over, and how many others there are. */
 #ifndef CS_BRIEF_DESIGN_H
 #define CS_BRIEF_DESIGN_H
 
 #include "reports/pictures/brief/marks.h"
 
-enum { CS_BRIEF_MOST_MACHINES = 4, CS_BRIEF_MOST_ROLES = 3, CS_BRIEF_MOST_NETWORKS = 4 };
+/* Of one kind, in half the width of a page and in all of it. */
+enum { CS_BRIEF_FEW = 4, CS_BRIEF_MANY = 7 };
 
 enum cs_brief_place {
     CS_BRIEF_STAYS, /* the role was on the node all the time */
@@ -16,7 +17,7 @@ enum cs_brief_place {
 struct cs_brief_role {
     const char *name, *whole; /* "SQL Server" of "SQL Server (SQLCLUSTER)" */
     enum cs_brief_place place;
-    const char *failure; /* "Service failed"; NULL: none */
+    const struct cs_brief_mark *mark; /* NULL: it works, or has left */
 };
 
 struct cs_brief_machine {
@@ -25,7 +26,7 @@ struct cs_brief_machine {
     const char *name, *purpose; /* of a server: "REC1", "Recording" */
     bool is_recorder, has_clients;
     bool took_over;
-    struct cs_brief_role roles[CS_BRIEF_MOST_ROLES]; /* of a node */
+    struct cs_brief_role roles[CS_BRIEF_MANY]; /* of a node */
     size_t n_roles, more_roles;
     unsigned rank; /* the less, the more it matters */
 };
@@ -38,8 +39,8 @@ struct cs_brief_machines {
     bool more_record;         /* all of these are recording servers */
 };
 
-/* Nodes: with so many or fewer all of them, else one less. Of a design without a cluster's roles
- * the computers that run XProtect. */
+/* Nodes: with marks->most or fewer all of them, else one less. Of a design without a cluster's
+ * roles the computers that run XProtect. */
 struct cs_brief_machines cs_brief_nodes(const struct cs_brief_marks *marks);
 
 /* The other computers but those that people sit at, and a witness that is no disk. */
@@ -75,9 +76,9 @@ const char *cs_brief_interface(const struct cs_story *story, const char *node, c
 /* What runs in the role first: "SQL Server" of "SQL Server (SQLCLUSTER)"; else its name. */
 const char *cs_brief_role_name(const struct cs_story *story, const struct cs_told *role);
 
-/* What failed in the role, on the node that had it (`had`) or has it (`has`) after the outage:
- * "Service failed", or the name of the service where it is one among others; NULL: nothing. */
-const char *cs_brief_role_failure(const struct cs_brief_marks *marks, const struct cs_told *role,
-                                  bool had, bool has);
+/* What does not work in the role: "Failed on both nodes", or one of its services or databases with
+ * its name; NULL: everything works. */
+const struct cs_brief_mark *cs_brief_role_mark(const struct cs_brief_marks *marks,
+                                               const struct cs_told *role);
 
 #endif

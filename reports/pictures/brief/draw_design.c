@@ -1,14 +1,14 @@
-/* The design in half the width of a page, with what failed in it. */
+/* The design as a diagram: as it is planned, or at one moment of a run. */
 #include <string.h>
 
-#include "reports/document/first_parts.h"
+#include "reports/document/summary.h"
 #include "reports/pictures/brief/boxes.h"
-#include "reports/pictures/lettering.h"
 
 enum {
     BESIDE = 2, /* with so many nodes or fewer, the servers stand beside them */
     NODE_GAP = 7 * CS_POINT,
-    SERVER_WIDTH = 55 * CS_POINT,
+    SERVER_WIDTH = 55 * CS_POINT, /* at least, and at most: */
+    WIDEST_SERVER = 90 * CS_POINT,
     SERVER_GAP = 24,
     EDGE = 6,            /* half of the thickest line, which would be cut off else */
     TOP = 11 * CS_POINT, /* the line that says who the users are */
@@ -36,10 +36,17 @@ struct diagram {
     size_t n_above; /* of the networks: they are above the nodes */
     size_t n_below; /* the others, and the cables to disks without a network */
     size_t columns; /* of nodes */
-    int width, nodes_width, node_width;
+    int width, nodes_width, node_width, server_width;
+    struct cs_text notes; /* below it: what has no room in it */
+    size_t n_notes;       /* that have a number */
     struct cable *cables; /* drawn so far */
     size_t n_cables;
 };
+
+static void add_note(struct diagram *diagram, const char *text)
+{
+    cs_text_printf(&diagram->notes, "%s%s", diagram->notes.length == 0 ? "" : "; ", text);
+}
 
 static int x_of(const struct diagram *diagram, size_t node)
 {
@@ -92,47 +99,43 @@ static void find_room(const struct diagram *diagram, int y, int *left, int *righ
     }
 }
 
-/* "Public", "✕ Public failed" */
-static void draw_label(const struct diagram *diagram, const struct cs_brief_network *network,
-                       int left, int right, int y)
+/* "Public", "✕ Public failed"; a number where that has no room, which a note explains. */
+static void draw_label(struct diagram *diagram, const struct cs_brief_network *network, int left,
+                       int right, int y)
 {
     enum { PADDING = 3 * CS_POINT, CROSS = 8 * CS_POINT };
     const struct cs_brief *brief = &diagram->brief;
     const struct cs_brief_mark *mark = network->mark;
     find_room(diagram, y, &left, &right);
     int cross = mark == NULL ? 0 : CROSS;
-    int room = right - left - 4 * PADDING - cross;
-    const char *text = network->told->name;
-    if (mark != NULL) {
-        const char *bare = CS_FILLED(brief->arena, diagram->language, mark->text, {"name", ""});
-        int name = room - cs_brief_width(&network_names, bare);
-        text = CS_FILLED(brief->arena, diagram->language, mark->text,
-                         {"name", cs_brief_cut(brief->arena, &network_names, text, name)});
+    const char *text = mark == NULL ? network->told->name : mark->text;
+    if (cs_brief_width(&network_names, text) + cross > right - left - 2 * PADDING) {
+        const char *number = cs_arena_printf(brief->arena, "(%zu)", ++diagram->n_notes);
+        add_note(diagram, cs_arena_printf(brief->arena, "%s %s", number, text));
+        text = number;
     }
-    text = cs_brief_cut(brief->arena, &network_names, text, room);
     int width = cs_brief_width(&network_names, text) + cross;
     int x = (left + right - width) / 2;
-    const struct cs_brief_box ground = {x - PADDING, y - LABEL_HEIGHT / 2, width + 2 * PADDING,
+    const struct cs_brief_box ground = {x - CS_POINT, y - LABEL_HEIGHT / 2, width + 2 * CS_POINT,
                                         LABEL_HEIGHT};
     cs_brief_rect(brief, "b-paper", &ground, 0);
     if (mark != NULL) {
         cs_brief_cross(brief, x, y - 32);
     }
     cs_brief_text(brief, mark != NULL ? "b-missed" : "b-ink", &network_names, CS_BRIEF_MIDDLE,
-                  x + (width + cross) / 2, y + 28, room, text,
-                  strcmp(text, network->told->name) == 0 ? NULL : network->told->name);
+                  x + (width + cross) / 2, y + 28, text, NULL);
 }
 
-/* True where a cable of the node was pulled, or the way to a disk is interrupted. */
+/* True where a cable of the node is pulled, or its way to a disk is interrupted. */
 static bool is_broken(const struct diagram *diagram, const char *node, const char *interface,
                       bool to_disks)
 {
     bool broken = false;
-    for (size_t i = 0; i < diagram->marks.count; i++) {
-        const struct cs_brief_mark *mark = &diagram->marks.list[i];
-        broken = broken || cs_same_text(mark->source, interface) ||
-                 (to_disks && strcmp(mark->subject, node) == 0 &&
-                  cs_story_is(mark->source, "disk"));
+    for (size_t i = 0; i < diagram->marks.states.n_faults && !broken; i++) {
+        const struct cs_lasting_fault *fault = &diagram->marks.states.faults[i];
+        broken = cs_fault_lasts_at(fault, diagram->marks.at) &&
+                 (cs_same_text(fault->source, interface) ||
+                  (to_disks && strcmp(fault->id, node) == 0 && cs_story_is(fault->source, "disk")));
     }
     return broken;
 }
@@ -168,46 +171,27 @@ static void draw_line(const struct diagram *diagram, const struct cs_brief_netwo
 
 /* ---- Above the nodes ---- */
 
-static void draw_servers(const struct diagram *diagram, int x, int y, int step_x, int step_y,
-                         int width)
+/* Draws machines beside each other, all as high as the highest, and at least `height`. Returns
+ * their height. */
+static int draw_row(const struct diagram *diagram, const struct cs_brief_machines *machines, int y,
+                    int width, int height)
 {
-    for (size_t i = 0; i < diagram->servers.count; i++) {
-        const struct cs_brief_box box = {x + (int)i * step_x, y + (int)i * step_y, width,
-                                         CS_BRIEF_SERVER_HEIGHT};
-        cs_brief_server_draw(&diagram->brief, diagram->language, &diagram->servers.list[i], &box);
+    struct cs_text trial = {0};
+    int head = 0;
+    for (size_t i = 0; i < machines->count; i++) {
+        int own = cs_brief_machine_head(&diagram->brief, diagram->story, &machines->list[i], width);
+        head = own > head ? own : head;
     }
-}
-
-static const char *more_servers(const struct diagram *diagram)
-{
-    bool record = diagram->servers.more_record;
-    return diagram->servers.more == 0
-               ? ""
-               : cs_brief_more(diagram->story,
-                               record ? CS_T_BRIEF_MORE_RECORDER : CS_T_BRIEF_MORE_SERVER,
-                               record ? CS_T_BRIEF_MORE_RECORDERS : CS_T_BRIEF_MORE_SERVERS,
-                               diagram->servers.more);
-}
-
-/* Who the users are, and what there is no room for. */
-static void draw_first_line(const struct diagram *diagram, bool beside)
-{
-    const struct cs_brief *brief = &diagram->brief;
-    const char *servers = beside ? "" : more_servers(diagram);
-    const char *networks = diagram->networks.more == 0
-                               ? ""
-                               : cs_brief_more(diagram->story, CS_T_BRIEF_MORE_NETWORK,
-                                               CS_T_BRIEF_MORE_NETWORKS, diagram->networks.more);
-    const char *more = cs_arena_printf(brief->arena, "%s%s%s", servers,
-                                       servers[0] != '\0' && networks[0] != '\0' ? ", " : "",
-                                       networks);
-    int width = cs_brief_width(&labels, more);
-    cs_brief_text(brief, "b-soft", &labels, CS_BRIEF_START, 0, 75,
-                  diagram->width - width - NODE_GAP, cs_brief_users(diagram->story), NULL);
-    if (width > 0) {
-        cs_brief_text(brief, "b-soft", &labels, CS_BRIEF_END, diagram->width, 75, width, more,
-                      NULL);
+    for (int pass = 0; pass < 2; pass++) { /* the first finds the height */
+        const struct cs_brief brief = {pass == 0 ? &trial : diagram->brief.out,
+                                       diagram->brief.arena};
+        for (size_t i = 0; i < machines->count; i++) {
+            const struct cs_brief_box box = {EDGE + (int)i * (width + NODE_GAP), y, width, height};
+            height = cs_brief_machine_draw(&brief, diagram->story, &machines->list[i], &box, head);
+        }
     }
+    cs_text_free(&trial);
+    return height;
 }
 
 /* The users, the servers in a row when the nodes need all the width, and the networks that clients
@@ -218,18 +202,21 @@ static int draw_above(struct diagram *diagram)
     bool beside = diagram->nodes_width < diagram->width;
     int y = TOP;
     int users = USERS_X;
-    draw_first_line(diagram, beside);
+    cs_brief_text(&diagram->brief, "b-soft", &labels, CS_BRIEF_START, 0, 75,
+                  cs_brief_users(diagram->story), NULL);
     int line = TOP + CS_POINT * 9;
     if (!beside && diagram->servers.count > 0) {
-        int width = (diagram->width - 2 * EDGE + NODE_GAP) / CS_BRIEF_MOST_MACHINES - NODE_GAP;
-        draw_servers(diagram, EDGE, TOP + 2 * CS_POINT, width + NODE_GAP, 0, width);
-        line += CS_BRIEF_SERVER_HEIGHT + 2 * CS_POINT;
+        int count = (int)diagram->servers.count;
+        int width = (diagram->width - 2 * EDGE + NODE_GAP) / count - NODE_GAP;
+        width = width < diagram->server_width ? width : diagram->server_width;
+        y += 2 * CS_POINT;
+        y += draw_row(diagram, &diagram->servers, y, width, 0);
+        line += y - TOP;
         users = EDGE + width + NODE_GAP / 2;
-        for (size_t i = 0; i < diagram->servers.count && diagram->n_above > 0; i++) {
-            draw_cable(diagram, false, EDGE + (int)i * (width + NODE_GAP) + width / 2,
-                       TOP + 2 * CS_POINT + CS_BRIEF_SERVER_HEIGHT, line);
+        for (int i = 0; i < count && diagram->n_above > 0; i++) {
+            draw_cable(diagram, false, EDGE + i * (width + NODE_GAP) + width / 2, y, line);
         }
-        y = TOP + CS_BRIEF_SERVER_HEIGHT + NODE_GAP;
+        y += NODE_GAP;
     }
     if (diagram->n_above == 0) {
         return y;
@@ -240,7 +227,7 @@ static int draw_above(struct diagram *diagram)
         draw_node_cables(diagram, i, line + (int)i * NETWORK_HEIGHT, nodes);
     }
     if (beside && diagram->servers.count > 0) {
-        draw_cable(diagram, false, diagram->width - SERVER_WIDTH / 2, line, nodes);
+        draw_cable(diagram, false, diagram->width - diagram->server_width / 2, line, nodes);
     }
     for (size_t i = 0; i < diagram->n_above; i++) {
         int right = i == 0 ? diagram->width : diagram->nodes_width;
@@ -253,47 +240,51 @@ static int draw_above(struct diagram *diagram)
 
 /* ---- Nodes ---- */
 
-/* How many there are that have no box. */
-static void draw_other_nodes(const struct diagram *diagram, int y, int height)
+/* "+ 61 nodes", "+ 36 recording servers (16 unavailable)" */
+static const char *others_of(const struct diagram *diagram,
+                             const struct cs_brief_machines *machines, enum cs_fixed_text one,
+                             enum cs_fixed_text many)
 {
-    enum { PADDING = 5 * CS_POINT };
-    const struct cs_brief *brief = &diagram->brief;
-    const struct cs_brief_box box = {x_of(diagram, diagram->nodes.count), y, diagram->node_width,
-                                     height};
-    int room = box.width - 2 * PADDING;
-    cs_brief_rect(brief, "b-chip", &box, 3 * CS_POINT);
-    cs_brief_text(brief, "b-ink", &small, CS_BRIEF_START, box.x + PADDING, y + 130, room,
-                  cs_brief_more(diagram->story, CS_T_BRIEF_MORE_NODES, CS_T_BRIEF_MORE_NODES,
-                                diagram->nodes.more),
-                  NULL);
-    if (diagram->nodes.more_failed > 0) {
-        cs_brief_cross(brief, box.x + PADDING - CS_POINT, y + 170);
-        cs_brief_text(brief, "b-missed", &network_names, CS_BRIEF_START,
-                      box.x + PADDING + 8 * CS_POINT, y + 230, room - 8 * CS_POINT,
-                      cs_brief_more(diagram->story, CS_T_BRIEF_MORE_FAILED, CS_T_BRIEF_MORE_FAILED,
-                                    diagram->nodes.more_failed),
-                      NULL);
-    }
+    const char *all = cs_brief_more(diagram->story, one, many, machines->more);
+    struct cs_arena *arena = diagram->brief.arena;
+    return machines->more_failed == 0
+               ? all
+               : CS_FILLED(arena, diagram->language, CS_T_BRIEF_MORE_FAILED, {"all", all},
+                           {"count", cs_arena_printf(arena, "%zu", machines->more_failed)});
 }
 
-/* Returns where they end. */
-static int draw_nodes(const struct diagram *diagram, int y)
+/* The servers beside the nodes; returns their height. */
+static int draw_beside(const struct diagram *diagram, int y)
 {
-    const struct cs_brief *brief = &diagram->brief;
-    struct cs_brief_node_size size = cs_brief_node_size(brief, diagram->language, &diagram->nodes,
-                                                        diagram->node_width);
-    int servers = (int)diagram->servers.count * (CS_BRIEF_SERVER_HEIGHT + SERVER_GAP) - SERVER_GAP;
-    if (diagram->nodes_width < diagram->width && size.height < servers) {
-        size.height = servers;
+    struct cs_brief_box box = {diagram->width - diagram->server_width - EDGE, y,
+                               diagram->server_width, 0};
+    for (size_t i = 0; i < diagram->servers.count; i++) {
+        box.y += SERVER_GAP + cs_brief_machine_draw(&diagram->brief, diagram->story,
+                                                    &diagram->servers.list[i], &box, 0);
     }
-    for (size_t i = 0; i < diagram->nodes.count; i++) {
-        cs_brief_node_draw(brief, diagram->story, &diagram->nodes.list[i], &size, x_of(diagram, i),
-                           y);
-    }
+    return box.y - SERVER_GAP - y;
+}
+
+/* Returns where they end. Those that have no box are counted in one. */
+static int draw_nodes(const struct diagram *diagram, int y, int height)
+{
+    enum { PADDING = 4 * CS_POINT, LEAST = 34 * CS_POINT, WITH_OTHERS = 46 * CS_POINT };
+    int least = diagram->nodes.more > 0 ? WITH_OTHERS : LEAST;
+    height = draw_row(diagram, &diagram->nodes, y, diagram->node_width,
+                      height > least ? height : least);
     if (diagram->nodes.more > 0) {
-        draw_other_nodes(diagram, y, size.height);
+        const struct cs_brief_box box = {x_of(diagram, diagram->nodes.count), y,
+                                         diagram->node_width, height};
+        const struct cs_brief_paragraph others = {.class = "b-ink",
+                                                  .font = &small,
+                                                  .text = others_of(diagram, &diagram->nodes,
+                                                                    CS_T_BRIEF_MORE_NODES,
+                                                                    CS_T_BRIEF_MORE_NODES)};
+        cs_brief_rect(&diagram->brief, "b-chip", &box, 3 * CS_POINT);
+        (void)cs_brief_paragraph(&diagram->brief, &others, box.x + PADDING, y + PADDING,
+                                 box.width - PADDING);
     }
-    return y + size.height;
+    return y + height;
 }
 
 /* ---- Below the nodes ---- */
@@ -320,7 +311,6 @@ static void draw_disk_cables(struct diagram *diagram, int from, int to)
 static int draw_below(struct diagram *diagram, int nodes)
 {
     int y = nodes;
-    int storage = cs_brief_storage_height(&diagram->marks);
     bool reached = false;
     for (size_t i = diagram->n_above; i < diagram->networks.count; i++) {
         const struct cs_brief_network *network = &diagram->networks.list[i];
@@ -329,6 +319,8 @@ static int draw_below(struct diagram *diagram, int nodes)
         draw_node_cables(diagram, i, y, nodes);
     }
     int top = y + CABLE;
+    const struct cs_brief_box box = {EDGE, top, diagram->nodes_width - 2 * EDGE, 0};
+    int storage = cs_brief_storage_draw(&diagram->brief, &diagram->marks, &box);
     if (storage > 0 && reached) {
         draw_cable(diagram, false, diagram->nodes_width * 3 / 4, y, top);
     } else if (storage > 0) {
@@ -346,42 +338,45 @@ static int draw_below(struct diagram *diagram, int nodes)
         draw_label(diagram, network, left, right, y);
         end = y + LABEL_HEIGHT / 2;
     }
-    if (storage > 0) {
-        const struct cs_brief_box box = {EDGE, top, diagram->nodes_width - 2 * EDGE, storage};
-        cs_brief_storage_draw(&diagram->brief, &diagram->marks, &box);
-        end = top + storage;
-    }
-    return end;
+    return storage > 0 ? top + storage : end;
 }
 
 /* ---- All of it ---- */
 
-/* The servers beside the nodes; returns where they end. */
-static int draw_beside(const struct diagram *diagram, int y)
+/* What has no room in the diagram; returns where that ends. */
+static int draw_notes(struct diagram *diagram, int y)
 {
-    enum { LINE = 86, MOST = 3 };
-    const struct cs_brief *brief = &diagram->brief;
-    int step = CS_BRIEF_SERVER_HEIGHT + SERVER_GAP;
-    int x = diagram->width - SERVER_WIDTH;
-    draw_servers(diagram, x, y, 0, step, SERVER_WIDTH - EDGE);
-    y += (int)diagram->servers.count * step;
-    const char *more = more_servers(diagram);
-    const struct cs_lettering lettering = {small.size, false};
-    const char *lines[MOST];
-    size_t count = cs_letters_wrap(brief->arena, &lettering, more, SERVER_WIDTH * CS_POINT, lines,
-                                   MOST);
-    for (size_t i = 0; i < count; i++) {
-        y += LINE;
-        cs_brief_text(brief, "b-soft", &small, CS_BRIEF_START, x, y, SERVER_WIDTH, lines[i], NULL);
+    bool record = diagram->servers.more_record;
+    if (diagram->servers.more > 0) {
+        add_note(diagram, others_of(diagram, &diagram->servers,
+                                    record ? CS_T_BRIEF_MORE_RECORDER : CS_T_BRIEF_MORE_SERVER,
+                                    record ? CS_T_BRIEF_MORE_RECORDERS : CS_T_BRIEF_MORE_SERVERS));
     }
-    return y + (count > 0 ? 2 * CS_POINT : -SERVER_GAP);
+    if (diagram->networks.more > 0) {
+        add_note(diagram, cs_brief_more(diagram->story, CS_T_BRIEF_MORE_NETWORK,
+                                        CS_T_BRIEF_MORE_NETWORKS, diagram->networks.more));
+    }
+    const struct cs_brief_paragraph notes = {
+        .class = "b-soft", .font = &labels, .text = diagram->notes.bytes};
+    if (notes.text != NULL) {
+        y = cs_brief_paragraph(&diagram->brief, &notes, 0, y + 3 * CS_POINT, diagram->width);
+    }
+    cs_text_free(&diagram->notes);
+    return y;
 }
 
 static void lay_out(struct diagram *diagram)
 {
     diagram->columns = diagram->nodes.count + (diagram->nodes.more > 0);
-    bool beside = diagram->columns <= BESIDE && diagram->servers.count > 0;
-    diagram->nodes_width = diagram->width - (beside ? SERVER_WIDTH + NODE_GAP : 0);
+    bool beside = diagram->columns <= BESIDE && diagram->servers.count > 0 &&
+                  diagram->marks.most == CS_BRIEF_FEW;
+    diagram->server_width = beside ? SERVER_WIDTH : WIDEST_SERVER;
+    for (size_t i = 0; i < diagram->servers.count; i++) {
+        int width = cs_brief_machine_width(diagram->brief.arena, &diagram->servers.list[i]);
+        width = width < WIDEST_SERVER ? width : WIDEST_SERVER;
+        diagram->server_width = width > diagram->server_width ? width : diagram->server_width;
+    }
+    diagram->nodes_width = diagram->width - (beside ? diagram->server_width + NODE_GAP : 0);
     diagram->node_width = (diagram->nodes_width - 2 * EDGE + NODE_GAP) / (int)diagram->columns -
                           NODE_GAP;
     while (diagram->n_above < diagram->networks.count &&
@@ -395,30 +390,45 @@ static void lay_out(struct diagram *diagram)
     diagram->cables = CS_NEW_ARRAY(diagram->brief.arena, struct cable, most);
 }
 
-bool cs_svg_design_brief(struct cs_text *out, const struct cs_report *report, int width,
-                         const char *shows)
+static bool draw(struct cs_text *out, const struct cs_brief_marks *marks, int width,
+                 const char *shows)
 {
     struct cs_text parts = {0};
-    const struct cs_overview first = cs_overview_of(report);
-    struct diagram diagram = {.brief = {&parts, first.arena},
-                              .story = report->story,
-                              .language = report->cover->language,
-                              .marks = cs_brief_marks_find(
-                                  report, first.worst == NULL ? NULL : cs_doc_longest(first.worst)),
+    struct diagram diagram = {.brief = {&parts, marks->story->arena},
+                              .story = marks->story,
+                              .language = marks->story->language,
+                              .marks = *marks,
                               .width = width * CS_POINT};
-    diagram.nodes = cs_brief_nodes(&diagram.marks);
+    diagram.nodes = cs_brief_nodes(marks);
     if (diagram.nodes.count == 0) {
         return false;
     }
-    diagram.servers = cs_brief_servers(&diagram.marks, &diagram.nodes);
-    diagram.networks = cs_brief_networks(&diagram.marks, &diagram.nodes);
+    diagram.servers = cs_brief_servers(marks, &diagram.nodes);
+    diagram.networks = cs_brief_networks(marks, &diagram.nodes);
     lay_out(&diagram);
-    int nodes = draw_above(&diagram);
-    int end = draw_below(&diagram, draw_nodes(&diagram, nodes));
-    if (diagram.nodes_width < diagram.width) {
-        int servers = draw_beside(&diagram, nodes);
-        end = servers > end ? servers : end;
-    }
+    int top = draw_above(&diagram);
+    int beside = diagram.nodes_width < diagram.width ? draw_beside(&diagram, top) : 0;
+    int end = draw_below(&diagram, draw_nodes(&diagram, top, beside * 2 / 3));
+    end = draw_notes(&diagram, top + beside > end ? top + beside : end);
     cs_brief_close(out, &parts, diagram.width, end + EDGE, shows);
     return true;
+}
+
+bool cs_svg_design(struct cs_text *out, const struct cs_report *report, const char *shows)
+{
+    const struct cs_brief_marks marks = {.story = report->story, .most = CS_BRIEF_MANY};
+    return draw(out, &marks, CS_BRIEF_WIDTH, shows);
+}
+
+bool cs_svg_design_brief(struct cs_text *out, const struct cs_report *report, int width,
+                         const char *shows)
+{
+    const struct cs_summary *summary = cs_summary_make(report);
+    const struct cs_brief_marks marks = {.story = report->story,
+                                         .states = cs_states_find(report->story, report->outages),
+                                         .at = summary->moment,
+                                         .began = summary->trigger == NULL ? 0
+                                                                           : summary->trigger->seq,
+                                         .most = CS_BRIEF_FEW};
+    return draw(out, &marks, width, shows);
 }

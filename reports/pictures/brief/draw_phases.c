@@ -1,14 +1,13 @@
-/* The phases of the worst outage, and the outages of the services, to one scale. */
+/* The phases of the summary's outage, and the outages of the services, to one scale. */
 #include <string.h>
 
-#include "reports/document/first_parts.h"
+#include "reports/document/summary.h"
 #include "reports/pictures/brief/phases.h"
+#include "reports/pictures/missed.h"
 
 enum {
-    MOST_ROWS = 8,
-    LEAST_ROWS = 3, /* on a page with little room */
     AXIS_TOP = 12 * CS_POINT,
-    ROW_HEIGHT = 19 * CS_POINT,
+    ROW_GAP = 6 * CS_POINT,
     BAR_HEIGHT = 9 * CS_POINT,
     LEAST_NAMES = 92 * CS_POINT, /* the column of names */
     MOST_NAMES = 150 * CS_POINT,
@@ -18,99 +17,51 @@ enum {
 static const struct cs_brief_font names = {90, false};
 static const struct cs_brief_font lengths = {90, true};
 
-/* Services that were unavailable at the same times. */
+/* A row of the summary's table. */
 struct row {
-    const struct cs_served *served; /* the first of them */
-    const char *name;               /* short */
-    const char *all;                /* names of all of them */
-    cs_time limit;                  /* the target, if it is missed; else 0 */
+    const struct cs_served *served;
+    const char *name;
+    cs_time limit; /* the target, if this run misses it; else 0 */
 };
 
 struct timeline {
     struct cs_brief brief;
     const struct cs_story *story;
     const struct cs_language *language;
-    struct cs_overview first;
+    const struct cs_summary *summary;
     struct row *rows;
-    size_t n_rows; /* some may have no room */
+    size_t n_rows;
     struct cs_brief_axis axis;
     int left, width;
 };
 
 /* ---- Rows ---- */
 
-static cs_time limit_of(const struct timeline *timeline, const struct cs_served *served)
-{
-    const struct cs_target *target = cs_targets_of(timeline->first.targets, served->told->id);
-    return target != NULL && target->verdict == CS_VERDICT_FAIL ? target->limit : 0;
-}
-
-static bool is_alike(const struct cs_served *a, const struct cs_served *b)
-{
-    bool same = a->n_outages == b->n_outages && a->total == b->total;
-    for (size_t i = 0; same && i < a->n_outages; i++) {
-        same = a->outages[i].from == b->outages[i].from && a->outages[i].to == b->outages[i].to;
-    }
-    return same;
-}
-
-/* "Log in, Configuration", or "Log in and 2 more" where that is too wide. */
-static void name_row(const struct timeline *timeline, struct row *row)
-{
-    const struct cs_outages *outages = timeline->first.report->outages;
-    struct cs_text all = {0};
-    size_t count = 0;
-    for (size_t i = 0; i < outages->count; i++) {
-        const struct cs_served *served = &outages->served[i];
-        if (served->kind == timeline->first.kind && served->known && !served->told->is_core_group &&
-            is_alike(served, row->served) && limit_of(timeline, served) == row->limit) {
-            cs_text_printf(&all, "%s%s", count == 0 ? "" : ", ", served->told->name);
-            count++;
-        }
-    }
-    row->all = cs_text_keep(timeline->brief.arena, &all);
-    row->name = row->all;
-    if (count > 1 && cs_brief_width(&names, row->all) > MOST_NAMES - GAP) {
-        row->name = CS_FILLED(timeline->brief.arena, timeline->language, CS_T_FIRST_AND_OTHERS,
-                              {"name", row->served->told->name},
-                              {"count", cs_arena_printf(timeline->brief.arena, "%zu", count - 1)});
-    }
-}
-
-/* In the order of the first screen's table: missed targets first. */
+/* Those of the table that were interrupted; a service with several targets has one. */
 static void find_rows(struct timeline *timeline)
 {
-    const struct cs_overview *first = &timeline->first;
-    timeline->rows = CS_NEW_ARRAY(first->arena, struct row, first->n_affected + 1);
-    for (size_t i = 0; i < first->n_affected; i++) {
-        const struct cs_served *served = first->affected[i].served;
-        cs_time limit = limit_of(timeline, served);
-        size_t place = 0;
-        while (place < timeline->n_rows && (!is_alike(timeline->rows[place].served, served) ||
-                                            timeline->rows[place].limit != limit)) {
-            place++;
+    const struct cs_summary_services *services = &timeline->summary->services;
+    timeline->rows = CS_NEW_ARRAY(timeline->brief.arena, struct row, services->n_rows + 1);
+    for (size_t i = 0; i < services->n_rows; i++) {
+        const struct cs_summary_row *row = &services->rows[i];
+        bool is_due = row->served != NULL && row->served->n_outages > 0 &&
+                      (i < services->n_main || row->served == services->lead);
+        for (size_t k = 0; is_due && k < timeline->n_rows; k++) {
+            is_due = timeline->rows[k].served != row->served;
         }
-        if (place == timeline->n_rows) {
-            struct row *row = &timeline->rows[timeline->n_rows++];
-            *row = (struct row){served, NULL, NULL, limit};
-            name_row(timeline, row);
+        if (is_due) {
+            timeline->rows[timeline->n_rows++] = (struct row){
+                row->served, row->name, cs_missed_limit(services->targets, row->served->told->id)};
         }
     }
-}
-
-static size_t shown_rows(const struct timeline *timeline)
-{
-    size_t fewer = 2 * timeline->first.report->brevity;
-    size_t most = fewer + LEAST_ROWS < MOST_ROWS ? MOST_ROWS - fewer : LEAST_ROWS;
-    return timeline->n_rows < most ? timeline->n_rows : most;
 }
 
 static const char *length_text(const struct timeline *timeline, const struct cs_outage *outage)
 {
     struct cs_arena *arena = timeline->brief.arena;
-    const char *length = cs_brief_clock(arena, timeline->language, outage->to - outage->from);
+    const char *length = cs_doc_minutes(arena, outage->to - outage->from);
     return outage->lasts
-               ? CS_FILLED(arena, timeline->language, CS_T_FIRST_ONGOING, {"span", length})
+               ? CS_FILLED(arena, timeline->language, CS_T_PICTURE_STILL_OUT, {"span", length})
                : length;
 }
 
@@ -118,9 +69,8 @@ static const char *length_text(const struct timeline *timeline, const struct cs_
 
 static void make_axis(struct timeline *timeline)
 {
-    const struct cs_outage *worst = cs_doc_longest(timeline->first.worst);
     struct cs_brief_place place = {timeline->left, timeline->width - 12 * CS_POINT, 0,
-                                   timeline->story->horizon};
+                                   timeline->summary->zero, timeline->story->horizon};
     size_t count = 0;
     for (size_t i = 0; i < timeline->n_rows; i++) {
         count += timeline->rows[i].served->n_outages;
@@ -132,15 +82,12 @@ static void make_axis(struct timeline *timeline)
         const struct cs_served *served = timeline->rows[i].served;
         for (size_t j = 0; j < served->n_outages; j++) {
             const struct cs_outage *outage = &served->outages[j];
-            cs_time fault = outage->root == NULL || outage->root->t_us > outage->from
-                                ? outage->from
-                                : outage->root->t_us;
             int room = cs_brief_width(&lengths, length_text(timeline, outage)) + GAP;
             place.after = room > place.after ? room : place.after;
-            list[count++] = (struct cs_brief_interval){fault, outage->from, outage->to};
+            list[count++] = (struct cs_brief_interval){outage->from, outage->to};
         }
     }
-    timeline->axis = cs_brief_axis_make(list, count, worst->from, &place);
+    timeline->axis = cs_brief_axis_make(list, count, timeline->summary->outage->from, &place);
 }
 
 /* ---- Drawing ---- */
@@ -175,15 +122,15 @@ static void draw_bar(const struct timeline *timeline, const struct row *row,
         const struct cs_brief_box behind = {to + GAP / 2, y, width + GAP / 2, BAR_HEIGHT};
         cs_brief_rect(brief, "b-paper", &behind, 0);
         cs_brief_text(brief, misses ? "b-missed" : "b-ink", &lengths, CS_BRIEF_START, to + GAP,
-                      y + 75, width, text, NULL);
+                      y + 75, text, NULL);
     }
 }
 
-static void draw_row(const struct timeline *timeline, const struct row *row, int y)
+/* Returns where its name ends. */
+static int draw_row(const struct timeline *timeline, const struct row *row, int y)
 {
     const struct cs_served *served = row->served;
-    cs_brief_text(&timeline->brief, "b-ink", &names, CS_BRIEF_START, 0, y + 80,
-                  timeline->left - GAP, row->name, row->name == row->all ? NULL : row->all);
+    const struct cs_brief_paragraph name = {.class = "b-ink", .font = &names, .text = row->name};
     for (size_t i = 0; i < served->n_outages; i++) {
         const struct cs_outage *outage = &served->outages[i];
         if (!cs_brief_axis_has(&timeline->axis, outage->from)) {
@@ -198,33 +145,21 @@ static void draw_row(const struct timeline *timeline, const struct row *row, int
         }
         draw_bar(timeline, row, outage, y, next);
     }
+    return cs_brief_paragraph(&timeline->brief, &name, 0, y - CS_POINT, timeline->left - GAP);
 }
 
-/* A line of names; nothing when there are none. */
-static int draw_names(const struct timeline *timeline, enum cs_fixed_text label, const char *text,
-                      int y)
+/* A note with its label; nothing when it is empty. Returns where it ends. */
+static int draw_note(const struct timeline *timeline, const char *label, const char *text, int y)
 {
+    static const struct cs_brief_font font = {78, false};
     if (text[0] == '\0') {
         return y;
     }
-    cs_brief_text(&timeline->brief, "b-soft", &names, CS_BRIEF_START, 0, y + 80,
-                  timeline->left - GAP, timeline->language->texts[label], NULL);
-    cs_brief_text(&timeline->brief, "b-soft", &names, CS_BRIEF_START, timeline->left, y + 80,
-                  timeline->width - timeline->left, text, NULL);
-    return y + 15 * CS_POINT;
-}
-
-/* Those that have no row: "API 2:09, Reports 2:05". */
-static const char *others(const struct timeline *timeline)
-{
-    struct cs_text text = {0};
-    for (size_t i = shown_rows(timeline); i < timeline->n_rows; i++) {
-        const struct row *row = &timeline->rows[i];
-        cs_text_printf(
-            &text, "%s%s %s", text.length == 0 ? "" : ", ", row->all,
-            cs_brief_clock(timeline->brief.arena, timeline->language, row->served->longest));
-    }
-    return cs_text_keep(timeline->brief.arena, &text);
+    struct cs_brief_paragraph note = {.class = "b-soft", .font = &font, .text = label};
+    (void)cs_brief_paragraph(&timeline->brief, &note, 0, y, timeline->left - GAP);
+    note.text = text;
+    return 2 * CS_POINT + cs_brief_paragraph(&timeline->brief, &note, timeline->left, y,
+                                             timeline->width - timeline->left);
 }
 
 static const char *left_out(const struct timeline *timeline)
@@ -240,29 +175,32 @@ static const char *left_out(const struct timeline *timeline)
 /* Draws everything but the axis behind it, whose end is returned; `y` is then the picture's. */
 static int draw_rows(const struct timeline *timeline, int *y)
 {
-    const struct cs_outage *worst = cs_doc_longest(timeline->first.worst);
-    *y = AXIS_TOP + 4 * CS_POINT;
-    if (cs_brief_phases_draw(&timeline->brief, timeline->story, &timeline->axis,
-                             timeline->first.worst, worst, *y)) {
-        cs_brief_text(&timeline->brief, "b-ink", &lengths, CS_BRIEF_START, 0, *y + 15 * CS_POINT,
-                      timeline->left - GAP, timeline->language->texts[CS_T_BRIEF_PHASES], NULL);
-        *y += CS_BRIEF_PHASES_HEIGHT;
+    const struct cs_summary *summary = timeline->summary;
+    const char *const *texts = timeline->language->texts;
+    const char *phases = "";
+    bool misses = false;
+    int top = AXIS_TOP + 4 * CS_POINT;
+    *y = cs_brief_phases_draw(
+        &timeline->brief, timeline->story, &timeline->axis,
+        cs_phases_find(timeline->story, summary->services.lead, summary->outage), top, &phases);
+    if (*y > top) {
+        const struct cs_brief_paragraph label = {
+            .class = "b-ink",
+            .font = &lengths,
+            .text = CS_FILLED(timeline->brief.arena, timeline->language, CS_T_BRIEF_PHASES,
+                              {"name", summary->services.lead->told->name})};
+        int end = cs_brief_paragraph(&timeline->brief, &label, 0, top, timeline->left - GAP);
+        *y = end > *y ? end : *y;
     }
-    *y += 8 * CS_POINT;
-    for (size_t i = 0; i < shown_rows(timeline); i++) {
-        draw_row(timeline, &timeline->rows[i], *y);
-        *y += ROW_HEIGHT;
+    *y += ROW_GAP;
+    for (size_t i = 0; i < timeline->n_rows; i++) {
+        *y = draw_row(timeline, &timeline->rows[i], *y) + ROW_GAP;
+        misses = misses || timeline->rows[i].limit > 0;
     }
     int end = *y - 3 * CS_POINT;
-    *y = draw_names(timeline, CS_T_BRIEF_ALSO, others(timeline), *y);
-    *y = draw_names(timeline, CS_T_BRIEF_NOT_AFFECTED, cs_first_unaffected_names(&timeline->first),
-                    *y);
-    const char *text = left_out(timeline);
-    if (text[0] != '\0') {
-        cs_brief_text(&timeline->brief, "b-soft", &names, CS_BRIEF_START, timeline->left, *y + 80,
-                      timeline->width - timeline->left, text, NULL);
-        *y += 15 * CS_POINT;
-    }
+    *y = draw_note(timeline, texts[CS_T_BRIEF_IN_ORDER], phases, *y);
+    *y = draw_note(timeline, "", misses ? texts[CS_T_BRIEF_HATCHED] : "", *y);
+    *y = draw_note(timeline, "", left_out(timeline), *y);
     return end;
 }
 
@@ -275,14 +213,14 @@ bool cs_svg_phases_brief(struct cs_text *out, const struct cs_report *report, in
     struct timeline timeline = {.brief = {&rows, arena},
                                 .story = report->story,
                                 .language = report->cover->language,
-                                .first = cs_overview_of(report),
+                                .summary = cs_summary_make(report),
                                 .left = LEAST_NAMES,
                                 .width = width * CS_POINT};
-    if (timeline.first.worst == NULL) {
+    find_rows(&timeline);
+    if (timeline.summary->outage == NULL || timeline.n_rows == 0) {
         return false;
     }
-    find_rows(&timeline);
-    for (size_t i = 0; i < shown_rows(&timeline); i++) {
+    for (size_t i = 0; i < timeline.n_rows; i++) {
         int name = cs_brief_width(&names, timeline.rows[i].name) + GAP;
         name = name > MOST_NAMES ? MOST_NAMES : name;
         timeline.left = name > timeline.left ? name : timeline.left;
@@ -291,7 +229,7 @@ bool cs_svg_phases_brief(struct cs_text *out, const struct cs_report *report, in
     int height = 0;
     int end = draw_rows(&timeline, &height);
     const struct cs_brief behind = {&parts, arena};
-    cs_brief_axis_draw(&behind, timeline.language, &timeline.axis, AXIS_TOP, end);
+    cs_brief_axis_draw(&behind, &timeline.axis, AXIS_TOP, end);
     cs_text_add(&parts, rows.bytes, rows.length);
     cs_text_free(&rows);
     cs_brief_close(out, &parts, timeline.width, height, shows);

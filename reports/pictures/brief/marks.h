@@ -1,52 +1,32 @@
-/* reports/pictures/brief/marks.h: what had failed, or was restarted or paused, at the worst outage
- * of a run, and which node had which role before and after it. */
+/* reports/pictures/brief/marks.h: one moment of a run, as the diagram of a report shows it: what
+ * does not work, and which node has which role. The states are those that the page shows. */
 #ifndef CS_BRIEF_MARKS_H
 #define CS_BRIEF_MARKS_H
 
 #include "reports/pictures/brief/brief.h"
+#include "reports/pictures/states.h"
 
+/* What is to be said of a part. */
 struct cs_brief_mark {
-    const char *subject;     /* "node/A", "disk/Data", "group/SQL Server" … */
-    const char *source;      /* what the trace says it of: "host/A" */
-    enum cs_fixed_text text; /* "No power"; of a network with a hole for its name */
-    bool failed;             /* else somebody did it on purpose */
-    bool whole;              /* and all of it: a node without one of its cables goes on */
+    const char *text; /* "No power" */
+    bool failed;      /* else it is paused, starts, stops or waits for something */
+    bool whole;       /* all of it failed: a node without one of its cables goes on */
 };
 
-/* The worst outage, or the whole run where there is none. */
 struct cs_brief_marks {
     const struct cs_story *story;
-    const struct cs_outages *outages;
-    struct cs_brief_mark *list;
-    size_t count;
-    cs_time from, to;
-    uint64_t began; /* the record that began it; 0: none */
+    struct cs_diagram_states states;
+    cs_time at;
+    uint64_t began; /* the record that began the story: roles have moved since then; 0: none */
+    size_t most;    /* parts of one kind that have a box; the others are counted */
 };
 
-/* `worst` may be NULL. */
-struct cs_brief_marks cs_brief_marks_find(const struct cs_report *report,
-                                          const struct cs_outage *worst);
-
-/* What a fault is called. */
-struct cs_brief_fault {
-    enum cs_fixed_text text; /* of a network with a hole for its name */
-    bool whole;              /* all of the part failed */
-};
-
-struct cs_brief_fault cs_brief_fault_of(const struct cs_record *record);
-
-/* True for a record that ends the faults of its subject. */
-bool cs_brief_is_well(const struct cs_record *record);
-
-/* The mark of an entity: a failure before others, and one of all of it; NULL: it has none. */
+/* The mark of an entity; NULL: it works. */
 const struct cs_brief_mark *cs_brief_mark_of(const struct cs_brief_marks *marks,
                                              const char *subject);
 
-/* The node that owned the role when the outage began, or when it ended; NULL: unknown. */
-const char *cs_brief_owner(const struct cs_brief_marks *marks, const char *role, bool after);
-
-/* True for a role that the run ended without. */
-bool cs_brief_stays_out(const struct cs_brief_marks *marks, const char *role);
+/* The node that owns the role at the moment, or owned it when the story began; NULL: unknown. */
+const char *cs_brief_owner(const struct cs_brief_marks *marks, const char *role, bool now);
 
 /* The first record that links `subject` by `what`; its object; NULL: none. */
 const char *cs_brief_linked(const struct cs_story *story, const char *subject, const char *what);

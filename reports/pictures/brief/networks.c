@@ -16,9 +16,10 @@ static bool has_disks(const struct cs_story *story, const char *network)
 
 static bool has_broken_cable(const struct cs_brief_marks *marks, const char *network)
 {
-    for (size_t i = 0; i < marks->count; i++) {
-        const char *source = marks->list[i].source;
-        if (cs_story_is(source, "interface") &&
+    for (size_t i = 0; i < marks->states.n_faults; i++) {
+        const char *source = marks->states.faults[i].source;
+        if (cs_fault_lasts_at(&marks->states.faults[i], marks->at) &&
+            cs_story_is(source, "interface") &&
             cs_same_text(cs_brief_linked(marks->story, source, "on"), network)) {
             return true;
         }
@@ -71,7 +72,7 @@ struct cs_brief_networks cs_brief_networks(const struct cs_brief_marks *marks,
         }
         networks.list[place] = network;
     }
-    while (networks.count > CS_BRIEF_MOST_NETWORKS) {
+    while (networks.count > marks->most) {
         leave_out(&networks);
     }
     return networks;

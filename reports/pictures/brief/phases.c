@@ -2,20 +2,19 @@
 
 #include <string.h>
 
-#include "reports/document/first_parts.h"
+#include "reports/document/summary.h"
 
-enum { PADDING = 4 * CS_POINT, BOX_HEIGHT = 26 * CS_POINT };
+enum { PADDING = 3 * CS_POINT, BOX_HEIGHT = 33 * CS_POINT };
 
 static const struct cs_brief_font names = {78, false};
 static const struct cs_brief_font lengths = {76, false};
 static const struct cs_brief_font sources = {74, false};
 
-/* One or more phases of one name, and later those that had no room for theirs. */
+/* Phases of one name that follow each other. Those of different names never share a box. */
 struct box {
     cs_time from, to;
-    const char *name;          /* of what took longest in it */
-    const char *all;           /* names of everything in it */
-    cs_time longest;           /* what `name` took */
+    const char *name;
+    cs_time longest;           /* of its phases */
     cs_time assumed;           /* so much of it has an assumed length */
     enum cs_fixed_text source; /* of the longest phase; CS_FIXED_TEXTS: unknown */
 };
@@ -37,36 +36,52 @@ static const char *who(const struct cs_story *story, const struct cs_phase *phas
                                                                                   : subject);
 }
 
+/* Of what waited for a person, or what a person did. */
+static enum cs_fixed_text manual_text(const struct cs_story *story, const struct cs_phase *phase)
+{
+    const struct cs_record *root = cs_story_root(story, phase->ended_by);
+    const struct cs_record *next = cs_trace_find(story->trace, root->seq + 1);
+    bool repairs = root->kind == CS_KIND_REPAIR ||
+                   (next != NULL && next->kind == CS_KIND_REPAIR && next->cause == root->seq);
+    if (phase->is_chosen) {
+        return repairs                       ? CS_T_BRIEF_UNTIL_REPAIR
+               : root->kind == CS_KIND_FAULT ? CS_T_BRIEF_WAITING
+                                             : CS_T_BRIEF_UNTIL_ACTION;
+    }
+    return cs_same_text(root->what, "Configure-Server") ? CS_T_BRIEF_CONFIGURATOR
+                                                        : CS_T_BRIEF_MANUAL;
+}
+
 static enum cs_fixed_text text_of(const struct cs_story *story, const struct cs_phase *phase)
 {
     static const struct {
         const char *name; /* as programs know it */
         enum cs_fixed_text text;
     } texts[] = {
-        {"detection", CS_T_BRIEF_DETECTION},   {"regroup", CS_T_BRIEF_DETECTION},
-        {"arbitration", CS_T_BRIEF_DETECTION}, {"coming online", CS_T_BRIEF_ROLES},
-        {"going offline", CS_T_BRIEF_ROLES},   {"disk online", CS_T_BRIEF_ROLES},
-        {"address online", CS_T_BRIEF_ROLES},  {"name online", CS_T_BRIEF_ROLES},
-        {"SQL start", CS_T_BRIEF_SQL_START},   {"analysis", CS_T_BRIEF_RECOVERY},
-        {"redo", CS_T_BRIEF_RECOVERY},         {"undo", CS_T_BRIEF_RECOVERY},
-        {"recovery", CS_T_BRIEF_RECOVERY},     {"backup", CS_T_BRIEF_BACKUP},
-        {"restore", CS_T_BRIEF_RESTORE},       {"start", CS_T_BRIEF_START},
-        {"reconnect", CS_T_BRIEF_RECONNECT},   {"stepping in", CS_T_BRIEF_TAKEOVER},
-        {"by hand", CS_T_BRIEF_MANUAL},        {"still out", CS_T_BRIEF_ONGOING},
-        {"boot", CS_T_BRIEF_RESTART},          {"shutdown", CS_T_BRIEF_RESTART},
-        {"crash dump", CS_T_BRIEF_RESTART},    {"service start", CS_T_BRIEF_RESTART},
-        {"join", CS_T_BRIEF_RESTART},          {"service restart", CS_T_BRIEF_RESTART},
-        {"forming", CS_T_BRIEF_RESTART},
+        {"detection", CS_T_BRIEF_DETECTION},     {"regroup", CS_T_BRIEF_DETECTION},
+        {"arbitration", CS_T_BRIEF_DETECTION},   {"coming online", CS_T_BRIEF_ROLES},
+        {"going offline", CS_T_BRIEF_OFFLINE},   {"disk online", CS_T_BRIEF_ROLES},
+        {"address online", CS_T_BRIEF_ROLES},    {"name online", CS_T_BRIEF_ROLES},
+        {"SQL start", CS_T_BRIEF_SQL_START},     {"analysis", CS_T_BRIEF_RECOVERY},
+        {"redo", CS_T_BRIEF_RECOVERY},           {"undo", CS_T_BRIEF_RECOVERY},
+        {"recovery", CS_T_BRIEF_RECOVERY},       {"backup", CS_T_BRIEF_BACKUP},
+        {"restore", CS_T_BRIEF_RESTORE},         {"start", CS_T_BRIEF_START},
+        {"reconnect", CS_T_BRIEF_RECONNECT},     {"stepping in", CS_T_BRIEF_TAKEOVER},
+        {"still out", CS_T_BRIEF_ONGOING},       {"boot", CS_T_BRIEF_RESTART},
+        {"shutdown", CS_T_BRIEF_RESTART},        {"crash dump", CS_T_BRIEF_RESTART},
+        {"service start", CS_T_BRIEF_RESTART},   {"join", CS_T_BRIEF_RESTART},
+        {"service restart", CS_T_BRIEF_RESTART}, {"forming", CS_T_BRIEF_RESTART},
     };
+    if (phase->is_chosen || strcmp(phase->name, "by hand") == 0) {
+        return manual_text(story, phase);
+    }
     for (size_t i = 0; i < CS_LEN(texts); i++) {
         if (strcmp(texts[i].name, phase->name) == 0) {
             return texts[i].text;
         }
     }
     const struct cs_record *wait = cs_story_cause(story, phase->ended_by);
-    return phase->is_chosen                          ? CS_T_BRIEF_MANUAL
-           : wait != NULL && cs_story_is_retry(wait) ? CS_T_BRIEF_RETRY
-                                                     : CS_T_BRIEF_WAITING;
+    return wait != NULL && cs_story_is_retry(wait) ? CS_T_BRIEF_RETRY : CS_T_BRIEF_WAITING;
 }
 
 static const char *name_of(const struct cs_story *story, const struct cs_phase *phase)
@@ -86,30 +101,6 @@ static const char *enlarged(struct cs_arena *arena, const char *name)
 
 /* ---- Boxes ---- */
 
-/* Puts the box after `place` into it. */
-static void join(struct cs_arena *arena, struct boxes *boxes, size_t place)
-{
-    struct box *into = &boxes->list[place];
-    const struct box *next = &boxes->list[place + 1];
-    bool is_same = strcmp(into->name, next->name) == 0;
-    if (strstr(into->all, next->all) == NULL) {
-        into->all = cs_arena_printf(arena, "%s, %s", into->all, next->all);
-    }
-    if (is_same) {
-        into->source = next->longest > into->longest ? next->source : into->source;
-        into->longest += next->longest;
-    } else if (next->longest > into->longest) {
-        into->name = next->name;
-        into->longest = next->longest;
-        into->source = next->source;
-    }
-    into->assumed += next->assumed;
-    into->to = next->to;
-    boxes->count--;
-    memmove(&boxes->list[place + 1], &boxes->list[place + 2],
-            (boxes->count - place - 1) * sizeof *boxes->list);
-}
-
 static struct boxes boxes_of(const struct cs_story *story, const struct cs_phases *phases)
 {
     struct boxes boxes = {CS_NEW_ARRAY(story->arena, struct box, phases->count + 1), 0};
@@ -120,13 +111,15 @@ static struct boxes boxes_of(const struct cs_story *story, const struct cs_phase
             continue;
         }
         const char *name = name_of(story, phase);
-        enum cs_fixed_text source = cs_first_source(phase);
-        boxes.list[boxes.count++] = (struct box){
-            phase->from, phase->to, name, name, length, source == CS_T_FIRST_ASSUMED ? length : 0,
-            source};
-        if (boxes.count > 1 && strcmp(boxes.list[boxes.count - 2].name, name) == 0) {
-            join(story->arena, &boxes, boxes.count - 2);
+        enum cs_fixed_text source = cs_phase_source(phase);
+        if (boxes.count == 0 || strcmp(boxes.list[boxes.count - 1].name, name) != 0) {
+            boxes.list[boxes.count++] = (struct box){.from = phase->from, .name = name};
         }
+        struct box *box = &boxes.list[boxes.count - 1];
+        box->to = phase->to;
+        box->assumed += source == CS_T_FIRST_ASSUMED ? length : 0;
+        box->source = length > box->longest ? source : box->source;
+        box->longest = length > box->longest ? length : box->longest;
     }
     return boxes;
 }
@@ -136,45 +129,26 @@ static int width_of(const struct cs_brief_axis *axis, const struct box *box)
     return cs_brief_axis_x(axis, box->to) - cs_brief_axis_x(axis, box->from);
 }
 
-/* Moments are rounded, and then subtracted: so the lengths add up to that of the outage. */
-static const char *length_of(const struct cs_story *story, const struct cs_outage *outage,
-                             const struct box *box)
+/* "Detection 0:20, coming online 0:07 and 3 more". What takes less than half a second is left
+ * out. */
+static const char *list_of(const struct cs_story *story, const struct boxes *boxes)
 {
-    cs_time from = (box->from - outage->from + CS_SECOND / 2) / CS_SECOND;
-    cs_time to = (box->to - outage->from + CS_SECOND / 2) / CS_SECOND;
-    return cs_brief_clock(story->arena, story->language, (to - from) * CS_SECOND);
-}
-
-static bool has_room(const struct cs_story *story, const struct cs_brief_axis *axis,
-                     const struct cs_outage *outage, const struct box *box)
-{
-    int name = cs_brief_width(&names, box->name);
-    int length = cs_brief_width(&lengths, length_of(story, outage, box));
-    return (name > length ? name : length) + 2 * PADDING <= width_of(axis, box);
-}
-
-/* A phase without room for its name joins the shorter of its neighbours, the shortest first. */
-static void join_narrow(const struct cs_story *story, const struct cs_brief_axis *axis,
-                        const struct cs_outage *outage, struct boxes *boxes)
-{
-    while (boxes->count > 1) {
-        size_t narrow = boxes->count;
-        for (size_t i = 0; i < boxes->count; i++) {
-            const struct box *box = &boxes->list[i];
-            if (!has_room(story, axis, outage, box) &&
-                (narrow == boxes->count ||
-                 box->to - box->from < boxes->list[narrow].to - boxes->list[narrow].from)) {
-                narrow = i;
-            }
+    enum { MOST = 10 };
+    struct cs_text text = {0};
+    size_t count = 0;
+    for (size_t i = 0; i < boxes->count; i++) {
+        const struct box *box = &boxes->list[i];
+        if (box->to - box->from >= CS_SECOND / 2 && count++ < MOST) {
+            cs_text_printf(&text, "%s%s %s", text.length == 0 ? "" : ", ",
+                           text.length == 0 ? enlarged(story->arena, box->name) : box->name,
+                           cs_doc_minutes(story->arena, box->to - box->from));
         }
-        if (narrow == boxes->count) {
-            return;
-        }
-        bool is_last = narrow + 1 == boxes->count;
-        bool before = narrow > 0 && (is_last || width_of(axis, &boxes->list[narrow - 1]) <
-                                                    width_of(axis, &boxes->list[narrow + 1]));
-        join(story->arena, boxes, before ? narrow - 1 : narrow);
     }
+    const char *list = cs_text_keep(story->arena, &text);
+    return count <= MOST
+               ? list
+               : CS_FILLED(story->arena, story->language, CS_T_BRIEF_AND_MORE, {"list", list},
+                           {"count", cs_arena_printf(story->arena, "%zu", count - MOST)});
 }
 
 /* ---- Where the lengths come from ---- */
@@ -241,33 +215,52 @@ static void draw_sources(const struct cs_brief *brief, const struct cs_story *st
         cs_brief_line(brief, "b-bracket", left, top + 3 * CS_POINT, right, top + 3 * CS_POINT);
         cs_brief_line(brief, "b-bracket", right, top, right, top + 3 * CS_POINT);
         cs_brief_rect(brief, "b-paper", &behind, 0);
-        cs_brief_text(brief, "b-soft", &sources, CS_BRIEF_START, left, top + 11 * CS_POINT, width,
-                      text, NULL);
+        cs_brief_text(brief, "b-soft", &sources, CS_BRIEF_START, left, top + 11 * CS_POINT, text,
+                      NULL);
     }
 }
 
-bool cs_brief_phases_draw(const struct cs_brief *brief, const struct cs_story *story,
-                          const struct cs_brief_axis *axis, const struct cs_served *served,
-                          const struct cs_outage *outage, int top)
+/* Its length, and above that its name, as far as they have room. False: the name has none. */
+static bool draw_box(const struct cs_brief *brief, const struct box *box,
+                     const struct cs_brief_box *place)
 {
-    struct boxes boxes = boxes_of(story, cs_phases_find(story, served, outage));
-    join_narrow(story, axis, outage, &boxes);
-    if (boxes.count == 0 || !has_room(story, axis, outage, &boxes.list[0])) {
-        return false;
+    struct cs_text words = {0};
+    const struct cs_brief aside = {&words, brief->arena};
+    const struct cs_brief_paragraph name = {
+        .class = "b-ink", .font = &names, .text = enlarged(brief->arena, box->name)};
+    const char *length = cs_doc_minutes(brief->arena, box->to - box->from);
+    int x = place->x + PADDING;
+    int room = place->width - PADDING;
+    int line = place->y + BOX_HEIGHT - 4 * CS_POINT;
+    bool has_length = cs_brief_width(&lengths, length) <= room;
+    bool has_name = has_length && cs_brief_word_width(brief->arena, &names, name.text) <= room &&
+                    cs_brief_paragraph(&aside, &name, x, place->y + 2 * CS_POINT, room) <=
+                        line - lengths.size;
+    cs_brief_rect(brief, "b-box", place, 0);
+    cs_text_puts(brief->out, has_name ? words.bytes : "");
+    cs_text_free(&words);
+    if (has_length) {
+        cs_brief_text(brief, "b-soft", &lengths, CS_BRIEF_START, x, line, length,
+                      has_name ? NULL : name.text);
     }
+    return has_name;
+}
+
+int cs_brief_phases_draw(const struct cs_brief *brief, const struct cs_story *story,
+                         const struct cs_brief_axis *axis, const struct cs_phases *phases, int top,
+                         const char **list)
+{
+    enum { SOURCES = 17 * CS_POINT };
+    const struct boxes boxes = boxes_of(story, phases);
+    bool all_named = true;
     for (size_t i = 0; i < boxes.count; i++) {
         const struct box *box = &boxes.list[i];
-        int x = cs_brief_axis_x(axis, box->from);
-        int room = width_of(axis, box) - 2 * PADDING;
-        bool all = cs_brief_width(&names, box->all) <= room;
-        const struct cs_brief_box place = {x, top, width_of(axis, box), BOX_HEIGHT};
-        cs_brief_rect(brief, "b-box", &place, 0);
-        cs_brief_text(brief, "b-ink", &names, CS_BRIEF_START, x + PADDING, top + 105, room,
-                      enlarged(brief->arena, all ? box->all : box->name),
-                      all ? NULL : enlarged(brief->arena, box->all));
-        cs_brief_text(brief, "b-soft", &lengths, CS_BRIEF_START, x + PADDING, top + 210, room,
-                      length_of(story, outage, box), NULL);
+        const struct cs_brief_box place = {cs_brief_axis_x(axis, box->from), top,
+                                           width_of(axis, box), BOX_HEIGHT};
+        bool has_name = draw_box(brief, box, &place);
+        all_named = all_named && (has_name || box->to - box->from < CS_SECOND / 2);
     }
-    draw_sources(brief, story, axis, &boxes, top + BOX_HEIGHT + 5 * CS_POINT);
-    return true;
+    draw_sources(brief, story, axis, &boxes, top + BOX_HEIGHT + 4 * CS_POINT);
+    *list = all_named ? "" : list_of(story, &boxes);
+    return boxes.count == 0 ? top : top + BOX_HEIGHT + SOURCES;
 }

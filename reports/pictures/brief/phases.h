@@ -5,11 +5,10 @@
 
 #include "reports/pictures/brief/axis.h"
 
-enum { CS_BRIEF_PHASES_HEIGHT = 44 * CS_POINT };
-
-/* Draws them from the line `top` on. False without anything where no box has room for its name. */
-bool cs_brief_phases_draw(const struct cs_brief *brief, const struct cs_story *story,
-                          const struct cs_brief_axis *axis, const struct cs_served *served,
-                          const struct cs_outage *outage, int top);
+/* Draws them from the line `top` on, and returns where they end: at `top` if there are none. Where
+ * a box has no room for its name, *list names all of them in their order; else it is "". */
+int cs_brief_phases_draw(const struct cs_brief *brief, const struct cs_story *story,
+                         const struct cs_brief_axis *axis, const struct cs_phases *phases, int top,
+                         const char **list);
 
 #endif

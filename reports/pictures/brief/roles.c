@@ -1,4 +1,4 @@
-/* What the roles of the cluster are called, and what failed in them. */
+/* What the roles of the cluster are called, and what does not work in them. */
 #include <string.h>
 
 #include "reports/pictures/brief/design.h"
@@ -47,46 +47,49 @@ static const char *own_words(const char *name, const char *role)
     return own;
 }
 
-/* A part of the role failed: that part's name, or `text` where it is all of the role. */
-static const char *failed_part(const struct cs_story *story, const struct cs_told *role,
-                               const char *resource, const char *text)
+/* The role of a database's instance; NULL: it is in none. */
+static const char *role_of_database(const struct cs_story *story, const struct cs_told *database)
 {
-    const struct cs_told *first = NULL;
-    for (size_t i = 0; i < story->n_told && first == NULL; i++) {
-        bool in_role = cs_same_text(story->told[i].container, role->id);
-        first = in_role && cs_story_is_service(&story->told[i]) ? &story->told[i] : NULL;
-    }
-    const struct cs_told *told = cs_story_entity(story, resource);
-    if (told == NULL || first == NULL || told == first || !cs_story_is_service(told)) {
-        return text;
-    }
-    const char *program = program_of(story, resource);
-    return program == NULL ? own_words(told->name, role->name) : program;
+    const char *resource = database->container == NULL
+                               ? NULL
+                               : cs_brief_linked(story, database->container, "runs-as");
+    return resource == NULL ? NULL : cs_story_container(story, resource);
 }
 
-/* The service of the role that the run ended without, the first of them; NULL: none. */
-static const char *service_out(const struct cs_brief_marks *marks, const struct cs_told *role)
+/* "Event Server: Service failed" */
+static const struct cs_brief_mark *of_part(const struct cs_story *story, const char *name,
+                                           const struct cs_brief_mark *mark)
 {
-    for (size_t i = 0; i < marks->outages->count; i++) {
-        const struct cs_served *served = &marks->outages->served[i];
-        if (served->kind == CS_SERVED_SERVICE && cs_same_text(served->told->container, role->id) &&
-            served->n_outages > 0 && served->outages[served->n_outages - 1].lasts) {
-            return served->told->id;
+    struct cs_brief_mark *named = CS_NEW(story->arena, struct cs_brief_mark);
+    *named = *mark;
+    named->text = CS_FILLED(story->arena, story->language, CS_T_BRIEF_PART_IS, {"name", name},
+                            {"state", mark->text});
+    return named;
+}
+
+const struct cs_brief_mark *cs_brief_role_mark(const struct cs_brief_marks *marks,
+                                               const struct cs_told *role)
+{
+    const struct cs_story *story = marks->story;
+    const struct cs_brief_mark *own = cs_brief_mark_of(marks, role->id);
+    bool is_first = true; /* the service that the role is named after */
+    for (size_t i = 0; i < story->n_told; i++) {
+        const struct cs_told *told = &story->told[i];
+        bool is_service = cs_story_is_service(told) && cs_same_text(told->container, role->id);
+        bool is_database = cs_brief_is(told, "database") &&
+                           cs_same_text(role_of_database(story, told), role->id);
+        const struct cs_brief_mark *mark = is_service || is_database
+                                               ? cs_brief_mark_of(marks, told->id)
+                                               : NULL;
+        if (mark != NULL && is_service && is_first) {
+            return own != NULL && (own->failed || !mark->failed) ? own : mark;
         }
+        if (mark != NULL && (mark->failed || (is_service && own == NULL))) {
+            const char *program = is_service ? program_of(story, told->id) : told->name;
+            return of_part(story, program == NULL ? own_words(told->name, role->name) : program,
+                           mark);
+        }
+        is_first = is_first && !is_service;
     }
-    return NULL;
-}
-
-const char *cs_brief_role_failure(const struct cs_brief_marks *marks, const struct cs_told *role,
-                                  bool had, bool has)
-{
-    const char *const *texts = marks->story->language->texts;
-    const struct cs_brief_mark *mark = cs_brief_mark_of(marks, role->id);
-    if (had && mark != NULL) {
-        return failed_part(marks->story, role, mark->source, texts[mark->text]);
-    }
-    return has && cs_brief_stays_out(marks, role->id)
-               ? failed_part(marks->story, role, service_out(marks, role),
-                             texts[CS_T_BRIEF_UNAVAILABLE])
-               : NULL;
+    return own;
 }

@@ -1,0 +1,120 @@
+/* Which part of a diagram has which fault, and for how long. */
+#include <string.h>
+
+#include "reports/pictures/states.h"
+
+static const struct fault {
+    const char *what;
+    enum cs_fixed_text text;
+    bool whole;
+} faults[] = {
+    {"PowerLoss", CS_T_BRIEF_NO_POWER, true},
+    {"Crash", CS_T_BRIEF_CRASHED, true},
+    {"Freeze", CS_T_BRIEF_FROZEN, true},
+    {"HangClusterService", CS_T_BRIEF_CLUSTER_FAILED, true},
+    {"KillClusterService", CS_T_BRIEF_CLUSTER_FAILED, true},
+    {"FailDisk", CS_T_BRIEF_DISK_FAILED, true},
+    {"CorruptVolume", CS_T_BRIEF_VOLUME_DAMAGED, true},
+    {"DamageDatabase", CS_T_BRIEF_DATABASE_DAMAGED, true},
+    {"FailStorage", CS_T_BRIEF_STORAGE_FAILED, true},
+    {"FailController", CS_T_BRIEF_CONTROLLER_FAILED, true},
+    {"FailNetwork", CS_T_BRIEF_NETWORK_FAILED, true},
+    {"SplitNetwork", CS_T_BRIEF_NETWORK_SPLIT, true},
+    {"LosePackets", CS_T_BRIEF_PACKETS_LOST, true},
+    {"LoseOneWay", CS_T_BRIEF_ONE_WAY, true},
+    {"BlockInterface", CS_T_BRIEF_BLOCKED, false},
+    {"PullCable", CS_T_BRIEF_NO_CABLE, false},
+    {"FailPath", CS_T_BRIEF_NO_PATH, false},
+};
+
+static const struct fault *fault_of(const struct cs_record *record)
+{
+    static const struct fault of_service = {NULL, CS_T_BRIEF_SERVICE_FAILED, true};
+    static const struct fault other = {NULL, CS_T_BRIEF_FAILED, true};
+    const struct fault *fault = cs_story_is(record->subject, "resource") ? &of_service : &other;
+    for (size_t i = 0; i < CS_LEN(faults); i++) {
+        fault = strcmp(faults[i].what, record->what) == 0 ? &faults[i] : fault;
+    }
+    return fault;
+}
+
+/* The part of a diagram that a fault belongs to; NULL: none. */
+static const char *part_of(const struct cs_story *story, const struct cs_record *record)
+{
+    const char *subject = record->subject;
+    if (cs_story_is(subject, "host") || cs_story_is(subject, "service")) {
+        return cs_arena_printf(story->arena, "node/%s", cs_story_name(subject));
+    }
+    if (cs_story_is(subject, "interface")) {
+        return cs_story_container(story, subject);
+    }
+    if (cs_story_is(subject, "disk") && record->object != NULL) {
+        return record->object; /* the node that lost its path */
+    }
+    bool hidden = cs_story_is(subject, "account") || cs_story_is(subject, "certificate");
+    return hidden ? NULL : subject;
+}
+
+/* Whether the record ends the fault. Only a repair ends that of a network: the cluster may say Up
+ * of one that loses packets. The path from one node to a disk is repaired by itself. */
+static bool ends(const struct cs_record *record, const struct cs_lasting_fault *fault)
+{
+    static const char *const states[] = {"Running", "Online", "ONLINE", "Up"};
+    if (fault->to != CS_TIME_MAX || strcmp(fault->source, record->subject) != 0) {
+        return false;
+    }
+    if (record->kind == CS_KIND_REPAIR) {
+        return !cs_story_is(record->subject, "disk") ||
+               cs_same_text(record->object, fault->record->object);
+    }
+    bool is_well = false;
+    for (size_t i = 0; record->kind == CS_KIND_STATE && i < CS_LEN(states); i++) {
+        is_well = is_well || strcmp(record->to, states[i]) == 0;
+    }
+    return is_well && !cs_story_is(record->subject, "network");
+}
+
+static bool is_quorum_lost(const struct cs_record *record)
+{
+    return record->kind == CS_KIND_QUORUM && record->object != NULL &&
+           strcmp(record->to, "lost") == 0;
+}
+
+/* Of the nodes that are left together: "N2, N3". */
+static void add_lost_quorum(const struct cs_story *story, struct cs_diagram_states *states,
+                            const struct cs_record *record)
+{
+    for (const char *name = record->object; *name != '\0'; name += strspn(name, ", ")) {
+        size_t length = strcspn(name, ",");
+        const char *node = cs_arena_printf(story->arena, "node/%.*s", (int)length, name);
+        states->faults[states->n_faults++] = (struct cs_lasting_fault){
+            node, node, record, CS_TIME_MAX, CS_T_BRIEF_NO_QUORUM, false};
+        name += length;
+    }
+}
+
+void cs_lasting_faults_find(const struct cs_story *story, struct cs_diagram_states *states)
+{
+    size_t most = 1;
+    for (size_t i = 0; i < story->trace->count; i++) {
+        const struct cs_record *record = &story->trace->records[i];
+        most += is_quorum_lost(record) ? strlen(record->object) : record->kind == CS_KIND_FAULT;
+    }
+    states->faults = CS_NEW_ARRAY(story->arena, struct cs_lasting_fault, most);
+    for (size_t i = 0; i < story->trace->count; i++) {
+        const struct cs_record *record = &story->trace->records[i];
+        bool may_end = record->kind == CS_KIND_REPAIR || record->kind == CS_KIND_STATE;
+        for (size_t k = 0; may_end && k < states->n_faults; k++) {
+            struct cs_lasting_fault *fault = &states->faults[k];
+            fault->to = ends(record, fault) ? record->t_us : fault->to;
+        }
+        const char *part = record->kind == CS_KIND_FAULT ? part_of(story, record) : NULL;
+        if (part != NULL) {
+            const struct fault *fault = fault_of(record);
+            states->faults[states->n_faults++] = (struct cs_lasting_fault){
+                part, record->subject, record, CS_TIME_MAX, fault->text, fault->whole};
+        } else if (is_quorum_lost(record)) {
+            add_lost_quorum(story, states, record);
+        }
+    }
+}

@@ -1,0 +1,58 @@
+/* tests/cli/pictures_truth_test.c: pictures show one moment on one clock, with whole names. */
+#include <criterion/criterion.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tests/cli/support.h"
+
+#define RUN(name) "@ run " CS_SOURCE_DIR "/scenarios/" name ".json --runs 1 "
+
+/* The texts of a picture of the first page, one after the other: the timeline is 1, the design 2.
+ */
+#define TEXTS(number)                                                                              \
+    "--short --report r.html >t; grep '^<[lrt].*b-' r.html | sed -n " #number "p | "               \
+    "sed 's,<title>[^<]*</title>,,g; s,<[^>]*>, ,g' | tr -s ' ' >texts; cat texts"
+
+static void expect_output(const char *command, const char *text, bool is_there)
+{
+    struct outcome *outcome = shell(command);
+    cr_expect(outcome->out[0] != '\0' && (strstr(outcome->out, text) != NULL) == is_there,
+              "%s\n%s: %s\n%s%s", command, is_there ? "lacks" : "has", text, outcome->out,
+              outcome->err);
+    free(outcome);
+}
+
+Test(true_pictures, a_role_that_failed_on_both_nodes_did_not_take_over)
+{
+    expect_output(RUN("xp-disk-lost") TEXTS(2), "Cluster2 SQL Server Failed on both nodes", true);
+    expect_output("cat texts", "Data Disk failed", true);
+    expect_output("cat texts", "Took over", false);
+    expect_output(
+        RUN("xp-disk-lost") "--json | jq -c '.states[] | select(.id | test(\"group/SQL\")) | "
+                            "[.changes[] | select(.t_us < 1e9)][-1] | [.tone, .text, .on]'",
+        "[\"failed\",\"Failed on both nodes\",\"Cluster2\"]", true);
+}
+
+Test(true_pictures, phases_have_their_own_names_and_lengths)
+{
+    expect_output(RUN("xp-disk-lost") TEXTS(1), "Wait for repair 30:00, wait for operator 2:00",
+                  true);
+    expect_output(RUN("xp-configuration-paused") TEXTS(1), "Server Configurator runs", true);
+}
+
+Test(true_pictures, the_clock_begins_with_the_first_failure)
+{
+    expect_output(RUN("xp-six-hour-threshold") "--report x.svg --report x.phases.svg >t; cat x.svg",
+                  ">0:00, 3:00, 20:00 and 3 more", true);
+    expect_output("cat x.phases.svg", ">43:00\xe2\x80\x93", true);
+}
+
+Test(true_pictures, name_and_draw_a_missed_target_and_say_whom_they_are_for)
+{
+    expect_output(RUN("xp-disk-lost") "--target 'Log in=3m' --customer Ortega --confidentiality "
+                                      "Secret --report x.slide.svg --keep k >t; cat k/*",
+                  "Log in (target 3 min)", true);
+    expect_output("cat k/*", "$missed_left", true);
+    expect_output("cat k/*", "Ortega \xc2\xb7 Secret", true);
+    expect_output("cat k/*", "Expectations were not met", false);
+}
