@@ -608,6 +608,9 @@ static const char *remedy(const struct cs_ideas *ideas, const struct kind *kind,
 {
     const struct cs_design *design = ideas->scenario->design;
     const char *path = place + strspn(place, "$.");
+    if (strncmp(path, "design.", strlen("design.")) == 0) { /* the scenario contains it */
+        path += strlen("design.");
+    }
     int group = place_in(&path, "Groups");
     int resource = place_in(&path, "Resources");
     if (*path != '\0' && strcmp(path, kind->property) != 0 && strncmp(path, "Cluster", 7) != 0) {
