@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/cli.h"
+#include "cli/faults/duration.h"
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/warnings.h"
@@ -11,11 +12,28 @@
 
 /* ---- JSON ---- */
 
+/* What people call the action that ends planned work. */
+static const char *end_title(enum cs_verb_id verb)
+{
+    static const char *const titles[CS_VERBS] = {
+        [CS_V_POWER_ON] = "Power on",
+        [CS_V_RESUME_CLUSTER_NODE] = "Resume",
+        [CS_V_RESUME_MONITORING] = "Resume monitoring",
+        [CS_V_START_CLUSTER_GROUP] = "Start the role",
+        [CS_V_START_CLUSTER_RESOURCE] = "Bring online",
+        [CS_V_START_SERVICE] = "Start the service",
+    };
+    return titles[verb] == NULL ? cs_verbs[verb].name : titles[verb];
+}
+
 static void put_fault(struct cs_text *out, const struct cs_design *design,
                       const struct cs_fault *fault)
 {
     cs_json_begin(out, NULL, "{");
     cs_json_text(out, "title", fault->title);
+    if (cs_fault_is_planned(fault) && fault->repair.verb != CS_VERBS) {
+        cs_json_text(out, "repairTitle", end_title(fault->repair.verb));
+    }
     cs_json_text(out, "meaning", cs_verbs[fault->type->verb].meaning);
     cs_fault_action_json(out, "action", design, &fault->action);
     if (fault->repair.verb == CS_VERBS) {
@@ -55,13 +73,31 @@ static void put_part(struct cs_text *out, const struct cs_design *design,
     cs_text_puts(out, "}");
 }
 
-static void put_list(struct cs_text *out, const struct cs_part_list *list)
+/* Until when the scenario has to run to show the consequences of its actions. */
+static cs_time until_of(struct cs_arena *arena, const struct cs_scenario *scenario)
+{
+    cs_time last = 0;
+    for (int i = 0; i < scenario->n_actions; i++) {
+        const struct cs_action_spec *action = &scenario->actions[i];
+        if (!action->of_hazard && action->when == CS_WHEN_AT && action->delay > last) {
+            last = action->delay;
+        }
+    }
+    return cs_what_if_until(arena, scenario, last);
+}
+
+/* `scenario`: NULL for a design. */
+static void put_list(struct cs_text *out, struct cs_arena *arena, const struct cs_part_list *list,
+                     const struct cs_scenario *scenario)
 {
     const struct cs_design *design = list->design;
     cs_text_puts(out, "{");
     cs_json_text(out, "title", design->title);
     cs_json_text(out, "cluster", design->name);
     cs_json_text(out, "windowsServer", cs_windows_name(design->windows));
+    if (scenario != NULL) {
+        cs_json_integer(out, "consequencesUntil_us", until_of(arena, scenario));
+    }
     cs_json_begin(out, "components", "[");
     for (size_t i = 0; i < list->count; i++) {
         put_part(out, design, &list->parts[i]);
@@ -232,7 +268,7 @@ static int command(const struct cs_args *args)
     cs_warnings_note(&diags);
     const struct cs_part_list *list = cs_parts_of(args->arena, design);
     if (cs_args_has(args, "json")) {
-        put_list(&out, list);
+        put_list(&out, args->arena, list, scenario);
     } else if (cs_args_has(args, "details")) {
         print_details(&paper, args->arena, list);
     } else {

@@ -17,6 +17,32 @@ bool cs_fault_is_planned(const struct cs_fault *fault)
     return cs_verbs[fault->type->verb].class == CS_VERB_OPERATOR;
 }
 
+/* The Server Configurator comes with the servers of XProtect, not with its clients. */
+static bool has_configurator(const struct cs_design *design, const struct cs_action_spec *action)
+{
+    for (int c = 0; c < design->n_components; c++) {
+        const struct cs_component *component = &design->components[c];
+        bool is_there = action->node == CS_NONE ? component->computer == action->computer
+                                                : cs_has(component->nodes, action->node);
+        if (is_there && cs_component_types[component->type].service_name[0] != '\0') {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Milestone's guide pauses the monitoring of the roles that run XProtect, and of no others. */
+static bool runs_xprotect(const struct cs_design *design, int group)
+{
+    for (int c = 0; c < design->n_components; c++) {
+        int resource = design->components[c].resource;
+        if (resource != CS_NONE && design->resources[resource].group == group) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the action has an effect on a part that works. */
 static bool can_happen(const struct cs_listing *l, const struct cs_design_part *part,
                        const struct cs_action_spec *action)
@@ -25,6 +51,12 @@ static bool can_happen(const struct cs_listing *l, const struct cs_design_part *
     if (action->verb == CS_V_STOP_SERVICE) {
         enum cs_component_id type = design->components[action->component].type;
         return cs_component_types[type].service_name[0] != '\0';
+    }
+    if (action->verb == CS_V_CONFIGURE_SERVER) {
+        return has_configurator(design, action);
+    }
+    if (action->verb == CS_V_SUSPEND_MONITORING) {
+        return runs_xprotect(design, action->group);
     }
     if (action->verb != CS_V_MOVE_CLUSTER_GROUP) {
         return true;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/faults/faults.h"
+#include "models/actions/hazards.h"
 #include "models/run.h"
 #include "scenarios/reader/load.h"
 #include "tests/cli/support.h"
@@ -20,6 +21,20 @@ static void add_action(struct cs_text *out, const struct cs_design *design,
     cs_text_printf(out, ", \"at\": \"%s\"}", at);
 }
 
+/* Otherwise the cluster restarts what the Server Configurator stops, and the tool gives up. */
+static void pause_management_server(struct cs_text *out, const struct cs_design *design)
+{
+    for (int c = 0; c < design->n_components; c++) {
+        const struct cs_component *component = &design->components[c];
+        if (component->type == CS_C_MANAGEMENT_SERVER && component->resource != CS_NONE) {
+            struct cs_action_spec pause = cs_no_action();
+            pause.verb = CS_V_SUSPEND_MONITORING;
+            pause.group = design->resources[component->resource].group;
+            add_action(out, design, &pause, "9m");
+        }
+    }
+}
+
 /* A scenario with the fault, and with its repair half an hour later. */
 static void write_scenario(struct cs_text *out, const char *file, const struct cs_design *design,
                            const struct cs_fault *fault)
@@ -27,6 +42,9 @@ static void write_scenario(struct cs_text *out, const char *file, const struct c
     cs_text_puts(out, "{\"title\": \"t\", \"until\": \"1h\", \"design\": ");
     cs_text_json(out, file);
     cs_text_puts(out, ", \"actions\": [");
+    if (fault->action.verb == CS_V_CONFIGURE_SERVER) {
+        pause_management_server(out, design);
+    }
     add_action(out, design, &fault->action, "10m");
     if (fault->repair.verb != CS_VERBS) {
         add_action(out, design, &fault->repair, "40m");
@@ -110,7 +128,11 @@ Test(faults, are_listed_on_one_screen_and_as_json)
         {"@ faults " DESIGN " --json",
          "{\"do\":\"Suspend-ClusterNode\",\"node\":\"Cluster1\",\"drain\":true},"
          "\"repair\":{\"do\":\"Resume-ClusterNode\",\"node\":\"Cluster1\"}}]}"},
+        {"@ faults " DESIGN " --json", "{\"do\":\"Configure-Server\",\"node\":\"Cluster1\"}"},
+        {"@ faults " DESIGN " --json",
+         "{\"title\":\"Pause monitoring\",\"repairTitle\":\"Resume monitoring\","},
         {"@ faults " SCENARIO " --json", "\"on\":\""},
+        {"@ faults " SCENARIO " --json", "\"consequencesUntil_us\":"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct outcome *outcome = shell(cases[i].command);
