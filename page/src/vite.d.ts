@@ -3,3 +3,7 @@ declare module '*?worker&inline' {
     export default Constructor;
 }
 declare module '*.css';
+interface ImportMeta {
+    /** The files that match, by their paths. */
+    glob<Content>(pattern: string, options: object): Readonly<Record<string, Content>>;
+}

@@ -26,7 +26,7 @@ test('keys alone reach every component and each of its failures', () =>
             await page.keyboard.press('Enter');
             const more = page.getByRole('menuitem', { name: /^More failures/ });
             if (await more.count()) {
-                await page.keyboard.press('End');
+                await page.keyboard.press('m');
                 await page.keyboard.press('Enter');
                 await more.waitFor({ state: 'detached' });
             }
@@ -71,7 +71,7 @@ for (const [name, options] of Object.entries({
                 .waitFor();
             await seen();
         }
-    }, options));
+    }, { ...options, repeats: true }));
 }
 
 test('the page is printed without its controls', () => opening(async page => {

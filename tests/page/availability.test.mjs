@@ -1,9 +1,9 @@
 // How available a design is: results come early, become more exact, and can be cancelled.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { button, headline, opening, scenarioOf, services, tableIn } from './page.mjs';
+import { button, headline, opening, saved, scenarioOf, services, tab, tableIn } from './page.mjs';
 
-const TAB = { fragment: '#availability' };
+const TAB = { fragment: '#availability', repeats: true };
 const progress = page => page.getByRole('progressbar', { name: 'Simulation' });
 
 test('a simulation shows its progress, can be cancelled and goes on', () => opening(async page => {
@@ -37,3 +37,31 @@ test('designs are compared', () => opening(async page => {
     assert.deepEqual(Object.keys(row),
         ['Service', 'This design', 'One server, no cluster', 'Difference']);
 }, TAB));
+
+test('a design has one figure on all tabs and in its report', () => opening(async page => {
+    page.setDefaultTimeout(300000);
+    await page.locator('.availability[aria-busy=false]').waitFor();
+    const figure = await headline(page).textContent();
+    await tab(page, 'Design');
+    await page.getByText('Change the design to compare.', { exact: true }).waitFor();
+    assert.equal(await headline(page).textContent(), figure);
+    await button(page, 'Report').click();
+    const report = await saved(page, 'Save report on availability');
+    const [downtime] = /\d+ h \d+ min/.exec(figure);
+    assert.ok(report.replaceAll(/&nbsp;|&#160;|\s/g, ' ').includes(downtime), downtime);
+}, TAB));
+
+test('"Before" is the design before the last change', () => opening(async page => {
+    const below = page.locator('h1 + p');
+    const controllers = page.getByRole('group', { name: 'Storage controllers' });
+    await controllers.getByRole('radio', { name: '2', exact: true }).check();
+    await below.filter({ hasText: /^Before: .* per year/ }).waitFor();
+    await page.getByRole('radio', { name: 'JSON' }).check();
+    const text = page.getByRole('textbox', { name: 'Design as JSON' });
+    await text.fill((await text.inputValue()).replace('8 GB', '16 GB'));
+    await below.filter({ hasText: /^No change/ }).waitFor({ timeout: 300000 });
+    await page.getByRole('radio', { name: 'Essentials' }).check();
+    await page.getByRole('group', { name: /^Targets/ }).getByLabel('Log in', { exact: true }).fill('3');
+    await page.keyboard.press('Enter');
+    await below.filter({ hasText: /^Targets do not change the downtime/ }).waitFor();
+}, { fragment: '#design', repeats: true }));

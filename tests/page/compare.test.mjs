@@ -17,6 +17,7 @@ const names = await opening(async page => {
 // Typical ranges need many runs and come later.
 const withoutRanges = table => table.map(({ 'Typical (90 %)': range, ...row }) => row);
 
+const PLANNED = 'Planned work';
 const ONCE = ['--json', '--runs', '1'];
 
 // The failure that an item of a menu names: one of the menu's component, of the role that has the same
@@ -26,10 +27,12 @@ function failureOf({ id, group, title }, components, failures) {
     const owner = withId(id);
     const isInside = one => one !== undefined && (one === owner || isInside(withId(one.parent)));
     const found = failures.filter(({ component, fault }) =>
-        component.name === group && fault.title === title && (isInside(component) ||
+        (group === PLANNED ? component.operations.includes(fault) : component.name === group) &&
+        fault.title === title && (isInside(component) ||
             component.id === owner.parent ||
             (component.parent === null && fault.action.node === owner.name)));
-    assert.equal(found.length, 1, `the menu of ${id} has "${group}: ${title}"`);
+    // The resource that stands for a role offers the role's work; the role is listed first.
+    assert.ok(found.length === 1 || (group === PLANNED && found.length > 1), `the menu of ${id} has "${group}: ${title}"`);
     return found[0];
 }
 
@@ -45,14 +48,14 @@ const newTypes = offers => offers.filter(({ failure: { component, fault } }) => 
 // The scenario that the page makes for a failure, from one that it saved for another.
 function scenarioFor({ component, fault }, saved) {
     const [{ id, at }] = saved.actions;
-    const actions = [{ id, ...fault.action, at }];
+    const actions = [{ id, ...fault.action, mayHaveNoEffect: true, at }];
     return { ...saved, title: `${component.name}: ${fault.title}`, actions };
 }
 
 async function compareInBrowser(page, chosen, saved) {
     const seen = await walked(page, chosen.map(({ component, item }) => ({ component, item })));
     for (const [index, { scenario, ...shown }] of seen.entries()) {
-        assert.deepEqual(scenario, scenarioFor(chosen[index].failure, saved));
+        assert.deepEqual(scenario, { ...scenarioFor(chosen[index].failure, saved), until: scenario.until });
         const result = await told('run', scenario, '--runs', '1');
         const { headline, sentence, targets } = result.summary;
         assert.deepEqual(
@@ -85,10 +88,11 @@ describe('each failure has the result of the command line', () => {
                 await tab(page, 'Failures');
                 const [{ scenario: saved }] = await walked(page, [{ component: 0, item: 0 }]);
                 const { components } = await told('faults', saved);
-                const failures = components.flatMap(component =>
-                    component.faults.map(fault => ({ component, fault })));
+                const listed = components.flatMap(component =>
+                    [...component.faults, ...component.operations].map(fault => ({ component, fault })));
+                const failures = listed.filter(({ component, fault }) => component.faults.includes(fault));
                 const offers = (await offersOf(page))
-                    .map(offer => ({ ...offer, failure: failureOf(offer, components, failures) }));
+                    .map(offer => ({ ...offer, failure: failureOf(offer, components, listed) }));
                 const missing = failures.filter(one => !offers.some(({ failure }) => failure === one));
                 assert.deepEqual(missing.map(({ fault }) => fault.action), [], 'all are offered');
                 const chosen = [offers[0], ...newTypes(offers.slice(1))];

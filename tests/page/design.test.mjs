@@ -3,20 +3,14 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import {
-    button, component, fail, headline, opening, scenarioOf, services, tab, templates, told,
+    button, component, drop, fail, headline, opening, scenarioOf, services, stateIs, stateOf, tab,
+    told,
 } from './page.mjs';
 
 const FORM = { fragment: '#design' };
 const text = page => page.getByRole('textbox', { name: 'Design as JSON' });
 const radio = (page, group, name) =>
     page.getByRole('group', { name: group }).getByRole('radio', { name, exact: true });
-
-// Until the design has a change that the page doesn't show elsewhere.
-async function saving(page, isReady) {
-    while (!isReady(await scenarioOf(page))) {
-        // Each time, the browser writes a file.
-    }
-}
 
 test('the form changes the cluster, which then fails as the command line says', () =>
     opening(async page => {
@@ -33,14 +27,82 @@ test('the form changes the cluster, which then fails as the command line says', 
         const target = page.getByRole('group', { name: /^Targets/ }).getByLabel('Log in', { exact: true });
         await target.fill('1');
         await page.getByLabel('Windows Server').selectOption('2016');
-        await saving(page, ({ design }) => design.Targets && design.Cluster.WindowsServer === '2016');
+        await target.blur();
+        await stateIs(page, ({ design }) => design.Targets && design.Cluster.WindowsServer === '2016');
 
         await tab(page, 'Failures');
         await fail(page, 'Cluster1', 'Power loss');
-        await services(page).getByRole('row', { name: /^Log in 1 min .*✕ Missed by/ }).waitFor();
+        await services(page).getByRole('row', { name: /^Log in 1 min .*✕ Missed/ }).waitFor();
         const { summary } = await told('run', await scenarioOf(page), '--runs', '1');
         assert.equal(await headline(page).textContent(), summary.headline);
         await services(page).getByRole('heading', { name: summary.targets }).waitFor();
+    }, FORM));
+
+// Where two designs differ: "Cluster.Name", "Nodes.Cluster3".
+function differences(one, other, path = []) {
+    if (JSON.stringify(one) === JSON.stringify(other)) {
+        return [];
+    }
+    if (typeof one !== 'object' || typeof other !== 'object') {
+        return [path.join('.')];
+    }
+    const byName = value => (Array.isArray(value)
+        ? Object.fromEntries(value.map(each => [each.Name ?? each.Node ?? each.Component ?? each, each]))
+        : value);
+    const [a, b] = [byName(one), byName(other)];
+    return Object.keys({ ...a, ...b }).flatMap(name => differences(a[name], b[name], [...path, name]));
+}
+
+// A field, its new value, and all that may differ then.
+const CHANGES = [
+    ['Recording servers', '3', /^(Computers.REC3|XProtect.Components.Recording Server REC3)$/],
+    ['Recording servers', '1', /REC2$/],
+    ['Failover recording servers', '2', /FOREC2$/],
+    ['Failover recording servers', '0', /FOREC1$/],
+    ['Nodes', '3', /Cluster3$/],
+    ['Node names', 'Cluster1, Berlin', /(Cluster2|Berlin)$/],
+    ['Witness', 'File share', /^Quorum|Disks.Quorum$|Cluster Disk 1$/],
+    ['Witness', 'Cloud', /^Quorum|Disks.Quorum$|Cluster Disk 1$/],
+    ['Witness', 'None', /^Quorum|Disks.Quorum$|Cluster Disk 1$/],
+    ['Heartbeat network', 'Shared with clients', /^Networks.Heartbeat$/],
+    ['Storage paths', 'Direct', /^(Networks.iSCSI|Storage.Networks)$/],
+    ['Storage paths', '2 iSCSI (MPIO)', /Networks.iSCSI 2$/],
+    ['Storage controllers', '2', /^Storage.Controllers$/],
+    ['SQL Server', 'Outside', /SQL|^SqlServer|Disks.Data$|^Failures$|^ClusterServices$/],
+    ['Template', 'Two sites', /^Quorum|Disks.Quorum$|Cluster Disk 1$|Public|^Groups.*Resources/],
+];
+
+test('each field changes only what it names, and the design has no errors then', () =>
+    opening(async page => {
+        const guide = JSON.parse(readFileSync('scenarios/designs/xprotect.json', 'utf8'));
+        const set = async (field, value) => {
+            const before = await page.evaluate(() => sessionStorage.getItem('clustersim-1'));
+            if (/servers$|^Node/.test(field)) {
+                await page.getByLabel(field, { exact: true }).fill(value);
+                await page.getByLabel(field, { exact: true }).press('Enter');
+            } else {
+                await radio(page, field, value).check();
+            }
+            await page.waitForFunction(old => sessionStorage.getItem('clustersim-1') !== old, before);
+            const { design } = await stateOf(page);
+            const { findings } = await told('check', design);
+            const errors = findings.filter(({ severity }) => severity === 'error');
+            assert.deepEqual(errors.map(({ found }) => found), [], `${field}: ${value}`);
+            return design;
+        };
+        await radio(page, 'Witness', 'Disk').waitFor();
+        for (const [field, value, allowed] of CHANGES) {
+            const all = differences(guide, await set(field, value));
+            assert.ok(all.length > 0, field);
+            assert.deepEqual(all.filter(path => !allowed.test(path)), [], `${field}: ${value}`);
+            await button(page, 'Undo').click();
+            await stateIs(page, ({ design }) => !differences(guide, design).length);
+        }
+        // Without any shared disk, and back.
+        for (const [field, value] of [['Nodes', '4'], ['SQL Server', 'Outside'], ['Witness', 'Cloud'],
+            ['SQL Server', 'In the cluster'], ['Witness', 'Disk'], ['Nodes', '2']]) {
+            await set(field, value);
+        }
     }, FORM));
 
 test('errors in the JSON are those of the command line', () =>
@@ -61,17 +123,6 @@ test('errors in the JSON are those of the command line', () =>
         await component(page, 'Berlin').waitFor();
     }, FORM));
 
-const drop = (page, files) => page.evaluate(all => {
-    const dataTransfer = new DataTransfer();
-    for (const [name, content] of Object.entries(all)) {
-        dataTransfer.items.add(new File([content], name, { type: 'application/json' }));
-    }
-    for (const type of ['dragover', 'drop']) {
-        document.body.dispatchEvent(
-            new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
-    }
-}, files);
-
 test('files are dropped onto the page: a design, or a scenario with its design', () =>
     opening(async page => {
         const design = readFileSync('scenarios/designs/three-nodes.json', 'utf8');
@@ -88,7 +139,7 @@ test('files are dropped onto the page: a design, or a scenario with its design',
         assert.deepEqual((await scenarioOf(page)).actions, JSON.parse(scenario).actions);
 
         await drop(page, { 'broken.json': '{"Nodes": 1}' });
-        const alert = page.getByRole('alert').filter({ hasText: 'The file has errors' });
+        const alert = page.getByRole('alert').filter({ hasText: 'The file was not opened' });
         const message = await told("faults", '{"Nodes": 1}');
         const [, first] = /^.*?\.json(:.*)/.exec(message);
         assert.ok((await alert.textContent()).includes(`broken.json${first}`));

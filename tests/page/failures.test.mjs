@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-    button, component, fail, headline, opening, scenarioOf, services, tableIn, tableOf, timeline, told,
+    button, component, drop, fail, headline, opening, scenarioOf, services, tableIn, tableOf, timeline, told,
 } from './page.mjs';
 
-const POWER_LOSS = /^Events and alarms unavailable for \d+ min/;
+const POWER_LOSS = /log.in.* for 2 min\./i;
 const eventsIn = page => timeline(page).getByRole('button', { name: /^Remove: / })
     .evaluateAll(all => all.map(one => one.getAttribute('aria-label').replace('Remove: ', '')));
 const timesOf = async page => (await scenarioOf(page)).actions.map(({ at }) => at);
@@ -30,37 +30,47 @@ test('the page opens with a healthy cluster: a click and a choice break it', () 
         assert.match(await users.filter({ hasText: 'Administrators' }).textContent(), /✕/);
     }));
 
-test('typical ranges and recommendations are those of the command line, and can be applied', () =>
+test('typical ranges are those of the command line', () =>
     opening(async page => {
         await fail(page, 'Cluster1', 'Power loss');
-        const advice = page.getByRole('region', { name: 'Recommendations' });
-        const apply = advice.getByRole('button', { name: /^Apply: / });
-        await apply.first().waitFor({ timeout: 120000 });
-        await button(page, /^Show \d+ more services/).click();
+        await services(page).getByRole('cell', { name: / to / }).first().waitFor({ timeout: 120000 });
         const result = await told('run', await scenarioOf(page));
+        assert.deepEqual((await tableIn(services(page))).map(row => row.Service),
+            result.summary.rows.map(({ name }) => name));
+        await button(page, /^Show all \d+ services/).click();
         assert.deepEqual(await tableIn(services(page)), tableOf(result));
-        const titles = result.recommendations.map(({ title }) => title);
-        assert.ok(titles.length > 0);
-        const shown = await advice.getByRole('listitem').locator('b').allTextContents();
-        assert.deepEqual(shown, titles);
+    }, { repeats: true }));
 
+test('an error keeps the last good view', () =>
+    opening(async page => {
+        // The second action waits for the first, and has no meaning without it.
+        const actions = [
+            { id: 'loss', at: '10m', do: 'PowerLoss', node: 'Cluster1' },
+            { when: { node: 'Cluster1', is: 'Down' }, id: 'seen', do: 'PowerOn', node: 'Cluster1' },
+            { after: 'seen', delay: '20m', do: 'Restart-Computer', node: 'Cluster2' },
+        ];
+        const scenario = { title: 'Chain', design: 'designs/xprotect.json', until: '1h', actions };
+        await drop(page, { 'chain.json': JSON.stringify(scenario) });
+        await services(page).waitFor();
         const before = await headline(page).textContent();
-        await apply.first().click();
-        await advice.getByText('Applied').waitFor();
-        await headline(page).filter({ hasNotText: before }).waitFor();
-        const after = await told('run', await scenarioOf(page), '--runs', '1');
-        assert.equal(await headline(page).textContent(), after.summary.headline);
-        await advice.getByRole('button', { name: 'Take back' }).click();
-        await headline(page).filter({ hasText: before }).waitFor();
+        await button(page, 'Remove: Cluster1: Repair').click();
+        const alert = page.getByRole('alert').filter({ hasText: 'The page shows the last result.' });
+        await alert.waitFor();
+        assert.equal(await headline(page).textContent(), before);
+        assert.equal((await eventsIn(page)).length, 3);
+        await button(page, 'Undo').click();
+        await alert.waitFor({ state: 'detached' });
     }));
 
 test('a failure that nobody repairs is named, and can be repaired', () =>
     opening(async page => {
         await fail(page, 'Shared storage', 'Storage failure');
-        await headline(page).filter({ hasText: /still unavailable after/ }).waitFor();
-        await page.getByText("Shared storage: Storage failure isn't repaired in this run.").waitFor();
+        await page.getByText('Not repaired in this run: Shared storage: Storage failure.').waitFor();
+        await timeline(page).getByText('until Shared storage is repaired').first().waitFor();
+        // The run lasts until the tokens of those who are logged in have expired.
+        await services(page).getByRole('row', { name: /^Live and playback .*\d/ }).waitFor();
         await button(page, 'Repair it after 30 min').click();
-        await headline(page).filter({ hasText: /unavailable for/ }).waitFor();
+        await button(page, 'Remove: Shared storage: Repair').waitFor();
         assert.deepEqual(await timesOf(page), ['10m', '40m']);
         assert.equal(await button(page, 'Repair it after 30 min').count(), 0);
     }));
@@ -69,12 +79,12 @@ test('failures are added, moved and removed on the timeline; each step can be un
     opening(async page => {
         await fail(page, 'Cluster1', 'Power loss');
         await headline(page).filter({ hasText: POWER_LOSS }).waitFor();
-        await button(page, '+ Add a failure').click();
-        await page.getByText('Click the component that fails next.').waitFor();
+        await button(page, '+ Add an event').click();
+        await page.getByText('Click the component of the next event.').waitFor();
         await fail(page, 'Cluster2', 'Power loss');
         const second = timeline(page).getByRole('button', { name: /^Cluster2: Power loss, at / });
         await second.waitFor();
-        await headline(page).filter({ hasText: /still unavailable/ }).waitFor();
+        await page.getByText('Not repaired in this run').waitFor();
         assert.deepEqual(await eventsIn(page), ['Cluster1: Power loss', 'Cluster2: Power loss']);
         assert.deepEqual(await timesOf(page), ['10m', '20m']);
 
@@ -118,7 +128,7 @@ test('what failed can be repaired, and the marker shows the cluster at any momen
         await fail(page, 'Cluster1', 'Power loss');
         await headline(page).filter({ hasText: POWER_LOSS }).waitFor();
         await fail(page, 'Cluster1', 'Repair: Power loss');
-        await component(page, 'Cluster1').filter({ hasNotText: 'No power' }).waitFor();
+        await button(page, 'Remove: Cluster1: Repair').waitFor();
         assert.deepEqual((await scenarioOf(page)).actions.map(one => one.do), ['PowerLoss', 'PowerOn']);
         const marker = timeline(page).getByRole('slider');
         await marker.press('Home');

@@ -1,8 +1,10 @@
 // What the tests of the page share: its parts by the names that people read.
+import assert from 'node:assert/strict';
 import { execFile } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
 import { pathToFileURL } from 'node:url';
 import { launch, opened } from '../browser/browser.mjs';
 
@@ -10,9 +12,26 @@ export const ADDRESS = pathToFileURL(process.env.CS_PAGE).href;
 export const browser = await launch();
 after(() => browser.close());
 
-// Without motion, the diagram shows at once what it shows at the end.
-export const opening = (use, options = {}) =>
-    opened(browser, ADDRESS + (options.fragment || ''), { reducedMotion: 'reduce', ...options }, use);
+// Repeated runs and campaigns come later than what most tests look at, and would take most of the time.
+const withoutRepeats = page => page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function post(message) {
+        const { args = [] } = message;
+        if (args[0] !== 'campaign' && (args[0] !== 'run' || args.includes('--runs'))) {
+            postMessage.call(this, message);
+        }
+    };
+});
+
+// Without motion, the diagram shows at once what it shows at the end. `repeats`: with repeated runs and
+// campaigns.
+export const opening = (use, { repeats, fragment = '', ...options } = {}) =>
+    opened(browser, ADDRESS + fragment, { reducedMotion: 'reduce', ...options }, async (page, context) => {
+        if (!repeats) {
+            await withoutRepeats(page);
+        }
+        return use(page, context);
+    });
 
 export const headline = page => page.getByRole('heading', { level: 1 });
 export const services = page => page.getByRole('region', { name: 'Services' });
@@ -53,6 +72,29 @@ export async function saved(page, name) {
 }
 
 export const scenarioOf = async page => JSON.parse(await saved(page, 'Save scenario'));
+
+// The same as the page keeps it for a reload; no file is written.
+export const stateOf = page =>
+    page.evaluate(() => JSON.parse(sessionStorage.getItem('clustersim-1')).now);
+
+export async function stateIs(page, isReady) {
+    const end = Date.now() + 30000;
+    while (!isReady(await stateOf(page))) {
+        assert.ok(Date.now() < end, `the scenario doesn't come to ${isReady}`);
+        await setTimeout(50);
+    }
+}
+
+export const drop = (page, files) => page.evaluate(all => {
+    const dataTransfer = new DataTransfer();
+    for (const [name, content] of Object.entries(all)) {
+        dataTransfer.items.add(new File([content], name, { type: 'application/json' }));
+    }
+    for (const type of ['dragover', 'drop']) {
+        document.body.dispatchEvent(
+            new DragEvent(type, { dataTransfer, bubbles: true, cancelable: true }));
+    }
+}, files);
 
 // What the command line does with a file, in a folder with nothing else.
 let folders = 0;

@@ -66,4 +66,43 @@ test('reports are those of the command line for the saved scenario', () => openi
     const report = await saved(page, 'Save report on the failures');
     const { cwd } = await run('run', scenario, '--report', 'report.html');
     assert.ok(report === await readFile(join(cwd, 'report.html'), 'utf8'));
+
+    await page.getByLabel('Customer').fill('Harbour Authority');
+    await page.getByLabel('Logo').setInputFiles('docs/page.png');
+    const covered = await saved(page, 'Save report on the failures');
+    assert.ok(covered.includes('Harbour Authority'));
+    assert.ok(covered.includes((await readFile('docs/page.png', 'base64')).slice(0, 60)));
 }));
+
+test('a design that the form changed is shared as a short text', () => opening(async page => {
+    await page.getByLabel('Nodes', { exact: true }).fill('5');
+    await page.getByRole('radio', { name: 'Outside', exact: true }).check();
+    await component(page, 'SQL1').waitFor();
+    await component(page, 'Cluster5').waitFor();
+    const scenario = await scenarioOf(page);
+    await button(page, 'Share').click();
+    const text = await page.getByRole('textbox', { name: 'Text', exact: true }).inputValue();
+    await opening(async other => {
+        await component(other, 'SQL1').waitFor();
+        assert.deepEqual(await scenarioOf(other), scenario);
+    }, { fragment: /#share=.*/.exec(text)[0] });
+}, { fragment: '#design' }));
+
+// Both are of a page that kept applied recommendations in "changes", also those about actions.
+const EARLIER_LINK = '#share=eJxNjjELgzAUhP-K3JwWYwWta9cOBbtJhlQfVUgTMM92CPnvjVKh291x73vXBVg3kEfT4WIWzzRL8RPFLk5QURwqWRdVfS5LEcATG_q_abKb-9CcGec9lIDueXJ2xXYB04AG9CbLEgKDS25rX9ey2AakaEelRHPyMn8hqsTqR22f28Swl46tflG7PCzxfZzJj86kHzKPKqovfqRFgA';
+
+test('a link and the saved state of an earlier version open completely', () => opening(async page => {
+    await button(page, 'Remove: Cluster1: Power loss').waitFor();
+    const shared = await scenarioOf(page);
+    assert.equal(shared.design.Nodes.length, 3);
+    assert.equal(shared.design.Cluster.SameSubnetThreshold, 10);
+
+    const start = { after: 'event1', delay: '5m', do: 'PowerOn', node: 'Cluster1' };
+    const now = { ...shared, changes: { 'actions[+]': start } };
+    await page.evaluate(state => sessionStorage.setItem('clustersim-1', state),
+        JSON.stringify({ past: [shared], now, future: [] }));
+    await page.reload();
+    await button(page, 'Remove: Cluster1: Repair').waitFor();
+    await button(page, 'Undo').click();
+    assert.deepEqual(await scenarioOf(page), shared);
+}, { fragment: EARLIER_LINK }));

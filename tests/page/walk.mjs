@@ -46,14 +46,6 @@ async function walk(chosen) {
         return file.text();
     }
 
-    // Results of many runs come later than the ones that are compared, and would take most of the time.
-    const postMessage = (window.postToWorker ??= Worker.prototype.postMessage);
-    Worker.prototype.postMessage = function post(message) {
-        if (message.args?.[0] !== 'run' || message.args.includes('--runs')) {
-            postMessage.call(this, message);
-        }
-    };
-
     async function offers() {
         const found = [];
         for (const [component, { dataset }] of components().entries()) {

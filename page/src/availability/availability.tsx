@@ -1,43 +1,36 @@
 /** How available the design is, and what its downtime comes from. */
-import { useMemo } from 'preact/hooks';
-import { fileOf, SCENARIO_FILE } from '../state/scenario';
+import { ErrorNote } from '../parts/error-note';
+import { Unbroken } from '../parts/unbroken';
 import type { View } from '../view';
 import './availability.css';
 import { Causes } from './causes';
 import { Comparison } from './comparison';
 import { Figure } from './figure';
 import { Progress } from './progress';
-import type { CampaignScreen } from './screen';
 import { Services } from './services';
 import { Target } from './target';
-import { useEstimate } from './use-estimate';
-import { withoutEvents } from './years';
-
-/** The first result takes a fraction of a second. */
-const YEARS = [200, 2000, 10000];
+import { useCampaign } from './years';
 
 export function Availability(view: View) {
-    const { program, scenario } = view;
-    const { design, changes } = scenario;
-    const files = useMemo(
-        () => ({ [SCENARIO_FILE]: fileOf(withoutEvents({ design, changes })) }),
-        [design, changes],
-    );
-    const estimate = useEstimate<CampaignScreen>(
-        program,
-        ['campaign', SCENARIO_FILE],
-        files,
-        YEARS,
-    );
+    const estimate = useCampaign(view.program, view.scenario.design);
     const { screen, error, isRunning } = estimate;
-    if (error !== undefined) {
-        return <pre role="alert">{error}</pre>;
-    }
+    const waiting = error === undefined ? 'Simulating failures and repairs …' : 'No result.';
+    const instead = screen ? ' The result below is that of the design before.' : '';
     return (
         <div class="availability" aria-busy={isRunning}>
+            {error !== undefined && (
+                <ErrorNote
+                    title={`This design can't be simulated: see the tab Design.${instead}`}
+                    text={error}
+                />
+            )}
             <div class="headline" aria-live="polite">
-                <h1>{screen?.headline ?? 'Simulating failures and repairs …'}</h1>
-                <p>{screen?.sentence}</p>
+                <h1>
+                    <Unbroken text={screen?.headline ?? waiting} />
+                </h1>
+                <p>
+                    <Unbroken text={screen?.sentence ?? ''} />
+                </p>
             </div>
             <Progress estimate={estimate} basis={screen?.basis?.join(' ')} />
             {screen?.warnings?.map((text) => (

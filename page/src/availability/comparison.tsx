@@ -1,21 +1,22 @@
 /** The current design against another one, under the same failures. */
 import { useMemo, useState } from 'preact/hooks';
 import { ignoreCancelled } from '../design/plan';
-import { fileOf } from '../state/scenario';
+import { ErrorNote } from '../parts/error-note';
+import { type Design, fileOf } from '../state/scenario';
 import type { View } from '../view';
 import { Progress } from './progress';
-import { namesOf, type Rival, rivalOf } from './rivals';
+import { namesOf, rivalOf } from './rivals';
 import type { ComparisonScreen } from './screen';
 import { useEstimate } from './use-estimate';
-import { withoutEvents } from './years';
+import { STEPS, withoutEvents } from './years';
 
-const YEARS = [100, 1000, 5000];
 const OWN = 'own.json';
 const OTHER = 'other.json';
+const ARGS = ['compare', OWN, OTHER];
 
 interface Named {
     readonly name: string;
-    readonly plan: Rival;
+    readonly plan: Design;
 }
 
 export function Comparison({ program, scenario, past }: View) {
@@ -50,19 +51,19 @@ interface Props extends Pick<View, 'program' | 'scenario'> {
     readonly rival: Named;
 }
 
-function Pair({ program, scenario: { design, changes }, rival }: Props) {
+function Pair({ program, scenario: { design }, rival }: Props) {
     const { name, plan } = rival;
     const files = useMemo(
         () => ({
-            [OWN]: fileOf(withoutEvents({ design, changes }, 'this design')),
+            [OWN]: fileOf(withoutEvents(design, 'this design')),
             [OTHER]: fileOf(withoutEvents(plan, name)),
         }),
-        [design, changes, name, plan],
+        [design, name, plan],
     );
-    const estimate = useEstimate<ComparisonScreen>(program, ['compare', OWN, OTHER], files, YEARS);
+    const estimate = useEstimate<ComparisonScreen>(program, 'compare', ARGS, files, STEPS);
     const { screen, error, isRunning } = estimate;
     if (error !== undefined) {
-        return <pre role="alert">{error}</pre>;
+        return <ErrorNote title="These designs can't be compared." text={error} />;
     }
     return (
         <div aria-busy={isRunning}>

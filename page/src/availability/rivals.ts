@@ -1,27 +1,21 @@
 /** Designs that the current one can be compared with. */
-import standalone from '../../../scenarios/designs/xprotect-standalone.json';
-import { TEMPLATES } from '../design/form';
-import { GUIDE } from '../design/options';
-import { make } from '../design/plan';
+import { GUIDE, TEMPLATES } from '../design/options';
+import { edited } from '../design/plan';
 import type { Program } from '../program/program';
-import type { Scenario } from '../state/scenario';
-
-export type Rival = Pick<Scenario, 'design' | 'changes'>;
+import { appliedTo } from '../state/changes';
+import { libraryDesign } from '../state/library';
+import { type Design, FIRST, isEqual, type Scenario } from '../state/scenario';
 
 const STANDALONE = 'One server, no cluster';
 
-function isSame(one: Rival, other: Rival): boolean {
-    const textOf = ({ design, changes = {} }: Rival) => JSON.stringify([design, changes]);
-    return textOf(one) === textOf(other);
-}
-
 /** Earlier states of the design, by name. */
-function ownRivals(scenario: Scenario, past: readonly Scenario[]): Readonly<Record<string, Rival>> {
-    const before = past.filter((one) => !isSame(one, scenario)).at(-1);
-    const unchanged = { design: scenario.design };
+function ownRivals(scenario: Scenario, past: readonly Scenario[]): Record<string, Design> {
+    const isOther = ({ design }: Scenario) => !isEqual(design, scenario.design);
+    const before = past.filter(isOther).at(-1);
+    const unchanged = appliedTo(scenario)[0]?.before ?? scenario;
     return {
-        ...(before && { 'Before the last change': before }),
-        ...(!isSame(unchanged, scenario) && { 'Without applied recommendations': unchanged }),
+        ...(before && { 'Before the last change': before.design }),
+        ...(isOther(unchanged) && { 'Without applied recommendations': unchanged.design }),
     };
 }
 
@@ -34,11 +28,12 @@ export async function rivalOf(
     name: string,
     scenario: Scenario,
     past: readonly Scenario[],
-): Promise<Rival | undefined> {
+): Promise<Design | undefined> {
     if (name === STANDALONE) {
-        return { design: standalone };
+        return libraryDesign('designs/xprotect-standalone.json');
     }
     const template = TEMPLATES[name];
-    const made = template && (await make(program, { ...GUIDE, ...template }));
-    return made && 'design' in made ? made : ownRivals(scenario, past)[name];
+    return template
+        ? edited(program, FIRST.design, { ...GUIDE, ...template })
+        : ownRivals(scenario, past)[name];
 }

@@ -1,4 +1,4 @@
-import { NumberField } from '../parts/number-field';
+import { NumberField } from '../parts/field';
 import type { Design, JsonObject } from '../state/scenario';
 import type { View } from '../view';
 

@@ -1,34 +1,34 @@
 /** Simulates few years first, then more. Each result replaces the one before. */
 import { useEffect, useState } from 'preact/hooks';
+import { useLast } from '../parts/use-last';
 import { Cancelled } from '../program/lane';
 import type { Files, Output, Progress } from '../program/messages';
 import type { Program } from '../program/program';
 
-export interface Estimate<Screen> {
+interface Result<Screen> {
     readonly screen: Screen | undefined;
     /** What the program says instead. */
     readonly error: string | undefined;
-    readonly isRunning: boolean;
-    /** Years that are simulated now, and the part of all work that is done. */
-    readonly years: number;
-    readonly part: number;
 }
 
-export interface EstimateState<Screen> extends Estimate<Screen> {
+export interface EstimateState<Screen> extends Result<Screen> {
+    /** What `screen` is based on; 0 while it is still that of the files before. */
+    readonly shownYears: number;
+    readonly isPreliminary: boolean;
+    readonly isRunning: boolean;
+    /** Years that are simulated now, and the part of them that is done. */
+    readonly years: number;
+    readonly part: number;
     readonly cancel: () => void;
     /** Undefined if nothing is left to simulate. */
     readonly resume: (() => void) | undefined;
 }
 
-type Result<Screen> = Pick<Estimate<Screen>, 'screen' | 'error'>;
-
-/** Results by command and files: the same years needn't be simulated again after "Undo". */
+/** Results by command, files and years: all tabs share them, and "Undo" finds them again. */
 const known = new Map<string, Result<unknown>>();
 
 /** Smaller steps of the progress bar are left out. */
 const VISIBLE = 0.01;
-
-const NOTHING = { screen: undefined, error: undefined, isRunning: true, years: 0, part: 0 };
 
 function read({ out, err }: Output): Result<unknown> {
     return out.startsWith('{')
@@ -36,72 +36,67 @@ function read({ out, err }: Output): Result<unknown> {
         : { screen: undefined, error: err };
 }
 
-/** `files` are compared by identity, and so are the `steps`: years, the fewest first. */
+/** Commands of one `kind` replace each other. The `steps` are years, the fewest first. */
 export function useEstimate<Screen>(
     program: Program,
-    args: readonly [command: string, ...operands: string[]],
+    kind: string,
+    args: readonly string[],
     files: Files,
     steps: readonly number[],
 ): EstimateState<Screen> {
-    const [state, setState] = useState<Estimate<Screen>>(NOTHING);
-    const [start, setStart] = useState({ files, step: 0 });
-    const [kind] = args;
-    const line = args.join('\n');
+    const subject = JSON.stringify([args, files]);
+    const keyOf = (years: number) => `${years} ${subject}`;
+    const shownYears = steps.filter((years) => known.has(keyOf(years))).at(-1) ?? 0;
+    const result = known.get(keyOf(shownYears)) as Result<Screen> | undefined;
+    const [stop, setStop] = useState<{ readonly subject: string; readonly error?: string }>();
+    const [progress, setProgress] = useState({ key: '', part: 0 });
+    const stopped = stop?.subject === subject ? stop : undefined;
+    const error = result?.error ?? stopped?.error;
+    const years = error === undefined ? steps.find((one) => one > shownYears) : undefined;
+    const key = years === undefined || stopped ? undefined : keyOf(years);
     useEffect(() => {
-        let isWanted = true;
-        const first = start.files === files ? start.step : 0;
-        const all = steps.reduce((sum, years) => sum + years, 0);
-        const update = (next: Partial<Estimate<Screen>>) => {
-            if (isWanted) {
-                setState((before) => ({ ...before, ...next }));
+        if (key === undefined) {
+            return undefined;
+        }
+        let shown = 0;
+        const onProgress = ({ taken, jobs }: Progress) => {
+            const part = taken / Math.max(jobs, 1);
+            if (part >= shown + VISIBLE) {
+                shown = part;
+                setProgress({ key, part });
             }
         };
-        const run = async () => {
-            let done = steps.slice(0, first).reduce((sum, years) => sum + years, 0);
-            for (const years of steps.slice(first)) {
-                update({ isRunning: true, years, part: done / all });
-                let shown = done / all;
-                const onProgress = ({ taken, jobs }: Progress) => {
-                    const part = (done + (years * taken) / Math.max(jobs, 1)) / all;
-                    if (part >= shown + VISIBLE) {
-                        shown = part;
-                        update({ part });
-                    }
-                };
-                const command = [...line.split('\n'), '--years', String(years), '--json'];
-                const key = JSON.stringify([command, files]);
-                const result =
-                    known.get(key) ?? read(await program.run(command, files, { kind, onProgress }));
-                known.set(key, result);
-                update(result as Result<Screen>);
-                done += years;
-                if (result.error !== undefined) {
-                    break;
+        const command = [...args, '--years', String(years), '--json'];
+        program.run(command, files, { kind, onProgress }).then(
+            (output) => {
+                known.set(key, read(output));
+                setProgress({ key, part: 1 });
+            },
+            (reason: unknown) => {
+                if (!(reason instanceof Cancelled)) {
+                    setStop({ subject, error: String(reason) });
                 }
-            }
-            update({ isRunning: false, part: 1 });
-        };
-        run().catch((error: unknown) => {
-            update({
-                isRunning: false,
-                ...(error instanceof Cancelled ? {} : { error: String(error) }),
-            });
-        });
+            },
+        );
         return () => {
-            isWanted = false;
             program.cancel(kind);
         };
-    }, [program, kind, line, files, steps, start]);
-    const isLeft = !state.isRunning && state.part < 1;
+        // The key stands for the command and its files.
+    }, [program, kind, key]);
+    const resume = () => {
+        setStop(undefined);
+    };
     return {
-        ...state,
+        screen: useLast(result?.screen),
+        error,
+        shownYears: result?.screen ? shownYears : 0,
+        isPreliminary: years !== undefined,
+        isRunning: key !== undefined,
+        years: years ?? shownYears,
+        part: progress.key === key ? progress.part : 0,
         cancel: () => {
-            program.cancel(kind);
+            setStop({ subject });
         },
-        resume: isLeft
-            ? () => {
-                  setStart({ files, step: steps.indexOf(state.years) });
-              }
-            : undefined,
+        resume: stopped && resume,
     };
 }

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { Diagram } from '../diagram/diagram';
 import { useCluster } from '../failures/use-results';
+import { ErrorNote } from '../parts/error-note';
 import type { Component } from '../program/cluster';
 import type { View } from '../view';
 import './design.css';
@@ -33,7 +34,7 @@ export function Design(view: View) {
     };
     return (
         <div class={way === 'json' ? 'design json' : 'design'}>
-            <Downtime program={program} design={scenario.design} />
+            <Downtime {...view} />
             <div class="plan">
                 <div class="inputs">
                     <Choice
@@ -49,16 +50,11 @@ export function Design(view: View) {
                         cluster && <Form {...view} cluster={cluster} />
                     )}
                 </div>
-                {error ? (
-                    <pre role="alert">{error}</pre>
-                ) : (
-                    cluster && (
-                        <div class="outcome">
-                            <Diagram cluster={cluster} scene={scene} />
-                            <Review program={program} design={scenario.design} onShow={show} />
-                        </div>
-                    )
-                )}
+                <div class="outcome">
+                    {error && <ErrorNote title="The design has errors." text={error} />}
+                    {cluster && <Diagram cluster={cluster} scene={scene} />}
+                    <Review program={program} design={scenario.design} onShow={show} />
+                </div>
             </div>
         </div>
     );

@@ -1,42 +1,52 @@
-import { useEffect, useMemo, useRef } from 'preact/hooks';
-import type { Program } from '../program/program';
-import { useCommand } from '../program/use-command';
-import { type Design, fileOf } from '../state/scenario';
+import { useMemo } from 'preact/hooks';
+import { useCampaign } from '../availability/years';
+import { Unbroken } from '../parts/unbroken';
+import { type Design, isEqual } from '../state/scenario';
+import type { View } from '../view';
+import { put } from './edits/values';
 
-/** Enough for a first estimate within a second. */
-const YEARS = '1000';
-const ARGS = ['campaign', 'design.json', '--years', YEARS, '--json'];
-
-/** What the page uses of the result. */
-interface Estimate {
-    readonly screen: { readonly headline: string };
-}
-
-interface Props {
-    readonly program: Program;
-    readonly design: Design;
+/** The design before its last change, with the present targets: both are then told alike. */
+function designBefore({ scenario: { design }, past }: Pick<View, 'scenario' | 'past'>) {
+    const before = past.filter((one) => !isEqual(one.design, design)).at(-1)?.design;
+    return before && (put(before, { Targets: design.Targets }) satisfies Design);
 }
 
 /** What the design means for its users, and what it was before the last change. */
-export function Downtime({ program, design }: Props) {
-    const files = useMemo(() => ({ 'design.json': fileOf(design) }), [design]);
-    const { output, running } = useCommand(program, 'downtime', ARGS, files);
-    const headline = useMemo(
-        () =>
-            output?.out.startsWith('{') ? (JSON.parse(output.out) as Estimate).screen.headline : '',
-        [output],
-    );
-    const shown = useRef<readonly string[]>([]);
-    useEffect(() => {
-        if (headline && headline !== shown.current[0]) {
-            shown.current = [headline, ...shown.current].slice(0, 2);
+export function Downtime({ program, scenario, past }: View) {
+    const { design } = scenario;
+    const now = useCampaign(program, design);
+    const earlier = useMemo(() => designBefore({ scenario, past }), [scenario, past]);
+    // The same years have the same failures, so only the change makes the difference.
+    const steps = earlier && now.shownYears ? [now.shownYears] : [];
+    const before = useCampaign(program, earlier ?? design, steps, 'before');
+    const headline = now.screen?.headline ?? 'Calculating the downtime …';
+    const old = before.shownYears ? before.screen?.headline : undefined;
+    const comparison = () => {
+        if (!earlier) {
+            return 'Change the design to compare.';
         }
-    }, [headline]);
-    const before = shown.current.find((one) => one !== headline);
+        if (isEqual(put(earlier, { Targets: undefined }), put(design, { Targets: undefined }))) {
+            return 'Targets do not change the downtime.';
+        }
+        if (old === undefined) {
+            return before.error === undefined ? 'Comparing …' : 'The design before had errors.';
+        }
+        return old === headline ? 'No change.' : `Before: ${old}`;
+    };
+    const isStale = !now.shownYears && now.error === undefined;
     return (
-        <div class={`headline ${running ? 'running' : ''}`} aria-live="polite" aria-busy={running}>
-            <h1>{headline || 'Calculating the downtime …'}</h1>
-            <p>{before ? `Before: ${before}` : 'Change the design to compare.'}</p>
+        <div
+            class={`headline ${isStale ? 'running' : ''}`}
+            aria-live="polite"
+            aria-busy={now.isRunning || before.isRunning}
+        >
+            <h1>
+                <Unbroken text={now.error === undefined ? headline : 'No downtime figure.'} />
+            </h1>
+            <p>
+                <Unbroken text={now.error ?? comparison()} />
+                {now.isPreliminary && ' Preliminary: more years are being simulated.'}
+            </p>
         </div>
     );
 }

@@ -1,9 +1,9 @@
-/** The essentials of a design. The program makes the design from them. */
-import { NumberField } from '../parts/number-field';
+/** The essentials of a design. Each field changes only what it names. */
+import { NumberField, TextField } from '../parts/field';
 import type { Cluster } from '../program/cluster';
 import type { View } from '../view';
 import { type Choices, Choice, Problem, Row } from './fields';
-import { GUIDE, hasDisks, isSame, type Options, withNodes } from './options';
+import { GUIDE, hasDisks, isSame, type Options, TEMPLATES, withNodes } from './options';
 import { Targets } from './targets';
 import { useOptions } from './use-options';
 
@@ -25,17 +25,49 @@ const COUNTS = [
     ['failover-recording-servers', 'Failover recording servers'],
 ] as const;
 
-/** Each differs from the guide's cluster in these options. */
-export const TEMPLATES: Readonly<Record<string, Options>> = {
-    'Two nodes': {},
-    'SQL Server outside': { sql: 'outside' },
-    'Three nodes': { nodes: withNodes(String(GUIDE.nodes), 3) },
-    'Two sites': { sites: '2', witness: 'cloud' },
-};
-
 function templateOf(options: Options): string | undefined {
     return Object.keys(TEMPLATES).find((name) =>
         isSame(options, { ...GUIDE, ...TEMPLATES[name], windows: options.windows ?? '' }),
+    );
+}
+
+interface NodesProps {
+    /** Their names, with commas between them. */
+    readonly nodes: string;
+    readonly error: string | undefined;
+    readonly set: (changed: Options) => void;
+}
+
+function Nodes({ nodes, error, set }: NodesProps) {
+    return (
+        <>
+            <Row label="Nodes">
+                {(attributes) => (
+                    <NumberField
+                        {...attributes}
+                        min={2}
+                        max={MOST_NODES}
+                        value={nodes.split(',').length}
+                        onChange={({ valueAsNumber }) => {
+                            const count = Math.min(valueAsNumber || 0, MOST_NODES + 1);
+                            set({ nodes: withNodes(nodes, count) });
+                        }}
+                    />
+                )}
+            </Row>
+            <Row label="Node names" error={error}>
+                {(attributes) => (
+                    <TextField
+                        {...attributes}
+                        class="names"
+                        value={nodes.replaceAll(',', ', ')}
+                        onChange={({ value }) => {
+                            set({ nodes: value.split(/[\s,]+/).filter(Boolean).join(',') });
+                        }}
+                    />
+                )}
+            </Row>
+        </>
     );
 }
 
@@ -44,9 +76,8 @@ interface Props extends View {
 }
 
 export function Form({ cluster, ...view }: Props) {
-    const { options, error, isReplaced, set } = useOptions(view);
+    const { options, error, note, set, setTemplate } = useOptions(view);
     const isXProtect = options.template === 'xprotect' || options.template === 'guide';
-    const nodes = String(options.nodes);
     const isUseful: Options = {
         storage: hasDisks(options),
         controllers: hasDisks(options),
@@ -69,29 +100,16 @@ export function Form({ cluster, ...view }: Props) {
                 choices={Object.fromEntries(Object.keys(TEMPLATES).map((name) => [name, name]))}
                 value={templateOf(options)}
                 onChange={(name) => {
-                    set({ ...GUIDE, ...TEMPLATES[name] });
+                    setTemplate({ ...GUIDE, ...TEMPLATES[name], windows: options.windows ?? '' });
                 }}
             />
-            {isReplaced && (
+            {note && (
                 <p class="note" role="status">
-                    Your own settings don't fit this design and were replaced. Undo restores them.
+                    {note}
                 </p>
             )}
             {error && !fields.includes(error.option) && <Problem text={error.text} />}
-            <Row label="Nodes" error={errorAt('nodes')}>
-                {(attributes) => (
-                    <NumberField
-                        {...attributes}
-                        min={2}
-                        max={MOST_NODES}
-                        value={nodes.split(',').length}
-                        onChange={({ valueAsNumber }) => {
-                            const count = Math.min(valueAsNumber || 0, MOST_NODES + 1);
-                            set({ nodes: withNodes(nodes, count) });
-                        }}
-                    />
-                )}
-            </Row>
+            <Nodes nodes={String(options.nodes)} error={errorAt('nodes')} set={set} />
             {shown.map(([option, label, choices]) => (
                 <Choice
                     key={option}

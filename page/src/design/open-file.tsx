@@ -4,7 +4,8 @@ import { Icon } from '../parts/icon';
 import type { Files } from '../program/messages';
 import type { View } from '../view';
 import './open-file.css';
-import { ignoreCancelled, open } from './plan';
+import { open } from './open';
+import { type Accepted, ignoreCancelled } from './plan';
 
 async function textsOf(list: FileList): Promise<Files> {
     const texts = [...list].map(async (file) => [file.name, await file.text()] as const);
@@ -46,10 +47,12 @@ export function OpenFile({ program, scenario, change }: View) {
     const input = useRef<HTMLInputElement>(null);
     const button = useRef<HTMLButtonElement>(null);
     const [error, setError] = useState<string>();
+    const [accepted, setAccepted] = useState<Accepted>();
     const take = async (list: FileList) => {
         const answer = await open(program, scenario, await textsOf(list));
         if ('scenario' in answer) {
             setError(undefined);
+            setAccepted(answer);
             change(answer.scenario);
             location.hash = answer.scenario.actions === scenario.actions ? '#design' : '#failures';
         } else {
@@ -87,10 +90,15 @@ export function OpenFile({ program, scenario, change }: View) {
                 }}
             />
             {isOver && <p class="drop">Drop a design or scenario to open it</p>}
+            {accepted?.note && accepted.scenario === scenario && (
+                <p class="opened" role="status">
+                    {accepted.note}
+                </p>
+            )}
             {error && (
                 <div class="refused" role="alert">
                     <div>
-                        <h2>The file has errors and was not opened</h2>
+                        <h2>The file was not opened</h2>
                         <pre>{error}</pre>
                     </div>
                     <button

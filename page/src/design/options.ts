@@ -1,5 +1,5 @@
 /** What the form shows: the options of `clustersim init design`, and their values in a design. */
-import { FIRST, type Design, type Json, type JsonObject } from '../state/scenario';
+import { type Design, FIRST, listOf, objectOf, textOf } from '../state/scenario';
 
 /** A flag is true or false. */
 export type Options = Readonly<Record<string, string | boolean>>;
@@ -10,27 +10,14 @@ const WITNESSES: Readonly<Record<string, string>> = {
     NodeAndFileShareMajority: 'file-share',
     NodeAndCloudMajority: 'cloud',
 };
-const STORAGES = ['direct', 'iscsi', 'mpio'];
-const CLUSTER_ONLY = 1;
+export const STORAGES = ['direct', 'iscsi', 'mpio'];
+/** The "Role" of a heartbeat network. */
+export const CLUSTER_ONLY = 1;
 
 /** `guide` is `xprotect` with all components of the clustering guide. */
 function templateOf({ XProtect, SqlServer }: Design): string {
     const xprotect = objectOf(XProtect).ExternalProvider ? 'guide' : 'xprotect';
     return XProtect ? xprotect : SqlServer ? 'sql' : 'generic';
-}
-
-function objectOf(value: Json | undefined): JsonObject {
-    return typeof value === 'object' && value !== null && !Array.isArray(value)
-        ? (value as JsonObject)
-        : {};
-}
-
-function listOf(value: Json | undefined): readonly JsonObject[] {
-    return Array.isArray(value) ? (value as readonly Json[]).map(objectOf) : [];
-}
-
-function textOf(value: Json | undefined, otherwise: string): string {
-    return typeof value === 'string' || typeof value === 'number' ? String(value) : otherwise;
 }
 
 export function optionsOf(design: Design): Options {
@@ -41,13 +28,13 @@ export function optionsOf(design: Design): Options {
     const countOf = (kind: string) => components.filter((one) => one.Component === kind).length;
     const storage = objectOf(design.Storage);
     const paths = listOf(storage.Networks).length;
-    const nodes = listOf(design.Nodes).map(({ Name }) => textOf(Name, ''));
+    const nodes = listOf(design.Nodes).map(({ Name }) => textOf(Name));
     return {
         template: templateOf(design),
         name: textOf(cluster.Name, 'CLUSTER'),
         nodes: nodes.join(','),
         sites: networks.some(({ RoutedTo }) => RoutedTo) ? '2' : '1',
-        witness: WITNESSES[textOf(objectOf(design.Quorum).QuorumType, '')] ?? 'none',
+        witness: WITNESSES[textOf(objectOf(design.Quorum).QuorumType)] ?? 'none',
         heartbeat: networks.some(({ Role }) => Role === CLUSTER_ONLY) ? 'separate' : 'shared',
         storage: STORAGES[Math.min(paths, 2)] ?? 'direct',
         controllers: String(listOf(storage.Controllers).length),
@@ -90,3 +77,11 @@ export function withNodes(nodes: string, count: number): string {
     }
     return names.join(',');
 }
+
+/** Each differs from the guide's cluster in these options. */
+export const TEMPLATES: Readonly<Record<string, Options>> = {
+    'Two nodes': {},
+    'SQL Server outside': { sql: 'outside' },
+    'Three nodes': { nodes: withNodes(String(GUIDE.nodes), 3) },
+    'Two sites': { sites: '2', witness: 'cloud' },
+};

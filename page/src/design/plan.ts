@@ -4,15 +4,22 @@ import type { Cluster } from '../program/cluster';
 import { Cancelled } from '../program/lane';
 import type { Files } from '../program/messages';
 import type { Program } from '../program/program';
-import { FIRST, fileOf, type Design, type JsonObject, type Scenario } from '../state/scenario';
-import { isEqual, merge, WAYS } from './merge';
+import { type Design, FIRST, fileOf, isEqual, type Scenario } from '../state/scenario';
+import { edit } from './edits/edit';
+import { namesOf, renamed, renamings } from './edits/nodes';
+import { put } from './edits/values';
 import { argsOf, GUIDE, isSame, type Options, optionsOf } from './options';
 
 /** What the program says if it refuses. */
 export interface Refusal {
     readonly error: string;
 }
-export type Answer = { readonly scenario: Scenario } | Refusal;
+export interface Accepted {
+    readonly scenario: Scenario;
+    /** What the user didn't ask for, and has to know. */
+    readonly note?: string | undefined;
+}
+export type Answer = Accepted | Refusal;
 
 const KIND = { kind: 'design' };
 
@@ -31,7 +38,7 @@ export async function make(
         return { design: JSON.parse(out) as Design };
     }
     const { design } = FIRST;
-    const cluster = { ...(design.Cluster as JsonObject), WindowsServer: windows };
+    const cluster = put(design.Cluster, { WindowsServer: windows });
     return { design: { ...design, Cluster: cluster } };
 }
 
@@ -67,85 +74,56 @@ export async function adopt(
         return alone;
     }
     const known = withKnownEvents(next, alone.cluster);
-    for (const candidate of [known, { ...known, changes: {} }]) {
-        const files = { 'scenario.json': fileOf(candidate) };
-        if ('cluster' in (await read(program, 'scenario.json', files))) {
-            return { scenario: candidate };
+    const files = { 'scenario.json': fileOf(known) };
+    const fits = 'cluster' in (await read(program, 'scenario.json', files));
+    const note = 'Events that do not fit this design were removed. Undo restores them.';
+    return { scenario: fits ? known : { ...FIRST, design }, note };
+}
+
+/** The design with these options, and otherwise as it is. */
+export async function edited(program: Program, design: Design, options: Options): Promise<Design> {
+    const { sql = 'none' } = options;
+    const isMoved = sql !== 'none' && sql !== optionsOf(design).sql;
+    const model = isMoved ? await make(program, { template: 'guide', sql }) : { design };
+    return edit(design, options, 'design' in model ? model.design : design);
+}
+
+/** Changes the options that are named, if the program accepts their values. */
+export async function changeOptions(
+    program: Program,
+    scenario: Scenario,
+    changed: Options,
+): Promise<Answer> {
+    const before = optionsOf(scenario.design);
+    const asked = await make(program, { ...before, ...changed });
+    if ('error' in asked) {
+        // A design of one's own may have other values that `init` refuses.
+        const isUsual = 'design' in (await make(program, before));
+        const alone = isUsual ? asked : await make(program, { template: 'guide', ...changed });
+        if ('error' in alone) {
+            return alone;
         }
     }
-    return { scenario: { ...FIRST, design } };
+    const design = await edited(program, scenario.design, changed);
+    const names = renamings(namesOf(scenario.design), namesOf(design));
+    const title = scenario.title.replace(/[\w-]+/g, (word) => names.get(word) ?? word);
+    const { design: old, ...events } = scenario;
+    return adopt(program, { ...scenario, ...renamed(events, names), title }, design);
 }
 
-/** How many errors a review finds. */
-async function errorsIn(program: Program, design: Design): Promise<number> {
-    const files = { 'design.json': fileOf(design) };
-    const { out } = await program.run(['check', 'design.json', '--json'], files, KIND);
-    return out.startsWith('{') ? (JSON.parse(out) as { errors: number }).errors : Infinity;
-}
-
-export interface Rebuilt {
-    readonly answer: Answer;
-    /** True if the user's own changes of the JSON don't fit the new design. */
-    readonly isReplaced: boolean;
-}
-
-/** Makes the design anew with these options. What the user changed in the JSON stays if it can. */
-export async function rebuild(
+/** Replaces the design by the guide's cluster with these options. Only its targets stay. */
+export async function chooseTemplate(
     program: Program,
     scenario: Scenario,
     options: Options,
-): Promise<Rebuilt> {
-    const own = scenario.design;
-    const after = await make(program, options);
-    if ('error' in after) {
-        return { answer: after, isReplaced: false };
-    }
-    const before = await make(program, optionsOf(own));
-    const isOwn = 'error' in before || !isEqual(before.design, own);
-    if (isOwn && 'design' in before) {
-        const most = await errorsIn(program, own);
-        for (const way of WAYS) {
-            const merged = merge(before.design, own, after.design, way) as Design;
-            const isAsked = isSame(optionsOf(merged), options);
-            if (isAsked && (await errorsIn(program, merged)) <= most) {
-                return { answer: await adopt(program, scenario, merged), isReplaced: false };
-            }
-        }
-    }
-    return { answer: await adopt(program, scenario, after.design), isReplaced: isOwn };
-}
-
-function objectOf(text: string | undefined): JsonObject | undefined {
-    try {
-        const value: unknown = JSON.parse(text ?? '');
-        return typeof value === 'object' && value !== null ? (value as JsonObject) : undefined;
-    } catch {
-        return undefined;
-    }
-}
-
-/**
- * Opens a design, or a scenario with its design, from files by their names. A scenario that names
- * its design by a path finds it among them.
- */
-export async function open(program: Program, scenario: Scenario, files: Files): Promise<Answer> {
-    const names = Object.keys(files);
-    const name = names.find((one) => objectOf(files[one])?.design) ?? names[0] ?? '';
-    const content = objectOf(files[name]) ?? {};
-    const path = typeof content.design === 'string' ? content.design : undefined;
-    const beside = path?.replace(/^.*[\\/]/, '') ?? '';
-    const text = path && beside in files ? files[name]?.replace(path, beside) : files[name];
-    const answer = await read(program, name, { ...files, [name]: text ?? '' });
-    if ('error' in answer) {
-        const isAlone = path && !(beside in files);
-        const hint = `Open the scenario and its design, ${beside}, together.\n`;
-        return { error: answer.error + (isAlone ? hint : '') };
-    }
-    if (!content.design) {
-        return adopt(program, scenario, content);
-    }
-    const design = path ? objectOf(files[beside]) : content.design;
-    return { scenario: { ...FIRST, ...content, design } as Scenario };
+): Promise<Answer> {
+    const { Targets, ...own } = scenario.design;
+    const isOwn = !isEqual(own, await edited(program, FIRST.design, optionsOf(own)));
+    const design = await edited(program, FIRST.design, options);
+    const withTargets = await adopt(program, scenario, put(design, { Targets }));
+    const answer = 'error' in withTargets ? await adopt(program, scenario, design) : withTargets;
+    const note = 'The template replaced your design. Undo restores it.';
+    return isOwn && 'scenario' in answer ? { ...answer, note } : answer;
 }
 
 /** For promises of commands that a newer one can replace. */

@@ -1,7 +1,7 @@
 /** The longest acceptable outage of each service: "Targets" of the design. */
 import { useState } from 'preact/hooks';
 import { duration, seconds } from '../failures/duration';
-import { NumberField } from '../parts/number-field';
+import { NumberField } from '../parts/field';
 import type { Cluster } from '../program/cluster';
 import type { Design, Json, JsonObject } from '../state/scenario';
 import type { View } from '../view';

@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks';
 import type { Design } from '../state/scenario';
 import type { View } from '../view';
 import { type Options, optionsOf } from './options';
-import { ignoreCancelled, rebuild } from './plan';
+import { type Accepted, changeOptions, chooseTemplate, ignoreCancelled } from './plan';
 
 /** An error in the program's words, and the option that it is about. */
 export interface OptionError {
@@ -13,16 +13,17 @@ export interface OptionError {
 interface Draft {
     /** The design when the user chose the options. */
     readonly design: Design;
-    readonly options: Options;
+    readonly changed: Options;
     readonly error?: OptionError;
 }
 
 export interface OptionsState {
     readonly options: Options;
     readonly error: OptionError | undefined;
-    /** True if the last change replaced what the user had written as JSON. */
-    readonly isReplaced: boolean;
+    /** What else the last change did. */
+    readonly note: string | undefined;
     readonly set: (changed: Options) => void;
+    readonly setTemplate: (options: Options) => void;
 }
 
 /** "clustersim: --nodes: A is given twice", or an error of the design, which has its place. */
@@ -35,28 +36,38 @@ function errorOf(text: string, changed: string): OptionError {
 /** The options of the design. Those that the program refuses stay until they are corrected. */
 export function useOptions({ program, scenario, change }: View): OptionsState {
     const [latest, setDraft] = useState<Draft>();
-    const [replacement, setReplacement] = useState<Design>();
+    const [accepted, setAccepted] = useState<Accepted>();
     const { design } = scenario;
     const draft = latest?.design === design ? latest : undefined;
-    const options = draft?.options ?? optionsOf(design);
     const now = useRef(scenario);
     now.current = scenario;
-    const set = (changed: Options, from = scenario, known = options) => {
-        const next = { design: from.design, options: { ...known, ...changed } };
+    // What was refused, or is still on its way, is asked for again with the next change.
+    const ask = (action: typeof changeOptions, changed: Options, from = scenario) => {
+        const next = { design: from.design, changed };
         setDraft(next);
-        rebuild(program, from, next.options).then(({ answer, isReplaced }) => {
+        action(program, from, changed).then((answer) => {
             if (now.current !== from) {
                 // Another change came first, such as a target: this one goes on top of it.
-                set(changed, now.current, optionsOf(now.current.design));
+                ask(action, changed, now.current);
             } else if ('scenario' in answer) {
                 setDraft(undefined);
-                setReplacement(isReplaced ? answer.scenario.design : undefined);
+                setAccepted(answer);
                 change(answer.scenario);
             } else {
-                const error = errorOf(answer.error, Object.keys(changed)[0] ?? '');
+                const error = errorOf(answer.error, Object.keys(changed).at(-1) ?? '');
                 setDraft({ ...next, error });
             }
         }, ignoreCancelled);
     };
-    return { options, error: draft?.error, isReplaced: replacement === design, set };
+    return {
+        options: { ...optionsOf(design), ...draft?.changed },
+        error: draft?.error,
+        note: accepted?.scenario === scenario ? accepted.note : undefined,
+        set: (changed) => {
+            ask(changeOptions, { ...draft?.changed, ...changed });
+        },
+        setTemplate: (options) => {
+            ask(chooseTemplate, options);
+        },
+    };
 }

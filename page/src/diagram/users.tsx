@@ -1,5 +1,6 @@
 import type { Cluster, Service } from '../program/cluster';
 import { Icon, type IconName } from '../parts/icon';
+import { Unbroken } from '../parts/unbroken';
 import type { Scene } from './scene';
 
 const ICONS: Record<string, IconName> = {
@@ -35,13 +36,15 @@ export function Users({ cluster, scene: { outages } }: Props) {
                     const outage = outages.get(id);
                     return outage === undefined ? [] : [`${name}: ${outage}`];
                 });
+                const more = missing.length - 1;
                 const names = services.map(({ name }) => name);
                 return (
                     <li key={users} class={missing.length ? 'affected' : ''}>
                         <Icon name={ICONS[users] ?? 'screen'} />
                         <b>{users}</b>
                         <span class="state" title={(missing.length ? missing : names).join(', ')}>
-                            {missing.length ? `✕ ${list(missing, 1)}` : list(names, 2)}
+                            <Unbroken text={missing[0] ? `✕ ${missing[0]}` : list(names, 2)} />
+                            {more > 0 && <small>and {more} more service{more > 1 && 's'}</small>}
                         </span>
                     </li>
                 );

@@ -1,57 +1,73 @@
-import type { Result } from '../program/result';
+import { useState } from 'preact/hooks';
+import { ErrorNote } from '../parts/error-note';
+import type { Recommendation, Result } from '../program/result';
+import { appliedTo, applyChanges } from '../state/changes';
 import type { Scenario } from '../state/scenario';
-import { applyChanges, withoutChange } from './changes';
 
 interface Props {
     readonly result: Result;
     readonly isComplete: boolean;
+    /** The one that the result is about. */
     readonly scenario: Scenario;
+    /** False while the result of a newer scenario is on its way. */
+    readonly isCurrent: boolean;
     readonly change: (next: Scenario) => void;
 }
 
 /** Recommendations of the program, and those that were applied. */
-export function Advice({ result, isComplete, scenario, change }: Props) {
+export function Advice({ result, isComplete, scenario, isCurrent, change }: Props) {
+    const [error, setError] = useState<{ readonly of: Scenario; readonly text: string }>();
     const recommendations = result.recommendations ?? [];
-    const applied = Object.entries(scenario.changes ?? {});
+    const applied = appliedTo(scenario);
     if (isComplete && !recommendations.length && !applied.length) {
         return null;
     }
+    const apply = ({ title, changes }: Recommendation) => {
+        try {
+            change(applyChanges(scenario, title, changes));
+        } catch (reason) {
+            setError({ of: scenario, text: String(reason) });
+        }
+    };
     return (
         <section class="advice" aria-label="Recommendations">
             <h2>Recommendations</h2>
+            {error?.of === scenario && <ErrorNote title="Nothing was changed." text={error.text} />}
             <ul>
-                {applied.map(([path, value]) => (
-                    <li key={path}>
-                        <div>
-                            <b>
-                                {path}: {typeof value === 'string' ? value : JSON.stringify(value)}
-                            </b>
-                            <span>Applied</span>
-                        </div>
-                        <button
-                            type="button"
-                            class="button on"
-                            onClick={() => {
-                                change(withoutChange(scenario, path));
-                            }}
-                        >
-                            Take back
-                        </button>
-                    </li>
-                ))}
-                {recommendations.map(({ title, effect, drawback, changes }) => (
-                    <li key={title}>
+                {applied.map(({ title, before }, index) => (
+                    <li key={index}>
                         <div>
                             <b>{title}</b>
-                            <span>{[effect, drawback].filter(Boolean).join('. ')}</span>
+                            <span>Applied</span>
                         </div>
-                        {changes.length > 0 && (
+                        {index === applied.length - 1 && (
+                            <button
+                                type="button"
+                                class="button on"
+                                disabled={!isCurrent}
+                                onClick={() => {
+                                    change(before);
+                                }}
+                            >
+                                Take back
+                            </button>
+                        )}
+                    </li>
+                ))}
+                {recommendations.map((one) => (
+                    <li key={one.title}>
+                        <div>
+                            <b>{one.title}</b>
+                            <span>{[one.effect, one.drawback].filter(Boolean).join('. ')}</span>
+                        </div>
+                        {one.changes.length > 0 && (
                             <button
                                 type="button"
                                 class="button"
-                                aria-label={`Apply: ${title}`}
+                                disabled={!isCurrent}
+                                aria-label={`Apply: ${one.title}`}
                                 onClick={() => {
-                                    change(applyChanges(scenario, changes));
+                                    apply(one);
                                 }}
                             >
                                 Apply

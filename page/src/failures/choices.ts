@@ -20,6 +20,15 @@ export function choicesOf(cluster: Cluster, component: Component): readonly Choi
     return all.filter(({ faults }) => faults.length);
 }
 
+/** Planned work. The resource that stands for a role offers that on the role first. */
+export function operationsOf(cluster: Cluster, component: Component): readonly Fault[] {
+    const parent = cluster.components.find(({ id }) => id === component.parent);
+    const role = parent && isNamedAfter(component, parent) ? [parent] : [];
+    const parts = [...role, component, ...hidden(cluster, component)];
+    const all = parts.flatMap(({ operations }) => operations);
+    return all.filter((one) => all.find(({ title }) => title === one.title) === one);
+}
+
 function hidden(cluster: Cluster, component: Component): readonly Component[] {
     const children = childrenOf(cluster, component).filter((one) => !isShown(one));
     return children.flatMap((one) => [one, ...hidden(cluster, one)]);

@@ -1,65 +1,85 @@
 /** Break components of the cluster, and see who is affected and for how long. */
 import { useState } from 'preact/hooks';
 import { Diagram } from '../diagram/diagram';
+import { ErrorNote } from '../parts/error-note';
 import type { Cluster, Component } from '../program/cluster';
+import { Cancelled } from '../program/lane';
 import type { Scenario } from '../state/scenario';
 import type { View } from '../view';
+import { clock } from './duration';
 import { addEvent, eventsOf, moveEvent, removeEvent } from './events';
+import { Examples } from './examples';
 import './failures.css';
 import { FaultMenu } from './fault-menu';
 import { Headline } from './headline';
-import { Results } from './results';
+import { Results, rowsOf } from './results';
 import { outagesOf, statusesAt } from './statuses';
+import { Notices, Story } from './story';
 import { axisOf } from './timeline/axis';
 import { Timeline } from './timeline/timeline';
-import { Unrepaired } from './unrepaired';
+import { Unrepaired, unrepairedOf } from './unrepaired';
 import { useMoment } from './use-moment';
-import { type ResultAnswer, useCluster, useResult, useWarmUp } from './use-results';
-
-/** All that was interrupted is shown before "Show more", up to this many rows. */
-const MOST_ROWS = 12;
+import { type Shown, useCluster, useResult, useWarmUp, withConsequences } from './use-results';
 
 interface Opened {
     readonly component: Component;
     readonly button: HTMLElement;
 }
 
-export function Failures(view: View) {
-    const { program, scenario } = view;
+export function Failures({ program, scenario, change }: View) {
     const { cluster, error } = useCluster(program, scenario.design);
     const answer = useResult(program, scenario);
     useWarmUp(program, scenario, cluster);
     const message = error ?? answer.error;
-    if (message) {
-        return <pre role="alert">{message}</pre>;
-    }
-    return cluster ? <Broken {...view} cluster={cluster} answer={answer} /> : null;
+    const instead = answer.shown ? ' The page shows the last result.' : '';
+    return (
+        <>
+            {message && (
+                <ErrorNote
+                    title={`This can't be simulated.${instead} Undo takes the change back.`}
+                    text={message}
+                />
+            )}
+            {cluster && (
+                <Broken
+                    {...{ program, cluster, change }}
+                    scenario={(message ? answer.shown?.scenario : undefined) ?? scenario}
+                    shown={answer.shown}
+                />
+            )}
+        </>
+    );
 }
 
-interface Props extends View {
+interface Props extends Pick<View, 'program' | 'scenario' | 'change'> {
     readonly cluster: Cluster;
-    readonly answer: ResultAnswer;
+    readonly shown: Shown | undefined;
 }
 
-function Broken({ scenario, change, cluster, answer: { shown, isComplete } }: Props) {
+function Broken({ program, scenario, change, cluster, shown }: Props) {
     const [opened, setOpened] = useState<Opened>();
     const [isPicking, setIsPicking] = useState(false);
     const [showsAll, setShowsAll] = useState(false);
     const result = shown?.result;
-    const events = shown ? eventsOf(shown.scenario, cluster) : [];
-    const axis = result ? axisOf(result, events) : { end: 0, ticks: [] };
-    const [moment, setMoment] = useMoment(shown?.scenario, axis.end);
-    const time = result && moment !== undefined ? result.fault_us + moment * 1e6 : undefined;
-    const affected = result?.table.filter((row) => row.affected).length ?? 0;
-    const first = Math.min(affected || 1, MOST_ROWS);
-    const rows = result?.table.slice(0, showsAll ? undefined : first) ?? [];
+    const events = shown ? eventsOf(shown.scenario, cluster, result) : [];
+    const unrepaired = result && unrepairedOf(result, events);
+    const axis = result ? axisOf(result, events) : { start: 0, end: 0, ticks: [] };
+    const named = result ? (result.summary.moment_us - result.fault_us) / 1e6 : 0;
+    const [chosen, setMoment] = useMoment(shown?.scenario, named);
+    const moment = chosen ?? named;
+    const rows = result ? rowsOf(result, showsAll) : [];
     const apply = (next: Scenario) => {
         setOpened(undefined);
         setIsPicking(false);
-        change(next);
+        // If the program can't run at all, the next command says so.
+        withConsequences(program, next).then(change, (error: unknown) => {
+            if (!(error instanceof Cancelled)) {
+                change(next);
+            }
+        });
     };
     const scene = {
-        statuses: statusesAt(cluster, result, time),
+        statuses: statusesAt(cluster, result, Math.round((result?.fault_us ?? 0) + moment * 1e6)),
         outages: outagesOf(result),
         selected: opened?.component.id,
         choose: (component: Component, button: HTMLElement) => {
@@ -69,27 +89,37 @@ function Broken({ scenario, change, cluster, answer: { shown, isComplete } }: Pr
     return (
         <div class={`failures ${result ? 'broken' : 'calm'}`}>
             <Headline summary={result?.summary} isPicking={isPicking} />
-            {result && (
+            {!scenario.actions.length && <Examples change={change} />}
+            {result && <Notices summary={result.summary} />}
+            {unrepaired && (
                 <Unrepaired
-                    {...{ result, events }}
+                    event={unrepaired}
                     repair={(action, at) => {
                         apply(addEvent(scenario, action, cluster, at));
                     }}
                 />
             )}
             <div class="stage">
-                <Diagram cluster={cluster} scene={scene} />
-                {result && (
+                <figure>
+                    <Diagram cluster={cluster} scene={scene} />
+                    {result && (
+                        <figcaption>
+                            {chosen === undefined ? result.summary.moment : `At ${clock(chosen)}`}
+                        </figcaption>
+                    )}
+                </figure>
+                {shown && (
                     <Results
-                        {...{ result, rows, isComplete, showsAll, setShowsAll, scenario, change }}
+                        {...{ ...shown, rows, showsAll, setShowsAll, change }}
+                        isCurrent={shown.scenario === scenario}
                     />
                 )}
             </div>
             {result && (
                 <Timeline
-                    {...{ result, rows, events, axis, moment, setMoment }}
+                    {...{ result, rows, events, unrepaired, axis, moment, setMoment }}
                     onMove={(event, at) => {
-                        apply(moveEvent(scenario, event.index, at, cluster));
+                        apply(moveEvent(scenario, event, at, cluster));
                     }}
                     onRemove={(event) => {
                         apply(removeEvent(scenario, event.index, cluster));
@@ -101,6 +131,7 @@ function Broken({ scenario, change, cluster, answer: { shown, isComplete } }: Pr
                     }}
                 />
             )}
+            {result && <Story result={result} setMoment={setMoment} />}
             {opened && (
                 <FaultMenu
                     {...{ cluster, events }}

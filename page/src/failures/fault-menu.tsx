@@ -1,9 +1,10 @@
 import { useState } from 'preact/hooks';
 import { Item, Menu } from '../parts/menu';
 import type { Cluster, Component } from '../program/cluster';
-import type { JsonObject } from '../state/scenario';
-import { type Choices, choicesOf } from './choices';
-import type { Event } from './events';
+import { type JsonObject, textOf } from '../state/scenario';
+import { type Choices, choicesOf, operationsOf } from './choices';
+import { clock } from './duration';
+import { type Event, openEvents } from './events';
 
 /** More failures than this stand behind "More failures". */
 const FIRST = 5;
@@ -18,21 +19,66 @@ interface Props {
     readonly onClose: () => void;
 }
 
+interface Offer {
+    readonly title: string;
+    readonly action: JsonObject;
+}
+
 export function FaultMenu(props: Props) {
     const { cluster, component, owner, events, onAdd, onRemove, onClose } = props;
     const [showsAll, setShowsAll] = useState(false);
     const all = choicesOf(cluster, component);
-    const count = all.reduce((sum, { faults }) => sum + faults.length, 0);
-    const shown = showsAll || count <= FIRST + 1 ? all : shorten(all);
-    const own = events.filter((event) => event.component === component && !event.isRepair);
-    const isRepaired = ({ fault }: Event) =>
-        events.some((event) => event.isRepair && event.fault === fault);
+    const operations = operationsOf(cluster, component);
+    const faults = all.flatMap((one) => one.faults);
+    const shown = showsAll || faults.length <= FIRST + 1 ? all : shorten(all);
+    const isOwn = ({ fault, kind }: Event) =>
+        kind !== 'repair' && [...faults, ...operations].some((one) => one === fault);
+    const own = events.filter(isOwn);
+    const unended = openEvents(events).filter(isOwn);
+    // A role or service can stay Failed after a failure of anything else.
+    const starts = operations.filter(
+        ({ repair }) => events.length && textOf(repair?.do).startsWith('Start-Cluster'),
+    );
+    const ends = [...new Set([...unended.map(({ fault }) => fault), ...starts])].flatMap((fault) =>
+        fault?.repair
+            ? [{ title: fault.repairTitle ?? `Repair: ${fault.title}`, action: fault.repair }]
+            : [],
+    );
+    const group = (label: string, title: string | undefined, offers: readonly Offer[]) =>
+        offers.length > 0 && (
+            <div key={label} role="group" aria-label={label}>
+                {title && <p>{title}</p>}
+                {offers.map((offer) => (
+                    <Item
+                        key={offer.title}
+                        onClick={() => {
+                            onAdd(offer.action);
+                        }}
+                    >
+                        {offer.title}
+                    </Item>
+                ))}
+            </div>
+        );
     return (
         <Menu label={`Failures of ${component.name}`} owner={owner} onClose={onClose}>
             <p>
                 <b>{component.name}</b>
-                {events.length ? 'Choose what fails 10 min later' : 'Choose a failure'}
+                {events.length ? 'Choose what happens 10 min later' : 'Choose a failure'}
             </p>
+            {group('Repairs and manual starts', undefined, ends)}
+            {shown.map(({ title, faults }) => group(title ?? component.name, title, faults))}
+            {shown !== all && (
+                <Item
+                    onClick={() => {
+                        setShowsAll(true);
+                    }}
+                >
+                    More failures ({faults.length - (shown[0]?.faults.length ?? 0)})
+                </Item>
+            )}
+            {group('Planned work', 'Planned work', operations)}
+            {own.length > 0 && <p>On the timeline</p>}
             {own.map((event) => (
                 <Item
                     key={event.index}
@@ -40,47 +86,9 @@ export function FaultMenu(props: Props) {
                         onRemove(event);
                     }}
                 >
-                    Remove: {event.fault?.title}
+                    Remove: {event.fault?.title} at {clock(event.at)}
                 </Item>
             ))}
-            {own.map(
-                (event) =>
-                    event.fault?.repair &&
-                    !isRepaired(event) && (
-                        <Item
-                            key={event.index}
-                            onClick={() => {
-                                onAdd(event.fault?.repair ?? {});
-                            }}
-                        >
-                            Repair: {event.fault.title}
-                        </Item>
-                    ),
-            )}
-            {shown.map(({ title, faults }) => (
-                <div key={title} role="group" aria-label={title ?? component.name}>
-                    {title && <p>{title}</p>}
-                    {faults.map((fault) => (
-                        <Item
-                            key={fault.title}
-                            onClick={() => {
-                                onAdd(fault.action);
-                            }}
-                        >
-                            {fault.title}
-                        </Item>
-                    ))}
-                </div>
-            ))}
-            {shown !== all && (
-                <Item
-                    onClick={() => {
-                        setShowsAll(true);
-                    }}
-                >
-                    More failures ({count - FIRST})
-                </Item>
-            )}
         </Menu>
     );
 }

@@ -1,3 +1,4 @@
+import { Unbroken } from '../parts/unbroken';
 import { useMedia } from '../parts/use-media';
 import type { Result } from '../program/result';
 
@@ -11,12 +12,16 @@ interface Props {
 export function Headline({ summary, isPicking }: Props) {
     const click = useMedia('(pointer: coarse)') ? 'Tap' : 'Click';
     const invitation = isPicking
-        ? `${click} the component that fails next.`
+        ? `${click} the component of the next event.`
         : `${click} any component to break it.`;
     return (
         <div class="headline" aria-live="polite">
-            <h1>{summary?.headline ?? 'All services are available.'}</h1>
-            <p>{isPicking ? invitation : (summary?.sentence ?? invitation)}</p>
+            <h1>
+                <Unbroken text={summary?.headline ?? 'All services are available.'} />
+            </h1>
+            <p>
+                <Unbroken text={isPicking ? invitation : (summary?.sentence ?? invitation)} />
+            </p>
         </div>
     );
 }

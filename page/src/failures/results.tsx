@@ -2,6 +2,7 @@ import type { Result, Row } from '../program/result';
 import type { Scenario } from '../state/scenario';
 import { Advice } from './advice';
 import { Services } from './services';
+import { Findings } from './story';
 
 interface Props {
     readonly result: Result;
@@ -10,18 +11,28 @@ interface Props {
     readonly showsAll: boolean;
     readonly setShowsAll: (showsAll: boolean) => void;
     readonly scenario: Scenario;
+    readonly isCurrent: boolean;
     readonly change: (next: Scenario) => void;
 }
 
-/** Beside the diagram: services and recommendations. */
+/** The rows of the summary, or a row for each service. */
+export function rowsOf({ summary, table }: Result, showsAll: boolean): readonly Row[] {
+    const main = summary.rows.map((row) => {
+        const { affected = false, tone = 'plain' } = table.find(({ id }) => id === row.id) ?? {};
+        return { ...row, affected, tone };
+    });
+    return showsAll ? table : main;
+}
+
+/** Beside the diagram: services, findings and recommendations. */
 export function Results(props: Props) {
-    const { result, rows, isComplete, showsAll, setShowsAll, scenario, change } = props;
-    const hidden = result.table.length - rows.length;
+    const { result, rows, isComplete, showsAll, setShowsAll } = props;
+    const { summary, table } = result;
     return (
         <div class="results">
             <div>
-                <Services result={result} rows={rows} isComplete={isComplete} />
-                {(hidden > 0 || showsAll) && (
+                <Services {...{ result, rows, isComplete, showsAll }} />
+                {table.length > summary.rows.length && (
                     <button
                         type="button"
                         class="more"
@@ -30,11 +41,14 @@ export function Results(props: Props) {
                             setShowsAll(!showsAll);
                         }}
                     >
-                        {showsAll ? 'Show fewer services' : `Show ${hidden} more services`}
+                        {showsAll ? 'Show fewer services' : `Show all ${table.length} services`}
                     </button>
                 )}
             </div>
-            <Advice result={result} isComplete={isComplete} scenario={scenario} change={change} />
+            <div>
+                <Findings summary={summary} />
+                <Advice {...props} />
+            </div>
         </div>
     );
 }

@@ -1,3 +1,4 @@
+import { Unbroken } from '../parts/unbroken';
 import type { Result, Row } from '../program/result';
 
 const MARKS = { good: '✓ ', bad: '✕ ', plain: '' } as const;
@@ -6,18 +7,21 @@ interface Props {
     readonly result: Result;
     readonly rows: readonly Row[];
     readonly isComplete: boolean;
+    readonly showsAll: boolean;
 }
 
 /** Each service with its target and outage. */
-export function Services({ result, rows, isComplete }: Props) {
+export function Services({ result, rows, isComplete, showsAll }: Props) {
     // The column is there before its values, so that nothing moves.
     const hasRange = !isComplete || rows.some(({ range }) => range !== null);
     const hasTarget = rows.some(({ target }) => target !== null);
+    const { others, notAffected } = result.summary;
+    const rest = [others, notAffected && `Not affected: ${notAffected}`].filter(Boolean);
     const unknown = isComplete ? '–' : '…';
     return (
         <section class="services" aria-label="Services">
             <h2>{result.summary.targets || 'Services'}</h2>
-            <table>
+            <table hidden={!rows.length}>
                 <thead>
                     <tr>
                         <th scope="col">Service</th>
@@ -36,10 +40,16 @@ export function Services({ result, rows, isComplete }: Props) {
                         <tr key={row.id} class={row.affected ? '' : 'unaffected'}>
                             <th scope="row">{row.name}</th>
                             {hasTarget && <td>{row.target ?? '–'}</td>}
-                            <td class="now">{row.thisRun}</td>
-                            {hasRange && <td class="range">{row.range ?? unknown}</td>}
+                            <td class="now">
+                                <Unbroken text={row.thisRun} />
+                            </td>
+                            {hasRange && (
+                                <td class="range">
+                                    <Unbroken text={row.range ?? unknown} />
+                                </td>
+                            )}
                             {hasTarget && (
-                                <td class={row.tone}>
+                                <td class={`result ${row.tone}`}>
                                     {row.result === null ? '–' : MARKS[row.tone] + row.result}
                                 </td>
                             )}
@@ -47,6 +57,12 @@ export function Services({ result, rows, isComplete }: Props) {
                     ))}
                 </tbody>
             </table>
+            {!showsAll &&
+                rest.map((text) => (
+                    <p key={text} class="rest">
+                        <Unbroken text={text} />
+                    </p>
+                ))}
         </section>
     );
 }

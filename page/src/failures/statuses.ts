@@ -5,11 +5,11 @@ import type { Change, Result } from '../program/result';
 
 type Statuses = ReadonlyMap<string, Status>;
 
-/** The state of each component at a time of the run; without a time, at its end. */
+/** The state of each component at a time of the run. */
 export function statusesAt(
     cluster: Cluster,
     result: Result | undefined,
-    time_us = Infinity,
+    time_us: number,
 ): Statuses {
     const statuses = new Map<string, Status>();
     for (const { id, changes } of result?.states ?? []) {

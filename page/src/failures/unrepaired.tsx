@@ -1,47 +1,36 @@
-/** Says which failure keeps services down until the end, and offers its repair. */
-import type { JsonObject } from '../state/scenario';
+/** Says which event keeps services down until the end, and offers to end it. */
 import type { Result } from '../program/result';
-import type { Event } from './events';
+import type { JsonObject } from '../state/scenario';
+import { type Event, openEvents } from './events';
 
 /** Seconds after the failure. */
 const LATER = 1800;
 
-interface Props {
-    readonly result: Result;
-    readonly events: readonly Event[];
-    readonly repair: (action: JsonObject, at: number) => void;
-}
-
-function isRepaired({ fault, component, at }: Event, events: readonly Event[]): boolean {
-    return events.some(
-        (other) =>
-            other.isRepair &&
-            other.at >= at &&
-            other.component?.id === component?.id &&
-            other.fault?.repair?.do === fault?.repair?.do,
-    );
-}
-
-export function Unrepaired({ result, events, repair }: Props) {
+/** The first failure or planned work that nobody ends, if an outage lasts. */
+export function unrepairedOf(result: Result, events: readonly Event[]): Event | undefined {
     const lasts = result.services.some(({ outages }) => outages.some((outage) => outage.lasts));
-    const failure = events.find(
-        (event) => !event.isRepair && event.fault?.repair && !isRepaired(event, events),
-    );
-    const action = failure?.fault?.repair;
-    if (!lasts || !action) {
-        return null;
-    }
+    return lasts ? openEvents(events).find(({ time }) => time !== undefined) : undefined;
+}
+
+interface Props {
+    readonly event: Event;
+    readonly repair: (action: JsonObject, time: number) => void;
+}
+
+export function Unrepaired({ event: { title, fault, time = 0 }, repair }: Props) {
     return (
         <p class="unrepaired">
-            <span>{failure.title} isn't repaired in this run.</span>
+            <span>
+                {fault?.repairTitle ? 'Not ended' : 'Not repaired'} in this run: {title}.
+            </span>
             <button
                 type="button"
                 class="button"
                 onClick={() => {
-                    repair(action, failure.at + LATER);
+                    repair(fault?.repair ?? {}, time + LATER);
                 }}
             >
-                Repair it after 30 min
+                {fault?.repairTitle ?? 'Repair it'} after 30 min
             </button>
         </p>
     );

@@ -4,8 +4,9 @@ import type { Scenario } from '../state/scenario';
 const REPLAY_MS = 1400;
 
 /**
- * The moment that the diagram shows, in seconds after the first event; undefined for the end. After
- * a change, the diagram replays the run once, until the user does something.
+ * The second on the clock that the diagram shows; undefined for the moment that the summary names.
+ * After a change, the diagram replays the run up to that moment, `end`, until the user does
+ * something.
  */
 export function useMoment(
     scenario: Scenario | undefined,

@@ -1,11 +1,13 @@
 /** Everything that the program says about the scenario. */
 import { useEffect, useMemo } from 'preact/hooks';
+import { useLast } from '../parts/use-last';
 import type { Cluster } from '../program/cluster';
-import type { Output } from '../program/messages';
+import type { Files, Output } from '../program/messages';
 import type { Program } from '../program/program';
 import type { Result } from '../program/result';
 import { useCommand } from '../program/use-command';
 import { type Design, fileOf, type Scenario } from '../state/scenario';
+import { duration } from './duration';
 import { addEvent } from './events';
 
 const DESIGN = 'design.json';
@@ -22,7 +24,7 @@ function errorOf(output: Output | undefined): string | undefined {
 
 export interface ClusterAnswer {
     readonly cluster: Cluster | undefined;
-    /** What the program says instead. */
+    /** What the program says instead; `cluster` is then the last good one. */
     readonly error: string | undefined;
 }
 
@@ -34,21 +36,32 @@ export function useCluster(program: Program, design: Design): ClusterAnswer {
         () => (json === undefined ? undefined : (JSON.parse(json) as Cluster)),
         [json],
     );
-    return { cluster, error: errorOf(output) };
+    return { cluster: useLast(cluster), error: errorOf(output) };
 }
 
-/** A scenario with its result. Both are those before a change until the new result is there. */
+/** The scenario, ending as late as the program says, such as when the clients' tokens expire. */
+export async function withConsequences(program: Program, scenario: Scenario): Promise<Scenario> {
+    const files = { [SCENARIO]: fileOf(scenario) };
+    const json = jsonOf(await program.run(['faults', SCENARIO, '--json'], files, { kind: 'end' }));
+    const until_us = (JSON.parse(json ?? '{}') as Partial<Cluster>).consequencesUntil_us;
+    return until_us === undefined ? scenario : { ...scenario, until: duration(until_us / 1e6) };
+}
+
+/** A scenario with its result. Both stay after a change until there is a new result. */
 export interface Shown {
     readonly scenario: Scenario;
     readonly result: Result;
+    /** Typical ranges and recommendations come later than the rest. */
+    readonly isComplete: boolean;
 }
 
 export interface ResultAnswer {
     readonly shown: Shown | undefined;
     readonly error: string | undefined;
-    /** Typical ranges and recommendations come later than the rest. */
-    readonly isComplete: boolean;
 }
+
+/** The scenario that each file was made of. */
+const sources = new WeakMap<Files, Scenario>();
 
 const ONCE = ['run', SCENARIO, '--json', '--runs', '1'];
 
@@ -69,6 +82,7 @@ export function useWarmUp(program: Program, scenario: Scenario, cluster?: Cluste
 /** First the result of a single run, then the same with typical ranges and recommendations. */
 export function useResult(program: Program, scenario: Scenario): ResultAnswer {
     const files = useMemo(() => ({ [SCENARIO]: fileOf(scenario) }), [scenario]);
+    sources.set(files, scenario);
     const isBroken = scenario.actions.length > 0;
     const single = useCommand(program, 'run', isBroken ? ONCE : undefined, files);
     const args = isBroken && !single.running ? ['run', SCENARIO, '--json'] : undefined;
@@ -76,13 +90,16 @@ export function useResult(program: Program, scenario: Scenario): ResultAnswer {
     const isComplete = repeated.input !== undefined && repeated.input === single.input;
     const { output, input } = isComplete ? repeated : single;
     const json = jsonOf(output);
-    const text = input?.[SCENARIO];
+    const source = input && sources.get(input);
     const shown = useMemo(
         () =>
-            json !== undefined && text !== undefined
-                ? { scenario: JSON.parse(text) as Scenario, result: JSON.parse(json) as Result }
+            json !== undefined && source
+                ? { scenario: source, result: JSON.parse(json) as Result, isComplete }
                 : undefined,
-        [json, text],
+        [json, source, isComplete],
     );
-    return { shown, error: errorOf(output), isComplete };
+    const error = source === scenario ? errorOf(output) : undefined;
+    // After an error the last result stays, but not from before the last event was removed.
+    const last = useLast(isBroken ? shown : false);
+    return { shown: last === false ? undefined : last, error };
 }

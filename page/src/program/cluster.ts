@@ -7,6 +7,8 @@ export interface Fault {
     /** Both go into a scenario as they are, with an `id` and a time. */
     readonly action: JsonObject;
     readonly repair: JsonObject | null;
+    /** What the end of planned work is called: "Resume". */
+    readonly repairTitle?: string;
 }
 
 export type ComponentType =
@@ -34,6 +36,8 @@ export interface Component {
     /** Who is connected to a network or disk, or can own a role. */
     readonly nodes: readonly string[];
     readonly faults: readonly Fault[];
+    /** Planned work. */
+    readonly operations: readonly Fault[];
 }
 
 export interface Service {
@@ -46,6 +50,8 @@ export interface Cluster {
     readonly title: string;
     readonly cluster: string;
     readonly windowsServer: string;
+    /** Of a scenario: how long it has to run to show all consequences of its actions. */
+    readonly consequencesUntil_us?: number;
     readonly components: readonly Component[];
     readonly services: readonly Service[];
 }

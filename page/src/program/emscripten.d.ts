@@ -4,7 +4,7 @@ declare module 'clustersim-program' {
         chdir(path: string): void;
         readdir(path: string): string[];
         readFile(path: string, options: { encoding: 'utf8' }): string;
-        writeFile(path: string, text: string): void;
+        writeFile(path: string, content: string | Uint8Array): void;
     }
     interface Instance {
         readonly FS: FileSystem;

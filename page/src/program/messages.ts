@@ -5,7 +5,8 @@ export type Files = Readonly<Record<string, string>>;
 
 export interface Command {
     readonly args: readonly string[];
-    readonly files: Files;
+    /** Texts, or the bytes of pictures. */
+    readonly files: Readonly<Record<string, string | Uint8Array>>;
 }
 
 /** What a command leaves behind: `files` has those that it wrote. */

@@ -1,6 +1,6 @@
 /** The simulator in the browser: command lines in, output and files out. */
 import { Lane } from './lane';
-import type { Files, Output, Progress } from './messages';
+import type { Command, Progress } from './messages';
 import { unpack } from './unpack';
 
 export interface Options {
@@ -21,7 +21,7 @@ export class Program {
      * Runs `clustersim ARGS` in a folder that has only `files`. Rejects with `Cancelled` if a newer
      * command of the same kind starts first, or after `cancel`.
      */
-    run(args: readonly string[], files: Files = {}, options: Options = {}): Promise<Output> {
+    run(args: Command['args'], files: Command['files'] = {}, options: Options = {}) {
         const { kind = args[0] ?? '', onProgress = () => undefined } = options;
         return this.#lane(kind).run({ args, files }, onProgress);
     }

@@ -7,6 +7,8 @@ export interface Phase {
     readonly to_us: number;
     readonly phase: string;
     readonly text: string;
+    /** The values behind its length, and where they come from. */
+    readonly basis: string | null;
     readonly parallel: boolean;
 }
 
@@ -43,23 +45,56 @@ export interface Recommendation {
     readonly title: string;
     readonly effect: string;
     readonly drawback: string | null;
-    /** `--set PATH=VALUE …`, or empty if people must carry it out. */
-    /** PATH=VALUE, as `--set` takes them. */
+    /** PATH=VALUE, as `--set` takes them; none if people must carry it out. */
     readonly changes: readonly string[];
 }
 
+export interface Statement {
+    readonly text: string;
+}
+
+export interface KeyEvent {
+    readonly t_us: number;
+    /** On the clock: "2:48". */
+    readonly time: string;
+    readonly text: string;
+    readonly detail: string;
+    /** Only context. */
+    readonly minor: boolean;
+}
+
+/** What matters about a run. The program selects it, and the page lays it out. */
+export interface Summary {
+    readonly headline: string;
+    readonly sentence: string;
+    readonly targets: string;
+    /** The outage that it explains. */
+    readonly service: string | null;
+    readonly from_us?: number;
+    /** The most important services; alike ones share a row. Texts name the rest. */
+    readonly rows: readonly Omit<Row, 'affected' | 'tone'>[];
+    readonly others: string;
+    readonly notAffected: string;
+    readonly delays: readonly Statement[];
+    readonly risks: readonly Statement[];
+    readonly notices: readonly Statement[];
+    readonly events: readonly KeyEvent[];
+    /** "Time since the failure" */
+    readonly clock: string;
+    /** What the diagram shows, and its name. */
+    readonly moment_us: number;
+    readonly moment: string;
+}
+
 export interface Result {
-    readonly summary: {
-        readonly headline: string;
-        readonly sentence: string;
-        readonly tone: Tone;
-        readonly targets: string;
-    };
-    /** T+0 of the timeline. */
+    readonly summary: Summary;
+    /** The zero of the clock. */
     readonly fault_us: number;
+    /** All services. */
     readonly table: readonly Row[];
     readonly states: readonly { readonly id: string; readonly changes: readonly Change[] }[];
     readonly services: readonly { readonly id: string; readonly outages: readonly Outage[] }[];
+    readonly timeline: readonly { readonly t_us: number; readonly who: string }[];
     /** Only with repeated runs. */
     readonly recommendations?: readonly Recommendation[];
 }

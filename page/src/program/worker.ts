@@ -45,7 +45,7 @@ async function run(module: WebAssembly.Module, { args, files }: Command): Promis
     const status = program.callMain([...args]);
     const written: Record<string, string> = {};
     for (const name of FS.readdir(FOLDER)) {
-        if (name !== '.' && name !== '..') {
+        if (name !== '.' && name !== '..' && typeof files[name] !== 'object') {
             const text = FS.readFile(`${FOLDER}/${name}`, { encoding: 'utf8' });
             if (text !== files[name]) {
                 written[name] = text;

@@ -1,13 +1,16 @@
 import { useState } from 'preact/hooks';
-import { withoutEvents } from '../availability/years';
+import { withoutEvents, YEARS } from '../availability/years';
 import { fileOf, type Scenario, SCENARIO_FILE } from '../state/scenario';
 import type { View } from '../view';
+import { commandOf, type Cover, CoverFields } from './cover';
 import { Dialog } from './dialog';
 import { download } from './download';
 
 const REPORT_FILE = 'report.html';
 const KIND = { kind: 'report' };
-const YEARS = '2000';
+
+/** It is still there for the next report. */
+let lastCover: Cover = { texts: {} };
 
 interface Report {
     readonly scenario: Scenario;
@@ -18,10 +21,10 @@ function aboutFailures(scenario: Scenario): Report {
     return { scenario, args: ['run', SCENARIO_FILE] };
 }
 
-function aboutYears({ design, changes }: Scenario): Report {
+function aboutYears({ design }: Scenario): Report {
     return {
-        scenario: withoutEvents({ design, changes }),
-        args: ['campaign', SCENARIO_FILE, '--years', YEARS],
+        scenario: withoutEvents(design),
+        args: ['campaign', SCENARIO_FILE, '--years', String(YEARS)],
     };
 }
 
@@ -29,13 +32,16 @@ function aboutYears({ design, changes }: Scenario): Report {
 export function ReportDialog({ program, scenario, onClose }: View & { onClose: () => void }) {
     const [isBusy, setIsBusy] = useState(false);
     const [error, setError] = useState<string>();
+    const [cover, setCover] = useState(lastCover);
     const save = async ({ scenario: subject, args }: Report) => {
         setIsBusy(true);
         setError(undefined);
-        const command = [...args, '--report', REPORT_FILE];
+        lastCover = cover;
+        const front = await commandOf(cover);
+        const command = [...args, ...front.args, '--report', REPORT_FILE];
         const { files, err } = await program.run(
             command,
-            { [SCENARIO_FILE]: fileOf(subject) },
+            { ...front.files, [SCENARIO_FILE]: fileOf(subject) },
             KIND,
         );
         const report = files[REPORT_FILE];
@@ -64,6 +70,7 @@ export function ReportDialog({ program, scenario, onClose }: View & { onClose: (
     return (
         <Dialog title="Report" onClose={onClose}>
             <p>Reports are HTML files to read, print and send. They work offline.</p>
+            <CoverFields cover={cover} onChange={setCover} />
             <p class="buttons">
                 {scenario.actions.length > 0 &&
                     button('Save report on the failures', aboutFailures(scenario))}

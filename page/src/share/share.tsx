@@ -78,17 +78,15 @@ export function Share(view: View) {
             >
                 Share
             </button>
-            {isChanged && (
-                <button
-                    type="button"
-                    class="button quiet"
-                    onClick={() => {
-                        setOpened('report');
-                    }}
-                >
-                    Report
-                </button>
-            )}
+            <button
+                type="button"
+                class="button quiet"
+                onClick={() => {
+                    setOpened('report');
+                }}
+            >
+                Report
+            </button>
             {opened === 'share' && (
                 <ShareDialog {...view} error={error} onOpen={open} onSave={save} onClose={close} />
             )}

@@ -1,10 +1,12 @@
 /**
- * Scenarios as short text: how they differ from the design that the program makes of the same
- * essentials.
+ * Scenarios as short text: how they differ from a design with the same essentials. That is the one
+ * that `init` makes, or the guide's cluster as the form changes it.
  */
-import { type Answer, make, open } from '../design/plan';
+import { open } from '../design/open';
 import { GUIDE, type Options, optionsOf } from '../design/options';
+import { type Answer, edited, make } from '../design/plan';
 import type { Program } from '../program/program';
+import { withChangesMade } from '../state/changes';
 import { FIRST, type Json, type Scenario, fileOf } from '../state/scenario';
 import { apply, type Difference, difference } from './difference';
 import { pack, unpack } from './packed';
@@ -26,20 +28,34 @@ function checksum(value: Json): number {
     return sum;
 }
 
-async function templateOf(program: Program, options: Options): Promise<Json | undefined> {
+/** Marks a text that is based on the guide's cluster. */
+const EDITED = 1;
+type Base = typeof EDITED | undefined;
+
+async function templateOf(program: Program, options: Options, base: Base) {
     const made = await make(program, options);
-    return 'design' in made ? ({ ...FIRST, design: made.design } as unknown as Json) : undefined;
+    if ('error' in made) {
+        return undefined;
+    }
+    const design = base === EDITED ? await edited(program, FIRST.design, options) : made.design;
+    return { ...FIRST, design } as unknown as Json;
+}
+
+async function encodeOn(program: Program, scenario: Scenario, base: Base): Promise<string> {
+    const options = optionsOf(scenario.design);
+    const own = await templateOf(program, options, base);
+    const template = own ?? (FIRST as unknown as Json);
+    const changed = own ? difference(GUIDE, options) : undefined;
+    const change = difference(template, scenario as unknown as Json);
+    const content = [changed ?? {}, checksum(template), change ?? {}, ...(base ? [base] : [])];
+    return pack(JSON.stringify(content));
 }
 
 /** The text behind "#share=". */
 async function encode(program: Program, scenario: Scenario): Promise<string> {
-    const options = optionsOf(scenario.design);
-    const own = await templateOf(program, options);
-    const template = own ?? (FIRST as unknown as Json);
-    const changed = own ? difference(GUIDE, options) : undefined;
-    const change = difference(template, scenario as unknown as Json);
-    const content = [changed ?? {}, checksum(template), change ?? {}];
-    return pack(JSON.stringify(content));
+    const onInit = await encodeOn(program, scenario, undefined);
+    const onGuide = await encodeOn(program, scenario, EDITED);
+    return onGuide.length < onInit.length ? onGuide : onInit;
 }
 
 export interface Shared {
@@ -60,7 +76,7 @@ export function isShared(text: string): boolean {
     return text.includes(START);
 }
 
-type Content = readonly [changed: Difference, checksum: number, change: Difference];
+type Content = readonly [changed: Difference, checksum: number, change: Difference, base?: Base];
 
 /** Mail programs break long lines, so the text may go on behind a line end. */
 async function contentOf(text: string): Promise<Content | undefined> {
@@ -86,12 +102,12 @@ export async function openShared(
     if (!content) {
         return { error: DAMAGED };
     }
-    const [changed, sum, change] = content;
+    const [changed, sum, change, base] = content;
     const options = apply(GUIDE, changed) as Options;
-    const template = await templateOf(program, options);
+    const template = await templateOf(program, options, base);
     if (template === undefined || checksum(template) !== sum) {
         return { error: OTHER_VERSION };
     }
     const shared = apply(template, change) as unknown as Scenario;
-    return open(program, scenario, { 'scenario.json': fileOf(shared) });
+    return open(program, scenario, { 'scenario.json': fileOf(withChangesMade(shared)) });
 }

@@ -2,6 +2,7 @@
  * Keeps the state when the page is reloaded or opened again. sessionStorage belongs to one tab and
  * survives a reload; localStorage is for the next visit. Browsers can refuse both.
  */
+import { withChangesMade } from './changes';
 import { begin, type History } from './history';
 import { FIRST, type Scenario } from './scenario';
 
@@ -49,7 +50,12 @@ export function load(): Saved {
     const stored = STORAGES.map((name) =>
         attempt(() => JSON.parse(window[name].getItem(KEY) ?? '') as unknown),
     );
-    return stored.find(isSaved) ?? begin(FIRST);
+    const { past, now, future } = stored.find(isSaved) ?? begin(FIRST);
+    return {
+        past: past.map(withChangesMade),
+        now: withChangesMade(now),
+        future: future.map(withChangesMade),
+    };
 }
 
 /** If there is no room for all steps of "Undo", the scenario alone is kept. */

@@ -10,6 +10,31 @@ export interface JsonObject {
     readonly [name: string]: Json;
 }
 
+export function isList(value: Json | undefined): value is readonly Json[] {
+    return Array.isArray(value);
+}
+
+export function isObject(value: Json | undefined): value is JsonObject {
+    return typeof value === 'object' && value !== null && !isList(value);
+}
+
+/** An empty one for anything else. */
+export function objectOf(value: Json | undefined): JsonObject {
+    return isObject(value) ? value : {};
+}
+
+export function listOf(value: Json | undefined): readonly JsonObject[] {
+    return isList(value) ? value.map(objectOf) : [];
+}
+
+export function textOf(value: Json | undefined, otherwise = ''): string {
+    return typeof value === 'string' || typeof value === 'number' ? String(value) : otherwise;
+}
+
+export function isEqual(one: Json | undefined, other: Json | undefined): boolean {
+    return JSON.stringify(one) === JSON.stringify(other);
+}
+
 export type Design = JsonObject;
 
 /** A failure or what an operator does. `do` and its operands come from the program. */
@@ -26,7 +51,10 @@ export interface Action {
 export interface Scenario {
     readonly title: string;
     readonly design: Design;
+    /** Only in files and in what earlier versions saved: see `withChangesMade`. */
     readonly changes?: JsonObject;
+    readonly description?: string;
+    readonly expect?: Json;
     readonly until: string;
     readonly actions: readonly Action[];
 }

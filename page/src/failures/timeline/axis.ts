@@ -1,8 +1,10 @@
-/** The time axis: seconds after the first event. */
+/** The time axis: seconds on the clock of the result. */
 import type { Result } from '../../program/result';
 import type { Event } from '../events';
 
 export interface Axis {
+    /** Negative if events come before the clock's zero. */
+    readonly start: number;
     readonly end: number;
     readonly ticks: readonly number[];
 }
@@ -18,18 +20,24 @@ export function axisOf(result: Result, events: readonly Event[]): Axis {
     const after = (time_us: number) => (time_us - result.fault_us) / 1e6;
     const ends = outages.filter(({ lasts }) => !lasts).map(({ to_us }) => after(to_us));
     const starts = outages.filter(({ lasts }) => lasts).map(({ from_us }) => after(from_us));
+    const moment = after(result.summary.moment_us);
     const last = Math.max(...events.map(({ at }) => at));
     // An event or a lasting outage needs some space after it.
-    const least = Math.max(60, ...ends, ...starts.map((start) => 1.3 * start + 60), 1.15 * last);
-    const step = STEPS.find((one) => least / one <= MOST_TICKS) ?? 4 * 3600;
-    const count = Math.ceil(least / step);
+    const spaced = [...starts.map((start) => 1.3 * start + 60), 1.15 * last];
+    const least = Math.max(60, moment, ...ends, ...spaced);
+    const first = Math.min(0, ...events.map(({ at }) => at));
+    const span = least - first;
+    const step =
+        STEPS.find((one) => span / one <= MOST_TICKS) ?? Math.ceil(span / MOST_TICKS / 7200) * 7200;
+    const [from, to] = [Math.floor(first / step), Math.ceil(least / step)];
     return {
-        end: count * step,
-        ticks: Array.from({ length: count + 1 }, (_, index) => index * step),
+        start: from * step,
+        end: to * step,
+        ticks: Array.from({ length: to - from + 1 }, (_, index) => (from + index) * step),
     };
 }
 
 /** Where a time stands, in CSS. */
-export function place({ end }: Axis, time: number): string {
-    return `${(100 * Math.min(Math.max(time / end, 0), 1)).toFixed(3)}%`;
+export function place({ start, end }: Axis, time: number): string {
+    return `${(100 * Math.min(Math.max((time - start) / (end - start), 0), 1)).toFixed(3)}%`;
 }

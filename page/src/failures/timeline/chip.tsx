@@ -19,13 +19,13 @@ const LARGE_STEP = 60;
 export function Chip({ event, axis, onMove, onRemove }: Props) {
     const [dragged, setDragged] = useState<number>();
     const at = dragged ?? event.at;
-    const isLate = at > axis.end / 2;
+    const isLate = at > (axis.start + axis.end) / 2;
     const position = isLate
         ? { right: `calc(100% - ${place(axis, at)})` }
         : { left: place(axis, at) };
     return (
         <div
-            class={`chip ${event.isRepair ? 'repair' : ''} ${isLate ? 'late' : ''}`}
+            class={`chip ${event.kind} ${isLate ? 'late' : ''}`}
             style={position}
         >
             {onMove ? (
@@ -50,8 +50,8 @@ function Handle({ event, axis, onMove, dragged, setDragged }: HandleProps) {
     const start = useRef({ x: 0, at: 0, width: 1 });
     const at = dragged ?? event.at;
     const timeAt = (x: number) => {
-        const moved = ((x - start.current.x) / start.current.width) * axis.end;
-        return Math.max(0, Math.round((start.current.at + moved) / STEP) * STEP);
+        const moved = ((x - start.current.x) / start.current.width) * (axis.end - axis.start);
+        return Math.max(axis.start, Math.round((start.current.at + moved) / STEP) * STEP);
     };
     return (
         <button
@@ -82,8 +82,7 @@ function Handle({ event, axis, onMove, dragged, setDragged }: HandleProps) {
             onKeyDown={({ key, shiftKey }) => {
                 const step = shiftKey ? LARGE_STEP : STEP;
                 if (key === 'ArrowLeft' || key === 'ArrowRight') {
-                    const to = Math.max(0, event.at + (key === 'ArrowLeft' ? -step : step));
-                    onMove(to);
+                    onMove(Math.max(axis.start, event.at + (key === 'ArrowLeft' ? -step : step)));
                 }
             }}
         >

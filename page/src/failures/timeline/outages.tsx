@@ -5,10 +5,12 @@ interface Props {
     readonly result: Result;
     readonly row: Row;
     readonly axis: Axis;
+    /** What would end an outage that lasts: "until Data is repaired". */
+    readonly until: string | undefined;
 }
 
 /** The outages of a service as bars, the last with its duration in words. */
-export function Outages({ result, row, axis }: Props) {
+export function Outages({ result, row, axis, until }: Props) {
     const outages = result.services.find(({ id }) => id === row.id)?.outages ?? [];
     const after = (time_us: number) => (time_us - result.fault_us) / 1e6;
     const last = outages.at(-1);
@@ -32,7 +34,7 @@ export function Outages({ result, row, axis }: Props) {
                         class={`length ${row.tone} ${last.lasts ? 'lasts' : ''}`}
                         style={{ left: place(axis, last.lasts ? axis.end : after(last.to_us)) }}
                     >
-                        {row.thisRun}
+                        {(last.lasts ? until : undefined) ?? row.thisRun}
                         {last.lasts && ' →'}
                     </span>
                 )}

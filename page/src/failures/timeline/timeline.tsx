@@ -1,5 +1,6 @@
+import { TextField } from '../../parts/field';
 import type { Result, Row } from '../../program/result';
-import { clock } from '../duration';
+import { clock, fromClock } from '../duration';
 import type { Event } from '../events';
 import { type Axis, place } from './axis';
 import { Outages } from './outages';
@@ -11,36 +12,37 @@ interface Props {
     readonly result: Result;
     readonly rows: readonly Row[];
     readonly events: readonly Event[];
+    /** The event that nobody ends, if an outage lasts. */
+    readonly unrepaired: Event | undefined;
     readonly axis: Axis;
-    /** Seconds after the first event that the diagram shows; undefined for the end. */
-    readonly moment: number | undefined;
-    readonly setMoment: (moment: number | undefined) => void;
+    /** The second on the clock that the diagram shows. */
+    readonly moment: number;
+    readonly setMoment: (moment: number) => void;
     readonly onMove: (event: Event, at: number) => void;
     readonly onRemove: (event: Event) => void;
     readonly onAdd: () => void;
 }
 
 export function Timeline(props: Props) {
-    const { result, rows, events, axis, moment, setMoment, onMove, onRemove, onAdd } = props;
+    const { result, rows, events, unrepaired, axis, moment, setMoment, onAdd } = props;
+    const isSole = unrepaired?.kind === 'failure' && events.length === 1;
+    const until = isSole ? `until ${unrepaired.component?.name ?? 'it'} is repaired` : undefined;
     const affected = rows.filter((row) => row.affected);
-    const others = rows.filter((row) => !row.affected);
-    const now = Math.min(moment ?? axis.end, axis.end);
+    const { notAffected } = result.summary;
+    const now = Math.min(moment, axis.end);
     return (
         <section class="timeline" aria-label="Timeline">
             <h2>Timeline</h2>
-            <p>Drag the marker to see the cluster at any moment.</p>
+            <p>{result.summary.clock}. Drag the marker to see the cluster at any moment.</p>
             <button type="button" class="add" onClick={onAdd}>
-                + Add a failure
+                + Add an event
             </button>
             <div class="lanes">
                 <div class="grid" aria-hidden="true">
                     {axis.ticks.map((tick) => (
                         <i key={tick} style={{ left: place(axis, tick) }} />
                     ))}
-                    <div
-                        class={`marker ${moment === undefined ? 'done' : ''}`}
-                        style={{ left: place(axis, now) }}
-                    >
+                    <div class="marker" style={{ left: place(axis, now) }}>
                         <span>{clock(now)}</span>
                     </div>
                 </div>
@@ -49,55 +51,72 @@ export function Timeline(props: Props) {
                     <div class="plot">
                         {axis.ticks.map((tick) => (
                             <span key={tick} class="tick" style={{ left: place(axis, tick) }}>
-                                {tick ? clock(tick) : 'T+0'}
+                                {clock(tick)}
                             </span>
                         ))}
                         <input
                             type="range"
-                            min={0}
+                            min={axis.start}
                             max={axis.end}
                             value={now}
                             aria-label="Moment that the diagram shows"
-                            aria-valuetext={`${clock(now)} after the first failure`}
+                            aria-valuetext={clock(now)}
                             onInput={({ currentTarget }) => {
-                                const next = currentTarget.valueAsNumber;
-                                setMoment(next === axis.end ? undefined : next);
+                                setMoment(currentTarget.valueAsNumber);
                             }}
                         />
                     </div>
                 </div>
-                {events.map((event, index) => (
-                    <div key={event.index} class="lane event">
-                        <b>{index === 0 ? 'Failures' : ''}</b>
-                        <div class="plot">
-                            <Chip
-                                event={event}
-                                axis={axis}
-                                onMove={
-                                    events.length > 1
-                                        ? (at) => {
-                                              onMove(event, at);
-                                          }
-                                        : undefined
-                                }
-                                onRemove={() => {
-                                    onRemove(event);
-                                }}
-                            />
-                        </div>
-                    </div>
+                {events.map((event) => (
+                    <EventLane key={event.index} {...props} event={event} />
                 ))}
-                {affected[0] && <Phases result={result} row={affected[0]} axis={axis} />}
+                <Phases result={result} axis={axis} />
                 {affected.map((row) => (
-                    <Outages key={row.id} result={result} row={row} axis={axis} />
+                    <Outages key={row.id} {...{ result, row, axis, until }} />
                 ))}
-                {others.length > 0 && (
+                {notAffected && (
                     <div class="lane quiet">
                         <span>Not affected</span>
-                        <span>{others.map(({ name }) => name).join(' · ')}</span>
+                        <span>{notAffected}</span>
                     </div>
                 )}
             </div>
         </section>
+    );
+}
+
+/** An event, and its time to type in. The only event, or one with a condition, can't be moved. */
+function EventLane({ event, events, axis, onMove, onRemove }: Props & { readonly event: Event }) {
+    const isFixed = events.length === 1 || event.time === undefined;
+    const move = (at: number | undefined) => {
+        if (at !== undefined && at !== event.at) {
+            onMove(event, at);
+        }
+    };
+    return (
+        <div class="lane event">
+            <span class="time">
+                <b>{event.index === 0 ? 'Events' : ''}</b>
+                {!isFixed && (
+                    <TextField
+                        aria-label={`Time of event ${event.index + 1}: ${event.title}`}
+                        title="Minutes, m:ss or h:mm:ss"
+                        value={clock(event.at)}
+                        onChange={({ value }) => {
+                            move(fromClock(value));
+                        }}
+                    />
+                )}
+            </span>
+            <div class="plot">
+                <Chip
+                    {...{ event, axis }}
+                    onMove={isFixed ? undefined : move}
+                    onRemove={() => {
+                        onRemove(event);
+                    }}
+                />
+            </div>
+        </div>
     );
 }

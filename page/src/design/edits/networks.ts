@@ -1,0 +1,105 @@
+/** Adds and removes networks: for heartbeats, for the storage and for a second site. */
+import { type Design, isList, type Json, listOf, objectOf, textOf } from '../../state/scenario';
+import { CLUSTER_ONLY, STORAGES } from '../options';
+import { namesOf } from './nodes';
+import { mapResources, publicNetwork, put, unused, unusedName } from './values';
+
+const NOT_FOR_THE_CLUSTER = 0;
+const FIRST_NODE = 11;
+
+/** The first three numbers of a subnet that the design doesn't use. */
+function unusedSubnet(design: Design): string {
+    return unused(design, (number) => `192.168.${10 * number + 10}`);
+}
+
+function networkOf(subnet: string, Name: string, Role: Json, nodes: readonly string[]) {
+    return {
+        Name,
+        Role,
+        Address: `${subnet}.0`,
+        AddressMask: '255.255.255.0',
+        Interfaces: nodes.map((Node, at) => ({ Node, Address: `${subnet}.${FIRST_NODE + at}` })),
+    };
+}
+
+function withNetwork(design: Design, name: string, role: number): Design {
+    const network = networkOf(unusedSubnet(design), name, role, namesOf(design));
+    return { ...design, Networks: [...listOf(design.Networks), network] };
+}
+
+export function withHeartbeat(design: Design, kind: string): Design {
+    const others = listOf(design.Networks).filter(({ Role }) => Role !== CLUSTER_ONLY);
+    return kind === 'separate'
+        ? withNetwork(design, unusedName(design, 'Heartbeat'), CLUSTER_ONLY)
+        : { ...design, Networks: others };
+}
+
+/** A network that also carries other traffic stays when the storage no longer uses it. */
+export function withStoragePaths(design: Design, kind: string): Design {
+    const { Networks, Type } = objectOf(design.Storage);
+    const before = isList(Networks) ? Networks : [];
+    const count = STORAGES.indexOf(kind);
+    const paths = before.slice(0, count);
+    const dropped = before.slice(count);
+    let next: Design = {
+        ...design,
+        Networks: listOf(design.Networks).filter(
+            ({ Name = '', Role }) => Role !== NOT_FOR_THE_CLUSTER || !dropped.includes(Name),
+        ),
+    };
+    while (paths.length < count) {
+        const name = unusedName({ Networks: next.Networks ?? [] }, 'iSCSI');
+        next = withNetwork(next, name, NOT_FOR_THE_CLUSTER);
+        paths.push(name);
+    }
+    // The type of a storage says how it is connected.
+    const isOtherType = paths.length > 0 !== before.length > 0;
+    const storage = { Networks: count ? paths : undefined, Type: isOtherType ? undefined : Type };
+    return { ...next, Storage: put(design.Storage, storage) };
+}
+
+/** Each address in `network` gets a twin in the other site; a name needs one of the two. */
+function withTwinAddresses(design: Design, network: Json, other: string, subnet: string): Design {
+    const TTL = 300;
+    let host = 200;
+    return mapResources(design, (resources) => {
+        const addresses = resources.filter(
+            ({ ResourceType, Network }) => ResourceType === 'IP Address' && Network === network,
+        );
+        return resources.flatMap((resource) => {
+            if (addresses.includes(resource)) {
+                const Name = `${textOf(resource.Name)} B`;
+                const twin = { ...resource, Name, Network: other, Address: `${subnet}.${++host}` };
+                return [resource, twin];
+            }
+            const needs = textOf(resource.DependencyExpression);
+            const DependencyExpression = needs.replace(/\[([^\]]*)\]/g, (one, name: string) =>
+                addresses.some(({ Name }) => Name === name) ? `${one} or [${name} B]` : one,
+            );
+            return DependencyExpression === needs
+                ? [resource]
+                : [{ ...resource, DependencyExpression, HostRecordTTL: TTL }];
+        });
+    });
+}
+
+/** The second half of the nodes moves to a public subnet of its own. */
+export function withSecondSite(design: Design): Design {
+    const first = publicNetwork(design);
+    const { Name = '', Role = 0 } = first;
+    const nodes = namesOf(design);
+    const moved = nodes.slice(Math.ceil(nodes.length / 2));
+    const name = unusedName(design, `${textOf(Name)} B`);
+    const subnet = unusedSubnet(design);
+    const second = { ...networkOf(subnet, name, Role, moved), Gateway: `${subnet}.1` };
+    const Interfaces = listOf(first.Interfaces).filter(({ Node }) => !moved.includes(textOf(Node)));
+    const Networks = listOf(design.Networks).flatMap((one) =>
+        one.Name === Name
+            ? [
+                  { ...one, RoutedTo: [name], Interfaces },
+                  { ...second, RoutedTo: [Name] },
+              ]
+            : [one],
+    );
+    return withTwinAddresses({ ...design, Networks }, Name, name, subnet);
+}

@@ -1,0 +1,118 @@
+/** What all edits of a design need. */
+import {
+    type Design,
+    isList,
+    isObject,
+    type Json,
+    type JsonObject,
+    listOf,
+    objectOf,
+    textOf,
+} from '../../state/scenario';
+
+/** The object with these members. Those that are undefined are removed. */
+export function put(
+    object: Json | undefined,
+    members: Readonly<Record<string, Json | undefined>>,
+): JsonObject {
+    const all = Object.entries({ ...objectOf(object), ...members });
+    return Object.fromEntries(all.filter(([, value]) => value !== undefined)) as JsonObject;
+}
+
+/** Replaces each value in a tree, the inner ones first. `member` is the name it stands under. */
+export function mapTree(
+    value: Json,
+    replace: (value: Json, member: string) => Json,
+    member = '',
+): Json {
+    if (isList(value)) {
+        const elements = value.map((one) => mapTree(one, replace, member));
+        return replace(elements, member);
+    }
+    if (isObject(value)) {
+        const all = Object.entries(value).map(([name, one]) => [name, mapTree(one, replace, name)]);
+        return replace(Object.fromEntries(all) as JsonObject, member);
+    }
+    return replace(value, member);
+}
+
+/** The first of `name(1)`, `name(2)` … with which no text of the design begins as a word. */
+export function unused(design: Design, name: (number: number) => string): string {
+    const text = JSON.stringify(design).toLowerCase();
+    for (let number = 1; ; number++) {
+        const start = JSON.stringify(name(number)).toLowerCase().slice(0, -1);
+        if (!text.includes(`${start}"`) && !text.includes(`${start}.`)) {
+            return name(number);
+        }
+    }
+}
+
+/** "iSCSI", or if that is taken "iSCSI 2", "iSCSI 3" … */
+export function unusedName(design: Design, name: string): string {
+    return unused(design, (number) => (number === 1 ? name : `${name} ${number}`));
+}
+
+/** The next address that the design doesn't use; undefined if `address` is none of IPv4. */
+export function addressAfter(design: Design, address: Json | undefined): string | undefined {
+    const [, start, third, last] = /^(\d+\.\d+)\.(\d+)\.(\d+)$/.exec(textOf(address)) ?? [];
+    // From 2 to 254, then the same in the next block: 1 is usually the gateway.
+    const HOSTS = 253;
+    const next = (step: number) => {
+        const block = Number(third) + Math.floor((step - 1) / HOSTS);
+        return `${start ?? ''}.${block}.${((Number(last) - 2 + step + HOSTS) % HOSTS) + 2}`;
+    };
+    return start && unused(design, next);
+}
+
+/** The first network that clients use. */
+export function publicNetwork(design: Design): JsonObject {
+    const CLUSTER_AND_CLIENT = 3;
+    const networks = listOf(design.Networks);
+    return networks.find(({ Role }) => Role === CLUSTER_AND_CLIENT) ?? networks[0] ?? {};
+}
+
+/** A free address in the public network, behind those of the computers or nodes. */
+export function publicAddress(design: Design): string | undefined {
+    const { Name, Interfaces } = publicNetwork(design);
+    const computers = listOf(design.Computers).filter(({ Network }) => Network === Name);
+    return addressAfter(design, (computers[0] ?? listOf(Interfaces)[0])?.Address);
+}
+
+export function withComputer(design: Design, Name: string, Purpose: string): Design {
+    const computer = put(undefined, {
+        Name,
+        Network: publicNetwork(design).Name,
+        Address: publicAddress(design),
+        Domain: objectOf(design.Cluster).Domain,
+        Purpose,
+    });
+    return { ...design, Computers: [...listOf(design.Computers), computer] };
+}
+
+/** Without the computer and the failures that are about it, unless XProtect still runs on it. */
+export function withoutComputer(design: Design, name: Json | undefined): Design {
+    const isUsed =
+        objectOf(design.SqlServer).Computer === name ||
+        listOf(objectOf(design.XProtect).Components).some(({ Computer }) => Computer === name);
+    if (isUsed) {
+        return design;
+    }
+    const failures = Object.entries(objectOf(design.Failures)).filter(
+        ([, failure]) => !listOf(objectOf(failure).Do).some(({ computer }) => computer === name),
+    );
+    return put(design, {
+        Computers: listOf(design.Computers).filter(({ Name }) => Name !== name),
+        Failures: failures.length ? Object.fromEntries(failures) : undefined,
+    });
+}
+
+/** Replaces the resources of each role. */
+export function mapResources(
+    design: Design,
+    replace: (resources: readonly JsonObject[]) => readonly JsonObject[],
+): Design {
+    const groups = listOf(design.Groups).map((group) =>
+        group.Resources ? { ...group, Resources: replace(listOf(group.Resources)) } : group,
+    );
+    return design.Groups ? { ...design, Groups: groups } : design;
+}

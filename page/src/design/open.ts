@@ -1,0 +1,83 @@
+/** Opens the files of designs and scenarios. */
+import type { Files } from '../program/messages';
+import type { Program } from '../program/program';
+import { withChangesMade } from '../state/changes';
+import { libraryDesign } from '../state/library';
+import {
+    FIRST,
+    fileOf,
+    isObject,
+    type Json,
+    type JsonObject,
+    type Scenario,
+} from '../state/scenario';
+import { adopt, type Answer, read } from './plan';
+
+/** Designs that were opened before, by the names of their files. */
+const opened = new Map<string, string>();
+
+function parse(text: string | undefined): JsonObject | undefined {
+    try {
+        const value = JSON.parse(text ?? '') as Json;
+        return isObject(value) ? value : undefined;
+    } catch {
+        return undefined;
+    }
+}
+
+/** Also with a syntax error, whose place the program then tells. */
+function isDesignOrScenario(text: string | undefined): boolean {
+    return /"(design|actions|Cluster|Nodes|Networks|Groups)"\s*:/.test(text ?? '');
+}
+
+interface Found {
+    readonly text: string;
+    /** Says where it is from, unless it is among the files. */
+    readonly note?: string;
+}
+
+function findDesign(path: string, name: string, files: Files): Found | undefined {
+    const [text, earlier, design] = [files[name], opened.get(name), libraryDesign(path)];
+    if (text !== undefined) {
+        return { text };
+    }
+    if (earlier !== undefined) {
+        return { text: earlier, note: `The design is the ${name} that you opened before.` };
+    }
+    return design && { text: fileOf(design), note: `The design is the library's ${name}.` };
+}
+
+/**
+ * Opens a design, or a scenario with its design, from files by their names. A design that is named
+ * by a path is one of them, one that was opened before, or one of the library.
+ */
+export async function open(program: Program, scenario: Scenario, files: Files): Promise<Answer> {
+    const names = Object.keys(files).filter((one) => isDesignOrScenario(files[one]));
+    const name = names.find((one) => parse(files[one])?.design) ?? names[0];
+    if (name === undefined) {
+        return { error: `Not a design or scenario: ${Object.keys(files).join(', ')}` };
+    }
+    const content = parse(files[name]) ?? {};
+    const path = typeof content.design === 'string' ? content.design : undefined;
+    const beside = path?.replace(/^.*[\\/]/, '') ?? '';
+    const { [name]: text = '', ...others } = files;
+    const found = path === undefined ? undefined : findDesign(path, beside, others);
+    if (path !== undefined && !found) {
+        return { error: `${name} needs its design. Open ${beside} first, or both together.` };
+    }
+    // The scenario may have the name of its design, in another folder.
+    const place = beside === name ? `design of ${name}` : beside;
+    const own = found ? text.replace(JSON.stringify(path), () => JSON.stringify(place)) : text;
+    const both = { ...(found && { [place]: found.text }), [name]: own };
+    const answer = await read(program, name, both);
+    if ('error' in answer) {
+        return answer;
+    }
+    if (!content.design) {
+        opened.set(name, text);
+        return adopt(program, scenario, content);
+    }
+    const design = found ? parse(found.text) : content.design;
+    const whole = { ...FIRST, ...content, design } as Scenario;
+    return { scenario: withChangesMade(whole), note: found?.note };
+}

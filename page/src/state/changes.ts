@@ -1,0 +1,123 @@
+/**
+ * Changes of a scenario or its design, as `--set` takes them. The page makes them in place, so that
+ * the diagram, the form and all results are about the same design.
+ */
+import { isList, isObject, type Json, type JsonObject, type Scenario } from './scenario';
+
+/** A member, and which element of it: "Groups[SQL]". */
+interface Step {
+    readonly name: string;
+    readonly selector: string | undefined;
+}
+
+/** Their members may be missing, and stand in brackets if their names have points. */
+const OPEN = ['Failures', 'Targets', 'Costs'];
+const NAMES = ['Name', 'id', 'Node', 'Account', 'Service', 'Component'];
+
+function stepsOf(path: string): readonly Step[] {
+    const all = [...path.matchAll(/([^.[\]]+)(?:\[([^\]]*)\])?/g)];
+    return all.flatMap(([, name = '', selector], index) =>
+        index === 0 && OPEN.includes(name) && selector !== undefined
+            ? [name, selector].map((one) => ({ name: one, selector: undefined }))
+            : [{ name, selector }],
+    );
+}
+
+function isNamed(element: Json, selector: string): boolean {
+    if (!isObject(element)) {
+        return false;
+    }
+    const { Name, Component, Computer, FullDomainName } = element;
+    const name = NAMES.map((key) => element[key]).find((one) => typeof one === 'string');
+    const isUnnamed = !Name && typeof Component === 'string' && typeof Computer === 'string';
+    return [name, FullDomainName, isUnnamed && `${Component} ${Computer}`].some(
+        (one) => typeof one === 'string' && one.toLowerCase() === selector.toLowerCase(),
+    );
+}
+
+function inList(list: Json | undefined, selector: string, rest: readonly Step[], value: Json) {
+    const elements = isList(list) ? list : [];
+    if (selector === '+' && !rest.length) {
+        return [...elements, value];
+    }
+    const named = elements.findIndex((one) => isNamed(one, selector));
+    const index = named < 0 ? Number(selector) : named;
+    if (elements[index] === undefined) {
+        throw new Error(`The list has no element "${selector}".`);
+    }
+    return !rest.length && value === null
+        ? elements.filter((_, at) => at !== index)
+        : elements.map((one, at) => (at === index ? changed(one, rest, value) : one));
+}
+
+/** The value null removes what the steps lead to. */
+function changed(before: Json | undefined, [step, ...rest]: readonly Step[], value: Json): Json {
+    if (!step) {
+        return value;
+    }
+    // Only a target can be a text and get members: it is the longest outage.
+    const object = typeof before === 'string' ? { LongestOutage: before } : (before ?? {});
+    const { [step.name]: member, ...others } = object as JsonObject;
+    const next =
+        step.selector === undefined
+            ? changed(member, rest, value)
+            : inList(member, step.selector, rest, value);
+    return next === null ? others : { ...(object as JsonObject), [step.name]: next };
+}
+
+/** Members of a design begin with a capital, those of a scenario don't. */
+function withChange(scenario: Scenario, path: string, value: Json): Scenario {
+    const root = /^[A-Z]/.test(path) ? [{ name: 'design', selector: undefined }] : [];
+    const steps = [...root, ...stepsOf(path)];
+    return changed(scenario as unknown as Json, steps, value) as unknown as Scenario;
+}
+
+function valueOf(text: string): Json {
+    try {
+        return JSON.parse(text) as Json;
+    } catch {
+        return text;
+    }
+}
+
+/** A recommendation that was applied. */
+export interface Applied {
+    readonly title: string;
+    readonly before: Scenario;
+}
+
+const origins = new WeakMap<Scenario, Applied>();
+
+/** The recommendations that led to the scenario since the user last changed it, in their order. */
+export function appliedTo(scenario: Scenario): readonly Applied[] {
+    const last = origins.get(scenario);
+    return last ? [...appliedTo(last.before), last] : [];
+}
+
+/** Each change is PATH=VALUE. Throws if a path names nothing. */
+export function applyChanges(before: Scenario, title: string, texts: readonly string[]): Scenario {
+    // What was expected of the scenario is not expected of the changed one.
+    const { expect, description, ...plain } = before;
+    const after = texts.reduce<Scenario>((scenario, text) => {
+        const [, path = '', value = ''] = /^((?:[^=[]|\[[^\]]*\])*)=(.*)$/s.exec(text) ?? [];
+        return withChange(scenario, path, valueOf(value));
+    }, plain);
+    origins.set(after, { title, before });
+    return after;
+}
+
+/** The same scenario with its "changes" made. If one can't be made, the program will say why. */
+export function withChangesMade(scenario: Scenario): Scenario {
+    const { changes, ...rest } = scenario;
+    if (!changes) {
+        return scenario;
+    }
+    try {
+        return Object.entries(changes).reduce<Scenario>(
+            (before, [path, value]) => withChange(before, path, value),
+            rest,
+        );
+    } catch {
+        return scenario;
+    }
+}

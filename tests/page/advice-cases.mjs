@@ -1,0 +1,77 @@
+// For each kind of recommendation in cli/advice/advice.def, a scenario that gets it.
+import { readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+const read = path => JSON.parse(readFileSync(path, 'utf8'));
+
+function library(name) {
+    const path = `scenarios/${name}.json`;
+    const { expect, ...scenario } = read(path);
+    const { design } = scenario;
+    return { ...scenario, design: typeof design === 'string' ? read(join(dirname(path), design)) : design };
+}
+
+const made = (design, changes, ...actions) =>
+    ({ title: 'Case', design: read(`scenarios/designs/${design}.json`), changes, until: '3h', actions });
+const small = (...rest) => made('quorum-2-witness', ...rest);
+
+const APP = 'Groups[App].Resources[App Service].';
+const SQL_ROLE = 'Groups[SQL Server (SQLCLUSTER)].';
+const SQL = `${SQL_ROLE}Resources[SQL Server].`;
+const on = (at, verb, operands) => ({ id: `${verb} at ${at}`, at, do: verb, ...operands });
+const app = (at, verb, more) => on(at, verb, { resource: 'App Service', ...more });
+const LOSE_N1 = on('10m', 'PowerLoss', { node: 'N1' });
+const KILL = app('11m', 'KillService');
+const BREAK_N1 = app('10m', 'BreakService', { node: 'N1' });
+const HANG_SQL = on('10m', 'HangService', { resource: 'SQL Server' });
+const network = (name, repair) =>
+    [on('10m', 'FailNetwork', { network: name }), on(repair, 'RepairNetwork', { network: name })];
+
+export const CASES = {
+    WITNESS: made('quorum-2', { 'Cluster.LowerQuorumPriorityNodeID': 2 }, LOSE_N1),
+    WITNESS_OUTSIDE: library('quorum/witness-share-on-a-node'),
+    START: small({}, app('10m', 'BreakService'), KILL, app('20m', 'RepairService')),
+    START_FAILED: library('xprotect/xp-six-hour-threshold'),
+    RESTART: small({ [`${APP}RestartAction`]: 0 }, KILL),
+    STAY: made('xprotect', { [`${SQL_ROLE}Resources[SQL Server Agent].RestartAction`]: 2 },
+        ...['10m', '12m'].map(at => on(at, 'KillService', { resource: 'SQL Server Agent' }))),
+    MOVE: small({ [`${APP}RestartAction`]: 1 }, BREAK_N1, KILL),
+    FAILBACK: small({ 'Groups[App].AutoFailbackType': 1, 'Groups[App].PreferredOwners': ['N1'] },
+        LOSE_N1, on('40m', 'PowerOn', { node: 'N1' })),
+    ORDER: library('xprotect/xp-node-restart'),
+    RESUME: small({}, on('1m', 'Suspend-ClusterNode', { node: 'N2' }), LOSE_N1),
+    FAILOVERS: small({ 'Groups[App].FailoverThreshold': 0 }, BREAK_N1, KILL),
+    RESTARTS: small({ [`${APP}RestartThreshold`]: 0, [`${APP}PossibleOwners`]: ['N1'] }, KILL),
+    RESTART_PERIOD: { ...small({ [`${APP}RestartPeriod`]: 1000 }, BREAK_N1, KILL), until: '20m' },
+    RETRY: small({ [`${APP}RetryPeriodOnFailure`]: 4294967295 },
+        app('10m', 'BreakService'), KILL, app('20m', 'RepairService')),
+    PENDING: small({ [`${APP}PendingTimeout`]: 1000 }, LOSE_N1),
+    LOOKS_ALIVE: small({ [`${APP}LooksAlivePollInterval`]: 3600000, [`${APP}IsAlivePollInterval`]: 3600000 }, KILL),
+    IS_ALIVE: made('two-node', { [`${SQL_ROLE}Resources[Cluster Disk 2].IsAlivePollInterval`]: 3600000 },
+        on('10m', 'CorruptVolume', { disk: 'Data' })),
+    HEARTBEATS: small({ 'Cluster.SameSubnetThreshold': 90, 'Cluster.CrossSubnetThreshold': 90 }, LOSE_N1),
+    TOLERANCE: made('xprotect', { 'Cluster.SameSubnetThreshold': 3 },
+        on('10m', 'Freeze', { node: 'Cluster1' }), on('10m12s', 'Thaw', { node: 'Cluster1' })),
+    VOTES: made('quorum-5', { 'Cluster.DynamicQuorum': 0 },
+        ...[3, 4, 5].map(number => on(`${number}0m`, 'PowerLoss', { node: `N${number}` }))),
+    AUTOMATIC: small({ 'Groups[App].Priority': 0 }, LOSE_N1),
+    SQL_TIMEOUT: made('xprotect', { [`${SQL}HealthCheckTimeout`]: 600000 }, HANG_SQL),
+    SQL_LEVEL: made('xprotect', { [`${SQL}FailureConditionLevel`]: 1 }, HANG_SQL),
+    STANDBY: made('xprotect', {}, on('10m', 'PowerLoss', { computer: 'REC2' })),
+    CONTROLLER: made('three-nodes', { 'Storage.Controllers': ['A'] },
+        on('10m', 'FailController', { controller: 'A' })),
+    PATH: made('two-node', {}, ...network('iSCSI', '30m')),
+    HEARTBEAT_NETWORK: made('two-node', { 'Networks[Heartbeat]': null, [`${SQL_ROLE}OwnerNode`]: 'Cluster2' },
+        on('10m', 'SplitNetwork', { network: 'Public', sides: [['Cluster1'], ['Cluster2']] })),
+};
+
+// Those of campaigns (YEARS) are only in reports.
+export const KINDS = [...new Set([...readFileSync('cli/advice/advice.def', 'utf8')
+    .matchAll(/^(?!YEARS)[A-Z]+\((\w+),/gm)].map(([, name]) => name))];
+
+// What the titles of a kind look like.
+export function titleOf(kind) {
+    const texts = readFileSync('reports/language/english_advice.def', 'utf8');
+    const [, title] = new RegExp(`^TEXT\\(ADVICE_${kind}, "(.*)"\\)`, 'm').exec(texts);
+    return new RegExp(`^${title.replaceAll(/[().]/g, '\\$&').replaceAll(/\{\w+\}/g, '.+')}$`);
+}
