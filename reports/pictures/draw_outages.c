@@ -70,6 +70,10 @@ static const char *figure_of(const struct cs_drawing *drawing, const struct cs_s
     }
     struct cs_lettering lettering = cs_layer_lettering(CS_ON_FIGURE);
     const char *total = span_text(drawing, served->total);
+    if (cs_doc_is_still_out(served)) {
+        total = CS_FILLED(drawing->arena, drawing->language, CS_T_PICTURE_STILL_OUT,
+                          {"span", total});
+    }
     const char *often = CS_FILLED(
         drawing->arena, drawing->language, CS_T_PICTURE_TIMES, {"span", total},
         {"count", cs_arena_printf(drawing->arena, "%zu", served->n_outages)});

@@ -257,6 +257,11 @@ static void strip_tags(char *page)
             at += strlen("<wbr>");
             continue;
         }
+        if (begins(at, "</text><text ")) { /* the next line of a name in a diagram */
+            at = strchr(at + strlen("</text>"), '>') + 1;
+            *to++ = ' ';
+            continue;
+        }
         in_tag = *at == '<' || (in_tag && *at != '>');
         *to++ = *at == '>' || in_tag ? '\n' : *at;
         to -= in_tag;

@@ -151,12 +151,12 @@ int cs_brief_paragraph(const struct cs_brief *brief, const struct cs_brief_parag
                        : cs_letters_wrap(brief->arena, &lettering, paragraph->text, room * CS_POINT,
                                          lines, CS_MOST_LINES);
     int height = font->size * 6 / 5;
+    for (size_t i = 0; i < count && paragraph->on_paper; i++) {
+        const struct cs_brief_box ground = {x - CS_POINT, top + (int)i * height,
+                                            cs_brief_width(font, lines[i]) + CS_POINT, height};
+        cs_brief_rect(brief, "b-paper", &ground, 0);
+    }
     for (size_t i = 0; i < count; i++, top += height) {
-        if (paragraph->on_paper) {
-            const struct cs_brief_box ground = {x - CS_POINT, top,
-                                                cs_brief_width(font, lines[i]) + CS_POINT, height};
-            cs_brief_rect(brief, "b-paper", &ground, 0);
-        }
         cs_brief_text(brief, paragraph->class, font, CS_BRIEF_START, x, top + font->size * 19 / 20,
                       lines[i], paragraph->title);
     }
