@@ -87,7 +87,7 @@ static const char *outage_text(const struct cs_document *document, const struct 
 {
     return FILLED(
         document, basis->worst->n_outages > 1 ? CS_T_LEAD_OUTAGE_LONGEST : CS_T_LEAD_OUTAGE,
-        {"name", basis->worst->told->name},
+        {"name", cs_doc_short_names(document->arena, basis->worst->told->name)},
         {"span", cs_doc_minutes(document->arena, basis->outage->to - basis->outage->from)});
 }
 
@@ -212,7 +212,9 @@ const char *cs_doc_phase_text(const struct cs_document *document, const struct c
     }
     /* "SQL Server start: SQL Server" */
     const char *rest = phase->is_chosen ? "" : text + strlen(phase->label) + strlen(": ");
-    return rest[0] != '\0' && strncmp(phase->label, rest, strlen(rest)) == 0 ? phase->label : text;
+    return rest[0] != '\0' && strncmp(phase->label, rest, strlen(rest)) == 0
+               ? phase->label
+               : cs_doc_short_names(document->arena, text);
 }
 
 /* The longest parts that are assumed or chosen; the others in one row. */
@@ -275,6 +277,53 @@ void cs_doc_main_assumptions(struct cs_document *document, const struct cs_summa
 
 /* ---- Sources ---- */
 
+enum { GUIDE_PAGES = 100 };
+
+/* Marks the pages that a source names: "guide, pages 7, 18; X45". */
+static void find_pages(const char *source, bool *pages)
+{
+    static const char mark[] = "guide, page";
+    for (const char *at = strstr(source, mark); at != NULL; at = strstr(at, mark)) {
+        at += strlen(mark);
+        at += strspn(at, "s ");
+        while (*at >= '0' && *at <= '9') {
+            char *end = NULL;
+            unsigned long page = strtoul(at, &end, 10);
+            pages[page < GUIDE_PAGES ? page : 0] = true;
+            at = end + strspn(end, ", ");
+        }
+    }
+}
+
+/* Milestone's guide, with the pages behind the rules that applied and the steps that were done. */
+static const char *guide_text(const struct cs_document *document)
+{
+    const struct cs_judgement *judgement = document->report->judgement;
+    const struct cs_trace *trace = document->report->story->trace;
+    bool pages[GUIDE_PAGES] = {false};
+    for (size_t i = 0; i < judgement->rule_count; i++) {
+        if (judgement->rules[i].exercised > 0 && judgement->rules[i].rule->source != NULL) {
+            find_pages(judgement->rules[i].rule->source, pages);
+        }
+    }
+    for (size_t i = 0; i < trace->count; i++) {
+        if (trace->records[i].kind == CS_KIND_STEP && trace->records[i].rule != NULL) {
+            find_pages(trace->records[i].rule, pages);
+        }
+    }
+    struct cs_text list = {0};
+    size_t count = 0;
+    for (size_t page = 1; page < GUIDE_PAGES; page++) {
+        if (pages[page]) {
+            cs_text_printf(&list, "%s%zu", count++ == 0 ? "" : ", ", page);
+        }
+    }
+    const char *guide = cs_doc_fixed(document, CS_T_LEAD_GUIDE);
+    return count == 0 ? guide
+                      : FILLED(document, count == 1 ? CS_T_LEAD_PAGE : CS_T_LEAD_PAGES,
+                               {"title", guide}, {"pages", cs_text_keep(document->arena, &list)});
+}
+
 void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *summary)
 {
     const size_t most = 4; /* the appendix has all */
@@ -285,7 +334,7 @@ void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *
     }
     cs_doc_section(document, "sources", CS_T_LEAD_SOURCES);
     cs_doc_list(document);
-    cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_GUIDE), CS_INK_PLAIN, 0);
+    cs_doc_add(document, guide_text(document), CS_INK_PLAIN, 0);
     for (size_t i = 0; i < sources->count && i + 1 < most; i++) {
         cs_doc_add(document, FILLED(document, CS_T_LEAD_SOURCE, {"title", sources->list[i].title}),
                    CS_INK_PLAIN, 0);

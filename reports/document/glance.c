@@ -128,7 +128,8 @@ static void add_limits(struct cs_document *document)
             continue;
         }
         cs_text_puts(&text, count++ == 0 ? "" : "; ");
-        CS_FILL(&text, document->cover->language, CS_T_LEAD_LIMIT_OF, {"name", told->name},
+        CS_FILL(&text, document->cover->language, CS_T_LEAD_LIMIT_OF,
+                {"name", cs_doc_short_names(document->arena, told->name)},
                 {"limit", cs_arena_printf(document->arena, "%" PRId64, limit->value)},
                 {"hours", cs_arena_printf(document->arena, "%" PRId64, hours->value)});
     }

@@ -406,9 +406,11 @@ static void add_counts(const struct teller *teller, struct cs_key_event *event,
     for (const struct cs_record *at = record; at != NULL && at->kind != CS_KIND_FAULT;
          at = cs_story_cause(teller->story, at)) {
         if (at->kind == CS_KIND_COUNT && strcmp(at->what, "RestartThreshold") == 0) {
-            add_detail(
-                teller, event,
-                FILLED(teller, CS_T_STEP_AFTER_RESTARTS, {"name", name_of(teller, at->subject)}));
+            bool is_named = strcmp(cs_story_name(at->subject), cs_story_name(record->subject)) == 0;
+            add_detail(teller, event,
+                       FILLED(teller,
+                              is_named ? CS_T_STEP_AFTER_OWN_RESTARTS : CS_T_STEP_AFTER_RESTARTS,
+                              {"name", name_of(teller, at->subject)}));
             return;
         }
         if (at != record && at->kind == CS_KIND_COUNT && at->from != NULL &&
@@ -575,6 +577,7 @@ static void add_repetitions(const struct teller *teller, struct cs_key_event *ev
                               : shown < event->count    ? CS_T_STEP_AGAIN_MORE
                                                         : CS_T_STEP_AGAIN;
     const char *sentence = FILLED(teller, text, {"times", cs_text_keep(teller->arena, &times)},
+                                  {"before", number(teller, (int64_t)event->count - 1)},
                                   {"count", number(teller, (int64_t)event->count)});
     add_detail(teller, event, sentence);
     event->repetitions = is_told_last(event->kind) ? "" : sentence;
@@ -611,6 +614,9 @@ static void tell(const struct teller *teller, const struct item *item, struct cs
     if (event->count > 1 && !item->together) {
         add_repetitions(teller, event);
     }
+    event->text = cs_doc_short_names(teller->arena, event->text);
+    event->detail = cs_doc_short_names(teller->arena, event->detail);
+    event->repetitions = cs_doc_short_names(teller->arena, event->repetitions);
 }
 
 /* ---- The steps ---- */
@@ -688,6 +694,20 @@ static size_t list_groups(const struct teller *teller, size_t *groups, bool with
     return count;
 }
 
+/* By group: the middle of a story that is too long, but for the last returns of services. */
+static const bool *find_omitted(const struct teller *teller, const size_t *groups, size_t count)
+{
+    enum { BEGINNING = 7, RETURNS = 2, END = CS_MOST_KEY_EVENTS - BEGINNING - RETURNS - 1 };
+    bool *omitted = CS_NEW_ARRAY(teller->arena, bool, teller->count + 1);
+    bool kept[CS_EVENT_KINDS] = {false};
+    for (size_t i = count; count > CS_MOST_KEY_EVENTS && i-- > BEGINNING;) {
+        enum cs_event_kind kind = teller->items[groups[i]].kind;
+        omitted[groups[i]] = i < count - END && (!is_told_last(kind) || kept[kind]);
+        kept[kind] = true;
+    }
+    return omitted;
+}
+
 /* Beside a failover or a limit, restarts are context. */
 static void mark_restarts(struct cs_key_events *events)
 {
@@ -704,7 +724,6 @@ static void mark_restarts(struct cs_key_events *events)
 struct cs_key_events cs_key_events_find(const struct cs_report *report,
                                         const struct cs_summary_services *services)
 {
-    enum { BEGINNING = 8, END = CS_MOST_KEY_EVENTS - BEGINNING - 1 };
     struct teller teller = {.report = report,
                             .story = report->story,
                             .services = services,
@@ -716,17 +735,16 @@ struct cs_key_events cs_key_events_find(const struct cs_report *report,
     size_t *groups = CS_NEW_ARRAY(teller.arena, size_t, teller.count + 1);
     size_t count = list_groups(&teller, groups, true);
     count = count > CS_MOST_KEY_EVENTS ? list_groups(&teller, groups, false) : count;
-    bool *omitted = CS_NEW_ARRAY(teller.arena, bool, teller.count + 1);
-    for (size_t i = BEGINNING; count > CS_MOST_KEY_EVENTS && i < count - END; i++) {
-        omitted[groups[i]] = true;
-    }
+    const bool *omitted = find_omitted(&teller, groups, count);
+    bool is_counted = false;
     struct cs_key_events events = {
         CS_NEW_ARRAY(teller.arena, struct cs_key_event, CS_MOST_KEY_EVENTS), 0};
     for (size_t i = 0; i < count; i++) {
         if (!omitted[groups[i]]) {
             events.list[events.count] = step_of(&teller, groups[i]);
             tell(&teller, &teller.items[groups[i]], &events.list[events.count++]);
-        } else if (i == BEGINNING) {
+        } else if (!is_counted) {
+            is_counted = true;
             events.list[events.count] = omitted_step(&teller, omitted);
             events.list[events.count++].at = step_of(&teller, groups[i]).at;
         }

@@ -24,7 +24,9 @@ static void add_services(struct cs_document *document, const struct cs_summary *
         cs_doc_text(document, CS_INK_PLAIN,
                     cs_doc_fixed(document, people ? CS_T_FIRST_NOBODY : CS_T_FIRST_NO_ROLE));
     } else {
-        cs_doc_set_more(document, cs_doc_fixed(document, CS_T_LEAD_DOWNTIME));
+        cs_doc_set_more(document, cs_doc_fixed(document, services->targets->count > 0
+                                                             ? CS_T_LEAD_DOWNTIME_TARGETS
+                                                             : CS_T_LEAD_DOWNTIME));
     }
     cs_doc_services(document, summary, 0);
 }
@@ -84,7 +86,11 @@ static void add_advice(struct cs_document *document, const struct cs_summary *su
                                : cs_doc_fixed(document, CS_T_LEAD_NO_ADVICE));
         return;
     }
-    cs_doc_set_more(document, cs_doc_fixed(document, CS_T_LEAD_ADVICE_NOTE));
+    bool simulated = true;
+    for (size_t i = 0; i < advice->count && i < MOST; i++) {
+        simulated = simulated && advice->list[i].kind != CS_ADVICE_REDUNDANCY;
+    }
+    cs_doc_set_more(document, simulated ? cs_doc_fixed(document, CS_T_LEAD_ADVICE_NOTE) : NULL);
     cs_doc_recommendations(document);
     size_t missed = cs_targets_missed_here(summary->services.targets);
     for (size_t i = 0; i < advice->count && i < MOST; i++) {

@@ -125,7 +125,7 @@ void cs_screen_phases(struct cs_document *document, const struct cs_summary *sum
         cs_doc_text(document, CS_INK_PLAIN,
                     FILLED(document,
                            lead->n_outages > 1 ? CS_T_FIRST_PHASES_OFTEN : CS_T_FIRST_PHASES,
-                           {"name", lead->told->name},
+                           {"name", cs_doc_short_names(document->arena, lead->told->name)},
                            {"span", cs_doc_span(document->report, outage->to - outage->from)}));
         add_phases(document, phases, to_measure);
     }

@@ -27,6 +27,18 @@ static void say(struct cs_text *out, const char *sentence)
     }
 }
 
+const char *cs_doc_short_names(struct cs_arena *arena, const char *text)
+{
+    static const char vendor[] = "Milestone XProtect ";
+    struct cs_text out = {0};
+    for (const char *at = strstr(text, vendor); at != NULL; at = strstr(text, vendor)) {
+        cs_text_add(&out, text, (size_t)(at - text));
+        text = at + strlen(vendor);
+    }
+    cs_text_puts(&out, text);
+    return cs_text_keep(arena, &out);
+}
+
 /* ---- The clock ---- */
 
 const char *cs_doc_minutes(struct cs_arena *arena, cs_time span)
@@ -148,12 +160,15 @@ static const struct cs_record *help_of(const struct cs_story *story, const struc
 }
 
 static const char *helped_text(const struct cs_report *report, const struct cs_final *final,
-                               const struct cs_outage *outage, cs_time end)
+                               const struct cs_outage *outage, const struct cs_outage *last)
 {
+    if (final->state == CS_FINAL_AFTER_REPAIR && last->from > outage->to) { /* a later outage */
+        return fixed(report, CS_T_FINAL_REPAIRED_ONCE);
+    }
     if (final->state == CS_FINAL_AFTER_REPAIR) {
         bool thaws = strcmp(final->help->what, "Thaw") == 0;
         return FILLED(report, thaws ? CS_T_FINAL_THAWED : CS_T_FINAL_REPAIRED,
-                      {"span", cs_doc_span(report, end - final->help->t_us)});
+                      {"span", cs_doc_span(report, last->to - final->help->t_us)});
     }
     struct cs_text deed = {0};
     cs_story_deed(report->story, final->help, &deed);
@@ -185,7 +200,7 @@ struct cs_final cs_summary_ending(const struct cs_report *report,
     }
     struct cs_final final = {CS_FINAL_UNINTERRUPTED, NULL, NULL};
     const struct cs_outage *helped = NULL; /* by the last help; a person's counts more */
-    cs_time end = 0;
+    const struct cs_outage *last = NULL;
     bool planned = true;
     for (size_t i = 0; i < services->interrupted; i++) {
         const struct cs_served *served = services->list[i].served;
@@ -200,13 +215,13 @@ struct cs_final cs_summary_ending(const struct cs_report *report,
                 final = (struct cs_final){state, help, NULL};
                 helped = outage;
             }
-            end = outage->to > end ? outage->to : end;
+            last = last == NULL || outage->to > last->to ? outage : last;
             planned = planned && outage->root != NULL && outage->root->kind == CS_KIND_ACTION;
         }
     }
     if (helped != NULL) {
         final.text = final.help != NULL
-                         ? helped_text(report, &final, helped, end)
+                         ? helped_text(report, &final, helped, last)
                          : fixed(report, planned ? CS_T_FINAL_PLANNED : CS_T_SUMMARY_BACK);
     }
     return final;
@@ -325,10 +340,11 @@ static void say_cause(const struct cs_summary *summary, size_t place, struct cs_
     }
     const char *what = cs_arena_text(summary->report->story->arena, event->text,
                                      strlen(event->text) - strlen("."));
-    say(out, times > 1 && !event->is_shared
-                 ? FILLED(summary->report, CS_T_LEAD_CAUSE_OFTEN, {"what", what},
-                          {"count", number(summary->report, times)})
-                 : event->text);
+    say(out,
+        times > 1 && !event->is_shared
+            ? FILLED(summary->report, times == 2 ? CS_T_LEAD_CAUSE_TWICE : CS_T_LEAD_CAUSE_OFTEN,
+                     {"what", what}, {"count", number(summary->report, times)})
+            : event->text);
     say(out, event->is_shared ? event->repetitions : NULL);
 }
 
@@ -402,7 +418,7 @@ static void add_notices(const struct cs_report *report, const struct cs_notices 
                        (notice->kind == CS_NOTICE_TO_KNOW && is_count(report->story, notice->seq));
         if (notice->brief != NULL && !is_told) {
             struct cs_text text = {0};
-            say(&text, notice->brief);
+            say(&text, cs_doc_short_names(report->story->arena, notice->brief));
             statements->list[statements->count++] = (struct cs_statement){
                 kind, cs_text_keep(report->story->arena, &text), notice->seq};
         }
@@ -430,7 +446,8 @@ static void find_statements(struct cs_summary *summary)
     for (size_t i = 0; i < obstacles->count; i++) {
         const struct cs_obstacle *obstacle = &obstacles->list[i];
         summary->delays.list[summary->delays.count++] = (struct cs_statement){
-            obstacle->name, obstacle->text, obstacle->record == NULL ? 0 : obstacle->record->seq};
+            obstacle->name, cs_doc_short_names(arena, obstacle->text),
+            obstacle->record == NULL ? 0 : obstacle->record->seq};
     }
 }
 
@@ -443,7 +460,7 @@ static void set_moment(struct cs_summary *summary, cs_time at, enum cs_fixed_tex
     summary->moment = at;
     summary->moment_name = FILLED(
         report, name, {"time", cs_summary_clock(report->story->arena, summary->zero, at)},
-        {"name", lead == NULL ? "" : lead->told->name});
+        {"name", lead == NULL ? "" : cs_doc_short_names(report->story->arena, lead->told->name)});
 }
 
 /* The state that explains the outage: what it waited in, else the one in which it ended. Without
@@ -497,6 +514,17 @@ static const char *missed_of(const struct cs_summary *summary)
                                {"verdict", summary->verdict});
 }
 
+/* Whether the run is about what people do, and not only about faults and repairs. */
+static bool has_work(const struct cs_summary *summary)
+{
+    for (size_t i = 0; i < summary->events.count; i++) {
+        if (summary->events.list[i].kind == CS_EVENT_ACTION) {
+            return true;
+        }
+    }
+    return summary->trigger != NULL && summary->trigger->kind == CS_KIND_ACTION;
+}
+
 /* What failed besides targets, or could not be checked; NULL: nothing. */
 static const char *problem_of(const struct cs_summary *summary)
 {
@@ -517,11 +545,12 @@ static const char *problem_of(const struct cs_summary *summary)
         return unknown != NULL ? FILLED(report, CS_T_SENTENCE, {"text", unknown})
                                : fixed(report, CS_T_LEAD_UNDECIDED);
     }
-    if (cs_doc_answer_of(report).text == CS_T_ANSWER_PASS_UNDONE) {
+    bool undone = cs_doc_answer_of(report).text == CS_T_ANSWER_PASS_UNDONE;
+    if (undone && has_work(summary)) {
         return fixed(report, CS_T_LEAD_UNDONE);
     }
     /* What people lose matters more, and the story has the action. */
-    return report->judgement->no_effect_count > 0 && summary->services.lead == NULL
+    return (undone || report->judgement->no_effect_count > 0) && summary->services.lead == NULL
                ? fixed(report, CS_T_LEAD_NO_EFFECT)
                : NULL;
 }
@@ -573,7 +602,7 @@ const struct cs_summary *cs_summary_make(const struct cs_report *report)
     find_statements(summary);
     find_moment(summary);
     summary->impact = impact_of(summary);
-    summary->explanation = explanation_of(summary);
+    summary->explanation = cs_doc_short_names(report->story->arena, explanation_of(summary));
     summary->verdict = cs_targets_text(report, summary->services.targets);
     summary->missed = missed_of(summary);
     summary->tone = tone_of(summary);

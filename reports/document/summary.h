@@ -204,6 +204,10 @@ const char *cs_summary_clock(struct cs_arena *arena, cs_time zero, cs_time at);
 /* "2:48", "1:02:48" from an hour on; rounded to the second. */
 const char *cs_doc_minutes(struct cs_arena *arena, cs_time span);
 
+/* The text with XProtect's services as diagrams and recommendations name them: "Management Server"
+ * for "Milestone XProtect Management Server". */
+const char *cs_doc_short_names(struct cs_arena *arena, const char *text);
+
 /* A duration as cs_story_short_span has it. */
 const char *cs_doc_span(const struct cs_report *report, cs_time span);
 

@@ -142,7 +142,7 @@ const char *cs_summary_name(const struct cs_report *report,
         total += is_same_family(services->list[i].served->told->id, id);
     }
     const char *name = cs_story_name(cs_arena_text(report->story->arena, id, family_length(id)));
-    return total <= 1 ? served->told->name
+    return total <= 1 ? cs_doc_short_names(report->story->arena, served->told->name)
                       : FILLED(report, CS_T_FIRST_SOME_OF, {"name", name},
                                {"count", number(report, count)}, {"total", number(report, total)});
 }

@@ -31,6 +31,8 @@ Test(summary, tells_the_story_to_its_end)
     expect_of(0, "action move recovery all-back node action move recovery all-back node\n",
               MAIN("xp-node-restart") KINDS);
     expect_of(0, " still-out\n", GUIDE "--fault FailStorage" KINDS);
+    expect_of(0, " omitted all-back ", /* much happens after the last outage */
+              "@ run " CS_SOURCE_DIR "/scenarios/networks/second-cluster-witness-disk.json" KINDS);
 }
 
 Test(summary, is_the_same_in_every_format)
@@ -50,7 +52,7 @@ Test(summary, is_the_same_in_every_format)
 /* Forty nodes restart one after the other: the middle is counted, and no record is lost. */
 Test(summary, counts_what_it_leaves_out)
 {
-    expect_of(0, "16 1 40 all-back\n",
+    expect_of(0, "14 1 40 all-back\n",
               "jq -n '{until: \"9h\", design: {Cluster: {Name: \"C\", WindowsServer: \"2019\"}, "
               "Nodes: [range(41) | {Name: \"N\\(.)\"}], Networks: [{Name: \"P\", Role: 3}], "
               "Quorum: {QuorumType: \"NodeMajority\"}, "
