@@ -67,6 +67,7 @@ static void get_ready(struct cs_expects *expects)
     struct cs_observed *world = expects->world;
     size_t resources = (size_t)world->counts[CS_OW_RESOURCE];
     expects->meant = CS_NEW_ARRAY(world->arena, bool, resources + 1);
+    expects->stopped = CS_NEW_ARRAY(world->arena, bool, resources + 1);
     for (size_t i = 0; i < resources; i++) {
         expects->meant[i] = world->resources[i].props.set[CS_OWP_PersistentState] &&
                             world->resources[i].props.value[CS_OWP_PersistentState] == 1;
@@ -148,10 +149,24 @@ bool cs_expect_has_own_target(const struct cs_expects *expects, const struct cs_
     return false;
 }
 
+/* A target is about users: they miss a resource of the role also if it was stopped on purpose. */
+static bool lacks_stopped(const struct cs_expects *expects, struct cs_ow_ref who)
+{
+    const struct cs_ow_group *group = who.type == CS_OW_GROUP ? &expects->world->groups[who.index]
+                                                              : NULL;
+    for (int i = 0; group != NULL && i < group->resource_count; i++) {
+        int resource = group->resources[i];
+        if (expects->stopped[resource] && cs_expect_is_missed(expects->world, resource)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Each outage counts for the target that its cause has. */
 static void account_target(struct cs_expects *expects, struct cs_expect *it)
 {
-    bool working = cs_expect_works(expects, it->who);
+    bool working = cs_expect_works(expects, it->who) && !lacks_stopped(expects, it->who);
     if (it->form == TARGET_OUTAGE && !working && it->out_since < 0 && !it->other_target) {
         enum cs_failure_type type = cs_told_failure_type(expects->world, outage_seq(expects, it));
         it->other_target = it->record->to == NULL
@@ -248,10 +263,12 @@ static void see_meaning(struct cs_expects *expects, const struct cs_record *reco
     int resource = world->subject.index;
     if (world->to == CS_OWS_ONLINE) {
         expects->meant[resource] = true;
+        expects->stopped[resource] = false;
     } else if (world->to == CS_OWS_OFFLINE) {
         bool by_action = expects->acted_seq != 0 && expects->acted_seq == world->disturbed_seq &&
                          record->seq > expects->acted_seq;
         if (by_action && expects->acted_on == resource) {
+            expects->stopped[resource] = expects->stopped[resource] || expects->meant[resource];
             expects->meant[resource] = false;
         }
     }

@@ -65,6 +65,7 @@ struct cs_expects {
     size_t count;
     struct cs_ow_map *by_subject, *by_action;
     bool *meant; /* resources that are meant to be online */
+    bool *stopped; /* by resource: somebody took it offline, and it has not been Online since */
     bool meant_ready;
     uint64_t last_seq;
     uint64_t acted_seq; /* of the last action, and the resource that it was about; -1: none */
@@ -83,6 +84,8 @@ static inline cs_time cs_expect_deadline(const struct cs_expect *it)
 /* Whether a role lacks the resource; whether something works; whether the expected state holds. */
 bool cs_expect_lacks(const struct cs_expects *expects, int resource);
 bool cs_expect_works(const struct cs_expects *expects, struct cs_ow_ref who);
+/* Whether the users of its role miss the resource, whether or not it is meant to be online. */
+bool cs_expect_is_missed(const struct cs_observed *world, int resource);
 bool cs_expect_holds(const struct cs_expects *expects, const struct cs_expect *it);
 
 /* The state as a text: "Online on node/A". Where the cluster does not know better: "reported as

@@ -5,6 +5,7 @@
 
 #include "reports/story/story.h"
 #include "tests/cli/support.h"
+#include "tests/cli/templates.h"
 
 #define GUIDE    CS_SOURCE_DIR "/scenarios/designs/xprotect.json "
 #define LIBRARY  CS_SOURCE_DIR "/scenarios/"
@@ -15,6 +16,7 @@ struct findings {
     const char *obstacles; /* the names of those of the last outage of Log in, each with a space */
     const char *texts;     /* of these, and of all caveats and risks */
     const struct cs_outages *outages;
+    size_t n_risks;
 };
 
 static void add_notices(struct cs_text *texts, const struct cs_notices *notices)
@@ -50,8 +52,10 @@ static struct findings find(const char *arguments)
         }
     }
     add_notices(&texts, cs_caveats_find(story, outages));
-    add_notices(&texts, cs_risks_find(story, outages));
-    return (struct findings){cs_text_keep(arena, &names), cs_text_keep(arena, &texts), outages};
+    const struct cs_notices *risks = cs_risks_find(story, outages);
+    add_notices(&texts, risks);
+    return (struct findings){cs_text_keep(arena, &names), cs_text_keep(arena, &texts), outages,
+                             risks->count};
 }
 
 static void expect_found(const char *arguments, const char *obstacles, const char *text)
@@ -103,6 +107,44 @@ Test(risks, name_what_disables_the_next_failover)
     expect_found(GUIDE "--fault 'KillComponent Cluster2 Identity Provider'", "", "will be missing");
     expect_found(GUIDE "--fault 'PowerLoss FOREC1'", "", "cannot take over");
     expect_found(GUIDE "--fault FailStorage --until 1h", "shared-storage ", "tokens expire");
+}
+
+static bool ends_without_a_service(const struct findings *found)
+{
+    for (size_t i = 0; i < found->outages->count; i++) {
+        const struct cs_served *served = &found->outages->served[i];
+        if (served->kind == CS_SERVED_CLIENT && served->n_outages > 0 &&
+            served->outages[served->n_outages - 1].lasts) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whatever a failure leaves working, and the next failover does not: its summary warns of that. */
+Test(risks, are_named_for_every_failure_that_spoils_a_failover)
+{
+    struct cs_arena *arena = cs_arena_new(1 << 30);
+    const struct template_design made = template_design(arena, "guide", "--template guide");
+    size_t spoiled = 0;
+    for (size_t i = 0; i < made.n_faults; i += SANITIZED ? 5 : 1) {
+        const char *first = cs_arena_printf(
+            arena, "guide.json --fault '%s'",
+            cs_fault_spelling(arena, made.design, &made.faults[i]->action));
+        const struct findings alone = find(cs_arena_printf(arena, "%s --until 40m", first));
+        if (ends_without_a_service(&alone)) {
+            continue;
+        }
+        const struct findings both = find(
+            cs_arena_printf(arena, "%s --fault 'PowerLoss N1 at 40m' --until 80m", first));
+        spoiled += ends_without_a_service(&both);
+        cr_expect(!ends_without_a_service(&both) || alone.n_risks > 0, "%s", first);
+        cr_expect(ends_without_a_service(&both) || strstr(alone.texts, "will fail") == NULL ||
+                      strstr(first, "gent") != NULL,
+                  "%s: %s", first, alone.texts);
+    }
+    cr_expect_gt(spoiled, SANITIZED ? 0 : 20);
+    cs_arena_free(arena);
 }
 
 Test(risks, end_with_the_repair)

@@ -4,7 +4,7 @@
 #include "tests/cli/green_support.h"
 
 #define GUIDE "@ run " CS_SOURCE_DIR "/scenarios/designs/xprotect.json --runs 1 "
-#define SQL   "@ init design sql.json --template sql >/dev/null && @ run sql.json --runs 1 "
+#define SQL   "@ init design sql.json --template sql --force >/dev/null && @ run sql.json --runs 1 "
 #define HOURS " --trace - | tail -1 | jq '(.t_us - 600000000) / 3600000000'"
 #define VIDEO "--target 'Live and playback=5m' "
 
@@ -58,4 +58,11 @@ Test(what_if, a_failure_without_effect_is_a_notice_that_names_it)
 Test(what_if, the_agent_is_no_outage_of_its_role)
 {
     expect_of(0, "", SQL "--fault 'HangService SQL Server Agent' --target 'SQL Server=1s'");
+}
+
+Test(what_if, a_service_that_is_stopped_on_purpose_misses_its_target)
+{
+    expect_of(1, "", SQL "--fault 'Stop-ClusterResource SQL Server' --target 'SQL Server=1m'");
+    expect_of(0, "",
+              SQL "--fault 'Stop-ClusterResource SQL Server Agent' --target 'SQL Server=1m'");
 }
