@@ -241,6 +241,7 @@ bool cs_sizing_can_fail(const struct cs_sizing *sizing);
 struct cs_sizing_comparison {
     const struct cs_sizing **designs; /* the first is what the others are compared with */
     const char **labels;
+    const char **titles; /* for people, where a label is a change as it was typed; NULL: none */
     size_t n_designs;
     /* By service of the first design that all have, and by design: the downtime of a year less that
      * of the first design, from the differences replication by replication. No number (NAN) where

@@ -356,7 +356,7 @@ static int prepare(const struct cs_args *args, const struct cs_ranks *ranks, str
     }
     cs_plan_of_years_fit(&p->plan, p->scenario);
     bool good = cs_service_is_known(args, &p->plan, p->scenario) &&
-                cs_require_availability(args, p->scenario);
+                cs_require_campaign_targets(args, p->scenario);
     return good ? status : CS_EXIT_USAGE;
 }
 
@@ -436,9 +436,10 @@ const struct cs_command cs_command_campaign = {
         "--method auto starts with a pilot. If outages are rare, it continues with splitting, "
         "else with plain simulation. biased is an older name for splitting.\n"
         "Exit status 1: the simulated and the analytical result differ significantly. Exit "
-        "status 4: --precision was not reached, or nothing in the design can fail. With "
-        "--require-targets, also 1 if a target for the availability is missed, and 4 if one is "
-        "undecided or uncertain.\n",
+        "status 4: --precision was not reached, or nothing in the design can fail. A missed "
+        "target alone gives status 0. With --require-targets, the status is 1 if a target for the "
+        "availability, an outage or data loss is missed, and 4 if one is undecided or "
+        "uncertain.\n",
     .examples = examples,
     .options = options,
     .least = 1,

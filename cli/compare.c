@@ -11,6 +11,7 @@
 #include "cli/report.h"
 #include "cli/require_targets.h"
 #include "cli/warnings.h"
+#include "reports/campaigns/change_title.h"
 #include "reports/campaigns/sizing_report.h"
 #include "reports/campaigns/verdicts.h"
 
@@ -20,6 +21,7 @@ enum { DESIGNS_MOST = 26 }; /* as many as there are letters to call them by */
 struct entry {
     const char *path;
     const char *label;
+    const char *title; /* of a change without --as, for people; else NULL */
     struct cs_load_options options;
     const struct cs_scenario *scenario;
     enum cs_method method;
@@ -111,6 +113,7 @@ static bool add_variants(const struct cs_args *args, struct contestants *all)
             last = &all->entries[all->count++];
             begin_entry(args, last, args->operands[0]);
             last->label = name_of_change(args, value);
+            last->title = cs_change_title(args->arena, NULL, value);
             add_change(last, value, cs_arena_printf(args->arena, "--with %zu", ++number));
         } else if (strcmp(name, "with") == 0) {
             (void)cs_usage_error(args, "at most %d designs can be compared", DESIGNS_MOST);
@@ -121,12 +124,15 @@ static bool add_variants(const struct cs_args *args, struct contestants *all)
             }
             last->label = cs_arena_printf(args->arena, "%s and %s", last->label,
                                           name_of_change(args, value));
+            last->title = last->title == NULL ? NULL
+                                              : cs_change_title(args->arena, last->title, value);
             add_change(last, value, cs_arena_printf(args->arena, "--and of --with %zu", number));
         } else if (strcmp(name, "as") == 0) {
             if (!need_with(args, last, name, value, "names the design of")) {
                 return false;
             }
             last->label = value;
+            last->title = NULL;
         }
     }
     return true;
@@ -238,6 +244,7 @@ finish(const struct cs_args *args, const struct contestants *all, bool interrupt
     comparison->n_designs = all->count;
     comparison->designs = CS_NEW_ARRAY(arena, const struct cs_sizing *, all->count);
     comparison->labels = CS_NEW_ARRAY(arena, const char *, all->count);
+    comparison->titles = CS_NEW_ARRAY(arena, const char *, all->count);
     for (size_t i = 0; i < all->count; i++) {
         const struct cs_campaign *campaign = all->contest->campaigns[i];
         const struct cs_tally *tally = all->tally->tallies[i];
@@ -249,13 +256,14 @@ finish(const struct cs_args *args, const struct contestants *all, bool interrupt
         sizing->details = cs_command_with(args, arena, "--details");
         comparison->designs[i] = sizing;
         comparison->labels[i] = all->entries[i].label;
+        comparison->titles[i] = all->entries[i].title;
     }
     comparison->differences = cs_contest_differences(arena, all->contest, all->tally);
     comparison->n_differences = (size_t)all->contest->n_subjects;
     if (all->plan->precision_ppm > 0 && !interrupted) {
         comparison->missed = cs_contest_missed(all->contest, all->tally, all->plan->precision_ppm);
     }
-    comparison->verdicts = cs_verdicts(arena, comparison, 0);
+    comparison->verdicts = cs_verdicts(arena, comparison);
     return comparison;
 }
 
@@ -292,7 +300,7 @@ static int command(const struct cs_args *args)
     }
     for (size_t i = 0; i < all.count; i++) {
         if (!cs_service_is_known(args, &plan, all.entries[i].scenario) ||
-            !cs_require_availability(args, all.entries[i].scenario)) {
+            !cs_require_campaign_targets(args, all.entries[i].scenario)) {
             return CS_EXIT_USAGE;
         }
         cs_plan_of_years_fit(&plan, all.entries[i].scenario);
@@ -360,8 +368,8 @@ const struct cs_command cs_command_compare = {
             "percent, or known to be below 1 % of the downtime. \"No significant difference\" is a "
             "result, too, and has exit status 0.\n"
             "Exit status 1: as for campaign, for at least one design. Exit status 4: --precision "
-            "was not reached, or nothing in a design can fail. --require-targets applies to all "
-            "designs.\n",
+            "was not reached, or nothing in a design can fail. A missed target changes the exit "
+            "status only with --require-targets, which applies to all designs.\n",
     .examples = examples,
     .options = options,
     .least = 1,

@@ -2,7 +2,7 @@
 
 #include <string.h>
 
-#include "cli/warnings.h"
+#include "reports/campaigns/standing.h"
 
 bool cs_require_run_targets(const struct cs_args *args, const struct cs_scenario *scenario)
 {
@@ -20,7 +20,7 @@ bool cs_require_run_targets(const struct cs_args *args, const struct cs_scenario
     return any;
 }
 
-bool cs_require_availability(const struct cs_args *args, const struct cs_scenario *scenario)
+bool cs_require_campaign_targets(const struct cs_args *args, const struct cs_scenario *scenario)
 {
     if (!cs_args_has(args, "require-targets")) {
         return true;
@@ -30,13 +30,11 @@ bool cs_require_availability(const struct cs_args *args, const struct cs_scenari
                                    "result of its own");
         return false;
     }
-    for (int i = 0; i < scenario->design->n_targets; i++) {
-        if (scenario->design->targets[i].availability > 0) {
-            return true;
-        }
+    if (scenario->design->n_targets > 0) {
+        return true;
     }
     (void)cs_usage_error(args,
-                         "--require-targets: %s has no target for the availability. Add one, such "
+                         "--require-targets: %s has no target. Add one, such "
                          "as --target \"SERVICE=99.9%%\"",
                          scenario->file);
     return false;
@@ -51,23 +49,24 @@ int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing
     const char *in = design == NULL ? "" : cs_arena_printf(args->arena, " in %s", design);
     int status = CS_EXIT_HELD;
     bool any = false;
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        const struct cs_sizing_target *target = &sizing->services[i].target;
-        const char *name = cs_story_name(sizing->services[i].subject);
-        any = any || target->result != CS_TARGET_NONE;
-        if (target->result != CS_TARGET_NONE && target->result != CS_TARGET_MET) {
-            cs_say("--require-targets: the target of %s%s is %s", name, in,
-                   cs_target_words[target->result]);
-            status = cs_worse(status, target->result == CS_TARGET_MISSED ? CS_EXIT_FAILED
-                                                                         : CS_EXIT_UNDECIDED);
-        }
-        if (target->limits_outages || target->data_us > 0) {
-            cs_warnings_add("--require-targets judges only the availability here. Use clustersim "
-                            "run for limits of single outages and data loss.");
+    for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
+        static const char *const kinds[CS_SIZING_TARGET_KINDS] = {
+            [CS_SIZING_AVAILABILITY] = "target",
+            [CS_SIZING_OUTAGES] = "outage target",
+            [CS_SIZING_DATA_LOSS] = "data loss target"};
+        const struct cs_sizing_service *service = &sizing->services[i / CS_SIZING_TARGET_KINDS];
+        enum cs_sizing_target_kind kind = (enum cs_sizing_target_kind)(i % CS_SIZING_TARGET_KINDS);
+        enum cs_target_result result = cs_result_of_target(service, kind);
+        any = any || result != CS_TARGET_NONE;
+        if (result != CS_TARGET_NONE && result != CS_TARGET_MET) {
+            cs_say("--require-targets: the %s of %s%s is %s", kinds[kind],
+                   cs_story_name(service->subject), in, cs_target_words[result]);
+            status = cs_worse(status,
+                              result == CS_TARGET_MISSED ? CS_EXIT_FAILED : CS_EXIT_UNDECIDED);
         }
     }
     if (!any) {
-        cs_say("--require-targets: no service%s has a target for its availability", in);
+        cs_say("--require-targets: no service%s has a target that a campaign can judge", in);
     }
     return any ? status : CS_EXIT_UNDECIDED;
 }

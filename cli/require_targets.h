@@ -14,9 +14,9 @@
 CS_MUST_USE bool cs_require_run_targets(const struct cs_args *args,
                                         const struct cs_scenario *scenario);
 
-/* The same for a campaign, which judges targets for the availability. */
-CS_MUST_USE bool cs_require_availability(const struct cs_args *args,
-                                         const struct cs_scenario *scenario);
+/* The same for a campaign, which judges targets of every kind. */
+CS_MUST_USE bool cs_require_campaign_targets(const struct cs_args *args,
+                                             const struct cs_scenario *scenario);
 
 /* The exit status that the targets of a campaign give: 0 without the option. Names each target that
  * is not met on standard error. `design` is its name in a comparison; else NULL. */

@@ -3,8 +3,6 @@
 
 #include <string.h>
 
-#include "reports/campaigns/front.h"
-
 size_t cs_length_of_kind(const struct cs_sizing_service *service)
 {
     const char *comma = service->kind == CS_SIZING_CLIENT ? strstr(service->subject, ", ") : NULL;
@@ -67,21 +65,6 @@ size_t cs_average_kind(const struct cs_sizing *sizing, size_t first,
     return count;
 }
 
-/* Whether one of the kind has a target, or the answer is about it. */
-static bool is_told_apart(const struct cs_sizing *sizing, const struct cs_sizing_service *one)
-{
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        const struct cs_sizing_service *service = &sizing->services[i];
-        const struct cs_sizing_target *target = &service->target;
-        bool apart = cs_front_has_target(service) || target->limits_outages ||
-                     target->data_us > 0 || i == sizing->headline;
-        if (apart && cs_is_of_kind(one, service)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 const char *cs_average_subject(const struct cs_document *document,
                                const struct cs_sizing_service *average, size_t count)
 {
@@ -89,30 +72,4 @@ const char *cs_average_subject(const struct cs_document *document,
     const char *kind = cs_arena_text(arena, average->subject, cs_length_of_kind(average));
     return CS_SAID(document, CS_T_SIZE_AVERAGE_OF, {"name", kind},
                    {"count", cs_say_whole(arena, count)});
-}
-
-const struct cs_sizing *cs_average_all(const struct cs_document *document,
-                                       const struct cs_sizing *sizing)
-{
-    struct cs_arena *arena = document->arena;
-    struct cs_sizing *averaged = CS_NEW(arena, struct cs_sizing);
-    *averaged = *sizing;
-    averaged->services = CS_NEW_ARRAY(arena, struct cs_sizing_service, sizing->n_services + 1);
-    averaged->n_services = 0;
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        const struct cs_sizing_service *service = &sizing->services[i];
-        struct cs_sizing_service average;
-        size_t count = cs_average_kind(sizing, i, &average);
-        bool alone = cs_length_of_kind(service) == strlen(service->subject);
-        if (i == sizing->headline) {
-            averaged->headline = averaged->n_services;
-        }
-        if (alone || count == 1 || is_told_apart(sizing, service)) {
-            averaged->services[averaged->n_services++] = *service;
-        } else if (count > 1) {
-            average.subject = cs_average_subject(document, &average, count);
-            averaged->services[averaged->n_services++] = average;
-        }
-    }
-    return averaged;
 }

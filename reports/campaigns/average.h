@@ -19,9 +19,4 @@ size_t cs_average_kind(const struct cs_sizing *sizing, size_t first,
 const char *cs_average_subject(const struct cs_document *document,
                                const struct cs_sizing_service *average, size_t count);
 
-/* The sizing with the average in the place of such services, named "Recording, average of 2". Those
- * that have a target, or that the answer is about, stay. */
-const struct cs_sizing *cs_average_all(const struct cs_document *document,
-                                       const struct cs_sizing *sizing);
-
 #endif

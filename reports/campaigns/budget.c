@@ -14,7 +14,7 @@ static struct cs_budget *divide(const struct cs_document *document,
     budget->lines = CS_NEW_ARRAY(document->arena, struct cs_budget_line, budget->count + 1);
     for (size_t i = 0; i < service->n_causes; i++) {
         struct cs_budget_line *line = &budget->lines[i < own ? i : own];
-        line->name = i < own ? cs_short_name(document, service->causes[i].title)
+        line->name = i < own ? service->causes[i].title
                              : CS_SAID(document, CS_T_SIZE_OTHERS,
                                        {"count",
                                         cs_say_whole(document->arena, service->n_causes - own)});

@@ -1,23 +1,11 @@
 /* What a campaign came to. */
 #include <string.h>
 
-#include "reports/campaigns/front.h"
-
-const char *cs_short_name(const struct cs_document *document, const char *name)
-{
-    static const char dots[] = "\u2026"; /* in names that the program has made */
-    const char *at = document->longest_name == 0 ? NULL : strstr(name, dots);
-    const char *ascii = at == NULL ? name
-                                   : cs_arena_printf(document->arena, "%.*s...%s", (int)(at - name),
-                                                     name, at + strlen(dots));
-    return document->longest_name == 0
-               ? name
-               : cs_paper_cut(document->arena, ascii, document->longest_name);
-}
+#include "reports/campaigns/summary/layout.h"
 
 const char *cs_sizing_name(const struct cs_document *document, const char *subject)
 {
-    const char *name = cs_short_name(document, cs_story_name(subject));
+    const char *name = cs_story_name(subject);
     if (cs_story_is(subject, "group")) {
         return CS_SAID(document, CS_T_WHO_ROLE, {"name", name});
     }
@@ -201,25 +189,7 @@ bool cs_sizing_is_assumed(const char *provenance)
 const char *cs_say_guess(const struct cs_document *document, const struct cs_sizing_guess *guess)
 {
     return CS_SAID(document, guess->lasts ? CS_T_SIZE_HOW_LONG : CS_T_SIZE_HOW_OFTEN,
-                   {"name", cs_short_name(document, guess->title)});
-}
-
-/* The number that makes the answer most uncertain. */
-static void tell_measure(struct cs_document *document, const struct cs_sizing *sizing)
-{
-    struct cs_arena *arena = document->arena;
-    const struct cs_sizing_guess *guess = sizing->guesses;
-    if (cs_tell_decisive(document, sizing) || sizing->n_guesses == 0 ||
-        !(guess->high_us > guess->low_us)) {
-        return;
-    }
-    bool assumed = cs_sizing_is_assumed(guess->provenance);
-    cs_doc_text(document, CS_INK_PLAIN,
-                CS_SAID(document, CS_T_SIZE_MEASURE, {"number", cs_say_guess(document, guess)},
-                        {"why", cs_doc_fixed(document, assumed ? CS_T_SIZE_WHY_ASSUMED
-                                                               : CS_T_SIZE_WHY_DOUBT)},
-                        {"low", cs_say_span(arena, guess->low_us)},
-                        {"high", cs_say_span(arena, guess->high_us)}));
+                   {"name", cs_failure_title(document->arena, guess->title)});
 }
 
 static void tell_blame(struct cs_document *document, const struct cs_sizing_service *service)
@@ -232,28 +202,27 @@ static void tell_blame(struct cs_document *document, const struct cs_sizing_serv
     }
 }
 
-void cs_tell_gain(struct cs_document *document, const struct cs_sizing *sizing)
+static void tell_gain(struct cs_document *document, const struct cs_sizing *sizing)
 {
     const struct cs_sizing_influence *first = sizing->influences;
     if (sizing->n_influences > 0 && first->without_us > 0) {
         cs_doc_text(document, CS_INK_PLAIN,
-                    CS_SAID(document, CS_T_SIZE_GAIN,
-                            {"name", cs_short_name(document, first->title)},
+                    CS_SAID(document, CS_T_SIZE_GAIN, {"name", first->title},
                             {"span", cs_say_span(document->arena, first->without_us)}));
     }
 }
 
 /* What to improve, and which value to measure. */
-static void tell_advice(struct cs_document *document, const struct cs_sizing *sizing,
-                        const struct cs_sizing_service *service)
+static void tell_advice(struct cs_document *document, const struct cs_campaign_summary *summary)
 {
+    const struct cs_sizing *sizing = summary->sizing;
     const struct cs_sizing_influence *first = sizing->influences;
     if (sizing->n_influences == 0 || !(first->without_us > 0)) {
-        tell_blame(document, service);
+        tell_blame(document, cs_sizing_headline(sizing));
         return;
     }
-    cs_tell_gain(document, sizing);
-    tell_measure(document, sizing);
+    tell_gain(document, sizing);
+    cs_tell_optional(document, CS_INK_PLAIN, summary->doubt.paragraph);
 }
 
 /* ---- The whole ---- */
@@ -287,8 +256,9 @@ static void tell_answer(struct cs_document *document, const struct cs_sizing *si
     if (cs_tell_nothing_fails(document, &sizing, 1)) {
         return;
     }
-    if (cs_front_score_of(sizing).total > 0) {
-        cs_tell_verdict(document, sizing);
+    const struct cs_campaign_summary *summary = cs_summarize_campaign(document, sizing);
+    if (summary->n_targets > 0) {
+        cs_tell_sizing_verdict(document, &summary->verdict);
     }
     cs_tell_availability(document, sizing, service);
     cs_tell_missed(document, &sizing->missed, sizing->years, CS_T_SIZE_MISSED_DOWNTIME);
@@ -299,7 +269,7 @@ static void tell_answer(struct cs_document *document, const struct cs_sizing *si
         tell_planned(document, service);
         cs_tell_computed(document, service);
         tell_doubt(document, sizing);
-        tell_advice(document, sizing, service);
+        tell_advice(document, summary);
     }
 }
 
@@ -309,15 +279,15 @@ struct cs_document *cs_sizing_document(struct cs_arena *arena, const struct cs_s
     struct cs_document *document = CS_NEW(arena, struct cs_document);
     document->arena = arena;
     document->cover = wish->cover;
-    document->brevity = wish->brevity;
     document->title = wish->cover->title != NULL ? wish->cover->title
                                                  : CS_SAID(document, title, {"scenario", scenario});
     return document;
 }
 
 /* What the first page has no room for. */
-static void tell_details(struct cs_document *document, const struct cs_sizing *sizing)
+static void tell_details(struct cs_document *document, const struct cs_campaign_summary *summary)
 {
+    const struct cs_sizing *sizing = summary->sizing;
     const struct cs_sizing_service *service = cs_sizing_headline(sizing);
     cs_doc_section(document, "details", CS_T_FRONT_DETAILS);
     if (service->seen > 0) {
@@ -326,7 +296,7 @@ static void tell_details(struct cs_document *document, const struct cs_sizing *s
     tell_lengths(document, service);
     tell_planned(document, service);
     cs_tell_computed(document, service);
-    if (cs_sizing_has_target(sizing, NULL)) { /* without one, the first page has that range */
+    if (summary->n_targets > 0) { /* without one, the first page has that range */
         tell_doubt(document, sizing);
     }
     cs_tell_errors(document, &sizing, 0, NULL);
@@ -336,12 +306,14 @@ static void tell_details(struct cs_document *document, const struct cs_sizing *s
 static void tell_report(struct cs_document *document, const struct cs_sizing *sizing,
                         const struct cs_sizing_wish *wish)
 {
-    if (!cs_front_campaign(document, sizing, wish)) {
+    const struct cs_campaign_summary *summary = cs_summarize_campaign(document, sizing);
+    cs_campaign_on_page(document, summary, wish->pictured->advice);
+    if (summary->service == NULL) {
         cs_tell_commands(document, &sizing, 1);
         return;
     }
     cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
-    tell_details(document, sizing);
+    tell_details(document, summary);
     cs_doc_advice_list(document, wish->pictured->advice, CS_T_ADVICE_METHOD_YEARS);
     cs_tell_targets(document, sizing);
     cs_tell_services(document, sizing, wish);

@@ -2,8 +2,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "reports/campaigns/front_designs.h"
 #include "reports/campaigns/pictures.h"
+#include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/verdicts.h"
 
 enum { ROUGHLY = 12, OTHERS_MOST = 6, LETTERS = 26 };
@@ -14,28 +14,28 @@ const char *cs_design_letter(struct cs_arena *arena, size_t design)
                             : cs_say_whole(arena, design + 1);
 }
 
-const char *cs_design_name(const struct cs_document *document, size_t design, const char *name)
+const char *cs_design_title(const struct cs_sizing_comparison *comparison, size_t design)
 {
-    return CS_SAID(document, CS_T_SIZE_LABEL, {"letter", cs_design_letter(document->arena, design)},
-                   {"name", name});
+    const char *title = comparison->titles == NULL ? NULL : comparison->titles[design];
+    return title == NULL ? comparison->labels[design] : title;
 }
 
 const char *cs_design_label(const struct cs_document *document,
                             const struct cs_sizing_comparison *comparison, size_t design)
 {
-    return cs_design_name(document, design, comparison->labels[design]);
+    return CS_SAID(document, CS_T_SIZE_LABEL, {"letter", cs_design_letter(document->arena, design)},
+                   {"name", cs_design_title(comparison, design)});
 }
 
 const char **cs_lettered_verdicts(struct cs_arena *arena,
-                                  const struct cs_sizing_comparison *comparison,
-                                  unsigned longest_name)
+                                  const struct cs_sizing_comparison *comparison)
 {
     struct cs_sizing_comparison lettered = *comparison;
     lettered.labels = CS_NEW_ARRAY(arena, const char *, comparison->n_designs);
     for (size_t i = 0; i < comparison->n_designs; i++) {
         lettered.labels[i] = cs_design_letter(arena, i);
     }
-    return cs_verdicts(arena, &lettered, longest_name);
+    return cs_verdicts(arena, &lettered);
 }
 
 /* A difference is good or bad only when all that it may be is, and it matters. */
@@ -58,31 +58,44 @@ int64_t cs_change_unit(const struct cs_estimate *change)
     return cs_unit_for(size, ROUGHLY);
 }
 
-/* No more exactly than its bounds are worth. */
-static void add_change(struct cs_document *document, const struct cs_estimate *change,
-                       enum cs_sizing_means means)
+const char *cs_say_design_change(const struct cs_document *document,
+                                 const struct cs_sizing_comparison *comparison,
+                                 const struct cs_sizing_difference *difference, size_t design)
 {
-    int64_t unit = cs_change_unit(change);
-    cs_doc_add(document, cs_say_change(document, change->value, unit), ink_of(means), 0);
-    cs_tell_cell(document, !change->known
-                               ? "?"
-                               : CS_SAID(document, CS_T_SIZE_FROM_TO,
-                                         {"low", cs_say_change(document, change->low, unit)},
-                                         {"high", cs_say_change(document, change->high, unit)}));
+    const struct cs_estimate *change = &difference->less_us[design];
+    if (!cs_sizing_differs(comparison, difference, design)) {
+        return cs_say_change(document, change->value, cs_change_unit(change));
+    }
+    const char *subject = difference->subject;
+    return cs_arena_printf(
+        document->arena, "%s%s", change->value < 0 ? "-" : "+",
+        cs_say_apart(document->arena,
+                     cs_sizing_find(comparison->designs[0], subject)->downtime_us.value,
+                     cs_sizing_find(comparison->designs[design], subject)->downtime_us.value));
 }
 
-/* With its bounds in the same cell: a terminal has no room for another column. */
-static void add_whole_change(struct cs_document *document, const struct cs_estimate *change,
-                             enum cs_sizing_means means)
+/* The confidence interval of a difference: no more exactly than it is worth. */
+static const char *say_bounds(const struct cs_document *document,
+                              const struct cs_sizing_comparison *comparison,
+                              const struct cs_sizing_difference *difference, size_t design)
 {
+    const struct cs_estimate *change = &difference->less_us[design];
     int64_t unit = cs_change_unit(change);
-    cs_doc_add(document,
-               !change->known ? "?"
-                              : CS_SAID(document, CS_T_SIZE_MORE_BETWEEN,
-                                        {"value", cs_say_change(document, change->value, unit)},
-                                        {"low", cs_say_change(document, change->low, unit)},
-                                        {"high", cs_say_change(document, change->high, unit)}),
-               ink_of(means), 0);
+    if (!cs_sizing_differs(comparison, difference, design)) {
+        return CS_SAID(document, CS_T_SIZE_FROM_TO,
+                       {"low", cs_say_change(document, change->low, unit)},
+                       {"high", cs_say_change(document, change->high, unit)});
+    }
+    const struct cs_sizing_service *const services[2] = {
+        cs_sizing_find(comparison->designs[0], difference->subject),
+        cs_sizing_find(comparison->designs[design], difference->subject)};
+    const struct cs_said said = cs_say_saving(document->arena, services, change);
+    bool less = change->value < 0;
+    const char *sign = less ? "-" : "+";
+    return CS_SAID(
+        document, CS_T_SIZE_FROM_TO,
+        {"low", cs_arena_printf(document->arena, "%s%s", sign, less ? said.high : said.low)},
+        {"high", cs_arena_printf(document->arena, "%s%s", sign, less ? said.low : said.high)});
 }
 
 static void add_design(struct cs_document *document, const struct cs_sizing_comparison *comparison,
@@ -106,7 +119,14 @@ static void add_design(struct cs_document *document, const struct cs_sizing_comp
         return;
     }
     enum cs_sizing_means means = cs_sizing_means_of(comparison, difference, design);
-    add_whole_change(document, &difference->less_us[design], means);
+    /* with its bounds in the same cell: a terminal has no room for another column */
+    cs_doc_add(document,
+               !difference->less_us[design].known
+                   ? "?"
+                   : cs_arena_printf(arena, "%s (%s)",
+                                     cs_say_design_change(document, comparison, difference, design),
+                                     say_bounds(document, comparison, difference, design)),
+               ink_of(means), 0);
     cs_tell_cell(document,
                  means == CS_MEANS_UNKNOWN
                      ? "?"
@@ -125,7 +145,7 @@ static void tell_difference(struct cs_document *document,
         {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_CHANGE), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_SIZE_BETTER), CS_ALIGN_START, 0}};
+        {cs_doc_fixed(document, CS_T_SIZE_BETTER), CS_ALIGN_START, 1}};
     cs_doc_table(document, cs_sizing_name(document, difference->subject), columns, CS_LEN(columns));
     for (size_t i = 0; i < comparison->n_designs; i++) {
         add_design(document, comparison, difference, i);
@@ -178,16 +198,12 @@ static void tell_others(struct cs_document *document, const struct cs_sizing_com
         }
         cs_tell_cell(document, cs_sizing_name(document, difference->subject));
         for (size_t j = from; j < to; j++) {
-            const struct cs_estimate *change = &difference->less_us[j];
-            enum cs_sizing_means means = cs_sizing_means_of(comparison, difference, j);
+            bool is_told = pair || cs_sizing_differs(comparison, difference, j);
+            cs_doc_add(document,
+                       is_told ? cs_say_design_change(document, comparison, difference, j) : "",
+                       ink_of(cs_sizing_means_of(comparison, difference, j)), 0);
             if (pair) {
-                add_change(document, change, means);
-            } else {
-                cs_doc_add(document,
-                           cs_sizing_differs(comparison, difference, j)
-                               ? cs_say_change(document, change->value, cs_change_unit(change))
-                               : "",
-                           ink_of(means), 0);
+                cs_tell_cell(document, say_bounds(document, comparison, difference, j));
             }
         }
     }
@@ -245,24 +261,15 @@ static void tell_differences(struct cs_document *document,
     cs_tell_picture(document, wish, CS_DRAWING_LENGTHS);
 }
 
-/* The headline of the first page. */
-static void tell_headline(struct cs_document *document,
-                          const struct cs_sizing_comparison *comparison)
-{
-    const struct cs_sizing_difference *difference = cs_verdicts_difference(comparison);
-    if (difference != NULL && comparison->n_designs > 1) {
-        (void)cs_tell_pair(document, comparison, difference);
-    }
-}
-
 static void tell_verdicts(struct cs_document *document,
                           const struct cs_sizing_comparison *comparison, bool partial)
 {
+    const char **verdicts = cs_lettered_verdicts(document->arena, comparison);
     if (partial) {
         cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_PARTIAL));
     }
     for (size_t i = 1; i < comparison->n_designs; i++) {
-        cs_doc_answer(document, CS_INK_BOLD, comparison->verdicts[i - 1]);
+        cs_doc_text(document, CS_INK_PLAIN, verdicts[i - 1]);
     }
     if (cs_verdicts_difference(comparison) != NULL) {
         cs_tell_targets_of_designs(document, comparison,
@@ -271,10 +278,10 @@ static void tell_verdicts(struct cs_document *document,
     cs_tell_missed(document, &comparison->missed, comparison->designs[0]->years,
                    comparison->n_designs == 2 ? CS_T_SIZE_MISSED_CHANGE : CS_T_SIZE_MISSED_CHANGES);
     for (size_t i = 0; i < comparison->n_designs; i++) {
-        cs_tell_errors(document, comparison->designs, i, comparison->labels[i]);
+        cs_tell_errors(document, comparison->designs, i, cs_design_title(comparison, i));
     }
     for (size_t i = 0; i < comparison->n_designs; i++) {
-        if (cs_tell_check(document, comparison->designs[i], comparison->labels[i])) {
+        if (cs_tell_check(document, comparison->designs[i], cs_design_title(comparison, i))) {
             return; /* the others are wrong for the same reason, most likely */
         }
     }
@@ -297,7 +304,7 @@ static const char *all_labels(struct cs_arena *arena, const struct cs_sizing_com
     enum { COLUMNS = 60 }; /* in a title of two lines */
     struct cs_text text = {0};
     for (size_t i = 0; i < comparison->n_designs; i++) {
-        cs_text_printf(&text, "%s%s", i == 0 ? "" : ", ", comparison->labels[i]);
+        cs_text_printf(&text, "%s%s", i == 0 ? "" : ", ", cs_design_title(comparison, i));
     }
     const char *labels = cs_text_keep(arena, &text);
     return cs_paper_columns(labels) <= COLUMNS
@@ -364,8 +371,9 @@ static void tell_rest(struct cs_document *document, const struct cs_sizing_compa
 static void tell_report(struct cs_document *document, const struct cs_sizing_comparison *comparison,
                         const struct cs_sizing_wish *wish)
 {
-    if (cs_tell_nothing_fails(document, comparison->designs, comparison->n_designs) ||
-        !cs_front_comparison(document, comparison, wish)) {
+    const struct cs_comparison_summary *summary = cs_summarize_comparison(document, comparison);
+    cs_comparison_on_page(document, summary);
+    if (!summary->is_compared) {
         cs_tell_commands(document, comparison->designs, comparison->n_designs);
         return;
     }
@@ -393,11 +401,18 @@ struct cs_document *cs_tell_comparison(struct cs_arena *arena,
     if (cs_tell_nothing_fails(document, comparison->designs, comparison->n_designs)) {
         return document;
     }
-    tell_headline(document, comparison);
+    const struct cs_comparison_summary *summary = cs_summarize_comparison(document, comparison);
+    if (summary->is_compared) { /* the verdicts below say why a design is not compared */
+        cs_doc_answer(document, summary->verdict.ink, summary->verdict.headline);
+        cs_tell_optional(document, CS_INK_PLAIN,
+                         summary->pair.means == CS_MEANS_UNKNOWN ? NULL
+                                                                 : summary->verdict.sentence);
+    }
     tell_verdicts(document, comparison, is_partial(comparison));
     if (wish->detail == CS_DETAIL_QUIET) {
         return document;
     }
+    cs_tell_recommendations(document, summary);
     tell_rest(document, comparison, wish);
     return document;
 }

@@ -316,6 +316,7 @@ void cs_draw_influences(struct cs_canvas *canvas)
 struct change {
     const struct cs_estimate *by;
     const char *label;
+    const char *figure;
 };
 
 /* Of two designs what differs, the headline first; of more the headline in each. */
@@ -327,15 +328,18 @@ static size_t find_changes(struct cs_canvas *canvas, struct change *changes)
     size_t count = 0;
     bool pair = comparison->n_designs == 2;
     for (size_t i = 1; i < comparison->n_designs; i++) {
-        changes[count++] = (struct change){&headline->less_us[i],
-                                           pair ? cs_sizing_name(&canvas->words, headline->subject)
-                                                : cs_design_label(&canvas->words, comparison, i)};
+        changes[count++] = (struct change){
+            &headline->less_us[i],
+            pair ? cs_sizing_name(&canvas->words, headline->subject)
+                 : cs_design_label(&canvas->words, comparison, i),
+            cs_say_design_change(&canvas->words, comparison, headline, i)};
     }
     for (size_t i = 0; pair && i < comparison->n_differences && count < MOST_ROWS; i++) {
         const struct cs_sizing_difference *other = &comparison->differences[i];
         if (i != first && cs_sizing_differs(comparison, other, 1)) {
-            changes[count++] = (struct change){&other->less_us[1],
-                                               cs_sizing_name(&canvas->words, other->subject)};
+            changes[count++] = (struct change){
+                &other->less_us[1], cs_sizing_name(&canvas->words, other->subject),
+                cs_say_design_change(&canvas->words, comparison, other, 1)};
         }
     }
     return count;
@@ -409,8 +413,7 @@ void cs_draw_differences(struct cs_canvas *canvas)
     double step = span_changes(changes, count, &scale);
     for (size_t i = 0; i < count; i++) {
         const struct cs_estimate *by = changes[i].by;
-        int y = draw_row(drawing, &rows[i],
-                         cs_say_change(&canvas->words, by->value, cs_change_unit(by)));
+        int y = draw_row(drawing, &rows[i], changes[i].figure);
         if (!isnan(by->value)) {
             draw_change(drawing, &scale, by, y);
         }

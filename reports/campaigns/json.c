@@ -3,9 +3,9 @@
 #include <stdio.h>
 
 #include "reports/campaigns/average.h"
-#include "reports/campaigns/json_screen.h"
 #include "reports/campaigns/numbers.h"
 #include "reports/campaigns/sizing_report.h"
+#include "reports/campaigns/summary/layout.h"
 #include "reports/document/advice.h"
 #include "sim/base/json_writer.h"
 
@@ -254,6 +254,12 @@ static void put_limits_after(struct cs_text *out, const struct cs_sizing_target 
     cs_text_puts(out, any ? "}" : "");
 }
 
+static const char *say_result(const struct cs_sizing_service *service,
+                              enum cs_sizing_target_kind kind)
+{
+    return cs_target_words[cs_result_of_target(service, kind)];
+}
+
 /* What the owner asks for; nothing where there are no targets. */
 static void put_targets(struct cs_text *out, const struct cs_sizing *sizing)
 {
@@ -275,11 +281,13 @@ static void put_targets(struct cs_text *out, const struct cs_sizing *sizing)
         }
         put_limits_after(out, target);
         if (target->limits_outages) {
+            string(out, "outageResult", say_result(&sizing->services[i], CS_SIZING_OUTAGES));
             number(out, "longerShare", target->longer);
             number(out, "longerYear", target->longer * sizing->services[i].outages.value);
         }
         if (target->data_us > 0) {
             cs_json_integer(out, "dataLoss_us", target->data_us);
+            string(out, "dataLossResult", say_result(&sizing->services[i], CS_SIZING_DATA_LOSS));
             number(out, "largerLossesYear", target->losses);
         }
         cs_text_puts(out, "}");
@@ -422,7 +430,10 @@ void cs_sizing_sweep_json(struct cs_text *out, const struct cs_sizing_sweep *swe
         put_sizing(&object, "sizing", sweep->steps[i].sizing);
         cs_text_puts(&object, "}");
     }
-    cs_text_puts(&object, "]}\n");
+    cs_text_puts(&object, "]");
+    cs_json_flag(&object, "bestIsSignificant", cs_sweep_has_best(sweep));
+    cs_sweep_screen_json(&object, sweep);
+    cs_text_puts(&object, "}\n");
     cs_text_add(out, object.bytes, object.length);
     cs_text_free(&object);
 }

@@ -125,10 +125,15 @@ const char *cs_say_roughly(struct cs_arena *arena, double us)
     return cs_say_span(arena, cs_rough(us));
 }
 
-const char *cs_say_apart(struct cs_arena *arena, double us, double other_us)
+double cs_apart(double us, double other_us)
 {
     double apart = fabs(cs_rough(us) - cs_rough(other_us));
-    return cs_say_roughly(arena, apart > 0 ? apart : fabs(us - other_us));
+    return apart > 0 ? apart : fabs(us - other_us);
+}
+
+const char *cs_say_apart(struct cs_arena *arena, double us, double other_us)
+{
+    return cs_say_roughly(arena, cs_apart(us, other_us));
 }
 
 const char *cs_say_length(struct cs_arena *arena, const struct cs_language *language, double us)

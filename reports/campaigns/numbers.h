@@ -23,6 +23,7 @@ double cs_rough(double us);
 /* The difference of two times as they are told roughly, so that readers get the same; as it is when
  * they look alike. */
 const char *cs_say_apart(struct cs_arena *arena, double us, double other_us);
+double cs_apart(double us, double other_us);
 
 /* How long something is simulated: "100 years", "30 d". */
 const char *cs_say_length(struct cs_arena *arena, const struct cs_language *language, double us);

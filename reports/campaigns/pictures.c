@@ -65,8 +65,8 @@ const char *cs_sizing_picture_shows(struct cs_arena *arena, const struct cs_sizi
     bool known = picture->drawing != CS_DRAWING_NINES || service->availability.known;
     const struct cs_sizing_comparison *designs = picture->of->comparison;
     bool pair = picture->drawing == CS_DRAWING_DIFFERENCES && designs->n_designs == 2;
-    const struct cs_hole holes[] = {{"first", designs == NULL ? "" : designs->labels[0]},
-                                    {"other", pair ? designs->labels[1] : ""},
+    const struct cs_hole holes[] = {{"first", designs == NULL ? "" : cs_design_title(designs, 0)},
+                                    {"other", pair ? cs_design_title(designs, 1) : ""},
                                     {"name", cs_sizing_name(&words, service->subject)},
                                     {"span", cs_say_span(arena, service->downtime_us.value)},
                                     {"level", cs_say_level(&words, sizing)},

@@ -1,13 +1,7 @@
 #include "reports/campaigns/files.h"
-#include "reports/campaigns/first.h"
+#include "reports/campaigns/summary/layout.h"
 #include "reports/document/advice.h"
 #include "reports/language/screen.h"
-
-struct first {
-    struct cs_arena *arena;
-    const struct cs_sizing_result *result;
-    const struct cs_cover *cover;
-};
 
 static const char *find_details(const struct cs_sizing_result *result)
 {
@@ -17,18 +11,26 @@ static const char *find_details(const struct cs_sizing_result *result)
     return sizing->details;
 }
 
-/* With `room` - 1 rows in its tables, and the command that prints the whole result. */
-static void print_first(struct cs_paper *paper, const void *argument, unsigned room)
+/* The summary, and the command that prints the whole result. */
+static void print_summary(struct cs_paper *paper, struct cs_document *document,
+                          const struct cs_sizing_result *result)
 {
-    const struct first *first = argument;
-    const char *const *texts = first->cover->language->texts;
-    const char *details = find_details(first->result);
-    cs_document_print(paper, cs_first_screen(first->arena, first->result, first->cover, room - 1));
-    cs_paper_text(paper, 0, CS_INK_PLAIN, texts[CS_T_FIRST_HOW]);
-    if (details != NULL) {
-        cs_screen_command(paper, details, texts[CS_T_FIRST_HOW_LONG]);
+    const char *instead = cs_doc_fixed(document, CS_T_FIRST_HOW_LONG);
+    const char *details = find_details(result);
+    if (result->sizing != NULL) {
+        cs_campaign_on_terminal(document, cs_summarize_campaign(document, result->sizing));
+    } else if (result->comparison != NULL) {
+        cs_comparison_on_terminal(document, cs_summarize_comparison(document, result->comparison));
     } else {
-        cs_paper_text(paper, 2, CS_INK_PLAIN, texts[CS_T_FIRST_HOW_LONG]);
+        cs_sweep_on_terminal(document, cs_summarize_sweep(document, result->sweep));
+    }
+    cs_bind_units(document);
+    cs_document_print(paper, document);
+    cs_paper_text(paper, 0, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_FIRST_HOW));
+    if (details != NULL) {
+        cs_screen_command(paper, details, instead);
+    } else {
+        cs_paper_text(paper, 2, CS_INK_PLAIN, instead);
     }
 }
 
@@ -45,13 +47,10 @@ static void print(struct cs_paper *paper, const struct cs_sizing_result *result,
     }
     size_t begin = paper->out->length;
     if (detail == CS_DETAIL_NORMAL) {
-        cs_screen_fit(paper, print_first, &(struct first){arena, &titled, &cover},
-                      CS_FIRST_ROWS + 1);
-        cs_unbind_units(paper->out, begin);
-        cs_arena_free(arena);
-        return;
+        print_summary(paper, &(struct cs_document){.arena = arena, .cover = &cover}, &titled);
+    } else {
+        cs_document_print(paper, cs_tell_result(arena, &titled, &wish));
     }
-    cs_document_print(paper, cs_tell_result(arena, &titled, &wish));
     cs_unbind_units(paper->out, begin);
     cs_arena_free(arena);
 }

@@ -17,8 +17,8 @@ struct cs_sizing_result {
     const struct cs_advice_list *advice; /* reports/document/advice.h; NULL: nothing was tried */
 };
 
-/* For a terminal. CS_DETAIL_QUIET: how available the headline's service is; CS_DETAIL_NORMAL: what
- * fits on one screen; CS_DETAIL_FULL: the whole result; CS_DETAIL_ALL: the confidence interval of
+/* For a terminal. CS_DETAIL_QUIET: how available the headline's service is; CS_DETAIL_NORMAL: the
+ * summary; CS_DETAIL_FULL: the whole result; CS_DETAIL_ALL: the confidence interval of
  * every number and the causes of every service as well. */
 void cs_print_sizing(struct cs_paper *paper, const struct cs_sizing *sizing, enum cs_detail detail);
 void cs_print_sizing_comparison(struct cs_paper *paper,

@@ -3,48 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/campaigns/tell.h"
+#include "reports/campaigns/summary/parts.h"
 
 const char *cs_say_target(struct cs_arena *arena, double share)
 {
     return cs_arena_printf(arena, "%g %%", round(share * 1e6) / 1e4);
-}
-
-static enum cs_ink ink_of(enum cs_target_result result)
-{
-    return result == CS_TARGET_MET      ? CS_INK_GOOD
-           : result == CS_TARGET_MISSED ? CS_INK_BAD
-           : result == CS_TARGET_NONE   ? CS_INK_PLAIN
-                                        : CS_INK_DOUBT;
-}
-
-bool cs_sizing_has_target(const struct cs_sizing *sizing, const char *subject)
-{
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        const struct cs_sizing_service *service = &sizing->services[i];
-        if (service->target.result != CS_TARGET_NONE &&
-            (subject == NULL || strcmp(service->subject, subject) == 0)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-void cs_tell_target_cell(struct cs_document *document, const struct cs_sizing_service *service)
-{
-    static const enum cs_fixed_text texts[CS_TARGET_RESULTS] = {
-        [CS_TARGET_MET] = CS_T_SIZE_TARGET_MET,
-        [CS_TARGET_MISSED] = CS_T_SIZE_TARGET_MISSED,
-        [CS_TARGET_UNDECIDED] = CS_T_SIZE_TARGET_UNDECIDED,
-        [CS_TARGET_UNCERTAIN] = CS_T_SIZE_TARGET_UNCERTAIN};
-    enum cs_target_result result = service == NULL ? CS_TARGET_NONE : service->target.result;
-    cs_doc_add(
-        document,
-        result == CS_TARGET_NONE
-            ? ""
-            : CS_SAID(document, texts[result],
-                      {"share", cs_say_target(document->arena, service->target.availability)}),
-        ink_of(result), 0);
 }
 
 /* ---- What decides ---- */
@@ -55,7 +18,7 @@ const struct cs_sizing_guess *cs_sizing_decisive(const struct cs_sizing *sizing)
     if (headline == NULL || headline->target.result != CS_TARGET_UNCERTAIN) {
         return NULL;
     }
-    double limit = (1.0 - headline->target.availability) * (double)CS_YEAR;
+    double limit = cs_allowed_downtime(headline);
     for (size_t i = 0; i < sizing->n_guesses; i++) {
         const struct cs_sizing_guess *guess = &sizing->guesses[i];
         if (guess->low_us <= limit && guess->high_us > limit) {
@@ -63,27 +26,6 @@ const struct cs_sizing_guess *cs_sizing_decisive(const struct cs_sizing *sizing)
         }
     }
     return NULL;
-}
-
-bool cs_tell_decisive(struct cs_document *document, const struct cs_sizing *sizing)
-{
-    struct cs_arena *arena = document->arena;
-    const struct cs_sizing_guess *guess = cs_sizing_decisive(sizing);
-    if (guess == NULL) {
-        return false;
-    }
-    double limit = (1.0 - cs_sizing_headline(sizing)->target.availability) * (double)CS_YEAR;
-    const char *mean = cs_say_mean(arena, document->cover->language, guess->value);
-    bool assumed = cs_sizing_is_assumed(guess->provenance);
-    cs_doc_text(
-        document, CS_INK_PLAIN,
-        CS_SAID(
-            document, CS_T_SIZE_TARGET_DECIDES, {"number", cs_say_guess(document, guess)},
-            {"why", cs_doc_fixed(document, assumed ? CS_T_SIZE_WHY_ASSUMED : CS_T_SIZE_WHY_DOUBT)},
-            {"value", mean == NULL ? guess->value : mean},
-            {"low", cs_say_span(arena, guess->low_us)},
-            {"high", cs_say_span(arena, guess->high_us)}, {"limit", cs_say_span(arena, limit)}));
-    return true;
 }
 
 /* ---- All of them ---- */
@@ -98,98 +40,55 @@ bool cs_sizing_has_one_limit(const struct cs_sizing_target *target)
     return target->longest_us > 0;
 }
 
-/* "5 min, 1 h (storage failure)" */
-static const char *say_limits(const struct cs_document *document,
-                              const struct cs_sizing_target *target)
+/* What the simulation found for a target. */
+static const char *say_found(const struct cs_document *document,
+                             const struct cs_sizing_service *service,
+                             enum cs_sizing_target_kind kind)
 {
-    struct cs_arena *arena = document->arena;
-    const char *limits = target->longest_us > 0 ? cs_say_span(arena, (double)target->longest_us)
-                                                : NULL;
-    for (int type = 0; type < CS_AFTER_TYPES; type++) {
-        if (target->after_us[type] > 0) {
-            const char *limit = CS_SAID(
-                document, CS_T_SIZE_TARGET_LIMIT_AFTER,
-                {"span", cs_say_span(arena, (double)target->after_us[type])},
-                {"failure", cs_failure_types[type].title});
-            limits = limits == NULL ? limit : cs_arena_printf(arena, "%s, %s", limits, limit);
-        }
+    const struct cs_sizing_target *target = &service->target;
+    if (kind == CS_SIZING_AVAILABILITY) {
+        const struct cs_said share = cs_say_shares(document->arena, &service->availability);
+        return share.low == NULL ? "?"
+               : service->seen == 0
+                   ? CS_SAID(
+                         document, CS_T_SIZE_AT_LEAST,
+                         {"share", cs_say_share_below(document->arena, service->availability.low)})
+                   : CS_SAID(document, CS_T_SIZE_MORE_BETWEEN, {"value", share.value},
+                             {"low", share.low}, {"high", share.high});
     }
-    return limits;
-}
-
-/* "0.05 per year", "1 in 170 y" */
-static const char *say_often(const struct cs_document *document, double yearly)
-{
-    struct cs_arena *arena = document->arena;
-    const char *count = cs_say_count(arena, yearly);
-    const char *said = cs_say_yearly(arena, document->cover->language, yearly);
-    return strcmp(count, said) == 0 ? CS_SAID(document, CS_T_SIZE_A_YEAR, {"count", count}) : said;
-}
-
-static void add_outages(struct cs_document *document, const struct cs_sizing_service *service)
-{
-    struct cs_arena *arena = document->arena;
-    const struct cs_sizing_target *target = &service->target;
-    const char *often = say_often(document, target->longer * service->outages.value);
-    cs_tell_cell(document, cs_sizing_name(document, service->subject));
-    cs_tell_cell(document, CS_SAID(document, CS_T_SIZE_TARGET_LONGEST,
-                                   {"span", say_limits(document, target)}));
-    cs_tell_cell(document,
-                 CS_SAID(document, CS_T_SIZE_TARGET_LONGER,
-                         {"share", cs_say_share(arena, target->longer)}, {"often", often}));
-}
-
-static void add_losses(struct cs_document *document, const struct cs_sizing_service *service)
-{
-    struct cs_arena *arena = document->arena;
-    const struct cs_sizing_target *target = &service->target;
-    cs_tell_cell(document, cs_sizing_name(document, service->subject));
-    cs_tell_cell(document, CS_SAID(document, CS_T_SIZE_TARGET_LOSS,
-                                   {"span", cs_say_span(arena, (double)target->data_us)}));
-    cs_tell_cell(document, CS_SAID(document, CS_T_SIZE_TARGET_LOSSES,
-                                   {"often", say_often(document, target->losses)}));
+    double yearly = kind == CS_SIZING_OUTAGES ? target->longer * service->outages.value
+                                              : target->losses;
+    return yearly > 0 ? CS_SAID(document, CS_T_SIZE_TARGET_EXCEEDED,
+                                {"often", cs_say_frequency(document, yearly)})
+                      : cs_doc_fixed(document, CS_T_SIZE_TARGET_KEPT);
 }
 
 void cs_tell_targets(struct cs_document *document, const struct cs_sizing *sizing)
 {
-    struct cs_arena *arena = document->arena;
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_SIZE_TARGET_FOUND), CS_ALIGN_START, 1}};
+        {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_SIZE_TARGET_FOUND), CS_ALIGN_START, 3}};
     bool any = false, open = false;
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        const struct cs_sizing_target *target = &sizing->services[i].target;
-        any = any || target->result != CS_TARGET_NONE || target->limits_outages ||
-              target->data_us > 0;
-        open = open || target->result == CS_TARGET_UNDECIDED ||
-               target->result == CS_TARGET_UNCERTAIN;
-    }
-    if (!any) {
-        return;
-    }
-    cs_doc_section(document, "targets", CS_T_TARGETS);
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        const struct cs_sizing_service *service = &sizing->services[i];
-        const struct cs_sizing_target *target = &service->target;
-        const char *name = cs_sizing_name(document, service->subject);
-        if (target->result != CS_TARGET_NONE) {
-            struct cs_said share = cs_say_shares(arena, &service->availability);
-            cs_tell_cell(document, name);
-            cs_tell_target_cell(document, service);
-            cs_tell_cell(document,
-                         share.low == NULL
-                             ? "?"
-                             : CS_SAID(document, CS_T_SIZE_MORE_BETWEEN, {"value", share.value},
-                                       {"low", share.low}, {"high", share.high}));
+    for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
+        const struct cs_sizing_service *service = &sizing->services[i / CS_SIZING_TARGET_KINDS];
+        enum cs_sizing_target_kind kind = (enum cs_sizing_target_kind)(i % CS_SIZING_TARGET_KINDS);
+        enum cs_target_result result = cs_result_of_target(service, kind);
+        if (result == CS_TARGET_NONE) {
+            continue;
         }
-        if (target->limits_outages) {
-            add_outages(document, service);
+        if (!any) {
+            cs_doc_section(document, "targets", CS_T_TARGETS);
+            cs_doc_table(document, NULL, columns, CS_LEN(columns));
         }
-        if (target->data_us > 0) {
-            add_losses(document, service);
-        }
+        any = true;
+        open = open || result == CS_TARGET_UNDECIDED || result == CS_TARGET_UNCERTAIN;
+        cs_tell_cell(document, cs_sizing_name(document, service->subject));
+        cs_tell_cell(document, cs_say_demand(document, service, kind));
+        cs_doc_add(document, cs_say_standing(document, service, kind),
+                   cs_standing_ink(cs_target_standing(service, kind)), 0);
+        cs_tell_cell(document, say_found(document, service, kind));
     }
     if (open) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_SIZE_TARGETS_ARE));
@@ -204,8 +103,10 @@ static bool is_met(const struct cs_sizing_service *service)
     return service->availability.low >= service->target.availability;
 }
 
-const char *cs_say_common_target(const struct cs_document *document,
-                                 const struct cs_sizing_comparison *comparison, const char *subject)
+/* The target of the service if all designs that have one have the same; else NULL. */
+static const char *say_common_target(const struct cs_document *document,
+                                     const struct cs_sizing_comparison *comparison,
+                                     const char *subject)
 {
     double common = 0;
     for (size_t i = 0; i < comparison->n_designs; i++) {
@@ -217,23 +118,6 @@ const char *cs_say_common_target(const struct cs_document *document,
         common = target > 0 ? target : common;
     }
     return common > 0 ? cs_say_target(document->arena, common) : NULL;
-}
-
-void cs_tell_design_target(struct cs_document *document, const struct cs_sizing_service *service,
-                           bool common)
-{
-    enum cs_target_result result = service == NULL ? CS_TARGET_NONE : service->target.result;
-    if (!common || result == CS_TARGET_NONE) {
-        cs_tell_target_cell(document, service);
-        return;
-    }
-    cs_doc_add(document,
-               cs_doc_fixed(document, result == CS_TARGET_MET         ? CS_T_SIZE_TARGET_IS_MET
-                                      : result == CS_TARGET_MISSED    ? CS_T_SIZE_TARGET_IS_MISSED
-                                      : result == CS_TARGET_UNDECIDED ? CS_T_SIZE_TARGET_IS_OPEN
-                                      : is_met(service)               ? CS_T_SIZE_TARGET_IS_MET_IF
-                                                        : CS_T_SIZE_TARGET_IS_MISSED_IF),
-               ink_of(result), 0);
 }
 
 /* The designs with this result, and of uncertain ones those that do or do not meet the target. */
@@ -273,7 +157,7 @@ void cs_tell_targets_of_designs(struct cs_document *document,
                {CS_TARGET_MISSED, false},
                {CS_TARGET_UNCERTAIN, false},
                {CS_TARGET_UNDECIDED, false}};
-    const char *common = cs_say_common_target(document, comparison, subject);
+    const char *common = say_common_target(document, comparison, subject);
     struct cs_text results = {0};
     for (size_t i = 0; i < CS_LEN(all); i++) {
         list_designs(document, comparison, subject, all[i].result, all[i].met, &results);
@@ -286,14 +170,6 @@ void cs_tell_targets_of_designs(struct cs_document *document,
                                    : CS_SAID(document, CS_T_SIZE_TARGET_DESIGNS, {"name", name},
                                              {"target", common}, {"results", results.bytes}));
     }
-    for (size_t i = 0; i < comparison->n_designs; i++) {
-        const struct cs_sizing *sizing = comparison->designs[i];
-        const struct cs_sizing_service *headline = cs_sizing_headline(sizing);
-        if (headline != NULL && strcmp(headline->subject, subject) == 0 &&
-            cs_tell_decisive(document, sizing)) {
-            break;
-        }
-    }
     cs_text_free(&results);
 }
 
@@ -303,17 +179,17 @@ void cs_tell_targets_of_designs(struct cs_document *document,
 static const char *undecided_values(const struct cs_document *document,
                                     const struct cs_sizing_sweep *sweep, const char *subject)
 {
-    struct cs_text values = {0};
+    struct cs_short_list values = {0};
     for (size_t i = 0; i < sweep->n_steps; i++) {
         const struct cs_sizing_service *service = cs_sizing_find(sweep->steps[i].sizing, subject);
         if (service != NULL && service->target.result == CS_TARGET_UNDECIDED) {
-            cs_text_printf(&values, "%s%s", values.length == 0 ? "" : ", ",
-                           sweep->paths[1] == NULL
-                               ? sweep->steps[i].values[0]
-                               : cs_sweep_setting(document, sweep, &sweep->steps[i]));
+            cs_short_list_add(document, &values,
+                              sweep->paths[1] == NULL
+                                  ? sweep->steps[i].values[0]
+                                  : cs_sweep_setting(document, sweep, &sweep->steps[i]));
         }
     }
-    return cs_text_keep(document->arena, &values);
+    return values.count == 0 ? "" : cs_short_list_text(document, &values);
 }
 
 void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_sweep *sweep,
@@ -354,7 +230,6 @@ void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_s
                           : said);
     if (open[0] != '\0') {
         cs_doc_text(document, CS_INK_DOUBT,
-                    CS_SAID(document, CS_T_SIZE_TARGET_VALUES_OPEN,
-                            {"values", cs_short_name(document, open)}));
+                    CS_SAID(document, CS_T_SIZE_TARGET_VALUES_OPEN, {"values", open}));
     }
 }

@@ -12,7 +12,6 @@ struct cs_sizing_wish {
     enum cs_detail detail;
     const struct cs_cover *cover;
     const struct cs_sizing_result *pictured; /* what it is of; NULL: it is to have no pictures */
-    unsigned brevity; /* how short the lists of the first page are, up to CS_MOST_BREVITY */
 };
 
 enum { CS_SIZING_MEMORY = 1 << 30 }; /* more than any of them takes */
@@ -43,10 +42,6 @@ struct cs_document *cs_sizing_document(struct cs_arena *arena, const struct cs_s
 /* The next cell, in plain ink. */
 void cs_tell_cell(struct cs_document *document, const char *text);
 
-/* The name as it is, or cut to the document's longest_name and then, as far as the program has made
- * it, in ASCII. */
-const char *cs_short_name(const struct cs_document *document, const char *name);
-
 /* What people call it: "Log in", "role SQL", "node Cluster1". */
 const char *cs_sizing_name(const struct cs_document *document, const char *subject);
 
@@ -55,6 +50,13 @@ const struct cs_sizing_service *cs_sizing_find(const struct cs_sizing *sizing, c
 
 /* The failure of this name, "StorageFailure"; NULL when the design has none. */
 const struct cs_sizing_process *cs_sizing_failure(const struct cs_sizing *sizing, const char *name);
+
+/* Whether two identifiers mean the same failure in different designs; the failure of a design that
+ * is the same as this one, or NULL; and a failure's title as it is in every design. */
+bool cs_is_same_failure(const char *name, const char *other);
+const struct cs_sizing_process *cs_same_failure_in(const struct cs_sizing *sizing,
+                                                   const char *name);
+const char *cs_failure_title(struct cs_arena *arena, const char *title);
 
 /* The service that stands first; NULL when there is none. */
 const struct cs_sizing_service *cs_sizing_headline(const struct cs_sizing *sizing);
@@ -90,23 +92,23 @@ const char *cs_sweep_title(const struct cs_sizing_sweep *sweep, size_t parameter
 /* The title of an axis of the first parameter, in words where it is a failure's. */
 const char *cs_sweep_axis(const struct cs_document *document, const struct cs_sizing_sweep *sweep);
 
-/* The best and the worst value, and how the downtime changes between them. */
-void cs_tell_sweep_extremes(struct cs_document *document, const struct cs_sizing_sweep *sweep,
-                            const struct cs_sizing_service *headline);
-
-/* That a precision was not reached, as cs_tell_missed does, for the value that lacks most. */
-void cs_tell_sweep_missed(struct cs_document *document, const struct cs_sizing_sweep *sweep);
-
 /* "A: two nodes": letters are short in tables, and tell two designs of one name apart. */
 const char *cs_design_letter(struct cs_arena *arena, size_t design);
-const char *cs_design_name(const struct cs_document *document, size_t design, const char *name);
 const char *cs_design_label(const struct cs_document *document,
                             const struct cs_sizing_comparison *comparison, size_t design);
 
+/* What people read for a design: its title if it has one, else its label. */
+const char *cs_design_title(const struct cs_sizing_comparison *comparison, size_t design);
+
+/* "-1 h 33 min": the difference of a design to the first one. A significant one is the figure that
+ * the summary has. */
+const char *cs_say_design_change(const struct cs_document *document,
+                                 const struct cs_sizing_comparison *comparison,
+                                 const struct cs_sizing_difference *difference, size_t design);
+
 /* The verdicts of cs_verdicts, in which the designs are called by their letters. */
 const char **cs_lettered_verdicts(struct cs_arena *arena,
-                                  const struct cs_sizing_comparison *comparison,
-                                  unsigned longest_name);
+                                  const struct cs_sizing_comparison *comparison);
 
 /* Whether a design differs by more than chance, and enough to matter; in which unit a difference is
  * told; the headline's place among them. */
@@ -114,12 +116,6 @@ bool cs_sizing_differs(const struct cs_sizing_comparison *comparison,
                        const struct cs_sizing_difference *difference, size_t design);
 int64_t cs_change_unit(const struct cs_estimate *change);
 size_t cs_sizing_first_difference(const struct cs_sizing_comparison *comparison);
-
-/* Why there is no difference between the first two designs: what causes the downtime of both; NULL:
- * nothing does. */
-const char *cs_say_why_equal(const struct cs_document *document,
-                             const struct cs_sizing_comparison *comparison,
-                             const struct cs_sizing_difference *difference);
 
 /* "95 %" */
 const char *cs_say_level(const struct cs_document *document, const struct cs_sizing *sizing);
@@ -132,9 +128,6 @@ void cs_tell_missed(struct cs_document *document, const struct cs_sizing_missed 
 /* How available a service is: what stands first in every answer. */
 void cs_tell_availability(struct cs_document *document, const struct cs_sizing *sizing,
                           const struct cs_sizing_service *service);
-
-/* The failure whose elimination would save most of the headline's downtime, if one would. */
-void cs_tell_gain(struct cs_document *document, const struct cs_sizing *sizing);
 
 /* If nothing can fail in any of them: a sentence, which is all that can be told, and true. */
 bool cs_tell_nothing_fails(struct cs_document *document, const struct cs_sizing *const *sizings,
@@ -161,33 +154,17 @@ void cs_tell_downtime(struct cs_document *document, const struct cs_sizing_servi
 
 /* ---- Targets (reports/campaigns/targets.c) ---- */
 
-/* Whether the service has a target for its availability; NULL: whether any has. */
-bool cs_sizing_has_target(const struct cs_sizing *sizing, const char *subject);
-
 /* "99.95 %": as the design has it, which is in millionths. */
 const char *cs_say_target(struct cs_arena *arena, double share);
 
-/* The cell "met (99.9 %)"; empty when there is none. */
-void cs_tell_target_cell(struct cs_document *document, const struct cs_sizing_service *service);
-
-/* If the target of the headline is uncertain: the number that alone decides it. False: there is no
- * such number. */
-bool cs_tell_decisive(struct cs_document *document, const struct cs_sizing *sizing);
-const struct cs_sizing_guess *cs_sizing_decisive(const struct cs_sizing *sizing); /* or NULL */
+/* If the target of the headline is uncertain: the number that alone decides it; else NULL. */
+const struct cs_sizing_guess *cs_sizing_decisive(const struct cs_sizing *sizing);
 
 /* Whether all outages have the same limit, whatever they follow from. */
 bool cs_sizing_has_one_limit(const struct cs_sizing_target *target);
 
 /* The section with all targets, if there are any. */
 void cs_tell_targets(struct cs_document *document, const struct cs_sizing *sizing);
-
-/* The target of the service if all designs that have one have the same; else NULL. Then the cell of
- * a design does not repeat it (`common`). */
-const char *cs_say_common_target(const struct cs_document *document,
-                                 const struct cs_sizing_comparison *comparison,
-                                 const char *subject);
-void cs_tell_design_target(struct cs_document *document, const struct cs_sizing_service *service,
-                           bool common);
 
 /* Which designs meet the target of the service, and with which values it is met. */
 void cs_tell_targets_of_designs(struct cs_document *document,

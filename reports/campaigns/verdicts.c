@@ -1,33 +1,21 @@
 #include "reports/campaigns/verdicts.h"
 
+#include <math.h>
 #include <string.h>
 
-#include "reports/campaigns/numbers.h"
-#include "reports/language/paper.h"
+#include "reports/campaigns/tell.h"
 
 struct verdicts {
     struct cs_arena *arena;
     const struct cs_sizing_comparison *comparison;
     const struct cs_sizing_difference *difference; /* that they are about */
-    unsigned longest_name;
 };
-
-static const struct cs_sizing_service *find_service(const struct cs_sizing *sizing,
-                                                    const char *subject)
-{
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        if (strcmp(sizing->services[i].subject, subject) == 0) {
-            return &sizing->services[i];
-        }
-    }
-    return NULL;
-}
 
 static bool ever_works(const struct cs_sizing_comparison *c, const char *subject)
 {
     bool works = true;
     for (size_t i = 0; i < c->n_designs; i++) {
-        works = works && find_service(c->designs[i], subject)->availability.value > 0.0;
+        works = works && cs_sizing_find(c->designs[i], subject)->availability.value > 0.0;
     }
     return works;
 }
@@ -61,7 +49,8 @@ static size_t length_of_kind(const char *name)
 static bool is_called(const char *name, const char *wanted)
 {
     size_t kind = length_of_kind(name);
-    return strcmp(name, wanted) == 0 || (strncmp(name, wanted, kind) == 0 && wanted[kind] == '\0');
+    return cs_is_same_failure(name, wanted) ||
+           (strncmp(name, wanted, kind) == 0 && wanted[kind] == '\0');
 }
 
 static bool is_assumed(const char *provenance)
@@ -135,25 +124,43 @@ static struct hinge find_hinge(struct cs_arena *arena, const struct cs_sizing_se
     return one.name != NULL && nearly_all ? one : most;
 }
 
-static const char *span_of(struct cs_arena *arena, double us)
+struct cs_said cs_say_saving(struct cs_arena *arena,
+                             const struct cs_sizing_service *const *services,
+                             const struct cs_estimate *change)
 {
-    return cs_say_span(arena, us < 0.0 ? -us : us);
+    double first = services[0]->downtime_us.value, other = services[1]->downtime_us.value;
+    const char *value = cs_say_apart(arena, first, other);
+    double low = fabs(change->low), high = fabs(change->high);
+    if (change->low <= 0 && change->high >= 0) {
+        return (struct cs_said){value, cs_say_roughly(arena, low), cs_say_roughly(arena, high)};
+    }
+    double told = cs_apart(first, other);
+    return (struct cs_said){value, cs_say_roughly(arena, fmin(fmin(low, high), told)),
+                            cs_say_roughly(arena, fmax(fmax(low, high), told))};
 }
 
-static const char *cut(const struct verdicts *v, const char *name)
+static struct cs_said say_saving(const struct verdicts *v, size_t design)
 {
-    return v->longest_name == 0 ? name : cs_paper_cut(v->arena, name, v->longest_name);
+    const struct cs_sizing_service *const services[2] = {
+        cs_sizing_find(v->comparison->designs[0], v->difference->subject),
+        cs_sizing_find(v->comparison->designs[design], v->difference->subject)};
+    return cs_say_saving(v->arena, services, &v->difference->less_us[design]);
+}
+
+static const char *span_of(struct cs_arena *arena, double us)
+{
+    return cs_say_roughly(arena, fabs(us));
 }
 
 static const char *label_of(const struct verdicts *v, size_t design)
 {
-    return cut(v, v->comparison->labels[design]);
+    return v->comparison->labels[design];
 }
 
-static const char *name_of(const struct verdicts *v, const char *subject)
+static const char *name_of(const char *subject)
 {
     const char *slash = strchr(subject, '/');
-    return cut(v, slash == NULL ? subject : slash + 1);
+    return slash == NULL ? subject : slash + 1;
 }
 
 /* The failure's name for people; `name` may be that of its kind. */
@@ -165,18 +172,19 @@ static const char *title_of(const struct verdicts *v, const char *name, size_t d
         for (size_t i = 0; i < sizing->n_processes; i++) {
             const struct cs_sizing_process *process = &sizing->processes[i];
             if (is_called(process->name, name)) {
-                return cut(v,
-                           strcmp(process->name, name) == 0 ? process->title : process->kind_title);
+                return cs_is_same_failure(process->name, name)
+                           ? cs_failure_title(v->arena, process->title)
+                           : process->kind_title;
             }
         }
-        const struct cs_sizing_service *service = find_service(sizing, v->difference->subject);
+        const struct cs_sizing_service *service = cs_sizing_find(sizing, v->difference->subject);
         for (size_t i = 0; i < service->n_causes; i++) { /* the scenario's own actions */
             if (strcmp(service->causes[i].name, name) == 0) {
-                return cut(v, service->causes[i].title);
+                return service->causes[i].title;
             }
         }
     }
-    return cut(v, name);
+    return name;
 }
 
 /* "5 years", "never", or a distribution as designs spell it. */
@@ -242,8 +250,8 @@ static const char *say_hinge(const struct verdicts *v, size_t design, bool less)
 {
     const struct cs_sizing_comparison *c = v->comparison;
     const char *subject = v->difference->subject;
-    const struct cs_sizing_service *first = find_service(c->designs[0], subject);
-    const struct cs_sizing_service *other = find_service(c->designs[design], subject);
+    const struct cs_sizing_service *first = cs_sizing_find(c->designs[0], subject);
+    const struct cs_sizing_service *other = cs_sizing_find(c->designs[design], subject);
     struct hinge hinge = find_hinge(v->arena, first, other, less);
     if (hinge.name == NULL) {
         return "";
@@ -252,9 +260,7 @@ static const char *say_hinge(const struct verdicts *v, size_t design, bool less)
     bool lasts = !differs(v, hinge.name, design, false) && differs(v, hinge.name, design, true);
     const char *assumed = say_assumed(v, hinge.name, design, lasts);
     assumed = assumed == NULL ? say_assumed(v, hinge.name, design, !lasts) : assumed;
-    return cs_arena_printf(v->arena, " Main difference: %s, %s %s.%s",
-                           title_of(v, hinge.name, design),
-                           span_of(v->arena, (double)hinge.more_us), less ? "less" : "more",
+    return cs_arena_printf(v->arena, " Main difference: %s.%s", title_of(v, hinge.name, design),
                            assumed == NULL ? "" : assumed);
 }
 
@@ -295,12 +301,13 @@ static const char *say_unclear(const struct verdicts *v, size_t design, const ch
                                label_of(v, design), label_of(v, 0), name, years,
                                span_of(v->arena, e->high));
     }
-    return cs_arena_printf(v->arena,
-                           "%s: no statistically significant difference from %s after %s. The "
-                           "downtime of %s is between %s less and %s more per year; more --years "
-                           "narrow this range.",
-                           label_of(v, design), label_of(v, 0), years, name,
-                           span_of(v->arena, e->low), span_of(v->arena, e->high));
+    return cs_arena_printf(
+        v->arena,
+        "%s: no statistically significant difference from %s after %s. The "
+        "downtime of %s is between %s less and %s more per year; more simulated years "
+        "narrow this range.",
+        label_of(v, design), label_of(v, 0), years, name, span_of(v->arena, e->low),
+        span_of(v->arena, e->high));
 }
 
 /* That it is too small to matter, whichever way it goes. */
@@ -316,19 +323,18 @@ static const char *say_hardly(const struct verdicts *v, size_t design, const cha
                                label, first, name, span_of(v->arena, e->low),
                                span_of(v->arena, e->high));
     }
-    bool less = e->value < 0.0;
+    const struct cs_said said = say_saving(v, design);
     return cs_arena_printf(v->arena,
                            "%s: no meaningful difference from %s. %s has only %s %s downtime per "
                            "year (%s to %s).",
-                           label, first, name, span_of(v->arena, e->value), less ? "less" : "more",
-                           span_of(v->arena, less ? e->high : e->low),
-                           span_of(v->arena, less ? e->low : e->high));
+                           label, first, name, said.value, e->value < 0.0 ? "less" : "more",
+                           said.low, said.high);
 }
 
 static const char *say_verdict(const struct verdicts *v, size_t design)
 {
     const struct cs_estimate *e = &v->difference->less_us[design];
-    const char *name = name_of(v, v->difference->subject);
+    const char *name = name_of(v->difference->subject);
     bool less = e->value < 0.0;
     switch (cs_sizing_means_of(v->comparison, v->difference, design)) {
     case CS_MEANS_UNKNOWN:
@@ -343,17 +349,16 @@ static const char *say_verdict(const struct verdicts *v, size_t design)
     case CS_SIZING_MEANS:
         break;
     }
-    return cs_arena_printf(
-        v->arena, "%s: %s has %s %s downtime per year than with %s (%s to %s).%s",
-        label_of(v, design), name, span_of(v->arena, e->value), less ? "less" : "more",
-        label_of(v, 0), span_of(v->arena, less ? e->high : e->low),
-        span_of(v->arena, less ? e->low : e->high), say_hinge(v, design, less));
+    const struct cs_said said = say_saving(v, design);
+    return cs_arena_printf(v->arena,
+                           "%s: %s has %s %s downtime per year than with %s (%s to %s).%s",
+                           label_of(v, design), name, said.value, less ? "less" : "more",
+                           label_of(v, 0), said.low, said.high, say_hinge(v, design, less));
 }
 
-const char **cs_verdicts(struct cs_arena *arena, const struct cs_sizing_comparison *comparison,
-                         unsigned longest_name)
+const char **cs_verdicts(struct cs_arena *arena, const struct cs_sizing_comparison *comparison)
 {
-    const struct verdicts v = {arena, comparison, cs_verdicts_difference(comparison), longest_name};
+    const struct verdicts v = {arena, comparison, cs_verdicts_difference(comparison)};
     const char **verdicts = CS_NEW_ARRAY(arena, const char *, comparison->n_designs);
     for (size_t i = 1; i < comparison->n_designs; i++) {
         verdicts[i - 1] = v.difference == NULL
@@ -364,8 +369,7 @@ const char **cs_verdicts(struct cs_arena *arena, const struct cs_sizing_comparis
     const char *asked = comparison->designs[0]->services[comparison->designs[0]->headline].subject;
     if (v.difference != NULL && strcmp(v.difference->subject, asked) != 0) {
         verdicts[0] = cs_arena_printf(arena, "%s Not all designs have %s, so %s is compared.",
-                                      verdicts[0], name_of(&v, asked),
-                                      name_of(&v, v.difference->subject));
+                                      verdicts[0], name_of(asked), name_of(v.difference->subject));
     }
     return verdicts;
 }

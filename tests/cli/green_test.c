@@ -165,6 +165,9 @@ Test(green, campaigns_and_comparisons_can_require_targets)
         expect_of(1, "is missed", "@ %s " YEARS "--target R=99.9999%% 2>&1", commands[i]);
         expect_of(0, "", "@ %s plan.json --years 200 --target R=99.9999%%", commands[i]);
         expect_of(4, "is un", "@ %s " YEARS "--target R=99.97%% 2>&1", commands[i]);
-        expect_of(2, "has no target", "@ %s " YEARS "--target R=5m 2>&1", commands[i]);
+        expect_of(1, "outage target of R", "@ %s " YEARS "--target R=90%% --target R=1s 2>&1",
+                  commands[i]);
+        expect_of(0, "", "@ %s " YEARS "--target R=300d", commands[i]);
+        expect_of(2, "has no target", "@ %s " YEARS "2>&1", commands[i]);
     }
 }

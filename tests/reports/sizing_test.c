@@ -181,8 +181,9 @@ Test(sizing, tells_what_to_mend_and_what_to_measure)
     struct cs_text text = printed(&made_usual, CS_DETAIL_FULL, 200);
     expect_in(&text,
               "Largest possible improvement: without Storage, 1 h 10 min less downtime per year.");
-    expect_in(&text, "Largest uncertainty: MTTR of Storage (assumed). It alone moves the downtime "
-                     "between 37 min 47 s and 5 h 40 min per year. Measure it first.");
+    expect_in(&text, "Largest uncertainty: MTTR of Storage (assumed: lognormal(4h, 1.2)). It alone "
+                     "moves the downtime of Log in "
+                     "between 38 min and 5 h 40 min per year. Measure it first.");
     expect_in(&text, "MTBF of Storage");
     expect_in(&text, "  Total              1 h 53 min 20 s  100 %");
     expect_in(&text, "clustersim campaign made.json --years 100000\n");
@@ -455,9 +456,8 @@ Test(sizing, a_sweep_tells_where_it_stops_paying)
          "Up to 10, there is no significant increase in downtime; after it, there is."},
         {{3, 2, 1, 0}, "20 is significantly better than all other values and at one end"},
         {{0, 2, 1, 3}, "5 is significantly better than all other values and at one end"},
-        {{3, 0, 2, 0.1}, "Not significantly worse: 20."},
-        {{0.3, 0, 0.2, 0.1},
-         "no value adds more than 48 min of downtime per year to that of the best"},
+        {{3, 0, 2, 0.1}, "Equally good: 10; 20."},
+        {{0.3, 0, 0.2, 0.1}, "no value adds more than 48 min of downtime per year to the lowest"},
     };
     for (size_t row = 0; row < CS_LEN(rows); row++) {
         struct cs_arena *arena = cs_arena_new(ARENA);

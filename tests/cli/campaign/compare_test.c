@@ -43,8 +43,7 @@ Test(compare, the_result_is_the_same_on_any_number_of_threads)
         "for n in 1 2 5; do @ compare " GUIDE " --with Failures.StorageFailure.Every=never "
         "--years 200 --jobs $n --details >$n || exit; done; cmp 1 2 && cmp 1 5 && head -6 1");
     cr_expect_eq(outcome->status, 0, "%s%s", outcome->out, outcome->err);
-    cr_expect_not_null(strstr(outcome->out, "Failures.StorageFailure.Every=never"), "%s",
-                       outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "MTBF of StorageFailure = never"), "%s", outcome->out);
     free(outcome);
 }
 
@@ -56,13 +55,13 @@ Test(compare, a_verdict_names_what_it_hangs_on)
     cr_expect_eq(outcome->status, 0, "%s", outcome->err);
     cr_expect_not_null(strstr(outcome->out, " less downtime per year than with A ("), "%s",
                        outcome->out);
-    cr_expect_not_null(strstr(outcome->out, "Main difference: storage failure, "));
+    cr_expect_not_null(strstr(outcome->out, "Main difference: storage failure. "));
     free(outcome);
     outcome = shell("@ compare " GUIDE " --with Failures.StorageFailure.Every='exponential(200d)' "
                     "--years 1000 --quiet --width 1000");
     cr_expect_not_null(strstr(outcome->out, " more downtime per year than with A ("), "%s",
                        outcome->out);
-    cr_expect_not_null(strstr(outcome->out, "Main difference: storage failure, "));
+    cr_expect_not_null(strstr(outcome->out, "Main difference: storage failure. "));
     /* one design's number is given, and it is compared with an assumed one */
     cr_expect_not_null(strstr(outcome->out, " MTBF: 5 years in A (assumed), 200 d in B."), "%s",
                        outcome->out);
@@ -312,7 +311,7 @@ Test(sweep, knows_differences_as_compare_does)
                     "--quiet --width 999; @ sweep " GUIDE
                     " --vary Failures.Defaults=true,false --years 100 --quiet --width 999");
     cr_expect_eq(outcome->status, 4);
-    cr_expect_not_null(strstr(outcome->out, "The differences are not statistically significant: "),
+    cr_expect_not_null(strstr(outcome->out, "are negligible or not statistically significant: "),
                        "%s", outcome->out);
     cr_expect_not_null(strstr(outcome->out, "Nothing can fail with Failures.Defaults = false"));
     cr_expect_null(strstr(outcome->out, "Lowest downtime of Log in: 0"), "%s", outcome->out);

@@ -1,5 +1,5 @@
-/* What `campaign`, `compare` and `sweep` print by default fits on one screen, whatever the size of
- * the design. */
+/* What `campaign`, `compare` and `sweep` print by default has a limited length, whatever the size
+ * of the design. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,12 +12,12 @@
 #define GUIDE        AVAILABILITY "guide.json"
 
 /* Measures what the command prints at 80 columns. */
-static void expect_screen(const char *command, const char *what)
+static void expect_screen(unsigned most, const char *command, const char *what)
 {
     struct outcome *outcome = shell(command);
     cr_expect(outcome->status == 0 || outcome->status == 4, "%s: %d: %s", what, outcome->status,
               outcome->err);
-    expect_first_screen(outcome->out, 1, what);
+    expect_screen_within(most, outcome->out, 1, what);
     const char *last = strstr(outcome->out, "\nShow all details:\n  ");
     cr_expect(last != NULL && (strstr(last, " --details\n") != NULL ||
                                strstr(last, "the same command with --details\n") != NULL),
@@ -34,7 +34,7 @@ Test(first_years, every_design_of_the_library)
          name = strtok_r(NULL, "\n", &rest)) {
         char command[1024];
         (void)snprintf(command, sizeof command, "@ campaign " AVAILABILITY "%s --years 5", name);
-        expect_screen(command, name);
+        expect_screen(36, command, name);
         count++;
     }
     cr_expect_geq(count, 14);
@@ -45,10 +45,11 @@ Test(first_years, every_design_of_the_library)
  * outage lasts, nobody takes the downtime of a year for one that comes every year. */
 Test(first_years, what_customers_ask_about)
 {
-    struct outcome *outcome = shell("@ campaign " GUIDE " --years 1000");
-    static const char *const expected[] = {
-        "\n  Service ", "\n  Log in ", "\n  Live and playback ", "\n  Recording, average of 2 ",
-        "\n  Mobile and web "}; /* which has most downtime of the others */
+    struct outcome *outcome = shell("@ campaign " GUIDE " --years 1000 --width 999");
+    static const char *const
+        expected[] = {"\n  Service ",           "\n  Recording, REC2 ", "\n  Recording, REC1 ",
+                      "\n  Live and playback ", "\n  Log in, ",         "\n  Events and alarms ",
+                      "\n  Mobile and web "}; /* which has most downtime of the others */
     const char *at = outcome->out;
     for (size_t i = 0; i < sizeof expected / sizeof *expected; i++) {
         const char *found = strstr(at, expected[i]);
@@ -58,7 +59,8 @@ Test(first_years, what_customers_ask_about)
     cr_expect_not_null(strstr(outcome->out, " Planned maintenance (updates) is not included.\n"),
                        "%s", outcome->out);
     free(outcome);
-    outcome = shell("@ campaign " GUIDE " --years 300 --set Failures.Updates.Every=28d");
+    outcome = shell("@ campaign " GUIDE
+                    " --years 300 --set Failures.Updates.Every=28d --width 999");
     cr_expect_not_null(strstr(outcome->out, " Planned maintenance causes 4"), "%s", outcome->out);
     free(outcome);
 }
@@ -69,7 +71,7 @@ Test(first_years, a_cause_has_one_share_everywhere)
     struct outcome *outcome = shell(
         "@ campaign " GUIDE " --years 1000 | grep -o '[0-9]* %  storage failure'; "
         "@ campaign " GUIDE " --years 1000 --details | grep -o '^  storage failure .* %'; "
-        "@ compare " GUIDE " " GUIDE " --years 1000 | grep -o '[0-9]* % storage failure'");
+        "@ compare " GUIDE " " GUIDE " --years 1000 --width 999 | grep -o 'storage failure (.*%)'");
     char share[8];
     int shares = 0;
     (void)snprintf(share, sizeof share, "%.4s", outcome->out); /* "43 %" */
@@ -85,10 +87,12 @@ Test(first_years, a_cause_has_one_share_everywhere)
 
 Test(first_years, sixteen_designs)
 {
-    expect_screen("eval \"@ compare " ALONE "$(seq -s ' ' -f "
+    expect_screen(42,
+                  "eval \"@ compare " ALONE "$(seq -s ' ' -f "
                   "\"--with 'Failures.SystemCrash.Every=exponential(%gy)'\" 15)\"",
                   "16 designs");
-    expect_screen("@ compare " GUIDE " --with 'Quorum={\"QuorumType\":\"NodeMajority\"}' --and "
+    expect_screen(36,
+                  "@ compare " GUIDE " --with 'Quorum={\"QuorumType\":\"NodeMajority\"}' --and "
                   "'RepairCrews=[{\"Name\":\"A crew with a long name that nobody would want to "
                   "read\"}]' --years 5",
                   "long changes");
@@ -96,10 +100,12 @@ Test(first_years, sixteen_designs)
 
 Test(first_years, thirty_values)
 {
-    expect_screen("@ sweep " ALONE "--vary Failures.SystemCrash.Every="
+    expect_screen(30,
+                  "@ sweep " ALONE "--vary Failures.SystemCrash.Every="
                   "$(seq -s, -f 'exponential(%gy)' 1 30)",
                   "30 values");
-    expect_screen("@ sweep " ALONE "--vary Failures.SystemCrash.Every="
+    expect_screen(30,
+                  "@ sweep " ALONE "--vary Failures.SystemCrash.Every="
                   "$(seq -s, -f 'exponential(%gy)' 1 6) --vary "
                   "Failures.ComputerHardware.Repair=1h,2h,3h,4h,5h",
                   "30 pairs of values");
@@ -119,8 +125,9 @@ Test(first_years, a_large_cluster_with_long_names)
         "[{Name: \"Service \\(.) \\($x)\", ResourceType: \"Generic Service\"}]}]}' >large.json");
     cr_assert_eq(made->status, 0, "%s", made->err);
     free(made);
-    expect_screen("@ campaign large.json --years 2 --replication 365d", "64 nodes");
-    expect_screen("@ compare large.json --with Cluster.SameSubnetThreshold=5 --years 2 "
+    expect_screen(54, "@ campaign large.json --years 2 --replication 365d", "64 nodes");
+    expect_screen(54,
+                  "@ compare large.json --with Cluster.SameSubnetThreshold=5 --years 2 "
                   "--replication 365d",
                   "64 nodes compared");
 }

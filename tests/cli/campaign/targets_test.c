@@ -27,19 +27,19 @@ static void expect(const char *command, const char *const *texts)
 
 Test(years_targets, are_the_headline_of_a_campaign)
 {
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99%'", "Log in meets its target: 4 h ",
-           "  Met\n");
+    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99%'",
+           "Log in meets its target of 99 %: 4 h ", "  Met\n");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.99%' --target 'API=99.99%'",
-           "Log in misses its target by 3 h ", " of downtime per year.\nAlso missed: API.",
+           "Log in misses its target of 99.99 % by 3 h ", " per year. Also missed: API.",
            "  Missed by 3 h ");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.95%'",
-           "Log in is too close to its target to decide: ", " more simulated years would decide.",
-           "  Undecided\n");
+           "Log in is too close to its target of 99.95 % to decide: ",
+           " more simulated years would decide.", "  Undecided\n");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.9%'", " only if the failure rates are ",
            "  Met, uncertain\n");
     /* the one that is missed, whatever the campaign is about */
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99%' --target 'Mobile and web=99.99%'",
-           "Mobile and web misses its target by ", "All other targets are met.");
+           "Mobile and web misses its target of 99.99 % by ", "All other targets are met.");
 }
 
 /* The design's short form, and both kinds of targets in any order. */
@@ -52,17 +52,21 @@ Test(years_targets, of_both_kinds_stand_together)
         "@ campaign " GUIDE YEARS
         "--set 'Targets={\"Log in\":\"5m\"}' --target 'Log in=99.99%' --details"};
     for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
-        EXPECT(commands[i], "\nTargets\n", "  missed (99.99 %)     99.9",
-               "  outages up to 5 min  ");
+        EXPECT(commands[i], "\nTargets\n", "  99.99 % (53 min)  ", "  Missed by 3 h ",
+               "  Missed in ", "  outages up to 5 min  ");
     }
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=5m'",
-           " last longer than the target\n  of 5 min. ", "Outages per year\n");
+           " last longer than the target of 5 min.\n", "Outages per year\n");
+    /* a target that is met doesn't hide one that is missed */
+    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=5m' --target 'Log in=99%' --json | jq -r "
+           "'.screen.headline, .screen.targets, .targets[0].result, .targets[0].outageResult'",
+           " last longer than the target of 5 min.\n1 of 2 targets missed\nmet\nmissed\n");
 }
 
 /* What the storage does counts for its own target: most long outages are its. */
 Test(years_targets, can_differ_by_type_of_failure)
 {
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=5m, storage 1d' --details",
+    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=5m, storage 1d' --details --width 999",
            "  outages up to 5 min, 1 d (storage failure)  ");
     struct outcome *outcome = shell(
         "share() { @ campaign " GUIDE " --years 1000 --json --target \"$1\" | "
@@ -82,7 +86,7 @@ Test(years_targets, can_differ_by_type_of_failure)
 Test(years_targets, say_which_assumption_decides)
 {
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.96%' --width 999",
-           " decides whether the target is met. It alone moves the downtime between ",
+           " decides whether the target is met. It alone moves the downtime of Log in between ",
            "the target allows 3 h 30 min. Measure it first.\n");
 }
 
@@ -107,7 +111,7 @@ Test(years_targets, are_in_files_and_survive_a_merge)
 Test(years_targets, tell_designs_and_values_apart)
 {
 #define BOTH GUIDE " " AVAILABILITY "redundant-storage.json" YEARS "--target 'Log in=99.96%'"
-    EXPECT("@ compare " BOTH, " Target 99.96 %\n", " missed, uncertain\n", " met, uncertain\n");
+    EXPECT("@ compare " BOTH, " 99.96 % (3 h 30 min) ", " Missed by ", " Met, uncertain\n");
     EXPECT("@ compare " BOTH " --quiet --width 999",
            "Target of 99.96 % for Log in: met by B if the failure rates and repair "
            "times are right; missed by A unless ");
@@ -133,8 +137,8 @@ Test(years_targets, fit_the_first_screen)
     struct outcome *outcome = shell(
         "@ campaign " GUIDE YEARS "--target 'Log in=99.9%' --target 'Mobile and web=99.95%' "
         "--target Recording=99.99% --target Logging=5m --target API=99.95%");
-    expect_first_screen(outcome->out, 1, "five targets");
-    cr_expect_not_null(strstr(outcome->out, "\n  Recording, worst of 2 "), "%s", outcome->out);
+    expect_screen_within(42, outcome->out, 1, "five targets");
+    cr_expect_not_null(strstr(outcome->out, "\n  Recording, REC2 "), "%s", outcome->out);
     free(outcome);
     /* what one replication says of a target is told as a warning already */
     outcome = shell("@ campaign " GUIDE " --years 1 --target 'Log in=99.9%'");

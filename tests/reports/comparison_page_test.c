@@ -47,7 +47,7 @@ static void set_target(const struct cs_sizing_comparison *comparison, size_t des
                                                            .result = result};
 }
 
-Test(front_designs, the_headline_says_what_the_better_one_saves)
+Test(comparison_page, the_headline_says_what_the_better_one_saves)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct cs_sizing_comparison *comparison = made_comparison(arena, &usual, 2);
@@ -58,11 +58,11 @@ Test(front_designs, the_headline_says_what_the_better_one_saves)
         "| Log in | 17 h | 1 h 53 min |", "| **15 h 7 min less** |");
     struct cs_estimate *change = &comparison->differences[0].less_us[1];
     *change = (struct cs_estimate){-change->value, -change->high, -change->low, true};
-    EXPECT_PAGE(comparison, "**Design A (one server) saves ");
+    EXPECT_PAGE(comparison, "**Design B (two nodes) adds ", "Choose design A");
     cs_arena_free(arena);
 }
 
-Test(front_designs, no_difference_has_a_reason)
+Test(comparison_page, no_difference_has_a_reason)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct cs_sizing_comparison *comparison = made_comparison(arena, &usual, 2);
@@ -72,7 +72,7 @@ Test(front_designs, no_difference_has_a_reason)
     cs_arena_free(arena);
 }
 
-Test(front_designs, a_target_that_only_one_meets_is_the_headline)
+Test(comparison_page, a_target_that_only_one_meets_is_the_headline)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct cs_sizing_comparison *comparison = made_comparison(arena, &usual, 2);
@@ -82,18 +82,19 @@ Test(front_designs, a_target_that_only_one_meets_is_the_headline)
         comparison,
         "**Design B (two nodes) is the only one that meets the target of Log in.**\n\nDesign B "
         "(two nodes) saves ",
-        "\n| Log in | 2 h | **Missed by 15 h** | Met |\n");
+        "\n| Log in | 99.9772 % (2 h) | **Missed by 15 h** | Met |\n");
     cs_arena_free(arena);
 }
 
-Test(front_designs, ten_designs_have_a_table)
+Test(comparison_page, ten_designs_have_a_table)
 {
     enum { DESIGNS = 10 };
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct made_sizing made = usual;
     made.name = "A design whose name is as long as people make them, with the site and the rack";
     EXPECT_PAGE(made_comparison(arena, &usual, 3), "**Design C (three nodes) saves ",
-                "\n\nIt is the best of 3 designs, compared with design A.", "| Design C |");
+                "\n\nOf the 3 designs, it has the largest significant saving against design A.",
+                "| Design C |");
     struct cs_text text = first_page(made_comparison(arena, &made, DESIGNS));
     cr_expect_not_null(strstr(text.bytes, "**Design J saves "), "%s", text.bytes);
     cr_expect_not_null(strstr(text.bytes, "| J: A design whose "), "%s", text.bytes);

@@ -48,7 +48,7 @@ static void expect_page(struct cs_sizing *sizing, const char *const *texts)
 
 #define EXPECT_PAGE(sizing, ...) expect_page(sizing, (const char *const[]){__VA_ARGS__, NULL})
 
-Test(front, the_target_that_is_missed_by_most_is_the_headline)
+Test(campaign_page, the_most_important_missed_target_is_the_headline)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct cs_sizing *sizing = made_sizing(arena, &usual);
@@ -56,39 +56,40 @@ Test(front, the_target_that_is_missed_by_most_is_the_headline)
     set_target(sizing, 1, 17 * MINUTE, CS_TARGET_MISSED);
     set_target(sizing, 2, 500 * MINUTE, CS_TARGET_MET);
     EXPECT_PAGE(
-        sizing,
-        "**Configuration misses its target by 40 min of downtime per year.**\n\nMain cause: ",
-        " Also missed: Log in.", "\n## 2 of 3 targets missed (",
-        "| **Configuration** | **17 min** | **57 min** | 10 min – 5 h | **Missed by 40 min** "
-        "|\n| **Log in** | ",
-        "\n| Events and alarms | 8 h 20 min | **38 min** | 10 min – 5 h | Met |\n",
-        "\nNo target: Live and playback ");
+        sizing, "**Log in misses its target of 99.9804 % by 10 min of downtime per year.**",
+        " Also missed: Configuration.", "\n## 2 of 3 targets missed (",
+        "| **Missed by 10 min** |\n| **Configuration** | **99.9968 % (17 min)** | **57 min** "
+        "| 10 min – 5 h | **Missed by 40 min** |\n| Live and playback | ",
+        "\n| Events and alarms | 99.9049 % (8 h 20 min) | **38 min** | 10 min – 5 h | Met |\n",
+        "\nDot: downtime. Line: target.");
     cs_arena_free(arena);
 }
 
-Test(front, says_what_would_decide_about_a_target)
+Test(campaign_page, says_what_would_decide_about_a_target)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct cs_sizing *sizing = made_sizing(arena, &usual);
     set_target(sizing, 0, 113 * MINUTE, CS_TARGET_UNDECIDED);
     sizing->services[0].target.years = 1234;
     set_target(sizing, 1, 500 * MINUTE, CS_TARGET_MET);
-    EXPECT_PAGE(sizing, "**Log in is too close to its target to decide: 1 h 53 min of ",
+    EXPECT_PAGE(sizing,
+                "**Log in is too close to its target of 99.9785 % to decide: 1 h 53 min of ",
                 "**\n\nAbout 1,300 more simulated years would decide. All other targets are met.",
                 "\n## 1 of 2 targets undecided (");
     set_target(sizing, 0, 200 * MINUTE, CS_TARGET_UNCERTAIN);
-    EXPECT_PAGE(sizing, "**Log in meets its target only if the failure rates are right.**\n\n",
-                " The result depends on an assumption: the MTTR of Storage (",
-                "| Met, uncertain |");
+    EXPECT_PAGE(
+        sizing, "**Log in meets its target of 99.9619 % only if the failure rates are right.**\n\n",
+        " The result depends on an assumption: the MTTR of Storage (", "| Met, uncertain |");
     set_target(sizing, 0, 400 * MINUTE, CS_TARGET_MET);
-    EXPECT_PAGE(sizing,
-                "**Log in meets its target: 1 h 53 min of downtime per year.**\n\nAll other ",
-                "\n## All 2 targets met (");
+    EXPECT_PAGE(
+        sizing,
+        "**Log in meets its target of 99.9239 %: 1 h 53 min of downtime per year.**\n\nAll other ",
+        "\n## All 2 targets met (");
     cs_arena_free(arena);
 }
 
 /* Without a target, the downtime is the headline; without an outage, its bound. */
-Test(front, needs_no_target_and_no_outage)
+Test(campaign_page, needs_no_target_and_no_outage)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct made_sizing made = usual;
@@ -101,24 +102,23 @@ Test(front, needs_no_target_and_no_outage)
     EXPECT_PAGE(made_sizing(arena, &made), "| Log in | ");
     made = usual;
     made.never = true;
-    EXPECT_PAGE(made_sizing(arena, &made),
-                "\n| Log in, Configuration, Events and alarms and 2 more | ");
+    EXPECT_PAGE(made_sizing(arena, &made), "\n| Live and playback and 2 more | ", "\n| Log in | ");
     cs_arena_free(arena);
 }
 
-Test(front, planned_maintenance_stands_with_the_downtime)
+Test(campaign_page, planned_maintenance_stands_with_the_downtime)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct cs_sizing *sizing = made_sizing(arena, &usual);
     sizing->processes[3].planned = true;
     sizing->services[0].planned_us = (int64_t)(45 * MINUTE);
     EXPECT_PAGE(sizing, "(Downtime per year, with planned maintenance)\n",
-                "\nPlanned maintenance causes part of it: Log in 45 min.\n");
+                "\nPlanned maintenance causes part of it: Log in: 45 min.\n");
     cs_arena_free(arena);
 }
 
 /* The parts of the table add up to what stands above it. */
-Test(front, has_seven_causes_and_the_others)
+Test(campaign_page, has_five_causes_and_the_others)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     const struct cs_sizing_result result = {.sizing = made_sizing(arena, &usual)};
@@ -139,13 +139,13 @@ Test(front, has_seven_causes_and_the_others)
         }
         minutes += 60 * hours + rest;
     }
-    cr_expect_eq(rows, 8, "%s", text.bytes);
+    cr_expect_eq(rows, 6, "%s", text.bytes);
     cr_expect_eq(minutes, 113, "%g: %s", minutes, text.bytes);
     cs_text_free(&text);
     cs_arena_free(arena);
 }
 
-Test(front, shows_at_most_three_recommendations)
+Test(campaign_page, shows_at_most_three_recommendations)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct cs_advice list[4] = {{0}};
@@ -167,7 +167,7 @@ Test(front, shows_at_most_three_recommendations)
 }
 
 /* Whatever the size and the names, it is one page: so many lines of so many columns. */
-Test(front, is_one_page)
+Test(campaign_page, is_one_page)
 {
     static const struct made_sizing large[] = {
         {.services = 200, .causes = 300, .replications = 1000, .scale = 1},

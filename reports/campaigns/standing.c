@@ -1,0 +1,146 @@
+#include "reports/campaigns/standing.h"
+
+enum cs_target_result cs_result_of_target(const struct cs_sizing_service *service,
+                                          enum cs_sizing_target_kind kind)
+{
+    const struct cs_sizing_target *target = &service->target;
+    if (kind == CS_SIZING_AVAILABILITY) {
+        return target->result;
+    }
+    bool has = kind == CS_SIZING_OUTAGES ? target->limits_outages : target->data_us > 0;
+    double exceeded = kind == CS_SIZING_OUTAGES ? target->longer : target->losses;
+    return !has                         ? CS_TARGET_NONE
+           : exceeded > 0               ? CS_TARGET_MISSED
+           : service->downtime_us.known ? CS_TARGET_MET
+                                        : CS_TARGET_UNDECIDED;
+}
+
+double cs_allowed_downtime(const struct cs_sizing_service *service)
+{
+    return (1 - service->target.availability) * (double)CS_YEAR;
+}
+
+enum cs_sizing_standing cs_target_standing(const struct cs_sizing_service *service,
+                                           enum cs_sizing_target_kind kind)
+{
+    switch (service == NULL ? CS_TARGET_NONE : cs_result_of_target(service, kind)) {
+    case CS_TARGET_MET:
+        return CS_STANDING_MET;
+    case CS_TARGET_MISSED:
+        return CS_STANDING_MISSED;
+    case CS_TARGET_UNDECIDED:
+        return CS_STANDING_UNDECIDED;
+    case CS_TARGET_UNCERTAIN:
+        return service->downtime_us.value > cs_allowed_downtime(service)
+                   ? CS_STANDING_MISSED
+                   : CS_STANDING_MET_UNCERTAIN;
+    case CS_TARGET_NONE:
+    case CS_TARGET_RESULTS:
+        break;
+    }
+    return CS_STANDING_NONE;
+}
+
+enum cs_sizing_standing cs_worst_standing(const struct cs_sizing_service *service)
+{
+    enum cs_sizing_standing worst = CS_STANDING_NONE;
+    for (int kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
+        enum cs_sizing_standing standing = cs_target_standing(service,
+                                                              (enum cs_sizing_target_kind)kind);
+        worst = standing > worst ? standing : worst;
+    }
+    return worst;
+}
+
+enum cs_ink cs_standing_ink(enum cs_sizing_standing standing)
+{
+    static const enum cs_ink inks[] = {[CS_STANDING_NONE] = CS_INK_PLAIN,
+                                       [CS_STANDING_MET] = CS_INK_GOOD,
+                                       [CS_STANDING_MET_UNCERTAIN] = CS_INK_GOOD,
+                                       [CS_STANDING_UNDECIDED] = CS_INK_DOUBT,
+                                       [CS_STANDING_MISSED] = CS_INK_BAD};
+    return inks[standing];
+}
+
+/* "5 min, 1 h (storage failure)" */
+static const char *say_limits(const struct cs_document *document,
+                              const struct cs_sizing_target *target)
+{
+    struct cs_arena *arena = document->arena;
+    const char *limits = target->longest_us > 0 ? cs_say_span(arena, (double)target->longest_us)
+                                                : NULL;
+    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+        if (target->after_us[type] > 0) {
+            const char *limit = CS_SAID(
+                document, CS_T_SIZE_TARGET_LIMIT_AFTER,
+                {"span", cs_say_span(arena, (double)target->after_us[type])},
+                {"failure", cs_failure_types[type].title});
+            limits = limits == NULL ? limit : cs_arena_printf(arena, "%s, %s", limits, limit);
+        }
+    }
+    return limits == NULL ? "" : limits;
+}
+
+const char *cs_say_demand(const struct cs_document *document,
+                          const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
+{
+    struct cs_arena *arena = document->arena;
+    const struct cs_sizing_target *target = &service->target;
+    if (kind == CS_SIZING_AVAILABILITY) {
+        return CS_SAID(document, CS_T_FRONT_ALLOWS,
+                       {"share", cs_say_target(arena, target->availability)},
+                       {"span", cs_say_roughly(arena, cs_allowed_downtime(service))});
+    }
+    return kind == CS_SIZING_OUTAGES
+               ? CS_SAID(document, CS_T_SIZE_TARGET_LONGEST, {"span", say_limits(document, target)})
+               : CS_SAID(document, CS_T_SIZE_TARGET_LOSS,
+                         {"span", cs_say_span(arena, (double)target->data_us)});
+}
+
+const char *cs_say_frequency(const struct cs_document *document, double yearly)
+{
+    bool rare = yearly > 0 && yearly < 1;
+    return CS_SAID(document, rare ? CS_T_FRONT_ONCE_IN_YEARS : CS_T_FRONT_TIMES_A_YEAR,
+                   {"count", cs_say_count(document->arena, rare ? 1 / yearly : yearly)});
+}
+
+static const char *say_missed(const struct cs_document *document,
+                              const struct cs_sizing_service *service,
+                              enum cs_sizing_target_kind kind)
+{
+    struct cs_arena *arena = document->arena;
+    const struct cs_sizing_target *target = &service->target;
+    if (kind == CS_SIZING_OUTAGES) {
+        return CS_SAID(document, CS_T_FRONT_MISSED_IN,
+                       {"share", cs_say_share(arena, target->longer)});
+    }
+    if (kind == CS_SIZING_DATA_LOSS) {
+        return CS_SAID(document, CS_T_FRONT_MISSED_OFTEN,
+                       {"often", cs_say_frequency(document, target->losses)});
+    }
+    const char *span = cs_say_apart(arena, service->downtime_us.value,
+                                    cs_allowed_downtime(service));
+    return CS_SAID(document,
+                   target->result == CS_TARGET_UNCERTAIN ? CS_T_FRONT_MISSED_BY_IF
+                                                         : CS_T_FRONT_MISSED_BY,
+                   {"span", span});
+}
+
+const char *cs_say_standing(const struct cs_document *document,
+                            const struct cs_sizing_service *service,
+                            enum cs_sizing_target_kind kind)
+{
+    switch (cs_target_standing(service, kind)) {
+    case CS_STANDING_MET:
+        return cs_doc_fixed(document, CS_T_FRONT_IS_MET);
+    case CS_STANDING_MET_UNCERTAIN:
+        return cs_doc_fixed(document, CS_T_FRONT_IS_MET_IF);
+    case CS_STANDING_UNDECIDED:
+        return cs_doc_fixed(document, CS_T_FRONT_IS_OPEN);
+    case CS_STANDING_MISSED:
+        return say_missed(document, service, kind);
+    case CS_STANDING_NONE:
+        break;
+    }
+    return "";
+}

@@ -1,0 +1,51 @@
+/* reports/campaigns/standing.h: the verdict on each target of a campaign. Summaries, JSON and
+ * --require-targets all take it from here. */
+#ifndef CS_STANDING_H
+#define CS_STANDING_H
+
+#include "reports/campaigns/tell.h"
+
+enum cs_sizing_target_kind {
+    CS_SIZING_AVAILABILITY,
+    CS_SIZING_OUTAGES,   /* the longest acceptable outage, also by type of failure */
+    CS_SIZING_DATA_LOSS, /* the most data that may be lost at once */
+    CS_SIZING_TARGET_KINDS
+};
+
+/* The result of the service's target of this kind. A limit for outages or data loss is missed if it
+ * was exceeded at least once, and undecided if it wasn't in a single replication. */
+enum cs_target_result cs_result_of_target(const struct cs_sizing_service *service,
+                                          enum cs_sizing_target_kind kind);
+
+/* The result with the failure rates that the design has, from good to bad. */
+enum cs_sizing_standing {
+    CS_STANDING_NONE, /* no such target */
+    CS_STANDING_MET,
+    CS_STANDING_MET_UNCERTAIN,
+    CS_STANDING_UNDECIDED,
+    CS_STANDING_MISSED
+};
+
+/* `service` may be NULL: it has no target then. */
+enum cs_sizing_standing cs_target_standing(const struct cs_sizing_service *service,
+                                           enum cs_sizing_target_kind kind);
+enum cs_sizing_standing
+cs_worst_standing(const struct cs_sizing_service *service); /* of all kinds */
+enum cs_ink cs_standing_ink(enum cs_sizing_standing standing);
+
+/* The downtime of a year that the target for the availability allows, in microseconds. */
+double cs_allowed_downtime(const struct cs_sizing_service *service);
+
+/* The target: "99.99 % (53 min)", "outages up to 5 min", "data loss up to 1 h". */
+const char *cs_say_demand(const struct cs_document *document,
+                          const struct cs_sizing_service *service, enum cs_sizing_target_kind kind);
+
+/* The verdict: "Met", "Missed by 1 h 8 min", "Missed in 20 % of the outages"; "" without one. */
+const char *cs_say_standing(const struct cs_document *document,
+                            const struct cs_sizing_service *service,
+                            enum cs_sizing_target_kind kind);
+
+/* "2.5 times per year", "once in 170 years" */
+const char *cs_say_frequency(const struct cs_document *document, double yearly);
+
+#endif

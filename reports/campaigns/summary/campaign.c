@@ -1,0 +1,130 @@
+/* The summary of a campaign. */
+#include <string.h>
+
+#include "reports/campaigns/summary/parts.h"
+
+/* How long a typical outage lasts, and a rare one: the downtime of a year does not come at once. */
+static const char *say_lengths(const struct cs_document *words,
+                               const struct cs_sizing_service *service)
+{
+    enum { MILLION = 1000000 };
+    struct cs_arena *arena = words->arena;
+    const char *median = cs_say_span(arena, (double)service->quantiles[0].us);
+    if (service->seen == 1) {
+        return CS_SAID(words, CS_T_SIZE_FIRST_LENGTH_ONE, {"span", median});
+    }
+    for (size_t q = CS_SIZING_QUANTILES - 1; q > 0; q--) {
+        const char *rare = cs_say_span(arena, (double)service->quantiles[q].us);
+        const char *count = cs_say_whole(arena, MILLION / (MILLION - cs_sizing_ppm[q]));
+        if (service->quantiles[q].high_us < INT64_MAX) {
+            return strcmp(median, rare) == 0
+                       ? CS_SAID(words, CS_T_SIZE_FIRST_LENGTH, {"span", median})
+                       : CS_SAID(words, CS_T_SIZE_FIRST_LENGTHS, {"median", median},
+                                 {"count", count}, {"rare", rare});
+        }
+    }
+    return CS_SAID(words, CS_T_SIZE_FIRST_LENGTHS_FEW, {"median", median},
+                   {"longest", cs_say_span(arena, (double)service->longest_us)});
+}
+
+/* Whether the downtime includes planned maintenance, and how much of it. */
+static const char *say_maintenance(const struct cs_document *words, const struct cs_sizing *sizing,
+                                   const struct cs_sizing_service *service)
+{
+    if (service->planned_outages > 0) {
+        return CS_SAID(words, CS_T_SIZE_FIRST_PLANNED,
+                       {"span", cs_say_roughly(words->arena, (double)service->planned_us)});
+    }
+    return cs_doc_fixed(words, cs_has_planned(&sizing, 1) ? CS_T_SIZE_FIRST_PLANNED_NONE
+                                                          : CS_T_SIZE_FIRST_UNPLANNED);
+}
+
+static const char *say_statistics(const struct cs_document *words,
+                                  const struct cs_campaign_summary *summary)
+{
+    const struct cs_sizing *sizing = summary->sizing;
+    const struct cs_sizing_service *service = summary->service;
+    const char *text = NULL;
+    if (service->seen > 0 && service->downtime_us.known) {
+        const struct cs_said span = cs_say_spans(words->arena, &service->downtime_us);
+        /* without targets, the verdict has the range */
+        bool has_range = summary->n_targets > 0 && service == cs_sizing_headline(sizing);
+        text = CS_SAID(words, CS_T_SIZE_FIRST_INTERVAL, {"level", cs_say_level(words, sizing)},
+                       {"low", span.low}, {"high", span.high});
+        text = cs_join(words, text, " ", has_range ? cs_say_doubt_range(words, sizing) : NULL);
+        text = cs_join(words, text, " ", say_lengths(words, service));
+    }
+    return cs_join(words, text, " ", say_maintenance(words, sizing, service));
+}
+
+/* Recording matters most, whatever the verdict is about. */
+static const char *say_recording(const struct cs_document *words,
+                                 const struct cs_campaign_summary *summary)
+{
+    const struct cs_sizing *sizing = summary->sizing;
+    const struct cs_sizing_service *worst = NULL;
+    for (size_t i = 0; i < sizing->n_services; i++) {
+        const struct cs_sizing_service *service = &sizing->services[i];
+        if (cs_sizing_importance_of(service) == CS_SIZING_RECORDING &&
+            (worst == NULL || service->downtime_us.value > worst->downtime_us.value)) {
+            worst = service;
+        }
+    }
+    if (worst == NULL || worst == summary->service) {
+        return NULL;
+    }
+    const struct cs_main_cause cause = cs_main_cause_of(words, sizing, worst);
+    return cause.title == NULL
+               ? NULL
+               : CS_SAID(words, CS_T_FRONT_RECORDING,
+                         {"name", cs_service_in_text(words, worst->subject)},
+                         {"span", cs_service_downtime(words, worst)}, {"cause", cause.title});
+}
+
+/* Agreements often do not count planned maintenance. */
+static const char *say_planned(const struct cs_document *words, const struct cs_service_rows *rows)
+{
+    const int64_t least = 100; /* less than a hundredth of the downtime does not matter */
+    const char *list = NULL;
+    for (size_t i = 0; i < rows->count; i++) {
+        const struct cs_service_row *row = &rows->list[i];
+        const struct cs_sizing_service *service = row->services[0];
+        if (!row->is_rest && row->count > 0 && service->planned_us > service->budget_us / least) {
+            const char *span = cs_say_roughly(words->arena, (double)service->planned_us);
+            list = cs_join(words, list, "; ", cs_join(words, row->name, ": ", span));
+        }
+    }
+    return list == NULL ? NULL : CS_SAID(words, CS_T_FRONT_PLANNED_PART, {"names", list});
+}
+
+const struct cs_campaign_summary *cs_summarize_campaign(const struct cs_document *words,
+                                                        const struct cs_sizing *sizing)
+{
+    struct cs_campaign_summary *summary = CS_NEW(words->arena, struct cs_campaign_summary);
+    summary->sizing = sizing;
+    cs_judge_campaign(words, summary);
+    if (summary->service == NULL) {
+        return summary;
+    }
+    const struct cs_sizing *const designs[2] = {sizing, sizing};
+    const struct cs_sizing_service *const services[2] = {summary->service, summary->service};
+    struct cs_document draft = cs_draft(words);
+    summary->recording = say_recording(words, summary);
+    summary->statistics = say_statistics(words, summary);
+    summary->unit = cs_say_unit(words, &sizing, 1);
+    summary->services = cs_campaign_services(words, sizing, summary->service);
+    for (size_t i = 0; i < summary->services.count; i++) {
+        summary->has_availability_target |= summary->services.list[i].standing != CS_STANDING_NONE;
+    }
+    summary->planned = say_planned(words, &summary->services);
+    summary->limits = cs_select_targets(words, designs, CS_SIZING_OUTAGES);
+    if (summary->service->downtime_us.value > 0) {
+        summary->causes = cs_select_causes(words, designs, services, false);
+    }
+    summary->doubt = cs_campaign_doubt_of(words, sizing);
+    cs_tell_missed(&draft, &sizing->missed, sizing->years, CS_T_SIZE_MISSED_DOWNTIME);
+    cs_tell_warnings(&draft, &sizing, NULL, 1);
+    summary->warnings = cs_paragraphs_of(&draft);
+    summary->basis = cs_say_basis(words, &sizing, 1);
+    return summary;
+}

@@ -1,0 +1,267 @@
+/* The verdict on a campaign: the target that matters most, and how the others stand. */
+#include <math.h>
+
+#include "reports/campaigns/summary/parts.h"
+
+struct target {
+    const struct cs_sizing_service *service;
+    enum cs_sizing_target_kind kind;
+    enum cs_sizing_standing standing;
+};
+
+struct score {
+    size_t total, of[CS_STANDING_MISSED + 1];
+    struct target first; /* the headline's; without targets only its service is set */
+};
+
+static double excess_of(const struct target *target)
+{
+    const struct cs_sizing_service *service = target->service;
+    return target->kind == CS_SIZING_OUTAGES ? service->target.longer
+           : target->kind == CS_SIZING_DATA_LOSS
+               ? service->target.losses
+               : service->downtime_us.value - cs_allowed_downtime(service);
+}
+
+/* The worse verdict; then the availability; the more important service if it is missed, else the
+ * one that the campaign is about. */
+static bool stands_before(const struct cs_sizing *sizing, const struct target *one,
+                          const struct target *other)
+{
+    const struct cs_sizing_service *own = cs_sizing_headline(sizing);
+    enum cs_sizing_importance importance = cs_sizing_importance_of(one->service);
+    if (one->standing != other->standing) {
+        return one->standing > other->standing;
+    }
+    if (one->kind != other->kind) {
+        return one->kind < other->kind;
+    }
+    if (one->standing != CS_STANDING_MISSED && (one->service == own || other->service == own)) {
+        return one->service == own;
+    }
+    return importance != cs_sizing_importance_of(other->service)
+               ? importance < cs_sizing_importance_of(other->service)
+               : excess_of(one) > excess_of(other);
+}
+
+static struct target target_at(const struct cs_sizing *sizing, size_t place)
+{
+    const struct cs_sizing_service *service = &sizing->services[place / CS_SIZING_TARGET_KINDS];
+    enum cs_sizing_target_kind kind = (enum cs_sizing_target_kind)(place % CS_SIZING_TARGET_KINDS);
+    return (struct target){service, kind, cs_target_standing(service, kind)};
+}
+
+static struct score find_score(const struct cs_sizing *sizing)
+{
+    struct score score = {.first = {.service = cs_sizing_headline(sizing)}};
+    for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
+        const struct target target = target_at(sizing, i);
+        if (target.standing != CS_STANDING_NONE) {
+            score.total++;
+            score.of[target.standing]++;
+            score.first = stands_before(sizing, &target, &score.first) ? target : score.first;
+        }
+    }
+    return score;
+}
+
+static const char *say_score(const struct cs_document *words, const struct score *score)
+{
+    size_t missed = score->of[CS_STANDING_MISSED], open = score->of[CS_STANDING_UNDECIDED];
+    bool one = score->total == 1;
+    enum cs_fixed_text text = missed > 0 ? (one ? CS_T_FRONT_ONE_MISSED : CS_T_FRONT_SOME_MISSED)
+                              : open > 0 ? (one ? CS_T_FRONT_ONE_OPEN : CS_T_FRONT_SOME_OPEN)
+                                         : (one ? CS_T_FRONT_ONE_MET : CS_T_FRONT_ALL_MET);
+    return score->total == 0
+               ? ""
+               : CS_SAID(words, text, {"total", cs_say_whole(words->arena, score->total)},
+                         {"count", cs_say_whole(words->arena, missed > 0 ? missed : open)});
+}
+
+/* ---- The headline ---- */
+
+static enum cs_fixed_text headline_of(const struct target *target)
+{
+    bool missed = target->standing == CS_STANDING_MISSED;
+    if (target->kind == CS_SIZING_DATA_LOSS && missed) {
+        return CS_T_FRONT_LOSES;
+    }
+    if (target->service->seen == 0) {
+        return CS_T_FRONT_NEVER;
+    }
+    if (target->kind == CS_SIZING_DATA_LOSS) {
+        return CS_T_FRONT_LOSES_NOT;
+    }
+    if (target->kind == CS_SIZING_OUTAGES) {
+        return cs_sizing_has_one_limit(&target->service->target)
+                   ? (missed ? CS_T_FRONT_LASTS : CS_T_FRONT_LASTS_NOT)
+                   : (missed ? CS_T_FRONT_LASTS_TYPED : CS_T_FRONT_LASTS_NOT_TYPED);
+    }
+    static const enum cs_fixed_text texts[] = {[CS_STANDING_NONE] = CS_T_FRONT_DOWN,
+                                               [CS_STANDING_MET] = CS_T_FRONT_MEETS,
+                                               [CS_STANDING_MET_UNCERTAIN] = CS_T_FRONT_MEETS_IF,
+                                               [CS_STANDING_UNDECIDED] = CS_T_FRONT_CLOSE,
+                                               [CS_STANDING_MISSED] = CS_T_FRONT_MISSED};
+    return texts[target->standing];
+}
+
+static const char *say_headline(const struct cs_document *words, const struct cs_sizing *sizing,
+                                const struct target *first)
+{
+    struct cs_arena *arena = words->arena;
+    const struct cs_sizing_service *service = first->service;
+    const struct cs_sizing_target *target = &service->target;
+    cs_time limit = first->kind == CS_SIZING_DATA_LOSS ? target->data_us : target->longest_us;
+    return CS_SAID(
+        words, headline_of(first), {"name", cs_service_in_text(words, service->subject)},
+        {"span", cs_service_downtime(words, service)},
+        {"target", cs_say_target(arena, target->availability)},
+        {"excess", cs_say_apart(arena, service->downtime_us.value, cs_allowed_downtime(service))},
+        {"limit", cs_say_span(arena, (double)limit)},
+        {"share", cs_say_share(arena, target->longer)},
+        {"often", cs_say_frequency(words, target->losses)},
+        {"years", cs_say_simulated_years(arena, sizing->years)});
+}
+
+/* ---- The sentences below it ---- */
+
+/* The downtime, where the headline doesn't have it. */
+static const char *say_downtime(const struct cs_document *words, const struct target *first)
+{
+    const struct cs_sizing_service *service = first->service;
+    enum cs_fixed_text headline = headline_of(first);
+    if (service->seen == 0) {
+        return !service->downtime_us.known
+                   ? cs_doc_fixed(words, CS_T_FRONT_NO_BOUND)
+                   : CS_SAID(words, CS_T_FRONT_BOUND,
+                             {"span", cs_say_span_above(words->arena, service->downtime_us.high)});
+    }
+    return headline == CS_T_FRONT_DOWN || headline == CS_T_FRONT_MEETS ||
+                   headline == CS_T_FRONT_CLOSE
+               ? NULL
+               : CS_SAID(words, CS_T_FRONT_HAS, {"span", cs_service_downtime(words, service)});
+}
+
+/* So many more years, to two digits: the rest is random. */
+static const char *say_more_years(const struct cs_document *words, const struct target *first)
+{
+    double years = first->service->target.years;
+    if (first->kind != CS_SIZING_AVAILABILITY || first->standing != CS_STANDING_UNDECIDED ||
+        !(years > 0)) {
+        return NULL;
+    }
+    double scale = pow(10, fmax(floor(log10(years)) - 1, 0));
+    return CS_SAID(words, CS_T_FRONT_YEARS,
+                   {"years", cs_say_whole(words->arena, (uint64_t)(ceil(years / scale) * scale))});
+}
+
+static const char *say_others(const struct cs_document *words, const struct cs_sizing *sizing,
+                              const struct score *score)
+{
+    static const enum cs_fixed_text kinds[] = {
+        [CS_SIZING_AVAILABILITY] = CS_T_FRONT_OF_AVAILABILITY,
+        [CS_SIZING_OUTAGES] = CS_T_FRONT_OF_OUTAGES,
+        [CS_SIZING_DATA_LOSS] = CS_T_FRONT_OF_DATA_LOSS};
+    struct cs_short_list missed = {0};
+    size_t met = 0;
+    for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
+        const struct target target = target_at(sizing, i);
+        if (target.service == score->first.service && target.kind == score->first.kind) {
+            continue;
+        }
+        met += target.standing == CS_STANDING_MET || target.standing == CS_STANDING_MET_UNCERTAIN;
+        if (target.standing == CS_STANDING_MISSED) {
+            const char *name = cs_service_in_text(words, target.service->subject);
+            cs_short_list_add(words, &missed, CS_SAID(words, kinds[target.kind], {"name", name}));
+        }
+    }
+    return missed.count > 0                     ? CS_SAID(words, CS_T_FRONT_ALSO_MISSED,
+                                                          {"names", cs_short_list_text(words, &missed)})
+           : met > 0 && met + 1 == score->total ? cs_doc_fixed(words, CS_T_FRONT_ALL_OTHERS_MET)
+                                                : NULL;
+}
+
+/* That other failure rates would give other verdicts. */
+static const char *say_condition(const struct cs_document *words, const struct cs_sizing *sizing,
+                                 const struct score *score)
+{
+    const struct cs_sizing_service *service = score->first.service;
+    if (cs_result_of_target(service, score->first.kind) != CS_TARGET_UNCERTAIN) {
+        return score->of[CS_STANDING_MET_UNCERTAIN] > 0
+                   ? cs_doc_fixed(words, CS_T_FRONT_OTHERS_IF_RATES)
+                   : NULL;
+    }
+    const struct cs_sizing_guess *guess = service == cs_sizing_headline(sizing)
+                                              ? cs_sizing_decisive(sizing)
+                                              : NULL;
+    if (guess == NULL) {
+        return cs_doc_fixed(words, CS_T_FRONT_IF_RATES);
+    }
+    return CS_SAID(words,
+                   cs_sizing_is_assumed(guess->provenance) ? CS_T_FRONT_IF_VALUE
+                                                           : CS_T_FRONT_IF_VALUE_UNCERTAIN,
+                   {"number", cs_say_guess(words, guess)},
+                   {"value", cs_say_parameter(words, guess->value)});
+}
+
+/* Without targets: how sure the downtime is. */
+static const char *say_range(const struct cs_document *words, const struct cs_sizing *sizing,
+                             const struct cs_sizing_service *service)
+{
+    const char *availability = CS_SAID(words, CS_T_FRONT_AVAILABILITY,
+                                       {"share", cs_service_availability(words, service)});
+    return cs_join(words, availability, " ", cs_say_doubt_range(words, sizing));
+}
+
+const char *cs_say_doubt_range(const struct cs_document *words, const struct cs_sizing *sizing)
+{
+    return !(sizing->doubt_high_us > 0)
+               ? NULL
+               : CS_SAID(words, sizing->doubt_given ? CS_T_FRONT_RANGE_GIVEN : CS_T_FRONT_RANGE,
+                         {"low", cs_say_roughly(words->arena, sizing->doubt_low_us)},
+                         {"high", cs_say_roughly(words->arena, sizing->doubt_high_us)});
+}
+
+static const char *say_sentences(const struct cs_document *words, const struct cs_sizing *sizing,
+                                 const struct score *score)
+{
+    const struct cs_sizing_service *service = score->first.service;
+    const char *sentences[] = {
+        say_downtime(words, &score->first),
+        score->total == 0 && service->seen > 0 ? say_range(words, sizing, service) : NULL,
+        say_more_years(words, &score->first),
+        say_others(words, sizing, score),
+        say_condition(words, sizing, score),
+        service->seen > 0 && !service->downtime_us.known ? cs_doc_fixed(words, CS_T_SIZE_ONE)
+                                                         : NULL};
+    const char *text = NULL;
+    for (size_t i = 0; i < CS_LEN(sentences); i++) {
+        text = cs_join(words, text, " ", sentences[i]);
+    }
+    return text;
+}
+
+void cs_judge_campaign(const struct cs_document *words, struct cs_campaign_summary *summary)
+{
+    const struct cs_sizing *sizing = summary->sizing;
+    const struct cs_sizing_service *own = cs_sizing_headline(sizing);
+    if (own == NULL) {
+        summary->verdict = (struct cs_sizing_verdict){cs_doc_fixed(words, CS_T_SIZE_NOBODY), NULL,
+                                                      CS_INK_DOUBT};
+        return;
+    }
+    if (!cs_sizing_can_fail(sizing)) {
+        summary->verdict = (struct cs_sizing_verdict){
+            CS_SAID(words, CS_T_FRONT_UNKNOWN, {"name", cs_service_in_text(words, own->subject)}),
+            cs_doc_fixed(words, CS_T_FRONT_NOTHING_FAILS), CS_INK_DOUBT};
+        return;
+    }
+    const struct score score = find_score(sizing);
+    enum cs_sizing_standing standing = score.first.standing;
+    summary->service = score.first.service;
+    summary->n_targets = score.total;
+    summary->score = say_score(words, &score);
+    summary->verdict = (struct cs_sizing_verdict){
+        say_headline(words, sizing, &score.first), say_sentences(words, sizing, &score),
+        standing >= CS_STANDING_UNDECIDED ? cs_standing_ink(standing) : CS_INK_BOLD};
+}

@@ -1,0 +1,226 @@
+/* The summary of a comparison: which service is compared, and which designs are shown. */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "reports/campaigns/summary/parts.h"
+#include "reports/campaigns/verdicts.h"
+
+enum { MOST_DESIGNS = 6 };
+
+/* ---- What is compared ---- */
+
+/* If no design changes the service that was asked for, the most important one that a design does
+ * change, provided that it is more important. */
+static const struct cs_sizing_difference *
+find_difference(const struct cs_sizing_comparison *comparison,
+                const struct cs_sizing_difference *asked)
+{
+    const struct cs_sizing *first = comparison->designs[0];
+    const struct cs_sizing_difference *found = asked;
+    double largest = INFINITY;
+    for (size_t design = 1; design < comparison->n_designs; design++) {
+        enum cs_sizing_means means = cs_sizing_means_of(comparison, asked, design);
+        if (means != CS_MEANS_HARDLY && (means != CS_MEANS_UNCLEAR || asked->differ[design] > 0)) {
+            return asked;
+        }
+    }
+    for (size_t i = 0; i < comparison->n_differences; i++) {
+        const struct cs_sizing_difference *one = &comparison->differences[i];
+        for (size_t design = 1; design < comparison->n_designs; design++) {
+            int ahead = (int)cs_sizing_importance_of(cs_sizing_find(first, found->subject)) -
+                        (int)cs_sizing_importance_of(cs_sizing_find(first, one->subject));
+            double change = fabs(one->less_us[design].value);
+            if (cs_is_significant(cs_sizing_means_of(comparison, one, design)) &&
+                (ahead > 0 || (ahead == 0 && change > largest))) {
+                found = one;
+                largest = change;
+            }
+        }
+    }
+    return found;
+}
+
+/* The design with the least downtime of those with significantly less than A; if there is none,
+ * that with the least of the others that can be compared. */
+static size_t find_rival(const struct cs_sizing_comparison *comparison,
+                         const struct cs_sizing_difference *difference)
+{
+    size_t rival = 1;
+    int best = -1;
+    for (size_t i = 1; i < comparison->n_designs; i++) {
+        enum cs_sizing_means means = cs_sizing_means_of(comparison, difference, i);
+        int rank = means == CS_MEANS_LESS ? 2 : !isnan(difference->less_us[i].value);
+        if (rank > best ||
+            (rank == best && difference->less_us[i].value < difference->less_us[rival].value)) {
+            rival = i;
+            best = rank;
+        }
+    }
+    return rival;
+}
+
+static struct cs_pair find_pair(struct cs_arena *arena,
+                                const struct cs_sizing_comparison *comparison,
+                                const struct cs_sizing_difference *difference)
+{
+    size_t rival = find_rival(comparison, difference);
+    struct cs_pair pair = {.comparison = comparison,
+                           .difference = difference,
+                           .rival = rival,
+                           .means = cs_sizing_means_of(comparison, difference, rival)};
+    const size_t sides[2] = {0, rival};
+    for (int i = 0; i < 2; i++) {
+        pair.titles[i] = cs_design_title(comparison, sides[i]);
+        pair.letters[i] = cs_design_letter(arena, sides[i]);
+        pair.designs[i] = comparison->designs[sides[i]];
+        pair.services[i] = cs_sizing_find(pair.designs[i], difference->subject);
+    }
+    return pair;
+}
+
+/* The services of the two designs, of the kind that is compared, that another design lacks. */
+static const char *say_not_compared(const struct cs_document *words, const struct cs_pair *pair)
+{
+    const struct cs_sizing_comparison *comparison = pair->comparison;
+    struct cs_short_list names = {0};
+    for (int side = 0; side < 2; side++) {
+        for (size_t i = 0; i < pair->designs[side]->n_services; i++) {
+            const struct cs_sizing_service *service = &pair->designs[side]->services[i];
+            bool is_told = service->kind != pair->services[0]->kind ||
+                           (side == 1 &&
+                            cs_sizing_find(pair->designs[0], service->subject) != NULL);
+            for (size_t j = 0; j < comparison->n_differences && !is_told; j++) {
+                is_told = strcmp(comparison->differences[j].subject, service->subject) == 0;
+            }
+            if (!is_told) {
+                cs_short_list_add(words, &names, cs_service_in_text(words, service->subject));
+            }
+        }
+    }
+    return names.count == 0 ? NULL
+                            : CS_SAID(words, CS_T_FRONT_NOT_IN_ALL,
+                                      {"names", cs_short_list_text(words, &names)});
+}
+
+/* ---- The designs ---- */
+
+static double downtime_of(const struct cs_design_row *row)
+{
+    const struct cs_sizing_service *service = row->service;
+    return service->seen > 0 || service->downtime_us.known ? service->downtime_us.value : INFINITY;
+}
+
+static int by_downtime(const void *a, const void *b)
+{
+    const struct cs_design_row *one = a, *other = b;
+    return downtime_of(one) < downtime_of(other)   ? -1
+           : downtime_of(one) > downtime_of(other) ? 1
+           : one->design < other->design           ? -1
+                                                   : one->design > other->design;
+}
+
+static struct cs_design_row describe(const struct cs_document *words, const struct cs_pair *pair,
+                                     size_t design)
+{
+    const struct cs_sizing *sizing = pair->comparison->designs[design];
+    const struct cs_sizing_service *const services[2] = {
+        pair->services[0], cs_sizing_find(sizing, pair->difference->subject)};
+    const struct cs_main_cause cause = cs_main_cause_of(words, sizing, services[1]);
+    enum cs_sizing_means means = design == 0 ? CS_MEANS_UNKNOWN
+                                             : cs_sizing_means_of(pair->comparison,
+                                                                  pair->difference, design);
+    return (struct cs_design_row){
+        .design = design,
+        .service = services[1],
+        .means = means,
+        .label = cs_design_label(words, pair->comparison, design),
+        .downtime = cs_service_downtime(words, services[1]),
+        .difference = design == 0 ? "" : cs_service_difference(words, services, means),
+        .main_cause = cause.title == NULL ? "" : cs_join(words, cause.share, " ", cause.title),
+        .result = cs_say_standing(words, services[1], CS_SIZING_AVAILABILITY),
+        .standing = cs_target_standing(services[1], CS_SIZING_AVAILABILITY)};
+}
+
+/* Design A and its rival always; then those with the least downtime. */
+static void select_designs(const struct cs_document *words, struct cs_comparison_summary *summary)
+{
+    const struct cs_pair *pair = &summary->pair;
+    size_t count = 0, all = pair->comparison->n_designs;
+    struct cs_design_row *rows = CS_NEW_ARRAY(words->arena, struct cs_design_row, all);
+    rows[count++] = describe(words, pair, 0);
+    rows[count++] = describe(words, pair, pair->rival);
+    for (size_t i = 1; i < all; i++) {
+        if (i != pair->rival) {
+            rows[count++] = describe(words, pair, i);
+        }
+    }
+    qsort(rows + 2, all - 2, sizeof *rows, by_downtime);
+    summary->designs = rows;
+    summary->n_designs = all > MOST_DESIGNS + 1 ? MOST_DESIGNS : all;
+    if (summary->n_designs < all) {
+        const char *low = rows[MOST_DESIGNS].downtime, *high = rows[all - 1].downtime;
+        summary->designs_left_out = CS_SAID(
+            words,
+            isinf(downtime_of(&rows[all - 1])) ? CS_T_FRONT_MORE_DESIGNS_UNKNOWN
+            : strcmp(low, high) == 0           ? CS_T_FRONT_MORE_DESIGNS_ALIKE
+                                               : CS_T_FRONT_MORE_DESIGNS,
+            {"count", cs_say_whole(words->arena, all - MOST_DESIGNS)}, {"low", low},
+            {"high", high});
+    }
+}
+
+/* ---- The whole ---- */
+
+static struct cs_paragraphs find_warnings(const struct cs_document *words,
+                                          const struct cs_sizing_comparison *comparison)
+{
+    size_t count = comparison->n_designs;
+    const char **titles = CS_NEW_ARRAY(words->arena, const char *, count);
+    struct cs_document draft = cs_draft(words);
+    for (size_t i = 0; i < count; i++) {
+        titles[i] = cs_design_title(comparison, i);
+    }
+    cs_tell_missed(&draft, &comparison->missed, comparison->designs[0]->years,
+                   count == 2 ? CS_T_SIZE_MISSED_CHANGE : CS_T_SIZE_MISSED_CHANGES);
+    cs_tell_warnings(&draft, comparison->designs, titles, count);
+    return cs_paragraphs_of(&draft);
+}
+
+const struct cs_comparison_summary *
+cs_summarize_comparison(const struct cs_document *words,
+                        const struct cs_sizing_comparison *comparison)
+{
+    struct cs_comparison_summary *summary = CS_NEW(words->arena, struct cs_comparison_summary);
+    const struct cs_sizing_difference *asked = cs_verdicts_difference(comparison);
+    const struct cs_pair *pair = &summary->pair;
+    size_t count = comparison->n_designs;
+    struct cs_document draft = cs_draft(words);
+    summary->comparison = comparison;
+    summary->choice = SIZE_MAX;
+    summary->warnings = find_warnings(words, comparison);
+    if (cs_tell_nothing_fails(&draft, comparison->designs, count) || asked == NULL || count < 2) {
+        summary->verdict = (struct cs_sizing_verdict){
+            cs_doc_fixed(words, CS_T_FRONT_NOT_COMPARED),
+            draft.count > 0 ? cs_paragraphs_of(&draft).list[0].text
+                            : cs_doc_fixed(words, CS_T_FRONT_NOTHING_COMMON),
+            CS_INK_DOUBT};
+        return summary;
+    }
+    summary->is_compared = true;
+    summary->pair = find_pair(words->arena, comparison, find_difference(comparison, asked));
+    summary->name = cs_service_label(words, pair->difference->subject);
+    summary->conclusion = cs_lettered_verdicts(words->arena, comparison)[pair->rival - 1];
+    select_designs(words, summary);
+    cs_find_facts(words, summary);
+    summary->targets = cs_select_targets(words, pair->designs, CS_SIZING_AVAILABILITY);
+    summary->unit = cs_say_unit(words, comparison->designs, count);
+    summary->services = cs_pair_services(words, pair);
+    summary->not_compared = say_not_compared(words, pair);
+    summary->causes = cs_select_causes(words, pair->designs, pair->services,
+                                       cs_is_significant(pair->means));
+    cs_find_dependencies(words, summary);
+    summary->basis = cs_say_basis(words, comparison->designs, count);
+    cs_judge_comparison(words, summary);
+    return summary;
+}

@@ -1,0 +1,229 @@
+/* The verdict on a comparison, and which design to choose. */
+#include <math.h>
+#include <string.h>
+
+#include "reports/campaigns/summary/parts.h"
+#include "reports/campaigns/verdicts.h"
+
+enum { TITLE = 40 }; /* columns of a design's title in a headline */
+
+/* "Design B (two nodes)"; only the letter if the title is long: a table has it. */
+static const char *name_of(const struct cs_document *words,
+                           const struct cs_sizing_comparison *comparison, size_t design)
+{
+    const char *title = cs_design_title(comparison, design);
+    return CS_SAID(words,
+                   cs_paper_columns(title) <= TITLE ? CS_T_FRONT_DESIGN_IS : CS_T_FRONT_DESIGN,
+                   {"letter", cs_design_letter(words->arena, design)}, {"name", title});
+}
+
+/* The only design that meets the target of the service, which all others miss; SIZE_MAX: none. */
+static size_t only_one_meets(const struct cs_sizing_comparison *comparison, const char *subject)
+{
+    size_t only = SIZE_MAX;
+    for (size_t i = 0; i < comparison->n_designs; i++) {
+        enum cs_sizing_standing standing = cs_worst_standing(
+            cs_sizing_find(comparison->designs[i], subject));
+        if (standing == CS_STANDING_MISSED) {
+            continue;
+        }
+        if (standing == CS_STANDING_NONE || standing == CS_STANDING_UNDECIDED || only != SIZE_MAX) {
+            return SIZE_MAX;
+        }
+        only = i;
+    }
+    return only;
+}
+
+/* ---- The verdict ---- */
+
+/* Always of the other design against A, as the tables are. */
+static const char *say_difference(const struct cs_document *words, const struct cs_pair *pair)
+{
+    const struct cs_sizing_comparison *comparison = pair->comparison;
+    enum cs_fixed_text text = pair->means == CS_MEANS_LESS      ? CS_T_FRONT_SAVES
+                              : pair->means == CS_MEANS_UNKNOWN ? CS_T_FRONT_NOT_COMPARED
+                              : comparison->n_designs > 2       ? CS_T_FRONT_NONE_BETTER
+                              : pair->means == CS_MEANS_MORE    ? CS_T_FRONT_ADDS
+                                                                : CS_T_FRONT_NO_DIFFERENCE;
+    return CS_SAID(words, text, {"design", name_of(words, comparison, pair->rival)},
+                   {"name", cs_service_in_text(words, pair->difference->subject)},
+                   {"span", cs_say_apart(words->arena, pair->services[0]->downtime_us.value,
+                                         pair->services[1]->downtime_us.value)});
+}
+
+/* Why there is no difference: what causes the downtime of both. */
+static const char *say_why_equal(const struct cs_document *words, const struct cs_pair *pair)
+{
+    const struct cs_main_cause first = cs_main_cause_of(words, pair->designs[0], pair->services[0]);
+    const struct cs_main_cause other = cs_main_cause_of(words, pair->designs[1], pair->services[1]);
+    if (first.title == NULL || other.title == NULL) {
+        return NULL;
+    }
+    return CS_SAID(words,
+                   strcmp(first.title, other.title) == 0 ? CS_T_SIZE_FIRST_SAME_CAUSE
+                                                         : CS_T_SIZE_FIRST_OTHER_CAUSES,
+                   {"one", pair->letters[0]}, {"other", pair->letters[1]}, {"first", first.title},
+                   {"second", other.title}, {"share", first.share}, {"rest", other.share});
+}
+
+static const char *say_dependencies(const struct cs_document *words,
+                                    const struct cs_comparison_summary *summary)
+{
+    const char *numbers[CS_MOST_DEPENDENCIES] = {"", ""};
+    size_t count = 0;
+    bool assumed = true;
+    for (size_t i = 0; i < summary->n_dependencies; i++) {
+        const struct cs_dependency *dependency = &summary->dependencies[i];
+        if (dependency->matters) {
+            numbers[count++] = dependency->number;
+            assumed = assumed && cs_sizing_is_assumed(dependency->guess->provenance);
+        }
+    }
+    enum cs_fixed_text text = count == 1
+                                  ? (assumed ? CS_T_FRONT_DEPENDS : CS_T_FRONT_DEPENDS_UNCERTAIN)
+                              : assumed ? CS_T_FRONT_DEPENDS_TWO
+                                        : CS_T_FRONT_DEPENDS_TWO_UNCERTAIN;
+    return count == 0 ? NULL : CS_SAID(words, text, {"number", numbers[0]}, {"second", numbers[1]});
+}
+
+static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
+                                             const struct cs_comparison_summary *summary)
+{
+    const struct cs_pair *pair = &summary->pair;
+    const struct cs_sizing_comparison *comparison = pair->comparison;
+    const struct cs_sizing_difference *asked = cs_verdicts_difference(comparison);
+    size_t only = only_one_meets(comparison, pair->difference->subject);
+    bool two = comparison->n_designs == 2;
+    bool is_tie = pair->means == CS_MEANS_UNCLEAR || pair->means == CS_MEANS_HARDLY;
+    const char *difference = say_difference(words, pair);
+    const char *sentences[] = {
+        only != SIZE_MAX ? difference : NULL,
+        pair->means == CS_MEANS_UNKNOWN ? summary->conclusion : NULL,
+        !two && pair->means == CS_MEANS_LESS
+            ? CS_SAID(words, CS_T_FRONT_BEST_OF,
+                      {"count", cs_say_whole(words->arena, comparison->n_designs)})
+            : NULL,
+        asked != pair->difference ? CS_SAID(words, CS_T_FRONT_NO_DIFFERENCE,
+                                            {"name", cs_service_in_text(words, asked->subject)})
+                                  : NULL,
+        two && is_tie ? say_why_equal(words, pair) : NULL,
+        say_dependencies(words, summary),
+        is_tie && !cs_has_planned(comparison->designs, comparison->n_designs)
+            ? cs_doc_fixed(words, CS_T_SIZE_FIRST_UNPLANNED)
+            : NULL};
+    struct cs_sizing_verdict verdict = {.headline = difference, .ink = CS_INK_BOLD};
+    if (only != SIZE_MAX) {
+        verdict.headline = CS_SAID(words, CS_T_FRONT_ONLY_MEETS,
+                                   {"design", name_of(words, comparison, only)},
+                                   {"name", cs_service_in_text(words, pair->difference->subject)});
+    }
+    for (size_t i = 0; i < CS_LEN(sentences); i++) {
+        verdict.sentence = cs_join(words, verdict.sentence, " ", sentences[i]);
+    }
+    return verdict;
+}
+
+/* ---- Recommendations ---- */
+
+/* The services for which the design `side` (0: A) is significantly better; NULL: none. */
+static const char *say_advantages(const struct cs_document *words, const struct cs_pair *pair,
+                                  int side)
+{
+    const struct cs_service_rows all = cs_pair_all_services(words, pair);
+    struct cs_short_list names = {0};
+    for (size_t i = 0; i < all.count; i++) {
+        if (all.list[i].means == (side == 0 ? CS_MEANS_MORE : CS_MEANS_LESS)) {
+            const struct cs_sizing_service *const *services = all.list[i].services;
+            const char *span = cs_say_apart(words->arena, services[0]->downtime_us.value,
+                                            services[1]->downtime_us.value);
+            cs_short_list_add(words, &names,
+                              CS_SAID(words, CS_T_FRONT_BY_SPAN, {"span", span},
+                                      {"name", cs_service_in_text(words, services[0]->subject)}));
+        }
+    }
+    return names.count == 0 ? NULL
+                            : CS_SAID(words, CS_T_FRONT_BETTER_FOR, {"letter", pair->letters[side]},
+                                      {"names", cs_short_list_text(words, &names)});
+}
+
+/* The difference with its confidence interval. */
+static const char *say_effect(const struct cs_document *words, const struct cs_pair *pair)
+{
+    const struct cs_estimate *change = &pair->difference->less_us[pair->rival];
+    const struct cs_said said = cs_say_saving(words->arena, pair->services, change);
+    bool spans_zero = change->low <= 0 && change->high >= 0;
+    enum cs_fixed_text text = spans_zero          ? CS_T_FRONT_EFFECT_NONE
+                              : change->value < 0 ? CS_T_FRONT_EFFECT_LESS
+                                                  : CS_T_FRONT_EFFECT_MORE;
+    return CS_SAID(words, text, {"name", cs_service_in_text(words, pair->difference->subject)},
+                   {"letter", pair->letters[1]}, {"span", said.value}, {"low", said.low},
+                   {"high", said.high}, {"level", cs_say_level(words, pair->designs[0])});
+}
+
+static struct cs_sizing_recommendation choose(const struct cs_document *words,
+                                              struct cs_comparison_summary *summary)
+{
+    const struct cs_pair *pair = &summary->pair;
+    const char *name = cs_service_in_text(words, pair->difference->subject);
+    const char *advantages[2] = {say_advantages(words, pair, 0), say_advantages(words, pair, 1)};
+    size_t only = only_one_meets(pair->comparison, pair->difference->subject);
+    if (!cs_is_significant(pair->means) && only == SIZE_MAX) {
+        const char *note = cs_join(words, advantages[0], " ", advantages[1]);
+        return (struct cs_sizing_recommendation){
+            CS_SAID(words, CS_T_FRONT_CHOOSE_BY_COST, {"name", name}), say_effect(words, pair),
+            note == NULL ? "" : note};
+    }
+    summary->choice = only != SIZE_MAX ? only : pair->means == CS_MEANS_LESS ? pair->rival : 0;
+    bool is_in_pair = summary->choice == 0 || summary->choice == pair->rival;
+    const char *against = advantages[summary->choice == 0];
+    const char *letter = cs_design_letter(words->arena, summary->choice);
+    if (!is_in_pair) {
+        return (struct cs_sizing_recommendation){
+            CS_SAID(words, CS_T_FRONT_CHOOSE, {"letter", letter}), summary->verdict.headline,
+            cs_doc_fixed(words, CS_T_FRONT_NO_COSTS)};
+    }
+    return (struct cs_sizing_recommendation){
+        CS_SAID(words, against == NULL ? CS_T_FRONT_CHOOSE : CS_T_FRONT_CHOOSE_IF,
+                {"letter", letter}, {"name", name}),
+        say_effect(words, pair),
+        cs_join(words, against, " ", cs_doc_fixed(words, CS_T_FRONT_NO_COSTS))};
+}
+
+static void recommend(const struct cs_document *words, struct cs_comparison_summary *summary)
+{
+    const struct cs_pair *pair = &summary->pair;
+    const struct cs_dependency *dependency = &summary->dependencies[0];
+    struct cs_sizing_recommendation *list = summary->recommendations;
+    list[summary->n_recommendations++] = choose(words, summary);
+    if (summary->n_dependencies > 0 && dependency->matters) {
+        list[summary->n_recommendations++] = (struct cs_sizing_recommendation){
+            CS_SAID(words, CS_T_FRONT_FIND_OUT, {"number", dependency->number}),
+            CS_SAID(words, CS_T_FRONT_AT_ENDS, {"letter", pair->letters[1]},
+                    {"best", dependency->cases[0].value}, {"low", dependency->cases[0].difference},
+                    {"worst", dependency->cases[2].value},
+                    {"high", dependency->cases[2].difference}),
+            cs_doc_fixed(words,
+                         dependency->guess->lasts ? CS_T_FRONT_ASK_LONG : CS_T_FRONT_ASK_OFTEN)};
+    }
+    size_t design = summary->choice == SIZE_MAX ? pair->rival : summary->choice;
+    const struct cs_sizing *sizing = pair->comparison->designs[design];
+    const struct cs_main_cause cause = cs_main_cause_of(
+        words, sizing, cs_sizing_find(sizing, pair->difference->subject));
+    if (cause.title != NULL) {
+        const char *letter = cs_design_letter(words->arena, design);
+        list[summary->n_recommendations++] = (struct cs_sizing_recommendation){
+            CS_SAID(words, CS_T_FRONT_IMPROVE, {"letter", letter}, {"cause", cause.title}),
+            CS_SAID(words, CS_T_FRONT_IMPROVE_SHARE, {"share", cause.share},
+                    {"name", cs_service_in_text(words, pair->difference->subject)}),
+            ""};
+    }
+}
+
+void cs_judge_comparison(const struct cs_document *words, struct cs_comparison_summary *summary)
+{
+    summary->verdict = find_verdict(words, summary);
+    if (summary->pair.means != CS_MEANS_UNKNOWN) {
+        recommend(words, summary);
+    }
+}

@@ -1,0 +1,46 @@
+/* reports/campaigns/summary/layout.h: summaries on a terminal, on the first page of a report, and
+ * in JSON. */
+#ifndef CS_SIZING_SUMMARY_LAYOUT_H
+#define CS_SIZING_SUMMARY_LAYOUT_H
+
+#include "reports/campaigns/summary/summary.h"
+
+/* ---- What a command prints by default ---- */
+
+void cs_campaign_on_terminal(struct cs_document *document,
+                             const struct cs_campaign_summary *summary);
+void cs_comparison_on_terminal(struct cs_document *document,
+                               const struct cs_comparison_summary *summary);
+void cs_sweep_on_terminal(struct cs_document *document, const struct cs_sweep_summary *summary);
+
+/* Parts of that, with which longer outputs begin. */
+void cs_tell_sizing_verdict(struct cs_document *document, const struct cs_sizing_verdict *verdict);
+void cs_tell_paragraphs(struct cs_document *document, const struct cs_paragraphs *paragraphs);
+void cs_tell_sweep_verdict(struct cs_document *document, const struct cs_sweep_summary *summary);
+void cs_tell_recommendations(struct cs_document *document,
+                             const struct cs_comparison_summary *summary);
+
+/* ---- The first page of a report ---- */
+
+/* `advice` may be NULL. */
+void cs_campaign_on_page(struct cs_document *document, const struct cs_campaign_summary *summary,
+                         const struct cs_advice_list *advice);
+void cs_comparison_on_page(struct cs_document *document,
+                           const struct cs_comparison_summary *summary);
+
+/* ---- Both ---- */
+
+/* The table of targets, with a column of results for each of `letters`; NULL: for one design. */
+void cs_tell_target_rows(struct cs_document *document, const struct cs_target_rows *rows,
+                         const char *const *letters);
+
+/* A paragraph; nothing for NULL. */
+void cs_tell_optional(struct cs_document *document, enum cs_ink ink, const char *text);
+
+/* ---- JSON: each adds the member "screen" to an object ---- */
+
+void cs_campaign_screen_json(struct cs_text *out, const struct cs_sizing *sizing);
+void cs_comparison_screen_json(struct cs_text *out, const struct cs_sizing_comparison *comparison);
+void cs_sweep_screen_json(struct cs_text *out, const struct cs_sizing_sweep *sweep);
+
+#endif

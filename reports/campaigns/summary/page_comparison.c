@@ -1,0 +1,195 @@
+/* The first page of a comparison: which design is better, for which services, and why. */
+#include <math.h>
+
+#include "reports/campaigns/summary/page.h"
+
+static const char *say_design(const struct cs_document *document, const struct cs_pair *pair,
+                              int side)
+{
+    return CS_SAID(document, CS_T_FRONT_DESIGN, {"letter", pair->letters[side]});
+}
+
+static const char *say_against(const struct cs_document *document, const struct cs_pair *pair)
+{
+    return CS_SAID(document, CS_T_FRONT_ONE_AGAINST, {"letter", pair->letters[1]});
+}
+
+static void tell_facts(struct cs_document *document, const struct cs_comparison_summary *summary)
+{
+    const struct cs_pair *pair = &summary->pair;
+    const struct cs_column columns[] = {{"", CS_ALIGN_START, 3},
+                                        {say_design(document, pair, 0), CS_ALIGN_START, 3},
+                                        {say_design(document, pair, 1), CS_ALIGN_START, 4}};
+    cs_doc_section(document, "facts", CS_T_FRONT_WHAT_DIFFERS);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    cs_tell_cell(document, cs_doc_fixed(document, CS_T_SIZE_A_DESIGN));
+    cs_doc_add(document, pair->titles[0], CS_INK_BOLD, 0);
+    cs_doc_add(document, pair->titles[1], CS_INK_BOLD, 0);
+    for (size_t i = 0; i < summary->n_facts; i++) {
+        cs_tell_cell(document, summary->facts[i].title);
+        cs_tell_cell(document, summary->facts[i].values[0]);
+        cs_tell_cell(document, summary->facts[i].values[1]);
+    }
+    cs_tell_optional(document, CS_INK_FAINT, summary->facts_left_out);
+}
+
+static void tell_designs(struct cs_document *document, const struct cs_comparison_summary *summary)
+{
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_SIZE_A_DESIGN), CS_ALIGN_START, 7},
+        {cs_doc_fixed(document, CS_T_FRONT_DOWNTIME), CS_ALIGN_START, 3},
+        {CS_SAID(document, CS_T_FRONT_AGAINST, {"letter", summary->pair.letters[0]}), CS_ALIGN_END,
+         0},
+        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 0}};
+    bool targets = false;
+    double most = 1;
+    for (size_t i = 0; i < summary->n_designs; i++) {
+        most = fmax(most, summary->designs[i].service->downtime_us.value);
+        targets = targets || summary->designs[i].standing != CS_STANDING_NONE;
+    }
+    cs_summary_section(
+        document, "designs", cs_doc_fixed(document, CS_T_FRONT_DESIGNS),
+        CS_SAID(document, CS_T_FRONT_OF, {"name", summary->name}, {"unit", summary->unit}));
+    cs_doc_table(document, NULL, columns, CS_LEN(columns) - !targets);
+    for (size_t i = 0; i < summary->n_designs; i++) {
+        const struct cs_design_row *row = &summary->designs[i];
+        cs_tell_cell(document, row->label);
+        cs_tell_bar(document, row->downtime, row->service->downtime_us.value / most, CS_INK_BOLD);
+        cs_tell_cell(document, row->difference);
+        if (targets) {
+            cs_doc_add(document, row->result, cs_standing_ink(row->standing), 0);
+        }
+    }
+    cs_tell_optional(document, CS_INK_FAINT, summary->designs_left_out);
+}
+
+static void tell_services(struct cs_document *document, const struct cs_comparison_summary *summary)
+{
+    const struct cs_pair *pair = &summary->pair;
+    const struct cs_service_rows *rows = &summary->services;
+    const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 4},
+                                        {say_design(document, pair, 0), CS_ALIGN_END, 0},
+                                        {say_design(document, pair, 1), CS_ALIGN_END, 0},
+                                        {"", CS_ALIGN_START, 3},
+                                        {say_against(document, pair), CS_ALIGN_END, 4}};
+    double most = 0;
+    for (size_t i = 0; i < rows->count; i++) {
+        most = fmax(most, fmax(rows->list[i].services[0]->downtime_us.value,
+                               rows->list[i].services[1]->downtime_us.value));
+    }
+    const struct cs_downtime_scale scale = cs_downtime_scale_to(document->arena, most);
+    cs_summary_section(document, "services", cs_doc_fixed(document, CS_T_FRONT_SERVICES),
+                       CS_SAID(document, CS_T_FRONT_DOTS, {"unit", summary->unit},
+                               {"one", pair->letters[0]}, {"other", pair->letters[1]}));
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    cs_doc_set_ticks(document, scale.ticks, scale.count);
+    for (size_t i = 0; i < rows->count; i++) {
+        const struct cs_service_row *row = &rows->list[i];
+        double first = cs_downtime_place(&scale, row->services[0]->downtime_us.value);
+        double other = cs_downtime_place(&scale, row->services[1]->downtime_us.value);
+        const struct cs_gauge gauge = {
+            .kind = CS_GAUGE_PAIR, .at = other, .low = other, .high = other, .target = first};
+        cs_tell_cell(document, row->name);
+        cs_tell_cell(document, row->downtimes[0]);
+        cs_tell_cell(document, row->downtimes[1]);
+        cs_tell_cell(document, "");
+        cs_doc_set_gauge(document, &gauge);
+        cs_doc_add(document, row->difference,
+                   cs_is_significant(row->means) ? CS_INK_BOLD : CS_INK_FAINT, 0);
+    }
+    cs_tell_optional(document, CS_INK_FAINT, summary->not_compared);
+}
+
+static void tell_causes(struct cs_document *document, const struct cs_comparison_summary *summary)
+{
+    bool bars = summary->n_dependencies == 0; /* half a page has no room for them */
+    enum cs_align align = bars ? CS_ALIGN_START : CS_ALIGN_END;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_FRONT_CAUSE), CS_ALIGN_START, 7},
+        {say_design(document, &summary->pair, 0), align, bars ? 4 : 0},
+        {say_design(document, &summary->pair, 1), align, bars ? 4 : 0}};
+    cs_summary_section(document, "causes", cs_doc_fixed(document, CS_T_FRONT_CAUSES),
+                       summary->name);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < summary->causes.count; i++) {
+        const struct cs_cause_row *row = &summary->causes.list[i];
+        cs_tell_cell(document, cs_doc_sentence(document, row->title));
+        for (int side = 0; side < 2; side++) {
+            if (bars) {
+                cs_tell_bar(document, row->spans[side], row->parts[side], CS_INK_PLAIN);
+            } else {
+                cs_tell_cell(document, row->spans[side]);
+            }
+        }
+    }
+}
+
+static void tell_dependencies(struct cs_document *document,
+                              const struct cs_comparison_summary *summary)
+{
+    cs_doc_section(document, "depends", CS_T_FRONT_DEPENDS_ON);
+    for (size_t i = 0; i < summary->n_dependencies; i++) {
+        const struct cs_dependency *dependency = &summary->dependencies[i];
+        const struct cs_column columns[] = {
+            {dependency->number, CS_ALIGN_START, 1},
+            {say_against(document, &summary->pair), CS_ALIGN_END, 0}};
+        cs_doc_table(document, NULL, columns, CS_LEN(columns));
+        for (size_t j = 0; j < CS_LEN(dependency->cases); j++) {
+            enum cs_ink ink = j == 1 ? CS_INK_BOLD : CS_INK_PLAIN;
+            cs_doc_add(document, cs_doc_sentence(document, dependency->cases[j].value), ink, 0);
+            cs_doc_add(document, dependency->cases[j].difference, ink, 0);
+        }
+    }
+}
+
+static void tell_reasons(struct cs_document *document, const struct cs_comparison_summary *summary)
+{
+    enum { CAUSES_SHARE = 58 };
+    if (summary->n_dependencies == 0) {
+        tell_causes(document, summary);
+        return;
+    }
+    cs_doc_columns(document, CAUSES_SHARE);
+    tell_causes(document, summary);
+    cs_doc_column(document);
+    tell_dependencies(document, summary);
+    cs_doc_columns_end(document);
+}
+
+static void tell_advice(struct cs_document *document, const struct cs_comparison_summary *summary)
+{
+    cs_doc_section(document, "advice", CS_T_ADVICE);
+    cs_doc_recommendations(document);
+    for (size_t i = 0; i < summary->n_recommendations; i++) {
+        cs_doc_add(document, summary->recommendations[i].title, CS_INK_BOLD, 0);
+        cs_tell_cell(document, summary->recommendations[i].effect);
+        cs_doc_add(document, summary->recommendations[i].note, CS_INK_FAINT, 0);
+    }
+}
+
+void cs_comparison_on_page(struct cs_document *document,
+                           const struct cs_comparison_summary *summary)
+{
+    cs_doc_headline(document, CS_INK_BOLD, summary->verdict.headline, summary->verdict.sentence);
+    if (!summary->is_compared) {
+        return;
+    }
+    if (summary->n_designs == 2) {
+        tell_facts(document, summary);
+    } else {
+        tell_designs(document, summary);
+    }
+    if (summary->targets.count > 0) {
+        cs_doc_section(document, "targets", CS_T_TARGETS);
+        cs_tell_target_rows(document, &summary->targets, summary->pair.letters);
+    }
+    tell_services(document, summary);
+    cs_tell_paragraphs(document, &summary->warnings);
+    if (summary->n_recommendations > 0) {
+        tell_advice(document, summary);
+    }
+    if (summary->causes.count > 0) {
+        tell_reasons(document, summary);
+    }
+    cs_doc_text(document, CS_INK_FAINT, summary->basis);
+}

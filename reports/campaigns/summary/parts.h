@@ -1,0 +1,137 @@
+/* reports/campaigns/summary/parts.h: what the summaries are made with. */
+#ifndef CS_SIZING_SUMMARY_PARTS_H
+#define CS_SIZING_SUMMARY_PARTS_H
+
+#include "reports/campaigns/summary/summary.h"
+
+/* ---- Words (words.c) ---- */
+
+/* The service as rows and sentences have it: "Recording, REC2", "Recording on REC2". */
+const char *cs_service_label(const struct cs_document *words, const char *subject);
+const char *cs_service_in_text(const struct cs_document *words, const char *subject);
+
+/* What is known of it: "4 h 39 min", "< 3 min" or "?"; "99.95 %"; "5.1" a year. */
+const char *cs_service_downtime(const struct cs_document *words,
+                                const struct cs_sizing_service *service);
+const char *cs_service_availability(const struct cs_document *words,
+                                    const struct cs_sizing_service *service);
+const char *cs_service_outages(const struct cs_document *words,
+                               const struct cs_sizing_service *service);
+
+/* "2 h 2 min less", as the downtimes beside it have it; "Not significant". */
+const char *cs_service_difference(const struct cs_document *words,
+                                  const struct cs_sizing_service *const *services,
+                                  enum cs_sizing_means means);
+
+bool cs_is_significant(enum cs_sizing_means means);
+
+/* Two sentences, or items, as one text. Either may be NULL; then it is the other. */
+const char *cs_join(const struct cs_document *words, const char *first, const char *between,
+                    const char *second);
+
+/* A list that names its first items and counts the others: "A; B; C and 4 more". */
+struct cs_short_list {
+    const char *text; /* NULL: empty */
+    size_t count;
+};
+
+void cs_short_list_add(const struct cs_document *words, struct cs_short_list *list,
+                       const char *item);
+const char *cs_short_list_text(const struct cs_document *words, const struct cs_short_list *list);
+
+/* "2,000", "0.5" */
+const char *cs_say_simulated_years(struct cs_arena *arena, double years);
+
+/* "5 years", or the distribution as designs spell it. */
+const char *cs_say_parameter(const struct cs_document *words, const char *distribution);
+
+/* An empty document for writing paragraphs, and the paragraphs that were written. */
+struct cs_document cs_draft(const struct cs_document *words);
+struct cs_paragraphs cs_paragraphs_of(const struct cs_document *draft);
+
+/* What is wrong with results: interrupted, errors in a design, no agreement with the cross-check.
+ * `names` are those of the designs; NULL for a single one. */
+void cs_tell_warnings(struct cs_document *draft, const struct cs_sizing *const *sizings,
+                      const char *const *names, size_t count);
+
+/* Whether planned maintenance was simulated in any of them. */
+bool cs_has_planned(const struct cs_sizing *const *sizings, size_t count);
+
+/* "Downtime per year", and whether that includes planned maintenance. */
+const char *cs_say_unit(const struct cs_document *words, const struct cs_sizing *const *sizings,
+                        size_t count);
+
+/* That nothing was measured, and what is assumed. */
+const char *cs_say_basis(const struct cs_document *words, const struct cs_sizing *const *sizings,
+                         size_t count);
+
+/* ---- Services (services.c) and targets (targets.c) ---- */
+
+/* Lower is more important. */
+enum cs_sizing_importance {
+    CS_SIZING_RECORDING,
+    CS_SIZING_LIVE_VIDEO,
+    CS_SIZING_LOG_IN,
+    CS_SIZING_ALARMS,
+    CS_SIZING_OTHER
+};
+
+enum cs_sizing_importance cs_sizing_importance_of(const struct cs_sizing_service *service);
+
+/* Whether more servers provide this kind of service than get a row each. */
+bool cs_has_many_servers(const struct cs_sizing *sizing, const struct cs_sizing_service *service);
+
+struct cs_service_rows cs_campaign_services(const struct cs_document *words,
+                                            const struct cs_sizing *sizing,
+                                            const struct cs_sizing_service *headline);
+struct cs_service_rows cs_pair_services(const struct cs_document *words,
+                                        const struct cs_pair *pair);
+
+/* Every service that users see in both designs, as a row of its own, by importance. Only
+ * `services`, `means` and `is_headline` are set. */
+struct cs_service_rows cs_pair_all_services(const struct cs_document *words,
+                                            const struct cs_pair *pair);
+
+/* The targets of two designs, or of one in both places, from the kind `from` on. */
+struct cs_target_rows cs_select_targets(const struct cs_document *words,
+                                        const struct cs_sizing *const *designs,
+                                        enum cs_sizing_target_kind from);
+
+/* ---- Causes (causes.c) ---- */
+
+/* The causes of a service in two designs, or in one in both places: the largest ones or,
+ * `by_change`, those that make the difference. */
+struct cs_cause_rows cs_select_causes(const struct cs_document *words,
+                                      const struct cs_sizing *const *designs,
+                                      const struct cs_sizing_service *const *services,
+                                      bool by_change);
+
+/* The kind of failure that causes most downtime of a service, and its share. */
+struct cs_main_cause {
+    const char *title; /* NULL: there was no outage */
+    const char *share; /* "43 %" */
+};
+
+struct cs_main_cause cs_main_cause_of(const struct cs_document *words,
+                                      const struct cs_sizing *sizing,
+                                      const struct cs_sizing_service *service);
+
+struct cs_campaign_doubt cs_campaign_doubt_of(const struct cs_document *words,
+                                              const struct cs_sizing *sizing);
+
+/* ---- Verdicts ---- */
+
+/* Sets the verdict, its service and the score (campaign_verdict.c). */
+void cs_judge_campaign(const struct cs_document *words, struct cs_campaign_summary *summary);
+
+/* The range of the downtime with uncertain failure rates, in a sentence; NULL: there is none. */
+const char *cs_say_doubt_range(const struct cs_document *words, const struct cs_sizing *sizing);
+
+/* Set what differs between the two designs, and what the result depends on (differences.c). */
+void cs_find_facts(const struct cs_document *words, struct cs_comparison_summary *summary);
+void cs_find_dependencies(const struct cs_document *words, struct cs_comparison_summary *summary);
+
+/* Sets the verdict, the choice and the recommendations from the rest (comparison_verdict.c). */
+void cs_judge_comparison(const struct cs_document *words, struct cs_comparison_summary *summary);
+
+#endif

@@ -1,0 +1,393 @@
+/* Which services a summary shows, and in which order. */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "reports/campaigns/average.h"
+#include "reports/campaigns/summary/parts.h"
+
+enum {
+    FEW_SERVERS = 3,  /* so many servers of one service have a row each */
+    LEAST_ROWS = 5,   /* that are filled with other services if few are important */
+    MOST_ROWS = 10,   /* of important services */
+    NAME_COLUMNS = 22 /* further services with the same figures are counted, not named */
+};
+
+enum cs_sizing_importance cs_sizing_importance_of(const struct cs_sizing_service *service)
+{
+    static const char *const kinds[CS_SIZING_OTHER] = {
+        [CS_SIZING_RECORDING] = "client/Recording",
+        [CS_SIZING_LIVE_VIDEO] = "client/Live and playback",
+        [CS_SIZING_LOG_IN] = "client/Log in",
+        [CS_SIZING_ALARMS] = "client/Events and alarms"};
+    size_t length = cs_length_of_kind(service);
+    for (int i = 0; i < CS_SIZING_OTHER; i++) {
+        if (strlen(kinds[i]) == length && strncmp(kinds[i], service->subject, length) == 0) {
+            return (enum cs_sizing_importance)i;
+        }
+    }
+    return CS_SIZING_OTHER;
+}
+
+bool cs_has_many_servers(const struct cs_sizing *sizing, const struct cs_sizing_service *service)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < sizing->n_services; i++) {
+        count += cs_is_of_kind(service, &sizing->services[i]);
+    }
+    return count > FEW_SERVERS;
+}
+
+/* ---- The order ---- */
+
+static enum cs_sizing_standing worst_standing(const struct cs_service_row *row)
+{
+    enum cs_sizing_standing first = cs_worst_standing(row->services[0]);
+    enum cs_sizing_standing other = cs_worst_standing(row->services[1]);
+    return first > other ? first : other;
+}
+
+/* The downtime; of two designs the difference, if it is significant. */
+static double weight_of(const struct cs_service_row *row)
+{
+    double first = row->services[0]->downtime_us.value;
+    double other = row->services[1]->downtime_us.value;
+    double weight = cs_is_significant(row->means) ? fabs(first - other) : fmax(first, other);
+    return isnan(weight) ? 0 : weight;
+}
+
+static bool is_important(const struct cs_service_row *row)
+{
+    return row->is_headline || worst_standing(row) != CS_STANDING_NONE ||
+           cs_sizing_importance_of(row->services[0]) != CS_SIZING_OTHER;
+}
+
+static int by_importance(const void *a, const void *b)
+{
+    const struct cs_service_row *rows[2] = {a, b};
+    enum { KEYS = 6 };
+    double keys[2][KEYS]; /* the lowest first */
+    for (int i = 0; i < 2; i++) {
+        keys[i][0] = worst_standing(rows[i]) != CS_STANDING_MISSED;
+        keys[i][1] = cs_sizing_importance_of(rows[i]->services[0]);
+        keys[i][2] = !rows[i]->is_headline;
+        keys[i][3] = !is_important(rows[i]);
+        keys[i][4] = !cs_is_significant(rows[i]->means);
+        keys[i][5] = -weight_of(rows[i]);
+    }
+    for (int key = 0; key < KEYS; key++) {
+        if (keys[0][key] != keys[1][key]) {
+            return keys[0][key] < keys[1][key] ? -1 : 1;
+        }
+    }
+    return rows[0]->services[0] < rows[1]->services[0]
+               ? -1
+               : rows[0]->services[0] > rows[1]->services[0];
+}
+
+/* ---- Sharing rows ---- */
+
+static bool has_same_verdict(const struct cs_service_row *a, const struct cs_service_row *b)
+{
+    bool same = a->means == b->means && worst_standing(a) == worst_standing(b);
+    for (int i = 0; i < 2; i++) {
+        same = same && a->services[i]->target.availability == b->services[i]->target.availability &&
+               cs_target_standing(a->services[i], CS_SIZING_AVAILABILITY) ==
+                   cs_target_standing(b->services[i], CS_SIZING_AVAILABILITY);
+    }
+    return same;
+}
+
+static bool has_same_figures(const struct cs_service_row *a, const struct cs_service_row *b)
+{
+    bool same = true;
+    for (int i = 0; i < 2; i++) {
+        same = same && a->services[i]->downtime_us.value == b->services[i]->downtime_us.value &&
+               a->services[i]->seen == b->services[i]->seen;
+    }
+    return same;
+}
+
+static bool is_of_a_server(const struct cs_service_row *row)
+{
+    return cs_length_of_kind(row->services[0]) < strlen(row->services[0]->subject);
+}
+
+/* Many servers of one service share the row of the first of them; services of no particular
+ * importance share that of another with the same figures. */
+static bool shares_row(const struct cs_service_row *row, const struct cs_service_row *one,
+                       bool many)
+{
+    if (one->is_headline || !has_same_verdict(row, one)) {
+        return false;
+    }
+    return many ? !row->is_headline && cs_is_of_kind(row->services[0], one->services[0])
+                : cs_sizing_importance_of(one->services[0]) == CS_SIZING_OTHER &&
+                      !is_of_a_server(row) && !is_of_a_server(one) && has_same_figures(row, one);
+}
+
+static const char *name_row(const struct cs_document *words, const struct cs_service_row *row,
+                            size_t named)
+{
+    if (named == row->count) {
+        return row->name;
+    }
+    if (!is_of_a_server(row)) {
+        return CS_SAID(words, CS_T_FRONT_AND_MORE, {"names", row->name},
+                       {"count", cs_say_whole(words->arena, row->count - named)});
+    }
+    return CS_SAID(words,
+                   cs_is_significant(row->means) ? CS_T_FRONT_MOST_CHANGED : CS_T_FRONT_WORST_OF,
+                   {"name", row->name}, {"count", cs_say_whole(words->arena, row->count)});
+}
+
+/* `all` is sorted. The list has room for an average behind each row. */
+static struct cs_service_rows group(const struct cs_document *words, const struct cs_sizing *sizing,
+                                    const struct cs_service_rows *all)
+{
+    struct cs_service_rows rows = {
+        CS_NEW_ARRAY(words->arena, struct cs_service_row, 2 * all->count + 1), 0};
+    size_t *named = CS_NEW_ARRAY(words->arena, size_t, all->count + 1);
+    for (size_t i = 0; i < all->count; i++) {
+        const struct cs_service_row *one = &all->list[i];
+        bool many = cs_has_many_servers(sizing, one->services[0]);
+        size_t at = 0;
+        while (at < rows.count && !shares_row(&rows.list[at], one, many)) {
+            at++;
+        }
+        struct cs_service_row *row = &rows.list[at];
+        if (at == rows.count) {
+            rows.list[rows.count++] = *one;
+        }
+        const char *names = cs_join(words, row->name, ", ",
+                                    cs_service_label(words, one->services[0]->subject));
+        if (row->count == 0 || (!many && cs_paper_columns(names) <= NAME_COLUMNS)) {
+            row->name = names;
+            named[at]++;
+        }
+        row->count++;
+    }
+    for (size_t i = 0; i < rows.count; i++) {
+        rows.list[i].name = name_row(words, &rows.list[i], named[i]);
+    }
+    return rows;
+}
+
+/* The important rows and at least one more; never all but one. */
+static size_t count_shown(const struct cs_service_rows *rows)
+{
+    size_t shown = 0;
+    while (shown < rows->count && shown < MOST_ROWS && is_important(&rows->list[shown])) {
+        shown++;
+    }
+    shown = shown < LEAST_ROWS ? LEAST_ROWS : shown + 1;
+    return shown + 1 < rows->count ? shown : rows->count;
+}
+
+/* ---- The rest ---- */
+
+static const char *say_up_to(const struct cs_document *words,
+                             const struct cs_sizing_service *service)
+{
+    const char *span = cs_service_downtime(words, service);
+    return service->seen > 0 ? CS_SAID(words, CS_T_SIZE_FIRST_UP_TO, {"span", span}) : span;
+}
+
+/* "3 missed", behind what is counted already; nothing for none. */
+static const char *add_count(const struct cs_document *words, const char *text,
+                             enum cs_fixed_text what, size_t count)
+{
+    return cs_join(words, text, ", ",
+                   count == 0 ? NULL
+                              : CS_SAID(words, what, {"count", cs_say_whole(words->arena, count)}));
+}
+
+/* How many of the rows from `from` on meet and miss their targets for the availability. */
+static void count_results(const struct cs_document *words, const struct cs_service_rows *rows,
+                          size_t from, struct cs_service_row *rest)
+{
+    size_t of[CS_STANDING_MISSED + 1] = {0};
+    for (size_t i = from; i < rows->count; i++) {
+        enum cs_sizing_standing standing = rows->list[i].standing;
+        of[standing] += rows->list[i].count;
+        rest->standing = standing > rest->standing ? standing : rest->standing;
+    }
+    const char *text = add_count(words, NULL, CS_T_FRONT_N_MISSED, of[CS_STANDING_MISSED]);
+    text = add_count(words, text, CS_T_FRONT_N_OPEN, of[CS_STANDING_UNDECIDED]);
+    text = add_count(words, text, CS_T_FRONT_N_MET,
+                     of[CS_STANDING_MET] + of[CS_STANDING_MET_UNCERTAIN]);
+    rest->result = text == NULL ? "" : text;
+}
+
+/* How many of them have less and more downtime in the other design. */
+static void count_differences(const struct cs_document *words, const struct cs_service_rows *rows,
+                              size_t from, struct cs_service_row *rest)
+{
+    size_t of[CS_SIZING_MEANS] = {0};
+    const struct cs_service_row *most = &rows->list[from];
+    for (size_t i = from; i < rows->count; i++) {
+        of[rows->list[i].means] += rows->list[i].count;
+        most = weight_of(&rows->list[i]) > weight_of(most) ? &rows->list[i] : most;
+    }
+    size_t alike = of[CS_MEANS_UNCLEAR] + of[CS_MEANS_HARDLY];
+    if (cs_is_significant(most->means) && of[most->means] == rest->count) {
+        rest->means = most->means;
+        rest->difference = CS_SAID(words, CS_T_SIZE_FIRST_UP_TO, {"span", most->difference});
+    } else if (alike == rest->count) {
+        rest->means = CS_MEANS_UNCLEAR;
+        rest->difference = cs_doc_fixed(words, of[CS_MEANS_UNCLEAR] == 0 ? CS_T_FRONT_NEGLIGIBLE
+                                                                         : CS_T_FRONT_UNCLEAR);
+    } else {
+        const char *text = add_count(words, NULL, CS_T_FRONT_N_LESS, of[CS_MEANS_LESS]);
+        text = add_count(words, text, CS_T_FRONT_N_MORE, of[CS_MEANS_MORE]);
+        text = add_count(words, text, CS_T_FRONT_N_ALIKE, alike);
+        rest->difference = text == NULL ? "?" : text;
+    }
+}
+
+/* The service with the most downtime in a design, of those that the rows from `from` on stand for.
+ * The row of many servers has the figures of only one of them. */
+static const struct cs_sizing_service *find_highest(const struct cs_service_rows *all,
+                                                    const struct cs_service_rows *rows, size_t from,
+                                                    int side)
+{
+    const struct cs_sizing_service *highest = rows->list[from].services[side];
+    for (size_t i = from; i < rows->count; i++) {
+        const struct cs_service_row *row = &rows->list[i];
+        bool many = is_of_a_server(row) && row->count > 1;
+        for (size_t j = 0; j < all->count; j++) {
+            const struct cs_service_row *one = &all->list[j];
+            bool is_in = one->services[0] == row->services[0] ||
+                         (many && shares_row(row, one, true));
+            if (is_in && one->services[side]->downtime_us.value > highest->downtime_us.value) {
+                highest = one->services[side];
+            }
+        }
+    }
+    return highest;
+}
+
+/* The rows that a summary shows, with their figures, and a last one for all others. */
+static struct cs_service_rows select_rows(const struct cs_document *words,
+                                          const struct cs_sizing *sizing,
+                                          const struct cs_service_rows *all)
+{
+    struct cs_service_rows rows = group(words, sizing, all);
+    for (size_t i = 0; i < rows.count; i++) {
+        struct cs_service_row *row = &rows.list[i];
+        row->downtimes[0] = cs_service_downtime(words, row->services[0]);
+        row->downtimes[1] = cs_service_downtime(words, row->services[1]);
+        row->availability = cs_service_availability(words, row->services[0]);
+        row->outages = cs_service_outages(words, row->services[0]);
+        row->standing = cs_target_standing(row->services[0], CS_SIZING_AVAILABILITY);
+        row->result = cs_say_standing(words, row->services[0], CS_SIZING_AVAILABILITY);
+        row->difference = cs_service_difference(words, row->services, row->means);
+    }
+    size_t shown = count_shown(&rows);
+    if (shown == rows.count) {
+        return rows;
+    }
+    struct cs_service_row rest = {.is_rest = true, .availability = "", .outages = ""};
+    for (size_t i = shown; i < rows.count; i++) {
+        rest.count += rows.list[i].count;
+    }
+    for (int side = 0; side < 2; side++) {
+        rest.services[side] = find_highest(all, &rows, shown, side);
+        rest.downtimes[side] = say_up_to(words, rest.services[side]);
+    }
+    rest.name = CS_SAID(words, CS_T_FRONT_OTHER_SERVICES,
+                        {"count", cs_say_whole(words->arena, rest.count)});
+    count_results(words, &rows, shown, &rest);
+    count_differences(words, &rows, shown, &rest);
+    rows.list[shown] = rest;
+    rows.count = shown + 1;
+    return rows;
+}
+
+/* ---- Of a campaign, and of two designs ---- */
+
+/* Below the rows of many servers: what they have on average. */
+static void add_averages(const struct cs_document *words, const struct cs_sizing *sizing,
+                         struct cs_service_rows *rows)
+{
+    for (size_t i = 0; i < sizing->n_services; i++) {
+        struct cs_sizing_service average;
+        size_t count = cs_average_kind(sizing, i, &average), behind = 0;
+        for (size_t at = 0; count > FEW_SERVERS && at < rows->count; at++) {
+            bool is_its = !rows->list[at].is_rest &&
+                          cs_is_of_kind(rows->list[at].services[0], &average);
+            behind = is_its ? at + 1 : behind;
+        }
+        if (behind == 0) {
+            continue;
+        }
+        struct cs_sizing_service *kept = CS_NEW(words->arena, struct cs_sizing_service);
+        const char *downtime = cs_service_downtime(words, &average);
+        *kept = average;
+        memmove(&rows->list[behind + 1], &rows->list[behind],
+                (rows->count++ - behind) * sizeof *rows->list);
+        rows->list[behind] = (struct cs_service_row){
+            .services = {kept, kept},
+            .name = cs_story_name(cs_average_subject(words, kept, count)),
+            .downtimes = {downtime, downtime},
+            .availability = cs_service_availability(words, kept),
+            .outages = cs_service_outages(words, kept),
+            .result = ""};
+    }
+}
+
+/* Users see the first kind of services that a design has; others need a reason to be shown. */
+static void add_if_wanted(struct cs_service_rows *all, const struct cs_service_row *row,
+                          enum cs_sizing_kind seen_by_users)
+{
+    if (row->services[0]->kind == seen_by_users || is_important(row)) {
+        all->list[all->count++] = *row;
+    }
+}
+
+struct cs_service_rows cs_campaign_services(const struct cs_document *words,
+                                            const struct cs_sizing *sizing,
+                                            const struct cs_sizing_service *headline)
+{
+    struct cs_service_rows all = {
+        CS_NEW_ARRAY(words->arena, struct cs_service_row, sizing->n_services + 1), 0};
+    for (size_t i = 0; i < sizing->n_services; i++) {
+        const struct cs_sizing_service *service = &sizing->services[i];
+        /* the worst of many servers stands for them, whichever the verdict is about */
+        bool is_headline = (service == headline || i == sizing->headline) &&
+                           !cs_has_many_servers(sizing, service);
+        const struct cs_service_row row = {.services = {service, service},
+                                           .is_headline = is_headline};
+        add_if_wanted(&all, &row, sizing->services[0].kind);
+    }
+    qsort(all.list, all.count, sizeof *all.list, by_importance);
+    struct cs_service_rows rows = select_rows(words, sizing, &all);
+    add_averages(words, sizing, &rows);
+    return rows;
+}
+
+struct cs_service_rows cs_pair_all_services(const struct cs_document *words,
+                                            const struct cs_pair *pair)
+{
+    const struct cs_sizing_comparison *comparison = pair->comparison;
+    struct cs_service_rows all = {
+        CS_NEW_ARRAY(words->arena, struct cs_service_row, comparison->n_differences + 1), 0};
+    const char *first = comparison->differences[0].subject;
+    for (size_t i = 0; i < comparison->n_differences; i++) {
+        const struct cs_sizing_difference *difference = &comparison->differences[i];
+        const struct cs_service_row row = {
+            .services = {cs_sizing_find(pair->designs[0], difference->subject),
+                         cs_sizing_find(pair->designs[1], difference->subject)},
+            .is_headline = difference == pair->difference,
+            .means = cs_sizing_means_of(comparison, difference, pair->rival)};
+        add_if_wanted(&all, &row, cs_sizing_find(pair->designs[0], first)->kind);
+    }
+    qsort(all.list, all.count, sizeof *all.list, by_importance);
+    return all;
+}
+
+struct cs_service_rows cs_pair_services(const struct cs_document *words, const struct cs_pair *pair)
+{
+    const struct cs_service_rows all = cs_pair_all_services(words, pair);
+    return select_rows(words, pair->designs[0], &all);
+}

@@ -1,0 +1,217 @@
+/* reports/campaigns/summary/summary.h: what matters about a campaign, a comparison or a sweep.
+ *
+ * It is selected here once, with its figures as texts. The terminal (terminal.c), the first page of
+ * reports (page*.c) and JSON (json.c) only lay it out. The size of a summary doesn't grow with the
+ * design, and whatever it leaves out is counted. `words` gives the arena and the language; nothing
+ * is added to it. Everything is that arena's, and the result must live as long. */
+#ifndef CS_SIZING_SUMMARY_H
+#define CS_SIZING_SUMMARY_H
+
+#include "reports/campaigns/standing.h"
+
+/* ---- Parts ---- */
+
+struct cs_sizing_verdict {
+    const char *headline;
+    const char *sentence; /* below it; NULL: none */
+    enum cs_ink ink;
+};
+
+struct cs_paragraphs {
+    struct cs_words *list;
+    size_t count;
+};
+
+/* A service, or several that share a row. Arrays are by design: A, and the one compared with it. A
+ * campaign has its one design in both places. */
+struct cs_service_row {
+    const struct cs_sizing_service *services[2]; /* whose figures the row has */
+    const char *name;
+    size_t count;     /* of the services that it stands for; 0: an average of other rows */
+    bool is_headline; /* the verdict is about it */
+    bool is_rest;     /* all services without a row of their own: the downtimes are their highest */
+    const char *downtimes[2];
+    /* Of a campaign. Without a target for the availability, `result` is "". */
+    const char *availability, *outages, *result;
+    enum cs_sizing_standing standing;
+    /* Of a comparison. */
+    enum cs_sizing_means means;
+    const char *difference; /* "2 h 2 min less" */
+};
+
+/* Services with a missed target; recording, live video, log-in, events and alarms; the rest. */
+struct cs_service_rows {
+    struct cs_service_row *list;
+    size_t count;
+};
+
+/* A target, or the same target of several servers. Arrays as above. */
+struct cs_target_row {
+    const struct cs_sizing_service *services[2]; /* NULL: the design doesn't have the service */
+    enum cs_sizing_target_kind kind;
+    size_t count;
+    const char *name, *target, *results[2];
+    enum cs_sizing_standing standings[2];
+};
+
+struct cs_target_rows {
+    struct cs_target_row *list; /* missed ones first */
+    size_t count;
+    const char *left_out; /* how many more there are, and how many of them are missed; NULL */
+};
+
+/* A cause of downtime. Arrays as above; the times of a design add up to its downtime. */
+struct cs_cause_row {
+    const char *title;
+    const char *period; /* between two such failures, "5 years"; "" if unknown */
+    const char *share;  /* of the downtime of the first design */
+    const char *spans[2];
+    double parts[2]; /* of the longest time in the table */
+};
+
+struct cs_cause_rows {
+    struct cs_cause_row *list; /* the last one may be all others */
+    size_t count;
+};
+
+/* ---- Campaigns ---- */
+
+/* The value that makes the downtime of the campaign's own service (`cs_sizing.headline`) most
+ * uncertain, or that decides about its target. */
+struct cs_campaign_doubt {
+    const struct cs_sizing_guess *guess; /* NULL: none does */
+    const char *number;                  /* "MTBF of storage failure" */
+    const char *text, *remedy;           /* how far it moves the downtime; how to find out */
+    const char *paragraph;               /* the same for a terminal */
+};
+
+struct cs_campaign_summary {
+    const struct cs_sizing *sizing;
+    struct cs_sizing_verdict verdict;
+    /* What the verdict is about. NULL: nothing is known, and there is only the verdict. */
+    const struct cs_sizing_service *service;
+    const char *recording;  /* a sentence on the recording server with the most downtime; NULL */
+    const char *statistics; /* confidence interval, lengths of outages, planned maintenance */
+    size_t n_targets;
+    bool has_availability_target;
+    const char *score; /* "1 of 6 targets missed"; "" without targets */
+    const char *unit;  /* "Downtime per year, without planned maintenance" */
+    struct cs_service_rows services;
+    const char *planned;          /* which of them planned maintenance interrupts; NULL */
+    struct cs_target_rows limits; /* the targets for outages and data loss */
+    struct cs_cause_rows causes;  /* of `service` */
+    struct cs_campaign_doubt doubt;
+    struct cs_paragraphs warnings;
+    const char *basis; /* how many years were simulated, and what is assumed */
+};
+
+const struct cs_campaign_summary *cs_summarize_campaign(const struct cs_document *words,
+                                                        const struct cs_sizing *sizing);
+
+/* ---- Comparisons ---- */
+
+/* Design A and the best of the others, with the service that is compared. */
+struct cs_pair {
+    const struct cs_sizing_comparison *comparison;
+    const struct cs_sizing_difference *difference;
+    size_t rival; /* the other one */
+    const char *titles[2], *letters[2];
+    const struct cs_sizing *designs[2];
+    const struct cs_sizing_service *services[2];
+    enum cs_sizing_means means; /* of the other against A */
+};
+
+struct cs_design_row {
+    size_t design;
+    const struct cs_sizing_service *service;
+    enum cs_sizing_means means;
+    const char *label, *downtime, *difference;
+    const char *main_cause; /* "43 % storage failure"; "" */
+    const char *result;     /* of the target for the availability; "" */
+    enum cs_sizing_standing standing;
+};
+
+/* Something in which the two designs differ. */
+struct cs_fact_row {
+    const char *title, *values[2];
+};
+
+/* An uncertain value, and the difference between the two designs at both of its ends. */
+struct cs_dependency {
+    const struct cs_sizing_guess *guess;
+    const char *number; /* "MTBF of storage failure in A" */
+    struct {
+        const char *value, *difference;
+        double us; /* the downtime of a year in the other design, less that in A */
+    } cases[3];    /* the best end, the design's value, the worst end */
+    bool matters;  /* it can halve the difference, or make one where there is none */
+};
+
+struct cs_sizing_recommendation {
+    const char *title, *effect, *note;
+};
+
+enum { CS_MOST_DEPENDENCIES = 2, CS_MOST_RECOMMENDATIONS = 3 };
+
+/* Every difference is that of the other design against A. */
+struct cs_comparison_summary {
+    const struct cs_sizing_comparison *comparison;
+    struct cs_sizing_verdict verdict;
+    struct cs_paragraphs warnings;
+    bool is_compared; /* false: the rest is empty */
+    struct cs_pair pair;
+    const char *name;       /* of the service that is compared */
+    const char *conclusion; /* on the other design, with confidence interval and main difference */
+    size_t choice;          /* the design to choose; SIZE_MAX: the downtime doesn't decide */
+    struct cs_design_row *designs; /* A, the other one, then by downtime */
+    size_t n_designs;
+    const char *designs_left_out; /* NULL: none is */
+    struct cs_fact_row *facts;
+    size_t n_facts;
+    const char *facts_left_out; /* NULL: none is */
+    struct cs_target_rows targets;
+    const char *unit;
+    struct cs_service_rows services;
+    const char *not_compared; /* the services that not all designs have; NULL */
+    struct cs_cause_rows causes;
+    struct cs_dependency dependencies[CS_MOST_DEPENDENCIES];
+    size_t n_dependencies;
+    struct cs_sizing_recommendation recommendations[CS_MOST_RECOMMENDATIONS]; /* the choice first */
+    size_t n_recommendations;
+    const char *basis;
+};
+
+const struct cs_comparison_summary *
+cs_summarize_comparison(const struct cs_document *words,
+                        const struct cs_sizing_comparison *comparison);
+
+/* ---- Sweeps ---- */
+
+struct cs_step_row {
+    const struct cs_sizing_step *step;
+    const char *downtime;
+    const char *difference; /* from the lowest downtime, if it is significant; "best"; "none" */
+    enum cs_sizing_means means;
+};
+
+struct cs_sweep_summary {
+    const struct cs_sizing_sweep *sweep;
+    struct cs_paragraphs verdict; /* the headline first */
+    struct cs_paragraphs gaps;    /* steps of which too little is known */
+    struct cs_paragraphs warnings;
+    struct cs_step_row *steps; /* in the order asked for */
+    size_t n_steps;
+    const char *left_out;         /* NULL: no step is */
+    struct cs_paragraphs reasons; /* main cause and largest uncertainty at the lowest downtime */
+};
+
+const struct cs_sweep_summary *cs_summarize_sweep(const struct cs_document *words,
+                                                  const struct cs_sizing_sweep *sweep);
+
+/* Whether one step has significantly less downtime than every other: only then is it the best. */
+bool cs_sweep_has_best(const struct cs_sizing_sweep *sweep);
+
+/* Whether no difference that matters can be told between the step and the lowest downtime. */
+bool cs_sweep_is_as_good(const struct cs_sizing_sweep *sweep, size_t step);
+
+#endif

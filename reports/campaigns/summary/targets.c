@@ -1,0 +1,140 @@
+/* Which targets a summary lists, and in which order. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "reports/campaigns/average.h"
+#include "reports/campaigns/summary/parts.h"
+
+enum { MOST_ROWS = 6 };
+
+/* The service in the first design that has this target for it. */
+static const struct cs_sizing_service *owner_of(const struct cs_target_row *row)
+{
+    return row->services[row->standings[0] == CS_STANDING_NONE];
+}
+
+static enum cs_sizing_standing worst_of(const struct cs_target_row *row)
+{
+    return row->standings[0] > row->standings[1] ? row->standings[0] : row->standings[1];
+}
+
+/* Of the same target of two servers, the higher one is worse. */
+static double excess_of(const struct cs_target_row *row)
+{
+    const struct cs_sizing_service *service = owner_of(row);
+    return row->kind == CS_SIZING_AVAILABILITY ? service->downtime_us.value
+           : row->kind == CS_SIZING_OUTAGES    ? service->target.longer
+                                               : service->target.losses;
+}
+
+static int by_importance(const void *a, const void *b)
+{
+    const struct cs_target_row *one = a, *other = b;
+    int missed = (worst_of(other) == CS_STANDING_MISSED) - (worst_of(one) == CS_STANDING_MISSED);
+    int importance = (int)cs_sizing_importance_of(owner_of(one)) -
+                     (int)cs_sizing_importance_of(owner_of(other));
+    return missed != 0                         ? missed
+           : importance != 0                   ? importance
+           : one->kind != other->kind          ? (int)one->kind - (int)other->kind
+           : excess_of(one) > excess_of(other) ? -1
+           : excess_of(one) < excess_of(other) ? 1
+                                               : strcmp(one->name, other->name);
+}
+
+static void add_row(const struct cs_document *words, const struct cs_sizing *const *designs,
+                    const char *subject, enum cs_sizing_target_kind kind,
+                    struct cs_target_rows *rows)
+{
+    struct cs_target_row row = {.kind = kind, .count = 1};
+    for (int side = 0; side < 2; side++) {
+        row.services[side] = cs_sizing_find(designs[side], subject);
+        row.standings[side] = cs_target_standing(row.services[side], kind);
+    }
+    if (worst_of(&row) == CS_STANDING_NONE) {
+        return;
+    }
+    row.name = cs_service_label(words, subject);
+    row.target = cs_say_demand(words, owner_of(&row), kind);
+    for (int side = 0; side < 2; side++) {
+        const struct cs_sizing_service *service = row.services[side];
+        row.results[side] = service == NULL ? cs_doc_fixed(words, CS_T_FRONT_NOT_THERE)
+                                            : cs_say_standing(words, service, kind);
+        const char *own = row.standings[side] == CS_STANDING_NONE
+                              ? row.target
+                              : cs_say_demand(words, service, kind);
+        if (strcmp(own, row.target) != 0) {
+            row.results[side] = CS_SAID(words, CS_T_FRONT_OWN_TARGET, {"result", row.results[side]},
+                                        {"target", own});
+        }
+    }
+    rows->list[rows->count++] = row;
+}
+
+static bool is_alike(const struct cs_target_row *a, const struct cs_target_row *b)
+{
+    return cs_is_of_kind(owner_of(a), owner_of(b)) && strcmp(a->target, b->target) == 0 &&
+           a->standings[0] == b->standings[0] && a->standings[1] == b->standings[1];
+}
+
+/* Many servers with the same target and verdict share the row of the worst. */
+static void group(const struct cs_document *words, const struct cs_sizing *sizing,
+                  struct cs_target_rows *rows)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < rows->count; i++) {
+        size_t at = cs_has_many_servers(sizing, owner_of(&rows->list[i])) ? 0 : count;
+        while (at < count && !is_alike(&rows->list[at], &rows->list[i])) {
+            at++;
+        }
+        if (at == count) {
+            rows->list[count++] = rows->list[i];
+        } else {
+            rows->list[at].count++;
+        }
+    }
+    rows->count = count;
+    for (struct cs_target_row *row = rows->list; row < rows->list + count; row++) {
+        if (row->count > 1) {
+            row->name = CS_SAID(words, CS_T_FRONT_WORST_OF, {"name", row->name},
+                                {"count", cs_say_whole(words->arena, row->count)});
+        }
+    }
+}
+
+static void leave_out(const struct cs_document *words, bool is_pair, struct cs_target_rows *rows)
+{
+    size_t count = 0, missed = 0;
+    if (rows->count <= MOST_ROWS + 1) {
+        return;
+    }
+    for (size_t i = MOST_ROWS; i < rows->count; i++) {
+        count += rows->list[i].count;
+        missed += worst_of(&rows->list[i]) == CS_STANDING_MISSED ? rows->list[i].count : 0;
+    }
+    rows->count = MOST_ROWS;
+    rows->left_out = CS_SAID(words, is_pair ? CS_T_FRONT_MORE_TARGETS_OF : CS_T_FRONT_MORE_TARGETS,
+                             {"count", cs_say_whole(words->arena, count)},
+                             {"missed", cs_say_whole(words->arena, missed)});
+}
+
+struct cs_target_rows cs_select_targets(const struct cs_document *words,
+                                        const struct cs_sizing *const *designs,
+                                        enum cs_sizing_target_kind from)
+{
+    size_t most = (designs[0]->n_services + designs[1]->n_services) * CS_SIZING_TARGET_KINDS;
+    struct cs_target_rows rows = {
+        .list = CS_NEW_ARRAY(words->arena, struct cs_target_row, most + 1)};
+    for (int side = 0; side < 2; side++) {
+        for (size_t i = 0; i < designs[side]->n_services; i++) {
+            const char *subject = designs[side]->services[i].subject;
+            bool is_new = side == 0 || cs_sizing_find(designs[0], subject) == NULL;
+            for (int kind = (int)from; is_new && kind < CS_SIZING_TARGET_KINDS; kind++) {
+                add_row(words, designs, subject, (enum cs_sizing_target_kind)kind, &rows);
+            }
+        }
+    }
+    qsort(rows.list, rows.count, sizeof *rows.list, by_importance);
+    group(words, designs[0], &rows);
+    leave_out(words, designs[0] != designs[1], &rows);
+    return rows;
+}

@@ -1,0 +1,266 @@
+/* Summaries on a terminal. */
+#include "reports/campaigns/summary/layout.h"
+#include "reports/campaigns/summary/parts.h"
+
+/* A title that stays on one line. */
+static const char *unbroken(const struct cs_document *document, enum cs_fixed_text text)
+{
+    struct cs_text out = {0};
+    for (const char *at = cs_doc_fixed(document, text); *at != '\0'; at++) {
+        cs_text_puts(&out, *at == ' ' ? CS_BOUND_BLANK : (char[]){*at, '\0'});
+    }
+    return cs_text_keep(document->arena, &out);
+}
+
+static enum cs_ink ink_of(enum cs_sizing_means means)
+{
+    return means == CS_MEANS_LESS   ? CS_INK_GOOD
+           : means == CS_MEANS_MORE ? CS_INK_BAD
+                                    : CS_INK_PLAIN;
+}
+
+void cs_tell_optional(struct cs_document *document, enum cs_ink ink, const char *text)
+{
+    if (text != NULL) {
+        cs_doc_text(document, ink, text);
+    }
+}
+
+void cs_tell_paragraphs(struct cs_document *document, const struct cs_paragraphs *paragraphs)
+{
+    for (size_t i = 0; i < paragraphs->count; i++) {
+        cs_doc_text(document, paragraphs->list[i].ink, paragraphs->list[i].text);
+    }
+}
+
+void cs_tell_sizing_verdict(struct cs_document *document, const struct cs_sizing_verdict *verdict)
+{
+    cs_doc_answer(document, verdict->ink, verdict->headline);
+    cs_tell_optional(document, CS_INK_PLAIN, verdict->sentence);
+}
+
+void cs_tell_target_rows(struct cs_document *document, const struct cs_target_rows *rows,
+                         const char *const *letters)
+{
+    size_t designs = letters == NULL ? 1 : 2;
+    struct cs_column columns[4] = {{cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 3},
+                                   {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 3}};
+    for (size_t side = 0; side < designs; side++) {
+        columns[2 + side] = (struct cs_column){
+            letters == NULL ? cs_doc_fixed(document, CS_T_FRONT_RESULT)
+                            : CS_SAID(document, CS_T_FRONT_DESIGN, {"letter", letters[side]}),
+            CS_ALIGN_START, 4};
+    }
+    cs_doc_table(document, NULL, columns, 2 + designs);
+    for (size_t i = 0; i < rows->count; i++) {
+        const struct cs_target_row *row = &rows->list[i];
+        cs_tell_cell(document, row->name);
+        cs_tell_cell(document, row->target);
+        for (size_t side = 0; side < designs; side++) {
+            cs_doc_add(document, row->results[side], cs_standing_ink(row->standings[side]), 0);
+        }
+    }
+    cs_tell_optional(document, CS_INK_FAINT, rows->left_out);
+}
+
+/* ---- Campaigns ---- */
+
+static void tell_services(struct cs_document *document, const struct cs_campaign_summary *summary)
+{
+    bool targets = summary->has_availability_target; /* there is no room for more columns */
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, targets ? CS_T_TARGET : CS_T_SIZE_AVAILABLE), CS_ALIGN_END, 0},
+        {unbroken(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
+        targets ? (struct cs_column){cs_doc_fixed(document, CS_T_FRONT_RESULT), CS_ALIGN_START, 1}
+                : (struct cs_column){unbroken(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0}};
+    cs_doc_gap(document);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < summary->services.count; i++) {
+        const struct cs_service_row *row = &summary->services.list[i];
+        bool has = row->standing != CS_STANDING_NONE && !row->is_rest;
+        const char *target = cs_say_target(document->arena, row->services[0]->target.availability);
+        cs_tell_cell(document, row->name);
+        cs_tell_cell(document, !targets ? row->availability : has ? target : "");
+        cs_doc_add(document, row->downtimes[0], CS_INK_BOLD, 0);
+        cs_doc_add(document, targets ? row->result : row->outages, cs_standing_ink(row->standing),
+                   0);
+    }
+}
+
+static void tell_causes(struct cs_document *document, const struct cs_campaign_summary *summary)
+{
+    const char *name = cs_service_label(document, summary->service->subject);
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_SIZE_SHARE), CS_ALIGN_END, 0},
+        {CS_SAID(document, CS_T_SIZE_FIRST_CAUSES, {"name", name}), CS_ALIGN_START, 1},
+        {unbroken(document, CS_T_FRONT_ONCE_IN), CS_ALIGN_END, 0},
+        {unbroken(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0}};
+    cs_doc_gap(document);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < summary->causes.count; i++) {
+        const struct cs_cause_row *row = &summary->causes.list[i];
+        cs_tell_cell(document, row->share);
+        cs_tell_cell(document, row->title);
+        cs_tell_cell(document, row->period);
+        cs_tell_cell(document, row->spans[0]);
+    }
+}
+
+void cs_campaign_on_terminal(struct cs_document *document,
+                             const struct cs_campaign_summary *summary)
+{
+    cs_doc_answer(document, summary->verdict.ink, summary->verdict.headline);
+    cs_tell_optional(document, CS_INK_PLAIN,
+                     cs_join(document, summary->verdict.sentence, " ", summary->statistics));
+    if (summary->service == NULL) {
+        return;
+    }
+    cs_tell_optional(document, CS_INK_PLAIN, summary->recording);
+    cs_tell_paragraphs(document, &summary->warnings);
+    tell_services(document, summary);
+    if (summary->limits.count > 0) {
+        cs_doc_gap(document);
+        cs_tell_target_rows(document, &summary->limits, NULL);
+    }
+    if (summary->causes.count > 0) {
+        tell_causes(document, summary);
+    }
+    cs_doc_gap(document);
+    cs_tell_optional(document, CS_INK_PLAIN, summary->doubt.paragraph);
+}
+
+/* ---- Comparisons ---- */
+
+static void tell_designs(struct cs_document *document, const struct cs_comparison_summary *summary)
+{
+    bool targets = false;
+    for (size_t i = 0; i < summary->n_designs; i++) {
+        targets = targets || summary->designs[i].standing != CS_STANDING_NONE;
+    }
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_SIZE_A_DESIGN), CS_ALIGN_START, 3},
+        {summary->name, CS_ALIGN_END, 0},
+        {CS_SAID(document, CS_T_FRONT_AGAINST, {"letter", "A"}), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, targets ? CS_T_TARGET : CS_T_SIZE_FIRST_MAIN_CAUSE), CS_ALIGN_START,
+         2}};
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < summary->n_designs; i++) {
+        const struct cs_design_row *row = &summary->designs[i];
+        cs_tell_cell(document, row->label);
+        cs_tell_cell(document, row->downtime);
+        cs_doc_add(document, row->difference, ink_of(row->means), 0);
+        cs_doc_add(document, targets ? row->result : row->main_cause,
+                   cs_standing_ink(row->standing), 0);
+    }
+    cs_tell_optional(document, CS_INK_PLAIN, summary->designs_left_out);
+    cs_doc_gap(document);
+}
+
+static void tell_pair(struct cs_document *document, const struct cs_comparison_summary *summary)
+{
+    const char *const *letters = summary->pair.letters;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_START, 1},
+        {letters[0], CS_ALIGN_END, 0},
+        {letters[1], CS_ALIGN_END, 0},
+        {CS_SAID(document, CS_T_FRONT_ONE_AGAINST, {"letter", letters[1]}), CS_ALIGN_START, 1}};
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < summary->services.count; i++) {
+        const struct cs_service_row *row = &summary->services.list[i];
+        cs_tell_cell(document, row->name);
+        cs_tell_cell(document, row->downtimes[0]);
+        cs_tell_cell(document, row->downtimes[1]);
+        cs_doc_add(document, row->difference, ink_of(row->means), 0);
+    }
+    cs_tell_optional(document, CS_INK_FAINT, summary->not_compared);
+}
+
+/* The effect of the choice is left to the conclusion, which has the same figures. */
+void cs_tell_recommendations(struct cs_document *document,
+                             const struct cs_comparison_summary *summary)
+{
+    for (size_t i = 0; i < summary->n_recommendations; i++) {
+        const struct cs_sizing_recommendation *one = &summary->recommendations[i];
+        const char *text = i == 0 ? one->note : one->effect;
+        cs_doc_text(document, i == 0 ? CS_INK_BOLD : CS_INK_PLAIN,
+                    cs_arena_printf(document->arena, "%s.%s%s", one->title,
+                                    text[0] == '\0' ? "" : " ", text));
+    }
+}
+
+void cs_comparison_on_terminal(struct cs_document *document,
+                               const struct cs_comparison_summary *summary)
+{
+    const struct cs_pair *pair = &summary->pair;
+    cs_tell_sizing_verdict(document, &summary->verdict);
+    if (summary->is_compared && pair->means != CS_MEANS_UNKNOWN) { /* else the verdict has it */
+        cs_doc_text(document, CS_INK_PLAIN, summary->conclusion);
+    }
+    cs_tell_paragraphs(document, &summary->warnings);
+    cs_doc_gap(document);
+    if (!summary->is_compared) {
+        return;
+    }
+    if (summary->n_designs > 2) {
+        tell_designs(document, summary);
+    } else { /* the table of services has their figures */
+        cs_doc_facts(document);
+        for (int side = 0; side < 2; side++) {
+            cs_tell_cell(document, cs_arena_printf(document->arena, "%s:", pair->letters[side]));
+            cs_tell_cell(document, pair->titles[side]);
+        }
+    }
+    tell_pair(document, summary);
+    if (summary->targets.count > 0) {
+        cs_doc_gap(document);
+        cs_tell_target_rows(document, &summary->targets, pair->letters);
+    }
+    cs_doc_gap(document);
+    cs_tell_recommendations(document, summary);
+}
+
+/* ---- Sweeps ---- */
+
+static void tell_steps(struct cs_document *document, const struct cs_sweep_summary *summary)
+{
+    size_t values = summary->sweep->paths[1] == NULL ? 1 : 2;
+    struct cs_column columns[4] = {{NULL, CS_ALIGN_START, 0}};
+    for (size_t i = 0; i < values; i++) {
+        columns[i] = (struct cs_column){cs_sweep_title(summary->sweep, i), CS_ALIGN_START, 1};
+    }
+    columns[values] = (struct cs_column){cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END,
+                                         0};
+    columns[values + 1] = (struct cs_column){cs_doc_fixed(document, CS_T_SIZE_FIRST_DIFFERENCE),
+                                             CS_ALIGN_END, 0};
+    cs_doc_table(document, NULL, columns, values + 2);
+    for (size_t i = 0; i < summary->n_steps; i++) {
+        const struct cs_step_row *row = &summary->steps[i];
+        for (size_t v = 0; v < values; v++) {
+            cs_tell_cell(document, row->step->values[v]);
+        }
+        cs_tell_cell(document, row->downtime);
+        cs_doc_add(document, row->difference, ink_of(row->means), 0);
+    }
+    cs_tell_optional(document, CS_INK_PLAIN, summary->left_out);
+}
+
+void cs_tell_sweep_verdict(struct cs_document *document, const struct cs_sweep_summary *summary)
+{
+    const struct cs_paragraphs *verdict = &summary->verdict;
+    cs_doc_answer(document, verdict->list[0].ink, verdict->list[0].text);
+    cs_tell_paragraphs(document, &(struct cs_paragraphs){verdict->list + 1, verdict->count - 1});
+}
+
+void cs_sweep_on_terminal(struct cs_document *document, const struct cs_sweep_summary *summary)
+{
+    cs_tell_sweep_verdict(document, summary);
+    cs_tell_paragraphs(document, &summary->gaps);
+    cs_tell_paragraphs(document, &summary->warnings);
+    if (summary->n_steps > 0) {
+        cs_doc_gap(document);
+        tell_steps(document, summary);
+        cs_doc_gap(document);
+    }
+    cs_tell_paragraphs(document, &summary->reasons);
+}

@@ -1,0 +1,235 @@
+/* The names, figures and sentences that all summaries have in common. */
+#include <math.h>
+#include <string.h>
+
+#include "reports/campaigns/summary/parts.h"
+
+enum { NAMED = 3 }; /* items of a short list */
+
+/* ---- Services ---- */
+
+static const char *say_name(const struct cs_document *words, const char *subject, bool in_text)
+{
+    static const char type[] = "Recording Server ";
+    const char *name = cs_story_name(subject);
+    const char *comma = cs_story_is(subject, "client") ? strstr(name, ", ") : NULL;
+    if (comma == NULL) {
+        return cs_doc_sentence(words, cs_sizing_name(words, subject));
+    }
+    const char *server = comma + 2;
+    server += strncmp(server, type, strlen(type)) == 0 ? strlen(type) : 0;
+    name = cs_arena_text(words->arena, name, (size_t)(comma - name));
+    return in_text ? CS_SAID(words, CS_T_FRONT_ON, {"name", name}, {"server", server})
+                   : cs_join(words, name, ", ", server);
+}
+
+const char *cs_service_label(const struct cs_document *words, const char *subject)
+{
+    return say_name(words, subject, false);
+}
+
+const char *cs_service_in_text(const struct cs_document *words, const char *subject)
+{
+    return say_name(words, subject, true);
+}
+
+const char *cs_service_downtime(const struct cs_document *words,
+                                const struct cs_sizing_service *service)
+{
+    if (service == NULL || (service->seen == 0 && !service->downtime_us.known)) {
+        return "?";
+    }
+    return service->seen > 0
+               ? cs_say_roughly(words->arena, service->downtime_us.value)
+               : CS_SAID(words, CS_T_SIZE_LESS_THAN,
+                         {"span", cs_say_span_above(words->arena, service->downtime_us.high)});
+}
+
+const char *cs_service_availability(const struct cs_document *words,
+                                    const struct cs_sizing_service *service)
+{
+    struct cs_arena *arena = words->arena;
+    return service->seen > 0 ? cs_say_share(arena, service->availability.value)
+           : service->downtime_us.known
+               ? CS_SAID(words, CS_T_SIZE_AT_LEAST,
+                         {"share", cs_say_share_below(arena, service->availability.low)})
+               : "?";
+}
+
+const char *cs_service_outages(const struct cs_document *words,
+                               const struct cs_sizing_service *service)
+{
+    return service->seen > 0
+               ? cs_say_yearly(words->arena, words->cover->language, service->outages.value)
+           : service->downtime_us.known ? "0"
+                                        : "?";
+}
+
+bool cs_is_significant(enum cs_sizing_means means)
+{
+    return means == CS_MEANS_LESS || means == CS_MEANS_MORE;
+}
+
+const char *cs_service_difference(const struct cs_document *words,
+                                  const struct cs_sizing_service *const *services,
+                                  enum cs_sizing_means means)
+{
+    double first = services[0]->downtime_us.value, other = services[1]->downtime_us.value;
+    if (cs_is_significant(means)) {
+        return CS_SAID(words, means == CS_MEANS_LESS ? CS_T_FRONT_LESS : CS_T_FRONT_MORE,
+                       {"span", cs_say_apart(words->arena, first, other)});
+    }
+    return means == CS_MEANS_UNKNOWN  ? "?"
+           : first == other           ? cs_doc_fixed(words, CS_T_FRONT_SAME)
+           : means == CS_MEANS_HARDLY ? cs_doc_fixed(words, CS_T_FRONT_NEGLIGIBLE)
+                                      : cs_doc_fixed(words, CS_T_FRONT_UNCLEAR);
+}
+
+/* ---- Texts ---- */
+
+const char *cs_join(const struct cs_document *words, const char *first, const char *between,
+                    const char *second)
+{
+    return first == NULL    ? second
+           : second == NULL ? first
+                            : cs_arena_printf(words->arena, "%s%s%s", first, between, second);
+}
+
+void cs_short_list_add(const struct cs_document *words, struct cs_short_list *list,
+                       const char *item)
+{
+    list->text = list->count++ < NAMED ? cs_join(words, list->text, "; ", item) : list->text;
+}
+
+const char *cs_short_list_text(const struct cs_document *words, const struct cs_short_list *list)
+{
+    return list->count <= NAMED
+               ? list->text
+               : CS_SAID(words, CS_T_FRONT_AND_MORE, {"names", list->text},
+                         {"count", cs_say_whole(words->arena, list->count - NAMED)});
+}
+
+const char *cs_say_simulated_years(struct cs_arena *arena, double years)
+{
+    bool whole = years >= 1 && years < CS_LONGEST_US && years == floor(years);
+    return whole ? cs_say_whole(arena, (uint64_t)years) : cs_say_count(arena, years);
+}
+
+const char *cs_say_parameter(const struct cs_document *words, const char *distribution)
+{
+    const char *mean = cs_say_mean(words->arena, words->cover->language, distribution);
+    return mean == NULL ? distribution : mean;
+}
+
+struct cs_document cs_draft(const struct cs_document *words)
+{
+    return (struct cs_document){.arena = words->arena, .cover = words->cover};
+}
+
+struct cs_paragraphs cs_paragraphs_of(const struct cs_document *draft)
+{
+    struct cs_words *list = CS_NEW_ARRAY(draft->arena, struct cs_words, draft->count + 1);
+    for (size_t i = 0; i < draft->count; i++) {
+        list[i] = draft->blocks[i].words[0];
+    }
+    return (struct cs_paragraphs){list, draft->count};
+}
+
+/* ---- Around the result ---- */
+
+static void tell_errors(struct cs_document *draft, const struct cs_sizing *sizing,
+                        const char *whose)
+{
+    const char *more = sizing->n_errors == 1
+                           ? ""
+                           : CS_SAID(draft, CS_T_SIZE_FIRST_ERRORS_MORE,
+                                     {"count", cs_say_whole(draft->arena, sizing->n_errors - 1)});
+    cs_doc_text(draft, CS_INK_DOUBT,
+                CS_SAID(draft, whose == NULL ? CS_T_SIZE_FIRST_ERRORS : CS_T_SIZE_FIRST_ERRORS_IN,
+                        {"whose", whose == NULL ? "" : whose}, {"error", sizing->errors[0]},
+                        {"more", more}));
+}
+
+void cs_tell_warnings(struct cs_document *draft, const struct cs_sizing *const *sizings,
+                      const char *const *names, size_t count)
+{
+    bool partial = false;
+    size_t faulty = 0;
+    for (size_t i = 0; i < count; i++) {
+        partial = partial || sizings[i]->partial;
+    }
+    if (partial) {
+        cs_doc_text(draft, CS_INK_DOUBT, cs_doc_fixed(draft, CS_T_SIZE_PARTIAL));
+    }
+    if (sizings[0]->version != NULL) {
+        cs_doc_text(draft, CS_INK_DOUBT,
+                    CS_SAID(draft, CS_T_SIZE_FOREIGN, {"version", sizings[0]->version}));
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (sizings[i]->n_errors > 0 && faulty++ == 0) {
+            tell_errors(draft, sizings[i], names == NULL ? NULL : names[i]);
+        }
+    }
+    if (faulty > 1) {
+        cs_doc_text(draft, CS_INK_DOUBT,
+                    CS_SAID(draft, CS_T_FRONT_ERRORS_IN_MANY,
+                            {"count", cs_say_whole(draft->arena, faulty)},
+                            {"total", cs_say_whole(draft->arena, count)}));
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (cs_tell_check(draft, sizings[i], names == NULL ? NULL : names[i])) {
+            return; /* the others are wrong for the same reason, most likely */
+        }
+    }
+}
+
+bool cs_has_planned(const struct cs_sizing *const *sizings, size_t count)
+{
+    bool planned = false;
+    for (size_t i = 0; i < count; i++) {
+        for (size_t j = 0; j < sizings[i]->n_processes; j++) {
+            const struct cs_sizing_process *process = &sizings[i]->processes[j];
+            planned = planned || (process->planned && process->strikes > 0);
+        }
+    }
+    return planned;
+}
+
+const char *cs_say_unit(const struct cs_document *words, const struct cs_sizing *const *sizings,
+                        size_t count)
+{
+    return cs_doc_fixed(words,
+                        cs_has_planned(sizings, count) ? CS_T_FRONT_PLANNED : CS_T_FRONT_UNPLANNED);
+}
+
+/* How many of the failures that can happen have a rate that nobody knows. */
+static const char *say_rates(const struct cs_document *words,
+                             const struct cs_sizing *const *sizings, size_t count)
+{
+    size_t assumed = 0, total = 0;
+    for (size_t i = 0; i < count; i++) {
+        for (size_t j = 0; j < sizings[i]->n_processes; j++) {
+            const struct cs_sizing_process *process = &sizings[i]->processes[j];
+            bool happens = strcmp(process->every, "never") != 0;
+            total += happens;
+            assumed += happens && cs_sizing_is_assumed(process->provenance);
+        }
+    }
+    return assumed == 0       ? cs_doc_fixed(words, CS_T_FRONT_RATES_KNOWN)
+           : assumed == total ? cs_doc_fixed(words, CS_T_FRONT_RATES_ASSUMED)
+                              : CS_SAID(words, CS_T_FRONT_RATES_SOME,
+                                        {"count", cs_say_whole(words->arena, assumed)},
+                                        {"total", cs_say_whole(words->arena, total)});
+}
+
+const char *cs_say_basis(const struct cs_document *words, const struct cs_sizing *const *sizings,
+                         size_t count)
+{
+    double years = sizings[0]->years;
+    for (size_t i = 0; i < count; i++) {
+        years = fmin(years, sizings[i]->years);
+    }
+    return CS_SAID(words, count == 1 ? CS_T_FRONT_SIMULATED : CS_T_FRONT_SIMULATED_EACH,
+                   {"years", cs_say_simulated_years(words->arena, years)},
+                   {"rates", say_rates(words, sizings, count)});
+}
