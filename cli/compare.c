@@ -263,7 +263,7 @@ finish(const struct cs_args *args, const struct contestants *all, bool interrupt
     if (all->plan->precision_ppm > 0 && !interrupted) {
         comparison->missed = cs_contest_missed(all->contest, all->tally, all->plan->precision_ppm);
     }
-    comparison->verdicts = cs_verdicts(arena, comparison);
+    comparison->verdicts = cs_verdicts(arena, cs_languages[0], comparison);
     return comparison;
 }
 

@@ -27,7 +27,7 @@ const char *cs_design_label(const struct cs_document *document,
                    {"name", cs_design_title(comparison, design)});
 }
 
-const char **cs_lettered_verdicts(struct cs_arena *arena,
+const char **cs_lettered_verdicts(struct cs_arena *arena, const struct cs_language *language,
                                   const struct cs_sizing_comparison *comparison)
 {
     struct cs_sizing_comparison lettered = *comparison;
@@ -35,7 +35,7 @@ const char **cs_lettered_verdicts(struct cs_arena *arena,
     for (size_t i = 0; i < comparison->n_designs; i++) {
         lettered.labels[i] = cs_design_letter(arena, i);
     }
-    return cs_verdicts(arena, &lettered);
+    return cs_verdicts(arena, language, &lettered);
 }
 
 /* A difference is good or bad only when all that it may be is, and it matters. */
@@ -264,7 +264,7 @@ static void tell_differences(struct cs_document *document,
 static void tell_verdicts(struct cs_document *document,
                           const struct cs_sizing_comparison *comparison, bool partial)
 {
-    const char **verdicts = cs_lettered_verdicts(document->arena, comparison);
+    const char **verdicts = cs_lettered_verdicts(document->arena, document->cover->language, comparison);
     if (partial) {
         cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_PARTIAL));
     }

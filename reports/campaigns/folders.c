@@ -81,7 +81,7 @@ cs_sizing_with_titles(struct cs_arena *arena, const struct cs_sizing_comparison 
     for (size_t i = 0; i < comparison->n_designs; i++) {
         titled->labels[i] = find_label(comparison, i);
     }
-    titled->verdicts = cs_lettered_verdicts(arena, titled);
+    titled->verdicts = cs_lettered_verdicts(arena, cs_languages[0], titled);
     return titled;
 }
 
@@ -108,7 +108,7 @@ clean_comparison(struct cs_arena *arena, const struct cs_sizing_comparison *comp
         clean->designs[i] = clean_sizing(arena, comparison->designs[i]);
         clean->labels[i] = clean_label(arena, comparison, i);
     }
-    clean->verdicts = cs_verdicts(arena, clean);
+    clean->verdicts = cs_verdicts(arena, cs_languages[0], clean);
     return clean;
 }
 

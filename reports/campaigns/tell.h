@@ -107,7 +107,7 @@ const char *cs_say_design_change(const struct cs_document *document,
                                  const struct cs_sizing_difference *difference, size_t design);
 
 /* The verdicts of cs_verdicts, in which the designs are called by their letters. */
-const char **cs_lettered_verdicts(struct cs_arena *arena,
+const char **cs_lettered_verdicts(struct cs_arena *arena, const struct cs_language *language,
                                   const struct cs_sizing_comparison *comparison);
 
 /* Whether a design differs by more than chance, and enough to matter; in which unit a difference is

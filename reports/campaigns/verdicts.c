@@ -7,9 +7,12 @@
 
 struct verdicts {
     struct cs_arena *arena;
+    const struct cs_language *language;
     const struct cs_sizing_comparison *comparison;
     const struct cs_sizing_difference *difference; /* that they are about */
 };
+
+#define SAY(v, text, ...) CS_FILLED((v)->arena, (v)->language, text, __VA_ARGS__)
 
 static bool ever_works(const struct cs_sizing_comparison *c, const char *subject)
 {
@@ -147,11 +150,6 @@ static struct cs_said say_saving(const struct verdicts *v, size_t design)
     return cs_say_saving(v->arena, services, &v->difference->less_us[design]);
 }
 
-static const char *span_of(struct cs_arena *arena, double us)
-{
-    return cs_say_roughly(arena, fabs(us));
-}
-
 static const char *label_of(const struct verdicts *v, size_t design)
 {
     return v->comparison->labels[design];
@@ -192,7 +190,7 @@ static const char *value_of(const struct verdicts *v, const struct cs_sizing_pro
                             bool lasts)
 {
     const char *value = lasts ? process->repair : process->every;
-    const char *mean = cs_say_mean(v->arena, cs_languages[0], value);
+    const char *mean = cs_say_mean(v->arena, v->language, value);
     return mean == NULL ? value : mean;
 }
 
@@ -212,26 +210,20 @@ static const char *say_assumed(const struct verdicts *v, const char *name, size_
             assumed[side] = is_assumed(lasts ? process->repair_provenance : process->provenance);
         }
     }
-    const char *what = lasts ? "repair time" : "MTBF";
     int only = said[0] == NULL; /* the side that has one, if not both */
     if (!assumed[0] && !assumed[1]) {
         return NULL;
     }
-    if (said[!only] == NULL) {
-        return cs_arena_printf(v->arena, " Assumed %s: %s in %s.", what, said[only],
-                               label_of(v, designs[only]));
-    }
-    if (assumed[0] && assumed[1] && strcmp(said[0], said[1]) == 0) {
-        return cs_arena_printf(v->arena, " Assumed %s: %s in both.", what, said[0]);
-    }
-    if (assumed[0] && assumed[1]) {
-        return cs_arena_printf(v->arena, " Assumed %s: %s in %s, %s in %s.", what, said[0],
-                               label_of(v, 0), said[1], label_of(v, design));
-    }
-    static const char doubt[] = " (assumed)";
-    return cs_arena_printf(v->arena, " %s: %s in %s%s, %s in %s%s.", lasts ? "Repair time" : what,
-                           said[0], label_of(v, 0), assumed[0] ? doubt : "", said[1],
-                           label_of(v, design), assumed[1] ? doubt : "");
+    const char *const *texts = v->language->texts;
+    enum cs_fixed_text text = said[!only] == NULL             ? CS_T_SIZE_ASSUMED_IN_ONE
+                              : !assumed[0]                   ? CS_T_SIZE_ASSUMED_IN_SECOND
+                              : !assumed[1]                   ? CS_T_SIZE_ASSUMED_IN_FIRST
+                              : strcmp(said[0], said[1]) == 0 ? CS_T_SIZE_ASSUMED_IN_BOTH
+                                                              : CS_T_SIZE_ASSUMED_IN_EACH;
+    return SAY(v, text, {"what", texts[lasts ? CS_T_SIZE_REPAIR_TIME : CS_T_SIZE_MTBF]},
+               {"title", texts[lasts ? CS_T_SIZE_REPAIR : CS_T_SIZE_MTBF]}, {"value", said[only]},
+               {"one", label_of(v, designs[only])}, {"second", said[1] == NULL ? "" : said[1]},
+               {"other", label_of(v, design)});
 }
 
 /* Whether the designs have another number for it. */
@@ -260,116 +252,59 @@ static const char *say_hinge(const struct verdicts *v, size_t design, bool less)
     bool lasts = !differs(v, hinge.name, design, false) && differs(v, hinge.name, design, true);
     const char *assumed = say_assumed(v, hinge.name, design, lasts);
     assumed = assumed == NULL ? say_assumed(v, hinge.name, design, !lasts) : assumed;
-    return cs_arena_printf(v->arena, " Main difference: %s.%s", title_of(v, hinge.name, design),
-                           assumed == NULL ? "" : assumed);
+    return SAY(v, CS_T_SIZE_MAIN_DIFFERENCE, {"name", title_of(v, hinge.name, design)},
+               {"assumed", assumed == NULL ? "" : assumed});
 }
 
-#define ADD_FAILURES "Add failures and their rates under \"Failures\"."
-
-/* Why a difference to the first design is unknown. */
-static const char *say_unknown(const struct verdicts *v, size_t design)
+/* The sentence for what the difference of a design to the first one means. */
+static enum cs_fixed_text text_of(const struct verdicts *v, size_t design)
 {
-    const char *label = label_of(v, design);
-    const char *first = label_of(v, 0);
-    if (!cs_sizing_can_fail(v->comparison->designs[design])) {
-        return cs_arena_printf(v->arena,
-                               "%s: not compared, because nothing can fail in it and its "
-                               "availability is unknown. " ADD_FAILURES,
-                               label);
+    const struct cs_sizing *const *designs = v->comparison->designs;
+    const struct cs_estimate *change = &v->difference->less_us[design];
+    enum cs_sizing_means means = cs_sizing_means_of(v->comparison, v->difference, design);
+    if (means == CS_MEANS_UNKNOWN) {
+        return !cs_sizing_can_fail(designs[design]) ? CS_T_SIZE_VERDICT_CANNOT_FAIL
+               : !cs_sizing_can_fail(designs[0])    ? CS_T_SIZE_VERDICT_FIRST_CANNOT_FAIL
+                                                    : CS_T_SIZE_VERDICT_ONE;
     }
-    if (!cs_sizing_can_fail(v->comparison->designs[0])) {
-        return cs_arena_printf(v->arena,
-                               "%s: not compared, because nothing can fail in %s and its "
-                               "availability is unknown. " ADD_FAILURES,
-                               label, first);
+    if (means == CS_MEANS_LESS || means == CS_MEANS_MORE) {
+        return CS_T_SIZE_VERDICT_DIFFERS;
     }
-    return cs_arena_printf(v->arena,
-                           "%s: one replication cannot show a difference from %s. Simulate more "
-                           "years.",
-                           label, first);
-}
-
-static const char *say_unclear(const struct verdicts *v, size_t design, const char *name)
-{
-    const struct cs_estimate *e = &v->difference->less_us[design];
-    const char *years = cs_say_length(v->arena, cs_languages[0],
-                                      v->comparison->designs[0]->years * (double)CS_YEAR);
-    if (v->difference->differ[design] == 0) {
-        return cs_arena_printf(v->arena,
-                               "%s: no difference from %s. The downtime of %s was the same in all "
-                               "%s simulated. A difference of more than %s per year is unlikely.",
-                               label_of(v, design), label_of(v, 0), name, years,
-                               span_of(v->arena, e->high));
-    }
-    return cs_arena_printf(
-        v->arena,
-        "%s: no statistically significant difference from %s after %s. The "
-        "downtime of %s is between %s less and %s more per year; more simulated years "
-        "narrow this range.",
-        label_of(v, design), label_of(v, 0), years, name, span_of(v->arena, e->low),
-        span_of(v->arena, e->high));
-}
-
-/* That it is too small to matter, whichever way it goes. */
-static const char *say_hardly(const struct verdicts *v, size_t design, const char *name)
-{
-    const struct cs_estimate *e = &v->difference->less_us[design];
-    const char *label = label_of(v, design);
-    const char *first = label_of(v, 0);
-    if (e->low <= 0.0 && e->high >= 0.0) {
-        return cs_arena_printf(v->arena,
-                               "%s: no meaningful difference from %s. The downtime of %s is at "
-                               "most %s less or %s more per year.",
-                               label, first, name, span_of(v->arena, e->low),
-                               span_of(v->arena, e->high));
-    }
-    const struct cs_said said = say_saving(v, design);
-    return cs_arena_printf(v->arena,
-                           "%s: no meaningful difference from %s. %s has only %s %s downtime per "
-                           "year (%s to %s).",
-                           label, first, name, said.value, e->value < 0.0 ? "less" : "more",
-                           said.low, said.high);
+    return v->difference->differ[design] == 0        ? CS_T_SIZE_VERDICT_SAME
+           : means == CS_MEANS_UNCLEAR               ? CS_T_SIZE_VERDICT_UNCLEAR
+           : change->low <= 0 && change->high >= 0 ? CS_T_SIZE_VERDICT_AT_MOST
+                                                     : CS_T_SIZE_VERDICT_HARDLY;
 }
 
 static const char *say_verdict(const struct verdicts *v, size_t design)
 {
-    const struct cs_estimate *e = &v->difference->less_us[design];
-    const char *name = name_of(v->difference->subject);
-    bool less = e->value < 0.0;
-    switch (cs_sizing_means_of(v->comparison, v->difference, design)) {
-    case CS_MEANS_UNKNOWN:
-        return say_unknown(v, design);
-    case CS_MEANS_UNCLEAR:
-        return say_unclear(v, design, name);
-    case CS_MEANS_HARDLY:
-        return v->difference->differ[design] == 0 ? say_unclear(v, design, name)
-                                                  : say_hardly(v, design, name);
-    case CS_MEANS_LESS:
-    case CS_MEANS_MORE:
-    case CS_SIZING_MEANS:
-        break;
-    }
     const struct cs_said said = say_saving(v, design);
-    return cs_arena_printf(v->arena,
-                           "%s: %s has %s %s downtime per year than with %s (%s to %s).%s",
-                           label_of(v, design), name, said.value, less ? "less" : "more",
-                           label_of(v, 0), said.low, said.high, say_hinge(v, design, less));
+    enum cs_fixed_text text = text_of(v, design);
+    bool less = v->difference->less_us[design].value < 0.0;
+    double years = v->comparison->designs[0]->years;
+    return SAY(v, text, {"design", label_of(v, design)}, {"first", label_of(v, 0)},
+               {"name", name_of(v->difference->subject)}, {"span", said.value}, {"low", said.low},
+               {"high", said.high},
+               {"way", v->language->texts[less ? CS_T_SIZE_LESS : CS_T_SIZE_MORE]},
+               {"years", cs_say_length(v->arena, v->language, years * (double)CS_YEAR)},
+               {"why", text == CS_T_SIZE_VERDICT_DIFFERS ? say_hinge(v, design, less) : ""});
 }
 
-const char **cs_verdicts(struct cs_arena *arena, const struct cs_sizing_comparison *comparison)
+const char **cs_verdicts(struct cs_arena *arena, const struct cs_language *language,
+                         const struct cs_sizing_comparison *comparison)
 {
-    const struct verdicts v = {arena, comparison, cs_verdicts_difference(comparison)};
+    const struct verdicts v = {arena, language, comparison, cs_verdicts_difference(comparison)};
     const char **verdicts = CS_NEW_ARRAY(arena, const char *, comparison->n_designs);
     for (size_t i = 1; i < comparison->n_designs; i++) {
         verdicts[i - 1] = v.difference == NULL
-                              ? cs_arena_printf(arena, "%s: no service in common with %s.",
-                                                label_of(&v, i), label_of(&v, 0))
+                              ? SAY(&v, CS_T_SIZE_VERDICT_NOTHING_COMMON,
+                                    {"design", label_of(&v, i)}, {"first", label_of(&v, 0)})
                               : say_verdict(&v, i);
     }
     const char *asked = comparison->designs[0]->services[comparison->designs[0]->headline].subject;
     if (v.difference != NULL && strcmp(v.difference->subject, asked) != 0) {
-        verdicts[0] = cs_arena_printf(arena, "%s Not all designs have %s, so %s is compared.",
-                                      verdicts[0], name_of(asked), name_of(v.difference->subject));
+        verdicts[0] = SAY(&v, CS_T_SIZE_VERDICT_INSTEAD, {"verdict", verdicts[0]},
+                          {"asked", name_of(asked)}, {"name", name_of(v.difference->subject)});
     }
     return verdicts;
 }

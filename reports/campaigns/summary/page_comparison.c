@@ -136,7 +136,7 @@ static void tell_dependencies(struct cs_document *document,
         cs_doc_table(document, NULL, columns, CS_LEN(columns));
         for (size_t j = 0; j < CS_LEN(dependency->cases); j++) {
             enum cs_ink ink = j == 1 ? CS_INK_BOLD : CS_INK_PLAIN;
-            cs_doc_add(document, cs_doc_sentence(document, dependency->cases[j].value), ink, 0);
+            cs_doc_add(document, dependency->cases[j].value, ink, 0);
             cs_doc_add(document, dependency->cases[j].difference, ink, 0);
         }
     }
