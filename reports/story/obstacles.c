@@ -33,7 +33,9 @@ struct finder {
     const struct cs_outage *outage;
     struct cs_needs needs;
     struct cs_obstacle by_kind[CS_OBSTACLE_KINDS];
-    bool start_explained; /* a fault is known that kept a resource from starting */
+    /* What kept a resource from starting: something that has an obstacle of its own; or only the
+     * fault that began the outage, as when a restart fails before the failover. */
+    bool start_explained, start_expected;
 };
 
 /* The text's hole {name} is the subject's name. */
@@ -161,7 +163,10 @@ static void note_blocking(struct finder *finder, const struct cs_record *fault,
     } else if (cs_story_is(fault->subject, "network") &&
                is_only_network(story, resource, fault->subject)) {
         note(finder, CS_OBSTACLE_SHARED_NETWORK, fault, CS_T_OBSTACLE_NETWORK, NULL);
-    } else if (fault != finder->outage->root && other->record == NULL) {
+    } else if (fault == finder->outage->root) {
+        finder->start_expected = true;
+        return;
+    } else if (other->record == NULL) {
         struct cs_text deed = {0};
         cs_story_deed(story, fault, &deed);
         note(finder, CS_OBSTACLE_OTHER_FAULT, fault, CS_T_OBSTACLE_OTHER_FAULT, NULL);
@@ -431,7 +436,8 @@ const struct cs_obstacles *cs_obstacles_find(const struct cs_story *story,
                                              const struct cs_served *served,
                                              const struct cs_outage *outage)
 {
-    struct finder finder = {story, outage, cs_needs_find(story, served), {{0}}, false};
+    struct finder finder = {
+        .story = story, .outage = outage, .needs = cs_needs_find(story, served)};
     bool by_token = outage->began != NULL && cs_story_cause(story, outage->began) != NULL &&
                     is_state(cs_story_cause(story, outage->began), "component", "LoggedOut");
     size_t first = cs_story_place(story, by_token ? start_of(outage) : outage->from);
@@ -449,9 +455,12 @@ const struct cs_obstacles *cs_obstacles_find(const struct cs_story *story,
     bool hopeless = finder.by_kind[CS_OBSTACLE_SHARED_STORAGE].record != NULL ||
                     finder.by_kind[CS_OBSTACLE_SHARED_NETWORK].record != NULL ||
                     finder.by_kind[CS_OBSTACLE_PASSWORD_EXPIRED].record != NULL;
+    bool is_routine = finder.start_expected &&
+                      finder.by_kind[CS_OBSTACLE_FAILOVER_LIMIT].record == NULL;
     struct cs_obstacles *found = CS_NEW(story->arena, struct cs_obstacles);
     for (int kind = 0; kind < CS_OBSTACLE_KINDS; kind++) {
-        bool is_moot = (kind == CS_OBSTACLE_START_FAILED && finder.start_explained) ||
+        bool is_moot = (kind == CS_OBSTACLE_START_FAILED &&
+                        (finder.start_explained || is_routine)) ||
                        (hopeless && kind >= CS_OBSTACLE_NODE_PAUSED &&
                         kind <= CS_OBSTACLE_RESTART_ACTION);
         if (finder.by_kind[kind].record != NULL && !is_moot) {

@@ -6,12 +6,25 @@
 
 /* The risks that name what they are about, the gravest first. */
 static const enum cs_fixed_text listed[] = {
-    CS_T_RISK_PASSWORD,      CS_T_RISK_START_FAILS,     CS_T_RISK_START_HANGS,
-    CS_T_RISK_START_ON_NODE, CS_T_RISK_COMPUTER_OBJECT, CS_T_RISK_DUPLICATE,
-    CS_T_RISK_CLIENT_LINK,   CS_T_RISK_STORAGE_LINK,    CS_T_RISK_DISK_PATH,
-    CS_T_RISK_COMPONENT,     CS_T_RISK_CERTIFICATE,     CS_T_RISK_MONITORING,
-    CS_T_RISK_LIMIT,         CS_T_RISK_STANDBY,         CS_T_RISK_STOP_HANGS,
-    CS_T_RISK_DNS,           CS_T_RISK_STORAGE_PATHS,   CS_T_RISK_HEARTBEATS,
+    CS_T_RISK_PASSWORD,
+    CS_T_RISK_START_FAILS,
+    CS_T_RISK_START_HANGS,
+    CS_T_RISK_START_ON_NODE,
+    CS_T_RISK_COMPUTER_OBJECT,
+    CS_T_RISK_DUPLICATE,
+    CS_T_RISK_CLIENT_LINK,
+    CS_T_RISK_STORAGE_LINK,
+    CS_T_RISK_DISK_PATH,
+    CS_T_RISK_COMPONENT,
+    CS_T_RISK_CERTIFICATE,
+    CS_T_RISK_MONITORING,
+    CS_T_RISK_LIMIT,
+    CS_T_RISK_STANDBY,
+    CS_T_RISK_STANDING_IN,
+    CS_T_RISK_STOP_HANGS,
+    CS_T_RISK_DNS,
+    CS_T_RISK_STORAGE_PATHS,
+    CS_T_RISK_HEARTBEATS,
     CS_T_RISK_NOT_REPAIRED,
 };
 
@@ -135,6 +148,10 @@ static void note_copy(struct finder *finder, const struct cs_record *state)
     const struct cs_story *story = finder->story;
     const char *component = cs_story_container(story, state->subject);
     const char *machine = cs_serving_machine(finder->serving, state->subject);
+    if (component != NULL && strcmp(state->to, "StandingIn") == 0) {
+        note(finder, CS_T_RISK_STANDING_IN, cs_story_name(machine == NULL ? component : machine),
+             state);
+    }
     if (component == NULL || machine == NULL ||
         (strcmp(state->to, "Stopped") != 0 && strcmp(state->to, "Failed") != 0)) {
         return;
@@ -163,7 +180,8 @@ static void note_computer(struct finder *finder, const struct cs_record *state)
         return;
     }
     const struct cs_record *copy = cs_next_link(story, NULL, NULL, "on", state->subject);
-    if (copy == NULL || !cs_is_component(story, copy->subject, "Failover Recording Server")) {
+    if (copy == NULL || !(cs_is_component(story, copy->subject, "Failover Recording Server") ||
+                          cs_is_component(story, copy->subject, "Recording Server"))) {
         note(finder, CS_T_RISK_NOT_REPAIRED, cs_story_name(state->subject), state);
     }
 }

@@ -105,6 +105,7 @@ Test(risks, name_what_disables_the_next_failover)
     expect_found(GUIDE "--fault 'PullCable Cluster2 Public'", "", "clients cannot reach that node");
     expect_found(GUIDE "--fault 'FailPath Cluster2 Data'", "", "disk Data on Cluster2");
     expect_found(GUIDE "--fault 'KillComponent Cluster2 Identity Provider'", "", "will be missing");
+    expect_found(GUIDE "--fault 'PowerLoss REC1'", "", "failover recording server (FOREC1)");
     expect_found(GUIDE "--fault 'PowerLoss FOREC1'", "", "cannot take over");
     expect_found(GUIDE "--fault FailStorage --until 1h", "shared-storage ", "tokens expire");
 }

@@ -12,8 +12,8 @@ const char *const template_names[TEMPLATES] = {"generic", "sql", "xprotect", "gu
 struct template_design template_design(struct cs_arena *arena, const char *name,
                                        const char *options)
 {
-    struct outcome *made = shell(
-        cs_arena_printf(arena, "@ init design %s.json %s --force >/dev/null && pwd", name, options));
+    struct outcome *made = shell(cs_arena_printf(
+        arena, "@ init design %s.json %s --force >/dev/null && pwd", name, options));
     cr_assert_eq(made->status, 0, "%s", made->err);
     struct template_design result = {.path = cs_arena_printf(arena, "%.*s/%s.json",
                                                              (int)strcspn(made->out, "\n"),
