@@ -279,23 +279,26 @@ void cs_doc_main_assumptions(struct cs_document *document, const struct cs_summa
 
 enum { GUIDE_PAGES = 100 };
 
-/* Marks the pages that a source names: "guide, pages 7, 18; X45". */
+/* Marks the pages that a source names: "guide, pages 7, 18; X45", "GUIDE p.5, p.7; X18". */
 static void find_pages(const char *source, bool *pages)
 {
-    static const char mark[] = "guide, page";
-    for (const char *at = strstr(source, mark); at != NULL; at = strstr(at, mark)) {
-        at += strlen(mark);
-        at += strspn(at, "s ");
-        while (*at >= '0' && *at <= '9') {
-            char *end = NULL;
+    const char *at = strstr(source, "GUIDE p.");
+    at = at == NULL ? strstr(source, "guide, page") : at;
+    bool in_list = false;
+    while (at != NULL && *at != '\0' && *at != ';') {
+        char *end = NULL;
+        if (in_list && *at >= '0' && *at <= '9') {
             unsigned long page = strtoul(at, &end, 10);
             pages[page < GUIDE_PAGES ? page : 0] = true;
             at = end + strspn(end, ", ");
+        } else {
+            in_list = strncmp(at, " page", 5) == 0 || strncmp(at, "p.", 2) == 0;
+            at += in_list ? strspn(at, " pages.") : 1;
         }
     }
 }
 
-/* Milestone's guide, with the pages behind the rules that applied and the steps that were done. */
+/* Milestone's guide, with the pages behind the rules that applied and the events of the run. */
 static const char *guide_text(const struct cs_document *document)
 {
     const struct cs_judgement *judgement = document->report->judgement;
@@ -307,7 +310,7 @@ static const char *guide_text(const struct cs_document *document)
         }
     }
     for (size_t i = 0; i < trace->count; i++) {
-        if (trace->records[i].kind == CS_KIND_STEP && trace->records[i].rule != NULL) {
+        if (trace->records[i].t_us > 0 && trace->records[i].rule != NULL) {
             find_pages(trace->records[i].rule, pages);
         }
     }

@@ -13,6 +13,9 @@
  * for that is alike. */
 enum { TWICE = 2, LOOKED_BACK = 64 };
 
+/* An outage that begins more than so many seconds after its cause has a step of its own. */
+enum { LATE = 10 };
+
 /* A record that belongs to the story. */
 struct item {
     enum cs_event_kind kind;
@@ -191,7 +194,8 @@ static void add_services(struct teller *teller)
         bool is_told = i == 0 || services->list[i].rank == CS_SERVICE_LOG_IN;
         for (size_t j = 0; j < served->n_outages; j++) {
             const struct cs_outage *outage = &served->outages[j];
-            if (is_told && outage->root != NULL && outage->from - outage->root->t_us > CS_MINUTE) {
+            if (is_told && outage->root != NULL &&
+                outage->from - outage->root->t_us > LATE * CS_SECOND) {
                 add(teller, CS_EVENT_OUTAGE, outage->began, served);
             }
             if (outage->lasts) {
@@ -299,6 +303,10 @@ static bool is_companion(const struct teller *teller, const struct item *one,
     const struct cs_record *b = other->record;
     if (one->kind != other->kind || !cs_same_text(a->what, b->what) ||
         cs_same_text(subject_of(one), subject_of(other))) {
+        return false;
+    }
+    const struct cs_told *told = cs_story_entity(teller->story, a->subject);
+    if (told != NULL && told->is_core_group) { /* it would hide a role that matters more */
         return false;
     }
     if (is_deed(one->kind)) {
@@ -457,9 +465,10 @@ static void tell_move(const struct teller *teller, struct cs_key_event *event, b
     event->text = FILLED(teller, texts[form][together], {"names", names_in(teller, event, 0)},
                          {"to", cs_story_name(record->to)});
     if (together && last->t_us - record->t_us >= CS_SECOND) {
-        add_detail(teller, event,
-                   FILLED(teller, CS_T_STEP_LAST_AT,
-                          {"time", cs_summary_clock(teller->arena, teller->zero, last->t_us)}));
+        event->repetitions = FILLED(
+            teller, CS_T_STEP_LAST_AT,
+            {"time", cs_summary_clock(teller->arena, teller->zero, last->t_us)});
+        add_detail(teller, event, event->repetitions);
     } else if (event->count == 1 && strcmp(record->what, "Failover") == 0) {
         add_counts(teller, event, record);
     }
@@ -503,6 +512,7 @@ static void add_impact(const struct teller *teller, struct cs_key_event *event)
 {
     const struct cs_summary_services *services = teller->services;
     const struct cs_served *first = NULL;
+    cs_time from = 0;
     int64_t count = 0;
     for (size_t i = 0; i < services->interrupted; i++) {
         const struct cs_served *served = services->list[i].served;
@@ -513,12 +523,20 @@ static void add_impact(const struct teller *teller, struct cs_key_event *event)
             j++;
         }
         count += j < served->n_outages;
-        first = first == NULL && j < served->n_outages ? served : first;
+        if (first == NULL && j < served->n_outages) {
+            first = served;
+            from = served->outages[j].from;
+        }
     }
     if (first != NULL) {
+        const char *name = from - event->at < CS_SECOND
+                               ? first->told->name
+                               : FILLED(
+                                     teller, CS_T_STEP_FROM, {"name", first->told->name},
+                                     {"time", cs_summary_clock(teller->arena, teller->zero, from)});
         add_detail(teller, event,
                    FILLED(teller, count == 1 ? CS_T_STEP_IMPACT_ONE : CS_T_STEP_IMPACT,
-                          {"name", first->told->name}, {"count", number(teller, count - 1)}));
+                          {"name", name}, {"count", number(teller, count - 1)}));
     }
 }
 

@@ -6,7 +6,7 @@
 #define FILLED(report, text, ...)                                                                  \
     CS_FILLED((report)->story->arena, (report)->story->language, (text), __VA_ARGS__)
 
-enum { MOST_CAUSES = 2 /* besides the trigger */, FEW_NAMES = 3 };
+enum { MOST_CAUSES = 2 /* besides the trigger */, FEW_NAMES = 60 /* bytes */ };
 
 static const char *fixed(const struct cs_report *report, enum cs_fixed_text text)
 {
@@ -190,7 +190,7 @@ struct cs_final cs_summary_ending(const struct cs_report *report,
     for (size_t i = 0; i < services->interrupted; i++) {
         count += cs_doc_is_still_out(services->list[i].served);
     }
-    if (count > FEW_NAMES) { /* the story's last step has their names */
+    if (count > 1 && strlen(names) > FEW_NAMES) { /* the story's last step has their names */
         names = FILLED(
             report, services->kind == CS_SERVED_CLIENT ? CS_T_SUMMARY_PEOPLE : CS_T_SUMMARY_ROLES,
             {"count", number(report, count)}, {"total", number(report, services->count)});
