@@ -264,7 +264,8 @@ static void tell_differences(struct cs_document *document,
 static void tell_verdicts(struct cs_document *document,
                           const struct cs_sizing_comparison *comparison, bool partial)
 {
-    const char **verdicts = cs_lettered_verdicts(document->arena, document->cover->language, comparison);
+    const char **verdicts = cs_lettered_verdicts(document->arena, document->cover->language,
+                                                 comparison);
     if (partial) {
         cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_PARTIAL));
     }

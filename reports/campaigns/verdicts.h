@@ -9,7 +9,8 @@
  * that causes most of the difference. They are about the first design's headline, if all designs
  * have it.
  * All members of `comparison` but `verdicts` must be set. */
-const char **cs_verdicts(struct cs_arena *arena, const struct cs_language *language, const struct cs_sizing_comparison *comparison);
+const char **cs_verdicts(struct cs_arena *arena, const struct cs_language *language,
+                         const struct cs_sizing_comparison *comparison);
 
 /* The size of the difference between the downtimes of two services, as readers get it by
  * subtracting them, and of the bounds of `change`. If those have the same sign, `low` is the

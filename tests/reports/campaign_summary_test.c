@@ -210,6 +210,19 @@ Test(campaign_summary, many_recording_servers_have_their_worst_and_their_average
     cr_expect_str_eq(rows.list[1].name, "Recording, average of 40");
 }
 
+/* A recording server fails with its own computer, however many others there are. */
+Test(campaign_summary, failures_that_interrupt_other_services_do_not_count_as_causes)
+{
+    struct cs_sizing *sizing = make_campaign(5, 0);
+    for (size_t i = 0; i < sizing->n_processes; i++) {
+        sizing->processes[i].kind_title = "hardware failure";
+    }
+    cr_expect_str_eq(cs_summarize_campaign(&words, sizing)->causes.list[0].title,
+                     "hardware failure (any of 12)");
+    sizing->services[0].n_causes = 1;
+    cr_expect_str_eq(cs_summarize_campaign(&words, sizing)->causes.list[0].period, "5 years");
+}
+
 /* ---- Comparisons ---- */
 
 Test(campaign_summary, all_formats_show_the_same_comparison)

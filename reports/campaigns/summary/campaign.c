@@ -1,6 +1,7 @@
 /* The summary of a campaign. */
 #include <string.h>
 
+#include "reports/campaigns/average.h"
 #include "reports/campaigns/summary/parts.h"
 
 /* How long a typical outage lasts, and a rare one: the downtime of a year does not come at once. */
@@ -121,7 +122,11 @@ const struct cs_campaign_summary *cs_summarize_campaign(const struct cs_document
     if (summary->service->downtime_us.value > 0) {
         summary->causes = cs_select_causes(words, designs, services, false);
     }
-    summary->doubt = cs_campaign_doubt_of(words, sizing);
+    /* what is uncertain about one server says nothing about another */
+    const struct cs_sizing_service *own = cs_sizing_headline(sizing);
+    if (summary->service == own || !cs_is_of_kind(summary->service, own)) {
+        summary->doubt = cs_campaign_doubt_of(words, sizing);
+    }
     cs_tell_missed(&draft, &sizing->missed, sizing->years, CS_T_SIZE_MISSED_DOWNTIME);
     cs_tell_warnings(&draft, &sizing, NULL, 1);
     summary->warnings = cs_paragraphs_of(&draft);

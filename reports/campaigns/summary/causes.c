@@ -27,30 +27,39 @@ static double rate_of(struct cs_arena *arena, const struct cs_sizing_process *pr
 
 /* The failures of a kind in a design. */
 struct kind {
-    size_t count, shared; /* with the other design */
-    double rate;
+    bool exists, is_shared; /* the design has one; one that the other design has, too */
+    size_t count;           /* of those that interrupt the service */
+    double rate;            /* of the same */
 };
 
 static struct kind find_kind(struct cs_arena *arena, const struct cs_sizing *own,
-                             const struct cs_sizing *other, const char *kind_title)
+                             const struct cs_sizing *other, const struct cs_sizing_service *service,
+                             const char *kind_title)
 {
     struct kind kind = {0};
     for (size_t i = 0; i < own->n_processes; i++) {
         const struct cs_sizing_process *process = &own->processes[i];
-        if (strcmp(process->kind_title, kind_title) == 0) {
-            kind.count++;
-            kind.shared += kind.shared == 0 &&
-                           (own == other || cs_same_failure_in(other, process->name) != NULL);
-            kind.rate += rate_of(arena, process);
+        if (strcmp(process->kind_title, kind_title) != 0) {
+            continue;
+        }
+        kind.exists = true;
+        kind.is_shared = kind.is_shared || cs_same_failure_in(other, process->name) != NULL;
+        for (size_t j = 0; j < service->n_causes; j++) {
+            if (strcmp(service->causes[j].name, process->name) == 0) {
+                kind.count++;
+                kind.rate += rate_of(arena, process);
+                break;
+            }
         }
     }
     return kind;
 }
 
-/* All of a kind are one cause if there are many, or if each design has its own: then the designs
- * call their nodes or disks differently. */
+/* All of a kind are one cause if many interrupt the service, or if each design has its own: then
+ * the designs call their nodes or disks differently. */
 static struct cause identify(const struct cs_document *words,
-                             const struct cs_sizing *const *designs, int side,
+                             const struct cs_sizing *const *designs,
+                             const struct cs_sizing_service *const *services, int side,
                              const struct cs_sizing_cause *cause)
 {
     struct cs_arena *arena = words->arena;
@@ -58,19 +67,22 @@ static struct cause identify(const struct cs_document *words,
     if (process == NULL) {
         return (struct cause){.key = cause->name, .title = cause->title};
     }
-    struct kind own = find_kind(arena, designs[side], designs[!side], process->kind_title);
-    struct kind other = find_kind(arena, designs[!side], designs[side], process->kind_title);
+    const char *kind = process->kind_title;
+    struct kind own = find_kind(arena, designs[side], designs[!side], services[side], kind);
+    struct kind other = designs[0] == designs[1] ? own
+                                                 : find_kind(arena, designs[!side], designs[side],
+                                                             services[!side], kind);
     if (own.count <= MANY_FAILURES && other.count <= MANY_FAILURES &&
-        (own.shared > 0 || other.count == 0)) {
+        (own.is_shared || !other.exists)) {
         return (struct cause){.key = cause->name,
                               .title = cs_failure_title(arena, cause->title),
                               .rate = rate_of(arena, process)};
     }
     const char *title = designs[0] != designs[1]
-                            ? process->kind_title
-                            : CS_SAID(words, CS_T_FRONT_ANY_OF, {"name", process->kind_title},
+                            ? kind
+                            : CS_SAID(words, CS_T_FRONT_ANY_OF, {"name", kind},
                                       {"count", cs_say_whole(arena, own.count)});
-    return (struct cause){.key = process->kind_title, .title = title, .rate = own.rate};
+    return (struct cause){.key = kind, .title = title, .rate = own.rate};
 }
 
 static double change_of(const struct cause *cause)
@@ -101,7 +113,8 @@ static struct cause *find_causes(const struct cs_document *words,
     *count = 0;
     for (int side = 0; side < 2; side++) {
         for (size_t i = 0; i < services[side]->n_causes; i++) {
-            const struct cause one = identify(words, designs, side, &services[side]->causes[i]);
+            const struct cause one = identify(words, designs, services, side,
+                                              &services[side]->causes[i]);
             size_t at = 0;
             while (at < *count && !cs_is_same_failure(causes[at].key, one.key)) {
                 at++;

@@ -210,7 +210,8 @@ cs_summarize_comparison(const struct cs_document *words,
     summary->is_compared = true;
     summary->pair = find_pair(words->arena, comparison, find_difference(comparison, asked));
     summary->name = cs_service_label(words, pair->difference->subject);
-    summary->conclusion = cs_lettered_verdicts(words->arena, words->cover->language, comparison)[pair->rival - 1];
+    summary->conclusion = cs_lettered_verdicts(words->arena, words->cover->language,
+                                               comparison)[pair->rival - 1];
     select_designs(words, summary);
     cs_find_facts(words, summary);
     summary->targets = cs_select_targets(words, pair->designs, CS_SIZING_AVAILABILITY);

@@ -47,12 +47,12 @@ static enum cs_sizing_standing worst_standing(const struct cs_service_row *row)
     return first > other ? first : other;
 }
 
-/* The downtime; of two designs the difference, if it is significant. */
+/* The downtime; of two designs the difference as it is told, if it is significant. */
 static double weight_of(const struct cs_service_row *row)
 {
     double first = row->services[0]->downtime_us.value;
     double other = row->services[1]->downtime_us.value;
-    double weight = cs_is_significant(row->means) ? fabs(first - other) : fmax(first, other);
+    double weight = cs_is_significant(row->means) ? cs_apart(first, other) : fmax(first, other);
     return isnan(weight) ? 0 : weight;
 }
 
@@ -225,7 +225,9 @@ static void count_differences(const struct cs_document *words, const struct cs_s
 {
     size_t of[CS_SIZING_MEANS] = {0};
     const struct cs_service_row *most = &rows->list[from];
+    bool same = true; /* they all have the same words for it */
     for (size_t i = from; i < rows->count; i++) {
+        same = same && strcmp(rows->list[i].difference, rows->list[from].difference) == 0;
         of[rows->list[i].means] += rows->list[i].count;
         most = weight_of(&rows->list[i]) > weight_of(most) ? &rows->list[i] : most;
     }
@@ -235,8 +237,9 @@ static void count_differences(const struct cs_document *words, const struct cs_s
         rest->difference = CS_SAID(words, CS_T_SIZE_FIRST_UP_TO, {"span", most->difference});
     } else if (alike == rest->count) {
         rest->means = CS_MEANS_UNCLEAR;
-        rest->difference = cs_doc_fixed(words, of[CS_MEANS_UNCLEAR] == 0 ? CS_T_FRONT_NEGLIGIBLE
-                                                                         : CS_T_FRONT_UNCLEAR);
+        enum cs_fixed_text text = of[CS_MEANS_UNCLEAR] == 0 ? CS_T_FRONT_NEGLIGIBLE
+                                                            : CS_T_FRONT_UNCLEAR;
+        rest->difference = same ? most->difference : cs_doc_fixed(words, text);
     } else {
         const char *text = add_count(words, NULL, CS_T_FRONT_N_LESS, of[CS_MEANS_LESS]);
         text = add_count(words, text, CS_T_FRONT_N_MORE, of[CS_MEANS_MORE]);
