@@ -7,7 +7,7 @@
 #define LOGO_WIDTH  170.0 /* 60 by 9 millimetres */
 #define LOGO_HEIGHT 25.5
 #define FACTS_GAP   20.0
-#define HEAD_LINES  2
+#define HEAD_LINES  8 /* more than a title or a name takes */
 
 /* Of head and foot. */
 #define MOST_LINES 2

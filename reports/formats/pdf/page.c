@@ -401,13 +401,21 @@ void cs_pdf_repeat(struct cs_pdf *pdf, const struct cs_pdf_row *row)
     pdf->repeat = row == NULL ? (struct cs_pdf_row){0} : *row;
 }
 
+static void end_part(struct cs_pdf *pdf)
+{
+    if (pdf->is_brief) {
+        pdf->overruns += pdf->page > pdf->part_page;
+        pdf->brief_pages = pdf->page;
+    }
+}
+
 void cs_pdf_part(struct cs_pdf *pdf, const char *title, bool is_brief)
 {
     cs_pdf_flush(pdf);
     /* The end of a brief part that ran over does not stand alone on its page. */
     bool ran_over = pdf->is_brief && pdf->page > pdf->part_page;
-    bool goes_on = ran_over && (is_brief || pdf->y - pdf->head < cs_pdf_most(pdf) / 3);
-    pdf->overruns += ran_over;
+    bool goes_on = ran_over && (is_brief || pdf->y - pdf->head < cs_pdf_most(pdf) / 2);
+    end_part(pdf);
     if (!is_at_top(pdf) && !goes_on) {
         turn(pdf);
     }
@@ -488,7 +496,7 @@ static cairo_status_t run(struct cs_pdf *pdf, cs_pdf_tell *tell, struct cs_text 
     begin_page(pdf);
     tell(pdf, pdf->wish->argument);
     cs_pdf_flush(pdf);
-    pdf->overruns += pdf->is_brief && pdf->page > pdf->part_page;
+    end_part(pdf);
     end_page(pdf);
     return tear_down(pdf);
 }
@@ -506,15 +514,18 @@ static cairo_status_t settle(struct cs_pdf *pdf, cs_pdf_tell *tell)
     return status;
 }
 
-/* Brief parts are set closer where that keeps them on their pages. Nothing is left out for it. */
+/* Brief parts are set closer where that keeps them on their pages, or saves one. Nothing is left
+ * out for it. */
 static cairo_status_t settle_brief(struct cs_pdf *pdf, cs_pdf_tell *tell)
 {
     cairo_status_t status = settle(pdf, tell);
     size_t overruns = pdf->overruns;
+    size_t pages = pdf->brief_pages;
     if (status == CAIRO_STATUS_SUCCESS && overruns > 0) {
         pdf->is_dense = true;
         status = settle(pdf, tell);
-        if (status == CAIRO_STATUS_SUCCESS && pdf->overruns >= overruns) {
+        if (status == CAIRO_STATUS_SUCCESS && pdf->overruns >= overruns &&
+            pdf->brief_pages >= pages) {
             pdf->is_dense = false;
             status = settle(pdf, tell);
         }

@@ -102,6 +102,7 @@ struct cs_pdf {
     size_t page, pages;           /* from 1; how many: known the last time */
     size_t part_page;             /* on which the present part began */
     size_t overruns;              /* brief parts that went on on a further page, this time */
+    size_t brief_pages;           /* the last one that has a brief part */
     size_t places;                /* so many were told this time */
     struct cs_pdf_section *known; /* of the time before */
     size_t n_known, room;         /* how many of them */
