@@ -44,12 +44,7 @@ struct cs_report {
     const struct cs_advice_list *advice;   /* reports/document/advice.h; NULL: nothing was tried */
     const struct cs_design_review *review; /* reports/document/review.h; NULL: not reviewed */
     bool has_all; /* every record and every rule, also those that tell nothing new */
-    /* How short the lists of the first two pages are, up to CS_MOST_BREVITY: who lays them out on
-     * paper takes the first at which they fit. */
-    unsigned brevity;
 };
-
-enum { CS_MOST_BREVITY = 5 };
 
 /* What stands under a picture: that it was simulated, by what and when. */
 const char *cs_cover_note(struct cs_arena *arena, const struct cs_cover *cover);
@@ -167,8 +162,6 @@ struct cs_document {
     const struct cs_cover *cover;
     const struct cs_report *report; /* NULL: it is not of a run */
     const char *title;
-    unsigned longest_name; /* columns; longer names are cut where that is possible. 0: none */
-    unsigned brevity;      /* as a report's, of a document that isn't about a run */
     const struct cs_deeds *deeds; /* what was done in the run */
     /* Of a comparison, for each run: whether it did what it was for. Only then do its times say
      * anything against others'. */

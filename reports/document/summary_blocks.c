@@ -82,6 +82,15 @@ static unsigned width_of(const struct cs_document *document, const struct cs_sum
     return total;
 }
 
+/* The record that began its longest outage, to which a page leads; 0: none. */
+static uint64_t record_of(const struct cs_summary_row *row)
+{
+    const struct cs_record *began = row->served == NULL || row->served->n_outages == 0
+                                        ? NULL
+                                        : cs_doc_longest(row->served)->began;
+    return began == NULL ? 0 : began->seq;
+}
+
 static void add_table(struct cs_document *document, const struct cs_summary *summary,
                       unsigned width)
 {
@@ -120,7 +129,8 @@ static void add_table(struct cs_document *document, const struct cs_summary *sum
             cs_doc_add(document,
                        cs_arena_printf(document->arena, "%*s",
                                        own->align == CS_ALIGN_END ? least : -least, text),
-                       ink_of(&services->rows[i], column), 0);
+                       ink_of(&services->rows[i], column),
+                       column == NAME ? record_of(&services->rows[i]) : 0);
         }
     }
 }

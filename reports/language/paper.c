@@ -206,35 +206,6 @@ static size_t next_line(const char *bytes, size_t length, unsigned width, size_t
     return end - start;
 }
 
-const char *cs_paper_cut(struct cs_arena *arena, const char *text, unsigned columns)
-{
-    static const char dots[] = "...";
-    if (cs_paper_columns(text) <= columns) {
-        return text;
-    }
-    struct cs_text clean = {0};
-    cs_paper_clean_for_file(&clean, text); /* what prints the result cleans it again */
-    size_t end = 0;
-    size_t word = 0; /* the last place where a word ends */
-    unsigned taken = 0;
-    while (end < clean.length) {
-        size_t step = cs_utf8_length(clean.bytes + end, clean.length - end);
-        CS_ASSERT(step > 0);
-        bool ends_word = clean.bytes[end] == ' ' && taken + 1 + strlen(dots) <= columns;
-        word = ends_word ? end : word;
-        taken += columns_of(code_point(clean.bytes + end, step));
-        if (taken + strlen(dots) > columns) {
-            break;
-        }
-        end += step;
-    }
-    bool at_word = word > end / 2; /* else too little would be left */
-    const char *result = cs_arena_printf(arena, "%.*s%s%s", (int)(at_word ? word : end),
-                                         clean.bytes, at_word ? " " : "", dots);
-    cs_text_free(&clean);
-    return result;
-}
-
 static void blanks(struct cs_text *out, unsigned count)
 {
     for (unsigned i = 0; i < count; i++) {

@@ -21,13 +21,12 @@ enum cs_ink {
 enum { CS_PAPER_NARROWEST = 20, CS_PAPER_WIDEST = 1000 };
 
 /* Where lines go. `width` is in terminal columns, at least CS_PAPER_NARROWEST; `colour` allows
- * ANSI colours; `short_command` replaces the command of a first screen by its sentence. */
+ * ANSI colours. */
 struct cs_paper {
     struct cs_text *out;
     unsigned width;
-    bool colour, short_command;
+    bool colour;
     const char *program; /* what the user types for "clustersim" in commands; NULL: just that */
-    size_t reserved;     /* lines of a first screen that are needed for what follows it */
 };
 
 /* One cell of a row. A width of 0 is for the last cell alone: whatever is left of the line. */
@@ -54,10 +53,6 @@ unsigned cs_paper_columns(const char *string);
 
 /* Whether a blank of `text`, at this place, stands inside of "2 h 48 min": there no line ends. */
 bool cs_is_in_duration(const char *text, size_t blank);
-
-/* `text` in at most `columns` (at least 4) terminal columns: the whole of it, or its beginning, up
- * to the end of a word where possible, and "...". The arena's. */
-const char *cs_paper_cut(struct cs_arena *arena, const char *text, unsigned columns);
 
 /* A heading with an empty line before it. */
 void cs_paper_heading(struct cs_paper *paper, const char *text);

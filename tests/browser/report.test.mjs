@@ -519,6 +519,13 @@ for (const name of ['xp-owner-power-loss', 'xp-disk-lost', 'threshold-guide', 'n
         });
 }
 
+test('a time of more than an hour stands clear of what happened then', () =>
+    opened('threshold-guide', {}, async page => {
+        const last = page.locator('.steps li').last();
+        assert.match(await last.locator('.when').textContent(), /^\d+:\d\d:\d\d$/);
+        assert.ok(await last.locator('.when').evaluate(one => one.scrollWidth <= one.clientWidth));
+    }));
+
 test('names made of markup are names', () => opened('markup', {}, async page => {
     const row = page.locator('.live-row', { hasText: 'onerror' }).first();
     await row.scrollIntoViewIfNeeded();

@@ -541,17 +541,3 @@ Test(json, the_result_has_the_same_bytes_every_time_and_no_raw_control_character
     cs_text_free(&again);
     cs_arena_free(arena);
 }
-
-Test(paper, a_cut_text_ends_at_a_word)
-{
-    struct cs_arena *arena = cs_arena_new(1 << 20);
-    cr_expect_str_eq(cs_paper_cut(arena, "Milestone XProtect", 18), "Milestone XProtect");
-    cr_expect_str_eq(cs_paper_cut(arena, "Milestone XProtect Event Server", 25),
-                     "Milestone XProtect ...");
-    cr_expect_str_eq(cs_paper_cut(arena, "aaa bbb ccc ddd", 10), "aaa bbb...");
-    cr_expect_str_eq(cs_paper_cut(arena, "aaa bbb ccc ddd", 11), "aaa bbb ...");
-    cr_expect_str_eq(cs_paper_cut(arena, "aaaaaaaaaaaaaaaaaaaa", 10), "aaaaaaa...");
-    cr_expect_str_eq(cs_paper_cut(arena, "\xe4\xb8\xad\xe5\xbf\x83\xe4\xb8\xad\xe5\xbf\x83", 7),
-                     "\xe4\xb8\xad\xe5\xbf\x83...");
-    cs_arena_free(arena);
-}

@@ -13,6 +13,7 @@ static const struct cs_brief_font sources = {74, false};
 /* Phases of one name that follow each other. Those of different names never share a box. */
 struct box {
     cs_time from, to;
+    cs_time length; /* as it is shown */
     const char *name;
     cs_time longest;           /* of its phases */
     cs_time assumed;           /* so much of it has an assumed length */
@@ -101,6 +102,13 @@ static const char *enlarged(struct cs_arena *arena, const char *name)
 
 /* ---- Boxes ---- */
 
+static cs_time to_second(cs_time at)
+{
+    return (at + CS_SECOND / 2) / CS_SECOND * CS_SECOND;
+}
+
+/* As in the table of assumptions, moments are rounded and then subtracted: so the lengths add up to
+ * that of the outage. */
 static struct boxes boxes_of(const struct cs_story *story, const struct cs_phases *phases)
 {
     struct boxes boxes = {CS_NEW_ARRAY(story->arena, struct box, phases->count + 1), 0};
@@ -117,6 +125,8 @@ static struct boxes boxes_of(const struct cs_story *story, const struct cs_phase
         }
         struct box *box = &boxes.list[boxes.count - 1];
         box->to = phase->to;
+        box->length = to_second(box->to - boxes.list[0].from) -
+                      to_second(box->from - boxes.list[0].from);
         box->assumed += source == CS_T_FIRST_ASSUMED ? length : 0;
         box->source = length > box->longest ? source : box->source;
         box->longest = length > box->longest ? length : box->longest;
@@ -129,8 +139,7 @@ static int width_of(const struct cs_brief_axis *axis, const struct box *box)
     return cs_brief_axis_x(axis, box->to) - cs_brief_axis_x(axis, box->from);
 }
 
-/* "Detection 0:20, coming online 0:07 and 3 more". What takes less than half a second is left
- * out. */
+/* "Detection 0:20, coming online 0:07 and 3 more". What is rounded to nothing is left out. */
 static const char *list_of(const struct cs_story *story, const struct boxes *boxes)
 {
     enum { MOST = 10 };
@@ -138,10 +147,10 @@ static const char *list_of(const struct cs_story *story, const struct boxes *box
     size_t count = 0;
     for (size_t i = 0; i < boxes->count; i++) {
         const struct box *box = &boxes->list[i];
-        if (box->to - box->from >= CS_SECOND / 2 && count++ < MOST) {
+        if (box->length > 0 && count++ < MOST) {
             cs_text_printf(&text, "%s%s %s", text.length == 0 ? "" : ", ",
                            text.length == 0 ? enlarged(story->arena, box->name) : box->name,
-                           cs_doc_minutes(story->arena, box->to - box->from));
+                           cs_doc_minutes(story->arena, box->length));
         }
     }
     const char *list = cs_text_keep(story->arena, &text);
@@ -228,7 +237,7 @@ static bool draw_box(const struct cs_brief *brief, const struct box *box,
     const struct cs_brief aside = {&words, brief->arena};
     const struct cs_brief_paragraph name = {
         .class = "b-ink", .font = &names, .text = enlarged(brief->arena, box->name)};
-    const char *length = cs_doc_minutes(brief->arena, box->to - box->from);
+    const char *length = cs_doc_minutes(brief->arena, box->length);
     int x = place->x + PADDING;
     int room = place->width - PADDING;
     int line = place->y + BOX_HEIGHT - 4 * CS_POINT;
@@ -258,7 +267,7 @@ int cs_brief_phases_draw(const struct cs_brief *brief, const struct cs_story *st
         const struct cs_brief_box place = {cs_brief_axis_x(axis, box->from), top,
                                            width_of(axis, box), BOX_HEIGHT};
         bool has_name = draw_box(brief, box, &place);
-        all_named = all_named && (has_name || box->to - box->from < CS_SECOND / 2);
+        all_named = all_named && (has_name || box->length == 0);
     }
     draw_sources(brief, story, axis, &boxes, top + BOX_HEIGHT + 4 * CS_POINT);
     *list = all_named ? "" : list_of(story, &boxes);
