@@ -55,6 +55,10 @@ static void say_verdict(struct cs_document *document, const struct cs_summary *s
                     why == NULL ? cs_doc_fixed(document, CS_T_FIRST_UNDECIDED)
                                 : FILLED(document, CS_T_FIRST_UNDECIDED_WHY, {"why", why}));
     }
+    if (status == 0 && summary->missed[0] == '\0' && summary->headline != summary->impact) {
+        cs_doc_text(document, CS_INK_DOUBT,
+                    FILLED(document, CS_T_SENTENCE, {"text", summary->headline}));
+    }
     cs_doc_text(document, summary->tone == CS_INK_GOOD ? CS_INK_GOOD : CS_INK_BOLD,
                 summary->impact);
     if (summary->explanation[0] != '\0') {

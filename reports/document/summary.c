@@ -348,6 +348,17 @@ static void say_cause(const struct cs_summary *summary, size_t place, struct cs_
     say(out, event->is_shared ? event->repetitions : NULL);
 }
 
+/* Whether a notice says the same as a step of the story. */
+static bool has_notice(const struct cs_summary *summary, const struct cs_key_event *event)
+{
+    for (size_t i = 0; i < summary->notices.count; i++) {
+        if (strcmp(summary->notices.list[i].text, event->text) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* What interrupted the services; if nothing did, what was done. */
 static void say_causes(const struct cs_summary *summary, struct cs_text *out)
 {
@@ -360,7 +371,8 @@ static void say_causes(const struct cs_summary *summary, struct cs_text *out)
         const struct cs_key_event *event = &summary->events.list[i];
         bool is_deed = event->kind <= CS_EVENT_NO_EFFECT;
         bool is_trigger = is_deed && has_record(event, summary->trigger);
-        if (outage == NULL ? !is_deed : !has_interrupted(summary, event)) {
+        bool is_noticed = event->kind == CS_EVENT_NO_EFFECT && has_notice(summary, event);
+        if (outage == NULL ? !is_deed || is_noticed : !has_interrupted(summary, event)) {
             continue;
         }
         if (is_trigger || (is_deed && count++ < MOST_CAUSES)) {
