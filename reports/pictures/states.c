@@ -85,7 +85,19 @@ static const struct cs_bar *bar_at(const struct cs_lane *lane, cs_time at)
                                                                              : NULL;
 }
 
-/* Whether the node has a role that works, and that it did not have at the start. */
+/* The node that first owned the role: a planned role, or one of a cluster that is off, has none at
+ * the start. NULL: none ever did. */
+static const char *first_holder(const struct cs_lane *lane)
+{
+    for (size_t i = 0; i < lane->count; i++) {
+        if (lane->bars[i].holder != NULL) {
+            return lane->bars[i].holder;
+        }
+    }
+    return NULL;
+}
+
+/* Whether the node has a role that works, and that another node had first. */
 static bool took_over(const struct finder *finder, const char *node, cs_time at)
 {
     for (size_t i = 0; i < finder->lanes->count; i++) {
@@ -93,7 +105,7 @@ static bool took_over(const struct finder *finder, const char *node, cs_time at)
         const struct cs_bar *bar = lane->kind == CS_LANE_ROLE ? bar_at(lane, at) : NULL;
         const struct cs_told *told = bar == NULL ? NULL : cs_story_entity(finder->story, lane->id);
         if (told != NULL && !told->is_core_group && bar->tone == CS_TONE_GOOD &&
-            cs_same_text(bar->holder, node) && !cs_same_text(lane->bars[0].holder, node)) {
+            cs_same_text(bar->holder, node) && !cs_same_text(first_holder(lane), node)) {
             return true;
         }
     }
@@ -163,7 +175,7 @@ static struct cs_state_change state_of_bar(const struct finder *finder, const st
         state.text = text_of(finder, CS_T_BRIEF_UNAVAILABLE);
     } else if (tone == CS_TONE_CALM && strcmp(bar->state, "Paused") == 0) {
         state.text = text_of(finder, CS_T_BRIEF_PAUSED);
-    } else if (state.on != NULL && !cs_same_text(state.on, lane->bars[0].holder)) {
+    } else if (state.on != NULL && !cs_same_text(state.on, first_holder(lane))) {
         state.tone = CS_STATE_MOVED;
         state.text = CS_FILLED(finder->story->arena, finder->story->language, CS_T_BRIEF_MOVED,
                                {"name", state.on});

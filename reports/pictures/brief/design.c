@@ -78,7 +78,8 @@ static void find_roles(const struct cs_brief_marks *marks, struct cs_brief_machi
             if (had || has) {
                 add_role(marks, node, &role);
             }
-            node->took_over = node->took_over || (has && !had && role.mark == NULL);
+            node->took_over = node->took_over ||
+                              (has && !had && before != NULL && role.mark == NULL);
         }
     }
 }
