@@ -1,0 +1,135 @@
+/* Every format has the statements and figures of the summary in JSON. */
+#include <ctype.h>
+#include <string.h>
+
+#include "tests/cli/truth/checker.h"
+
+static const char *const names[FORMATS] = {"terminal", "Markdown", "HTML", "PDF"};
+
+/* Passes a tag or an entity of HTML; returns its last character. */
+static const char *skip_markup(const char *at)
+{
+    const char *end = begins(at, "<style")    ? strstr(at, "</style")
+                      : begins(at, "<script") ? strstr(at, "</script")
+                                              : at;
+    end = end == NULL ? NULL : strchr(end, *at == '<' ? '>' : ';');
+    return end == NULL ? at : end;
+}
+
+/* The letters, digits, colons and full stops of a text: the same however it is wrapped, escaped and
+ * decorated. */
+static const char *essence(struct cs_arena *arena, const char *text, bool is_html)
+{
+    char *kept = CS_NEW_ARRAY(arena, char, strlen(text) + 1);
+    size_t length = 0;
+    for (const char *at = text; *at != '\0'; at++) {
+        if (is_html && (*at == '<' || *at == '&')) {
+            at = skip_markup(at);
+        } else if ((unsigned char)*at < 128 && (isalnum(*at) || *at == ':' || *at == '.')) {
+            kept[length++] = *at;
+        }
+    }
+    return kept;
+}
+
+struct view {
+    struct evidence *evidence;
+    enum format format;
+    const char *text;
+};
+
+static void require_text(const struct view *view, const char *text)
+{
+    require(view->evidence,
+            strstr(view->text, essence(view->evidence->facts->arena, text, false)) != NULL,
+            "formats: %s lacks: %s", names[view->format], text);
+}
+
+/* Where the text ends if it follows at once, or after one further duration: the column "Longest".
+ * NULL: it does not. */
+static const char *pass_cell(const char *at, const char *cell, bool may_skip)
+{
+    size_t most = may_skip ? strspn(at, "0123456789.dhminsog") : 0;
+    for (size_t skipped = 0; skipped <= most; skipped++) {
+        if (begins(at + skipped, cell) && (skipped == 0 || isalpha(at[skipped - 1]))) {
+            return at + skipped + strlen(cell);
+        }
+    }
+    return NULL;
+}
+
+/* The cells follow each other in the order of the columns. */
+static void require_row(const struct view *view, const cJSON *row)
+{
+    static const char *const columns[] = {"target", "thisRun", "range", "result"};
+    struct cs_arena *arena = view->evidence->facts->arena;
+    const char *name = essence(arena, text_in(row, "name"), false);
+    const char *end = NULL;
+    for (const char *at = strstr(view->text, name); end == NULL && at != NULL && *at != '\0';
+         at = strstr(at + 1, name)) {
+        end = at + strlen(name);
+        for (size_t i = 0; end != NULL && i < CS_LEN(columns); i++) {
+            end = pass_cell(end, essence(arena, text_in(row, columns[i]), false), i > 1);
+        }
+    }
+    require(view->evidence, end != NULL, "formats: %s lacks: %s | %s | %s | %s | %s",
+            names[view->format], text_in(row, "name"), text_in(row, "target"),
+            text_in(row, "thisRun"), text_in(row, "range"), text_in(row, "result"));
+}
+
+/* A terminal does without context, and without a clock for a story of one step. */
+static void require_step(const struct view *view, const cJSON *event, bool is_alone)
+{
+    static const char *const essential[] = {"failover", "limit", "action", "omitted"};
+    bool may_lack = view->format == TERMINAL && cJSON_IsTrue(member(event, "minor"));
+    for (size_t i = 0; i < CS_LEN(essential); i++) {
+        may_lack = may_lack && !is(text_in(event, "kind"), essential[i]);
+    }
+    const char *time = view->format == TERMINAL && is_alone ? "" : text_in(event, "time");
+    if (!may_lack) {
+        require_text(view, cs_arena_printf(view->evidence->facts->arena, "%s %s", time,
+                                           text_in(event, "text")));
+    }
+}
+
+static void check_format(const struct view *view, const cJSON *summary)
+{
+    static const char *const lists[] = {"delays", "risks", "notices"};
+    const cJSON *item = NULL;
+    require_text(view, text_in(summary, "headline"));
+    require_text(view, text_in(summary, "others"));
+    if (text_in(summary, "service")[0] != '\0') { /* else the headline says it of all */
+        require_text(view, text_in(summary, "notAffected"));
+    }
+    cJSON_ArrayForEach(item, member(summary, "rows"))
+    {
+        require_row(view, item);
+    }
+    for (size_t i = 0; i < CS_LEN(lists); i++) {
+        cJSON_ArrayForEach(item, member(summary, lists[i]))
+        {
+            require_text(view, text_in(item, "text"));
+        }
+    }
+    int steps = 0;
+    cJSON_ArrayForEach(item, member(summary, "events"))
+    {
+        steps += !cJSON_IsTrue(member(item, "minor"));
+    }
+    cJSON_ArrayForEach(item, member(summary, "events"))
+    {
+        require_step(view, item, steps == 1);
+    }
+}
+
+void check_formats(struct evidence *evidence)
+{
+    for (enum format format = 0; format < FORMATS; format++) {
+        if (evidence->texts[format] != NULL) {
+            const struct view view = {
+                evidence, format,
+                essence(evidence->facts->arena, evidence->texts[format], format == HTML)};
+            check_format(&view, member(evidence->json, "summary"));
+        }
+    }
+}
