@@ -329,6 +329,13 @@ static bool takes_path(const struct cs_option *option)
     return false;
 }
 
+/* An option after another one is not its value: that was forgotten, or is an empty variable. */
+static bool is_own_option(const struct cs_command *command, const char *word)
+{
+    return strncmp(word, "--", 2) == 0 &&
+           find_option(command, word + 2, strcspn(word + 2, "=")) != NULL;
+}
+
 /* Takes argv[*at], an option, and its value. */
 static int take_option(struct cs_args *args, int argc, char **argv, int *at)
 {
@@ -354,7 +361,7 @@ static int take_option(struct cs_args *args, int argc, char **argv, int *at)
         return cs_usage_error(args, "--%s takes no value: leave out \"=%s\"", option->name, value);
     }
     if (option->value != NULL && value == NULL) {
-        if (*at + 1 >= argc) {
+        if (*at + 1 >= argc || is_own_option(args->command, argv[*at + 1])) {
             return cs_usage_error(args, "--%s requires a value: --%s %s", option->name,
                                   option->name, option->value);
         }

@@ -41,7 +41,7 @@
     }
 #define CS_SHORT_OPTION                                                                            \
     {                                                                                              \
-        "short", NULL, "short report: only the first two pages"                                    \
+        "short", NULL, "short report: the summary, without the appendix"                           \
     }
 
 /* How much of a run is printed: `run` and `judge`. */

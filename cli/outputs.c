@@ -5,6 +5,7 @@
 #include "cli/paths.h"
 #include "cli/patterns.h"
 #include "cli/system/os.h"
+#include "reports/formats/format.h"
 #include "scenarios/reader/file.h"
 #include "scenarios/reader/json.h"
 #include "scenarios/reader/peek.h"
@@ -97,8 +98,14 @@ static const char *at_stake(enum cs_output_kind kind, const char *path)
     struct cs_text bytes = {0};
     const char *loss = NULL;
     if (cs_file_read_regular(path, CS_JSON_BYTES, &bytes) == NULL) {
-        bool is_golden = cs_ends_with(path, ".story") || begins_with(&bytes, golden_head);
-        loss = is_golden ? "a golden file" : cs_file_authored(bytes.bytes, bytes.length);
+        if (cs_ends_with(path, ".story") ? kind != CS_OUTPUT_GOLDEN
+                                         : begins_with(&bytes, golden_head)) {
+            loss = "a golden file";
+        } else if (begins_with(&bytes, "clustersim-part ")) {
+            loss = kind == CS_OUTPUT_PART ? NULL : "a part of a campaign";
+        } else {
+            loss = cs_file_authored(bytes.bytes, bytes.length, cs_format_fits(path, ".json"));
+        }
     }
     cs_text_free(&bytes);
     return loss;
@@ -139,16 +146,20 @@ static bool is_one_file(const char *a, const char *b)
            cs_os_is_same(cs_path_folder(arena, a), cs_path_folder(arena, b));
 }
 
+static bool is_part(const struct file *output)
+{
+    return strcmp(output->option, "part") == 0 || strcmp(output->option, "checkpoint") == 0;
+}
+
 /* A finished checkpoint is a part, so one file can be both. */
 static bool may_share(const struct file *a, const struct file *b)
 {
-    return (cs_same_text(a->option, "part") && cs_same_text(b->option, "checkpoint")) ||
-           (cs_same_text(b->option, "part") && cs_same_text(a->option, "checkpoint"));
+    return is_part(a) && is_part(b) && strcmp(a->option, b->option) != 0;
 }
 
 static int check_output(const struct file *output)
 {
-    const char *loss = at_stake(CS_OUTPUT_RESULT, output->path);
+    const char *loss = at_stake(is_part(output) ? CS_OUTPUT_PART : CS_OUTPUT_RESULT, output->path);
     if (loss != NULL) {
         return refuse(output->option, output->path, loss);
     }

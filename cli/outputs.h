@@ -35,8 +35,9 @@ void cs_outputs_end(int status);
 /* What a file is that is written at once. */
 enum cs_output_kind {
     CS_OUTPUT_RESULT,
-    CS_OUTPUT_PART,    /* of a campaign: also complete after a loss of power */
-    CS_OUTPUT_AUTHORED /* a design, scenario or golden file that is meant to replace another */
+    CS_OUTPUT_PART, /* of a campaign: also complete after a loss of power */
+    CS_OUTPUT_GOLDEN,
+    CS_OUTPUT_AUTHORED /* a design or scenario that is meant to replace another */
 };
 
 /* Writes a file at once, whatever becomes of the command. False with a sentence in `why`. */

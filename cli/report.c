@@ -97,7 +97,7 @@ static const char *const examples[] = {
     "clustersim report a.jsonl -o a.pdf",
     "Write a report of a saved run",
     "clustersim report a.jsonl --short -o summary.pdf",
-    "Write a short report of two pages",
+    "Write a short report, without the appendix",
     "clustersim report before.jsonl after.jsonl -o difference.html",
     "Compare two runs",
     NULL,

@@ -235,21 +235,27 @@ static const struct cs_scenario *load(const struct cs_args *args, struct cs_aren
     return scenario;
 }
 
-/* A run that --until ends before its first action passes without having tested anything. */
-static void warn_of_early_end(const struct cs_args *args, const struct cs_scenario *scenario,
-                              const struct cs_trace *trace)
+/* Whether --until has ended the run before its first action. */
+static bool ends_early(const struct cs_args *args, const struct cs_scenario *scenario,
+                       const struct cs_trace *trace)
 {
-    const char *until = cs_args_value(args, "until");
-    if (until == NULL || scenario->n_actions == 0 || cs_args_has(args, "failures")) {
-        return;
+    bool early = cs_args_has(args, "until") && scenario->n_actions > 0 &&
+                 !cs_args_has(args, "failures");
+    for (size_t i = 0; i < trace->count && early; i++) {
+        early = trace->records[i].kind != CS_KIND_ACTION;
     }
-    for (size_t i = 0; i < trace->count; i++) {
-        if (trace->records[i].kind == CS_KIND_ACTION) {
-            return;
-        }
-    }
-    cs_say("warning: --until %s ends the run before its first action, so nothing was tested",
-           until);
+    return early;
+}
+
+static struct cs_trace *trace_of(struct cs_arena *arena, const struct cs_scenario *scenario,
+                                 struct cs_run_options *options)
+{
+    struct cs_trace *trace = cs_trace_new(arena);
+    struct cs_run_summary summary;
+    options->sink = cs_trace_add;
+    options->sink_argument = trace;
+    (void)cs_run(arena, scenario, options, &summary);
+    return trace;
 }
 
 static struct cs_trace *run_scenario(const struct cs_args *args, struct cs_arena *arena,
@@ -281,7 +287,6 @@ static struct cs_trace *run_scenario(const struct cs_args *args, struct cs_arena
     if (cs_args_has(args, "failures")) {
         scenario = cs_scenario_with_hazards(arena, scenario);
     }
-    struct cs_trace *trace = cs_trace_new(arena);
     if (cs_args_value(args, "seed") == NULL) {
         options->seed = scenario->seed;
     }
@@ -290,11 +295,13 @@ static struct cs_trace *run_scenario(const struct cs_args *args, struct cs_arena
     }
     options->changes = changes_of(args, arena);
     options->notes_left_out = scenario->design->n_targets > 0 || cs_args_has(args, "fault");
-    options->sink = cs_trace_add;
-    options->sink_argument = trace;
-    struct cs_run_summary summary;
-    (void)cs_run(arena, scenario, options, &summary);
-    warn_of_early_end(args, scenario, trace);
+    struct cs_trace *trace = trace_of(arena, scenario, options);
+    if (ends_early(args, scenario, trace)) { /* it must not pass: the result names what it lacks */
+        cs_say("warning: --until %s ends the run before its first action, so nothing was tested",
+               cs_args_value(args, "until"));
+        options->notes_left_out = true;
+        trace = trace_of(arena, scenario, options);
+    }
     made->scenario = scenario;
     made->command = replay_command(args, arena, path, options->seed, true);
     *replay = replay_command(args, arena, path, options->seed, false);

@@ -153,7 +153,7 @@ bool cs_golden_write(struct cs_arena *arena, struct cs_suite_case *result, const
     bool is_orphan = text[0] == '\0';
     bool written = is_orphan ? cs_output_remove_golden(file, why)
                              : cs_os_make_folder(cs_path_folder(arena, file), why) &&
-                                   cs_output_now(CS_OUTPUT_AUTHORED, file, text, strlen(text), why);
+                                   cs_output_now(CS_OUTPUT_GOLDEN, file, text, strlen(text), why);
     if (written) {
         result->golden = is_orphan    ? CS_GOLDEN_DELETED
                          : is_missing ? CS_GOLDEN_CREATED

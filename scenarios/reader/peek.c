@@ -212,26 +212,28 @@ const char *cs_file_told(struct cs_arena *arena, const char *bytes, size_t lengt
 
 /* ---- Files that no result may replace ---- */
 
-/* What a file with a syntax error was meant to be, by the members that its text has. */
-static const struct sort *sort_of_broken(const char *bytes)
+/* What a file that is no JSON object was meant to be, by the members that its text has. */
+static const struct sort *sort_of_draft(const char *bytes, bool is_named_json)
 {
     static const struct {
         const char *member;
         const struct sort *sort;
     } marks[] = {
-        {"\"actions\"", &sorts[CS_FILE_SCENARIO]},
-        {"\"expect\"", &sorts[CS_FILE_SCENARIO]},
-        {"\"design\"", &sorts[CS_FILE_SCENARIO]},
-        {"\"scenarios\"", &sorts[CS_FILE_SUITE]},
-        {"\"Nodes\"", &sorts[CS_FILE_DESIGN]},
-        {"\"Cluster\"", &sorts[CS_FILE_DESIGN]},
-        {"\"customer\"", &cover},
-        {"\"author\"", &cover},
+        {"actions", &sorts[CS_FILE_SCENARIO]},
+        {"expect", &sorts[CS_FILE_SCENARIO]},
+        {"Nodes", &sorts[CS_FILE_DESIGN]},
+        {"Cluster", &sorts[CS_FILE_DESIGN]},
+        {"design", &sorts[CS_FILE_SCENARIO]},
+        {"scenarios", &sorts[CS_FILE_SUITE]},
+        {"customer", &cover},
+        {"author", &cover},
     };
     const char *start = bytes + strspn(bytes, " \t\r\n");
-    bool is_lines = start[0] == '{' && strstr(start, "}\n{\"") != NULL; /* of --json */
-    bool is_json = start[0] == '{' || strncmp(start, "//", 2) == 0 || strncmp(start, "/*", 2) == 0;
-    for (size_t i = 0; i < CS_LEN(marks) && is_json && !is_lines; i++) {
+    bool is_result = (strncmp(start, "{\"", 2) == 0 && strstr(start, "}\n{\"") != NULL) ||
+                     strncmp(start, "<?xml", 5) == 0 || strncmp(start, "TAP version", 11) == 0;
+    bool is_json = is_named_json || start[0] == '{' || strncmp(start, "//", 2) == 0 ||
+                   strncmp(start, "/*", 2) == 0;
+    for (size_t i = 0; i < CS_LEN(marks) && is_json && !is_result; i++) {
         if (strstr(start, marks[i].member) != NULL) {
             return marks[i].sort;
         }
@@ -239,7 +241,7 @@ static const struct sort *sort_of_broken(const char *bytes)
     return &sorts[CS_FILE_OTHER];
 }
 
-const char *cs_file_authored(const char *bytes, size_t length)
+const char *cs_file_authored(const char *bytes, size_t length, bool is_named_json)
 {
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     struct cs_json *json = cs_json_new(arena);
@@ -247,8 +249,9 @@ const char *cs_file_authored(const char *bytes, size_t length)
     bytes = cs_saved_text(arena, bytes, &length);
     if (!cs_looks_like_trace(bytes, length)) {
         const cJSON *root = cs_json_read(json, "", bytes, length, 1, NULL);
-        sort = root != NULL ? sort_of(bytes, length, root)
-                            : sort_of_broken(cs_arena_text(arena, bytes, length));
+        sort = cJSON_IsObject(root)
+                   ? sort_of(bytes, length, root)
+                   : sort_of_draft(cs_arena_text(arena, bytes, length), is_named_json);
     }
     cs_json_free(json);
     cs_arena_free(arena);

@@ -37,6 +37,6 @@ struct cs_peek cs_file_peek(struct cs_arena *arena, const char *path);
 /* What a file with these bytes is if people maintain it: "a design", "a scenario", "a test
  * suite" or "a cover for reports", also one with a syntax error. NULL for results of clustersim and
  * all other files. */
-const char *cs_file_authored(const char *bytes, size_t length);
+const char *cs_file_authored(const char *bytes, size_t length, bool is_named_json);
 
 #endif

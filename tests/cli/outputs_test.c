@@ -31,6 +31,7 @@ Test(outputs, an_invalid_command_changes_no_file)
         {"@ campaign designs/d.json --shard 3/2 --part part", "expected K/N"},
         {"@ check designs/d.json broken.json --report new.jsonl", "broken.json"},
         {"@ test all --typo --junit old.md --tap new.tap", "no option --typo"},
+        {"@ test all --junit --strict", "--junit requires a value"},
         {"@ run all/good.json --trace new.md --report ./new.md", "cannot both write to new.md"},
         {"@ run all/good.json --report old.md --report link.md", "is given twice"},
     };
@@ -73,6 +74,9 @@ Test(outputs, no_result_replaces_what_people_maintain)
         {"@ run --trace all/other.json all/good.json", "would overwrite a scenario"},
         {"@ run all/good.json --trace designs/d.json", "would overwrite a design"},
         {"@ run all/good.json --report draft.json", "would overwrite a design"},
+        {"@ test --junit bare.json all", "would overwrite a scenario"},
+        {"@ test --tap fenced.json all", "would overwrite a design"},
+        {"@ run all/good.json --trace part", "would overwrite a part of a campaign"},
         {"@ run all/good.json --report wide.json", "would overwrite a design"},
         {"@ run all/good.json --trace link", "would overwrite a design"},
         {"@ check designs/d.json --report suite.json", "would overwrite a test suite"},
@@ -92,7 +96,8 @@ Test(outputs, no_result_replaces_what_people_maintain)
             "cp all/good.json all/other.json; ln -s designs/d.json link; head -n 20 designs/d.json "
             ">draft.json; iconv -t UTF-16 designs/d.json >wide.json; echo >logo.png; echo >a.story;"
             "echo '{\"logo\":\"logo.png\"}' >cover.json; echo '{\"scenarios\":[]}' >suite.json; "
-            "cp " TRACE " t.jsonl",
+            "echo '[{design:\"d\"}]' >bare.json; (echo '```'; cat draft.json) >fenced.json; "
+            "echo clustersim-part 2 >part; cp " TRACE " t.jsonl",
             commands[i][0], 2, commands[i][1]);
     }
 }
@@ -119,6 +124,7 @@ Test(outputs, test_replaces_its_own_stale_files_when_it_cannot_run)
     static const char *const commands[][2] = {
         {"@ test nowhere", "nowhere does not exist"},
         {"@ test all --typo", "test has no option --typo"},
+        {"@ test all --tag", "--tag requires a value"},
         {"@ test all --only x", "matches none"},
     };
     for (size_t i = 0; i < CS_LEN(commands); i++) {

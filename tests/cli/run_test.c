@@ -275,3 +275,12 @@ Test(run, memory_grows_with_the_number_of_actions_without_effect_alone)
     free(outcome);
     need_memory_limits();
 }
+
+Test(run, a_run_without_its_first_action_does_not_pass)
+{
+    struct outcome *outcome = shell("@ init scenario s.json --template sql && "
+                                    "@ run s.json --until 5m --runs 1");
+    cr_expect_eq(outcome->status, 4, "%s%s", outcome->out, outcome->err);
+    cr_expect_not_null(strstr(outcome->out, "Not simulated"), "%s", outcome->out);
+    free(outcome);
+}
