@@ -35,7 +35,9 @@ test('designs are compared', () => opening(async page => {
     await comparison.getByRole('table').waitFor();
     const [row] = await tableIn(comparison);
     assert.deepEqual(Object.keys(row),
-        ['Service', 'This design', 'One server, no cluster', 'Difference']);
+        ['Service', 'A: This design', 'B: One server, no cluster', 'B against A']);
+    const causes = await comparison.getByRole('term').allTextContents();
+    assert.equal(causes.filter(cause => cause.startsWith('Service hang')).length, 1, causes.join());
 }, TAB));
 
 test('a design has one figure on all tabs and in its report', () => opening(async page => {

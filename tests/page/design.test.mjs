@@ -63,7 +63,6 @@ const CHANGES = [
     ['Node names', 'Cluster1, Berlin', /(Cluster2|Berlin)$/],
     ['Witness', 'File share', /^Quorum|Disks.Quorum$|Cluster Disk 1$/],
     ['Witness', 'Cloud', /^Quorum|Disks.Quorum$|Cluster Disk 1$/],
-    ['Witness', 'None', /^Quorum|Disks.Quorum$|Cluster Disk 1$/],
     ['Heartbeat network', 'Shared with clients', /^Networks.Heartbeat$/],
     ['Storage paths', 'Direct', /^(Networks.iSCSI|Storage.Networks)$/],
     ['Storage paths', '2 iSCSI (MPIO)', /Networks.iSCSI 2$/],
@@ -99,7 +98,7 @@ test('each field changes only what it names, and the design has no errors then',
             await stateIs(page, ({ design }) => !differences(guide, design).length);
         }
         // Without any shared disk, and back.
-        for (const [field, value] of [['Nodes', '4'], ['SQL Server', 'Outside'], ['Witness', 'Cloud'],
+        for (const [field, value] of [['Nodes', '3'], ['Witness', 'None'], ['SQL Server', 'Outside'],
             ['SQL Server', 'In the cluster'], ['Witness', 'Disk'], ['Nodes', '2']]) {
             await set(field, value);
         }

@@ -6,6 +6,7 @@ import './availability.css';
 import { Causes } from './causes';
 import { Comparison } from './comparison';
 import { Figure } from './figure';
+import { Limits } from './limits';
 import { Progress } from './progress';
 import { Services } from './services';
 import { Target } from './target';
@@ -44,6 +45,7 @@ export function Availability(view: View) {
                         <Figure service={screen.service} />
                         <Target {...view} service={screen.service.id.replace(/^.*?\//, '')} />
                         <Services screen={screen} />
+                        <Limits limits={screen.limits} headings={['Result']} />
                     </div>
                     <Causes screen={screen} />
                 </div>

@@ -4,6 +4,7 @@ import { ignoreCancelled } from '../design/plan';
 import { ErrorNote } from '../parts/error-note';
 import { type Design, fileOf } from '../state/scenario';
 import type { View } from '../view';
+import { Limits } from './limits';
 import { Progress } from './progress';
 import { namesOf, rivalOf } from './rivals';
 import type { ComparisonScreen } from './screen';
@@ -79,7 +80,12 @@ function Pair({ program, scenario: { design }, rival }: Props) {
             ))}
             {screen?.table && (
                 <div class="columns">
-                    <Services screen={screen} name={name} />
+                    <div>
+                        <Services screen={screen} name={name} />
+                        {screen.notCompared && <p class="rest">{screen.notCompared}</p>}
+                        <Limits limits={screen.targets} headings={['A', 'B']} />
+                        <Conclusions screen={screen} />
+                    </div>
                     <Causes screen={screen} name={name} />
                 </div>
             )}
@@ -99,9 +105,9 @@ function Services({ screen, name }: PartProps) {
             <thead>
                 <tr>
                     <th scope="col">Service</th>
-                    <th scope="col">This design</th>
-                    <th scope="col">{name}</th>
-                    <th scope="col">Difference</th>
+                    <th scope="col">A: This design</th>
+                    <th scope="col">B: {name}</th>
+                    <th scope="col">B against A</th>
                 </tr>
             </thead>
             <tbody>
@@ -118,10 +124,30 @@ function Services({ screen, name }: PartProps) {
     );
 }
 
+function Conclusions({ screen: { recommendations } }: Pick<PartProps, 'screen'>) {
+    return recommendations?.length ? (
+        <section class="advice" aria-label="Recommendations">
+            <h2>Recommendations</h2>
+            <ul>
+                {recommendations.map(({ title, effect, note }) => (
+                    <li key={title}>
+                        <div>
+                            <b>{title}</b>
+                            <span>
+                                {effect} {note}
+                            </span>
+                        </div>
+                    </li>
+                ))}
+            </ul>
+        </section>
+    ) : null;
+}
+
 /** Two bars for each cause. */
 function Causes({ screen, name }: PartProps) {
     return (
-        <section class="causes pairs" aria-label="Downtime by cause">
+        <section class="causes pairs" aria-label="Downtime of both designs by cause">
             <h2>Downtime by cause: {screen.name}</h2>
             <dl>
                 {screen.causes?.map(({ title, first, firstPart, other, otherPart }) => (
@@ -139,7 +165,7 @@ function Causes({ screen, name }: PartProps) {
                 ))}
             </dl>
             <p class="key">
-                <i /> This design <i class="second" /> {name}
+                <i /> A: This design <i class="second" /> B: {name}
             </p>
         </section>
     );

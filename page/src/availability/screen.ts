@@ -21,6 +21,19 @@ export interface ServiceRow {
     readonly tone: Tone;
 }
 
+export interface Limits {
+    readonly rows: readonly {
+        readonly name: string;
+        readonly target: string;
+        readonly result: string;
+        readonly tone: Tone;
+        /** In a comparison: of the other design. */
+        readonly otherResult?: string;
+        readonly otherTone?: Tone;
+    }[];
+    readonly leftOut: string | null;
+}
+
 export interface Cause {
     readonly title: string;
     readonly onceIn: string;
@@ -43,6 +56,7 @@ export interface CampaignScreen extends Screen {
     readonly targets?: string;
     readonly unit?: string;
     readonly table?: readonly ServiceRow[];
+    readonly limits?: Limits;
     readonly causes?: readonly Cause[];
     readonly measureFirst?: {
         readonly number: string;
@@ -74,7 +88,14 @@ export interface ComparisonScreen extends Screen {
     readonly name?: string;
     readonly unit?: string;
     readonly table?: readonly PairRow[];
+    readonly notCompared?: string | null;
+    readonly targets?: Limits;
     readonly causes?: readonly PairCause[];
+    readonly recommendations?: readonly {
+        readonly title: string;
+        readonly effect: string;
+        readonly note: string;
+    }[];
     readonly warnings?: readonly string[];
     readonly basis?: readonly string[];
 }

@@ -1,13 +1,8 @@
-import { useState } from 'preact/hooks';
 import type { CampaignScreen } from './screen';
-
-const FIRST_ROWS = 5;
 
 /** The downtime of each service in a year. */
 export function Services({ screen }: { readonly screen: CampaignScreen }) {
-    const [showsAll, setShowsAll] = useState(false);
-    const { table = [], targets, unit } = screen;
-    const rows = table.slice(0, showsAll ? undefined : FIRST_ROWS);
+    const { table: rows = [], targets, unit } = screen;
     const hasTarget = rows.some(({ target }) => target !== null);
     return (
         <section class="services" aria-label="Services">
@@ -29,7 +24,7 @@ export function Services({ screen }: { readonly screen: CampaignScreen }) {
                             {hasTarget && <td>{target ?? '–'}</td>}
                             <td class="now">{downtime}</td>
                             {hasTarget ? (
-                                <td class={tone}>{result ?? '–'}</td>
+                                <td class={`result ${tone}`}>{result ?? '–'}</td>
                             ) : (
                                 <td>{outages}</td>
                             )}
@@ -37,20 +32,6 @@ export function Services({ screen }: { readonly screen: CampaignScreen }) {
                     ))}
                 </tbody>
             </table>
-            {table.length > FIRST_ROWS && (
-                <button
-                    type="button"
-                    class="more"
-                    aria-expanded={showsAll}
-                    onClick={() => {
-                        setShowsAll(!showsAll);
-                    }}
-                >
-                    {showsAll
-                        ? 'Show fewer services'
-                        : `Show ${table.length - FIRST_ROWS} more services`}
-                </button>
-            )}
         </section>
     );
 }

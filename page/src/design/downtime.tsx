@@ -31,7 +31,8 @@ export function Downtime({ program, scenario, past }: View) {
         if (old === undefined) {
             return before.error === undefined ? 'Comparing …' : 'The design before had errors.';
         }
-        return old === headline ? 'No change.' : `Before: ${old}`;
+        const name = now.screen?.service?.name ?? 'any service';
+        return old === headline ? `No change for ${name}.` : `Before: ${old}`;
     };
     const isStale = !now.shownYears && now.error === undefined;
     return (
