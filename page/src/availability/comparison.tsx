@@ -2,6 +2,7 @@
 import { useMemo, useState } from 'preact/hooks';
 import { ignoreCancelled } from '../design/plan';
 import { ErrorNote } from '../parts/error-note';
+import { Unbroken } from '../parts/unbroken';
 import { type Design, fileOf } from '../state/scenario';
 import type { View } from '../view';
 import { Limits } from './limits';
@@ -70,7 +71,9 @@ function Pair({ program, scenario: { design }, rival }: Props) {
         <div aria-busy={isRunning}>
             <div aria-live="polite">
                 <h2>{screen?.headline ?? 'Simulating both designs …'}</h2>
-                <p>{screen?.sentence}</p>
+                <p>
+                    <Unbroken text={screen?.sentence ?? ''} />
+                </p>
             </div>
             <Progress estimate={estimate} basis={screen?.basis?.join(' ')} />
             {screen?.warnings?.map((text) => (
@@ -114,9 +117,15 @@ function Services({ screen, name }: PartProps) {
                 {screen.table?.map((row) => (
                     <tr key={row.name}>
                         <th scope="row">{row.name}</th>
-                        <td>{row.first}</td>
-                        <td>{row.other}</td>
-                        <td class={row.tone === 'plain' ? '' : 'now'}>{row.difference}</td>
+                        <td>
+                            <Unbroken text={row.first} />
+                        </td>
+                        <td>
+                            <Unbroken text={row.other} />
+                        </td>
+                        <td class={row.tone === 'plain' ? '' : 'now'}>
+                            <Unbroken text={row.difference} />
+                        </td>
                     </tr>
                 ))}
             </tbody>
@@ -134,7 +143,7 @@ function Conclusions({ screen: { recommendations } }: Pick<PartProps, 'screen'>)
                         <div>
                             <b>{title}</b>
                             <span>
-                                {effect} {note}
+                                <Unbroken text={`${effect} ${note}`} />
                             </span>
                         </div>
                     </li>

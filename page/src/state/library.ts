@@ -25,7 +25,12 @@ interface File {
 
 /** Without what the file expects and says of the outcome: users go on to change the scenario. */
 function exampleOf({ title, design, until, actions }: File): Scenario {
-    return { title, design: libraryDesign(design) ?? {}, until, actions: actions as Action[] };
+    return {
+        title: title.replace(/: .*/, ''),
+        design: libraryDesign(design) ?? {},
+        until,
+        actions: actions as Action[],
+    };
 }
 
 /** The main scenarios of Milestone's guide, by the words on their buttons. */

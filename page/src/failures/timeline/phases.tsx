@@ -52,6 +52,7 @@ export function Phases({ result, axis }: { readonly result: Result; readonly axi
     const assumed = phases
         .filter(({ basis }) => basis?.includes('(assumed'))
         .reduce((sum, { from_us, to_us }) => sum + (to_us - from_us) / 1e6, 0);
+    const whole = boxes.reduce((sum, { from_us, to_us }) => sum + (to_us - from_us) / 1e6, 0);
     const name = result.table.find(({ id }) => id === service)?.name ?? '';
     if (boxes.length < 2) {
         return null;
@@ -60,7 +61,11 @@ export function Phases({ result, axis }: { readonly result: Result; readonly axi
         <div class="lane phases">
             <span>
                 Phases: {name}
-                {assumed >= 1 && <small>{clock(assumed)} of it is assumed</small>}
+                {assumed >= 1 && (
+                    <small>
+                        Assumed: {clock(assumed)} of {clock(whole)}
+                    </small>
+                )}
             </span>
             <ol class="plot">
                 {boxes.map(({ from_us, to_us, name, texts }) => {
