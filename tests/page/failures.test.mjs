@@ -95,9 +95,9 @@ test('failures are added, moved and removed on the timeline; each step can be un
         const box = await second.boundingBox();
         await page.mouse.move(box.x + 20, box.y + box.height / 2);
         await page.mouse.down();
-        await page.mouse.move(box.x - 80, box.y + box.height / 2, { steps: 3 });
+        await page.mouse.move(box.x + 80, box.y + box.height / 2, { steps: 3 });
         await page.mouse.up();
-        await timeline(page).getByRole('button', { name: /^Cluster2: Power loss, at [1-8]:/ }).waitFor();
+        await timeline(page).getByRole('button', { name: /^Cluster2: Power loss, at [1-5]\d:/ }).waitFor();
         const dragged = await timesOf(page);
 
         await button(page, 'Remove: Cluster1: Power loss').click();

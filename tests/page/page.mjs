@@ -17,7 +17,8 @@ const withoutRepeats = page => page.evaluate(() => {
     const { postMessage } = Worker.prototype;
     Worker.prototype.postMessage = function post(message) {
         const { args = [] } = message;
-        if (args[0] !== 'campaign' && (args[0] !== 'run' || args.includes('--runs'))) {
+        const isRepeated = args[0] === 'campaign' || (args[0] === 'run' && !args.includes('--runs'));
+        if (!isRepeated || args.includes('--report')) {
             postMessage.call(this, message);
         }
     };

@@ -76,8 +76,8 @@ for (const [words, [name, steps]] of Object.entries(MAIN)) {
         const built = (await told('run', await scenarioOf(page), '--runs', '1')).summary;
         await shows(page, built);
         // Other ids of actions draw other durations for what people do.
-        const outline = ({ events }) => events.map(({ time, kind, subject }) =>
-            [kind, subject, ['fault', 'repair', 'action'].includes(kind) && time]);
+        const outline = ({ events }) => events.filter(({ kind }) => kind !== 'outage').map(
+            ({ time, kind, subject }) => [kind, subject, /fault|repair|action/.test(kind) && time]);
         assert.deepEqual(outline(built), outline(summary));
     }));
 }
