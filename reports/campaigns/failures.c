@@ -132,7 +132,6 @@ static void tell_table(struct cs_document *document, const struct kind *kinds, s
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_FAILURE), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_OF), CS_ALIGN_START, 3},
         {cs_doc_fixed(document, CS_T_SIZE_STRIKES), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_EVERY), CS_ALIGN_START, 0},
         {cs_doc_fixed(document, CS_T_SIZE_REPAIR), CS_ALIGN_START, 3},
@@ -141,8 +140,12 @@ static void tell_table(struct cs_document *document, const struct kind *kinds, s
     for (size_t i = 0; i < count; i++) {
         if (!is_never(&kinds[i])) {
             const struct cs_sizing_process *process = kinds[i].first;
-            cs_tell_cell(document, title_of(document, &kinds[i]));
-            cs_tell_cell(document, names_of(&kinds[i]));
+            const char *title = title_of(document, &kinds[i]);
+            /* A column for the names would leave the sources one word on a line. */
+            cs_tell_cell(document, kinds[i].of.length == 0
+                                       ? title
+                                       : cs_arena_printf(document->arena, "%s: %s", title,
+                                                         names_of(&kinds[i])));
             cs_tell_cell(document, cs_say_yearly(document->arena, document->cover->language,
                                                  kinds[i].strikes));
             cs_tell_cell(document, process->every);

@@ -298,7 +298,8 @@ static void find_pages(const char *source, bool *pages)
     }
 }
 
-/* Milestone's guide, with the pages behind the rules that applied and the events of the run. */
+/* Milestone's guide, with the pages behind the rules that applied and the events of the run.
+ * NULL: the run rests on none of them, and has no XProtect. */
 static const char *guide_text(const struct cs_document *document)
 {
     const struct cs_judgement *judgement = document->report->judgement;
@@ -322,7 +323,7 @@ static const char *guide_text(const struct cs_document *document)
         }
     }
     const char *guide = cs_doc_fixed(document, CS_T_LEAD_GUIDE);
-    return count == 0 ? guide
+    return count == 0 ? (cs_doc_has_people(document->report) ? guide : NULL)
                       : FILLED(document, count == 1 ? CS_T_LEAD_PAGE : CS_T_LEAD_PAGES,
                                {"title", guide}, {"pages", cs_text_keep(document->arena, &list)});
 }
@@ -335,9 +336,15 @@ void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *
     for (size_t i = 0; basis.worst != NULL && i < basis.phases->count; i++) {
         cs_sources_find(document->arena, basis.phases->list[i].basis, sources);
     }
+    const char *guide = guide_text(document);
+    if (guide == NULL && sources->count == 0) {
+        return;
+    }
     cs_doc_section(document, "sources", CS_T_LEAD_SOURCES);
     cs_doc_list(document);
-    cs_doc_add(document, guide_text(document), CS_INK_PLAIN, 0);
+    if (guide != NULL) {
+        cs_doc_add(document, guide, CS_INK_PLAIN, 0);
+    }
     for (size_t i = 0; i < sources->count && i + 1 < most; i++) {
         cs_doc_add(document, FILLED(document, CS_T_LEAD_SOURCE, {"title", sources->list[i].title}),
                    CS_INK_PLAIN, 0);

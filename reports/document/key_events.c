@@ -292,7 +292,8 @@ static bool is_repetition(const struct teller *teller, const struct item *one,
     }
     return one->kind != CS_EVENT_NO_EFFECT && strcmp(a->subject, b->subject) == 0 &&
            cs_same_text(a->to, b->to) && cs_same_text(a->what, b->what) &&
-           (a->kind != CS_KIND_OWNER || cs_same_text(a->from, b->from));
+           (a->kind != CS_KIND_OWNER || cs_same_text(a->from, b->from)) &&
+           (a->kind != CS_KIND_QUORUM || cs_same_text(a->object, b->object));
 }
 
 /* The same happens to several things: at once, or within a minute for one reason. */
@@ -301,6 +302,11 @@ static bool is_companion(const struct teller *teller, const struct item *one,
 {
     const struct cs_record *a = one->record;
     const struct cs_record *b = other->record;
+    if (a->kind == CS_KIND_QUORUM && b->kind == CS_KIND_QUORUM) { /* the sides of a partition */
+        return !one->repeats && !other->repeats && a->object != NULL && b->object != NULL &&
+               !cs_same_text(a->object, b->object) && cs_same_text(a->to, b->to) &&
+               b->t_us - a->t_us < CS_SECOND;
+    }
     if (one->kind != other->kind || !cs_same_text(a->what, b->what) ||
         cs_same_text(subject_of(one), subject_of(other))) {
         return false;
@@ -388,7 +394,7 @@ static const char *name_of(const struct teller *teller, const char *subject)
         const struct cs_record *link = &trace->records[i];
         if (link->kind == CS_KIND_LINK && strcmp(link->what, "holds") == 0 &&
             strcmp(link->subject, subject) == 0 &&
-            strcmp(cs_story_name(subject), cs_story_name(link->object)) != 0) {
+            strstr(cs_story_name(subject), cs_story_name(link->object)) == NULL) {
             return FILLED(teller, CS_T_STEP_DISK, {"name", cs_story_name(subject)},
                           {"disk", cs_story_name(link->object)});
         }
@@ -466,7 +472,7 @@ static void tell_move(const struct teller *teller, struct cs_key_event *event, b
                          {"to", cs_story_name(record->to)});
     if (together && last->t_us - record->t_us >= CS_SECOND) {
         event->repetitions = FILLED(
-            teller, CS_T_STEP_LAST_AT,
+            teller, CS_T_STEP_LAST_AT, {"name", name_of(teller, last->subject)},
             {"time", cs_summary_clock(teller->arena, teller->zero, last->t_us)});
         add_detail(teller, event, event->repetitions);
     } else if (event->count == 1 && strcmp(record->what, "Failover") == 0) {
@@ -505,6 +511,18 @@ static const char *state_text(const struct teller *teller, const struct cs_recor
     const char *name = cs_story_name(record->subject);
     return FILLED(teller, text, {"name", name},
                   {"nodes", record->object == NULL ? name : cs_story_name(record->object)});
+}
+
+/* One sentence for all nodes that lose quorum together. */
+static void tell_sides(const struct teller *teller, struct cs_key_event *event)
+{
+    struct cs_name_list names = {0};
+    for (size_t i = 0; i < event->count; i++) {
+        cs_name_list_add(&names, cs_story_name(event->records[i]->object));
+    }
+    bool is_lost = strcmp(event->records[0]->to, "lost") == 0;
+    event->text = FILLED(teller, is_lost ? CS_T_TELL_QUORUM_LOST : CS_T_TELL_QUORUM_FORCED,
+                         {"nodes", cs_name_list_and(teller->report, &names)});
 }
 
 /* How many services a fault or action interrupted, and the most important one. */
@@ -607,7 +625,16 @@ static void add_companions(const struct teller *teller, const struct item *item,
 {
     cs_time last = event->records[event->count - 1]->t_us;
     bool at_once = last - item->record->t_us < CS_SECOND;
-    event->repetitions = FILLED(teller, at_once ? CS_T_STEP_SAME : CS_T_STEP_SAME_UNTIL,
+    if (event->count == 2 && is_deed(item->kind)) { /* a pair of failures: each has its sentence */
+        event->repetitions = FILLED(teller, CS_T_SENTENCE,
+                                    {"text", deed_text(teller, event->records[1])});
+        add_detail(teller, event, event->repetitions);
+        return;
+    }
+    event->repetitions = FILLED(teller,
+                                at_once             ? CS_T_STEP_SAME
+                                : event->count == 2 ? CS_T_STEP_SAME_AT
+                                                    : CS_T_STEP_SAME_UNTIL,
                                 {"names", names_in(teller, event, 1)},
                                 {"count", number(teller, (int64_t)event->count)},
                                 {"time", cs_summary_clock(teller->arena, teller->zero, last)});
@@ -624,7 +651,9 @@ static void tell(const struct teller *teller, const struct item *item, struct cs
     } else {
         event->text = text_of(teller, item);
     }
-    if (item->together && !is_move) {
+    if (item->together && item->record->kind == CS_KIND_QUORUM) {
+        tell_sides(teller, event);
+    } else if (item->together && !is_move) {
         add_companions(teller, item, event);
     } else if (is_deed(item->kind)) {
         add_impact(teller, event);

@@ -78,6 +78,12 @@ static void add_advice(struct cs_document *document, const struct cs_summary *su
         return;
     }
     cs_doc_section(document, "advice", CS_T_LEAD_ADVICE);
+    if (advice->count == 0 && summary->outage == NULL) {
+        cs_doc_text(document, CS_INK_PLAIN,
+                    cs_doc_fixed(document, summary->risks.count > 0 ? CS_T_LEAD_REMOVE_RISKS
+                                                                    : CS_T_LEAD_NO_OUTAGE));
+        return;
+    }
     if (advice->count == 0) {
         cs_time chosen = cs_doc_chosen(summary);
         cs_doc_text(document, chosen > 0 ? CS_INK_PLAIN : CS_INK_FAINT,
@@ -142,17 +148,18 @@ static void add_happened(struct cs_document *document, const struct cs_summary *
     }
 }
 
-static void add_limits(struct cs_document *document)
+static void add_limits(struct cs_document *document, const struct cs_summary *summary)
 {
     const struct cs_spread *spread = document->report->spread;
     cs_doc_section(document, "limits", CS_T_LEAD_LIMITS);
     cs_doc_list(document);
     cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_LIMIT_SIMULATED), CS_INK_PLAIN, 0);
     cs_doc_add(document,
-               spread == NULL
-                   ? cs_doc_fixed(document, CS_T_LEAD_LIMIT_ONE_RUN)
-                   : CS_FILLED(document->arena, document->cover->language, CS_T_LEAD_LIMIT_RUNS,
-                               {"count", cs_doc_number(document, spread->count)}),
+               spread == NULL ? cs_doc_fixed(document, CS_T_LEAD_LIMIT_ONE_RUN)
+                              : CS_FILLED(document->arena, document->cover->language,
+                                          summary->services.n_rows == 0 ? CS_T_LEAD_LIMIT_NO_RANGE
+                                                                        : CS_T_LEAD_LIMIT_RUNS,
+                                          {"count", cs_doc_number(document, spread->count)}),
                CS_INK_PLAIN, 0);
     cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_LIMIT_FAILURES), CS_INK_PLAIN, 0);
 }
@@ -184,7 +191,7 @@ void cs_doc_summary_pages(struct cs_document *document, const struct cs_summary 
     cs_doc_columns_end(document);
     cs_doc_main_assumptions(document, summary);
     cs_doc_columns(document, 50);
-    add_limits(document);
+    add_limits(document, summary);
     cs_doc_column(document);
     add_command(document);
     cs_doc_columns_end(document);

@@ -229,6 +229,16 @@ struct cs_final cs_summary_ending(const struct cs_report *report,
 
 /* ---- The headline ---- */
 
+/* Whether the outage is of live video, and began when the operators' tokens expired. */
+static bool is_by_token(const struct cs_story *story, const struct cs_outage *outage)
+{
+    const struct cs_record *cause = outage == NULL || outage->began == NULL
+                                        ? NULL
+                                        : cs_story_cause(story, outage->began);
+    return cause != NULL && cause->kind == CS_KIND_STATE && strcmp(cause->to, "LoggedOut") == 0 &&
+           outage->root != NULL && outage->from - outage->root->t_us > CS_MINUTE;
+}
+
 /* What became of a service, and of those like it. */
 static const char *fate_of(const struct cs_summary *summary, size_t place)
 {
@@ -248,6 +258,12 @@ static const char *fate_of(const struct cs_summary *summary, size_t place)
             count++;
             differs = differs || other->served->total != served->total;
         }
+    }
+    if (last->lasts && count == 1 && is_by_token(report->story, last)) {
+        /* "Still unavailable after" would say that it was lost at once. */
+        return FILLED(report, CS_T_HEAD_LATE,
+                      {"name", cs_summary_name(report, &summary->services, served, count)},
+                      {"span", cs_doc_span(report, last->from - summary->zero)});
     }
     const char *span = cs_doc_span(report, last->lasts ? last->to - last->from : served->total);
     size_t form = last->lasts ? 2 : served->n_outages > 1;
@@ -393,6 +409,29 @@ static void say_causes(const struct cs_summary *summary, struct cs_text *out)
     say(out, has_more ? fixed(report, CS_T_HEAD_MORE_CAUSES) : NULL);
 }
 
+/* The text without its first sentence, if that is the last thing said. */
+static const char *news_of(const struct cs_text *said, const char *text)
+{
+    const char *stop = strstr(text, ". ");
+    size_t length = stop == NULL ? 0 : (size_t)(stop - text) + strlen(".");
+    bool is_said = length > 0 && said->length >= length &&
+                   strncmp(said->bytes + said->length - length, text, length) == 0;
+    return is_said ? text + length + strlen(" ") : text;
+}
+
+/* The failover recording server that ended the outage, if one did. */
+static void say_standby(const struct cs_summary *summary, struct cs_text *out)
+{
+    const struct cs_record *ended = summary->outage == NULL ? NULL : summary->outage->ended;
+    const struct cs_record *cause = ended == NULL ? NULL
+                                                  : cs_story_cause(summary->report->story, ended);
+    if (cause != NULL && cause->kind == CS_KIND_STATE && strcmp(cause->to, "StandingIn") == 0 &&
+        ended->object != NULL) {
+        say(out,
+            FILLED(summary->report, CS_T_HEAD_STANDBY, {"name", cs_story_name(ended->object)}));
+    }
+}
+
 static const char *explanation_of(const struct cs_summary *summary)
 {
     const struct cs_report *report = summary->report;
@@ -404,7 +443,11 @@ static const char *explanation_of(const struct cs_summary *summary)
     }
     say_causes(summary, &text);
     for (size_t i = 0; i < summary->delays.count; i++) {
-        say(&text, summary->delays.list[i].text);
+        say(&text, news_of(&text, summary->delays.list[i].text));
+    }
+    say_standby(summary, &text);
+    if (is_by_token(report->story, summary->outage)) {
+        say(&text, fixed(report, CS_T_HEAD_TOKENS));
     }
     say(&text, summary->ending.text);
     return cs_text_keep(report->story->arena, &text);
@@ -511,15 +554,32 @@ static void find_moment(struct cs_summary *summary)
 
 /* ---- The whole ---- */
 
-/* The most important target that is missed, and how many are. */
+static bool is_rarely_missed(const struct cs_target *target)
+{
+    return target->kind != CS_TARGET_DATA && 2 * target->misses < target->runs;
+}
+
+/* The most important missed target; one that most runs miss comes before one that few do. */
+static const struct cs_summary_row *most_missed(const struct cs_summary_services *services)
+{
+    for (size_t i = 0; i < services->n_rows; i++) {
+        const struct cs_target *target = services->rows[i].target;
+        if (target != NULL && target->overall == CS_VERDICT_FAIL && !is_rarely_missed(target)) {
+            return &services->rows[i];
+        }
+    }
+    return &services->rows[0];
+}
+
+/* That target, and how many are missed. */
 static const char *missed_of(const struct cs_summary *summary)
 {
     const struct cs_summary_services *services = &summary->services;
     if (services->targets->missed == 0) {
         return "";
     }
-    const char *text = cs_target_missed(summary->report, services->rows[0].target,
-                                        services->rows[0].name);
+    const struct cs_summary_row *row = most_missed(services);
+    const char *text = cs_target_missed(summary->report, row->target, row->name);
     size_t count = cs_targets_asked(services->targets, CS_VERDICT_FAIL);
     return count == 1 ? text
                       : FILLED(summary->report, CS_T_HEAD_MISSED_SEVERAL, {"text", text},
@@ -570,7 +630,7 @@ static const char *problem_of(const struct cs_summary *summary)
 static void set_headline(struct cs_summary *summary)
 {
     bool misses = summary->missed[0] != '\0';
-    bool loses_data = misses && summary->services.rows[0].target->kind == CS_TARGET_DATA;
+    bool loses_data = misses && most_missed(&summary->services)->target->kind == CS_TARGET_DATA;
     const char *problem = loses_data ? summary->missed : problem_of(summary);
     bool leads = problem != NULL && (loses_data || !misses);
     struct cs_text text = {0};

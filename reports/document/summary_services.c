@@ -142,9 +142,12 @@ const char *cs_summary_name(const struct cs_report *report,
         total += is_same_family(services->list[i].served->told->id, id);
     }
     const char *name = cs_story_name(cs_arena_text(report->story->arena, id, family_length(id)));
+    /* "Recording (1 of 3)" above "Recording (2 of 3)" would read as the first and the second. */
+    bool some_servers = count < total && class_of(served) == CS_SERVICE_RECORDING;
     return total <= 1 ? cs_doc_short_names(report->story->arena, served->told->name)
-                      : FILLED(report, CS_T_FIRST_SOME_OF, {"name", name},
-                               {"count", number(report, count)}, {"total", number(report, total)});
+                      : FILLED(report, some_servers ? CS_T_FIRST_SOME_SERVERS : CS_T_FIRST_SOME_OF,
+                               {"name", name}, {"count", number(report, count)},
+                               {"total", number(report, total)});
 }
 
 /* ---- The rows ---- */

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/pictures/states.h"
+#include "reports/story/lookup.h"
 
 static const struct fault {
     const char *what;
@@ -93,12 +94,27 @@ static void add_lost_quorum(const struct cs_story *story, struct cs_diagram_stat
     }
 }
 
+/* A witness share is lost with the computer that has it. */
+static void add_share(const struct cs_story *story, struct cs_diagram_states *states,
+                      const struct cs_record *fault)
+{
+    const struct cs_record *link = cs_story_is(fault->subject, "computer")
+                                       ? cs_next_link(story, NULL, NULL, "stored-on",
+                                                      fault->subject)
+                                       : NULL;
+    if (link != NULL && cs_story_is(link->subject, "resource")) {
+        states->faults[states->n_faults++] = (struct cs_lasting_fault){
+            link->subject, fault->subject, fault, CS_TIME_MAX, CS_T_BRIEF_UNAVAILABLE, true};
+    }
+}
+
 void cs_lasting_faults_find(const struct cs_story *story, struct cs_diagram_states *states)
 {
     size_t most = 1;
     for (size_t i = 0; i < story->trace->count; i++) {
         const struct cs_record *record = &story->trace->records[i];
-        most += is_quorum_lost(record) ? strlen(record->object) : record->kind == CS_KIND_FAULT;
+        most += is_quorum_lost(record) ? strlen(record->object) : 0;
+        most += record->kind == CS_KIND_FAULT ? 2 : 0; /* its part, and a share on it */
     }
     states->faults = CS_NEW_ARRAY(story->arena, struct cs_lasting_fault, most);
     for (size_t i = 0; i < story->trace->count; i++) {
@@ -113,6 +129,7 @@ void cs_lasting_faults_find(const struct cs_story *story, struct cs_diagram_stat
             const struct fault *fault = fault_of(record);
             states->faults[states->n_faults++] = (struct cs_lasting_fault){
                 part, record->subject, record, CS_TIME_MAX, fault->text, fault->whole};
+            add_share(story, states, record);
         } else if (is_quorum_lost(record)) {
             add_lost_quorum(story, states, record);
         }

@@ -20,6 +20,7 @@ static const char *const names[CS_OBSTACLE_KINDS] = {
     [CS_OBSTACLE_FAILOVER_LIMIT] = "failover-limit",
     [CS_OBSTACLE_RESTART_ACTION] = "restart-action",
     [CS_OBSTACLE_START_FAILED] = "start-failed",
+    [CS_OBSTACLE_DISK_CHECK] = "disk-check",
     [CS_OBSTACLE_NO_STANDBY] = "no-standby",
     [CS_OBSTACLE_CACHED_ADDRESS] = "cached-address",
     [CS_OBSTACLE_RETRY_WAIT] = "retry-wait",
@@ -27,6 +28,8 @@ static const char *const names[CS_OBSTACLE_KINDS] = {
 
 /* The default interval of the thorough health check: what ends sooner had no chance to be seen. */
 #define USUAL_POLL CS_MINUTE
+
+enum { EVENT_CHKDSK = 1066 };
 
 struct finder {
     const struct cs_story *story;
@@ -377,6 +380,13 @@ static void see(struct finder *finder, const struct cs_record *record)
         }
     } else if (is_what(record, CS_KIND_FAULT, "KillComponent")) {
         see_killed_component(finder, record);
+    } else if (record->kind == CS_KIND_EVENT && record->value == EVENT_CHKDSK &&
+               record->object != NULL && is_needed(finder, record->object)) {
+        note(finder, CS_OBSTACLE_DISK_CHECK, record, CS_T_OBSTACLE_DISK_CHECK,
+             cs_story_name(record->object));
+    } else if (record->kind == CS_KIND_FAULT && cs_story_is(record->subject, "computer") &&
+               is_needed(finder, record->subject) && needs_cluster(finder)) {
+        note(finder, CS_OBSTACLE_UNMONITORED, record, CS_T_OBSTACLE_OUTSIDE, NULL);
     }
 }
 

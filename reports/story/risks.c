@@ -6,26 +6,13 @@
 
 /* The risks that name what they are about, the gravest first. */
 static const enum cs_fixed_text listed[] = {
-    CS_T_RISK_PASSWORD,
-    CS_T_RISK_START_FAILS,
-    CS_T_RISK_START_HANGS,
-    CS_T_RISK_START_ON_NODE,
-    CS_T_RISK_COMPUTER_OBJECT,
-    CS_T_RISK_DUPLICATE,
-    CS_T_RISK_CLIENT_LINK,
-    CS_T_RISK_STORAGE_LINK,
-    CS_T_RISK_DISK_PATH,
-    CS_T_RISK_COMPONENT,
-    CS_T_RISK_CERTIFICATE,
-    CS_T_RISK_MONITORING,
-    CS_T_RISK_LIMIT,
-    CS_T_RISK_STANDBY,
-    CS_T_RISK_STANDING_IN,
-    CS_T_RISK_STOP_HANGS,
-    CS_T_RISK_DNS,
-    CS_T_RISK_STORAGE_PATHS,
-    CS_T_RISK_HEARTBEATS,
-    CS_T_RISK_NOT_REPAIRED,
+    CS_T_RISK_DATABASE,      CS_T_RISK_PASSWORD,      CS_T_RISK_START_FAILS,
+    CS_T_RISK_START_HANGS,   CS_T_RISK_START_ON_NODE, CS_T_RISK_COMPUTER_OBJECT,
+    CS_T_RISK_DUPLICATE,     CS_T_RISK_CLIENT_LINK,   CS_T_RISK_STORAGE_LINK,
+    CS_T_RISK_DISK_PATH,     CS_T_RISK_COMPONENT,     CS_T_RISK_CERTIFICATE,
+    CS_T_RISK_MONITORING,    CS_T_RISK_LIMIT,         CS_T_RISK_STANDBY,
+    CS_T_RISK_STANDING_IN,   CS_T_RISK_STOP_HANGS,    CS_T_RISK_DNS,
+    CS_T_RISK_STORAGE_PATHS, CS_T_RISK_HEARTBEATS,    CS_T_RISK_NOT_REPAIRED,
 };
 
 enum { OTHER_RISKS = 3 }; /* tokens, the witness, nodes */
@@ -61,8 +48,13 @@ static bool has_lasting_outage(const struct finder *finder, const struct cs_reco
         const struct cs_outage *last = served->n_outages == 0
                                            ? NULL
                                            : &served->outages[served->n_outages - 1];
+        /* The summary has rows for these. The witness may only have paused with a controller. */
+        bool has_row = served->kind == CS_SERVED_CLIENT ||
+                       (served->kind == CS_SERVED_ROLE && !served->told->is_core_group);
+        bool needs_row = cs_story_is(fault->subject, "controller") ||
+                         cs_story_is(fault->subject, "database");
         if (last != NULL && last->lasts && last->root == fault &&
-            served->kind != CS_SERVED_COMPONENT) {
+            (needs_row ? has_row : served->kind != CS_SERVED_COMPONENT)) {
             return true;
         }
     }
@@ -193,6 +185,10 @@ static void note_state(struct finder *finder, const struct cs_record *state)
         note(finder, CS_T_RISK_PASSWORD, name, state);
     } else if (cs_story_is(state->subject, "certificate") && strcmp(state->to, "Valid") != 0) {
         note(finder, CS_T_RISK_CERTIFICATE, name, state);
+    } else if (cs_story_is(state->subject, "database") && strcmp(state->to, "SUSPECT") == 0) {
+        if (!has_lasting_outage(finder, cs_story_root(finder->story, state))) {
+            note(finder, CS_T_RISK_DATABASE, name, state);
+        }
     } else if (cs_story_is(state->subject, "component")) {
         note_copy(finder, state);
     } else if (cs_story_is(state->subject, "computer")) {

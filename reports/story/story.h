@@ -276,6 +276,7 @@ enum cs_obstacle_kind {
     CS_OBSTACLE_FAILOVER_LIMIT,
     CS_OBSTACLE_RESTART_ACTION, /* the resource is set not to cause a failover */
     CS_OBSTACLE_START_FAILED,   /* for a reason that none of the others gives */
+    CS_OBSTACLE_DISK_CHECK,     /* chkdsk ran before the disk came online */
     CS_OBSTACLE_NO_STANDBY,     /* no failover recording server took over */
     CS_OBSTACLE_CACHED_ADDRESS,
     CS_OBSTACLE_RETRY_WAIT, /* the outage ended with the cluster's periodic retry */

@@ -95,3 +95,72 @@ Test(summary, a_lucky_run_does_not_meet_its_target)
     expect_of(0, "pass fail\n",
               LUCKY "--json | jq -r '.targets[0] | \"\\(.verdict) \\(.verdictOfAllRuns)\"'");
 }
+
+#define OWN(options)                                                                               \
+    "@ init design d.json --force " options " >/dev/null; @ run d.json --runs 2 --width 300 "
+#define VMS(options) OWN("--template xprotect " options)
+#define SHORT        " --short --report r.md >/dev/null; "
+
+Test(summary, does_not_say_that_live_video_was_lost_at_once)
+{
+    expect_of(0, "\nLive and playback stops after 3 h ",
+              VMS("--sql outside") "--fault 'PowerLoss SQL1'");
+    expect_of(0,
+              "SQL1 is not part of the cluster, so a failover cannot help: it is a single point of "
+              "failure. Operators who were logged in kept live video until their tokens expired.",
+              VMS("--sql outside") "--fault 'PowerLoss SQL1'");
+}
+
+Test(summary, says_which_nodes_have_no_quorum)
+{
+    expect_of(0, "No quorum on N1: ",
+              OWN("--witness file-share") "--fault 'SplitNetwork Heartbeat' "
+                                          "--fault 'PullCable N1 Public'");
+    expect_of(0, "No quorum on N1 and N2: ",
+              OWN("--sites 2 --witness cloud --heartbeat shared") "--fault 'FailNetwork Public A'");
+}
+
+Test(summary, names_what_is_left_broken_without_an_outage)
+{
+    expect_of(0, "At risk: Database AppData is damaged",
+              OWN("--template sql") "--fault 'DamageDatabase AppData'");
+    expect_of(0, "controller A is not repaired",
+              VMS("--sql outside --storage mpio --controllers 2") "--fault 'FailController A' "
+                                                                  "--fault 'FailDisk Witness'");
+}
+
+Test(summary, mentions_no_outage_range_or_source_that_there_is_not)
+{
+    expect_of(
+        0, "found 0\n",
+        OWN("--template sql") "--fault 'DamageDatabase AppData'" SHORT
+                              "echo found $(grep -cE 'these outages|The range|Milestone' r.md)");
+}
+
+Test(summary, draws_a_witness_share_as_lost_with_its_computer)
+{
+    expect_of(0, "Unavailable",
+              OWN("--witness file-share") "--fault 'PowerLoss FILES1' --short --report r.html "
+                                          ">/dev/null; grep -o Unavailable r.html");
+}
+
+Test(summary, leads_with_a_target_that_most_runs_miss)
+{
+    expect_of(1, "FAILED: Events and alarms misses its target of 1 min in all ",
+              PAUSED "--runs 10 --target 'Log in=2m10s' --target 'Events and alarms=1m'");
+}
+
+Test(summary, does_not_know_all_that_a_change_saves_of_an_ongoing_outage)
+{
+    expect_of(0, " or more).", VMS("--recording-servers 3") "--fault 'PowerLoss REC2'");
+}
+
+Test(summary, says_once_what_ended_or_prolonged_an_outage)
+{
+    expect_of(0, "REC1 loses power. Failover recording server FOREC1 took over.",
+              GUIDE "--fault 'PowerLoss REC1'");
+    expect_of(0, "Log Disk was not available while chkdsk checked its file system.",
+              OWN("--template sql") "--fault 'CorruptVolume Log'");
+    expect_of(0, "\nDatabase Surveillance is damaged. Only a restore helps",
+              GUIDE "--fault 'DamageDatabase Surveillance'");
+}

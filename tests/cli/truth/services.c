@@ -162,8 +162,10 @@ static void check_headline(struct evidence *evidence, const cJSON *summary)
     }
     require(evidence, is_outage, "time: %s has no such outage", lead->id);
     int64_t span = lead->lasts ? facts->end - lead->gaps[lead->n_gaps - 1].from : lead->total;
+    int64_t start = facts->end - span - number_in(summary, "zero_us"); /* of a lasting outage */
     require(evidence,
-            lead->lasts ? says_for(headline, "still unavailable after ", span)
+            lead->lasts ? says_for(headline, "still unavailable after ", span) ||
+                              says_for(headline, " stops after ", start)
                         : says_for(headline, "unavailable for ", span) ||
                               says_for(headline, "log in for ", span),
             "time: the headline lacks %lld us: %s", (long long)span, headline);
