@@ -435,6 +435,23 @@ static void see_recording(struct finder *finder, const struct cs_served *served)
                                {"name", cs_story_name(served->told->container)});
 }
 
+/* The service is lost where it is observed, which a reader would take for a failure of the servers.
+ */
+static void see_workstation(struct finder *finder, const struct cs_served *served)
+{
+    const struct cs_story *story = finder->story;
+    const struct cs_record *root = finder->outage->root;
+    if (root == NULL || root->kind != CS_KIND_FAULT || !cs_story_is(root->subject, "computer")) {
+        return;
+    }
+    const struct cs_record *seen = cs_next_link(story, NULL, served->told->id, "seen-by", NULL);
+    if (seen != NULL &&
+        cs_story_entity(story, cs_arena_printf(story->arena, "%s on %s", seen->object,
+                                               cs_story_name(root->subject))) != NULL) {
+        note(finder, CS_OBSTACLE_UNMONITORED, root, CS_T_OBSTACLE_WORKSTATION, NULL);
+    }
+}
+
 /* Live video outlasts the Management Server by hours: what matters began with the failure. */
 static cs_time start_of(const struct cs_outage *outage)
 {
@@ -450,6 +467,7 @@ const struct cs_obstacles *cs_obstacles_find(const struct cs_story *story,
         .story = story, .outage = outage, .needs = cs_needs_find(story, served)};
     bool by_token = outage->began != NULL && cs_story_cause(story, outage->began) != NULL &&
                     is_state(cs_story_cause(story, outage->began), "component", "LoggedOut");
+    see_workstation(&finder, served);
     size_t first = cs_story_place(story, by_token ? start_of(outage) : outage->from);
     for (const struct cs_record *at = &story->trace->records[first];
          at < story->end && (at->t_us < outage->to || outage->lasts); at++) {

@@ -164,3 +164,8 @@ Test(summary, says_once_what_ended_or_prolonged_an_outage)
     expect_of(0, "\nDatabase Surveillance is damaged. Only a restore helps",
               GUIDE "--fault 'DamageDatabase Surveillance'");
 }
+
+Test(summary, a_lost_workstation_is_not_taken_for_a_server)
+{
+    expect_of(0, "OPS1 runs the Smart Client", GUIDE "--fault 'PowerLoss OPS1'");
+}

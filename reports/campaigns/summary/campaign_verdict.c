@@ -175,10 +175,12 @@ static const char *say_others(const struct cs_document *words, const struct cs_s
             cs_short_list_add(words, &missed, CS_SAID(words, kinds[target.kind], {"name", name}));
         }
     }
-    return missed.count > 0                     ? CS_SAID(words, CS_T_FRONT_ALSO_MISSED,
-                                                          {"names", cs_short_list_text(words, &missed)})
-           : met > 0 && met + 1 == score->total ? cs_doc_fixed(words, CS_T_FRONT_ALL_OTHERS_MET)
-                                                : NULL;
+    if (missed.count > 0) {
+        return CS_SAID(words, CS_T_FRONT_ALSO_MISSED,
+                       {"names", cs_short_list_text(words, &missed)});
+    }
+    return met > 0 && met + 1 == score->total ? cs_doc_fixed(words, CS_T_FRONT_ALL_OTHERS_MET)
+                                              : NULL;
 }
 
 /* That other failure rates would give other verdicts. */
