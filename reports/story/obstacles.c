@@ -445,7 +445,7 @@ static void see_workstation(struct finder *finder, const struct cs_served *serve
         return;
     }
     const struct cs_record *seen = cs_next_link(story, NULL, served->told->id, "seen-by", NULL);
-    if (seen != NULL &&
+    if (seen != NULL && cs_is_component(story, seen->object, "Smart Client") &&
         cs_story_entity(story, cs_arena_printf(story->arena, "%s on %s", seen->object,
                                                cs_story_name(root->subject))) != NULL) {
         note(finder, CS_OBSTACLE_UNMONITORED, root, CS_T_OBSTACLE_WORKSTATION, NULL);
