@@ -20,7 +20,7 @@ set(CS_MUTANTS "" CACHE PATH "Models that tests/mutation/mutants.pl made, in pla
 # A layer is a folder with all below it. A single header may be named where a whole layer is too much.
 set(REPORTS reports/language reports/story reports/document reports/pictures reports/formats/pdf
             reports/formats reports/campaigns reports/review reports/suite)
-set(LAYERS sim/base sim/trace sim/kernel models scenarios campaign oracle ${REPORTS} cli/mpi cli)
+set(LAYERS sim/base sim/trace sim/kernel models scenarios campaign oracle ${REPORTS} study cli/mpi cli)
 set(SEES_sim/base    "")
 set(SEES_sim/trace   sim/base)
 set(SEES_sim/kernel  sim/base sim/trace)
@@ -39,9 +39,12 @@ set(SEES_reports/formats  ${SEES_reports/pictures} reports/pictures reports/form
 set(SEES_reports/campaigns ${SEES_reports/formats} reports/formats campaign/sizing.h)
 set(SEES_reports/review   ${SEES_reports/formats} reports/formats)
 set(SEES_reports/suite    ${SEES_reports/formats} reports/formats)
+# Many variants of one design: takes values and returns values.
+set(SEES_study       sim/base sim/trace sim/kernel models scenarios campaign oracle
+                     reports/language reports/story)
 set(SEES_cli/mpi     sim/base)
 set(SEES_cli         sim/base sim/trace sim/kernel models scenarios campaign oracle ${REPORTS}
-                     cli/mpi/module.h)
+                     study cli/mpi/module.h)
 # --- And which layer may use which package. -------------------------------------------------------
 set(USES_scenarios   cjson uv)
 set(USES_reports/formats/pdf cairo librsvg pango)

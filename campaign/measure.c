@@ -215,6 +215,9 @@ static void over(struct cs_observer *o, int service, cs_time at)
     if (target != NULL && target->unstored != NULL) {
         lose(o, service, length);
     }
+    if (length > 0 && o->on_outage != NULL) {
+        o->on_outage(o->context, service, at - length, at);
+    }
     if (length > 0 && o->counts) {
         cs_time limit = cs_measures_limit(o->measures, service, run->cause);
         cs_sample_outage(o->sample, &(struct cs_outage_met){.service = service,

@@ -60,6 +60,9 @@ struct cs_observer {
     bool counts;              /* outages go to the sample */
     double weight;            /* of one that ends now */
     struct cs_sample *sample; /* takes what is found */
+    /* NULL, or what is called with each outage of a service that has ended. */
+    void (*on_outage)(void *context, int service, cs_time from, cs_time to);
+    void *context;
 };
 
 /* An observer of the world's runs; call cs_observer_free for what grows. */

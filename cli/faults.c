@@ -1,14 +1,14 @@
-#include "cli/faults/faults.h"
+#include "study/faults/faults.h"
 
 #include <string.h>
 
 #include "cli/cli.h"
-#include "cli/faults/duration.h"
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/warnings.h"
 #include "reports/language/screen.h"
 #include "sim/base/json_writer.h"
+#include "study/faults/duration.h"
 
 /* ---- JSON ---- */
 

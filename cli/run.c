@@ -6,7 +6,7 @@
 #include "cli/advice/advice.h"
 #include "cli/check/review.h"
 #include "cli/cli.h"
-#include "cli/faults/faults.h"
+#include "cli/faults/option.h"
 #include "cli/options.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"

@@ -61,12 +61,12 @@ void cs_models_prepare(void)
 /* More at one instant is a circle without time: retries without delay of what takes none. */
 enum { EVENTS_AT_AN_INSTANT = 100000 };
 
-static enum cs_run_end execute(struct cs_world *w, uint64_t event_limit)
+enum cs_run_end cs_run_advance(struct cs_world *w, cs_time until, uint64_t event_limit)
 {
     struct cs_due_event event;
     cs_time instant = -1;
     uint64_t since = 0;
-    while (cs_queue_next(w->kernel.queue) <= w->horizon) {
+    while (cs_queue_next(w->kernel.queue) <= until) {
         if (cs_queue_next(w->kernel.queue) != instant) {
             instant = cs_queue_next(w->kernel.queue);
             since = w->kernel.state->events;
@@ -77,11 +77,12 @@ static enum cs_run_end execute(struct cs_world *w, uint64_t event_limit)
         if (event_limit != 0 && w->kernel.state->events >= event_limit) {
             return CS_RUN_LIMIT;
         }
-        if (!cs_kernel_next(&w->kernel, w->horizon, &event)) {
+        if (!cs_kernel_next(&w->kernel, until, &event)) {
             break;
         }
         cs_world_step(w, &event);
     }
+    w->kernel.state->now_us = until;
     return CS_RUN_HORIZON;
 }
 
@@ -101,10 +102,7 @@ enum cs_run_end cs_run(struct cs_arena *arena, const struct cs_scenario *scenari
     cs_declare(w, options->seed, options->changes);
     cs_actions_place(w);
     cs_hazards_place(w);
-    enum cs_run_end end = execute(w, options->event_limit);
-    if (end != CS_RUN_LIMIT) {
-        w->kernel.state->now_us = w->horizon;
-    }
+    enum cs_run_end end = cs_run_advance(w, w->horizon, options->event_limit);
     cs_because(&w->kernel, 0);
     if (w->horizon >= scenario->until) {
         cs_actions_missed(w);

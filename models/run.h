@@ -42,6 +42,12 @@ struct cs_run_summary {
 enum cs_run_end cs_run(struct cs_arena *arena, const struct cs_scenario *scenario,
                        const struct cs_run_options *options, struct cs_run_summary *summary);
 
+/* Executes the events of a world (models/world.h) up to and including `until`, which is not before
+ * its present, and moves the clock there. With CS_RUN_LIMIT the clock stays at the last event;
+ * `event_limit` counts from the start of the run, 0: none. */
+struct cs_world;
+enum cs_run_end cs_run_advance(struct cs_world *w, cs_time until, uint64_t event_limit);
+
 /* Prepares the machines for use; more than once does no harm. cs_run calls it, but whoever makes
  * runs in several threads must call it before the first of them starts. */
 void cs_models_prepare(void);

@@ -1,13 +1,14 @@
 /* run DESIGN --fault: a scenario for a question that needs no file. */
 #include <string.h>
 
-#include "cli/faults/duration.h"
-#include "cli/faults/faults.h"
+#include "cli/faults/option.h"
 #include "cli/warnings.h"
 #include "models/cluster/nodes.h"
 #include "scenarios/reader/override.h"
 #include "scenarios/reader/peek.h"
 #include "sim/base/json_writer.h"
+#include "study/faults/duration.h"
+#include "study/faults/faults.h"
 
 /* The first failure happens when the cluster has run for a while; the run ends when it should have
  * recovered from the last one, unless consequences are still to come. */

@@ -43,6 +43,12 @@ static void post(struct cs_world *w, int i, cs_time from)
     }
 }
 
+void cs_action_place(struct cs_world *w, uint32_t i)
+{
+    cs_because(&w->kernel, 0);
+    post(w, (int)i, 0);
+}
+
 void cs_action_again(struct cs_world *w, uint32_t i)
 {
     if (w->actions[i].step == CS_NONE) { /* what takes its time is still under way otherwise */

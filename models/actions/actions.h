@@ -4,6 +4,9 @@
 
 #include "models/state.h"
 
+/* Schedules one action at its own time, which is not in the past. */
+void cs_action_place(struct cs_world *w, uint32_t action);
+
 /* Has the action performed `delay` from now, as a hazard's step. */
 void cs_action_again(struct cs_world *w, uint32_t action);
 

@@ -10,15 +10,6 @@
 
 /* ---- Services ---- */
 
-/* In the order of importance. */
-enum cs_service_class {
-    CS_SERVICE_RECORDING,
-    CS_SERVICE_VIDEO,
-    CS_SERVICE_LOG_IN,
-    CS_SERVICE_ALARMS,
-    CS_SERVICE_OTHER /* and every role */
-};
-
 /* A service that people use; in a cluster without any, a role. */
 struct cs_summary_service {
     const struct cs_served *served;

@@ -76,19 +76,6 @@ static bool is_same_family(const char *one, const char *other)
     return length == family_length(other) && strncmp(one, other, length) == 0;
 }
 
-static enum cs_service_class class_of(const struct cs_served *served)
-{
-    static const char *const ids[] = {[CS_SERVICE_RECORDING] = "client/Recording",
-                                      [CS_SERVICE_VIDEO] = "client/Live and playback",
-                                      [CS_SERVICE_LOG_IN] = "client/Log in",
-                                      [CS_SERVICE_ALARMS] = "client/Events and alarms"};
-    size_t i = 0;
-    while (i < CS_LEN(ids) && !is_same_family(ids[i], served->told->id)) {
-        i++;
-    }
-    return (enum cs_service_class)i;
-}
-
 static bool misses(const struct cs_summary_service *service)
 {
     return service->target != NULL && service->target->overall == CS_VERDICT_FAIL;
@@ -123,7 +110,8 @@ static void list_services(const struct cs_report *report, struct cs_summary_serv
         const struct cs_served *served = &outages->served[i];
         if (served->kind == services->kind && served->known && !served->told->is_core_group) {
             services->list[services->count++] = (struct cs_summary_service){
-                served, class_of(served), cs_targets_of(services->targets, served->told->id),
+                served, cs_service_class_of(served->told->id),
+                cs_targets_of(services->targets, served->told->id),
                 cs_spread_find(report->spread, served->told->id)};
             services->interrupted += served->n_outages > 0;
         }
@@ -143,7 +131,8 @@ const char *cs_summary_name(const struct cs_report *report,
     }
     const char *name = cs_story_name(cs_arena_text(report->story->arena, id, family_length(id)));
     /* "Recording (1 of 3)" above "Recording (2 of 3)" would read as the first and the second. */
-    bool some_servers = count < total && class_of(served) == CS_SERVICE_RECORDING;
+    bool some_servers = count < total &&
+                        cs_service_class_of(served->told->id) == CS_SERVICE_RECORDING;
     return total <= 1 ? cs_doc_short_names(report->story->arena, served->told->name)
                       : FILLED(report, some_servers ? CS_T_FIRST_SOME_SERVERS : CS_T_FIRST_SOME_OF,
                                {"name", name}, {"count", number(report, count)},
@@ -223,7 +212,7 @@ static bool needs_row(const struct cs_summary_service *service)
 
 static bool is_essential(const struct cs_summary_row *row)
 {
-    return row->target != NULL || class_of(row->served) != CS_SERVICE_OTHER;
+    return row->target != NULL || cs_service_class_of(row->served->told->id) != CS_SERVICE_OTHER;
 }
 
 static void list_rows(const struct cs_report *report, struct cs_summary_services *services)

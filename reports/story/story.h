@@ -74,6 +74,25 @@ const struct cs_record *cs_story_root(const struct cs_story *story, const struct
 /* True for the wait after which the cluster tries by itself what it had given up. */
 bool cs_story_is_retry(const struct cs_record *record);
 
+/* What a resource of the cluster runs: "SQL Server", "Event Server"; NULL: the trace names nothing,
+ * or there are several that would have the same name. */
+const char *cs_story_program(const struct cs_story *story, const char *resource);
+
+/* What runs in the role first: "SQL Server" of "SQL Server (SQLCLUSTER)"; else its name. */
+const char *cs_story_role_name(const struct cs_story *story, const struct cs_told *role);
+
+/* Services, in the order of importance. */
+enum cs_service_class {
+    CS_SERVICE_RECORDING,
+    CS_SERVICE_VIDEO,
+    CS_SERVICE_LOG_IN,
+    CS_SERVICE_ALARMS,
+    CS_SERVICE_OTHER /* and every role */
+};
+
+/* The class of the service or role with this id: "client/Recording, REC1". */
+enum cs_service_class cs_service_class_of(const char *id);
+
 /* ---- Words ---- */
 
 /* "role SQL Server", "node Cluster1", "Cluster1's Windows". */

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/faults/faults.h"
 #include "models/actions/hazards.h"
 #include "models/run.h"
 #include "scenarios/reader/load.h"
+#include "study/faults/faults.h"
 #include "tests/cli/support.h"
 
 #define DESIGN CS_SOURCE_DIR "/scenarios/designs/xprotect.json"

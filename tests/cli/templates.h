@@ -2,7 +2,7 @@
 #ifndef CS_TEST_CLI_TEMPLATES_H
 #define CS_TEST_CLI_TEMPLATES_H
 
-#include "cli/faults/faults.h"
+#include "study/faults/faults.h"
 
 enum { TEMPLATES = 4 };
 extern const char *const template_names[TEMPLATES];

@@ -67,7 +67,7 @@ static void find_roles(const struct cs_brief_marks *marks, struct cs_brief_machi
         }
         const char *before = cs_brief_owner(marks, told->id, false);
         const char *after = cs_brief_owner(marks, told->id, true);
-        const char *name = cs_brief_role_name(story, told);
+        const char *name = cs_story_role_name(story, told);
         for (size_t j = 0; j < nodes->count; j++) {
             struct cs_brief_machine *node = &nodes->list[j];
             bool had = cs_same_text(before, node->told->id);

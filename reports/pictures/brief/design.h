@@ -73,9 +73,6 @@ const char *cs_brief_more(const struct cs_story *story, enum cs_fixed_text one,
 /* The interface of the node that is on the network; NULL: none. */
 const char *cs_brief_interface(const struct cs_story *story, const char *node, const char *network);
 
-/* What runs in the role first: "SQL Server" of "SQL Server (SQLCLUSTER)"; else its name. */
-const char *cs_brief_role_name(const struct cs_story *story, const struct cs_told *role);
-
 /* What does not work in the role: "Failed on both nodes", or one of its services or databases with
  * its name; NULL: everything works. */
 const struct cs_brief_mark *cs_brief_role_mark(const struct cs_brief_marks *marks,

@@ -3,39 +3,6 @@
 
 #include "reports/pictures/brief/design.h"
 
-/* What a resource of the cluster runs: "SQL Server", "Event Server"; NULL: the trace names nothing,
- * or there are several that would have the same name. */
-static const char *program_of(const struct cs_story *story, const char *resource)
-{
-    const char *program = NULL;
-    size_t instances = 0;
-    for (size_t i = 0; i < story->trace->count && story->trace->records[i].seq < story->first;
-         i++) {
-        const struct cs_record *record = &story->trace->records[i];
-        if (record->kind == CS_KIND_LINK && strcmp(record->what, "runs-as") == 0) {
-            instances += cs_story_is(record->subject, "instance");
-            program = strcmp(record->object, resource) == 0 ? record->subject : program;
-        }
-    }
-    return program == NULL                     ? NULL
-           : !cs_story_is(program, "instance") ? cs_story_name(program)
-           : instances == 1                    ? story->language->texts[CS_T_BRIEF_SQL]
-                                               : NULL;
-}
-
-/* What runs in the role first: "Management Server"; else its name. */
-const char *cs_brief_role_name(const struct cs_story *story, const struct cs_told *role)
-{
-    for (size_t i = 0; i < story->n_told; i++) {
-        const struct cs_told *told = &story->told[i];
-        if (cs_story_is_service(told) && cs_same_text(told->container, role->id)) {
-            const char *program = program_of(story, told->id);
-            return program == NULL ? role->name : program;
-        }
-    }
-    return role->name;
-}
-
 /* "Event Server" of "Milestone XProtect Event Server" in the role "Milestone XProtect Management
  * Server": its name without the words that both begin with. */
 static const char *own_words(const char *name, const char *role)
@@ -85,7 +52,7 @@ const struct cs_brief_mark *cs_brief_role_mark(const struct cs_brief_marks *mark
             return own != NULL && (own->failed || !mark->failed) ? own : mark;
         }
         if (mark != NULL && (mark->failed || (is_service && own == NULL))) {
-            const char *program = is_service ? program_of(story, told->id) : told->name;
+            const char *program = is_service ? cs_story_program(story, told->id) : told->name;
             return of_part(story, program == NULL ? own_words(told->name, role->name) : program,
                            mark);
         }

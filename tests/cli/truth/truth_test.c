@@ -1,5 +1,6 @@
 /* Summaries against their traces: for the library, every failure of the templates, and pairs. */
 #include <criterion/criterion.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 

@@ -1,10 +1,10 @@
-/* cli/faults/listing.h: what the files that list faults share. */
-#ifndef CS_CLI_FAULTS_LISTING_H
-#define CS_CLI_FAULTS_LISTING_H
+/* study/faults/listing.h: what the files that list faults share. */
+#ifndef CS_STUDY_FAULTS_LISTING_H
+#define CS_STUDY_FAULTS_LISTING_H
 
-#include "cli/faults/faults.h"
 #include "models/actions/hazards.h"
 #include "reports/story/story.h"
+#include "study/faults/faults.h"
 
 struct cs_listing {
     struct cs_arena *arena;

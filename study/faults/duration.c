@@ -1,4 +1,4 @@
-#include "cli/faults/duration.h"
+#include "study/faults/duration.h"
 
 #include <string.h>
 

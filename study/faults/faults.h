@@ -1,9 +1,9 @@
-/* cli/faults/faults.h: the parts of an installation, and how each of them can fail. */
-#ifndef CS_CLI_FAULTS_H
-#define CS_CLI_FAULTS_H
+/* study/faults/faults.h: the parts of an installation, and how each of them can fail. */
+#ifndef CS_STUDY_FAULTS_H
+#define CS_STUDY_FAULTS_H
 
-#include "cli/cli.h"
 #include "models/actions/fault_types.h"
+#include "sim/base/text.h"
 
 /* A fault of a certain part, or something that is done to it on purpose, ready to be simulated. */
 struct cs_fault {
@@ -53,10 +53,5 @@ void cs_fault_action_json(struct cs_text *out, const char *name, const struct cs
 /* The same for --fault: "PowerLoss Cluster1", "PullCable Cluster1 Public". */
 const char *cs_fault_spelling(struct cs_arena *arena, const struct cs_design *design,
                               const struct cs_action_spec *action);
-
-/* The scenario that the options --fault ask for, with the design at `path`, as the text of a file
- * in the same folder. False after messages; then *status is the exit status. */
-CS_MUST_USE bool cs_fault_scenario(const struct cs_args *args, struct cs_arena *arena,
-                                   const char *path, struct cs_text *out, int *status);
 
 #endif

@@ -2,10 +2,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/faults/listing.h"
 #include "models/cluster/nodes.h"
 #include "models/run.h"
-#include "reports/pictures/brief/design.h"
+#include "study/faults/listing.h"
 
 /* ---- An undisturbed run ---- */
 
@@ -247,7 +246,7 @@ static void add_roles(struct cs_listing *l)
         struct cs_design_part *part = add(l, "group", "group", group->name);
         const struct cs_told *told = cs_story_entity(l->story, part->id);
         const char *owner = last(l, CS_KIND_OWNER, part->id);
-        part->name = told == NULL || !software ? group->name : cs_brief_role_name(l->story, told);
+        part->name = told == NULL || !software ? group->name : cs_story_role_name(l->story, told);
         part->on = owner == NULL ? NULL : cs_story_name(owner);
         part->nodes = cs_first_nodes(design->n_nodes);
         for (int i = 0; i < group->n_resources; i++) {

@@ -1,6 +1,6 @@
-/* cli/faults/duration.h: how long a what-if run must last to show its consequences. */
-#ifndef CS_CLI_FAULTS_DURATION_H
-#define CS_CLI_FAULTS_DURATION_H
+/* study/faults/duration.h: how long a what-if run must last to show its consequences. */
+#ifndef CS_STUDY_FAULTS_DURATION_H
+#define CS_STUDY_FAULTS_DURATION_H
 
 #include "models/design/design.h"
 

@@ -1,11 +1,11 @@
 /* How the parts of a design can fail, with an action for each fault that can be run as it is. */
-#include "cli/faults/faults.h"
+#include "study/faults/faults.h"
 
 #include <string.h>
 
-#include "cli/faults/listing.h"
 #include "models/cluster/nodes.h"
 #include "sim/base/json_writer.h"
+#include "study/faults/listing.h"
 
 /* Heartbeats of a million that are lost when nobody says how many. */
 enum { USUAL_LOSS = 500000 };

@@ -1,0 +1,55 @@
+/* Runs the jobs of a study on the thread pool, with a progress line on a terminal. */
+#include "cli/workers.h"
+
+#include "cli/progress.h"
+#include "cli/system/pool.h"
+#include "sim/base/text.h"
+
+struct display {
+    const struct cs_jobs *jobs;
+    struct cs_progress progress;
+};
+
+static void run_job(void *context, size_t job)
+{
+    const struct cs_jobs *jobs = ((const struct display *)context)->jobs;
+    jobs->run(jobs->context, job);
+}
+
+static bool job_done(void *context, size_t job)
+{
+    const struct cs_jobs *jobs = ((const struct display *)context)->jobs;
+    return jobs->done(jobs->context, job);
+}
+
+static void show(void *context, size_t taken)
+{
+    struct display *display = context;
+    struct cs_text line = {0};
+    cs_text_printf(&line, "%zu of %zu %s", taken, display->jobs->count, display->jobs->unit);
+    cs_progress_show(&display->progress, line.bytes);
+    cs_text_free(&line);
+}
+
+static size_t window(const struct cs_workers *workers, size_t count)
+{
+    return cs_pool_window(&(const struct cs_pool){.threads = workers->threads}, count);
+}
+
+static bool run(const struct cs_workers *workers, const struct cs_jobs *jobs)
+{
+    struct display display = {jobs, cs_progress_new()};
+    const struct cs_pool pool = {.threads = workers->threads,
+                                 .job = run_job,
+                                 .done = job_done,
+                                 .tick = display.progress.shows && jobs->unit != NULL ? show : NULL,
+                                 .context = &display};
+    enum cs_pool_end end = cs_pool_run(&pool, jobs->count);
+    cs_progress_clear(&display.progress);
+    return end != CS_POOL_INTERRUPTED;
+}
+
+struct cs_workers cs_pool_workers(unsigned threads)
+{
+    return (struct cs_workers){.threads = threads, .window = window, .run = run};
+}

@@ -1,0 +1,49 @@
+/* The short names of roles and resources, and the importance of services. */
+#include <string.h>
+
+#include "reports/language/language.h"
+#include "reports/story/story.h"
+
+const char *cs_story_program(const struct cs_story *story, const char *resource)
+{
+    const char *program = NULL;
+    size_t instances = 0;
+    for (size_t i = 0; i < story->trace->count && story->trace->records[i].seq < story->first;
+         i++) {
+        const struct cs_record *record = &story->trace->records[i];
+        if (record->kind == CS_KIND_LINK && strcmp(record->what, "runs-as") == 0) {
+            instances += cs_story_is(record->subject, "instance");
+            program = strcmp(record->object, resource) == 0 ? record->subject : program;
+        }
+    }
+    return program == NULL                     ? NULL
+           : !cs_story_is(program, "instance") ? cs_story_name(program)
+           : instances == 1                    ? story->language->texts[CS_T_BRIEF_SQL]
+                                               : NULL;
+}
+
+const char *cs_story_role_name(const struct cs_story *story, const struct cs_told *role)
+{
+    for (size_t i = 0; i < story->n_told; i++) {
+        const struct cs_told *told = &story->told[i];
+        if (cs_story_is_service(told) && cs_same_text(told->container, role->id)) {
+            const char *program = cs_story_program(story, told->id);
+            return program == NULL ? role->name : program;
+        }
+    }
+    return role->name;
+}
+
+enum cs_service_class cs_service_class_of(const char *id)
+{
+    static const char *const ids[] = {[CS_SERVICE_RECORDING] = "client/Recording",
+                                      [CS_SERVICE_VIDEO] = "client/Live and playback",
+                                      [CS_SERVICE_LOG_IN] = "client/Log in",
+                                      [CS_SERVICE_ALARMS] = "client/Events and alarms"};
+    size_t length = strcspn(id, ",");
+    size_t i = 0;
+    while (i < CS_LEN(ids) && (strlen(ids[i]) != length || strncmp(ids[i], id, length) != 0)) {
+        i++;
+    }
+    return (enum cs_service_class)i;
+}

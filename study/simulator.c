@@ -1,0 +1,169 @@
+/* A world whose scenario has empty places for actions, and the campaigns' observer of outages. */
+#include "study/simulator.h"
+
+#include <string.h>
+
+#include "models/actions/actions.h"
+#include "models/actions/hazards.h"
+#include "models/world.h"
+
+struct cs_simulator {
+    struct cs_scenario scenario;
+    struct cs_action_spec *actions; /* the scenario's; the first `used` are injected */
+    size_t used;
+    struct cs_world *world;
+    struct cs_observer *observer;
+    struct cs_sample sample;   /* the observer counts failovers in it */
+    struct cs_downtime *ended; /* by service: the outages that are over */
+    cs_sink *sink;
+    void *sink_argument;
+};
+
+struct cs_saved_run {
+    void *world, *observed, *ended;
+    size_t used;
+};
+
+/* A service that returns and is lost again at the same instant has one outage. */
+static void add_outage(struct cs_downtime *downtime, cs_time from, cs_time to)
+{
+    downtime->from = downtime->total > 0 && from == downtime->to ? downtime->from : from;
+    downtime->to = to;
+    downtime->total += to - from;
+    if (to - downtime->from > downtime->longest) {
+        downtime->longest = to - downtime->from;
+    }
+}
+
+static void on_outage(void *context, int service, cs_time from, cs_time to)
+{
+    add_outage(&((struct cs_simulator *)context)->ended[service], from, to);
+}
+
+static void see(void *argument, const struct cs_record *record)
+{
+    const struct cs_simulator *simulator = argument;
+    cs_observer_see(simulator->observer, record);
+    if (simulator->sink != NULL) {
+        simulator->sink(simulator->sink_argument, record);
+    }
+}
+
+static size_t services(const struct cs_simulator *simulator)
+{
+    return (size_t)simulator->observer->measures->n_services;
+}
+
+struct cs_simulator *cs_simulator_new(struct cs_arena *arena, const struct cs_scenario *scenario,
+                                      size_t room)
+{
+    struct cs_simulator *simulator = CS_NEW(arena, struct cs_simulator);
+    simulator->actions = CS_NEW_ARRAY(arena, struct cs_action_spec, room + 1);
+    for (size_t i = 0; i < room; i++) {
+        simulator->actions[i] = cs_no_action();
+        simulator->actions[i].id = cs_injected_id(arena, i);
+    }
+    simulator->scenario = *scenario;
+    simulator->scenario.actions = simulator->actions;
+    simulator->scenario.n_actions = (int)room;
+    simulator->scenario.hazard_steps = NULL;
+    cs_models_prepare();
+    struct cs_world *w = simulator->world = cs_world_new(arena, &simulator->scenario);
+    simulator->observer = cs_observer_new(arena, w, cs_measures_new(arena, w));
+    simulator->observer->on_outage = on_outage;
+    simulator->observer->context = simulator;
+    simulator->ended = CS_NEW_ARRAY(arena, struct cs_downtime, services(simulator) + 1);
+    w->kernel.sink = see;
+    w->kernel.sink_argument = simulator;
+    w->kernel.brief = true;
+    cs_simulator_begin(simulator, 0);
+    return simulator;
+}
+
+void cs_simulator_free(struct cs_simulator *simulator)
+{
+    cs_observer_free(simulator->observer);
+}
+
+void cs_simulator_begin(struct cs_simulator *simulator, uint32_t replication)
+{
+    struct cs_world *w = simulator->world;
+    cs_world_reset(w, simulator->scenario.seed, replication);
+    w->kernel.state->seq = 1; /* where run.begin would stand */
+    w->g->observing = CS_NONE;
+    cs_observer_begin(simulator->observer, &simulator->sample, 0, replication);
+    simulator->observer->counts = false;
+    simulator->used = 0;
+    memset(simulator->ended, 0, services(simulator) * sizeof *simulator->ended);
+}
+
+void cs_simulator_inject(struct cs_simulator *simulator, struct cs_injection injection)
+{
+    CS_ASSERT(injection.at > cs_world_now(simulator->world));
+    for (size_t step = 0; step < injection.operation->n_steps; step++) {
+        CS_ASSERT(simulator->used < (size_t)simulator->scenario.n_actions);
+        struct cs_action_spec *action = &simulator->actions[simulator->used];
+        const char *id = action->id;
+        *action = cs_injected_action(&injection, step);
+        action->id = id;
+        cs_action_place(simulator->world, (uint32_t)simulator->used++);
+    }
+}
+
+bool cs_simulator_advance(struct cs_simulator *simulator, cs_time until)
+{
+    return cs_run_advance(simulator->world, until, CS_SIMULATOR_EVENTS) == CS_RUN_HORIZON;
+}
+
+static void *copy_of(struct cs_arena *arena, const void *bytes, size_t count)
+{
+    return memcpy(cs_arena_take(arena, count + 1), bytes, count);
+}
+
+struct cs_saved_run *cs_simulator_save(struct cs_arena *arena, const struct cs_simulator *simulator)
+{
+    struct cs_saved_run *saved = CS_NEW(arena, struct cs_saved_run);
+    saved->world = copy_of(arena, simulator->world->block, simulator->world->bytes);
+    saved->observed = copy_of(arena, simulator->observer->services,
+                              services(simulator) * sizeof *simulator->observer->services);
+    saved->ended = copy_of(arena, simulator->ended, services(simulator) * sizeof *simulator->ended);
+    saved->used = simulator->used;
+    return saved;
+}
+
+void cs_simulator_restore(struct cs_simulator *simulator, const struct cs_saved_run *saved)
+{
+    memcpy(simulator->world->block, saved->world, simulator->world->bytes);
+    memcpy(simulator->observer->services, saved->observed,
+           services(simulator) * sizeof *simulator->observer->services);
+    memcpy(simulator->ended, saved->ended, services(simulator) * sizeof *simulator->ended);
+    simulator->used = saved->used;
+    simulator->sample = (struct cs_sample){0};
+}
+
+const struct cs_measures *cs_simulator_measures(const struct cs_simulator *simulator)
+{
+    return simulator->observer->measures;
+}
+
+struct cs_downtime cs_simulator_downtime(const struct cs_simulator *simulator, int service)
+{
+    const struct cs_outage_run *run = &simulator->observer->services[service];
+    struct cs_downtime downtime = simulator->ended[service];
+    if (run->out) {
+        add_outage(&downtime, run->since, cs_world_now(simulator->world));
+        downtime.lasts = true;
+    }
+    return downtime;
+}
+
+const struct cs_world *cs_simulator_world(const struct cs_simulator *simulator)
+{
+    return simulator->world;
+}
+
+void cs_simulator_listen(struct cs_simulator *simulator, cs_sink *sink, void *argument)
+{
+    simulator->sink = sink;
+    simulator->sink_argument = argument;
+}

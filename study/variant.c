@@ -1,0 +1,62 @@
+/* Adds faults to a scenario, and runs it with a trace. */
+#include "study/variant.h"
+
+struct cs_action_spec cs_injected_action(const struct cs_injection *injection, size_t step)
+{
+    struct cs_action_spec action = injection->operation->steps[step];
+    action.id = NULL;
+    action.when = CS_WHEN_AT;
+    action.delay += injection->at;
+    action.of_hazard = false;
+    /* The question is what happens: that a failure changes nothing is an answer, not an error. */
+    action.may_have_no_effect = true;
+    return action;
+}
+
+const char *cs_injected_id(struct cs_arena *arena, size_t place)
+{
+    return cs_arena_printf(arena, "fault%zu", place + 1);
+}
+
+const struct cs_scenario *cs_variant_scenario(struct cs_arena *arena,
+                                              const struct cs_variant *variant)
+{
+    const struct cs_scenario *base = variant->scenario;
+    CS_ASSERT(base->hazard_steps == NULL || variant->n_faults == 0);
+    struct cs_scenario *scenario = CS_NEW(arena, struct cs_scenario);
+    *scenario = *base;
+    scenario->until = variant->until > 0 ? variant->until : base->until;
+    if (variant->n_faults == 0) {
+        return scenario;
+    }
+    size_t own = (size_t)base->n_actions;
+    size_t count = own;
+    for (size_t i = 0; i < variant->n_faults; i++) {
+        count += variant->faults[i].operation->n_steps;
+    }
+    struct cs_action_spec *actions = CS_NEW_ARRAY(arena, struct cs_action_spec, count + 1);
+    for (count = 0; count < own; count++) {
+        actions[count] = base->actions[count];
+    }
+    for (size_t i = 0; i < variant->n_faults; i++) {
+        for (size_t step = 0; step < variant->faults[i].operation->n_steps; step++, count++) {
+            actions[count] = cs_injected_action(&variant->faults[i], step);
+            actions[count].id = cs_injected_id(arena, count - own);
+        }
+    }
+    scenario->actions = actions;
+    scenario->n_actions = (int)count;
+    return scenario;
+}
+
+struct cs_story *cs_variant_story(struct cs_arena *arena, const struct cs_variant *variant)
+{
+    struct cs_trace *trace = cs_trace_new(arena);
+    const struct cs_run_options options = {.seed = variant->scenario->seed,
+                                           .replication = variant->replication,
+                                           .sink = cs_trace_add,
+                                           .sink_argument = trace};
+    trace->without_digests = true;
+    (void)cs_run(arena, cs_variant_scenario(arena, variant), &options, NULL);
+    return cs_story_new(arena, trace);
+}

@@ -1,0 +1,147 @@
+/* study/weak_points/result.h: the weak points of a design, as plain data for reports. Texts are
+ * English and belong to the result's arena. Times are microseconds; lists may be empty. */
+#ifndef CS_STUDY_WEAK_POINTS_RESULT_H
+#define CS_STUDY_WEAK_POINTS_RESULT_H
+
+#include "reports/story/story.h"
+
+struct cs_advice_list;
+
+enum cs_weak_kind {
+    CS_WEAK_SINGLE, /* one failure interrupts a service */
+    CS_WEAK_PAIR,   /* two failures are worse than each alone */
+    CS_WEAK_LATENT, /* nobody notices the failure until a second one needs what it has broken */
+    CS_WEAK_KINDS
+};
+
+/* How an outage ends, from the best to the worst. */
+enum cs_recovery {
+    CS_RECOVERY_AUTOMATIC,
+    CS_RECOVERY_MANUAL, /* an operator restarts, resumes or resets something */
+    CS_RECOVERY_REPAIR, /* after what failed is repaired */
+    CS_RECOVERY_NONE,   /* not even then, as without a backup */
+    CS_RECOVERIES
+};
+
+/* When the second failure of a pair happens. */
+enum cs_failure_phase {
+    CS_PHASE_DETECTION,   /* the cluster has not yet noticed the first */
+    CS_PHASE_ARBITRATION, /* it decides who goes on, and takes resources offline */
+    CS_PHASE_STARTUP,     /* resources come online */
+    CS_PHASE_RECOVERY,    /* databases recover, clients reconnect, a node restarts */
+    CS_PHASE_AFTERWARDS,  /* all has settled, and the first failure is not repaired */
+    CS_FAILURE_PHASES
+};
+
+/* For programs: "single", "automatic", "detection". */
+extern const char *const cs_weak_kind_names[CS_WEAK_KINDS];
+extern const char *const cs_recovery_names[CS_RECOVERIES];
+extern const char *const cs_failure_phase_names[CS_FAILURE_PHASES];
+
+/* A service that people use or, in a design without any, a role. */
+struct cs_weak_service {
+    const char *id, *name; /* "client/Log in", "Log in" */
+    enum cs_service_class rank;
+    bool has_target; /* for the length of its outages */
+};
+
+/* What a replay does to a service. */
+struct cs_weak_outage {
+    const struct cs_weak_service *service;
+    cs_time downtime, longest; /* until the end of the replay */
+    bool lasts;                /* it is still unavailable then */
+    cs_time limit;             /* of its target after such a failure; 0: none, or not judged */
+    bool missed;
+};
+
+/* A failure, or planned maintenance, that was simulated. */
+struct cs_weak_failure {
+    const char *name;  /* as --fault takes it: "PowerLoss Cluster1" */
+    const char *title; /* "Cluster1: Power loss" */
+    const char *part;  /* the name of what fails; NULL: several things do */
+    const char *group; /* of the heat map: "Cluster1", "Storage", "SQL Server" */
+    bool planned;
+    size_t stands_for; /* 1, or more for identical recording servers; 0: another stands for it */
+    double per_year;   /* of one of them; 0: no rate is known */
+    /* Alone, the most important first. Planned maintenance is neither a finding nor judged. */
+    const struct cs_weak_outage *outages;
+    size_t n_outages;
+    enum cs_recovery recovery;
+    bool missed; /* a target */
+};
+
+/* Two failures that are worse than each alone, in the phase in which they are worst. */
+struct cs_weak_pair {
+    const struct cs_weak_failure *first, *second;
+    enum cs_failure_phase phase;
+    unsigned phases;              /* all in which they are worse: a mask of 1 << phase */
+    cs_time gap;                  /* from the first to the second */
+    struct cs_weak_outage outage; /* of the most important service, within `cs_weak_points.watch` */
+    size_t finding;               /* the number of the finding that has it */
+};
+
+/* One --fault of a replay. */
+struct cs_weak_step {
+    const struct cs_weak_failure *failure;
+    cs_time at; /* since the start of the run; the first is at the default time of --fault */
+};
+
+/* A row: failures or pairs that are symmetric or have the same cause. Its figures are those of its
+ * replay, which is the worst of them. */
+struct cs_weak_finding {
+    size_t number; /* from 1, through all three lists */
+    enum cs_weak_kind kind;
+    const char *title;  /* no full stop: "Cluster1 loses power, then disk Quorum fails" */
+    const char *reason; /* one sentence */
+    const char *cause;  /* for programs: "quorum-lost", "failover" */
+    struct cs_weak_step steps[2];
+    size_t n_steps;
+    enum cs_failure_phase phase; /* with two steps */
+    cs_time until;               /* the end of the replay */
+    /* At least one, the most important first. Of two steps: first what is worse than alone. */
+    const struct cs_weak_outage *outages;
+    size_t n_outages;
+    cs_time alone; /* with two steps: the longer downtime of that service after one of them */
+    enum cs_recovery recovery; /* of that service */
+    bool missed;               /* one of its single failures misses a target */
+    bool is_minor;             /* only services of the class "other" without a target suffer */
+    /* Of those of its failures or pairs that have rates; both 0: none has. The downtime is that of
+     * outages[0].service (of recording: of all servers together), with the repair times. */
+    double per_year, downtime_per_year;
+    const struct cs_weak_failure *const *failures; /* single or latent: all that the row has */
+    size_t n_failures;
+    size_t n_pairs; /* that it has; of a single failure those that only repeat it on another node */
+    bool is_new, is_gone; /* after cs_weak_points_compare */
+    /* NULL: none was looked for. The first that has an option removes the row, if any does. */
+    const struct cs_advice_list *advice;
+};
+
+struct cs_weak_points {
+    const char *title, *file; /* of the design */
+    uint64_t seed;
+    const struct cs_story *calm; /* of a run without failures, for the design's diagram */
+    struct cs_weak_service *services;
+    size_t n_services;
+    struct cs_weak_failure *failures;
+    size_t n_failures;
+    struct cs_weak_pair *pairs; /* by first, then second failure */
+    size_t n_pairs;
+    /* Single failures, then pairs, then latent failures; in each list the gravest first. */
+    struct cs_weak_finding *findings;
+    size_t n_findings, in_list[CS_WEAK_KINDS];
+    struct {
+        size_t failures, planned; /* simulated alone */
+        size_t represented;       /* further failures, of identical recording servers */
+        uint64_t pairs, runs;     /* ordered pairs, and their runs in all phases */
+        uint64_t all_pairs;       /* more than `pairs` in a partial result */
+    } simulated;
+    cs_time watch;               /* how long the time after a second failure was observed */
+    bool is_partial;             /* interrupted: pairs are missing */
+    size_t n_targets, n_missed;  /* services with an outage target; single failures that miss one */
+    const char *const *left_out; /* failures that were not simulated, as noun phrases */
+    size_t n_left_out;
+    /* After cs_weak_points_compare the earlier design, whose findings may be gone; else NULL. */
+    const struct cs_weak_points *against;
+};
+
+#endif

@@ -1,0 +1,54 @@
+/* A run that is restored and given a fault has the outages of an ordinary run. */
+#include <criterion/criterion.h>
+
+#include "study/faults/catalogue.h"
+#include "study/simulator.h"
+#include "tests/study/support.h"
+
+static size_t compare(const struct cs_simulator *simulator, const struct cs_variant *variant)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_measures *measures = cs_simulator_measures(simulator);
+    const struct cs_outages *outages = cs_outages_find(cs_variant_story(arena, variant));
+    size_t interrupted = 0;
+    for (int s = 0; s < measures->n_clients; s++) {
+        const struct cs_served *served = cs_served_find(outages, measures->subjects[s]);
+        const struct cs_downtime downtime = cs_simulator_downtime(simulator, s);
+        bool lasts = served->n_outages > 0 && served->outages[served->n_outages - 1].lasts;
+        cr_expect(downtime.total == served->total && downtime.longest == served->longest &&
+                      downtime.lasts == lasts,
+                  "%s after %s and %s", measures->subjects[s], variant->faults[0].operation->name,
+                  variant->faults[1].operation->name);
+        interrupted += downtime.total > 0;
+    }
+    cs_arena_free(arena);
+    return interrupted;
+}
+
+Test(simulator, a_restored_run_has_the_outages_of_an_ordinary_one)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_scenario *calm = cs_test_calm(arena, "scenarios/designs/xprotect.json", NULL);
+    const struct cs_catalogue *all = cs_catalogue_of(arena, calm->design);
+    struct cs_simulator *simulator = cs_simulator_new(arena, calm, 2 * all->most_steps);
+    size_t interrupted = 0;
+    for (size_t first = 0; first < all->count; first += 3) {
+        struct cs_injection faults[] = {{&all->list[first].fault, CS_FIRST_FAULT},
+                                        {NULL, CS_FIRST_FAULT + 40 * CS_SECOND}};
+        cs_simulator_begin(simulator, 0);
+        cs_simulator_inject(simulator, faults[0]);
+        cr_assert(cs_simulator_advance(simulator, faults[1].at - 1));
+        const struct cs_saved_run *saved = cs_simulator_save(arena, simulator);
+        for (size_t k = 1; k <= 2; k++) {
+            faults[1].operation = &all->list[(first * 7 + k * 53) % all->count].fault;
+            cs_simulator_restore(simulator, saved);
+            cs_simulator_inject(simulator, faults[1]);
+            cr_assert(cs_simulator_advance(simulator, 2 * CS_HOUR));
+            interrupted += compare(simulator,
+                                   &(struct cs_variant){calm, faults, 2, 0, 2 * CS_HOUR});
+        }
+    }
+    cr_expect_gt(interrupted, 100);
+    cs_simulator_free(simulator);
+    cs_arena_free(arena);
+}
