@@ -19,7 +19,7 @@ set(CS_MUTANTS "" CACHE PATH "Models that tests/mutation/mutants.pl made, in pla
 # --- The architecture: which layer may see which. Checked on every build. -------------------------
 # A layer is a folder with all below it. A single header may be named where a whole layer is too much.
 set(REPORTS reports/language reports/story reports/document reports/pictures reports/formats/pdf
-            reports/formats reports/campaigns reports/review reports/suite)
+            reports/formats reports/campaigns reports/review reports/suite reports/weak_points)
 set(LAYERS sim/base sim/trace sim/kernel models scenarios campaign oracle ${REPORTS} study cli/mpi cli)
 set(SEES_sim/base    "")
 set(SEES_sim/trace   sim/base)
@@ -35,10 +35,11 @@ set(SEES_reports/document ${SEES_reports/story} reports/story)
 set(SEES_reports/pictures ${SEES_reports/document} reports/document)
 set(SEES_reports/formats/pdf sim/base)
 set(SEES_reports/formats  ${SEES_reports/pictures} reports/pictures reports/formats/pdf/pdf.h)
-# What has reports: years, design reviews and test suites. None sees another.
+# What has reports: years, design reviews, test suites and weak points. None sees another.
 set(SEES_reports/campaigns ${SEES_reports/formats} reports/formats campaign/sizing.h)
 set(SEES_reports/review   ${SEES_reports/formats} reports/formats)
 set(SEES_reports/suite    ${SEES_reports/formats} reports/formats)
+set(SEES_reports/weak_points ${SEES_reports/formats} reports/formats study/weak_points/result.h)
 # Many variants of one design: takes values and returns values.
 set(SEES_study       sim/base sim/trace sim/kernel models scenarios campaign oracle
                      reports/language reports/story)

@@ -35,7 +35,7 @@ accepts() {
 cmake -S "$copy/tree" -B "$copy/build" -G Ninja -DCS_TESTS=OFF >"$copy/log" 2>&1 ||
     { cat "$copy/log"; exit 1; }
 for layer in sim_base sim_trace sim_kernel models scenarios campaign oracle reports_{language,story,document,pictures,formats} \
-    reports_{campaigns,review,suite} study cli; do
+    reports_{campaigns,review,suite,weak_points} study cli; do
     words=$(build "cs_${layer}_layer") || { echo "as it is, $layer is refused: $words"; bad=1; }
 done
 
@@ -61,6 +61,8 @@ refuses reports/story/bad.h cs_reports_story '#include "oracle/observed/cluster.
     "layer 'reports/story' may not include \"oracle/observed/cluster.h\""
 refuses reports/pictures/bad.h cs_reports_pictures '#include "reports/formats/format.h"' \
     "layer 'reports/pictures' may not include \"reports/formats/format.h\""
+refuses reports/weak_points/bad.h cs_reports_weak_points '#include "study/batch.h"' \
+    "layer 'reports/weak_points' may not include \"study/batch.h\""
 accepts reports/story/good.h cs_reports_story '#include "oracle/verdict.h"'
 accepts reports/formats/good.h cs_reports_formats '#include "reports/pictures/picture.h"'
 accepts reports/campaigns/good.h cs_reports_campaigns '#include "campaign/sizing.h"'

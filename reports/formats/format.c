@@ -6,7 +6,8 @@ enum {
     RUN = CS_OF_RUN,
     REVIEW = CS_OF_REVIEW,
     YEARS = CS_OF_CAMPAIGN | CS_OF_COMPARISON | CS_OF_SWEEP,
-    ALL = RUN | REVIEW | YEARS
+    WEAK = CS_OF_WEAK_POINTS,
+    ALL = RUN | REVIEW | YEARS | WEAK
 };
 
 /* clang-format off */
@@ -44,7 +45,7 @@ const struct cs_format cs_formats[] = {
     TABLE(".guesses", GUESSES, YEARS, ""),
     TABLE(".lengths", LENGTHS, YEARS, ""),
     {".log", CS_FILE_LOG, CS_CONTENT_MAIN, RUN, "simulated cluster.log of every node"},
-    {".xml", CS_FILE_JUNIT, CS_CONTENT_MAIN, RUN | REVIEW,
+    {".xml", CS_FILE_JUNIT, CS_CONTENT_MAIN, RUN | REVIEW | WEAK,
      "JUnit XML with a case for each expectation and rule"},
     {".json", CS_FILE_JSON, CS_CONTENT_MAIN, ALL, "result, as printed by --json"},
     {".jsonl", CS_FILE_JSON_LINES, CS_CONTENT_MAIN, RUN | REVIEW,

@@ -13,7 +13,8 @@ enum cs_result_kind {
     CS_OF_COMPARISON = 2,
     CS_OF_SWEEP = 4,
     CS_OF_RUN = 8,
-    CS_OF_REVIEW = 16
+    CS_OF_REVIEW = 16,
+    CS_OF_WEAK_POINTS = 32
 };
 
 enum cs_file_type {

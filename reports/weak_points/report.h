@@ -1,0 +1,39 @@
+/* reports/weak_points/report.h: the weak points of a design on a terminal and in files. */
+#ifndef CS_WEAK_REPORT_H
+#define CS_WEAK_REPORT_H
+
+#include "reports/formats/format.h"
+#include "study/weak_points/result.h"
+
+/* All that the outputs are made from. */
+struct cs_weak_report {
+    const struct cs_weak_points *points;
+    const struct cs_cover *cover; /* NULL: English and nothing else; files need one */
+    /* The command that repeats the analysis, quoted for a shell, without the options that choose
+     * an output: "clustersim weak-points plan.json --set Cluster.SameSubnetThreshold=5". */
+    const char *command;
+    /* What a replay needs after "clustersim run FILE", as cs_shell_option writes it: the user's
+     * " --set … --target … --seed …". NULL: nothing. */
+    const char *options;
+    /* The same for the earlier design, whose findings may be gone. */
+    const char *against_options;
+};
+
+/* The first screen. */
+void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *report);
+
+/* Every finding in full, for --details. */
+void cs_weak_print_details(struct cs_paper *paper, const struct cs_weak_report *report);
+
+/* One finding in full, for --show. `number` is from 1 to `points->n_findings`. */
+void cs_weak_print_finding(struct cs_paper *paper, const struct cs_weak_report *report,
+                           size_t number);
+
+/* One JSON object and a newline; the order of the keys never changes. */
+void cs_weak_json(struct cs_text *out, const struct cs_weak_report *report);
+
+/* For cs_format_write, with the formats of CS_OF_WEAK_POINTS: .html, .pdf, .md, .csv, .json, .xml,
+ * and the heat map as .svg or .png. `report` must outlive it. */
+struct cs_result cs_weak_result(const struct cs_weak_report *report);
+
+#endif
