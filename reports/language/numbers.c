@@ -138,7 +138,7 @@ const char *cs_say_apart(struct cs_arena *arena, double us, double other_us)
 
 const char *cs_say_length(struct cs_arena *arena, const struct cs_language *language, double us)
 {
-    double years = us / (double)CS_YEAR;
+    double years = us / (double)(365 * CS_DAY);
     if (!(years >= 1)) {
         return cs_say_span(arena, us);
     }
