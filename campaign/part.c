@@ -14,6 +14,11 @@ static const char HEAD[] = "clustersim-part ";
 
 enum { FORMAT_WITHOUT_VERSION = 2 };
 
+const char *cs_part_command(const struct cs_campaign_part *part)
+{
+    return part->command == NULL ? "campaign" : part->command;
+}
+
 void cs_part_range(const struct cs_campaign_part *part, uint64_t *first, uint64_t *end)
 {
     *first = part->replications * (part->shard - 1) / part->shards;
@@ -47,6 +52,10 @@ void cs_part_write(const struct cs_campaign_part *part, struct cs_text *out)
     struct cs_text text = {0};
     bool has_version = part->format > FORMAT_WITHOUT_VERSION;
     cs_text_printf(&text, "%s%d\n", HEAD, part->format);
+    bool is_campaign = part->format != CS_PART_OF_COMMAND;
+    if (!is_campaign) {
+        write_word(&text, "command", cs_part_command(part));
+    }
     if (has_version) {
         write_word(&text, "version", part->version);
     }
@@ -58,10 +67,14 @@ void cs_part_write(const struct cs_campaign_part *part, struct cs_text *out)
     if (has_version) {
         cs_text_printf(&text, "design %" PRIu64 "\n", part->design);
     }
-    cs_text_printf(&text, "replications %" PRIu64 "\n", part->replications);
+    if (is_campaign) {
+        cs_text_printf(&text, "replications %" PRIu64 "\n", part->replications);
+    }
     cs_text_printf(&text, "shard %" PRIu64 "\nshards %" PRIu64 "\n", part->shard, part->shards);
-    cs_text_printf(&text, "method %d\nseen %" PRIu64 "\ndone %" PRIu64 "\n", part->method,
-                   part->seen, part->done);
+    if (is_campaign) {
+        cs_text_printf(&text, "method %d\nseen %" PRIu64 "\ndone %" PRIu64 "\n", part->method,
+                       part->seen, part->done);
+    }
     cs_text_puts(&text, "counts ");
     cs_text_add(&text, part->counts, part->n_counts);
     cs_text_puts(&text, "\n");
@@ -141,6 +154,7 @@ static void read_members(struct source *s, struct cs_campaign_part *part)
         lines += *at == '\n';
     }
     const char **options = CS_NEW_ARRAY(s->arena, const char *, lines + 1);
+    part->command = part->format == CS_PART_OF_COMMAND ? read_word(s, "command") : NULL;
     const char *version = part->format > FORMAT_WITHOUT_VERSION ? read_word(s, "version") : "1.0.0";
     part->version = version == NULL ? "" : version;
     const char *scenario = read_word(s, "scenario");
@@ -182,10 +196,10 @@ const char *cs_part_read(struct cs_arena *arena, const char *bytes, size_t lengt
     if (length < head + 2 || memcmp(bytes, HEAD, head) != 0) {
         return "is not part of a campaign";
     }
-    part->format = bytes[head + 1] == '\n' ? bytes[head] - '0' : CS_PART_FORMAT + 1;
-    if (part->format < CS_PART_OLDEST || part->format > CS_PART_FORMAT) {
-        return part->format > CS_PART_FORMAT ? "was written by a newer version of clustersim"
-                                             : "was written by another version of clustersim";
+    part->format = bytes[head + 1] == '\n' ? bytes[head] - '0' : CS_PART_OF_COMMAND + 1;
+    if (part->format < CS_PART_OLDEST || part->format > CS_PART_OF_COMMAND) {
+        return part->format > CS_PART_OF_COMMAND ? "was written by a newer version of clustersim"
+                                                 : "was written by another version of clustersim";
     }
     struct source source = {arena, bytes + head + 2, bytes + length};
     struct cs_text again = {0};

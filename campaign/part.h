@@ -11,11 +11,15 @@
 enum {
     CS_SHARDS_MOST = 100000,
     CS_PART_FORMAT = 3, /* of files that are written; older ones from this on are read: */
-    CS_PART_OLDEST = 2
+    CS_PART_OLDEST = 2,
+    CS_PART_OF_COMMAND = 4 /* the format of other commands than `campaign` */
 };
 
 struct cs_campaign_part {
     int format;
+    /* Of CS_PART_OF_COMMAND, such as "weak-points"; else NULL. Such a part has no replications or
+     * method, and `counts` is a line of that command's own. */
+    const char *command;
     const char *version;        /* of the clustersim that has counted */
     const char *scenario;       /* the file */
     const char *const *options; /* that matter, "years=1000", in the order given */
@@ -32,6 +36,9 @@ struct cs_campaign_part {
     const char *followed; /* cs_followed_write, where replications are remembered; NULL */
     size_t n_followed;
 };
+
+/* The name of the command that has written it. */
+const char *cs_part_command(const struct cs_campaign_part *part);
 
 /* The replications *first … *end - 1 are those of a part. */
 void cs_part_range(const struct cs_campaign_part *part, uint64_t *first, uint64_t *end);

@@ -3,44 +3,15 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "cli/library.h"
-#include "cli/paths.h"
 #include "cli/system/os.h"
-#include "scenarios/reader/peek.h"
 
 /* ---- Options ---- */
 
-/* What is no part must not be written over: it may be the scenario. */
-static bool may_be_written(const struct cs_args *args, const char *option)
-{
-    const char *file = cs_args_value(args, option);
-    if (file == NULL) {
-        return true;
-    }
-    if (file[0] == '\0' || strcmp(file, "-") == 0) {
-        (void)cs_usage_error(args, "--%s: the name of a file is missing", option);
-        return false;
-    }
-    struct cs_campaign_part part;
-    if (cs_os_type(file) == CS_OS_FILE && cs_parts_read(args->arena, file, &part) != CS_EXIT_HELD) {
-        cs_say("--%s would overwrite this file: remove it, or choose another name", option);
-        return false;
-    }
-    return true;
-}
-
 bool cs_parts_read_options(const struct cs_args *args, struct cs_plan_of_years *plan)
 {
-    static const char *const report[] = {"json", "quiet", "details", "verbose", "keep-worst"};
     plan->part = cs_args_value(args, "part");
     plan->checkpoint = cs_args_value(args, "checkpoint");
-    bool is_part = plan->part != NULL;
-    if (!cs_args_shard(args, &plan->shard, &plan->shards)) {
-        return false;
-    }
-    if (plan->shards > 0 && !is_part) {
-        (void)cs_usage_error(args, "--shard requires --part FILE, which clustersim merge combines "
-                                   "with the other parts");
+    if (!cs_parts_read_shard(args, &plan->shard, &plan->shards)) {
         return false;
     }
     if (plan->shards > plan->replications) {
@@ -55,73 +26,10 @@ bool cs_parts_read_options(const struct cs_args *args, struct cs_plan_of_years *
                              "parts together");
         return false;
     }
-    for (size_t i = 0; is_part && i < CS_LEN(report); i++) {
-        if (cs_args_has(args, report[i])) {
-            (void)cs_usage_error(args,
-                                 "--%s cannot be used with --part, which prints no result: use "
-                                 "it with clustersim merge",
-                                 report[i]);
-            return false;
-        }
-    }
-    if (is_part && strcmp(args->operands[0], "-") == 0) {
-        (void)cs_usage_error(args,
-                             "--part requires a scenario in a file: clustersim merge reads it "
-                             "again");
-        return false;
-    }
-    return may_be_written(args, "part") && may_be_written(args, "checkpoint");
+    return cs_parts_check_options(args);
 }
 
 /* ---- Files ---- */
-
-int cs_parts_read(struct cs_arena *arena, const char *path, struct cs_campaign_part *part)
-{
-    struct cs_text bytes = {0};
-    int status = cs_read_input(arena, path, &bytes);
-    if (status == CS_EXIT_HELD) {
-        const char *kept = cs_arena_text(arena, bytes.bytes == NULL ? "" : bytes.bytes,
-                                         bytes.length);
-        const char *wrong = cs_part_read(arena, kept, bytes.length, part);
-        status = wrong == NULL ? CS_EXIT_HELD : CS_EXIT_USAGE;
-        const char *what = wrong == NULL
-                               ? NULL
-                               : cs_file_told(arena, kept, bytes.length, "part of a campaign");
-        if (what != NULL) {
-            cs_say("%s: %s", path, what);
-        } else if (wrong != NULL) {
-            cs_say("%s %s", path, wrong);
-        }
-    }
-    cs_text_free(&bytes);
-    return status;
-}
-
-bool cs_parts_asked(struct cs_arena *arena, const struct cs_campaign_part *part,
-                    struct cs_args *asked)
-{
-    const struct cs_command *command = &cs_command_campaign;
-    *asked = (struct cs_args){.command = command, .arena = arena, .n_operands = 1};
-    asked->operands = CS_NEW_ARRAY(arena, const char *, 1);
-    asked->operands[0] = cs_library_current(arena, part->scenario);
-    asked->typed = asked->operands;
-    asked->given = cs_arena_take(arena, cs_array_bytes(part->n_options + 1, sizeof *asked->given));
-    for (size_t i = 0; i < part->n_options; i++) {
-        const char *equals = strchr(part->options[i], '=');
-        size_t length = equals == NULL ? 0 : (size_t)(equals - part->options[i]);
-        const struct cs_option *option = command->options;
-        while (option->name != NULL && (strlen(option->name) != length ||
-                                        memcmp(option->name, part->options[i], length) != 0)) {
-            option++;
-        }
-        if (option->name == NULL || option->value == NULL) {
-            return false;
-        }
-        asked->given[asked->n_given].option = option;
-        asked->given[asked->n_given++].value = equals + 1;
-    }
-    return true;
-}
 
 /* The checkpoint is of another campaign, or of one that another clustersim has begun: its result
  * can be told. Returns an exit status, after messages. */

@@ -4,6 +4,7 @@
 #define CS_PARTS_H
 
 #include "cli/campaign/years.h"
+#include "cli/parts.h"
 
 /* Reads --shard, --part and --checkpoint. False after messages. */
 CS_MUST_USE bool cs_parts_read_options(const struct cs_args *args, struct cs_plan_of_years *plan);
@@ -17,14 +18,5 @@ CS_MUST_USE int cs_parts_keep(const struct cs_years *years);
 
 /* Writes the plan's part. Returns an exit status, after messages. */
 CS_MUST_USE int cs_parts_write(const struct cs_years *years);
-
-/* Reads a part. Returns an exit status, after messages. */
-CS_MUST_USE int cs_parts_read(struct cs_arena *arena, const char *path,
-                              struct cs_campaign_part *part);
-
-/* The command line that has made a part, without what says which part it is. False when this
- * program has no such options. */
-CS_MUST_USE bool cs_parts_asked(struct cs_arena *arena, const struct cs_campaign_part *part,
-                                struct cs_args *asked);
 
 #endif
