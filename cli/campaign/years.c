@@ -7,6 +7,7 @@
 #include "campaign/opinion.h"
 #include "campaign/states.h"
 #include "cli/campaign/drive.h"
+#include "cli/input.h"
 #include "cli/outputs.h"
 #include "cli/system/os.h"
 
@@ -31,19 +32,12 @@ static void set_method(struct cs_years *years, enum cs_method method)
 /* Whatever the version; 0: it can't be read twice. */
 static uint64_t fingerprint_of_design(const struct cs_args *asked)
 {
-    struct cs_arena *arena = cs_arena_new(CS_ARENA_LIMIT);
     struct cs_load_options options = cs_load_options_of(asked);
-    struct cs_diags diags;
-    const struct cs_scenario *scenario = NULL;
-    const struct cs_design *design = NULL;
-    uint64_t fingerprint = 0;
     options.regular = true;
-    options.fingerprint = &fingerprint;
-    cs_diags_init(&diags, arena);
-    bool known = strcmp(asked->operands[0], "-") != 0 &&
-                 cs_any_load(arena, asked->operands[0], &options, &diags, &scenario, &design);
-    cs_arena_free(arena);
-    return known ? fingerprint : 0;
+    return strcmp(asked->operands[0], "-") == 0
+               ? 0
+               : cs_source_fingerprint(
+                     cs_source_open(asked->arena, asked->operands[0], CS_SOURCE_EITHER, &options));
 }
 
 void cs_years_begin(struct cs_years *years, struct cs_arena *arena,

@@ -126,6 +126,55 @@ cJSON *cs_json_read(struct cs_json *json, const char *file, const char *bytes, s
     return root;
 }
 
+struct cs_json_saved {
+    const cJSON *root;
+    struct cs_spots spots; /* in the order of the document */
+};
+
+static char *text_in(struct cs_arena *arena, const char *text)
+{
+    return text == NULL ? NULL : cs_arena_text(arena, text, strlen(text));
+}
+
+/* Copies what cJSON_Duplicate reads. */
+static cJSON *save_value(const struct cs_json *json, const cJSON *item, struct cs_arena *arena,
+                         struct cs_spots *spots)
+{
+    cJSON *copy = CS_NEW(arena, cJSON);
+    *copy = (cJSON){.type = item->type,
+                    .valuestring = text_in(arena, item->valuestring),
+                    .valuedouble = item->valuedouble,
+                    .string = text_in(arena, item->string)};
+    spots->list[spots->count++] = json->values[item->valueint].spot;
+    cJSON **link = &copy->child;
+    for (const cJSON *child = item->child; child != NULL; child = child->next) {
+        *link = save_value(json, child, arena, spots);
+        link = &(*link)->next;
+    }
+    return copy;
+}
+
+const struct cs_json_saved *cs_json_save(const struct cs_json *json, const cJSON *root,
+                                         struct cs_arena *arena)
+{
+    struct cs_json_saved *saved = CS_NEW(arena, struct cs_json_saved);
+    saved->spots.list = CS_NEW_ARRAY(arena, struct cs_spot, json->count);
+    saved->root = save_value(json, root, arena, &saved->spots);
+    return saved;
+}
+
+cJSON *cs_json_restore(struct cs_json *json, const struct cs_json_saved *saved, const char *file)
+{
+    cJSON *root = cJSON_Duplicate(saved->root, 1);
+    if (root == NULL) {
+        cs_die("out of memory while reading %s", file);
+    }
+    size_t next = 0;
+    attach(json, root, text_in(json->arena, file), -1, 0, &saved->spots, &next);
+    add_root(json, root);
+    return root;
+}
+
 static void add_placed(struct cs_json *json, cJSON *item, struct cs_place place)
 {
     if (item == NULL) {

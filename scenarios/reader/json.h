@@ -54,6 +54,14 @@ void cs_json_append(struct cs_json *json, cJSON *list, cJSON *value);
 /* A copy of `value` with the places of the original; it belongs to nobody until it is put. */
 cJSON *cs_json_copy(struct cs_json *json, const cJSON *value);
 
+/* A document with its places in an arena. It never changes, so threads can share it. */
+struct cs_json_saved;
+const struct cs_json_saved *cs_json_save(const struct cs_json *json, const cJSON *root,
+                                         struct cs_arena *arena);
+
+/* A new tree of `json`, as if the document had been read again under the name `file`. */
+cJSON *cs_json_restore(struct cs_json *json, const struct cs_json_saved *saved, const char *file);
+
 /* Where a value, or its key, stands. */
 struct cs_place cs_json_place(const struct cs_json *json, const cJSON *item);
 struct cs_place cs_json_key_place(const struct cs_json *json, const cJSON *item);

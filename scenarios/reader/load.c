@@ -1,11 +1,12 @@
+/* Turns the trees of a scenario and its design, with all changes, into checked values. */
 #include "scenarios/reader/load.h"
 
 #include <string.h>
 
 #include "scenarios/check/checking.h"
 #include "scenarios/reader/file.h"
+#include "scenarios/reader/loading.h"
 #include "scenarios/reader/override.h"
-#include "scenarios/reader/peek.h"
 #include "scenarios/reader/scenario.h"
 #include "sim/base/spelling.h"
 #include "sim/trace/trace.h"
@@ -13,33 +14,46 @@
 /* One load from its beginning to its end. */
 struct load {
     struct cs_reader reader;
+    const struct cs_load_request *request;
     const struct cs_load_options *options;
     struct cs_override *sets;
     size_t n_sets;
-    const cJSON *design; /* its tree */
+    const struct cs_input *known_design; /* was read before; may be NULL */
+    const cJSON *design;                 /* its tree */
 };
 
-static void begin(struct load *load, struct cs_arena *arena, const struct cs_load_options *options,
+static void add_set(struct load *load, const char *set, const char *place)
+{
+    struct cs_override *override = &load->sets[load->n_sets];
+    if (load->request->design_changes_only &&
+        cs_override_is_scenarios(&(struct cs_override){.path = set})) {
+        return;
+    }
+    load->n_sets += cs_override_read(&load->reader, set, place, override);
+}
+
+static void begin(struct load *load, struct cs_arena *arena, const struct cs_load_request *request,
                   struct cs_diags *diags)
 {
     static const struct cs_load_options none = {0};
-    memset(load, 0, sizeof *load);
-    load->options = options != NULL ? options : &none;
+    const struct cs_load_options *options = request->options != NULL ? request->options : &none;
+    *load = (struct load){.request = request, .options = options, .known_design = request->design};
     load->reader = (struct cs_reader){.arena = arena,
                                       .json = cs_json_new(arena),
                                       .diags = diags,
-                                      .rules = load->options->rules,
-                                      .n_rules = load->options->n_rules,
-                                      .review = load->options->review};
-    load->sets = CS_NEW_ARRAY(arena, struct cs_override, load->options->n_sets + 1);
-    for (size_t i = 0; i < load->options->n_sets; i++) {
-        const char *place = load->options->set_places != NULL
-                                ? load->options->set_places[i]
-                                : cs_arena_printf(arena, "--set %zu", i + 1);
-        if (cs_override_read(&load->reader, load->options->sets[i], place,
-                             &load->sets[load->n_sets])) {
-            load->n_sets++;
-        }
+                                      .rules = options->rules,
+                                      .n_rules = options->n_rules,
+                                      .review = options->review};
+    size_t count = options->n_sets + request->changes.count;
+    load->sets = CS_NEW_ARRAY(arena, struct cs_override, count + 1);
+    for (size_t i = 0; i < count; i++) {
+        bool is_option = i < options->n_sets;
+        add_set(load,
+                is_option ? options->sets[i]
+                          : cs_change_text(arena, request->changes.list[i - options->n_sets]),
+                is_option && options->set_places != NULL
+                    ? cs_keep(&load->reader, options->set_places[i])
+                    : cs_arena_printf(arena, "--set %zu", i + 1));
     }
 }
 
@@ -96,12 +110,65 @@ static void apply_targets(struct load *load, const cJSON *scenario, cJSON *desig
     }
 }
 
-static const char *read_file(const struct cs_load_options *options, const char *path,
-                             struct cs_text *bytes)
+struct cs_input cs_input_read(struct cs_arena *arena, const char *path, bool regular)
 {
-    bool regular = options != NULL && options->regular;
-    return regular ? cs_file_read_regular(path, CS_JSON_BYTES, bytes)
-                   : cs_file_read(path, CS_JSON_BYTES, bytes);
+    struct cs_text bytes = {0};
+    const char *fault = regular ? cs_file_read_regular(path, CS_JSON_BYTES, &bytes)
+                                : cs_file_read(path, CS_JSON_BYTES, &bytes);
+    struct cs_input input = {.file = strcmp(path, "-") == 0 ? "stdin" : path, .fault = fault};
+    if (fault == NULL) {
+        input.length = bytes.length;
+        input.bytes = cs_arena_text(arena, bytes.length == 0 ? "" : bytes.bytes, bytes.length);
+    } else if (fault != cs_file_is_missing && fault != cs_file_is_folder &&
+               fault != cs_file_is_too_large) { /* these three are told by their address */
+        input.fault = cs_arena_text(arena, fault, strlen(fault));
+    }
+    cs_text_free(&bytes);
+    return input;
+}
+
+/* A tree of the input that the load may change; NULL after errors. */
+static cJSON *tree_of(struct load *load, const struct cs_input *input)
+{
+    struct cs_reader *reader = &load->reader;
+    return input->tree != NULL ? cs_json_restore(reader->json, input->tree, input->file)
+                               : cs_json_read(reader->json, input->file, input->bytes,
+                                              input->length, 1, reader->diags);
+}
+
+static struct cs_input input_at(const struct load *load, const char *path)
+{
+    const struct cs_input *known = load->known_design;
+    struct cs_input input = known != NULL && cs_same_text(known->file, path)
+                                ? *known
+                                : cs_input_read(load->reader.arena, path, load->options->regular);
+    input.file = path;
+    return input;
+}
+
+/* Looks for the design file `name` beside the scenario's file, and then in the parent folder. */
+static struct cs_input find_design(struct load *load, const cJSON *name, const char *file)
+{
+    struct cs_reader *reader = &load->reader;
+    const char *path = name->valuestring;
+    const struct cs_input beside = input_at(load, cs_file_beside(reader->arena, file, path));
+    if (beside.fault != cs_file_is_missing || cs_file_is_absolute(path)) {
+        return beside;
+    }
+    const struct cs_input above = input_at(load, cs_file_above(reader->arena, file, path));
+    if (above.fault == NULL) {
+        cs_warn(reader, name,
+                "The design is not beside the scenario, so %s was read from the parent folder. "
+                "Write %s.",
+                cs_quoted(reader, above.file),
+                cs_quoted(reader, cs_arena_printf(reader->arena, "../%s", path)));
+    }
+    return above.fault == cs_file_is_missing ? beside : above;
+}
+
+static bool names_file(const cJSON *design)
+{
+    return cJSON_IsString(design) && design->valuestring[0] != '\0';
 }
 
 /* The design's tree that the scenario names or holds; sets the file that messages name. */
@@ -119,7 +186,7 @@ static cJSON *design_of(struct load *load, const cJSON *scenario, const char *fi
     if (cJSON_IsObject(design)) {
         return design;
     }
-    if (!cJSON_IsString(design) || design->valuestring[0] == '\0') {
+    if (!names_file(design)) {
         cs_expected(reader, design, "the path of a design file, or a design as an object");
         return NULL;
     }
@@ -128,39 +195,39 @@ static cJSON *design_of(struct load *load, const cJSON *scenario, const char *fi
                  "Other files cannot be opened here. Include the design as an object.");
         return NULL;
     }
-    *design_file = cs_file_beside(reader->arena, file, design->valuestring);
-    struct cs_text bytes = {0};
-    const char *fault = read_file(load->options, *design_file, &bytes);
-    if (fault == cs_file_is_missing && !cs_file_is_absolute(design->valuestring)) {
-        const char *above = cs_file_above(reader->arena, file, design->valuestring);
-        const char *other_fault = read_file(load->options, above, &bytes);
-        *design_file = other_fault == cs_file_is_missing ? *design_file : above;
-        fault = other_fault;
-        if (fault == NULL) {
-            cs_warn(
-                reader, design,
-                "The design is not beside the scenario, so %s was read from the parent folder. "
-                "Write %s.",
-                cs_quoted(reader, above),
-                cs_quoted(reader, cs_arena_printf(reader->arena, "../%s", design->valuestring)));
-        }
+    const struct cs_input input = find_design(load, design, file);
+    *design_file = input.file;
+    if (input.fault == NULL) {
+        return tree_of(load, &input);
     }
-    cJSON *root = NULL;
-    if (fault == cs_file_is_too_large) {
-        cs_diags_unread(reader->diags, *design_file, fault);
-    } else if (fault != NULL) {
-        const char *nearest = fault == cs_file_is_missing
-                                  ? cs_file_nearest(reader->arena, *design_file)
-                                  : NULL;
-        reader->diags->file_failed = true;
-        cs_error(reader, design, "The design %s cannot be read: %s.%s",
-                 cs_quoted(reader, *design_file), fault, cs_meant(reader, nearest));
-    } else {
-        root = cs_json_read(reader->json, *design_file, bytes.bytes, bytes.length, 1,
-                            reader->diags);
+    if (input.fault == cs_file_is_too_large) {
+        cs_diags_unread(reader->diags, input.file, input.fault);
+        return NULL;
     }
-    cs_text_free(&bytes);
-    return root;
+    const char *nearest = input.fault == cs_file_is_missing
+                              ? cs_file_nearest(reader->arena, input.file)
+                              : NULL;
+    reader->diags->file_failed = true;
+    cs_error(reader, design, "The design %s cannot be read: %s.%s", cs_quoted(reader, input.file),
+             input.fault, cs_meant(reader, nearest));
+    return NULL;
+}
+
+struct cs_input cs_input_of_design(struct cs_arena *arena, const struct cs_load_request *request)
+{
+    struct cs_diags unread;
+    struct load load;
+    struct cs_input input = {0};
+    cs_diags_init(&unread, arena);
+    begin(&load, arena, request, &unread);
+    cJSON *root = tree_of(&load, request->input);
+    apply_sets(&load, root, false, true);
+    const cJSON *design = cs_json_member(root, "design");
+    if (names_file(design) && !load.options->closed) {
+        input = find_design(&load, design, request->input->file);
+    }
+    end(&load);
+    return input;
 }
 
 static const struct cs_scenario *load_scenario(struct load *load, cJSON *root, const char *file)
@@ -265,53 +332,75 @@ static void review(struct load *load, const cJSON *root, const struct cs_design 
                      cJSON_IsString(starts_on) ? starts_on->valuestring : "2026-01-01");
 }
 
-enum wanted { WANT_SCENARIO, WANT_DESIGN, WANT_EITHER };
-
-/* What every entry point does once it has the bytes. */
-static bool load_bytes(struct cs_arena *arena, enum wanted wanted, const char *file,
-                       const char *bytes, size_t length, const struct cs_load_options *options,
-                       struct cs_diags *diags, const struct cs_scenario **scenario,
-                       const struct cs_design **design)
+static void put_text(struct load *load, cJSON *object, const char *key, const char *text)
 {
-    struct load load;
-    begin(&load, arena, options, diags);
-    *scenario = NULL;
-    *design = NULL;
-    bytes = cs_saved_text(arena, bytes, &length);
-    cJSON *root = NULL;
-    const char *expected = wanted == WANT_SCENARIO ? "a scenario" : "a design";
-    const char *misplaced = cs_file_misplaced(arena, bytes, length, NULL, expected);
-    if (misplaced == NULL) {
-        root = cs_json_read(load.reader.json, file, bytes, length, 1, diags);
+    struct cs_json *json = load->reader.json;
+    const struct cs_place place = cs_json_place(json, object);
+    cs_json_put(json, object, key, place, cs_json_string(json, place, text));
+}
+
+/* Loads the scenario of a what-if run, as if it stood in the design's file and named that. */
+static const struct cs_scenario *load_what_if(struct load *load, const char *file)
+{
+    struct cs_reader *reader = &load->reader;
+    const struct cs_what_if *what_if = load->request->what_if;
+    const struct cs_place place = {file, 1, 1};
+    const char *slash = strrchr(file, '/');
+    const char *name = slash == NULL ? file : slash + 1;
+    const char *actions = what_if->actions == NULL ? "[]" : what_if->actions;
+    char until[32];
+    cJSON *root = cs_json_object(reader->json, place);
+    if (what_if->title != NULL) {
+        put_text(load, root, "title", what_if->title);
     }
-    if (root != NULL && !is_scenario(root) && (wanted == WANT_SCENARIO || !is_design(root))) {
-        misplaced = cs_file_misplaced(arena, bytes, length, root, expected);
+    put_text(load, root, "design", name);
+    put_text(load, root, "until", cs_duration_text(what_if->until, until, sizeof until));
+    cJSON *list = cs_json_read(reader->json, file, actions, strlen(actions), 1, NULL);
+    CS_ASSERT(list != NULL);
+    cs_json_put(reader->json, root, "actions", place, list);
+    struct cs_input *design = CS_NEW(reader->arena, struct cs_input);
+    *design = *load->request->input;
+    design->file = cs_file_beside(reader->arena, file, name);
+    load->known_design = design;
+    return load_scenario(load, root, file);
+}
+
+/* The tree of the file itself; NULL after errors, also if the file is of another kind. */
+static cJSON *root_of(struct load *load, const char *file)
+{
+    struct cs_arena *arena = load->reader.arena;
+    bool wants_scenario = load->request->type == CS_SOURCE_SCENARIO;
+    const char *expected = wants_scenario ? "a scenario" : "a design";
+    struct cs_input input = *load->request->input;
+    input.bytes = cs_saved_text(arena, input.bytes, &input.length);
+    const char *misplaced = cs_file_misplaced(arena, input.bytes, input.length, NULL, expected);
+    cJSON *root = misplaced == NULL ? tree_of(load, &input) : NULL;
+    if (root != NULL && !is_scenario(root) && (wants_scenario || !is_design(root))) {
+        misplaced = cs_file_misplaced(arena, input.bytes, input.length, root, expected);
     }
     if (misplaced != NULL) {
-        cs_diags_add(diags,
+        cs_diags_add(load->reader.diags,
                      &(struct cs_diag){.file = file, .line = 1, .column = 1, .message = misplaced});
-    } else if (root == NULL) {
-        /* said already */
-    } else if (wanted == WANT_DESIGN && is_scenario(root)) {
-        cs_error(&load.reader, root, "This is a scenario, not a design.");
-    } else if (wanted == WANT_SCENARIO || (wanted == WANT_EITHER && is_scenario(root))) {
-        *scenario = load_scenario(&load, root, file);
-        *design = *scenario != NULL ? (*scenario)->design : NULL;
+        return NULL;
+    }
+    if (root != NULL && load->request->type == CS_SOURCE_DESIGN && is_scenario(root)) {
+        cs_error(&load->reader, root, "This is a scenario, not a design.");
+        return NULL;
+    }
+    return root;
+}
+
+static struct cs_loaded load_root(struct load *load, cJSON *root, const char *file)
+{
+    const struct cs_scenario *scenario = NULL;
+    if (load->request->type == CS_SOURCE_SCENARIO || is_scenario(root)) {
+        scenario = load_scenario(load, root, file);
+    } else if (load->request->what_if != NULL) {
+        scenario = load_what_if(load, file);
     } else {
-        *design = load_design(&load, root, file);
+        return (struct cs_loaded){.design = load_design(load, root, file)};
     }
-    if (load.options->review != NULL && *design != NULL && !cs_diags_any(diags)) {
-        review(&load, root, *design);
-    }
-    if (load.options->fingerprint != NULL && *design != NULL) {
-        *load.options->fingerprint = fingerprint_of(load.design);
-    }
-    end(&load);
-    if (cs_diags_any(diags)) {
-        *scenario = NULL;
-        *design = NULL;
-    }
-    return *design != NULL;
+    return (struct cs_loaded){scenario, scenario == NULL ? NULL : scenario->design};
 }
 
 static const char *shown_path(struct cs_arena *arena, const char *path)
@@ -349,52 +438,79 @@ static const char *folder_for_scenario(struct cs_arena *arena, const char *path)
                            shown_path(arena, path), is_plain ? " " : "", is_plain ? path : "");
 }
 
-static bool load_path(struct cs_arena *arena, enum wanted wanted, const char *path,
-                      const struct cs_load_options *options, struct cs_diags *diags,
-                      const struct cs_scenario **scenario, const struct cs_design **design)
+struct cs_loaded cs_load(struct cs_arena *arena, const struct cs_load_request *request,
+                         struct cs_diags *diags)
 {
-    struct cs_text bytes = {0};
-    const char *fault = read_file(options, path, &bytes);
-    const char *file = strcmp(path, "-") == 0 ? "stdin" : path;
-    bool good = false;
-    *scenario = NULL;
-    *design = NULL;
-    if (fault == cs_file_is_folder && wanted == WANT_SCENARIO) {
+    const struct cs_input *input = request->input;
+    const char *file = cs_arena_text(arena, input->file, strlen(input->file));
+    struct cs_loaded loaded = {0};
+    if (input->fault == cs_file_is_folder && request->type == CS_SOURCE_SCENARIO) {
         diags->environment = folder_for_scenario(arena, file);
-    } else if (fault != NULL) {
-        cs_diags_unread(diags, file, fault);
-    } else {
-        good = load_bytes(arena, wanted, file, bytes.bytes, bytes.length, options, diags, scenario,
-                          design);
+        return loaded;
     }
-    cs_text_free(&bytes);
-    return good;
+    if (input->fault != NULL) {
+        cs_diags_unread(diags, file, input->fault);
+        return loaded;
+    }
+    struct load load;
+    begin(&load, arena, request, diags);
+    cJSON *root = root_of(&load, file);
+    if (root != NULL) {
+        loaded = load_root(&load, root, file);
+    }
+    if (load.options->review != NULL && loaded.design != NULL && !cs_diags_any(diags)) {
+        review(&load, root, loaded.design);
+    }
+    if (request->fingerprint != NULL && loaded.design != NULL) {
+        *request->fingerprint = fingerprint_of(load.design);
+    }
+    end(&load);
+    return cs_diags_any(diags) ? (struct cs_loaded){0} : loaded;
+}
+
+/* ---- Loads without variants ---- */
+
+static struct cs_loaded load_once(struct cs_arena *arena, enum cs_source_type type,
+                                  struct cs_input input, const struct cs_load_options *options,
+                                  struct cs_diags *diags)
+{
+    const struct cs_load_request request = {.input = &input, .type = type, .options = options};
+    return cs_load(arena, &request, diags);
+}
+
+static struct cs_loaded load_path(struct cs_arena *arena, enum cs_source_type type,
+                                  const char *path, const struct cs_load_options *options,
+                                  struct cs_diags *diags)
+{
+    struct cs_arena *bytes = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_input input = cs_input_read(bytes, path, options != NULL && options->regular);
+    const struct cs_loaded loaded = load_once(arena, type, input, options, diags);
+    cs_arena_free(bytes);
+    return loaded;
 }
 
 const struct cs_scenario *cs_scenario_load(struct cs_arena *arena, const char *path,
                                            const struct cs_load_options *options,
                                            struct cs_diags *diags)
 {
-    const struct cs_scenario *scenario = NULL;
-    const struct cs_design *design = NULL;
-    return load_path(arena, WANT_SCENARIO, path, options, diags, &scenario, &design) ? scenario
-                                                                                     : NULL;
+    return load_path(arena, CS_SOURCE_SCENARIO, path, options, diags).scenario;
 }
 
 const struct cs_design *cs_design_load(struct cs_arena *arena, const char *path,
                                        const struct cs_load_options *options,
                                        struct cs_diags *diags)
 {
-    const struct cs_scenario *scenario = NULL;
-    const struct cs_design *design = NULL;
-    return load_path(arena, WANT_DESIGN, path, options, diags, &scenario, &design) ? design : NULL;
+    return load_path(arena, CS_SOURCE_DESIGN, path, options, diags).design;
 }
 
 bool cs_any_load(struct cs_arena *arena, const char *path, const struct cs_load_options *options,
                  struct cs_diags *diags, const struct cs_scenario **scenario,
                  const struct cs_design **design)
 {
-    return load_path(arena, WANT_EITHER, path, options, diags, scenario, design);
+    const struct cs_loaded loaded = load_path(arena, CS_SOURCE_EITHER, path, options, diags);
+    *scenario = loaded.scenario;
+    *design = loaded.design;
+    return loaded.design != NULL;
 }
 
 const struct cs_scenario *cs_scenario_read(struct cs_arena *arena, const char *file,
@@ -402,20 +518,14 @@ const struct cs_scenario *cs_scenario_read(struct cs_arena *arena, const char *f
                                            const struct cs_load_options *options,
                                            struct cs_diags *diags)
 {
-    const struct cs_scenario *scenario = NULL;
-    const struct cs_design *design = NULL;
-    return load_bytes(arena, WANT_SCENARIO, file, bytes, length, options, diags, &scenario, &design)
-               ? scenario
-               : NULL;
+    const struct cs_input input = {.file = file, .bytes = bytes, .length = length};
+    return load_once(arena, CS_SOURCE_SCENARIO, input, options, diags).scenario;
 }
 
 const struct cs_design *cs_design_read(struct cs_arena *arena, const char *file, const char *bytes,
                                        size_t length, const struct cs_load_options *options,
                                        struct cs_diags *diags)
 {
-    const struct cs_scenario *scenario = NULL;
-    const struct cs_design *design = NULL;
-    return load_bytes(arena, WANT_DESIGN, file, bytes, length, options, diags, &scenario, &design)
-               ? design
-               : NULL;
+    const struct cs_input input = {.file = file, .bytes = bytes, .length = length};
+    return load_once(arena, CS_SOURCE_DESIGN, input, options, diags).design;
 }

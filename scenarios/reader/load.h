@@ -1,4 +1,4 @@
-/* scenarios/reader/load.h: loads designs and scenarios from files. */
+/* scenarios/reader/load.h: loads a design or scenario once. For variants of one, see source.h. */
 #ifndef CS_LOAD_H
 #define CS_LOAD_H
 
@@ -17,7 +17,6 @@ struct cs_load_options {
     bool regular;             /* read regular files only, so that a pipe cannot block */
     bool closed;              /* open no other file: the scenario must contain its design */
     struct cs_review *review; /* also review the design (scenarios/check/check.h); NULL: no */
-    uint64_t *fingerprint;    /* takes one of the design's members, with all changes; NULL */
 };
 
 /* Loads the scenario at `path` ("-": standard input) with its design, checks everything, and

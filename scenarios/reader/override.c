@@ -34,8 +34,7 @@ static bool is_utf8(const char *text)
     return true;
 }
 
-/* The first "=" outside of brackets, or the end. */
-static const char *end_of_path(const char *change)
+const char *cs_override_path_end(const char *change)
 {
     const char *end = change;
     for (bool inside = false; *end != '\0' && (inside || *end != '='); end++) {
@@ -49,7 +48,7 @@ bool cs_override_read(struct cs_reader *reader, const char *set, const char *pla
 {
     override->place = (struct cs_place){place_name, 1, 1};
     override->path = set;
-    const char *end = end_of_path(set);
+    const char *end = cs_override_path_end(set);
     if (!is_utf8(set)) {
         path_error(reader, override, set,
                    cs_diag_found(reader->arena, cs_quoted(reader, set), "text in UTF-8", NULL));
@@ -72,7 +71,7 @@ bool cs_override_read(struct cs_reader *reader, const char *set, const char *pla
 
 bool cs_override_unquoted(struct cs_text *out, const char *change)
 {
-    const char *end = end_of_path(change);
+    const char *end = cs_override_path_end(change);
     if (strchr(change, '"') == NULL) {
         cs_text_puts(out, change);
         return true;
@@ -100,7 +99,7 @@ bool cs_override_unquoted(struct cs_text *out, const char *change)
 
 void cs_override_quoted(struct cs_text *out, const char *change)
 {
-    const char *end = end_of_path(change);
+    const char *end = cs_override_path_end(change);
     if (*end == '\0' || (end[1] != '[' && end[1] != '{') || !is_utf8(change)) {
         cs_text_puts(out, change);
         return;

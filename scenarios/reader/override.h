@@ -11,6 +11,9 @@ struct cs_override {
     cJSON *value;          /* a root of the reader's trees; null removes what the path names */
 };
 
+/* Where the path of "PATH=VALUE" ends: at the first "=" outside of brackets, or at the end. */
+const char *cs_override_path_end(const char *change);
+
 /* Reads "PATH=VALUE"; messages about it begin with `place_name`, "--set 1". VALUE is JSON, in which
  * quotes may be left out (unquoted.h), or else a text. */
 CS_MUST_USE bool cs_override_read(struct cs_reader *reader, const char *set, const char *place_name,

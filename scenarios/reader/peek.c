@@ -56,7 +56,7 @@ static bool is_result(const cJSON *root)
     return cs_json_member(root, "file") != NULL && cs_json_member(root, "replay") != NULL;
 }
 
-static enum cs_file_kind kind_of(const cJSON *root)
+enum cs_file_kind cs_file_kind_of(const cJSON *root)
 {
     static const char *const scenario[] = {"design", "actions", "until", "expect"};
     static const char *const suite[] = {"scenarios"};
@@ -105,7 +105,7 @@ struct cs_peek cs_file_peek(struct cs_arena *arena, const char *path)
     if (cs_file_read_regular(path, CS_JSON_BYTES, &bytes) == NULL) {
         struct cs_json *json = cs_json_new(arena);
         const cJSON *root = cs_json_read(json, path, bytes.bytes, bytes.length, 1, NULL);
-        peek.kind = kind_of(root);
+        peek.kind = cs_file_kind_of(root);
         peek.title = root == NULL ? NULL : copy(arena, cs_json_member(root, "title"));
         peek.design = root == NULL ? NULL : copy(arena, cs_json_member(root, "design"));
         if (peek.kind == CS_FILE_SCENARIO) {
@@ -185,7 +185,7 @@ static const struct sort *sort_of(const char *bytes, size_t length, const cJSON 
     if (root == NULL) {
         return is_text(bytes, length) ? &text : &sorts[CS_FILE_OTHER];
     }
-    enum cs_file_kind kind = kind_of(root);
+    enum cs_file_kind kind = cs_file_kind_of(root);
     return kind == CS_FILE_OTHER && is_cover(root) ? &cover : &sorts[kind];
 }
 

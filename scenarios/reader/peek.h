@@ -12,6 +12,9 @@ enum cs_file_kind {
     CS_FILE_BAD       /* cannot be read, or is no JSON: loading it says what is wrong */
 };
 
+/* The kind of the file with this tree; CS_FILE_BAD for NULL. */
+enum cs_file_kind cs_file_kind_of(const cJSON *root);
+
 /* What a file is that was given in place of `expected` ("a scenario"), and what to do with it:
  * "This is a trace, not a scenario. Use …". `root` is its tree, or NULL before it is read as JSON.
  * NULL: it may be what was expected. */

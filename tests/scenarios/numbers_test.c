@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "scenarios/reader/schema.h"
+#include "scenarios/reader/source.h"
 #include "sim/base/ansi.h"
 #include "tests/scenarios/schema_check.h"
 #include "tests/scenarios/support.h"
@@ -42,11 +43,9 @@ static const struct cs_scenario *load(const char *set, const char **warnings)
 
 static uint64_t fingerprint_of(const char *text)
 {
-    uint64_t fingerprint = 0;
-    const struct cs_load_options options = {.fingerprint = &fingerprint};
-    struct cs_diags diags;
-    cs_diags_init(&diags, arena);
-    cr_assert_not_null(cs_design_read(arena, "d.json", text, strlen(text), &options, &diags));
+    uint64_t fingerprint = cs_source_fingerprint(
+        cs_source_of_bytes(arena, "d.json", CS_SOURCE_DESIGN, text, strlen(text), NULL));
+    cr_assert_neq(fingerprint, 0);
     return fingerprint;
 }
 
