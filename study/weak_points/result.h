@@ -137,6 +137,7 @@ struct cs_weak_points {
     } simulated;
     cs_time watch;               /* how long the time after a second failure was observed */
     bool is_partial;             /* interrupted: pairs are missing */
+    bool is_single_only;         /* no pair was asked for: not partial, and two lists are empty */
     size_t n_targets, n_missed;  /* services with an outage target; single failures that miss one */
     const char *const *left_out; /* failures that were not simulated, as noun phrases */
     size_t n_left_out;
