@@ -165,6 +165,12 @@ static void check_all_units(struct cs_checking *c)
 
 /* ---- Resources ---- */
 
+static bool is_main(const struct cs_checking *c, int resource)
+{
+    return c->design->resources[resource].type == CS_TYPE_SQL_SERVER ||
+           resource == cs_resource_of_component(c, CS_C_MANAGEMENT_SERVER);
+}
+
 static bool is_side(const struct cs_checking *c, int resource)
 {
     return c->design->resources[resource].type == CS_TYPE_SQL_SERVER_AGENT ||
@@ -177,9 +183,7 @@ static void check_actions(struct cs_checking *c, int r)
     const struct cs_resource *resource = &c->design->resources[r];
     const cJSON *place = cs_place_of(c->resources[r], "RestartAction");
     int64_t action = prop(resource->props, CS_P_RESTART_ACTION);
-    bool main = resource->type == CS_TYPE_SQL_SERVER ||
-                r == cs_resource_of_component(c, CS_C_MANAGEMENT_SERVER);
-    if (main) {
+    if (is_main(c, r)) {
         CS_FIND_IF(action != 2, c, CS_K_POLICY_MAIN_STAYS, place,
                    "A failure of %s does not cause a failover of its role", resource->name);
     } else if (cs_types[resource->type].class == CS_CLASS_SERVICE) {
@@ -188,6 +192,25 @@ static void check_actions(struct cs_checking *c, int r)
         if (is_side(c, r)) {
             CS_FIND_IF(action == 2, c, CS_K_POLICY_SIDE, place,
                        "A failure of %s causes a failover of the whole role", resource->name);
+        }
+    }
+}
+
+/* SQL Server and the Management Server go offline with each resource that they depend on. */
+static void check_providers(struct cs_checking *c, int r)
+{
+    const struct cs_resource *resources = c->design->resources;
+    if (!is_main(c, r)) {
+        return;
+    }
+    cs_applies(c, CS_K_POLICY_PROVIDER_STAYS);
+    for (int p = 0; p < c->design->n_resources; p++) {
+        if (is_side(c, p) && prop(resources[p].props, CS_P_RESTART_ACTION) != 2 &&
+            cs_depends_on(c, r, p)) {
+            cs_find(c, CS_K_POLICY_PROVIDER_STAYS,
+                    cs_place_of(c->resources[r], "DependencyExpression"),
+                    "%s depends on %s, whose failure causes no failover", resources[r].name,
+                    resources[p].name);
         }
     }
 }
@@ -310,6 +333,7 @@ void cs_check_policies(struct cs_checking *c)
     for (int r = 0; r < c->design->n_resources; r++) {
         if (c->resources[r] != NULL) {
             check_actions(c, r);
+            check_providers(c, r);
             check_restarts(c, r);
             check_times(c, r);
         }
