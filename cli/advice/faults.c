@@ -109,7 +109,7 @@ bool cs_advise_redundancy(struct cs_search *search, struct cs_advice *advice)
         }
         bool is_disk = fault->verb == CS_V_FAIL_DISK;
         *advice = (struct cs_advice){
-            .kind = CS_ADVICE_REDUNDANCY,
+            .kind = CS_ADVICE_NOT_SIMULATED,
             .title = is_disk ? CS_FILLED(search->arena, language, CS_T_ADVICE_DISK,
                                          {"name", design->disks[fault->disk].name})
                              : language->texts[CS_T_ADVICE_STORAGE],

@@ -2,6 +2,13 @@
 
 #include "reports/document/document.h"
 
+const char *cs_advice_drawbacks(struct cs_arena *arena, const struct cs_advice *advice)
+{
+    return advice->side_effects == NULL
+               ? advice->drawback
+               : cs_arena_printf(arena, "%s %s", advice->drawback, advice->side_effects->text);
+}
+
 void cs_doc_advice_list(struct cs_document *document, const struct cs_advice_list *list,
                         enum cs_fixed_text method)
 {
@@ -15,7 +22,7 @@ void cs_doc_advice_list(struct cs_document *document, const struct cs_advice_lis
         cs_doc_heading(document, advice->title);
         cs_doc_facts(document);
         cs_doc_fact(document, CS_T_ADVICE_EFFECT, advice->effect);
-        cs_doc_fact(document, CS_T_ADVICE_DRAWBACK, advice->drawback);
+        cs_doc_fact(document, CS_T_ADVICE_DRAWBACK, cs_advice_drawbacks(document->arena, advice));
         if (advice->option[0] != '\0') {
             cs_doc_command(document, advice->option);
         }

@@ -94,7 +94,7 @@ static void add_advice(struct cs_document *document, const struct cs_summary *su
     }
     bool simulated = true;
     for (size_t i = 0; i < advice->count && i < MOST; i++) {
-        simulated = simulated && advice->list[i].kind != CS_ADVICE_REDUNDANCY;
+        simulated = simulated && advice->list[i].kind != CS_ADVICE_NOT_SIMULATED;
     }
     cs_doc_set_more(document, simulated ? cs_doc_fixed(document, CS_T_LEAD_ADVICE_NOTE) : NULL);
     cs_doc_recommendations(document);
@@ -103,7 +103,8 @@ static void add_advice(struct cs_document *document, const struct cs_summary *su
         cs_doc_add(document, advice->list[i].title, CS_INK_BOLD, 0);
         cs_doc_add(document, cs_doc_advice_effect(document, &advice->list[i], missed), CS_INK_PLAIN,
                    0);
-        cs_doc_add(document, advice->list[i].drawback, CS_INK_FAINT, 0);
+        cs_doc_add(document, cs_advice_drawbacks(document->arena, &advice->list[i]), CS_INK_FAINT,
+                   0);
     }
 }
 

@@ -1,0 +1,63 @@
+/* reports/story/advice.h: recommendations for a run, a campaign or a weak point, as plain data.
+ * study/advice/ finds them. Times are microseconds. */
+#ifndef CS_STORY_ADVICE_H
+#define CS_STORY_ADVICE_H
+
+#include "sim/base/text.h"
+
+/* A single failure after which a service has more downtime with a change than without it. */
+struct cs_side_effect {
+    const char *fault;     /* as --fault takes it: "PowerLoss Cluster1" */
+    const char *title;     /* "Cluster1: Power loss" */
+    const char *service;   /* the most important one that suffers: "client/Log in" */
+    cs_time before, after; /* its downtime within `cs_side_effects.watch` */
+    bool lasts;            /* with the change, it is still unavailable then */
+};
+
+/* What a change of the design does to all single failures. */
+struct cs_side_effects {
+    const struct cs_side_effect *list; /* the gravest first */
+    size_t count;                      /* 0: nothing gets worse */
+    size_t tested;                     /* failures */
+    cs_time watch;                     /* how long the time after each was observed */
+    const char *text; /* a sentence: "It makes none of 117 single failures worse." */
+};
+
+enum cs_advice_kind {
+    CS_ADVICE_CHANGE, /* was simulated, and reduces the downtime */
+    /* A value is assumed, and whether a target is met depends on it. `before` and `after` are the
+     * longest outage with the shortest and longest value; there is no option. */
+    CS_ADVICE_MEASURE,
+    /* Removes a cause in a way that can't be simulated, as its `effect` says. `before` and `after`
+     * are both the downtime of the run; there is no option. */
+    CS_ADVICE_NOT_SIMULATED,
+    CS_ADVICE_KINDS
+};
+
+struct cs_advice {
+    enum cs_advice_kind kind;
+    const char *title; /* what to do: "Use a file share witness" */
+    /* "client/Log in": the most important service (without XProtect: role) that a change helps.
+     * The same in all of a list. */
+    const char *service;
+    cs_time before, after; /* its total downtime in the run (campaign: a year) */
+    cs_time saved;         /* the same for all services or roles together */
+    size_t fixes;          /* so many missed targets are met */
+    const char *effect;    /* "Log in: 3 min 12 s instead of 33 min 9 s" */
+    const char *drawback;  /* a sentence */
+    /* Makes the change when added to the command; quoted for a shell. "": there is nothing to
+     * change. */
+    const char *option;
+    const char *const *changes; /* the same as PATH=VALUE, without a shell's quotes */
+    size_t n_changes;
+    /* Reports show its text behind the drawback. NULL: the design does not change, or this is a
+     * campaign's recommendation. */
+    const struct cs_side_effects *side_effects;
+};
+
+struct cs_advice_list {
+    struct cs_advice *list; /* the best first */
+    size_t count;           /* 0: nothing that was tried helps */
+};
+
+#endif
