@@ -195,8 +195,9 @@ struct judge {
     struct cs_observed *world;
     struct cs_case *cases;
     size_t count;
-    struct cs_case **by_kind[CS_KINDS];
-    size_t by_kind_count[CS_KINDS];
+    /* Lists that end with NULL: who sees each kind, and last who sees all; who settles. */
+    struct cs_case **by_kind[CS_KINDS + 1];
+    struct cs_case **settling;
     struct cs_expects *expects;
     struct cs_judgement *result;
     size_t no_effect_room;
@@ -212,12 +213,20 @@ static void open_cases(struct judge *judge, struct cs_arena *arena)
         of->verdict->rule = &of->code->text;
         of->memory = of->code->memory > 0 ? cs_arena_take(arena, of->code->memory) : NULL;
     }
-    for (int kind = 0; kind < CS_KINDS; kind++) {
-        judge->by_kind[kind] = CS_NEW_ARRAY(arena, struct cs_case *, judge->count);
+    for (int kind = 0; kind <= CS_KINDS; kind++) {
+        const uint32_t wanted = kind == CS_KINDS ? CS_SEES_ALL : UINT32_C(1) << kind;
+        struct cs_case **next = CS_NEW_ARRAY(arena, struct cs_case *, judge->count + 1);
+        judge->by_kind[kind] = next;
         for (size_t i = 0; i < judge->count; i++) {
-            if ((judge->cases[i].code->kinds >> kind & 1) != 0) {
-                judge->by_kind[kind][judge->by_kind_count[kind]++] = &judge->cases[i];
+            if ((judge->cases[i].code->kinds & wanted) == wanted) {
+                *next++ = &judge->cases[i];
             }
+        }
+    }
+    judge->settling = CS_NEW_ARRAY(arena, struct cs_case *, judge->count + 1);
+    for (size_t i = 0, used = 0; i < judge->count; i++) {
+        if (judge->cases[i].code->settle != NULL) {
+            judge->settling[used++] = &judge->cases[i];
         }
     }
 }
@@ -248,10 +257,8 @@ static void end_instant(struct judge *judge, cs_time next)
     cs_expects_settle(judge->expects, next);
     if (world->nodes_dirty || world->software_dirty || world->dirty_resource_count > 0 ||
         world->dirty_group_count > 0) {
-        for (size_t i = 0; i < judge->count; i++) {
-            if (judge->cases[i].code->settle != NULL) {
-                judge->cases[i].code->settle(&judge->cases[i]);
-            }
+        for (struct cs_case **of = judge->settling; *of != NULL; of++) {
+            (*of)->code->settle(*of);
         }
         cs_told_settled(world);
     }
@@ -309,11 +316,11 @@ static void take(struct judge *judge, const struct cs_record *record)
     struct cs_case **cases = judge->by_kind[record->kind];
     bool foreign = (record->kind == CS_KIND_VIEW || record->kind == CS_KIND_QUORUM) &&
                    world->subject.type != CS_OW_VIEW; /* its number would be another thing's */
-    bool bytes_alone = foreign || cs_told_reworded(world, record); /* are looked at */
-    for (size_t i = 0; i < judge->by_kind_count[record->kind]; i++) {
-        if (!bytes_alone || cases[i]->code->kinds == CS_SEES_ALL) {
-            cases[i]->code->see(cases[i], record);
-        }
+    if (foreign || cs_told_reworded(world, record)) { /* only its bytes are looked at */
+        cases = judge->by_kind[CS_KINDS];
+    }
+    for (; *cases != NULL; cases++) {
+        (*cases)->code->see(*cases, record);
     }
     cs_expects_see(judge->expects, record);
 }

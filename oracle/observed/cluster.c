@@ -36,7 +36,7 @@ bool cs_ow_begins(const char *text, const char *word)
 bool cs_ow_has(const char *text, const char *word)
 {
     for (; text != NULL && *text != '\0'; text++) {
-        if (cs_ow_begins(text, word)) {
+        if ((*word == '\0' || (*text | 0x20) == (*word | 0x20)) && cs_ow_begins(text, word)) {
             return true;
         }
     }
@@ -58,7 +58,8 @@ struct cs_observed *cs_told_new(struct cs_arena *arena, const struct cs_trace *t
     struct cs_observed *world = CS_NEW(arena, struct cs_observed);
     world->arena = arena;
     world->trace = trace;
-    world->memo = CS_NEW(arena, struct cs_ow_memo);
+    world->addresses = cs_software_addresses(arena);
+    world->revision = 1;
     world->entities = cs_ow_map_new(arena);
     world->states = cs_ow_map_new(arena);
     world->props = cs_ow_map_new(arena);
@@ -625,19 +626,19 @@ static void disturb(struct cs_observed *world, const struct cs_record *record)
 
 static void read_record(struct cs_observed *world, const struct cs_record *record)
 {
-    if (record->kind == CS_KIND_ACTION || record->kind == CS_KIND_VIEW ||
-        record->kind == CS_KIND_QUORUM || record->kind == CS_KIND_STATE ||
-        record->kind == CS_KIND_WORK) {
-        struct cs_ow_ref ref = cs_told_find(world, record->subject);
+    world->subject = cs_told_find(world, record->subject);
+    if (world->subject.index < 0 &&
+        (record->kind == CS_KIND_ACTION || record->kind == CS_KIND_VIEW ||
+         record->kind == CS_KIND_QUORUM || record->kind == CS_KIND_STATE ||
+         record->kind == CS_KIND_WORK)) {
         enum cs_ow_type type = cs_ow_type_of(record->subject);
-        if (ref.index < 0 &&
-            (type == CS_OW_ACTION || type == CS_OW_VIEW || type == CS_OW_ROUTE ||
-             type >= CS_OW_COMPUTER)) {
+        if (type == CS_OW_ACTION || type == CS_OW_VIEW || type == CS_OW_ROUTE ||
+            type >= CS_OW_COMPUTER) {
             cs_observed_declare(world, record);
+            world->subject = cs_told_find(world, record->subject);
         }
     }
     world->now = record->t_us;
-    world->subject = cs_told_find(world, record->subject);
     world->object = cs_told_find(world, record->object);
     world->from = cs_told_state(world, record->from);
     world->to = cs_told_state(world, record->to);

@@ -103,6 +103,45 @@ enum cs_ow_prop {
     CS_OWP_COUNT
 };
 
+/* The types of component and the services for users that rules ask for. Names are compared once,
+ * when the trace gives them. */
+#define CS_OW_COMPONENT_TYPES(X)                                                                   \
+    X(MANAGEMENT_SERVER, "Management Server")                                                      \
+    X(RECORDING_SERVER, "Recording Server")                                                        \
+    X(IDENTITY_PROVIDER, "Identity Provider")                                                      \
+    X(TRUSTED_SERVER, "Trusted Server")                                                            \
+    X(EVENT_SERVER, "Event Server")                                                                \
+    X(API_GATEWAY, "API Gateway")                                                                  \
+    X(LOG_SERVER, "Log Server")                                                                    \
+    X(REPORT_SERVER, "Report Server")
+
+#define CS_OW_CLIENT_TYPES(X)                                                                      \
+    X(LOG_IN, "Log in")                                                                            \
+    X(EXTERNAL_LOG_IN, "Log in by external provider")                                              \
+    X(CONFIGURATION, "Configuration")                                                              \
+    X(RECORDING, "Recording")                                                                      \
+    X(LIVE_AND_PLAYBACK, "Live and playback")                                                      \
+    X(EVENTS_AND_ALARMS, "Events and alarms")                                                      \
+    X(API, "API")                                                                                  \
+    X(LOGGING, "Logging")                                                                          \
+    X(REPORTS, "Reports")                                                                          \
+    X(TRUSTED_SERVERS, "Trusted servers")                                                          \
+    X(SYSTEM_MONITOR, "System monitor")                                                            \
+    X(MOBILE_AND_WEB, "Mobile and web")
+
+enum cs_ow_component_type {
+#define X(symbol, text) CS_OWT_##symbol,
+    CS_OW_COMPONENT_TYPES(X)
+#undef X
+};
+
+enum cs_ow_client_type {
+#define X(symbol, text) CS_OWC_##symbol,
+    CS_OW_CLIENT_TYPES(X)
+#undef X
+    CS_OWC_OTHER
+};
+
 struct cs_ow_props {
     int64_t value[CS_OWP_COUNT];
     cs_time since[CS_OWP_COUNT];
@@ -146,6 +185,7 @@ struct cs_ow_group {
 
 struct cs_ow_resource {
     const char *name, *type, *service_name, *address;
+    bool manages; /* it is a generic resource for the Management Server */
     enum cs_ow_state state, before;
     cs_time state_since;
     uint64_t state_seq;
@@ -251,6 +291,7 @@ struct cs_ow_thing {
     struct cs_ow_set seen_by; /* a client's components */
     const char *text;    /* a registered service's Url */
     struct cs_ow_ref machine; /* that serves a client */
+    enum cs_ow_client_type client_type;
 };
 
 struct cs_ow_instance {
@@ -276,8 +317,13 @@ struct cs_ow_database {
     struct cs_ow_props props;
 };
 
+struct cs_ow_needs;
+
 struct cs_ow_component {
     const char *name, *type, *needs;
+    unsigned types;         /* a bit for each cs_ow_component_type that it is of */
+    bool needs_manager;     /* `needs` names the Management Server */
+    struct cs_ow_needs *parsed; /* `needs` as components; filled when it is asked for */
     int resource;           /* that it runs as; -1 = none */
     struct cs_ow_set databases;
     int stands_in_for;
@@ -297,17 +343,12 @@ struct cs_ow_copy {
 
 struct cs_ow_map;
 
-/* What was last asked of an address, and the answer: hundreds of components share one, and names do
- * not change once the declarations are over. */
-struct cs_ow_memo {
-    const char *address; /* NULL: nothing was asked */
-    bool names_role;
-    int name_of_role; /* the resource that gives the role this name or address; -1: none */
-};
+struct cs_ow_addresses;
 
 struct cs_observed {
     struct cs_arena *arena;
-    struct cs_ow_memo *memo;
+    struct cs_ow_addresses *addresses; /* where they lead; filled when it is asked for */
+    uint64_t revision; /* grows with declarations, links and settings, which outdate answers */
     const struct cs_trace *trace;
     bool told[CS_KINDS]; /* kinds that are told after the beginning: others are not missing */
     cs_time now;
@@ -328,7 +369,7 @@ struct cs_observed {
     struct cs_ow_component *components;
     struct cs_ow_copy *copies;
     struct cs_ow_thing *things[CS_OW_TYPES];
-    const char *service_account; /* of XProtect; NULL = not said */
+    bool is_network_service;     /* XProtect's service account is no user's */
     const char *data_protection; /* DPAPI, Certificate; NULL = not said */
     cs_time data_protection_since;
     uint64_t upgraded; /* nodes on which somebody installs a newer version of XProtect */

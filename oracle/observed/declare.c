@@ -76,6 +76,13 @@ static void add_node(struct cs_observed *world, const char *name, int64_t id)
     }
 }
 
+static bool manages(const struct cs_ow_resource *resource)
+{
+    return cs_ow_has(resource->type, "Generic") &&
+           (cs_ow_has(resource->service_name, "Management Server") ||
+            cs_ow_has(resource->name, "Management Server"));
+}
+
 static void add_resource(struct cs_observed *world, const struct cs_record *record, int group)
 {
     int index = world->counts[CS_OW_RESOURCE];
@@ -90,6 +97,7 @@ static void add_resource(struct cs_observed *world, const struct cs_record *reco
                                         .vote = -1,
                                         .account = -1,
                                         .work = CS_OWS_UNKNOWN};
+    resource->manages = manages(resource);
     put(world, record->subject, CS_OW_RESOURCE, index);
     if (group >= 0) {
         struct cs_ow_group *in = &world->groups[group];
@@ -108,8 +116,8 @@ static void add_resource(struct cs_observed *world, const struct cs_record *reco
 enum cs_ow_type cs_ow_type_of(const char *name)
 {
     for (size_t i = 0; i < CS_LEN(prefixes); i++) {
-        size_t length = strlen(prefixes[i].prefix);
-        if (strncmp(name, prefixes[i].prefix, length) == 0) {
+        const char *prefix = prefixes[i].prefix;
+        if (name[0] == prefix[0] && strncmp(name, prefix, strlen(prefix)) == 0) {
             return prefixes[i].type;
         }
     }
@@ -181,6 +189,7 @@ void cs_observed_declare(struct cs_observed *world, const struct cs_record *reco
         return;
     }
     enum cs_ow_type type = cs_ow_type_of(record->subject);
+    world->revision += type != CS_OW_ACTION && type != CS_OW_VIEW;
     struct cs_ow_ref in = cs_told_find(world, record->object);
     if (type == CS_OW_NODE) {
         add_node(world, record->subject,
@@ -243,7 +252,7 @@ static void set_text(struct cs_observed *world, const struct cs_record *record)
     } else if (who.type == CS_OW_CLUSTER && strcmp(record->what, "QuorumType") == 0) {
         world->quorum_type = record->to;
     } else if (who.type == CS_OW_CLUSTER && strcmp(record->what, "ServiceAccount") == 0) {
-        world->service_account = record->to;
+        world->is_network_service = cs_ow_has(record->to, "NETWORK SERVICE");
     } else if (who.type == CS_OW_CLUSTER && strcmp(record->what, "DataProtection") == 0) {
         world->data_protection = record->to;
         world->data_protection_since = record->t_us;
@@ -252,6 +261,7 @@ static void set_text(struct cs_observed *world, const struct cs_record *record)
         cs_software_set(world, record);
     } else if (who.type == CS_OW_RESOURCE && strcmp(record->what, "ServiceName") == 0) {
         world->resources[who.index].service_name = record->to;
+        world->resources[who.index].manages = manages(&world->resources[who.index]);
     } else if (who.type == CS_OW_RESOURCE && strcmp(record->what, "PossibleOwners") == 0) {
         world->resources[who.index].possible = cs_told_nodes(world, record->to);
     } else if (who.type == CS_OW_RESOURCE && strcmp(record->what, "Address") == 0) {
@@ -293,6 +303,7 @@ void cs_observed_set(struct cs_observed *world, const struct cs_record *record)
     enum cs_ow_prop prop = cs_told_prop_named(world, record->what);
     struct cs_ow_props *props = props_of(world, world->subject);
     if (record->to != NULL) {
+        world->revision++;
         set_text(world, record);
     }
     if (world->subject.type == CS_OW_TARGET && cs_same_text(record->what, "MPIO")) {
@@ -344,6 +355,7 @@ void cs_observed_link(struct cs_observed *world, const struct cs_record *record)
     if (a.index < 0 || b.index < 0) {
         return;
     }
+    world->revision++;
     if (a.type == CS_OW_RESOURCE && b.type == CS_OW_NODE && !strcmp(how, "possible-owner")) {
         world->resources[a.index].possible |= UINT64_C(1) << b.index;
     } else if (a.type == CS_OW_GROUP && b.type == CS_OW_NODE && !strcmp(how, "preferred-owner")) {

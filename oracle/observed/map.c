@@ -20,18 +20,30 @@ struct cs_ow_map *cs_ow_map_new(struct cs_arena *arena)
 {
     struct cs_ow_map *map = CS_NEW(arena, struct cs_ow_map);
     map->arena = arena;
-    map->room = 128;
+    map->room = 256;
     map->slots = CS_NEW_ARRAY(arena, struct slot, map->room);
     return map;
 }
 
+/* Eight bytes at a time. It differs with the byte order, which changes no answer. */
 static uint64_t hash_of(const char *text, size_t length)
 {
-    uint64_t hash = 14695981039346656037U;
-    for (size_t i = 0; i < length; i++) {
-        hash = (hash ^ (unsigned char)text[i]) * 1099511628211U;
+    const uint64_t odd = UINT64_C(0x9E3779B97F4A7C15);
+    uint64_t hash = length, word = 0;
+    if (length < sizeof word) {
+        for (size_t i = 0; i < length; i++) {
+            word = word << 8 | (unsigned char)text[i];
+        }
+    } else {
+        for (size_t i = 0; i + sizeof word < length; i += sizeof word) {
+            memcpy(&word, text + i, sizeof word);
+            hash = (hash ^ word) * odd;
+            hash ^= hash >> 32;
+        }
+        memcpy(&word, text + length - sizeof word, sizeof word);
     }
-    return hash ^ (hash >> 29);
+    hash = (hash ^ word) * odd;
+    return ((hash ^ hash >> 32) * odd) >> 32;
 }
 
 static struct slot *slot_of(struct slot *slots, size_t room, const char *text, size_t length,
@@ -40,7 +52,7 @@ static struct slot *slot_of(struct slot *slots, size_t room, const char *text, s
     size_t at = (size_t)hash & (room - 1);
     while (slots[at].text != NULL &&
            (slots[at].hash != hash || slots[at].length != length ||
-            memcmp(slots[at].text, text, length) != 0)) {
+            (slots[at].text != text && memcmp(slots[at].text, text, length) != 0))) {
         at = (at + 1) & (room - 1);
     }
     return &slots[at];

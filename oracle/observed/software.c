@@ -44,6 +44,51 @@ static struct cs_ow_ref machine_in(const struct cs_observed *world, const char *
                           : cs_told_find(world, cs_arena_printf(world->arena, "computer/%s", on));
 }
 
+static bool is_named(const struct cs_ow_component *it, const char *type)
+{
+    return it->type != NULL ? cs_ow_alike(it->type, type) : cs_ow_has(it->name, type);
+}
+
+static void classify(struct cs_ow_component *it)
+{
+    static const char *const names[] = {
+#define X(symbol, text) text,
+        CS_OW_COMPONENT_TYPES(X)
+#undef X
+    };
+    it->types = 0;
+    for (unsigned i = 0; i < CS_LEN(names); i++) {
+        it->types |= is_named(it, names[i]) ? 1U << i : 0;
+    }
+}
+
+/* "Log in" and "Log in, OPS1" are of one type. */
+static enum cs_ow_client_type client_type(const char *name)
+{
+    static const char *const names[] = {
+#define X(symbol, text) text,
+        CS_OW_CLIENT_TYPES(X)
+#undef X
+    };
+    size_t length = strcspn(name, ",");
+    for (size_t i = 0; i < CS_LEN(names); i++) {
+        if (strncmp(name, names[i], length) == 0 && names[i][length] == '\0') {
+            return (enum cs_ow_client_type)i;
+        }
+    }
+    return CS_OWC_OTHER;
+}
+
+/* A component's needs but for its databases, as of a revision of the world. */
+struct cs_ow_needs {
+    uint64_t revision;
+    struct need {
+        bool manager, iis;
+        struct cs_ow_set components; /* that answer it */
+    } *list;
+    size_t count;
+};
+
 int cs_software_add(struct cs_observed *world, enum cs_ow_type type, const struct cs_record *record)
 {
     const char *name = cs_ow_name(record->subject);
@@ -61,6 +106,7 @@ int cs_software_add(struct cs_observed *world, enum cs_ow_type type, const struc
     } else if (type == CS_OW_COMPONENT) {
         *CS_OW_ADD(world, components, CS_OW_COMPONENT) =
             (struct cs_ow_component){.name = name, .resource = -1, .stands_in_for = -1};
+        classify(&world->components[index]);
     } else if (type == CS_OW_COPY) {
         *CS_OW_ADD(world, copies, CS_OW_COPY) = (struct cs_ow_copy){
             .name = name, .component = in.type == CS_OW_COMPONENT ? in.index : -1,
@@ -68,6 +114,7 @@ int cs_software_add(struct cs_observed *world, enum cs_ow_type type, const struc
     } else {
         struct cs_ow_thing *it = CS_OW_ADD(world, things[type], type);
         *it = (struct cs_ow_thing){.name = name, .in = in, .machine = CS_OW_NOBODY};
+        it->client_type = type == CS_OW_CLIENT ? client_type(name) : CS_OWC_OTHER;
         if (in.type == CS_OW_COMPONENT) {
             cs_ow_set_add(world->arena, &it->seen_by, in.index);
         }
@@ -86,13 +133,26 @@ static cs_time most_of(struct cs_observed *world, const char *text)
                ? duration : 0;
 }
 
+static void set_needs(struct cs_observed *world, struct cs_ow_component *it, const char *text)
+{
+    size_t most = 1;
+    for (const char *at = text; *at != '\0'; at++) {
+        most += *at == ',';
+    }
+    it->needs = text;
+    it->needs_manager = cs_ow_has(text, "Management Server");
+    it->parsed = CS_NEW(world->arena, struct cs_ow_needs);
+    it->parsed->list = CS_NEW_ARRAY(world->arena, struct need, most);
+}
+
 static void set_component(struct cs_observed *world, const struct cs_record *record)
 {
     struct cs_ow_component *it = &world->components[world->subject.index];
     if (strcmp(record->what, "ComponentType") == 0) {
         it->type = record->to;
+        classify(it);
     } else if (strcmp(record->what, "Needs") == 0) {
-        it->needs = record->to;
+        set_needs(world, it, record->to);
     } else if (strcmp(record->what, "StartTime") == 0) {
         it->start_time = most_of(world, record->to);
     } else if (strcmp(record->what, "ReconnectTime") == 0) {
@@ -291,15 +351,6 @@ bool cs_ow_alike(const char *a, const char *b)
     return false;
 }
 
-bool cs_told_is_a(const struct cs_observed *world, int component, const char *type)
-{
-    if (component < 0) {
-        return false;
-    }
-    const struct cs_ow_component *it = &world->components[component];
-    return it->type != NULL ? cs_ow_alike(it->type, type) : cs_ow_has(it->name, type);
-}
-
 const struct cs_ow_thing *cs_told_thing_of(const struct cs_observed *world, enum cs_ow_type type,
                                            struct cs_ow_ref in)
 {
@@ -468,10 +519,9 @@ static bool hosts(const char *host, const char *name)
     return length > 0 && k == length && strchr(".:/", host[k]) != NULL;
 }
 
-int cs_told_names_node(const struct cs_observed *world, const char *address)
+static int names_node(const struct cs_observed *world, const char *host)
 {
-    const char *host = host_of(address);
-    for (int i = 0; host != NULL && i < world->counts[CS_OW_NODE]; i++) {
+    for (int i = 0; i < world->counts[CS_OW_NODE]; i++) {
         if (hosts(host, world->nodes[i].name)) {
             return i;
         }
@@ -485,7 +535,7 @@ static bool manages(const struct cs_observed *world, int group)
     for (int i = 0; group >= 0 && i < world->counts[CS_OW_COMPONENT]; i++) {
         int resource = world->components[i].resource;
         if (resource >= 0 && world->resources[resource].group == group &&
-            cs_told_is_a(world, i, "Management Server")) {
+            cs_told_is_a(world, i, CS_OWT_MANAGEMENT_SERVER)) {
             return true;
         }
     }
@@ -498,7 +548,7 @@ static int names_server(const struct cs_observed *world, const char *host)
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
         const struct cs_ow_copy *it = &world->copies[i];
         if (it->machine.type == CS_OW_COMPUTER &&
-            cs_told_is_a(world, it->component, "Management Server") &&
+            cs_told_is_a(world, it->component, CS_OWT_MANAGEMENT_SERVER) &&
             hosts(host, world->things[CS_OW_COMPUTER][it->machine.index].name)) {
             return it->machine.index;
         }
@@ -523,19 +573,52 @@ static int names_role(const struct cs_observed *world, const char *host)
     return -1;
 }
 
+/* What the last addresses name: hundreds of components share a few, and equal texts of a trace
+ * are stored once. */
+struct cs_ow_addresses {
+    struct named {
+        const char *address;
+        int node, role, server; /* what names_node, names_role and names_server say */
+    } list[16];
+    size_t count;
+    uint64_t revision;
+};
+
+struct cs_ow_addresses *cs_software_addresses(struct cs_arena *arena)
+{
+    return CS_NEW(arena, struct cs_ow_addresses);
+}
+
+static struct named named_by(const struct cs_observed *world, const char *address)
+{
+    struct cs_ow_addresses *known = world->addresses;
+    for (size_t i = 0; i < known->count && known->revision == world->revision; i++) {
+        if (known->list[i].address == address) {
+            return known->list[i];
+        }
+    }
+    if (known->revision != world->revision || known->count == CS_LEN(known->list)) {
+        known->revision = world->revision;
+        known->count = 0;
+    }
+    const char *host = host_of(address);
+    known->list[known->count] = (struct named){address, names_node(world, host),
+                                               names_role(world, host), names_server(world, host)};
+    return known->list[known->count++];
+}
+
+int cs_told_names_node(const struct cs_observed *world, const char *address)
+{
+    return address == NULL ? -1 : named_by(world, address).node;
+}
+
 bool cs_told_names_role(const struct cs_observed *world, const char *address)
 {
-    const char *host = host_of(address);
-    struct cs_ow_memo *memo = world->memo;
-    if (host == NULL) {
+    if (address == NULL) {
         return true;
     }
-    if (!world->started || memo->address == NULL || strcmp(memo->address, address) != 0) {
-        memo->address = world->started ? address : NULL;
-        memo->name_of_role = names_role(world, host);
-        memo->names_role = memo->name_of_role >= 0 || names_server(world, host) >= 0;
-    }
-    return memo->names_role;
+    const struct named named = named_by(world, address);
+    return named.role >= 0 || named.server >= 0;
 }
 
 int cs_told_name_of(const struct cs_observed *world, const char *address)
@@ -555,32 +638,71 @@ int cs_told_name_of(const struct cs_observed *world, const char *address)
 static bool leads_to(const struct cs_observed *world, const char *address,
                      struct cs_ow_ref *machine)
 {
-    const char *host = host_of(address);
-    int node = cs_told_names_node(world, address);
-    int computer = host == NULL || node >= 0 ? -1 : names_server(world, host);
-    *machine = node >= 0 ? (struct cs_ow_ref){CS_OW_NODE, node}
-               : computer >= 0 ? (struct cs_ow_ref){CS_OW_COMPUTER, computer} : CS_OW_NOBODY;
-    if (machine->index >= 0 || host == NULL || !cs_told_names_role(world, address)) {
-        return machine->index >= 0 || host == NULL;
+    *machine = CS_OW_NOBODY;
+    if (address == NULL) {
+        return true;
     }
-    int name = world->memo->name_of_role; /* it answers while it is Online */
-    return name < 0 || world->resources[name].state == CS_OWS_ONLINE;
+    const struct named named = named_by(world, address);
+    if (named.node >= 0 || named.server >= 0) {
+        *machine = named.node >= 0 ? (struct cs_ow_ref){CS_OW_NODE, named.node}
+                                   : (struct cs_ow_ref){CS_OW_COMPUTER, named.server};
+        return true;
+    }
+    return named.role >= 0 && world->resources[named.role].state == CS_OWS_ONLINE;
 }
 
-/* A need by its name: whether some running component answers it. Nobody known: it is met. */
-static bool need_met(const struct cs_observed *world, const char *need, const struct cs_ow_copy *of)
+static void find_need(const struct cs_observed *world, struct need *need, const char *name)
 {
-    bool known = false, manager = cs_ow_alike(need, "Management Server");
+    need->manager = cs_ow_alike(name, "Management Server");
+    need->iis = cs_ow_alike(name, "IIS");
+    for (int i = 0; i < need->components.room; i++) {
+        need->components.words[i] = 0;
+    }
+    for (int i = 0; i < world->counts[CS_OW_COMPONENT]; i++) {
+        if (is_named(&world->components[i], name) || cs_ow_alike(world->components[i].name, name)) {
+            cs_ow_set_add(world->arena, &need->components, i);
+        }
+    }
+}
+
+static const struct cs_ow_needs *needs_of(const struct cs_observed *world, int component)
+{
+    static const struct cs_ow_needs none = {0};
+    struct cs_ow_needs *needs = world->components[component].parsed;
+    const char *text = world->components[component].needs;
+    if (needs == NULL || needs->revision == world->revision) {
+        return needs == NULL ? &none : needs;
+    }
+    needs->revision = world->revision;
+    needs->count = 0;
+    while (*text != '\0') {
+        char name[80] = "";
+        size_t length = strcspn(text, ",");
+        memcpy(name, text, length < sizeof name ? length : sizeof name - 1);
+        if (!cs_ow_alike(name, "database")) {
+            find_need(world, &needs->list[needs->count++], name);
+        }
+        text += length;
+        text += strspn(text, ", ");
+    }
+    return needs;
+}
+
+/* Whether some running component answers a need. Nobody known: it is met. */
+static bool need_met(const struct cs_observed *world, const struct need *need,
+                     const struct cs_ow_copy *of)
+{
+    bool known = false, manager = need->manager;
     struct cs_ow_ref at = CS_OW_NOBODY;
     if (manager && !leads_to(world, of->address, &at)) {
         return false;
     }
     for (int i = 0; i < world->counts[CS_OW_COMPONENT]; i++) {
-        if (!cs_told_is_a(world, i, need) && !cs_ow_alike(world->components[i].name, need)) {
+        if (!cs_ow_set_has(&need->components, i)) {
             continue;
         }
         known = true;
-        struct cs_ow_ref where = cs_ow_alike(need, "IIS") ? of->machine : at;
+        struct cs_ow_ref where = need->iis ? of->machine : at;
         int r = world->components[i].resource;
         if (manager && at.index < 0 && r >= 0) { /* the role's name leads to the role's owner */
             int owner = world->groups[world->resources[r].group].owner;
@@ -600,7 +722,7 @@ bool cs_told_account_ok(const struct cs_observed *world)
 {
     bool access = !world->cluster.set[CS_OWP_StorageAccess] ||
                   world->cluster.value[CS_OWP_StorageAccess] != 0;
-    return access && !cs_ow_has(world->service_account, "NETWORK SERVICE");
+    return access && !world->is_network_service;
 }
 
 bool cs_told_one_version(const struct cs_observed *world)
@@ -608,7 +730,7 @@ bool cs_told_one_version(const struct cs_observed *world)
     for (int i = 0; i < world->counts[CS_OW_COPY] && world->upgraded != 0; i++) {
         const struct cs_ow_copy *it = &world->copies[i];
         if (it->machine.type == CS_OW_NODE && it->state != CS_OWS_NOT_INSTALLED &&
-            cs_told_is_a(world, it->component, "Management Server") &&
+            cs_told_is_a(world, it->component, CS_OWT_MANAGEMENT_SERVER) &&
             (world->upgraded >> it->machine.index & 1) == 0) {
             return false;
         }
@@ -619,7 +741,7 @@ bool cs_told_one_version(const struct cs_observed *world)
 /* What the Identity Provider does with a certificate that is not valid is another matter. */
 static bool hindered(const struct cs_observed *world, const struct cs_ow_copy *copy)
 {
-    if (!cs_told_is_a(world, copy->component, "Identity Provider")) {
+    if (!cs_told_is_a(world, copy->component, CS_OWT_IDENTITY_PROVIDER)) {
         return false;
     }
     const struct cs_ow_thing *it = cs_told_thing_of(world, CS_OW_CERTIFICATE, copy->machine);
@@ -639,16 +761,11 @@ bool cs_told_needs_ok(const struct cs_observed *world, int copy)
         !cs_told_databases_ok(world, it->component)) {
         return false;
     }
-    const char *needs = world->components[it->component].needs;
-    while (needs != NULL && *needs != '\0') {
-        char need[80] = "";
-        size_t length = strcspn(needs, ",");
-        memcpy(need, needs, length < sizeof need ? length : sizeof need - 1);
-        if (!cs_ow_alike(need, "database") && !need_met(world, need, it)) {
+    const struct cs_ow_needs *needs = needs_of(world, it->component);
+    for (size_t i = 0; i < needs->count; i++) {
+        if (!need_met(world, &needs->list[i], it)) {
             return false;
         }
-        needs += length;
-        needs += strspn(needs, ", ");
     }
     return true;
 }

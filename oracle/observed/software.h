@@ -7,6 +7,7 @@
 
 /* ---- told by the trace; called by the world alone ---- */
 
+struct cs_ow_addresses *cs_software_addresses(struct cs_arena *arena);
 /* What a declaration with this prefix is: "component/X on Y" is a copy. */
 enum cs_ow_type cs_software_type(enum cs_ow_type type, const struct cs_record *record);
 /* Adds one and says its index. */
@@ -23,8 +24,12 @@ void cs_software_wait(struct cs_observed *world, const struct cs_record *record)
 /* The same letters and digits, whatever their case and what stands between. */
 bool cs_ow_alike(const char *a, const char *b);
 
-/* Whether a component is of a type: "Management Server", "Recording Server". */
-bool cs_told_is_a(const struct cs_observed *world, int component, const char *type);
+/* Whether a component, -1 for none, is of a type. */
+static inline bool cs_told_is_a(const struct cs_observed *world, int component,
+                                enum cs_ow_component_type type)
+{
+    return component >= 0 && (world->components[component].types >> type & 1) != 0;
+}
 
 /* The thing of a type on a node, or of a role (certificates, external data, monitoring); NULL. */
 const struct cs_ow_thing *cs_told_thing_of(const struct cs_observed *world, enum cs_ow_type type,
@@ -64,7 +69,7 @@ int cs_told_name_of(const struct cs_observed *world, const char *address);
 /* Whether all databases of a component are ONLINE and reachable by their instance's name. */
 bool cs_told_databases_ok(const struct cs_observed *world, int component);
 
-/* The node of the cluster that an address names; -1 when none. */
+/* The node of the cluster that an address, a text of the trace, names; -1 when none. */
 int cs_told_names_node(const struct cs_observed *world, const char *address);
 
 /* Whether an address is the one that the guide asks for: the name or IP address of the role with

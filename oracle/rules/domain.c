@@ -139,8 +139,9 @@ static void settle_users(struct cs_case *of)
     }
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
-        if (cs_guide_client(world, i, "Log in by external provider") ||
-            (!cs_guide_client(world, i, "Log in") && !cs_guide_client(world, i, "Configuration"))) {
+        if (cs_guide_client(world, i, CS_OWC_EXTERNAL_LOG_IN) ||
+            (!cs_guide_client(world, i, CS_OWC_LOG_IN) &&
+             !cs_guide_client(world, i, CS_OWC_CONFIGURATION))) {
             continue;
         }
         if (it->state == CS_OWS_WORKING) {
@@ -198,8 +199,7 @@ static void see_lookup(struct cs_case *of, const struct cs_record *record)
         return;
     }
     const struct cs_ow_copy *it = &world->copies[world->subject.index];
-    int name = it->component >= 0 &&
-                       cs_ow_has(world->components[it->component].needs, "Management Server")
+    int name = it->component >= 0 && world->components[it->component].needs_manager
                    ? cs_told_name_of(world, it->address)
                    : -1;
     if (name < 0 || world->resources[name].provider_count < 2 ||

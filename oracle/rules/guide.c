@@ -63,7 +63,7 @@ static void see_verify(struct cs_case *of, const struct cs_record *record)
     int who = world->subject.index;
     if (world->subject.type == CS_OW_RESOURCE) {
         if (world->to == CS_OWS_ONLINE && world->resources[who].group >= 0 &&
-            cs_guide_manages(&world->resources[who])) {
+            world->resources[who].manages) {
             int group = world->resources[who].group;
             struct cs_duty *duty = cs_duty_find(of, group, 0);
             if (duty != NULL && world->groups[group].owner != duty->number) {
@@ -109,7 +109,7 @@ static void settle_event_server(struct cs_case *of)
         for (int k = 0; k < it->provider_count; k++) {
             const struct cs_ow_resource *manager = &world->resources[it->providers[k]];
             bool down = manager->state == CS_OWS_OFFLINE || manager->state == CS_OWS_FAILED;
-            if (!cs_guide_manages(manager) || !down) {
+            if (!manager->manages || !down) {
                 continue;
             }
             if (it->state == CS_OWS_ONLINE) {

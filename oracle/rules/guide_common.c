@@ -17,16 +17,9 @@ static int resource_of(const struct cs_observed *world, int group,
     return -1;
 }
 
-bool cs_guide_manages(const struct cs_ow_resource *resource)
-{
-    return cs_ow_has(resource->type, "Generic") &&
-           (cs_ow_has(resource->service_name, "Management Server") ||
-            cs_ow_has(resource->name, "Management Server"));
-}
-
 static bool manages(const struct cs_observed *world, int resource)
 {
-    return cs_guide_manages(&world->resources[resource]);
+    return world->resources[resource].manages;
 }
 
 static bool serves(const struct cs_observed *world, int resource)
@@ -44,7 +37,7 @@ int cs_guide_server_of(const struct cs_observed *world, int group)
     return resource_of(world, group, serves);
 }
 
-int cs_guide_running(const struct cs_observed *world, const char *type, int node)
+int cs_guide_running(const struct cs_observed *world, enum cs_ow_component_type type, int node)
 {
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
         const struct cs_ow_copy *it = &world->copies[i];
@@ -63,7 +56,7 @@ static bool on_computer(const struct cs_observed *world, int computer)
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
         const struct cs_ow_copy *it = &world->copies[i];
         if (it->machine.type == CS_OW_COMPUTER && it->machine.index == computer &&
-            cs_told_is_a(world, it->component, "Management Server")) {
+            cs_told_is_a(world, it->component, CS_OWT_MANAGEMENT_SERVER)) {
             return true;
         }
     }
@@ -186,13 +179,6 @@ bool cs_guide_can_take_over(const struct cs_observed *world, int group, int node
     return world->groups[group].owner == node && world->groups[group].state == CS_OWS_ONLINE &&
            cs_told_candidates(world, group) != 0 && cs_guide_installed(world, group, others) &&
            (cs_told_live(world) & others) == others;
-}
-
-bool cs_guide_client(const struct cs_observed *world, int client, const char *what)
-{
-    const char *name = world->things[CS_OW_CLIENT][client].name;
-    size_t length = strlen(what);
-    return strncmp(name, what, length) == 0 && (name[length] == '\0' || name[length] == ',');
 }
 
 void cs_guide_reconnects(struct cs_case *of, int copy, bool ready)

@@ -5,9 +5,6 @@
 #include "oracle/rules/rule.h"
 #include "oracle/observed/software.h"
 
-/* Whether a resource is the Management Server's service. */
-bool cs_guide_manages(const struct cs_ow_resource *resource);
-
 /* The role's resource that is the Management Server, or the SQL Server; -1 when it has none. */
 int cs_guide_manager_of(const struct cs_observed *world, int group);
 int cs_guide_server_of(const struct cs_observed *world, int group);
@@ -16,7 +13,7 @@ int cs_guide_server_of(const struct cs_observed *world, int group);
 bool cs_guide_configured(const struct cs_observed *world);
 
 /* The copy of a component type that runs on a running machine (anywhere, or on one node); -1. */
-int cs_guide_running(const struct cs_observed *world, const char *type, int node);
+int cs_guide_running(const struct cs_observed *world, enum cs_ow_component_type type, int node);
 
 /* A machine that stops running by the present record: whether the Management Server or SQL Server
  * ran on it. */
@@ -42,8 +39,12 @@ bool cs_guide_installed(const struct cs_observed *world, int group, uint64_t nod
 /* Whether the other nodes can take a role over from one that just fell, all else being well. */
 bool cs_guide_can_take_over(const struct cs_observed *world, int group, int node);
 
-/* Whether a client is of a kind: "Log in", "Recording" ("Recording, <component>"). */
-bool cs_guide_client(const struct cs_observed *world, int client, const char *what);
+/* Whether a client is of a type: "Recording, <component>" is a CS_OWC_RECORDING. */
+static inline bool cs_guide_client(const struct cs_observed *world, int client,
+                                   enum cs_ow_client_type type)
+{
+    return world->things[CS_OW_CLIENT][client].client_type == type;
+}
 
 /* The duty of a copy that waits or starts, with all that it needs and `ready` (what else the rule
  * asks for): it is Running in twice the time that it takes and two minutes (ours). */

@@ -19,7 +19,7 @@ static enum cs_ow_state certificate_on(const struct cs_observed *world, int node
 /* The node of the Identity Provider that serves the active Management Server; -1. */
 static int served_from(const struct cs_observed *world)
 {
-    int copy = cs_guide_running(world, "Management Server", -1);
+    int copy = cs_guide_running(world, CS_OWT_MANAGEMENT_SERVER, -1);
     int node = copy < 0 || world->copies[copy].machine.type != CS_OW_NODE
                    ? -1
                    : world->copies[copy].machine.index;
@@ -101,7 +101,7 @@ static void settle_certificate(struct cs_case *of)
     }
     int on = served_from(world);
     const struct cs_ow_thing *it = on < 0 ? NULL : external_on(world, on);
-    int provider = on < 0 ? -1 : cs_guide_running(world, "Identity Provider", on);
+    int provider = on < 0 ? -1 : cs_guide_running(world, CS_OWT_IDENTITY_PROVIDER, on);
     if (it == NULL || provider < 0) {
         return;
     }
@@ -155,10 +155,10 @@ static bool is_forgotten(struct cs_case *of)
     const struct cs_observed *world = of->world;
     const struct entered *entered = of->memory;
     for (int i = 0; i < world->counts[CS_OW_COMPONENT]; i++) {
-        for (int d = 0; d < world->counts[CS_OW_DATABASE]; d++) {
+        bool provider = cs_told_is_a(world, i, CS_OWT_IDENTITY_PROVIDER);
+        for (int d = 0; provider && d < world->counts[CS_OW_DATABASE]; d++) {
             const struct cs_ow_database *it = &world->databases[d];
-            if (cs_told_is_a(world, i, "Identity Provider") &&
-                cs_ow_set_has(&world->components[i].databases, d) &&
+            if (cs_ow_set_has(&world->components[i].databases, d) &&
                 cs_same_text(it->content, "new") && entered->at <= it->content_since) {
                 return true;
             }
@@ -172,7 +172,7 @@ static void settle_forgotten(struct cs_case *of)
     const struct cs_observed *world = of->world;
     for (int i = 0; i < world->counts[CS_OW_CLIENT] && world->software_dirty; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
-        if (!cs_guide_client(world, i, "Log in by external provider") || !is_forgotten(of)) {
+        if (!cs_guide_client(world, i, CS_OWC_EXTERNAL_LOG_IN) || !is_forgotten(of)) {
             continue;
         }
         if (it->state == CS_OWS_WORKING) {
@@ -201,7 +201,7 @@ static bool provider_starts(const struct cs_observed *world, enum cs_ow_state a,
         return false;
     }
     const struct cs_ow_copy *it = &world->copies[world->subject.index];
-    if (!cs_told_is_a(world, it->component, "Identity Provider") ||
+    if (!cs_told_is_a(world, it->component, CS_OWT_IDENTITY_PROVIDER) ||
         it->machine.type != CS_OW_NODE) {
         return false;
     }

@@ -55,14 +55,14 @@ static int address_of(const struct cs_observed *world, const struct cs_ow_thing 
 static void settle_address(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
-    int copy = world->software_dirty ? cs_guide_running(world, "Management Server", -1) : -1;
+    int copy = world->software_dirty ? cs_guide_running(world, CS_OWT_MANAGEMENT_SERVER, -1) : -1;
     if (copy < 0 || world->copies[copy].machine.type != CS_OW_NODE) {
         return;
     }
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
-        int node = cs_guide_client(world, i, "Log in") ? address_of(world, it) : -1;
-        if (node < 0 || cs_guide_running(world, "Management Server", node) >= 0) {
+        int node = cs_guide_client(world, i, CS_OWC_LOG_IN) ? address_of(world, it) : -1;
+        if (node < 0 || cs_guide_running(world, CS_OWT_MANAGEMENT_SERVER, node) >= 0) {
             continue;
         }
         if (it->state == CS_OWS_WORKING) {
@@ -80,17 +80,26 @@ static void settle_address(struct cs_case *of)
 
 /* The registered service by which a client finds what serves it, and the component behind it. */
 struct registered_service {
-    const char *client, *service, *component;
+    enum cs_ow_client_type client;
+    const char *service;
+    enum cs_ow_component_type component;
+};
+
+static const struct registered_service services[] = {
+    {CS_OWC_EVENTS_AND_ALARMS, "Event Server", CS_OWT_EVENT_SERVER},
+    {CS_OWC_API, "API Gateway", CS_OWT_API_GATEWAY},
+    {CS_OWC_LOGGING, "Log Server", CS_OWT_LOG_SERVER},
+    {CS_OWC_REPORTS, "Report Server", CS_OWT_REPORT_SERVER},
+    {CS_OWC_TRUSTED_SERVERS, "Service address", CS_OWT_MANAGEMENT_SERVER}};
+
+/* Which of the first `count` registered services each of `services` is: its index + 1, or 0. */
+struct registry {
+    int count;
+    int places[CS_LEN(services)];
 };
 
 static const struct registered_service *service_for(const struct cs_observed *world, int client)
 {
-    static const struct registered_service services[] = {
-        {"Events and alarms", "Event Server", "Event Server"},
-        {"API", "API Gateway", "API Gateway"},
-        {"Logging", "Log Server", "Log Server"},
-        {"Reports", "Report Server", "Report Server"},
-        {"Trusted servers", "Service address", "Management Server"}};
     for (size_t i = 0; i < CS_LEN(services); i++) {
         if (cs_guide_client(world, client, services[i].client)) {
             return &services[i];
@@ -100,21 +109,26 @@ static const struct registered_service *service_for(const struct cs_observed *wo
 }
 
 /* Its Url; NULL when it is not registered. */
-static const char *url_of(const struct cs_observed *world, const char *service)
+static const char *url_of(struct cs_case *of, const struct registered_service *service)
 {
-    for (int i = 0; i < world->counts[CS_OW_REGISTERED]; i++) {
-        if (cs_ow_alike(world->things[CS_OW_REGISTERED][i].name, service)) {
-            return world->things[CS_OW_REGISTERED][i].text;
+    const struct cs_ow_thing *all = of->world->things[CS_OW_REGISTERED];
+    struct registry *known = of->memory;
+    for (; known->count < of->world->counts[CS_OW_REGISTERED]; known->count++) {
+        for (size_t i = 0; i < CS_LEN(services); i++) {
+            if (known->places[i] == 0 && cs_ow_alike(all[known->count].name, services[i].service)) {
+                known->places[i] = known->count + 1;
+            }
         }
     }
-    return NULL;
+    int place = known->places[service - services];
+    return place == 0 ? NULL : all[place - 1].text;
 }
 
 static bool people_log_in(const struct cs_observed *world)
 {
     bool any = false;
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
-        if (cs_guide_client(world, i, "Log in")) {
+        if (cs_guide_client(world, i, CS_OWC_LOG_IN)) {
             any = true;
             if (world->things[CS_OW_CLIENT][i].state != CS_OWS_WORKING) {
                 return false;
@@ -125,9 +139,9 @@ static bool people_log_in(const struct cs_observed *world)
 }
 
 /* The node of the copy that the role's name leads to; -1 when none runs. */
-static int behind_name(const struct cs_observed *world, const char *service)
+static int behind_name(const struct cs_observed *world, enum cs_ow_component_type service)
 {
-    int manager = cs_guide_running(world, "Management Server", -1);
+    int manager = cs_guide_running(world, CS_OWT_MANAGEMENT_SERVER, -1);
     int node = manager < 0 || world->copies[manager].machine.type != CS_OW_NODE
                    ? -1 : world->copies[manager].machine.index;
     return node >= 0 && cs_guide_running(world, service, node) >= 0 ? node : -1;
@@ -155,10 +169,11 @@ static void settle_promise(struct cs_case *of, int client, bool ready)
 static void settle_registered(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
+    const bool sound = people_log_in(world) && cs_guide_followed(world, CS_GUIDE_ANY_NODE);
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
         const struct registered_service *service = service_for(world, i);
-        const char *url = service == NULL ? NULL : url_of(world, service->service);
+        const char *url = service == NULL ? NULL : url_of(of, service);
         if (url == NULL) {
             continue;
         }
@@ -175,10 +190,9 @@ static void settle_registered(struct cs_case *of)
                 cs_case_kept(of, it->seq);
             }
         }
-        bool trusted = strcmp(service->component, "Management Server") == 0;
-        bool ready = behind_name(world, service->component) >= 0 && people_log_in(world) &&
-                     (!trusted || cs_guide_running(world, "Trusted Server", -1) >= 0) &&
-                     cs_guide_followed(world, CS_GUIDE_ANY_NODE);
+        bool trusted = service->component == CS_OWT_MANAGEMENT_SERVER;
+        bool ready = sound && behind_name(world, service->component) >= 0 &&
+                     (!trusted || cs_guide_running(world, CS_OWT_TRUSTED_SERVER, -1) >= 0);
         settle_promise(of, i, ready);
     }
 }
@@ -198,7 +212,7 @@ static void due_registered(struct cs_case *of, const struct cs_duty *duty)
  * `any`: whether one runs anywhere. */
 static bool served(const struct cs_observed *world, int client, bool *any)
 {
-    int manager = cs_guide_running(world, "Management Server", -1);
+    int manager = cs_guide_running(world, CS_OWT_MANAGEMENT_SERVER, -1);
     bool beside = false;
     *any = false;
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
@@ -219,8 +233,8 @@ static void settle_served(struct cs_case *of)
     const struct cs_observed *world = of->world;
     for (int i = 0; i < world->counts[CS_OW_CLIENT] && world->software_dirty; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
-        if (!cs_guide_client(world, i, "System monitor") &&
-            !cs_guide_client(world, i, "Mobile and web")) {
+        if (!cs_guide_client(world, i, CS_OWC_SYSTEM_MONITOR) &&
+            !cs_guide_client(world, i, CS_OWC_MOBILE_AND_WEB)) {
             continue;
         }
         bool any = false, works = it->state == CS_OWS_WORKING;
@@ -294,8 +308,8 @@ static bool uses_manager(const struct cs_observed *world, const struct cs_ow_cop
 {
     const struct cs_ow_component *it = copy->component < 0 ? NULL
                                                            : &world->components[copy->component];
-    return it != NULL && it->databases.room == 0 && cs_ow_has(it->needs, "Management Server") &&
-           !cs_ow_has(it->type, "Trusted Server");
+    return it != NULL && it->databases.room == 0 && it->needs_manager &&
+           !cs_told_is_a(world, copy->component, CS_OWT_TRUSTED_SERVER);
 }
 
 static void settle_register(struct cs_case *of)
@@ -330,7 +344,7 @@ static void see_stopped(struct cs_case *of, const struct cs_record *record)
         return;
     }
     const struct cs_ow_copy *it = &world->copies[world->subject.index];
-    if (!cs_told_is_a(world, it->component, "Recording Server")) {
+    if (!cs_told_is_a(world, it->component, CS_OWT_RECORDING_SERVER)) {
         return;
     }
     if (cs_told_copy_lives(it)) {
@@ -490,6 +504,7 @@ const struct cs_rule_code cs_rules_guide_setup[] = {
       "trusted servers find the Management Server",
       "in the first case its clients work within 5 min, in the second they do not work",
       "the reverse"},
+     .memory = sizeof(struct registry),
      .settle = settle_registered,
      .due = due_registered},
     {{"GUIDE-P5-SERVED", "System monitor, mobile and web clients reconnect to their servers",

@@ -12,8 +12,8 @@ static void settle_one_active(struct cs_case *of)
     uint64_t seq = 0;
     for (int i = 0; i < world->counts[CS_OW_COPY] && world->software_dirty; i++) {
         const struct cs_ow_copy *it = &world->copies[i];
-        if (cs_told_is_a(world, it->component, "Management Server") && cs_told_copy_lives(it) &&
-            cs_told_machine_runs(world, it->machine)) {
+        if (cs_told_is_a(world, it->component, CS_OWT_MANAGEMENT_SERVER) &&
+            cs_told_copy_lives(it) && cs_told_machine_runs(world, it->machine)) {
             active++;
             now |= it->since == world->now;
             seq = it->seq > seq ? it->seq : seq;
@@ -94,7 +94,7 @@ static bool recorders_stand_apart(const struct cs_observed *world, struct cs_ow_
 {
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
         const struct cs_ow_copy *it = &world->copies[i];
-        if (cs_told_is_a(world, it->component, "Recording Server") &&
+        if (cs_told_is_a(world, it->component, CS_OWT_RECORDING_SERVER) &&
             (!cs_told_machine_runs(world, it->machine) ||
              (it->machine.type == CS_OW_NODE && fallen.type == CS_OW_HOST &&
               it->machine.index == fallen.index))) {
@@ -123,7 +123,7 @@ static bool anybody_logs_in(const struct cs_observed *world)
 {
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
-        if (cs_guide_client(world, i, "Log in") &&
+        if (cs_guide_client(world, i, CS_OWC_LOG_IN) &&
             (it->state == CS_OWS_WORKING || it->since == world->now)) {
             return true;
         }
@@ -131,8 +131,8 @@ static bool anybody_logs_in(const struct cs_observed *world)
     return false;
 }
 
-static void open_unaffected(struct cs_case *of, const struct cs_record *record, const char *what,
-                            cs_time during)
+static void open_unaffected(struct cs_case *of, const struct cs_record *record,
+                            enum cs_ow_client_type what, cs_time during)
 {
     const struct cs_observed *world = of->world;
     if (!cs_told_nothing_but(
@@ -148,8 +148,8 @@ static void open_unaffected(struct cs_case *of, const struct cs_record *record, 
     }
 }
 
-static void see_unaffected(struct cs_case *of, const struct cs_record *record, const char *what,
-                           cs_time during, bool begin)
+static void see_unaffected(struct cs_case *of, const struct cs_record *record,
+                           enum cs_ow_client_type what, cs_time during)
 {
     struct cs_observed *world = of->world;
     if (record->kind == CS_KIND_WORK) {
@@ -169,6 +169,7 @@ static void see_unaffected(struct cs_case *of, const struct cs_record *record, c
             drop_all(of);
         }
     } else if (cs_guide_machine_fell(world)) {
+        bool begin = what == CS_OWC_RECORDING || anybody_logs_in(world); /* tokens are fresh */
         if (begin && recorders_stand_apart(world, world->subject)) {
             open_unaffected(of, record, what, during);
         }
@@ -179,7 +180,7 @@ static void see_unaffected(struct cs_case *of, const struct cs_record *record, c
 
 static void see_recording(struct cs_case *of, const struct cs_record *record)
 {
-    see_unaffected(of, record, "Recording", 10 * CS_MINUTE, true);
+    see_unaffected(of, record, CS_OWC_RECORDING, 10 * CS_MINUTE);
 }
 
 static void see_video(struct cs_case *of, const struct cs_record *record)
@@ -187,8 +188,8 @@ static void see_video(struct cs_case *of, const struct cs_record *record)
     const struct cs_ow_props *cluster = &of->world->cluster;
     cs_time half = cluster->set[CS_OWP_TokenLifetime]
                        ? cluster->value[CS_OWP_TokenLifetime] / 2 : CS_HOUR;
-    see_unaffected(of, record, "Live and playback", half < 10 * CS_MINUTE ? half : 10 * CS_MINUTE,
-                   anybody_logs_in(of->world));
+    see_unaffected(of, record, CS_OWC_LIVE_AND_PLAYBACK,
+                   half < 10 * CS_MINUTE ? half : 10 * CS_MINUTE);
 }
 
 /* ---- GUIDE-P7-OTHERS ---- */
@@ -200,7 +201,7 @@ static int recorders(const struct cs_observed *world, int *running)
     *running = 0;
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
         const struct cs_ow_copy *it = &world->copies[i];
-        if (cs_told_is_a(world, it->component, "Recording Server")) {
+        if (cs_told_is_a(world, it->component, CS_OWT_RECORDING_SERVER)) {
             all++;
             *running += it->state == CS_OWS_RUNNING && cs_told_machine_runs(world, it->machine);
         }
@@ -219,7 +220,7 @@ static void settle_others(struct cs_case *of)
     }
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
-        if (!cs_guide_client(world, i, "Live and playback")) {
+        if (!cs_guide_client(world, i, CS_OWC_LIVE_AND_PLAYBACK)) {
             continue;
         }
         bool in = false;
@@ -243,9 +244,9 @@ static void settle_others(struct cs_case *of)
 /* Whether a client is of those who must get past the Management Server first. */
 static bool enters(const struct cs_observed *world, int client)
 {
-    return cs_guide_client(world, client, "Log in") ||
-           cs_guide_client(world, client, "Log in by external provider") ||
-           cs_guide_client(world, client, "Configuration");
+    return cs_guide_client(world, client, CS_OWC_LOG_IN) ||
+           cs_guide_client(world, client, CS_OWC_EXTERNAL_LOG_IN) ||
+           cs_guide_client(world, client, CS_OWC_CONFIGURATION);
 }
 
 static void settle_login(struct cs_case *of)
@@ -254,7 +255,7 @@ static void settle_login(struct cs_case *of)
     if (!world->software_dirty || world->counts[CS_OW_COMPONENT] == 0) {
         return;
     }
-    bool active = cs_guide_running(world, "Management Server", -1) >= 0;
+    bool active = cs_guide_running(world, CS_OWT_MANAGEMENT_SERVER, -1) >= 0;
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
         if (active || !enters(world, i)) {
@@ -293,7 +294,7 @@ static void see_mitigated(struct cs_case *of, const struct cs_record *record)
     }
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
-        if (cs_guide_client(world, i, "Log in") && cs_guide_followed_for(world, i, who) &&
+        if (cs_guide_client(world, i, CS_OWC_LOG_IN) && cs_guide_followed_for(world, i, who) &&
             (it->state == CS_OWS_WORKING || it->since == world->now)) {
             cs_duty_open(of, (struct cs_duty){.who = i, .since = record->t_us, .seq = record->seq,
                 .fragile = true, .due = record->t_us + 10 * CS_MINUTE});
@@ -488,7 +489,7 @@ static bool at_the_name(const struct cs_observed *world, const struct cs_duty *d
                    world->resources[resource].group >= 0 &&
                    world->groups[world->resources[resource].group].owner == node;
     return it->state == CS_OWS_RUNNING && node >= 0 && in_role &&
-           cs_guide_running(world, "Identity Provider", node) >= 0 &&
+           cs_guide_running(world, CS_OWT_IDENTITY_PROVIDER, node) >= 0 &&
            cs_guide_followed_for(world, duty->who, CS_GUIDE_ANY_NODE);
 }
 
@@ -509,7 +510,7 @@ static void see_seamless(struct cs_case *of, const struct cs_record *record)
         return;
     }
     const struct cs_ow_copy *copy = &world->copies[world->subject.index];
-    if (!cs_told_is_a(world, copy->component, "Management Server")) {
+    if (!cs_told_is_a(world, copy->component, CS_OWT_MANAGEMENT_SERVER)) {
         return;
     }
     bool moved = memory->known && (memory->last.type != copy->machine.type ||
@@ -527,7 +528,7 @@ static void see_seamless(struct cs_case *of, const struct cs_record *record)
 /* Who logs in by the external provider needs its data too, where the Management Server runs. */
 static bool external_good(const struct cs_observed *world, const struct cs_duty *duty)
 {
-    if (!cs_guide_client(world, duty->who, "Log in by external provider")) {
+    if (!cs_guide_client(world, duty->who, CS_OWC_EXTERNAL_LOG_IN)) {
         return true;
     }
     const struct cs_ow_thing *it =

@@ -43,7 +43,7 @@ static void note_installing(struct cs_case *of, const struct cs_record *record)
     }
     if (world->subject.type == CS_OW_COPY && world->from == CS_OWS_NOT_INSTALLED &&
         world->copies[who].machine.type == CS_OW_NODE &&
-        cs_told_is_a(world, world->copies[who].component, "Management Server")) {
+        cs_told_is_a(world, world->copies[who].component, CS_OWT_MANAGEMENT_SERVER)) {
         it->reusing[world->copies[who].machine.index] = 0;
         it->replacing[world->copies[who].machine.index] = 0;
     }
@@ -104,7 +104,7 @@ static void see_reuse(struct cs_case *of, const struct cs_record *record)
         return;
     }
     if (record->kind != CS_KIND_STATE || world->subject.type != CS_OW_COPY ||
-        !cs_told_is_a(world, world->copies[who].component, "Management Server")) {
+        !cs_told_is_a(world, world->copies[who].component, CS_OWT_MANAGEMENT_SERVER)) {
         return;
     }
     bool *installed = cs_case_cell(of, &memory->installed, who, sizeof *installed);
@@ -139,7 +139,7 @@ static void see_new(struct cs_case *of, const struct cs_record *record)
     struct contents *memory = of->memory;
     int who = world->subject.index;
     bool is_manager = world->subject.type == CS_OW_COPY &&
-                      cs_told_is_a(world, world->copies[who].component, "Management Server");
+                      cs_told_is_a(world, world->copies[who].component, CS_OWT_MANAGEMENT_SERVER);
     bool ends = is_manager && world->copies[who].machine.type == CS_OW_NODE &&
                 world->from == CS_OWS_NOT_INSTALLED &&
                 memory->installing.replacing[world->copies[who].machine.index] != 0;
@@ -250,7 +250,7 @@ static void see_version(struct cs_case *of, const struct cs_record *record)
         versions->installing[i] = versions->installing[i] == who + 1 ? 0 : versions->installing[i];
     }
     if (world->subject.type != CS_OW_COPY || world->copies[who].machine.type != CS_OW_NODE ||
-        !cs_told_is_a(world, world->copies[who].component, "Management Server")) {
+        !cs_told_is_a(world, world->copies[who].component, CS_OWT_MANAGEMENT_SERVER)) {
         return;
     }
     int node = world->copies[who].machine.index;

@@ -301,7 +301,7 @@ static void settle_one_manager(struct cs_case *of)
     const struct cs_observed *world = of->world;
     bool touched = false;
     for (int i = 0; i < world->dirty_resource_count; i++) {
-        touched |= cs_guide_manages(&world->resources[world->dirty_resources[i]]);
+        touched |= world->resources[world->dirty_resources[i]].manages;
     }
     if (!touched) {
         return;
@@ -309,7 +309,7 @@ static void settle_one_manager(struct cs_case *of)
     int active = 0;
     uint64_t seq = 0;
     for (int i = 0; i < world->counts[CS_OW_RESOURCE]; i++) {
-        if (cs_guide_manages(&world->resources[i])) {
+        if (world->resources[i].manages) {
             active += cs_told_count(world->resources[i].works_on);
             seq = world->resources[i].state_seq > seq ? world->resources[i].state_seq : seq;
         }
