@@ -21,6 +21,7 @@ struct cs_simulator {
 
 struct cs_saved_run {
     void *world, *observed, *ended;
+    struct cs_sample sample;
     size_t used;
 };
 
@@ -94,6 +95,7 @@ void cs_simulator_begin(struct cs_simulator *simulator, uint32_t replication)
     cs_observer_begin(simulator->observer, &simulator->sample, 0, replication);
     simulator->observer->counts = false;
     simulator->used = 0;
+    simulator->sample = (struct cs_sample){0};
     memset(simulator->ended, 0, services(simulator) * sizeof *simulator->ended);
 }
 
@@ -115,18 +117,13 @@ bool cs_simulator_advance(struct cs_simulator *simulator, cs_time until)
     return cs_run_advance(simulator->world, until, CS_SIMULATOR_EVENTS) == CS_RUN_HORIZON;
 }
 
-static void *copy_of(struct cs_arena *arena, const void *bytes, size_t count)
-{
-    return memcpy(cs_arena_take(arena, count + 1), bytes, count);
-}
-
 struct cs_saved_run *cs_simulator_save(struct cs_arena *arena, const struct cs_simulator *simulator)
 {
     struct cs_saved_run *saved = CS_NEW(arena, struct cs_saved_run);
-    saved->world = copy_of(arena, simulator->world->block, simulator->world->bytes);
-    saved->observed = copy_of(arena, simulator->observer->services,
-                              services(simulator) * sizeof *simulator->observer->services);
-    saved->ended = copy_of(arena, simulator->ended, services(simulator) * sizeof *simulator->ended);
+    saved->world = cs_arena_copy(arena, simulator->world->block, simulator->world->bytes, 1);
+    saved->observed = CS_COPY_ARRAY(arena, simulator->observer->services, services(simulator));
+    saved->ended = CS_COPY_ARRAY(arena, simulator->ended, services(simulator));
+    saved->sample = simulator->sample;
     saved->used = simulator->used;
     return saved;
 }
@@ -138,7 +135,7 @@ void cs_simulator_restore(struct cs_simulator *simulator, const struct cs_saved_
            services(simulator) * sizeof *simulator->observer->services);
     memcpy(simulator->ended, saved->ended, services(simulator) * sizeof *simulator->ended);
     simulator->used = saved->used;
-    simulator->sample = (struct cs_sample){0};
+    simulator->sample = saved->sample;
 }
 
 const struct cs_measures *cs_simulator_measures(const struct cs_simulator *simulator)
@@ -155,6 +152,11 @@ struct cs_downtime cs_simulator_downtime(const struct cs_simulator *simulator, i
         downtime.lasts = true;
     }
     return downtime;
+}
+
+bool cs_simulator_refused_failover(const struct cs_simulator *simulator)
+{
+    return simulator->sample.rates[CS_COUNTED_REFUSED] > 0;
 }
 
 const struct cs_world *cs_simulator_world(const struct cs_simulator *simulator)

@@ -44,6 +44,9 @@ void cs_simulator_restore(struct cs_simulator *simulator, const struct cs_saved_
 const struct cs_measures *cs_simulator_measures(const struct cs_simulator *simulator);
 struct cs_downtime cs_simulator_downtime(const struct cs_simulator *simulator, int service);
 
+/* Whether a role has reached its failover limit in this run. */
+bool cs_simulator_refused_failover(const struct cs_simulator *simulator);
+
 const struct cs_world *cs_simulator_world(const struct cs_simulator *simulator);
 
 /* Also passes each record to `sink`, without the texts that only people read; NULL ends that. */

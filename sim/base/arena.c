@@ -114,3 +114,9 @@ size_t cs_array_bytes(size_t count, size_t size)
     }
     return count * size;
 }
+
+void *cs_arena_copy(struct cs_arena *arena, const void *array, size_t count, size_t size)
+{
+    void *copy = cs_arena_take(arena, cs_array_bytes(count + 1, size));
+    return count == 0 ? copy : memcpy(copy, array, count * size);
+}

@@ -33,6 +33,11 @@ char *cs_arena_printf(struct cs_arena *arena, const char *format, ...) CS_PRINTF
 #define CS_NEW_ARRAY(arena, type, count) \
     ((type *)cs_arena_take((arena), cs_array_bytes((count), sizeof(type))))
 
+/* A copy of `count` elements of an array, which may be NULL when `count` is 0. Never NULL. */
+void *cs_arena_copy(struct cs_arena *arena, const void *array, size_t count, size_t size);
+#define CS_COPY_ARRAY(arena, array, count) \
+    cs_arena_copy((arena), (array), (count), sizeof *(array))
+
 /* count * size; cs_die when that does not fit a size_t. */
 size_t cs_array_bytes(size_t count, size_t size);
 

@@ -42,7 +42,8 @@ extern const char *const cs_failure_phase_names[CS_FAILURE_PHASES];
 struct cs_weak_service {
     const char *id, *name; /* "client/Log in", "Log in" */
     enum cs_service_class rank;
-    bool has_target; /* for the length of its outages */
+    bool has_target;    /* for the length of its outages */
+    bool is_always_out; /* also without a failure: it is in no list */
 };
 
 /* What a replay does to a service. */
@@ -98,6 +99,7 @@ struct cs_weak_finding {
     size_t n_steps;
     enum cs_failure_phase phase; /* with two steps */
     cs_time until;               /* the end of the replay */
+    uint32_t replication;        /* of the replay: 0, or the first of 100 that misses a target */
     /* At least one, the most important first. Of two steps: first what is worse than alone. */
     const struct cs_weak_outage *outages;
     size_t n_outages;
@@ -106,7 +108,7 @@ struct cs_weak_finding {
     bool missed;               /* one of its single failures misses a target */
     bool is_minor;             /* only services of the class "other" without a target suffer */
     /* Of those of its failures or pairs that have rates; both 0: none has. The downtime is that of
-     * outages[0].service (of recording: of all servers together), with the repair times. */
+     * outages[0].service (of recording: while any server is out), with the repair times. */
     double per_year, downtime_per_year;
     const struct cs_weak_failure *const *failures; /* single or latent: all that the row has */
     size_t n_failures;
@@ -135,7 +137,7 @@ struct cs_weak_points {
         uint64_t pairs, runs;     /* ordered pairs, and their runs in all phases */
         uint64_t all_pairs;       /* more than `pairs` in a partial result */
     } simulated;
-    cs_time watch;               /* how long the time after a second failure was observed */
+    cs_time watch;               /* observation time of a pair, from its first failure */
     bool is_partial;             /* interrupted: pairs are missing */
     bool is_single_only;         /* no pair was asked for: not partial, and two lists are empty */
     size_t n_targets, n_missed;  /* services with an outage target; single failures that miss one */

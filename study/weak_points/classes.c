@@ -1,0 +1,163 @@
+/* Compares computers by a description of all that a simulation uses of them. */
+#include "study/weak_points/classes.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+struct described {
+    struct cs_text text;
+    int computer;
+    int components; /* that it runs */
+    bool is_special;
+};
+
+static void add_timings(struct cs_text *text, const struct cs_duration *timings)
+{
+    for (int i = 0; timings != NULL && i < CS_TIMINGS; i++) {
+        cs_text_dist(text, &timings[i].dist);
+    }
+}
+
+static void add_target(struct cs_text *text, const struct cs_design *design, const char *component)
+{
+    for (int i = 0; i < design->n_targets; i++) {
+        const struct cs_service_target *target = &design->targets[i];
+        const char *name = strstr(target->subject, ", ");
+        if (name != NULL && strcmp(name + strlen(", "), component) == 0) {
+            cs_text_printf(text, "|%" PRId64, target->longest_outage);
+            for (int type = 0; type < CS_AFTER_TYPES; type++) {
+                cs_text_printf(text, " %" PRId64, target->after[type]);
+            }
+        }
+    }
+}
+
+static void describe_components(const struct cs_design *design, struct described *all)
+{
+    for (int c = 0; c < design->n_components; c++) {
+        const struct cs_component *component = &design->components[c];
+        if (component->computer == CS_NONE) {
+            continue;
+        }
+        struct described *it = &all[component->computer];
+        it->components++;
+        it->is_special = it->is_special || (component->type != CS_C_RECORDING_SERVER &&
+                                            component->type != CS_C_FAILOVER_RECORDING_SERVER);
+        cs_text_printf(&it->text, "|%d %s", (int)component->type,
+                       component->manager.text == NULL ? "" : component->manager.text);
+        add_timings(&it->text, component->timings);
+        add_target(&it->text, design, component->name);
+    }
+}
+
+static void describe_rates(const struct cs_design *design, struct described *all)
+{
+    for (int h = 0; h < design->n_hazards; h++) {
+        const struct cs_hazard *hazard = &design->hazards[h];
+        for (int i = 0; i < hazard->n_strikes && !hazard->never; i++) {
+            if (hazard->steps[i].computer != CS_NONE) {
+                struct cs_text *text = &all[hazard->steps[i].computer].text;
+                cs_text_printf(text, "|%d %d %s", hazard->kind, hazard->crew,
+                               hazard->kind == CS_NONE ? hazard->name : "");
+                cs_text_dist(text, &hazard->every.dist);
+                cs_text_dist(text, &hazard->repair.dist);
+            }
+        }
+    }
+}
+
+/* A recorder and its own standby are described together, and form a unit. */
+static void describe_standbys(const struct cs_design *design, struct described *all,
+                              struct cs_class_member *members)
+{
+    for (int pass = 0; pass < 2; pass++) {
+        for (int c = 0; c < design->n_components; c++) {
+            const struct cs_component *standby = &design->components[c];
+            int recorder = standby->stands_in_for == CS_NONE
+                               ? CS_NONE
+                               : design->components[standby->stands_in_for].computer;
+            if (recorder == CS_NONE || standby->computer == CS_NONE ||
+                recorder == standby->computer) {
+                continue;
+            }
+            struct described *from = &all[pass == 0 ? standby->computer : recorder];
+            struct described *to = &all[pass == 0 ? recorder : standby->computer];
+            cs_text_printf(&to->text, "|%" PRIx64, cs_hash_text(from->text.bytes));
+            to->is_special = to->is_special || from->is_special;
+            members[standby->computer].unit = recorder;
+        }
+    }
+}
+
+static int by_description(const void *left, const void *right)
+{
+    const struct described *a = left;
+    const struct described *b = right;
+    int order = strcmp(a->text.bytes, b->text.bytes);
+    return order != 0 ? order : a->computer - b->computer;
+}
+
+/* Two of each class are simulated, so that pairs within the class are, too. */
+static void form_classes(struct described *all, int count, struct cs_class_member *members)
+{
+    for (int c = 0; c < count; c++) {
+        if (all[c].is_special) {
+            cs_text_printf(&all[c].text, "|only %d", c);
+        }
+    }
+    qsort(all, (size_t)count, sizeof *all, by_description);
+    for (int begin = 0, end = 0; begin < count; begin = end) {
+        while (end < count && strcmp(all[end].text.bytes, all[begin].text.bytes) == 0) {
+            end++;
+        }
+        for (int i = begin; i < end; i++) {
+            struct cs_class_member *member = &members[all[i].computer];
+            member->first = all[begin].computer;
+            member->size = (size_t)(end - begin);
+            member->stands_for = i == begin && member->size > 1 ? member->size - 1 : i <= begin + 1;
+        }
+    }
+    for (int c = 0; c < count; c++) { /* a standby is simulated if its recorder is */
+        members[c].stands_for = members[members[c].unit].stands_for;
+    }
+}
+
+const struct cs_class_member *cs_classes_of(struct cs_arena *arena, const struct cs_design *design)
+{
+    size_t count = (size_t)design->n_computers;
+    struct cs_class_member *members = CS_NEW_ARRAY(arena, struct cs_class_member, count + 1);
+    struct described *all = CS_NEW_ARRAY(arena, struct described, count + 1);
+    for (int c = 0; c < design->n_computers; c++) {
+        const struct cs_computer *computer = &design->computers[c];
+        members[c].unit = all[c].computer = c;
+        all[c].is_special = computer->domain_controller || computer->dns_server ||
+                            (design->sql.present && design->sql.computer == c) ||
+                            design->witness_host == design->n_nodes + c + 1;
+        cs_text_printf(&all[c].text, "%d", computer->network);
+        add_timings(&all[c].text, computer->timings);
+    }
+    describe_components(design, all);
+    describe_rates(design, all);
+    for (size_t c = 0; c < count; c++) {
+        all[c].is_special = all[c].is_special || all[c].components != 1;
+    }
+    describe_standbys(design, all, members);
+    form_classes(all, design->n_computers, members);
+    for (size_t c = 0; c < count; c++) {
+        cs_text_free(&all[c].text);
+    }
+    return members;
+}
+
+const struct cs_class_member *cs_class_of(const struct cs_class_member *classes,
+                                          const struct cs_failure *failure)
+{
+    int computer = failure->fault.steps[0].computer;
+    for (size_t i = 0; i < failure->fault.n_steps; i++) {
+        if (failure->fault.steps[i].computer != computer) {
+            return NULL;
+        }
+    }
+    return computer == CS_NONE ? NULL : &classes[computer];
+}

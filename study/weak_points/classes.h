@@ -1,0 +1,25 @@
+/* study/weak_points/classes.h: identical recording servers form a class, for which two of them
+ * stand. The work of a search then doesn't grow with their number. */
+#ifndef CS_STUDY_WEAK_POINTS_CLASSES_H
+#define CS_STUDY_WEAK_POINTS_CLASSES_H
+
+#include "study/faults/catalogue.h"
+
+/* The place of a computer among its equals. */
+struct cs_class_member {
+    int first;         /* the first computer of its class; itself if it has no equal */
+    int unit;          /* itself; of a failover recording server for one recorder, that computer */
+    size_t size;       /* of the class */
+    size_t stands_for; /* so many computers, itself included; 0: another stands for it */
+};
+
+/* By computer of the design; the arena's. Two computers are identical if each runs nothing but a
+ * recording server (or a failover recording server), with the same network, address of the
+ * Management Server, durations, failure rates, target and kind of standby. */
+const struct cs_class_member *cs_classes_of(struct cs_arena *arena, const struct cs_design *design);
+
+/* The place of the one computer that a failure affects; NULL: it affects something else. */
+const struct cs_class_member *cs_class_of(const struct cs_class_member *classes,
+                                          const struct cs_failure *failure);
+
+#endif

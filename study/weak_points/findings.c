@@ -1,0 +1,207 @@
+/* Makes the result: replays each group, merges those with the same cause, and ranks them. */
+#include <string.h>
+
+#include "study/weak_points/groups.h"
+
+struct merging {
+    const struct cs_weak_search *search;
+    struct cs_weak_groups groups;
+    size_t *leader; /* by group: the one that it is merged into, or itself */
+    size_t *number; /* by leader: of its finding */
+};
+
+/* ---- Replays ---- */
+
+static const void *replay(void *context, size_t job, struct cs_arena *arena)
+{
+    const struct merging *merging = context;
+    const struct cs_weak_group *group = &merging->groups.list[job];
+    struct cs_weak_finding *finding = CS_NEW(arena, struct cs_weak_finding);
+    *finding = group->finding;
+    cs_finding_replay(arena, merging->search, finding, group->worst.service);
+    return finding;
+}
+
+static bool keep_replay(void *context, size_t job, const void *result)
+{
+    struct merging *merging = context;
+    struct cs_arena *arena = merging->search->arena;
+    struct cs_weak_finding *finding = &merging->groups.list[job].finding;
+    *finding = *(const struct cs_weak_finding *)result;
+    finding->title = cs_arena_printf(arena, "%s", finding->title);
+    finding->reason = cs_arena_printf(arena, "%s", finding->reason);
+    finding->outages = CS_COPY_ARRAY(arena, finding->outages, finding->n_outages);
+    return true;
+}
+
+/* A result needs all its rows, so after Ctrl-C the rest is done, too. */
+static void replay_all(struct merging *merging, const struct cs_workers *workers)
+{
+    const struct cs_batch batch = {merging->groups.count, "findings", replay, keep_replay, merging};
+    for (size_t job = cs_batch_run(workers, &batch).taken; job < batch.count; job++) {
+        struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+        (void)keep_replay(merging, job, replay(merging, job, arena));
+        cs_arena_free(arena);
+    }
+}
+
+/* ---- Merging ---- */
+
+static bool is_one_of(const char *cause, const char *const *causes, size_t count)
+{
+    size_t i = 0;
+    while (i < count && strcmp(cause, causes[i]) != 0) {
+        i++;
+    }
+    return i < count;
+}
+
+/* Whether the cause says all, so that it doesn't matter which parts failed. */
+static bool is_general(const struct cs_weak_finding *finding)
+{
+    static const char *const singles[] = {"failover", "restart"};
+    static const char *const pairs[] = {"failover",       "restart",    "returns",
+                                        "failover-limit", "retry-wait", "node-paused"};
+    return finding->kind == CS_WEAK_SINGLE ? is_one_of(finding->cause, singles, CS_LEN(singles))
+           : finding->kind == CS_WEAK_PAIR ? is_one_of(finding->cause, pairs, CS_LEN(pairs))
+                                           : false;
+}
+
+static bool belong_together(const struct cs_weak_group *one, const struct cs_weak_group *other)
+{
+    const struct cs_weak_finding *a = &one->finding;
+    const struct cs_weak_finding *b = &other->finding;
+    int length = cs_family_length(a->outages->service);
+    bool same_service = length == cs_family_length(b->outages->service) &&
+                        strncmp(a->outages->service->id, b->outages->service->id, (size_t)length) ==
+                            0;
+    return a->kind == b->kind && a->missed == b->missed && a->is_minor == b->is_minor &&
+           a->outages->lasts == b->outages->lasts &&
+           (a->kind != CS_WEAK_SINGLE || (same_service && a->recovery == b->recovery)) &&
+           (a->kind == CS_WEAK_LATENT || strcmp(a->cause, b->cause) == 0) &&
+           (is_general(a) || strcmp(one->parts, other->parts) == 0);
+}
+
+static void merge_into(struct cs_weak_group *leader, const struct cs_weak_group *group)
+{
+    const struct cs_weak_finding sums = leader->finding;
+    const struct cs_weak_finding added = group->finding;
+    if (cs_shows_better(group, leader)) {
+        *leader = *group;
+    }
+    leader->finding.per_year = sums.per_year + added.per_year;
+    leader->finding.downtime_per_year = sums.downtime_per_year + added.downtime_per_year;
+    leader->finding.n_pairs = sums.n_pairs + added.n_pairs;
+}
+
+static void merge(struct merging *merging)
+{
+    struct cs_weak_group *list = merging->groups.list;
+    for (size_t i = 0; i < merging->groups.count; i++) {
+        size_t leader = 0;
+        while (leader < i &&
+               (merging->leader[leader] != leader || !belong_together(&list[leader], &list[i]))) {
+            leader++;
+        }
+        merging->leader[i] = leader;
+        if (leader < i) {
+            merge_into(&list[leader], &list[i]);
+        }
+    }
+}
+
+/* ---- The lists ---- */
+
+static void list_failures(const struct merging *merging, size_t leader,
+                          struct cs_weak_finding *finding)
+{
+    const struct cs_weak_search *search = merging->search;
+    const size_t *groups = finding->kind == CS_WEAK_SINGLE ? merging->groups.of_single
+                                                           : merging->groups.of_latent;
+    const struct cs_weak_failure **failures = CS_NEW_ARRAY(
+        search->arena, const struct cs_weak_failure *, search->count + 1);
+    for (size_t i = 0; i < search->count; i++) {
+        if (groups[i] != SIZE_MAX && merging->leader[groups[i]] == leader) {
+            failures[finding->n_failures++] = &search->failures[i];
+        }
+    }
+    finding->failures = failures;
+}
+
+static void add_list(struct merging *merging, enum cs_weak_kind kind, struct cs_weak_points *points)
+{
+    struct cs_weak_finding *list = &points->findings[points->n_findings];
+    size_t count = 0;
+    for (size_t i = 0; i < merging->groups.count; i++) {
+        if (merging->leader[i] == i && merging->groups.list[i].finding.kind == kind) {
+            list[count] = merging->groups.list[i].finding;
+            list[count].number = i; /* until it is ranked */
+            list_failures(merging, i, &list[count++]);
+        }
+    }
+    cs_findings_rank(merging->search->arena, list, count);
+    for (size_t i = 0; i < count; i++) {
+        list[i].number = merging->number[list[i].number] = ++points->n_findings;
+    }
+    points->in_list[kind] = count;
+}
+
+static void count_work(const struct cs_weak_search *search, struct cs_weak_points *points)
+{
+    for (size_t i = 0; i < search->count; i++) {
+        const struct cs_weak_failure *failure = &search->failures[i];
+        points->simulated.failures += cs_can_be_second(failure);
+        points->simulated.planned += failure->planned && failure->stands_for > 0;
+        points->simulated.represented += !failure->planned && failure->stands_for == 0;
+        points->n_missed += failure->missed ? failure->stands_for : 0;
+    }
+    uint64_t seconds = points->simulated.failures;
+    for (size_t i = 0; i < search->count; i++) {
+        points->simulated.all_pairs += search->failures[i].stands_for > 0 ? seconds : 0;
+        points->simulated.pairs += search->pairs[i].done ? seconds : 0;
+        for (size_t phase = 0; search->pairs[i].done && phase < CS_FAILURE_PHASES; phase++) {
+            points->simulated.runs += search->singles[i].phases.gap[phase] > 0 ? seconds : 0;
+        }
+    }
+    for (size_t s = 0; s < search->n_services; s++) {
+        points->n_targets += search->services[s].has_target;
+    }
+    points->is_partial = points->simulated.pairs < points->simulated.all_pairs;
+}
+
+struct cs_weak_points *cs_weak_search_result(const struct cs_weak_search *search,
+                                             const struct cs_workers *workers)
+{
+    struct cs_arena *arena = search->arena;
+    const struct cs_design *design = search->scenario->design;
+    struct merging merging = {.search = search, .groups = cs_weak_groups_find(search)};
+    merging.leader = CS_NEW_ARRAY(arena, size_t, merging.groups.count + 1);
+    merging.number = CS_NEW_ARRAY(arena, size_t, merging.groups.count + 1);
+    replay_all(&merging, workers);
+    merge(&merging);
+    struct cs_weak_points *points = CS_NEW(arena, struct cs_weak_points);
+    *points = (struct cs_weak_points){
+        .title = design->title != NULL ? design->title : design->name,
+        .file = design->file,
+        .seed = search->scenario->seed,
+        .calm = cs_variant_story(
+            arena, &(struct cs_variant){.scenario = search->scenario, .until = CS_FIRST_FAULT}),
+        .services = search->services,
+        .n_services = search->n_services,
+        .failures = search->failures,
+        .n_failures = search->count,
+        .pairs = merging.groups.pairs,
+        .n_pairs = merging.groups.n_pairs,
+        .findings = CS_NEW_ARRAY(arena, struct cs_weak_finding, merging.groups.count + 1),
+        .watch = CS_PAIR_WATCH,
+        .left_out = search->left_out,
+        .n_left_out = search->n_left_out};
+    for (enum cs_weak_kind kind = 0; kind < CS_WEAK_KINDS; kind++) {
+        add_list(&merging, kind, points);
+    }
+    for (size_t i = 0; i < points->n_pairs; i++) {
+        points->pairs[i].finding = merging.number[merging.leader[points->pairs[i].finding]];
+    }
+    count_work(search, points);
+    return points;
+}

@@ -1,0 +1,324 @@
+/* Sorts single failures and pairs into groups, and adds up how often they happen. */
+#include "study/weak_points/groups.h"
+#include "campaign/sizing.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+struct grouping {
+    struct cs_arena *arena;
+    const struct cs_weak_search *search;
+    struct cs_weak_groups groups;
+    size_t room;
+    /* By failure: what fails; and the first failure that differs only in its node. */
+    const char **parts;
+    size_t *mirror;
+};
+
+int cs_family_length(const struct cs_weak_service *service)
+{
+    return (int)(cs_story_is(service->id, "client") ? strcspn(service->id, ",")
+                                                    : strlen(service->id));
+}
+
+bool cs_shows_better(const struct cs_weak_group *a, const struct cs_weak_group *b)
+{
+    if (b->worst.service == NULL) {
+        return true;
+    }
+    int order = cs_outage_gravity(&a->worst, &b->worst);
+    bool both_last = a->worst.lasts && b->worst.lasts &&
+                     cs_weak_is_main(a->worst.service) == cs_weak_is_main(b->worst.service);
+    if (both_last && a->worst_per_year != b->worst_per_year) {
+        return a->worst_per_year > b->worst_per_year;
+    }
+    return both_last && a->worst.service->rank != b->worst.service->rank
+               ? a->worst.service->rank < b->worst.service->rank
+               : order > 0;
+}
+
+/* The place of the group with the member's key, which is made if there is none. */
+static size_t group_for(struct grouping *g, const struct cs_weak_group *member)
+{
+    struct cs_weak_groups *groups = &g->groups;
+    for (size_t i = 0; i < groups->count; i++) {
+        if (strcmp(groups->list[i].key, member->key) == 0) {
+            return i;
+        }
+    }
+    if (groups->count == g->room) {
+        g->room = 2 * g->room + 64;
+        struct cs_weak_group *list = CS_NEW_ARRAY(g->arena, struct cs_weak_group, g->room);
+        for (size_t i = 0; i < groups->count; i++) {
+            list[i] = groups->list[i];
+        }
+        groups->list = list;
+    }
+    groups->list[groups->count] = (struct cs_weak_group){
+        .key = member->key, .parts = member->parts, .finding.kind = member->finding.kind};
+    return groups->count++;
+}
+
+static size_t add(struct grouping *g, const struct cs_weak_group *member)
+{
+    size_t place = group_for(g, member);
+    struct cs_weak_group *group = &g->groups.list[place];
+    if (cs_shows_better(member, group)) {
+        memcpy(group->finding.steps, member->finding.steps, sizeof group->finding.steps);
+        group->finding.n_steps = member->finding.n_steps;
+        group->finding.phase = member->finding.phase;
+        group->worst = member->worst;
+        group->worst_per_year = member->worst_per_year;
+    }
+    group->finding.per_year += member->finding.per_year;
+    group->finding.downtime_per_year += member->finding.downtime_per_year;
+    group->finding.missed = group->finding.missed || member->finding.missed;
+    return place;
+}
+
+/* ---- What fails ---- */
+
+static const char *part_of(struct cs_arena *arena, const struct cs_single *single)
+{
+    const struct cs_design_part *part = single->failure->part;
+    const struct cs_action_spec *action = single->failure->fault.steps;
+    if (part == NULL) {
+        return single->failure->fault.name;
+    }
+    if (single->member != NULL) {
+        return cs_arena_printf(arena, "computer %d", single->member->first);
+    }
+    if (action->network != CS_NONE) {
+        return cs_arena_printf(arena, "network %d", action->network);
+    }
+    return cs_story_is(part->id, "node") || cs_story_is(part->id, "controller") ? part->type
+                                                                                : part->id;
+}
+
+static bool is_mirror(const struct cs_failure *one, const struct cs_failure *other)
+{
+    const struct cs_action_spec *a = one->fault.steps;
+    const struct cs_action_spec *b = other->fault.steps;
+    return a->node != CS_NONE && b->node != CS_NONE && a->verb == b->verb &&
+           one->fault.n_steps == other->fault.n_steps && a->network == b->network &&
+           a->disk == b->disk && a->resource == b->resource && a->component == b->component;
+}
+
+static void describe_failures(struct grouping *g)
+{
+    const struct cs_weak_search *search = g->search;
+    g->parts = CS_NEW_ARRAY(g->arena, const char *, search->count + 1);
+    g->mirror = CS_NEW_ARRAY(g->arena, size_t, search->count + 1);
+    for (size_t i = 0; i < search->count; i++) {
+        const struct cs_failure *failure = search->singles[i].failure;
+        g->parts[i] = part_of(g->arena, &search->singles[i]);
+        g->mirror[i] = failure->fault.steps->node == CS_NONE ? i : 0;
+        while (g->mirror[i] < i && !is_mirror(search->singles[g->mirror[i]].failure, failure)) {
+            g->mirror[i]++;
+        }
+    }
+}
+
+/* ---- Single failures ---- */
+
+/* Each is a group of its own: there are few, and their causes tell which belong together. */
+static void add_singles(struct grouping *g)
+{
+    const struct cs_weak_search *search = g->search;
+    for (size_t i = 0; i < search->count; i++) {
+        const struct cs_weak_failure *failure = &search->failures[i];
+        g->groups.of_single[i] = g->groups.of_latent[i] = SIZE_MAX;
+        if (failure->planned || failure->n_outages == 0) {
+            continue;
+        }
+        double per_year = failure->per_year * (double)failure->stands_for;
+        double downtime = per_year * (double)search->singles[i].mean_outage;
+        g->groups.of_single[i] = add(
+            g, &(struct cs_weak_group){.key = cs_arena_printf(g->arena, "single %zu", i),
+                                       .parts = g->parts[i],
+                                       .finding = {.kind = CS_WEAK_SINGLE,
+                                                   .steps = {{failure, CS_FIRST_FAULT}},
+                                                   .n_steps = 1,
+                                                   .missed = failure->missed,
+                                                   .per_year = per_year,
+                                                   .downtime_per_year = downtime},
+                                       .worst = failure->outages[0],
+                                       .worst_per_year = downtime});
+    }
+}
+
+/* ---- How often a pair happens ---- */
+
+/* How many pairs of identical computers the simulated pair stands for. */
+static double pairs_represented(const struct cs_weak_search *search, size_t first, size_t second)
+{
+    const struct cs_class_member *a = search->singles[first].member;
+    const struct cs_class_member *b = search->singles[second].member;
+    if (a != NULL && b != NULL && a->unit == b->unit) {
+        return (double)a->stands_for;
+    }
+    if (a != NULL && b != NULL && a->first == b->first) {
+        return (double)a->size * (double)(a->size - 1) / 2.0;
+    }
+    return (double)search->failures[first].stands_for * (double)search->failures[second].stands_for;
+}
+
+/* The second failure must fall into the phase. An outage that lasts ends with the earlier repair.
+ */
+static void add_rate(const struct cs_weak_search *search, size_t first,
+                     const struct cs_worse_pair *pair, struct cs_weak_finding *sums)
+{
+    const struct cs_design *design = search->scenario->design;
+    const struct cs_single *a = &search->singles[first];
+    double rates = search->failures[first].per_year * search->failures[pair->second].per_year;
+    if (rates <= 0.0) {
+        return;
+    }
+    double repair = (double)cs_mean_repair(design, a->failure);
+    double other = (double)cs_mean_repair(design, search->singles[pair->second].failure);
+    double window = pair->phase != CS_PHASE_AFTERWARDS  ? (double)a->phases.length[pair->phase]
+                    : a->failure->hazard->n_repairs > 0 ? repair
+                                                        : (double)(2 * CS_AFTERWARDS);
+    double per_year = rates * window / (double)CS_YEAR *
+                      pairs_represented(search, first, pair->second);
+    sums->per_year += per_year;
+    sums->downtime_per_year += per_year * (pair->lasts ? repair * other / (repair + other + 1.0)
+                                                       : (double)pair->downtime);
+}
+
+/* ---- Pairs ---- */
+
+static struct cs_weak_outage outage_of(const struct cs_weak_search *search,
+                                       const struct cs_worse_pair *pair)
+{
+    return (struct cs_weak_outage){.service = &search->services[pair->service],
+                                   .downtime = pair->downtime,
+                                   .longest = pair->longest,
+                                   .lasts = pair->lasts};
+}
+
+/* Takes the phases of one pair from `*next` on. Of outages that last, the latest phase shows it
+ * best: it needs the least bad luck. */
+static struct cs_weak_group member_of(const struct cs_weak_search *search, size_t first,
+                                      size_t *next, struct cs_weak_pair *pair, unsigned *signs)
+{
+    const struct cs_pair_list *pairs = &search->pairs[first];
+    size_t second = pairs->list[*next].second;
+    struct cs_weak_group member = {.finding = {.kind = CS_WEAK_PAIR, .n_steps = 2}};
+    *pair = (struct cs_weak_pair){&search->failures[first], &search->failures[second], .phases = 0};
+    for (; *next < pairs->count && pairs->list[*next].second == second; (*next)++) {
+        const struct cs_worse_pair *one = &pairs->list[*next];
+        const struct cs_weak_outage outage = outage_of(search, one);
+        if (pair->phases == 0 || cs_outage_gravity(&outage, &pair->outage) > 0 ||
+            (outage.lasts && outage.service == pair->outage.service)) {
+            pair->outage = outage;
+            pair->phase = one->phase;
+            *signs = one->signs;
+        }
+        pair->phases |= 1U << one->phase;
+        add_rate(search, first, one, &member.finding);
+    }
+    pair->gap = search->singles[first].phases.gap[pair->phase];
+    member.finding.steps[0] = (struct cs_weak_step){pair->first, CS_FIRST_FAULT};
+    member.finding.steps[1] = (struct cs_weak_step){pair->second, CS_FIRST_FAULT + pair->gap};
+    member.finding.phase = pair->phase;
+    member.worst = pair->outage;
+    member.worst_per_year = member.finding.downtime_per_year;
+    return member;
+}
+
+static bool is_latent(const struct cs_weak_search *search, size_t failure)
+{
+    const struct cs_single *single = &search->singles[failure];
+    bool harmless = !search->failures[failure].planned && !single->phases.noticed &&
+                    search->pairs[failure].count > 0;
+    for (size_t s = 0; harmless && s < search->n_services; s++) {
+        harmless = single->watched[s].total == 0 || search->services[s].is_always_out;
+    }
+    return harmless;
+}
+
+/* Latent failures are alike if the same kind of repair ends them. */
+static size_t latent_group(struct grouping *g, size_t failure)
+{
+    const struct cs_failure *it = g->search->singles[failure].failure;
+    if (g->groups.of_latent[failure] == SIZE_MAX) {
+        const struct cs_operation *operation = it->repair.n_steps > 0 ? &it->repair : &it->fault;
+        const char *parts = cs_verbs[operation->steps->verb].name;
+        const char *key = cs_arena_printf(g->arena, "latent %d %s", (int)it->fault.steps->verb,
+                                          g->parts[failure]);
+        g->groups.of_latent[failure] = group_for(
+            g, &(struct cs_weak_group){
+                   .key = key,
+                   .parts = g->search->singles[failure].member != NULL ? g->parts[failure] : parts,
+                   .finding.kind = CS_WEAK_LATENT});
+    }
+    return g->groups.of_latent[failure];
+}
+
+/* The group of a single failure that the pair only repeats: the first failure moves the roles, and
+ * the second then does to the new owner what it does to the old one. SIZE_MAX: none. */
+static size_t repeated_single(const struct grouping *g, const struct cs_weak_pair *pair)
+{
+    const struct cs_weak_search *search = g->search;
+    size_t first = (size_t)(pair->first - search->failures);
+    size_t second = (size_t)(pair->second - search->failures);
+    size_t service = (size_t)(pair->outage.service - search->services);
+    const struct cs_downtime both = {.total = pair->outage.downtime, .lasts = pair->outage.lasts};
+    for (size_t i = g->mirror[second]; i < search->count; i++) {
+        if (g->mirror[i] == g->mirror[second] && g->groups.of_single[i] != SIZE_MAX &&
+            !cs_is_worse_together(both, search->singles[first].watched[service],
+                                  search->singles[i].watched[service])) {
+            return g->groups.of_single[i];
+        }
+    }
+    return SIZE_MAX;
+}
+
+static size_t add_pair(struct grouping *g, const struct cs_weak_pair *pair,
+                       struct cs_weak_group *member, unsigned signs)
+{
+    const struct cs_weak_search *search = g->search;
+    size_t first = (size_t)(pair->first - search->failures);
+    size_t second = (size_t)(pair->second - search->failures);
+    if (is_latent(search, first)) {
+        size_t place = latent_group(g, first);
+        member->key = g->groups.list[place].key;
+        return add(g, member);
+    }
+    size_t known = is_latent(search, second) ? latent_group(g, second) : repeated_single(g, pair);
+    if (known != SIZE_MAX) {
+        return known;
+    }
+    bool swaps = strcmp(g->parts[first], g->parts[second]) > 0;
+    member->parts = cs_arena_printf(g->arena, "%s|%s|%d", g->parts[swaps ? second : first],
+                                    g->parts[swaps ? first : second], pair->first->planned);
+    member->key = cs_arena_printf(g->arena, "pair %s|%.*s|%d|%u", member->parts,
+                                  cs_family_length(pair->outage.service), pair->outage.service->id,
+                                  pair->outage.lasts, signs);
+    return add(g, member);
+}
+
+struct cs_weak_groups cs_weak_groups_find(const struct cs_weak_search *search)
+{
+    struct grouping g = {.arena = search->arena, .search = search};
+    size_t most = 1;
+    for (size_t i = 0; i < search->count; i++) {
+        most += search->pairs[i].count;
+    }
+    g.groups.pairs = CS_NEW_ARRAY(g.arena, struct cs_weak_pair, most);
+    g.groups.of_single = CS_NEW_ARRAY(g.arena, size_t, search->count + 1);
+    g.groups.of_latent = CS_NEW_ARRAY(g.arena, size_t, search->count + 1);
+    describe_failures(&g);
+    add_singles(&g);
+    for (size_t first = 0; first < search->count; first++) {
+        for (size_t next = 0; next < search->pairs[first].count;) {
+            struct cs_weak_pair *pair = &g.groups.pairs[g.groups.n_pairs++];
+            unsigned signs = 0;
+            struct cs_weak_group member = member_of(search, first, &next, pair, &signs);
+            pair->finding = add_pair(&g, pair, &member, signs);
+            g.groups.list[pair->finding].finding.n_pairs++;
+        }
+    }
+    return g.groups;
+}

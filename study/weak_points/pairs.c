@@ -1,0 +1,144 @@
+/* Simulates pairs: a run with the first failure is forked in each of its phases, once for every
+ * second failure. */
+#include <string.h>
+
+#include "study/weak_points/search.h"
+
+bool cs_can_be_second(const struct cs_weak_failure *failure)
+{
+    return failure->stands_for > 0 && !failure->planned;
+}
+
+/* Two failovers take twice as long as one, and random durations differ: that is no finding. */
+bool cs_is_worse_together(struct cs_downtime pair, struct cs_downtime first,
+                          struct cs_downtime second)
+{
+    cs_time alone = first.total > second.total ? first.total : second.total;
+    if (first.lasts || second.lasts) {
+        return false;
+    }
+    return pair.lasts || pair.total > (alone == 0 ? 0 : 2 * alone + CS_MINUTE);
+}
+
+struct forking {
+    const struct cs_weak_search *search;
+    struct cs_simulator *simulator;
+    const struct cs_single *first;
+    struct cs_weak_outage *worse; /* room for each service */
+};
+
+static unsigned signs_of(const struct forking *forking)
+{
+    int cluster = forking->search->cluster;
+    bool stopped = cluster != CS_NONE &&
+                   cs_simulator_downtime(forking->simulator, cluster).total > 0;
+    return (stopped ? CS_SIGN_QUORUM_LOST : 0U) |
+           (cs_simulator_refused_failover(forking->simulator) ? CS_SIGN_FAILOVER_REFUSED : 0U);
+}
+
+/* Fills the outcome of the run that has just ended; false when it is not worse than each alone. */
+static bool judge(const struct forking *forking, struct cs_worse_pair *pair)
+{
+    const struct cs_weak_search *search = forking->search;
+    const struct cs_single *second = &search->singles[pair->second];
+    size_t count = 0;
+    for (size_t s = 0; s < search->n_services; s++) {
+        struct cs_downtime both = cs_simulator_downtime(forking->simulator, search->measured[s]);
+        if (both.total > 0 &&
+            cs_is_worse_together(both, forking->first->watched[s], second->watched[s])) {
+            forking->worse[count++] = (struct cs_weak_outage){.service = &search->services[s],
+                                                              .downtime = both.total,
+                                                              .longest = both.longest,
+                                                              .lasts = both.lasts};
+        }
+    }
+    if (count == 0) {
+        return false;
+    }
+    cs_weak_outages_sort(forking->worse, count);
+    pair->service = (size_t)(forking->worse->service - search->services);
+    pair->downtime = forking->worse->downtime;
+    pair->longest = forking->worse->longest;
+    pair->lasts = forking->worse->lasts;
+    pair->signs = signs_of(forking);
+    return true;
+}
+
+/* Outcomes go to their places in a table by second failure and phase; others stay zero. */
+static void try_phase(struct cs_arena *arena, const struct forking *forking,
+                      enum cs_failure_phase phase, struct cs_worse_pair *table)
+{
+    const struct cs_weak_search *search = forking->search;
+    struct cs_simulator *simulator = forking->simulator;
+    const cs_time at = CS_FIRST_FAULT + forking->first->phases.gap[phase];
+    (void)cs_simulator_advance(simulator, at - 1);
+    const struct cs_saved_run *saved = cs_simulator_save(arena, simulator);
+    for (size_t second = 0; second < search->count; second++) {
+        if (!cs_can_be_second(&search->failures[second])) {
+            continue;
+        }
+        struct cs_worse_pair pair = {.second = second, .phase = phase};
+        cs_simulator_inject(simulator,
+                            (struct cs_injection){&search->singles[second].failure->fault, at});
+        (void)cs_simulator_advance(simulator, CS_FIRST_FAULT + CS_PAIR_WATCH);
+        if (judge(forking, &pair)) {
+            table[second * CS_FAILURE_PHASES + phase] = pair;
+        }
+        cs_simulator_restore(simulator, saved);
+    }
+}
+
+struct shard {
+    struct cs_weak_search *search;
+    size_t *firsts; /* by job */
+};
+
+static const void *simulate(void *context, size_t job, struct cs_arena *arena)
+{
+    const struct shard *shard = context;
+    const struct cs_weak_search *search = shard->search;
+    const struct forking forking = {
+        search, cs_weak_simulator(arena, search), &search->singles[shard->firsts[job]],
+        CS_NEW_ARRAY(arena, struct cs_weak_outage, search->n_services + 1)};
+    size_t places = search->count * CS_FAILURE_PHASES;
+    struct cs_pair_list *pairs = CS_NEW(arena, struct cs_pair_list);
+    pairs->list = CS_NEW_ARRAY(arena, struct cs_worse_pair, places);
+    cs_simulator_inject(forking.simulator,
+                        (struct cs_injection){&forking.first->failure->fault, CS_FIRST_FAULT});
+    for (enum cs_failure_phase phase = 0; phase < CS_FAILURE_PHASES; phase++) {
+        if (forking.first->phases.gap[phase] > 0) {
+            try_phase(arena, &forking, phase, pairs->list);
+        }
+    }
+    for (size_t i = 0; i < places; i++) {
+        if (pairs->list[i].downtime > 0) {
+            pairs->list[pairs->count++] = pairs->list[i];
+        }
+    }
+    cs_simulator_free(forking.simulator);
+    return pairs;
+}
+
+static bool take(void *context, size_t job, const void *result)
+{
+    const struct shard *shard = context;
+    const struct cs_pair_list *pairs = result;
+    shard->search->pairs[shard->firsts[job]] = (struct cs_pair_list){
+        true, CS_COPY_ARRAY(shard->search->arena, pairs->list, pairs->count), pairs->count};
+    return true;
+}
+
+bool cs_weak_search_pairs(struct cs_weak_search *search, size_t shard, size_t shards,
+                          const struct cs_workers *workers)
+{
+    CS_ASSERT(shard < shards);
+    struct shard own = {search, CS_NEW_ARRAY(search->arena, size_t, search->count + 1)};
+    struct cs_batch batch = {0, "failures paired with all others", simulate, take, &own};
+    size_t simulated = 0;
+    for (size_t first = 0; first < search->count; first++) {
+        if (search->failures[first].stands_for > 0 && simulated++ % shards == shard) {
+            own.firsts[batch.count++] = first;
+        }
+    }
+    return !cs_batch_run(workers, &batch).interrupted;
+}

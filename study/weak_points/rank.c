@@ -1,0 +1,84 @@
+/* Orders findings: by downtime a year where rates exist, otherwise by outage. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "study/weak_points/search.h"
+
+static int compare(cs_time a, cs_time b)
+{
+    return (a > b) - (a < b);
+}
+
+int cs_outage_gravity(const struct cs_weak_outage *a, const struct cs_weak_outage *b)
+{
+    int order = cs_weak_is_main(a->service) - cs_weak_is_main(b->service);
+    order = order != 0 ? order : a->lasts - b->lasts;
+    return order != 0 ? order : compare(a->downtime, b->downtime);
+}
+
+/* Above 0 when `a` has the graver outage. The lengths of those that last mean nothing. */
+static int by_outage(const struct cs_weak_finding *a, const struct cs_weak_finding *b)
+{
+    int order = (a->recovery == CS_RECOVERY_NONE) - (b->recovery == CS_RECOVERY_NONE);
+    order = order != 0 ? order : a->outages->lasts - b->outages->lasts;
+    return order != 0 || a->outages->lasts ? order
+                                           : compare(a->outages->downtime, b->outages->downtime);
+}
+
+/* Findings for the main services come first; in each half those with a rate. */
+static int section_of(const struct cs_weak_finding *finding)
+{
+    return 2 * finding->is_minor + (finding->downtime_per_year <= 0.0);
+}
+
+static int by_section(const void *left, const void *right)
+{
+    const struct cs_weak_finding *a = left;
+    const struct cs_weak_finding *b = right;
+    const int orders[] = {section_of(a) - section_of(b),
+                          (a->downtime_per_year < b->downtime_per_year) -
+                              (a->downtime_per_year > b->downtime_per_year),
+                          by_outage(b, a),
+                          (int)a->outages->service->rank - (int)b->outages->service->rank,
+                          (a->n_pairs < b->n_pairs) - (a->n_pairs > b->n_pairs),
+                          (a->number > b->number) - (a->number < b->number)};
+    size_t i = 0;
+    while (i + 1 < CS_LEN(orders) && orders[i] == 0) {
+        i++;
+    }
+    return orders[i];
+}
+
+/* Merges two sorted lists. A finding without a rate stands before the rest of those with one as
+ * soon as all of them have a milder outage. */
+static void interleave(const struct cs_weak_finding *sorted, size_t rated, size_t count,
+                       struct cs_weak_finding *out)
+{
+    size_t next = 0;
+    for (size_t unrated = rated; unrated < count; unrated++) {
+        size_t end = rated;
+        while (end > next && by_outage(&sorted[unrated], &sorted[end - 1]) > 0) {
+            end--;
+        }
+        while (next < end) {
+            *out++ = sorted[next++];
+        }
+        *out++ = sorted[unrated];
+    }
+    while (next < rated) {
+        *out++ = sorted[next++];
+    }
+}
+
+void cs_findings_rank(struct cs_arena *arena, struct cs_weak_finding *findings, size_t count)
+{
+    struct cs_weak_finding *sorted = CS_COPY_ARRAY(arena, findings, count);
+    size_t sizes[4] = {0};
+    qsort(sorted, count, sizeof *sorted, by_section);
+    for (size_t i = 0; i < count; i++) {
+        sizes[section_of(&sorted[i])]++;
+    }
+    size_t minor = sizes[0] + sizes[1];
+    interleave(sorted, sizes[0], minor, findings);
+    interleave(sorted + minor, sizes[2], count - minor, findings + minor);
+}

@@ -1,0 +1,144 @@
+/* Finds out how an outage ends by trying it: first what an operator can do, then the repair. */
+#include <stdlib.h>
+
+#include "campaign/sizing.h"
+#include "models/actions/hazards.h"
+#include "models/actions/strikes.h"
+#include "models/cluster/group.h"
+#include "study/weak_points/search.h"
+
+/* Time for a repair to take effect before an operator looks at the roles, and for the rest. */
+#define SETTLING  (30 * CS_MINUTE)
+#define RESTORING (12 * CS_HOUR)
+
+static cs_time now(const struct cs_simulator *simulator)
+{
+    return cs_world_now(cs_simulator_world(simulator));
+}
+
+static void wait(struct cs_simulator *simulator, cs_time span)
+{
+    (void)cs_simulator_advance(simulator, now(simulator) + span);
+}
+
+static void perform(struct cs_simulator *simulator, const struct cs_operation *operation)
+{
+    cs_simulator_inject(simulator, (struct cs_injection){operation, now(simulator) + 1});
+}
+
+/* In a campaign the operator starts only roles that are Failed. */
+static void start_roles(struct cs_arena *arena, struct cs_simulator *simulator, bool only_failed)
+{
+    const struct cs_world *w = cs_simulator_world(simulator);
+    struct cs_action_spec *steps = CS_NEW_ARRAY(arena, struct cs_action_spec,
+                                                (size_t)w->design->n_groups + 1);
+    struct cs_operation start = {.steps = steps};
+    for (int g = 0; g < w->design->n_groups; g++) {
+        enum cs_group_state state = cs_group_state(w, g);
+        if (only_failed ? state == CS_GROUP_FAILED : state != CS_GROUP_ONLINE) {
+            steps[start.n_steps] = cs_no_action();
+            steps[start.n_steps].verb = CS_V_START_CLUSTER_GROUP;
+            steps[start.n_steps++].group = g;
+        }
+    }
+    perform(simulator, &start);
+}
+
+/* Nobody ends a process that no longer hangs. */
+static void repair(struct cs_simulator *simulator, const struct cs_failure *failure)
+{
+    const struct cs_action_spec *step = failure->repair.steps;
+    if (failure->repair.n_steps > 0 &&
+        (step->verb != CS_V_KILL_SERVICE || step->resource == CS_NONE ||
+         cs_simulator_world(simulator)->resources[step->resource].process == CS_PROC_HUNG)) {
+        perform(simulator, &failure->repair);
+    }
+}
+
+/* Whether a command at the console ends the failure: nothing must be replaced or restored. */
+static bool needs_only_operator(const struct cs_failure *failure)
+{
+    if (failure->repair.n_steps == 0 || failure->planned) {
+        return true;
+    }
+    enum cs_verb_id verb = failure->repair.steps->verb;
+    return verb == CS_V_KILL_SERVICE || verb == CS_V_START_SERVICE;
+}
+
+enum cs_recovery cs_recovery_of(struct cs_arena *arena, struct cs_simulator *simulator,
+                                const struct cs_failure *const *failures, size_t count, int service)
+{
+    if (!cs_simulator_downtime(simulator, service).lasts) {
+        return CS_RECOVERY_AUTOMATIC;
+    }
+    const struct cs_saved_run *saved = cs_simulator_save(arena, simulator);
+    for (enum cs_recovery way = CS_RECOVERY_MANUAL; way <= CS_RECOVERY_REPAIR; way++) {
+        cs_simulator_restore(simulator, saved);
+        for (size_t i = 0; i < count; i++) {
+            if (way == CS_RECOVERY_REPAIR || needs_only_operator(failures[i])) {
+                repair(simulator, failures[i]);
+            }
+        }
+        wait(simulator, SETTLING);
+        start_roles(arena, simulator, false);
+        wait(simulator, way == CS_RECOVERY_REPAIR ? RESTORING : SETTLING);
+        if (!cs_simulator_downtime(simulator, service).lasts) {
+            return way;
+        }
+    }
+    return CS_RECOVERY_NONE;
+}
+
+static int by_time(const void *left, const void *right)
+{
+    cs_time a = *(const cs_time *)left;
+    cs_time b = *(const cs_time *)right;
+    return (a > b) - (a < b);
+}
+
+/* The means of equal shares of a sorted sample, scaled so that they have the true mean. */
+void cs_repair_times(const struct cs_design *design, const struct cs_hazard *hazard,
+                     cs_time times[CS_REPAIR_TIMES])
+{
+    enum { SHARE = 32, DRAWS = SHARE * CS_REPAIR_TIMES };
+    const double longest = (double)(10 * CS_YEAR);
+    struct cs_stream stream = cs_stream_named(0, 0, "repair times");
+    cs_time drawn[DRAWS];
+    double sum = 1.0;
+    for (size_t i = 0; i < DRAWS; i++) {
+        drawn[i] = cs_dist_sample(&hazard->repair.dist, &stream);
+        sum += (double)drawn[i];
+    }
+    qsort(drawn, DRAWS, sizeof *drawn, by_time);
+    for (size_t k = 0; k < CS_REPAIR_TIMES; k++) {
+        double share = 0.0;
+        for (size_t i = 0; i < SHARE; i++) {
+            share += (double)drawn[k * SHARE + i];
+        }
+        double time = share / sum * CS_REPAIR_TIMES * (double)cs_hazard_repair(design, hazard);
+        times[k] = (cs_time)(time < longest ? time : longest);
+    }
+}
+
+void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,
+                        const struct cs_failure *failure, cs_time repair_time)
+{
+    const struct cs_design *design = cs_simulator_world(simulator)->design;
+    cs_simulator_begin(simulator, 0);
+    cs_simulator_inject(simulator, (struct cs_injection){&failure->fault, CS_FIRST_FAULT});
+    wait(simulator, CS_FIRST_FAULT + repair_time);
+    repair(simulator, failure);
+    if (!design->no_reaction) {
+        cs_time reaction = cs_dist_mean(&design->reaction.dist);
+        wait(simulator, reaction < CS_YEAR ? reaction : CS_YEAR);
+        start_roles(arena, simulator, true);
+    }
+    wait(simulator, RESTORING);
+}
+
+cs_time cs_mean_repair(const struct cs_design *design, const struct cs_failure *failure)
+{
+    return failure->hazard->n_repairs > 0 ? cs_hazard_repair(design, failure->hazard)
+           : design->no_reaction          ? CS_PAIR_WATCH
+                                          : cs_dist_mean(&design->reaction.dist);
+}

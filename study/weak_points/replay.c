@@ -1,0 +1,191 @@
+/* Replays a finding with a trace, for its figures, its title and its reason. */
+#include <string.h>
+
+#include "reports/language/language.h"
+#include "study/faults/duration.h"
+#include "study/weak_points/search.h"
+
+static const struct cs_single *single_of(const struct cs_weak_search *search,
+                                         const struct cs_weak_step *step)
+{
+    return &search->singles[step->failure - search->failures];
+}
+
+struct cs_variant cs_weak_replay(struct cs_arena *arena, const struct cs_weak_search *search,
+                                 const struct cs_weak_finding *finding)
+{
+    struct cs_injection *faults = CS_NEW_ARRAY(arena, struct cs_injection, finding->n_steps);
+    for (size_t i = 0; i < finding->n_steps; i++) {
+        const struct cs_weak_step *step = &finding->steps[i];
+        faults[i] = (struct cs_injection){&single_of(search, step)->failure->fault, step->at};
+    }
+    return (struct cs_variant){search->scenario, faults, finding->n_steps, finding->replication,
+                               finding->until};
+}
+
+/* ---- Figures ---- */
+
+static void find_pair_outages(struct cs_arena *arena, const struct cs_weak_search *search,
+                              struct cs_weak_finding *finding,
+                              const struct cs_weak_service *service)
+{
+    const struct cs_single *first = single_of(search, &finding->steps[0]);
+    const struct cs_single *second = single_of(search, &finding->steps[1]);
+    const struct cs_failure *const failures[] = {first->failure, second->failure};
+    size_t lead = (size_t)(service - search->services);
+    finding->until = CS_FIRST_FAULT + CS_PAIR_WATCH;
+    struct cs_variant variant = cs_weak_replay(arena, search, finding);
+    cs_time until = cs_what_if_until(arena, cs_variant_scenario(arena, &variant), CS_FIRST_FAULT);
+    finding->until = until;
+
+    struct cs_simulator *simulator = cs_weak_simulator(arena, search);
+    cs_simulator_inject(simulator, variant.faults[0]);
+    cs_simulator_inject(simulator, variant.faults[1]);
+    (void)cs_simulator_advance(simulator, until);
+    struct cs_weak_outage *outages = cs_weak_outages(arena, search, simulator, &finding->n_outages);
+    for (size_t i = 0; i < finding->n_outages; i++) {
+        if (outages[i].service == service) {
+            const struct cs_weak_outage moved = outages[i];
+            memmove(&outages[1], &outages[0], i * sizeof *outages);
+            outages[0] = moved;
+        }
+    }
+    finding->outages = outages;
+    finding->alone = first->watched[lead].total > second->watched[lead].total
+                         ? first->watched[lead].total
+                         : second->watched[lead].total;
+    finding->recovery = cs_recovery_of(arena, simulator, failures, 2, search->measured[lead]);
+    cs_simulator_free(simulator);
+}
+
+/* ---- Words ---- */
+
+/* What happens in a step, as the timeline says it; the catalogue's title if that takes several. */
+static const char *deed_of(const struct cs_story *story, const struct cs_failure *failure,
+                           size_t action, bool begins_sentence)
+{
+    const char *id = cs_arena_printf(story->arena, "action/%s",
+                                     cs_injected_id(story->arena, action));
+    for (size_t i = 0; failure->fault.n_steps == 1 && i < story->trace->count; i++) {
+        const struct cs_record *record = &story->trace->records[i];
+        if (record->kind == CS_KIND_ACTION && strcmp(record->subject, id) == 0) {
+            struct cs_text text = {0};
+            (begins_sentence ? cs_story_deed_alone : cs_story_deed)(story, record, &text);
+            return cs_text_keep(story->arena, &text);
+        }
+    }
+    return failure->title;
+}
+
+static const char *title_of(const struct cs_weak_search *search, const struct cs_story *story,
+                            const struct cs_weak_finding *finding)
+{
+    const struct cs_failure *first = single_of(search, &finding->steps[0])->failure;
+    const char *title = deed_of(story, first, 0, true);
+    if (finding->kind != CS_WEAK_PAIR) {
+        return title;
+    }
+    const struct cs_failure *second = single_of(search, &finding->steps[1])->failure;
+    return CS_FILLED(story->arena, story->language, CS_T_FINDING_THEN, {"first", title},
+                     {"second", deed_of(story, second, first->fault.n_steps, false)});
+}
+
+/* The ongoing outage of the service, else its longest. */
+static const struct cs_outage *outage_of(const struct cs_served *served)
+{
+    const struct cs_outage *found = NULL;
+    for (size_t i = 0; i < served->n_outages; i++) {
+        const struct cs_outage *outage = &served->outages[i];
+        if (found == NULL || outage->lasts || outage->to - outage->from > found->to - found->from) {
+            found = outage;
+        }
+    }
+    return found;
+}
+
+/* How the services returned when nothing was in the way. */
+static void explain_recovery(const struct cs_story *story, const struct cs_outage *outage,
+                             struct cs_weak_finding *finding)
+{
+    enum cs_fixed_text text = outage->lasts ? CS_T_FINDING_UNHANDLED : CS_T_FINDING_RETURNS;
+    const char *node = "";
+    finding->cause = outage->lasts ? "unhandled" : "returns";
+    for (size_t i = cs_story_place(story, outage->from);
+         !outage->lasts && i < story->trace->count && story->trace->records[i].t_us <= outage->to;
+         i++) {
+        const struct cs_record *record = &story->trace->records[i];
+        if (record->kind == CS_KIND_OWNER && record->to != NULL &&
+            !cs_story_entity(story, record->subject)->is_core_group) {
+            finding->cause = "failover";
+            text = CS_T_FINDING_FAILOVER;
+            node = cs_story_name(record->to);
+        } else if (record->kind == CS_KIND_STATE && text == CS_T_FINDING_RETURNS) {
+            bool stands_in = strcmp(record->to, "StandingIn") == 0;
+            bool restarts = strcmp(record->to, "OnlinePending") == 0;
+            finding->cause = stands_in ? "standby" : restarts ? "restart" : finding->cause;
+            text = stands_in ? CS_T_FINDING_STANDBY : restarts ? CS_T_FINDING_RESTART : text;
+        }
+    }
+    finding->reason = CS_FILLED(story->arena, story->language, text, {"node", node});
+}
+
+static void explain(const struct cs_story *story, struct cs_weak_finding *finding)
+{
+    const struct cs_served *served = cs_served_find(cs_outages_find(story),
+                                                    finding->outages[0].service->id);
+    const struct cs_outage *outage = served == NULL ? NULL : outage_of(served);
+    if (outage == NULL) { /* a target for the cluster or for a node */
+        explain_recovery(story,
+                         &(const struct cs_outage){.to = story->horizon,
+                                                   .from = CS_FIRST_FAULT,
+                                                   .lasts = finding->outages[0].lasts},
+                         finding);
+        return;
+    }
+    const struct cs_obstacles *obstacles = cs_obstacles_find(story, served, outage);
+    if (obstacles->count == 0) {
+        explain_recovery(story, outage, finding);
+        return;
+    }
+    finding->cause = obstacles->list[0].name;
+    finding->reason = obstacles->list[0].text;
+}
+
+/* What the latent failure puts at risk, as a run with it alone says. */
+static void explain_risk(struct cs_arena *arena, struct cs_variant variant,
+                         struct cs_weak_finding *finding)
+{
+    variant.n_faults = 1;
+    variant.until = CS_FIRST_FAULT + CS_AFTERWARDS;
+    const struct cs_story *story = cs_variant_story(arena, &variant);
+    const struct cs_notices *risks = cs_risks_find(story, cs_outages_find(story));
+    if (risks->count > 0) {
+        const char *brief = risks->list[0].brief;
+        bool has_stop = brief[0] != '\0' && brief[strlen(brief) - 1] == '.';
+        finding->reason = cs_arena_printf(arena, "%s%s", brief, has_stop ? "" : ".");
+    }
+}
+
+void cs_finding_replay(struct cs_arena *arena, const struct cs_weak_search *search,
+                       struct cs_weak_finding *finding, const struct cs_weak_service *service)
+{
+    if (finding->n_steps == 1) {
+        const struct cs_weak_failure *failure = finding->steps[0].failure;
+        finding->until = single_of(search, &finding->steps[0])->until;
+        finding->replication = single_of(search, &finding->steps[0])->replication;
+        finding->outages = failure->outages;
+        finding->n_outages = failure->n_outages;
+        finding->recovery = failure->recovery;
+    } else {
+        find_pair_outages(arena, search, finding, service);
+    }
+    CS_ASSERT(finding->n_outages > 0);
+    const struct cs_variant variant = cs_weak_replay(arena, search, finding);
+    const struct cs_story *story = cs_variant_story(arena, &variant);
+    finding->title = title_of(search, story, finding);
+    finding->is_minor = !cs_weak_is_main(finding->outages[0].service);
+    explain(story, finding);
+    if (finding->kind == CS_WEAK_LATENT) {
+        explain_risk(arena, variant, finding);
+    }
+}

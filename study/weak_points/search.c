@@ -1,0 +1,201 @@
+/* Begins a search: which services are observed, and which failures are simulated. */
+#include "study/weak_points/search.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "campaign/sizing.h"
+#include "models/actions/hazards.h"
+#include "reports/language/language.h"
+
+const char *const cs_weak_kind_names[CS_WEAK_KINDS] = {"single", "pair", "latent"};
+const char *const cs_recovery_names[CS_RECOVERIES] = {"automatic", "manual", "repair", "none"};
+const char *const cs_failure_phase_names[CS_FAILURE_PHASES] = {"detection", "arbitration",
+                                                               "startup", "recovery", "afterwards"};
+
+struct cs_simulator *cs_weak_simulator(struct cs_arena *arena, const struct cs_weak_search *search)
+{
+    size_t roles = (size_t)search->scenario->design->n_groups;
+    return cs_simulator_new(arena, search->scenario, 4 * search->catalogue->most_steps + 2 * roles);
+}
+
+/* ---- Services ---- */
+
+bool cs_weak_is_main(const struct cs_weak_service *service)
+{
+    return service->has_target || service->rank != CS_SERVICE_OTHER ||
+           !cs_story_is(service->id, "client");
+}
+
+static bool limits_outages(const struct cs_service_target *target)
+{
+    bool any = target != NULL && target->longest_outage > 0;
+    for (int type = 0; target != NULL && type < CS_AFTER_TYPES; type++) {
+        any = any || target->after[type] > 0;
+    }
+    return any;
+}
+
+/* What people use; without XProtect the roles; without any of those the cluster's core group. */
+static bool is_used(const struct cs_design *design, const struct cs_measures *measures, int service)
+{
+    if (measures->n_clients > 0 && !measures->are_databases) {
+        return service < measures->n_clients;
+    }
+    int role = service - measures->n_clients;
+    if (measures->n_roles <= 1) {
+        return service < measures->n_clients + measures->n_roles;
+    }
+    return role >= 0 && role < measures->n_roles - 1 &&
+           (!design->groups[measures->groups[role]].is_core || measures->n_roles == 2);
+}
+
+static void list_services(struct cs_weak_search *search)
+{
+    struct cs_arena *arena = search->arena;
+    struct cs_simulator *simulator = cs_weak_simulator(arena, search);
+    const struct cs_measures *measures = cs_simulator_measures(simulator);
+    size_t most = (size_t)measures->n_services + 1;
+    search->services = CS_NEW_ARRAY(arena, struct cs_weak_service, most);
+    search->measured = CS_NEW_ARRAY(arena, int, most);
+    search->left_out = CS_NEW_ARRAY(arena, const char *, most + search->catalogue->n_left_out);
+    search->cluster = measures->n_roles > 0 ? measures->n_clients + measures->n_roles - 1 : CS_NONE;
+    (void)cs_simulator_advance(simulator, CS_FIRST_FAULT + CS_PAIR_WATCH);
+    for (int s = 0; s < measures->n_services; s++) {
+        const char *id = measures->subjects[s];
+        bool has_target = limits_outages(measures->targets[s]);
+        if (!has_target && !is_used(search->scenario->design, measures, s)) {
+            continue;
+        }
+        if (cs_simulator_downtime(simulator, s).lasts) {
+            search->left_out[search->n_left_out++] = CS_FILLED(
+                arena, cs_languages[0], CS_T_FINDING_ALWAYS_OUT, {"name", cs_story_name(id)});
+        }
+        search->measured[search->n_services] = s;
+        search->services[search->n_services++] = (struct cs_weak_service){
+            id, cs_story_name(id), cs_service_class_of(id), has_target,
+            cs_simulator_downtime(simulator, s).lasts};
+    }
+    for (size_t i = 0; i < search->catalogue->n_left_out; i++) {
+        search->left_out[search->n_left_out++] = search->catalogue->left_out[i];
+    }
+    cs_simulator_free(simulator);
+}
+
+/* ---- Outages ---- */
+
+static int by_downtime(const void *left, const void *right)
+{
+    const struct cs_weak_outage *a = left;
+    const struct cs_weak_outage *b = right;
+    int order = b->missed - a->missed;
+    order = order != 0 ? order : cs_outage_gravity(b, a);
+    return order != 0 ? order : (a->service > b->service) - (a->service < b->service);
+}
+
+/* The most important service leads, unless its outage is clearly shorter: live video is lost only
+ * hours after log-in, and because of it. */
+void cs_weak_outages_sort(struct cs_weak_outage *outages, size_t count)
+{
+    qsort(outages, count, sizeof *outages, by_downtime);
+    for (size_t place = 0; place < count; place++) {
+        const struct cs_weak_outage longest = outages[place];
+        cs_time margin = longest.downtime < CS_HOUR ? longest.downtime / 2 : CS_HOUR / 2;
+        size_t best = place;
+        for (size_t i = place + 1;
+             i < count && outages[i].missed == longest.missed &&
+             outages[i].lasts == longest.lasts && outages[i].downtime >= longest.downtime - margin;
+             i++) {
+            best = outages[i].service->rank < outages[best].service->rank ? i : best;
+        }
+        const struct cs_weak_outage lead = outages[best];
+        memmove(&outages[place + 1], &outages[place], (best - place) * sizeof *outages);
+        outages[place] = lead;
+    }
+}
+
+struct cs_weak_outage *cs_weak_outages(struct cs_arena *arena, const struct cs_weak_search *search,
+                                       const struct cs_simulator *simulator, size_t *count)
+{
+    struct cs_weak_outage *outages = CS_NEW_ARRAY(arena, struct cs_weak_outage,
+                                                  search->n_services + 1);
+    *count = 0;
+    for (size_t s = 0; s < search->n_services; s++) {
+        struct cs_downtime downtime = cs_simulator_downtime(simulator, search->measured[s]);
+        if (downtime.total > 0 && !search->services[s].is_always_out) {
+            outages[(*count)++] = (struct cs_weak_outage){.service = &search->services[s],
+                                                          .downtime = downtime.total,
+                                                          .longest = downtime.longest,
+                                                          .lasts = downtime.lasts};
+        }
+    }
+    cs_weak_outages_sort(outages, *count);
+    return outages;
+}
+
+/* ---- Failures ---- */
+
+static const char *heat_map_group(const struct cs_design *design, const struct cs_failure *failure,
+                                  const struct cs_class_member *member)
+{
+    if (member != NULL) {
+        return design->computers[failure->fault.steps[0].computer].name;
+    }
+    if (failure->part == NULL) {
+        return failure->kind;
+    }
+    return cs_story_is(failure->part->id, "database")
+               ? cs_languages[0]->texts[CS_T_FINDING_DATABASES]
+               : failure->part->name;
+}
+
+static double rate_of(const struct cs_design *design, const struct cs_failure *failure)
+{
+    const struct cs_hazard *hazard = failure->hazard;
+    if (hazard == NULL || hazard->never) {
+        return 0.0;
+    }
+    double repair = hazard->n_repairs > 0 ? (double)cs_mean_repair(design, failure) : 0.0;
+    return (double)CS_YEAR / ((double)cs_dist_mean(&hazard->every.dist) + repair + 1.0);
+}
+
+static void list_failures(struct cs_weak_search *search)
+{
+    struct cs_arena *arena = search->arena;
+    const struct cs_design *design = search->scenario->design;
+    const struct cs_class_member *classes = cs_classes_of(arena, design);
+    search->count = search->catalogue->count;
+    search->failures = CS_NEW_ARRAY(arena, struct cs_weak_failure, search->count + 1);
+    search->singles = CS_NEW_ARRAY(arena, struct cs_single, search->count + 1);
+    search->pairs = CS_NEW_ARRAY(arena, struct cs_pair_list, search->count + 1);
+    for (size_t i = 0; i < search->count; i++) {
+        const struct cs_failure *failure = &search->catalogue->list[i];
+        const struct cs_class_member *member = cs_class_of(classes, failure);
+        search->singles[i] = (struct cs_single){.failure = failure, .member = member};
+        search->failures[i] = (struct cs_weak_failure){
+            .name = failure->fault.name,
+            .title = failure->title,
+            .part = failure->part == NULL ? NULL : failure->part->name,
+            .group = heat_map_group(design, failure, member),
+            .planned = failure->planned,
+            .stands_for = member == NULL ? 1 : member->stands_for,
+            .per_year = rate_of(design, failure)};
+    }
+}
+
+struct cs_weak_search *cs_weak_search_new(struct cs_arena *arena,
+                                          const struct cs_scenario *scenario,
+                                          const struct cs_workers *workers)
+{
+    struct cs_scenario *calm = CS_NEW(arena, struct cs_scenario);
+    *calm = *scenario;
+    calm->n_actions = calm->n_expectations = 0;
+    calm->hazard_steps = NULL;
+    struct cs_weak_search *search = CS_NEW(arena, struct cs_weak_search);
+    search->arena = arena;
+    search->scenario = calm;
+    search->catalogue = cs_catalogue_of(arena, calm->design);
+    list_services(search);
+    list_failures(search);
+    return cs_singles_simulate(search, workers) ? search : NULL;
+}

@@ -1,0 +1,130 @@
+/* study/weak_points/search.h: the state of a search, for the files of this folder.
+ *
+ * search.c lists services and failures, singles.c simulates each failure alone, pairs.c two at a
+ * time. findings.c merges and ranks the outcomes; replay.c gives each row its figures and words. */
+#ifndef CS_STUDY_WEAK_POINTS_SEARCH_H
+#define CS_STUDY_WEAK_POINTS_SEARCH_H
+
+#include "study/weak_points/classes.h"
+#include "study/weak_points/phases.h"
+#include "study/weak_points/weak_points.h"
+
+/* Observation time of a pair, from its first failure. */
+#define CS_PAIR_WATCH (3 * CS_HOUR)
+
+/* One failure, alone. Arrays are by service of the search. */
+struct cs_single {
+    const struct cs_failure *failure;
+    const struct cs_class_member *member; /* NULL: it is not a computer's */
+    struct cs_failure_phases phases;
+    /* Within CS_PAIR_WATCH; `lasts` also if the service is lost for good only later. */
+    struct cs_downtime *watched;
+    cs_time until;        /* of its replay */
+    uint32_t replication; /* of its replay */
+    cs_time mean_outage;  /* of its most important service, with repair times; 0: it has no rate */
+};
+
+/* What a simulation shows of a pair's cause without a trace. */
+enum { CS_SIGN_QUORUM_LOST = 1, CS_SIGN_FAILOVER_REFUSED = 2, CS_SIGNS = 4 };
+
+/* A second failure in one phase of the first, with an outcome that is worse than each alone. */
+struct cs_worse_pair {
+    size_t second;
+    enum cs_failure_phase phase;
+    size_t service; /* the most important one for which it is worse */
+    cs_time downtime, longest;
+    bool lasts;
+    unsigned signs;
+};
+
+/* The pairs that begin with one failure, by second failure and phase. */
+struct cs_pair_list {
+    bool done;
+    struct cs_worse_pair *list;
+    size_t count;
+};
+
+struct cs_weak_search {
+    struct cs_arena *arena;
+    const struct cs_scenario *scenario; /* without actions */
+    const struct cs_catalogue *catalogue;
+    struct cs_weak_service *services;
+    int *measured; /* by service: its place in the simulator's measures */
+    size_t n_services;
+    int cluster; /* the cluster's place there; CS_NONE: it has none */
+    const char **left_out;
+    size_t n_left_out;
+    /* All three by failure of the catalogue. Those that another stands for are not simulated. */
+    struct cs_weak_failure *failures;
+    struct cs_single *singles;
+    struct cs_pair_list *pairs;
+    size_t count;
+};
+
+/* ---- search.c ---- */
+
+/* A simulator with room for two failures and for what ends them. */
+struct cs_simulator *cs_weak_simulator(struct cs_arena *arena, const struct cs_weak_search *search);
+
+/* Whether the service is important enough to be ranked before the others. */
+bool cs_weak_is_main(const struct cs_weak_service *service);
+
+/* Orders outages: the most important first. */
+void cs_weak_outages_sort(struct cs_weak_outage *outages, size_t count);
+
+/* The outages of the simulator's run so far, in that order; the arena's. */
+struct cs_weak_outage *cs_weak_outages(struct cs_arena *arena, const struct cs_weak_search *search,
+                                       const struct cs_simulator *simulator, size_t *count);
+
+/* ---- singles.c ---- */
+
+/* False when the user interrupted it. */
+bool cs_singles_simulate(struct cs_weak_search *search, const struct cs_workers *workers);
+
+/* ---- pairs.c ---- */
+
+/* Whether a service suffers more from a pair than from its failures alone. */
+bool cs_is_worse_together(struct cs_downtime pair, struct cs_downtime first,
+                          struct cs_downtime second);
+
+/* Whether the failure is tried as the second of a pair. */
+bool cs_can_be_second(const struct cs_weak_failure *failure);
+
+/* ---- recovery.c ---- */
+
+/* How the outage of a measured service ends, in the simulator's run with these failures. The run
+ * goes on for that. */
+enum cs_recovery cs_recovery_of(struct cs_arena *arena, struct cs_simulator *simulator,
+                                const struct cs_failure *const *failures, size_t count,
+                                int service);
+
+/* Repair times that together stand for the distribution of a failure's, rising. */
+enum { CS_REPAIR_TIMES = 8 };
+void cs_repair_times(const struct cs_design *design, const struct cs_hazard *hazard,
+                     cs_time times[CS_REPAIR_TIMES]);
+
+/* Makes a new run in which the failure is repaired after `repair`, and an operator then starts the
+ * roles that have failed, as in a campaign. */
+void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,
+                        const struct cs_failure *failure, cs_time repair);
+
+/* The mean time until somebody has dealt with the failure: its repair, else an operator's
+ * reaction. It has a failure process. */
+cs_time cs_mean_repair(const struct cs_design *design, const struct cs_failure *failure);
+
+/* ---- replay.c ---- */
+
+/* Simulates the finding's `steps` with a trace, and sets its title, reason, cause, end, outages
+ * and recovery. `service` is the one that a pair is worse for. All is the arena's. */
+void cs_finding_replay(struct cs_arena *arena, const struct cs_weak_search *search,
+                       struct cs_weak_finding *finding, const struct cs_weak_service *service);
+
+/* ---- rank.c ---- */
+
+/* Orders the findings of one list, the gravest first. */
+void cs_findings_rank(struct cs_arena *arena, struct cs_weak_finding *findings, size_t count);
+
+/* Above 0 when the outage `a` is graver than `b`, below when it is milder. */
+int cs_outage_gravity(const struct cs_weak_outage *a, const struct cs_weak_outage *b);
+
+#endif
