@@ -1,10 +1,8 @@
-/* cli/compare.c: designs side by side. Which they are, how they are run, what is told. */
+/* clustersim compare: the availability of several designs, side by side. */
 #include <string.h>
 
-#include "cli/campaign/drive.h"
-#include "cli/campaign/plans.h"
+#include "cli/campaign/options.h"
 #include "cli/campaign/ranks.h"
-#include "cli/campaign/years.h"
 #include "cli/cli.h"
 #include "cli/options.h"
 #include "cli/paths.h"
@@ -14,6 +12,8 @@
 #include "reports/campaigns/change_title.h"
 #include "reports/campaigns/sizing_report.h"
 #include "reports/campaigns/verdicts.h"
+#include "scenarios/reader/override.h"
+#include "study/years/comparison.h"
 
 enum { DESIGNS_MOST = 26 }; /* as many as there are letters to call them by */
 
@@ -23,21 +23,15 @@ struct entry {
     const char *label;
     const char *title; /* of a change without --as, for people; else NULL */
     struct cs_load_options options;
-    const struct cs_scenario *scenario;
-    enum cs_method method;
-    uint64_t seen; /* outages that the pilot met */
 };
 
-struct contestants {
-    const struct cs_plan_of_years *plan;
-    struct entry *entries;
+struct alternatives {
+    struct entry entries[DESIGNS_MOST];
+    const struct cs_scenario *scenarios[DESIGNS_MOST];
     size_t count;
-    const struct cs_contest *contest;
-    const struct cs_contest_tally *tally;
-    bool rare; /* set: one of them is to be run anew */
 };
 
-/* ---- Which ones ---- */
+/* ---- The designs ---- */
 
 /* "a/cluster.json" is "cluster"; the whole path when another file is called so, too. */
 static const char *label_of(const struct cs_args *args, const char *path)
@@ -68,8 +62,9 @@ static void begin_entry(const struct cs_args *args, struct entry *entry, const c
 {
     const struct cs_load_options given = cs_load_options_of(args);
     *entry = (struct entry){.path = path, .options = given};
-    entry->options.sets = CS_NEW_ARRAY(args->arena, const char *, args->n_given + 1);
-    entry->options.set_places = CS_NEW_ARRAY(args->arena, const char *, args->n_given + 1);
+    size_t most = given.n_sets + args->n_given + 1; /* a --target may be several changes */
+    entry->options.sets = CS_NEW_ARRAY(args->arena, const char *, most);
+    entry->options.set_places = CS_NEW_ARRAY(args->arena, const char *, most);
     entry->options.n_sets = 0;
     for (size_t i = 0; i < given.n_sets; i++) {
         add_change(entry, given.sets[i], given.set_places[i]);
@@ -80,11 +75,7 @@ static void begin_entry(const struct cs_args *args, struct entry *entry, const c
 static const char *name_of_change(const struct cs_args *args, const char *change)
 {
     enum { SHORT = 60 };
-    size_t length = 0;
-    bool inside = false;
-    for (; change[length] != '\0' && (inside || change[length] != '='); length++) {
-        inside = change[length] == '[' || (inside && change[length] != ']');
-    }
+    ptrdiff_t length = cs_override_path_end(change) - change;
     return strlen(change) <= SHORT
                ? change
                : cs_arena_printf(args->arena, "%.*s=\u2026", (int)length, change);
@@ -102,7 +93,7 @@ static bool need_with(const struct cs_args *args, const struct entry *last, cons
 }
 
 /* --with begins another design, --and goes on with it, --as names it. False after a message. */
-static bool add_variants(const struct cs_args *args, struct contestants *all)
+static bool add_variants(const struct cs_args *args, struct alternatives *all)
 {
     struct entry *last = NULL;
     size_t number = 0;
@@ -138,9 +129,8 @@ static bool add_variants(const struct cs_args *args, struct contestants *all)
     return true;
 }
 
-static bool find_entries(const struct cs_args *args, struct contestants *all, int *status)
+static bool find_entries(const struct cs_args *args, struct alternatives *all, int *status)
 {
-    all->entries = CS_NEW_ARRAY(args->arena, struct entry, DESIGNS_MOST);
     *status = CS_EXIT_USAGE;
     for (size_t i = 0; i < args->n_operands; i++) {
         struct entry *entry = &all->entries[all->count++];
@@ -156,115 +146,43 @@ static bool find_entries(const struct cs_args *args, struct contestants *all, in
         return false;
     }
     *status = CS_EXIT_HELD;
+    const struct cs_source *first = NULL;
     for (size_t i = 0; i < all->count; i++) {
-        struct entry *entry = &all->entries[i];
+        const struct entry *entry = &all->entries[i];
+        const struct cs_source *source = i < args->n_operands
+                                             ? cs_source_open(args->arena, entry->path,
+                                                              CS_SOURCE_EITHER, &entry->options)
+                                             : cs_source_with_options(args->arena, first,
+                                                                      &entry->options);
         int one = CS_EXIT_HELD;
-        entry->scenario = cs_load_for_years_with(args->arena, entry->path, &entry->options, &one);
+        first = i == 0 ? source : first;
+        all->scenarios[i] = cs_load_for_years(args->arena, source, &one);
         *status = cs_worse(*status, one);
         if (i > 0 && *status == CS_EXIT_HELD) {
-            entry->scenario = cs_targets_take_over(args->arena, entry->scenario,
-                                                   all->entries[0].scenario->design);
+            all->scenarios[i] = cs_targets_take_over(args->arena, all->scenarios[i],
+                                                     all->scenarios[0]->design);
         }
     }
     return *status == CS_EXIT_HELD;
 }
 
-/* ---- How they are run ---- */
+/* ---- The result ---- */
 
-/* Whether the differences are known as well as --precision wants. As in years.h that is looked at
- * after certain numbers of replications alone. */
-static bool is_enough(const struct contestants *all)
-{
-    uint64_t n = all->tally->tallies[0]->replications;
-    uint32_t ppm = all->plan->precision_ppm;
-    return ppm > 0 && cs_years_next_look(n - 1) == n &&
-           cs_contest_missed(all->contest, all->tally, ppm).ppm == 0;
-}
-
-/* Each design has the method that a campaign of it alone would have: so it has the same figures. */
-static bool goes_on(void *argument, const struct cs_tally *ignored)
-{
-    (void)ignored;
-    struct contestants *all = argument;
-    for (size_t i = 0; i < all->count; i++) {
-        const struct cs_campaign *campaign = all->contest->campaigns[i];
-        const struct cs_tally *tally = all->tally->tallies[i];
-        if (cs_pilot_is_rare(all->plan, campaign, tally)) {
-            all->entries[i].method = CS_METHOD_SPLITTING;
-            all->entries[i].seen = tally->services[cs_campaign_headline(campaign)].seen;
-            all->rare = true;
-        }
-    }
-    return !all->rare && !is_enough(all);
-}
-
-static const struct cs_contest *new_contest(struct cs_arena *arena, const struct contestants *all)
-{
-    const struct cs_campaign **campaigns = CS_NEW_ARRAY(arena, const struct cs_campaign *,
-                                                        all->count);
-    for (size_t i = 0; i < all->count; i++) {
-        struct cs_campaign_options options = all->plan->options;
-        options.method = all->entries[i].method;
-        campaigns[i] = cs_campaign_new(arena, all->entries[i].scenario, &options);
-    }
-    return cs_contest_new(arena, campaigns, (int)all->count);
-}
-
-/* True when it was interrupted. */
-static bool run(struct cs_arena *arena, struct contestants *all)
-{
-    struct cs_drive drive;
-    for (size_t i = 0; i < all->count; i++) {
-        all->entries[i].method = all->plan->options.method;
-    }
-    do {
-        all->rare = false;
-        all->contest = new_contest(arena, all);
-        struct cs_contest_tally *tally = cs_contest_tally_new(arena, all->contest);
-        all->tally = tally;
-        drive = (struct cs_drive){.contest = all->contest,
-                                  .contest_tally = tally,
-                                  .threads = all->plan->threads,
-                                  .count = all->plan->replications,
-                                  .goes_on = goes_on,
-                                  .argument = all,
-                                  .what = "compare"};
-        cs_drive_run(&drive);
-    } while (all->rare && !drive.interrupted);
-    return drive.interrupted;
-}
-
-/* ---- What is told ---- */
-
-static struct cs_sizing_comparison *
-finish(const struct cs_args *args, const struct contestants *all, bool interrupted, bool *agree)
+/* Adds the names of the designs, the commands that repeat it, and the verdicts. */
+static void complete(const struct cs_args *args, const struct alternatives *all,
+                     const struct cs_compared *result)
 {
     struct cs_arena *arena = args->arena;
-    struct cs_sizing_comparison *comparison = CS_NEW(arena, struct cs_sizing_comparison);
-    comparison->n_designs = all->count;
-    comparison->designs = CS_NEW_ARRAY(arena, const struct cs_sizing *, all->count);
+    struct cs_sizing_comparison *comparison = result->comparison;
     comparison->labels = CS_NEW_ARRAY(arena, const char *, all->count);
     comparison->titles = CS_NEW_ARRAY(arena, const char *, all->count);
     for (size_t i = 0; i < all->count; i++) {
-        const struct cs_campaign *campaign = all->contest->campaigns[i];
-        const struct cs_tally *tally = all->tally->tallies[i];
-        struct cs_sizing *sizing = cs_campaign_size(arena, campaign, tally, interrupted);
-        *agree = cs_years_judge(arena, campaign, sizing) && *agree;
-        sizing->reason = cs_reason_of_method(arena, all->plan, campaign, tally,
-                                             all->entries[i].seen);
-        sizing->command = cs_years_command(args, arena);
-        sizing->details = cs_command_with(args, arena, "--details");
-        comparison->designs[i] = sizing;
+        result->designs[i]->command = cs_years_command(args, arena);
+        result->designs[i]->details = cs_command_with(args, arena, "--details");
         comparison->labels[i] = all->entries[i].label;
         comparison->titles[i] = all->entries[i].title;
     }
-    comparison->differences = cs_contest_differences(arena, all->contest, all->tally);
-    comparison->n_differences = (size_t)all->contest->n_subjects;
-    if (all->plan->precision_ppm > 0 && !interrupted) {
-        comparison->missed = cs_contest_missed(all->contest, all->tally, all->plan->precision_ppm);
-    }
     comparison->verdicts = cs_verdicts(arena, cs_languages[0], comparison);
-    return comparison;
 }
 
 /* Undecided when a difference is not known as well as --precision asked for, or when nothing is
@@ -285,7 +203,7 @@ static int status_of(const struct cs_sizing_comparison *comparison, bool interru
 static int command(const struct cs_args *args)
 {
     struct cs_plan_of_years plan;
-    struct contestants all = {.plan = &plan};
+    struct alternatives all = {0};
     int status = CS_EXIT_HELD;
     struct cs_text out = {0};
     struct cs_paper paper;
@@ -299,20 +217,21 @@ static int command(const struct cs_args *args)
         return status;
     }
     for (size_t i = 0; i < all.count; i++) {
-        if (!cs_service_is_known(args, &plan, all.entries[i].scenario) ||
-            !cs_require_campaign_targets(args, all.entries[i].scenario)) {
+        if (!cs_service_is_known(args, &plan, all.scenarios[i]) ||
+            !cs_require_campaign_targets(args, all.scenarios[i])) {
             return CS_EXIT_USAGE;
         }
-        cs_plan_of_years_fit(&plan, all.entries[i].scenario);
+        cs_plan_of_years_fit(&plan, all.scenarios[i]);
     }
-    bool interrupted = run(args->arena, &all);
-    if (all.tally->tallies[0]->replications == 0) {
+    const struct cs_compared compared = cs_years_compare(args->arena, &plan, all.scenarios,
+                                                         all.count);
+    const struct cs_sizing_comparison *comparison = compared.comparison;
+    if (comparison == NULL) {
         cs_say("interrupted before the first replications were complete");
         return CS_EXIT_INTERRUPTED;
     }
-    bool agree = true;
-    const struct cs_sizing_comparison *comparison = finish(args, &all, interrupted, &agree);
-    status = status_of(comparison, interrupted, agree);
+    complete(args, &all, &compared);
+    status = status_of(comparison, compared.interrupted, compared.agree);
     for (size_t i = 0; i < all.count; i++) {
         status = cs_worse(status,
                           cs_require_status(args, comparison->designs[i], comparison->labels[i]));

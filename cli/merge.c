@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/campaign/parts.h"
+#include "cli/campaign/result.h"
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/report.h"
@@ -106,13 +107,15 @@ static int add_up(const struct merge *m, struct cs_paper *paper)
     if (!cs_plan_of_years_read(&m->asked, &plan)) {
         return CS_EXIT_USAGE;
     }
-    const struct cs_scenario *scenario = cs_load_for_years(&m->asked, arena, m->asked.operands[0],
-                                                           &status);
+    const struct cs_source *source = cs_open_input(&m->asked, arena, m->asked.operands[0],
+                                                   CS_SOURCE_EITHER);
+    const struct cs_scenario *scenario = cs_load_for_years(arena, source, &status);
     if (scenario == NULL) {
         return status;
     }
     cs_plan_of_years_fit(&plan, scenario);
-    cs_years_begin(&years, arena, scenario, &plan, &m->asked);
+    cs_years_begin(&years, arena, scenario, &plan);
+    cs_parts_identify(&years, &m->asked, source);
     bool is_foreign = years.part.input != m->parts[0].input;
     for (size_t i = 0; i < m->args->n_operands; i++) {
         if (!(is_foreign ? cs_years_take_foreign : cs_years_take)(&years, &m->parts[i])) {
@@ -122,7 +125,7 @@ static int add_up(const struct merge *m, struct cs_paper *paper)
             return CS_EXIT_USAGE;
         }
     }
-    return cs_years_tell(m->args, &m->asked, &years, paper);
+    return cs_years_report(m->args, &m->asked, source, &years, paper);
 }
 
 static int command(const struct cs_args *args)

@@ -4,13 +4,14 @@
 #include <string.h>
 
 #include "cli/campaign/parts.h"
-#include "cli/campaign/plans.h"
 #include "cli/campaign/ranks.h"
+#include "cli/campaign/result.h"
 #include "cli/cli.h"
 #include "cli/options.h"
 #include "cli/report.h"
 #include "cli/warnings.h"
 #include "reports/campaigns/sizing_report.h"
+#include "study/years/comparison.h"
 
 enum { PARAMETERS_MOST = 2, VALUES_MOST = 100, STEPS_MOST = 1000 };
 
@@ -132,10 +133,11 @@ static bool read_parameters(const struct cs_args *args, struct parameter *parame
 
 /* Loads the design with this step's values; NULL after messages. */
 static const struct cs_scenario *load_step(const struct cs_args *args,
+                                           const struct cs_source *source,
                                            const struct parameter *parameters,
                                            const struct cs_sizing_step *step, int *status)
 {
-    struct cs_load_options options = cs_load_options_of(args);
+    struct cs_load_options options = *cs_source_options(source);
     const char **sets = CS_NEW_ARRAY(args->arena, const char *, options.n_sets + PARAMETERS_MOST);
     const char **places = CS_NEW_ARRAY(args->arena, const char *, options.n_sets + PARAMETERS_MOST);
     for (size_t i = 0; i < options.n_sets; i++) {
@@ -149,11 +151,13 @@ static const struct cs_scenario *load_step(const struct cs_args *args,
     }
     options.sets = sets;
     options.set_places = places;
-    return cs_load_for_years_with(args->arena, args->operands[0], &options, status);
+    return cs_load_for_years(args->arena, cs_source_with_options(args->arena, source, &options),
+                             status);
 }
 
 /* All are loaded before the first is run: no mistake in the last one comes up after an hour. */
 static const struct cs_scenario **load_all(const struct cs_args *args,
+                                           const struct cs_source *source,
                                            const struct parameter *parameters,
                                            struct cs_sizing_sweep *sweep, int *status)
 {
@@ -164,7 +168,7 @@ static const struct cs_scenario **load_all(const struct cs_args *args,
         struct cs_sizing_step *step = &sweep->steps[i];
         step->values[0] = parameters[0].values[i / second];
         step->values[1] = parameters[1].count == 0 ? NULL : parameters[1].values[i % second];
-        scenarios[i] = load_step(args, parameters, step, status);
+        scenarios[i] = load_step(args, source, parameters, step, status);
         if (scenarios[i] == NULL) {
             return NULL;
         }
@@ -174,24 +178,21 @@ static const struct cs_scenario **load_all(const struct cs_args *args,
 
 /* Runs one of them, or what is left of it: each has a checkpoint of its own. Returns an exit
  * status, after messages; `step` has no sizing when not one replication was complete. */
-static int run_step(const struct cs_args *args, const struct cs_plan_of_years *plan,
-                    const struct cs_scenario *scenario, struct cs_years *years,
-                    struct cs_sizing_step *step)
+static int run_step(const struct cs_args *args, struct cs_years *years, struct cs_sizing_step *step)
 {
     bool agree = true;
-    cs_years_begin(years, args->arena, scenario, plan, plan->checkpoint != NULL ? args : NULL);
     int status = cs_parts_resume(args, years);
     if (status == CS_EXIT_HELD && years->is_foreign) { /* steps of two versions can't be compared */
         cs_say("%s was written by another version of clustersim: choose another name",
-               plan->checkpoint);
+               years->plan->checkpoint);
         status = CS_EXIT_USAGE;
     }
     if (status != CS_EXIT_HELD) {
         return status;
     }
     cs_years_run(years);
-    status = cs_parts_keep(years);
-    struct cs_sizing *sizing = cs_years_size(years, &agree);
+    status = cs_parts_save(years);
+    struct cs_sizing *sizing = cs_years_result(years, &agree);
     if (sizing != NULL) {
         sizing->command = cs_years_command(args, args->arena);
         sizing->details = cs_command_with(args, args->arena, "--details");
@@ -207,19 +208,21 @@ static bool has_run(int status)
 }
 
 /* Runs them in their order. When it is interrupted, those that were not run are left out. */
-static int run_all(const struct cs_args *args, const struct cs_plan_of_years *plan,
-                   const struct cs_scenario **scenarios, struct cs_years *all,
-                   struct cs_sizing_sweep *sweep)
+static int run_all(const struct cs_args *args, const struct cs_source *source,
+                   const struct cs_plan_of_years *plan, const struct cs_scenario **scenarios,
+                   struct cs_years *all, struct cs_sizing_sweep *sweep)
 {
     struct cs_plan_of_years own = *plan;
     int worst = CS_EXIT_HELD;
     own.followed = FOLLOWED_MOST / sweep->n_steps;
     own.followed = own.followed < FOLLOWED_EACH ? own.followed : FOLLOWED_EACH;
     for (size_t i = 0; i < sweep->n_steps; i++) {
+        cs_years_begin(&all[i], args->arena, scenarios[i], &own);
         if (plan->checkpoint != NULL) {
+            cs_parts_identify(&all[i], args, source);
             own.checkpoint = cs_arena_printf(args->arena, "%s.%zu", plan->checkpoint, i + 1);
         }
-        int status = run_step(args, &own, scenarios[i], &all[i], &sweep->steps[i]);
+        int status = run_step(args, &all[i], &sweep->steps[i]);
         worst = cs_worse(worst, status);
         if (!has_run(status)) {
             sweep->n_steps = sweep->steps[i].sizing != NULL ? i + 1 : i;
@@ -227,30 +230,6 @@ static int run_all(const struct cs_args *args, const struct cs_plan_of_years *pl
         }
     }
     return worst;
-}
-
-/* The least downtime of those of which something is known, and how far the others are from it: in
- * the same replications, which had the same failures. */
-static void compare_steps(const struct cs_years *all, struct cs_sizing_sweep *sweep)
-{
-    double least = 0.0;
-    sweep->best = sweep->n_steps;
-    for (size_t i = 0; i < sweep->n_steps; i++) {
-        const struct cs_sizing *sizing = sweep->steps[i].sizing;
-        double downtime = sizing->services[sizing->headline].downtime_us.value;
-        if (cs_sizing_can_fail(sizing) && (sweep->best == sweep->n_steps || downtime < least)) {
-            sweep->best = i;
-            least = downtime;
-        }
-    }
-    for (size_t i = 0; i < sweep->n_steps && sweep->best < sweep->n_steps; i++) {
-        const struct cs_years *best = &all[sweep->best];
-        const struct cs_contestant pair[2] = {
-            {best->campaign, best->tally, &best->followed},
-            {all[i].campaign, all[i].tally, &all[i].followed},
-        };
-        sweep->steps[i].more_us = cs_contest_between(&pair[0], &pair[1]);
-    }
 }
 
 static int command(const struct cs_args *args)
@@ -273,7 +252,9 @@ static int command(const struct cs_args *args)
     sweep.paths[0] = parameters[0].path;
     sweep.paths[1] = parameters[1].path;
     sweep.steps = CS_NEW_ARRAY(args->arena, struct cs_sizing_step, sweep.n_steps);
-    const struct cs_scenario **scenarios = load_all(args, parameters, &sweep, &status);
+    const struct cs_source *source = cs_open_input(args, args->arena, args->operands[0],
+                                                   CS_SOURCE_EITHER);
+    const struct cs_scenario **scenarios = load_all(args, source, parameters, &sweep, &status);
     if (scenarios == NULL) {
         return status;
     }
@@ -284,7 +265,7 @@ static int command(const struct cs_args *args)
         cs_plan_of_years_fit(&plan, scenarios[i]);
     }
     struct cs_years *all = CS_NEW_ARRAY(args->arena, struct cs_years, sweep.n_steps);
-    status = run_all(args, &plan, scenarios, all, &sweep);
+    status = run_all(args, source, &plan, scenarios, all, &sweep);
     if (!has_run(status) && status != CS_EXIT_INTERRUPTED) {
         return status;
     }
@@ -292,7 +273,7 @@ static int command(const struct cs_args *args)
         cs_say("interrupted before the first replications were complete");
         return status;
     }
-    compare_steps(all, &sweep);
+    cs_sweep_compare(all, &sweep);
     if (cs_args_has(args, "json")) {
         cs_sizing_sweep_json(&out, &sweep);
     } else {

@@ -2,12 +2,17 @@
 #include "cli/workers.h"
 
 #include "cli/progress.h"
+#include "cli/system/os.h"
 #include "cli/system/pool.h"
 #include "sim/base/text.h"
+
+enum { TICKS_PER_ESTIMATE = 5 }; /* rates and remaining times would flicker */
 
 struct display {
     const struct cs_jobs *jobs;
     struct cs_progress progress;
+    cs_time began;
+    unsigned ticks;
 };
 
 static void run_job(void *context, size_t job)
@@ -25,9 +30,16 @@ static bool job_done(void *context, size_t job)
 static void show(void *context, size_t taken)
 {
     struct display *display = context;
+    const struct cs_jobs *jobs = display->jobs;
     struct cs_text line = {0};
-    cs_text_printf(&line, "%zu of %zu %s", taken, display->jobs->count, display->jobs->unit);
-    cs_progress_show(&display->progress, line.bytes);
+    if (jobs->describe == NULL) {
+        cs_text_printf(&line, "%zu of %zu %s", taken, jobs->count, jobs->unit);
+    } else if (display->ticks++ % TICKS_PER_ESTIMATE == 0 && taken > 0) {
+        jobs->describe(jobs->context, cs_os_real_time() - display->began, &line);
+    }
+    if (line.length > 0) {
+        cs_progress_show(&display->progress, line.bytes);
+    }
     cs_text_free(&line);
 }
 
@@ -38,11 +50,12 @@ static size_t window(const struct cs_workers *workers, size_t count)
 
 static bool run(const struct cs_workers *workers, const struct cs_jobs *jobs)
 {
-    struct display display = {jobs, cs_progress_new()};
+    struct display display = {jobs, cs_progress_new(), cs_os_real_time(), 0};
+    bool has_line = jobs->unit != NULL || jobs->describe != NULL;
     const struct cs_pool pool = {.threads = workers->threads,
                                  .job = run_job,
                                  .done = job_done,
-                                 .tick = display.progress.shows && jobs->unit != NULL ? show : NULL,
+                                 .tick = display.progress.shows && has_line ? show : NULL,
                                  .context = &display};
     enum cs_pool_end end = cs_pool_run(&pool, jobs->count);
     cs_progress_clear(&display.progress);

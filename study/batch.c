@@ -42,7 +42,7 @@ struct cs_batch_end cs_batch_run(const struct cs_workers *workers, const struct 
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     struct running running = {.batch = batch, .window = workers->window(workers, batch->count)};
     running.places = CS_NEW_ARRAY(arena, struct place, running.window);
-    const struct cs_jobs jobs = {batch->count, batch->unit, run_job, take_job, &running};
+    const struct cs_jobs jobs = {batch->count, batch->unit, run_job, take_job, &running, NULL};
     cs_models_prepare();
     bool whole = workers->run(workers, &jobs);
     for (size_t i = 0; i < running.window; i++) {

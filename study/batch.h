@@ -5,6 +5,7 @@
 #define CS_STUDY_BATCH_H
 
 #include "sim/base/arena.h"
+#include "sim/base/text.h"
 
 /* Jobs 0 … count - 1, as threads get them. */
 struct cs_jobs {
@@ -13,6 +14,8 @@ struct cs_jobs {
     void (*run)(void *context, size_t job);  /* on any thread */
     bool (*done)(void *context, size_t job); /* on the caller's, in order; false: no more */
     void *context;
+    /* In place of `unit`: adds the progress line, once a job is done. `elapsed` is real time. */
+    void (*describe)(void *context, cs_time elapsed, struct cs_text *line);
 };
 
 /* Threads, progress and Ctrl-C: what a study needs from the operating system. */

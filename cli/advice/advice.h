@@ -3,7 +3,7 @@
 #ifndef CS_CLI_ADVICE_H
 #define CS_CLI_ADVICE_H
 
-#include "cli/campaign/years.h"
+#include "cli/campaign/options.h"
 #include "cli/cli.h"
 #include "cli/run/repeat.h"
 #include "reports/document/advice.h"

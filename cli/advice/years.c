@@ -61,8 +61,9 @@ static void find_candidates(struct trial *trial, const struct cs_review *review)
     for (size_t i = 0; i < ideas.count; i++) {
         const struct cs_idea *idea = &ideas.list[i];
         const struct cs_load_options options = cs_search_options(search, idea->sets, idea->n_sets);
-        const struct cs_scenario *scenario = cs_load_for_years_with(search->arena, search->path,
-                                                                    &options, NULL);
+        const struct cs_scenario *scenario = cs_source_campaign(
+            search->arena, cs_source_open(search->arena, search->path, CS_SOURCE_EITHER, &options),
+            CS_NO_CHANGES, NULL);
         if (scenario != NULL && is_comparable(trial, scenario) &&
             !cs_spares_witness(trial->own->scenario->design, scenario->design) &&
             cs_objections(cs_search_review(search, idea)) <= objected) {
@@ -103,7 +104,7 @@ static bool sample(const struct trial *trial, struct candidate *candidate)
     plan.is_method_given = true; /* no pilot for so few */
     plan.precision_ppm = 0;
     struct cs_arena *arena = cs_arena_new(CS_ARENA_LIMIT);
-    cs_years_begin(&years, arena, candidate->scenario, &plan, NULL);
+    cs_years_begin(&years, arena, candidate->scenario, &plan);
     cs_years_run(&years);
     weigh(trial, &years, candidate);
     cs_arena_free(arena);
@@ -143,13 +144,13 @@ static bool simulate(const struct trial *trial, struct candidate *candidate)
 {
     bool agree = true;
     struct cs_years years;
-    cs_years_begin(&years, trial->search.arena, candidate->scenario, trial->own->plan, NULL);
+    cs_years_begin(&years, trial->search.arena, candidate->scenario, trial->own->plan);
     cs_years_run(&years);
     if (years.interrupted) {
         return false;
     }
     weigh(trial, &years, candidate);
-    candidate->sizing = cs_years_size(&years, &agree);
+    candidate->sizing = cs_years_result(&years, &agree);
     candidate->less = agree && judge(trial, candidate) ? candidate->less : 0.0;
     return true;
 }

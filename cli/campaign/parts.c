@@ -1,8 +1,10 @@
+/* Resumes a campaign from its checkpoint, and writes checkpoint and shard files. */
 #include "cli/campaign/parts.h"
 
 #include <inttypes.h>
 #include <string.h>
 
+#include "cli/outputs.h"
 #include "cli/system/os.h"
 
 /* ---- Options ---- */
@@ -31,17 +33,51 @@ bool cs_parts_read_options(const struct cs_args *args, struct cs_plan_of_years *
 
 /* ---- Files ---- */
 
+enum { SAVE_EVERY = 10 }; /* seconds of real time */
+
+void cs_parts_identify(struct cs_years *years, const struct cs_args *asked,
+                       const struct cs_source *source)
+{
+    struct cs_years_origin origin = {
+        .version = CS_VERSION,
+        .path = asked->operands[0],
+        .design = cs_source_is_regular(source) ? cs_source_fingerprint(source) : 0};
+    origin.options = cs_years_options(asked, years->arena, &origin.n_options);
+    cs_years_identify(years, &origin);
+}
+
+static bool write_file(const struct cs_years *years, const char *path, struct cs_text *why)
+{
+    struct cs_text text = {0};
+    cs_years_write(years, &text);
+    bool written = cs_output_now(CS_OUTPUT_PART, path, text.bytes, text.length, why);
+    cs_text_free(&text);
+    return written;
+}
+
+/* If that fails, it is tried again: what counts is the last time, when all is done. */
+static void save_periodically(void *context, const struct cs_years *years)
+{
+    cs_time *saved = context;
+    cs_time now = cs_os_real_time();
+    if (now - *saved >= SAVE_EVERY * CS_SECOND) {
+        struct cs_text why = {0};
+        *saved = write_file(years, years->plan->checkpoint, &why) ? now : *saved;
+        cs_text_free(&why);
+    }
+}
+
 /* The checkpoint is of another campaign, or of one that another clustersim has begun: its result
  * can be told. Returns an exit status, after messages. */
 static int take_foreign(const struct cs_args *args, struct cs_years *years,
                         const struct cs_campaign_part *part)
 {
     const struct cs_campaign_part *own = &years->part;
-    const char *file = years->file;
+    const char *file = years->plan->checkpoint;
     struct cs_args asked;
     bool known = cs_parts_asked(args->arena, part, &asked);
     const char *theirs = known ? cs_years_command(&asked, args->arena) : "clustersim campaign";
-    years->file = NULL;
+    years->on_progress = NULL; /* the file stays as it is */
     if (strcmp(theirs, cs_years_command(args, args->arena)) != 0) {
         cs_say("%s is from another campaign, %s: remove it, or choose another name", file, theirs);
     } else if (part->shard != own->shard || part->shards != own->shards) {
@@ -66,7 +102,8 @@ static int take_foreign(const struct cs_args *args, struct cs_years *years,
 int cs_parts_resume(const struct cs_args *args, struct cs_years *years)
 {
     const char *file = years->plan->checkpoint;
-    years->file = file;
+    years->on_progress = file == NULL ? NULL : save_periodically;
+    years->context = CS_NEW(years->arena, cs_time);
     if (file == NULL || cs_os_type(file) == CS_OS_NOTHING) {
         return CS_EXIT_HELD;
     }
@@ -83,11 +120,11 @@ int cs_parts_resume(const struct cs_args *args, struct cs_years *years)
     return take_foreign(args, years, &part);
 }
 
-static int keep(const struct cs_years *years, const char *path)
+static int save(const struct cs_years *years, const char *path)
 {
     struct cs_text why = {0};
     int status = CS_EXIT_HELD;
-    if (!cs_years_keep(years, path, &why)) {
+    if (!write_file(years, path, &why)) {
         cs_say("%s", why.bytes);
         status = CS_EXIT_ENVIRONMENT;
     }
@@ -95,18 +132,19 @@ static int keep(const struct cs_years *years, const char *path)
     return status;
 }
 
-int cs_parts_keep(const struct cs_years *years)
+int cs_parts_save(const struct cs_years *years)
 {
-    if (years->file == NULL) {
+    if (years->on_progress == NULL) {
         return CS_EXIT_HELD;
     }
     if (!years->is_chosen) {
-        cs_say("interrupted before there was anything to save in %s", years->file);
+        cs_say("interrupted before there was anything to save in %s", years->plan->checkpoint);
         return CS_EXIT_HELD;
     }
-    int status = keep(years, years->file);
+    int status = save(years, years->plan->checkpoint);
     if (status == CS_EXIT_HELD && years->interrupted) {
-        cs_say("interrupted; to continue from %s, run the same command again", years->file);
+        cs_say("interrupted; to continue from %s, run the same command again",
+               years->plan->checkpoint);
     }
     return status;
 }
@@ -117,5 +155,5 @@ int cs_parts_write(const struct cs_years *years)
         cs_say("interrupted: %s was not written", years->plan->part);
         return CS_EXIT_INTERRUPTED;
     }
-    return keep(years, years->plan->part);
+    return save(years, years->plan->part);
 }

@@ -3,18 +3,22 @@
 #ifndef CS_PARTS_H
 #define CS_PARTS_H
 
-#include "cli/campaign/years.h"
+#include "cli/campaign/options.h"
 #include "cli/parts.h"
 
 /* Reads --shard, --part and --checkpoint. False after messages. */
 CS_MUST_USE bool cs_parts_read_options(const struct cs_args *args, struct cs_plan_of_years *plan);
 
-/* Goes on from the plan's checkpoint, if it is there, and keeps the campaign in it from now on.
+/* Notes the command line and the input of the campaign, so that it can be saved and resumed. */
+void cs_parts_identify(struct cs_years *years, const struct cs_args *asked,
+                       const struct cs_source *source);
+
+/* Goes on from the plan's checkpoint, if it is there, and saves the campaign in it from now on.
  * Returns an exit status, after messages. */
 CS_MUST_USE int cs_parts_resume(const struct cs_args *args, struct cs_years *years);
 
-/* Keeps it there for the last time. Returns an exit status, after messages. */
-CS_MUST_USE int cs_parts_keep(const struct cs_years *years);
+/* Saves it there for the last time. Returns an exit status, after messages. */
+CS_MUST_USE int cs_parts_save(const struct cs_years *years);
 
 /* Writes the plan's part. Returns an exit status, after messages. */
 CS_MUST_USE int cs_parts_write(const struct cs_years *years);

@@ -1,7 +1,5 @@
 #include "cli/campaign/ranks.h"
 
-#include "cli/campaign/drive.h"
-
 bool cs_ranks_share(const struct cs_ranks *ranks, const struct cs_args *args,
                     struct cs_plan_of_years *plan)
 {
@@ -11,7 +9,7 @@ bool cs_ranks_share(const struct cs_ranks *ranks, const struct cs_args *args,
     if (!cs_ranks_refuse_shard(ranks, args)) {
         return false;
     }
-    plan->threads = plan->threads == 0 ? 1 : plan->threads;
+    plan->workers.threads = plan->workers.threads == 0 ? 1 : plan->workers.threads;
     if (plan->precision_ppm > 0 && plan->checkpoint != NULL) {
         (void)cs_usage_error(args, "with mpirun, --checkpoint cannot be used with --precision");
         return false;
@@ -57,15 +55,7 @@ static void run_share(const struct cs_ranks *ranks, struct cs_years *years, uint
 {
     uint64_t rank = (uint64_t)ranks->rank, count = (uint64_t)ranks->count;
     uint64_t from = first + (end - first) * rank / count;
-    struct cs_drive drive = {.campaign = years->campaign,
-                             .threads = years->plan->threads,
-                             .first = from,
-                             .count = first + (end - first) * (rank + 1) / count - from,
-                             .tally = years->tally,
-                             .what = "campaign"};
-    cs_drive_run(&drive);
-    years->interrupted = drive.interrupted;
-    years->part.done = years->tally->replications;
+    cs_years_run_range(years, from, first + (end - first) * (rank + 1) / count - from);
 }
 
 int cs_ranks_search(const struct cs_ranks *ranks, struct cs_years *years)

@@ -3,7 +3,7 @@
 #ifndef CS_RANKS_H
 #define CS_RANKS_H
 
-#include "cli/campaign/years.h"
+#include "cli/campaign/options.h"
 #include "cli/ranks.h"
 
 /* Reads what of the options means something else here, and makes the plan that of a part. */

@@ -1,4 +1,5 @@
-#include "cli/campaign/years.h"
+/* Runs a campaign: first the pilot that chooses its method, then the rest of its replications. */
+#include "study/years/years.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -6,15 +7,11 @@
 #include "campaign/measure.h"
 #include "campaign/opinion.h"
 #include "campaign/states.h"
-#include "cli/campaign/drive.h"
-#include "cli/input.h"
-#include "cli/outputs.h"
-#include "cli/system/os.h"
+#include "study/years/replications.h"
 
 enum {
     PILOT = 100,     /* replications that choose the method */
     FEW_OUTAGES = 3, /* in them: too rare for plain replication */
-    KEPT_EVERY = 10, /* seconds of real time */
     OPINION_DRAWS = 32
 };
 
@@ -29,20 +26,18 @@ static void set_method(struct cs_years *years, enum cs_method method)
     years->part.method = method;
 }
 
-/* Whatever the version; 0: it can't be read twice. */
-static uint64_t fingerprint_of_design(const struct cs_args *asked)
+void cs_plan_of_years_fit(struct cs_plan_of_years *plan, const struct cs_scenario *scenario)
 {
-    struct cs_load_options options = cs_load_options_of(asked);
-    options.regular = true;
-    return strcmp(asked->operands[0], "-") == 0
-               ? 0
-               : cs_source_fingerprint(
-                     cs_source_open(asked->arena, asked->operands[0], CS_SOURCE_EITHER, &options));
+    cs_time room = CS_TIME_MAX - plan->options.replication;
+    cs_time needed = cs_campaign_settles(scenario->design);
+    needed = needed < room ? needed : room;
+    if (!plan->is_warm_up_given && needed > plan->options.warm_up) {
+        plan->options.warm_up = needed;
+    }
 }
 
 void cs_years_begin(struct cs_years *years, struct cs_arena *arena,
-                    const struct cs_scenario *scenario, const struct cs_plan_of_years *plan,
-                    const struct cs_args *asked)
+                    const struct cs_scenario *scenario, const struct cs_plan_of_years *plan)
 {
     *years = (struct cs_years){.arena = arena, .scenario = scenario, .plan = plan};
     years->part.replications = plan->replications;
@@ -55,23 +50,29 @@ void cs_years_begin(struct cs_years *years, struct cs_arena *arena,
     years->followed = (struct cs_followed){.service = years->headline,
                                            .each = CS_NEW_ARRAY(arena, cs_wide, (size_t)room + 1),
                                            .room = room};
-    if (asked != NULL) {
-        const char *about = plan->options.about == NULL ? "" : plan->options.about;
-        int method = plan->is_method_given ? (int)plan->options.method : -1;
-        const char *salt = cs_arena_printf(arena, "%s %d %" PRIu32 " %s", CS_VERSION, method,
-                                           plan->precision_ppm, about);
-        years->part.format = CS_PART_FORMAT;
-        years->part.version = CS_VERSION;
-        years->part.scenario = asked->operands[0];
-        years->part.options = cs_years_options(asked, arena, &years->part.n_options);
-        years->part.input = cs_campaign_fingerprint(years->campaign, salt);
-        years->part.design = fingerprint_of_design(asked);
-    }
+}
+
+/* ---- Shards and checkpoints ---- */
+
+void cs_years_identify(struct cs_years *years, const struct cs_years_origin *origin)
+{
+    const struct cs_plan_of_years *plan = years->plan;
+    const char *about = plan->options.about == NULL ? "" : plan->options.about;
+    int method = plan->is_method_given ? (int)plan->options.method : -1;
+    const char *salt = cs_arena_printf(years->arena, "%s %d %" PRIu32 " %s", origin->version,
+                                       method, plan->precision_ppm, about);
+    years->part.format = CS_PART_FORMAT;
+    years->part.version = years->version = origin->version;
+    years->part.scenario = origin->path;
+    years->part.options = origin->options;
+    years->part.n_options = origin->n_options;
+    years->part.input = cs_campaign_fingerprint(years->campaign, salt);
+    years->part.design = origin->design;
 }
 
 bool cs_years_take(struct cs_years *years, const struct cs_campaign_part *part)
 {
-    struct cs_arena *arena = cs_arena_new(CS_ARENA_LIMIT);
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     struct cs_tally *tally = cs_campaign_tally(arena, years->campaign);
     bool good = cs_tally_read(tally, part->counts, part->n_counts) &&
                 tally->replications == part->done &&
@@ -109,8 +110,6 @@ bool cs_years_is_incomplete(const struct cs_years *years)
     return years->part.done < end - first && !cs_years_is_enough(years);
 }
 
-/* ---- Keeping it ---- */
-
 void cs_years_write(const struct cs_years *years, struct cs_text *out)
 {
     struct cs_text counts = {0};
@@ -127,34 +126,14 @@ void cs_years_write(const struct cs_years *years, struct cs_text *out)
     cs_text_free(&followed);
 }
 
-bool cs_years_keep(const struct cs_years *years, const char *path, struct cs_text *why)
-{
-    struct cs_text text = {0};
-    cs_years_write(years, &text);
-    bool kept = cs_output_now(CS_OUTPUT_PART, path, text.bytes, text.length, why);
-    cs_text_free(&text);
-    return kept;
-}
-
-/* Should that fail now, it will be tried again: what counts is the last time, when all is done. */
-static void keep_now_and_then(struct cs_years *years)
-{
-    cs_time now = cs_os_real_time();
-    if (years->file != NULL && now - years->kept >= KEPT_EVERY * CS_SECOND) {
-        struct cs_text why = {0};
-        years->kept = cs_years_keep(years, years->file, &why) ? now : years->kept;
-        cs_text_free(&why);
-    }
-}
-
 /* ---- Running it ---- */
 
 uint64_t cs_years_next_look(uint64_t replications)
 {
     uint64_t look = PILOT;
     while (look <= replications) {
-        uint64_t step = look / 10 / CS_DRIVE_BATCH * CS_DRIVE_BATCH;
-        look += step == 0 ? CS_DRIVE_BATCH : step;
+        uint64_t step = look / 10 / CS_REPLICATIONS_PER_BATCH * CS_REPLICATIONS_PER_BATCH;
+        look += step == 0 ? CS_REPLICATIONS_PER_BATCH : step;
     }
     return look;
 }
@@ -168,11 +147,13 @@ bool cs_years_is_enough(const struct cs_years *years)
                    .ppm == 0;
 }
 
-static bool goes_on(void *argument, const struct cs_tally *tally)
+static bool goes_on(void *context)
 {
-    struct cs_years *years = argument;
-    years->part.done = tally->replications;
-    keep_now_and_then(years);
+    struct cs_years *years = context;
+    years->part.done = years->tally->replications;
+    if (years->on_progress != NULL) {
+        years->on_progress(years->context, years);
+    }
     return !cs_years_is_enough(years);
 }
 
@@ -187,13 +168,17 @@ bool cs_pilot_is_rare(const struct cs_plan_of_years *plan, const struct cs_campa
             cs_campaign_hides(campaign, tally, headline, years));
 }
 
-static const struct cs_followed *followed_of(const struct cs_years *years)
+static struct cs_replications replications_of(const struct cs_years *years, uint64_t first,
+                                              uint64_t count, const char *title)
 {
-    return years->followed.room > 0 ? &years->followed : NULL;
+    return (struct cs_replications){.first = first,
+                                    .count = count,
+                                    .campaign = years->campaign,
+                                    .tally = years->tally,
+                                    .followed = years->followed.room > 0 ? &years->followed : NULL,
+                                    .title = title};
 }
 
-/* The pilot: so that every part of a campaign chooses the same method, each looks at the same first
- * replications, also when they are not its own. */
 void cs_years_choose(struct cs_years *years)
 {
     uint64_t first = 0, end = 0;
@@ -205,15 +190,9 @@ void cs_years_choose(struct cs_years *years)
     if (years->plan->is_method_given || years->plan->replications < PILOT) {
         return;
     }
-    struct cs_drive drive = {.campaign = years->campaign,
-                             .threads = years->plan->threads,
-                             .count = PILOT,
-                             .tally = years->tally,
-                             .followed = followed_of(years),
-                             .what = "pilot"};
-    cs_drive_run(&drive);
-    years->interrupted = drive.interrupted;
-    years->is_chosen = !drive.interrupted;
+    const struct cs_replications pilot = replications_of(years, 0, PILOT, "pilot");
+    years->interrupted = !cs_replications_run(&years->plan->workers, &pilot);
+    years->is_chosen = !years->interrupted;
     years->part.seen = years->tally->services[years->headline].seen;
     if (cs_pilot_is_rare(years->plan, years->campaign, years->tally)) {
         set_method(years, CS_METHOD_SPLITTING);
@@ -236,20 +215,20 @@ void cs_years_run(struct cs_years *years)
     if (years->interrupted || first == end || cs_years_is_enough(years)) {
         return;
     }
-    struct cs_drive drive = {.campaign = years->campaign,
-                             .threads = years->plan->threads,
-                             .first = first,
-                             .count = end - first,
-                             .tally = years->tally,
-                             .followed = followed_of(years),
-                             .goes_on = goes_on,
-                             .argument = years,
-                             .what = "campaign"};
-    cs_drive_run(&drive);
-    years->interrupted = drive.interrupted;
+    struct cs_replications rest = replications_of(years, first, end - first, "campaign");
+    rest.goes_on = goes_on;
+    rest.context = years;
+    years->interrupted = !cs_replications_run(&years->plan->workers, &rest);
 }
 
-/* ---- What it came to ---- */
+void cs_years_run_range(struct cs_years *years, uint64_t first, uint64_t count)
+{
+    const struct cs_replications range = replications_of(years, first, count, "campaign");
+    years->interrupted = !cs_replications_run(&years->plan->workers, &range);
+    years->part.done = years->tally->replications;
+}
+
+/* ---- The result ---- */
 
 const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_years *plan,
                                 const struct cs_campaign *campaign, const struct cs_tally *tally,
@@ -307,14 +286,16 @@ bool cs_years_judge(struct cs_arena *arena, const struct cs_campaign *campaign,
     return agree;
 }
 
-/* "clustersim 1.0.0" */
-static const char *say_version(struct cs_arena *arena, const char *version)
+/* "clustersim 1.0.0", of the version that has counted it. */
+static const char *say_version(const struct cs_years *years)
 {
-    return cs_arena_printf(arena, "%sclustersim %s",
-                           strcmp(version, CS_VERSION) == 0 ? "another build of " : "", version);
+    const char *version = years->part.version;
+    return cs_arena_printf(years->arena, "%sclustersim %s",
+                           strcmp(version, years->version) == 0 ? "another build of " : "",
+                           version);
 }
 
-struct cs_sizing *cs_years_size(const struct cs_years *years, bool *agree)
+struct cs_sizing *cs_years_result(const struct cs_years *years, bool *agree)
 {
     if (years->tally->replications == 0) {
         return NULL;
@@ -327,7 +308,7 @@ struct cs_sizing *cs_years_size(const struct cs_years *years, bool *agree)
                                             years->plan->precision_ppm);
     }
     if (years->is_foreign) { /* what this version thinks of it says nothing about that one */
-        sizing->version = say_version(years->arena, years->part.version);
+        sizing->version = say_version(years);
         sizing->n_worst = 0;
         if (years->part.design == 0) {
             cs_sizing_note(years->arena, sizing,

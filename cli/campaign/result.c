@@ -1,0 +1,121 @@
+/* Prints the result of a campaign, and writes its reports and the traces of its worst outages. */
+#include "cli/campaign/result.h"
+
+#include <inttypes.h>
+
+#include "cli/advice/advice.h"
+#include "cli/outputs.h"
+#include "cli/paths.h"
+#include "cli/report.h"
+#include "cli/require_targets.h"
+#include "cli/warnings.h"
+#include "reports/campaigns/sizing_report.h"
+
+static const char *trace_of(const struct cs_args *args, uint64_t rank)
+{
+    const char *folder = cs_args_value(args, "traces");
+    return cs_path_join(args->arena, folder == NULL ? "." : folder,
+                        cs_arena_printf(args->arena, "worst-%" PRIu64 ".jsonl", rank));
+}
+
+bool cs_worst_read(const struct cs_args *args, uint64_t *count)
+{
+    *count = 0;
+    if (cs_args_has(args, "traces") && !cs_args_has(args, "keep-worst")) {
+        (void)cs_usage_error(args, "--traces requires --keep-worst K");
+        return false;
+    }
+    return cs_args_number(args, "keep-worst", 1, CS_WORST, count);
+}
+
+/* Writes the traces of --keep-worst, and notes their files in `sizing`. Returns an exit status. */
+static int write_worst(const struct cs_args *args, const struct cs_years *years,
+                       struct cs_sizing *sizing)
+{
+    uint64_t count = 0;
+    const char *folder = cs_args_value(args, "traces");
+    if (!cs_worst_read(args, &count)) {
+        return CS_EXIT_USAGE;
+    }
+    if (count > 0 && years->is_foreign) {
+        cs_say("--keep-worst: only the version of clustersim that found these outages can write "
+               "their traces");
+        return CS_EXIT_USAGE;
+    }
+    for (size_t i = 0; i < count && i < sizing->n_worst; i++) {
+        struct cs_arena *arena = cs_arena_new(CS_ARENA_LIMIT);
+        struct cs_text bytes = {0};
+        struct cs_text command = {0};
+        const char *file = trace_of(args, i + 1);
+        cs_trace_text(cs_campaign_replay(arena, years->campaign, &years->tally->worst[i]), &bytes);
+        cs_output_add(folder, file, &bytes);
+        cs_text_puts(&command, "clustersim judge");
+        cs_add_path(&command, file);
+        sizing->worst[i].file = file;
+        sizing->worst[i].command = cs_arena_text(args->arena, command.bytes, command.length);
+        cs_text_free(&command);
+        cs_arena_free(arena);
+    }
+    return CS_EXIT_HELD;
+}
+
+/* The files of --report. Their options were looked at before anything ran. */
+static int write_reports(const struct cs_args *args, const struct cs_sizing *sizing,
+                         const struct cs_advice_list *advice, int status)
+{
+    const struct cs_sizing_result result = {.sizing = sizing, .advice = advice};
+    struct cs_report_wish wish;
+    int wrong = CS_EXIT_HELD;
+    return cs_sizing_wish_read(args, "report", CS_OF_CAMPAIGN, &wish, &wrong)
+               ? cs_sizing_write(args, &wish, &result, status)
+               : wrong;
+}
+
+int cs_status_of_years(const struct cs_sizing *sizing, bool interrupted, bool agree)
+{
+    if (interrupted || sizing == NULL) {
+        return interrupted ? CS_EXIT_INTERRUPTED : CS_EXIT_HELD;
+    }
+    bool decided = cs_sizing_can_fail(sizing) && sizing->missed.ppm == 0;
+    return !agree ? CS_EXIT_FAILED : decided ? CS_EXIT_HELD : CS_EXIT_UNDECIDED;
+}
+
+bool cs_years_wants_advice(const struct cs_args *args)
+{
+    enum cs_detail detail = cs_detail_of(args);
+    return cs_args_has(args, "report") ||
+           (!cs_args_has(args, "json") && (detail == CS_DETAIL_FULL || detail == CS_DETAIL_ALL));
+}
+
+int cs_years_report(const struct cs_args *args, const struct cs_args *asked,
+                    const struct cs_source *source, const struct cs_years *years,
+                    struct cs_paper *paper)
+{
+    bool agree = true;
+    struct cs_sizing *sizing = cs_years_result(years, &agree);
+    int status = cs_status_of_years(sizing, years->interrupted, agree);
+    if (sizing == NULL) {
+        cs_say("interrupted before the first replications were complete");
+        return status;
+    }
+    if (years->is_foreign && sizing->partial) {
+        status = cs_worse(status, CS_EXIT_UNDECIDED);
+    }
+    status = cs_worse(status, cs_require_status(args, sizing, NULL));
+    sizing->command = cs_years_command(asked, args->arena);
+    sizing->details = cs_command_with(args, args->arena, "--details");
+    status = cs_worse(status, write_worst(args, years, sizing));
+    const struct cs_advice_list *advice = NULL;
+    if (cs_years_wants_advice(args) && !years->interrupted && years->followed.room > 0 &&
+        cs_source_is_regular(source) && !cs_advise_years(args, years, sizing, &advice)) {
+        status = CS_EXIT_INTERRUPTED;
+    }
+    if (cs_args_has(args, "json")) {
+        cs_sizing_json(paper->out, sizing);
+    } else {
+        cs_print_sizing(paper, sizing, cs_detail_of(args));
+        cs_print_sizing_advice(paper, advice);
+    }
+    cs_warnings_print(args, paper);
+    return cs_put(paper->out, write_reports(args, sizing, advice, status));
+}

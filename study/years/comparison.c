@@ -1,0 +1,129 @@
+/* Runs the campaigns of several designs side by side, and compares their downtime in pairs. */
+#include "study/years/comparison.h"
+
+#include "study/years/replications.h"
+
+struct alternative {
+    const struct cs_scenario *scenario;
+    enum cs_method method;
+    uint64_t seen; /* outages that the pilot met */
+};
+
+struct comparing {
+    const struct cs_plan_of_years *plan;
+    struct alternative *designs;
+    size_t count;
+    const struct cs_contest *contest;
+    struct cs_contest_tally *tally;
+    bool restarts; /* a design needs another method */
+};
+
+/* Whether the differences have the plan's precision; checked as in cs_years_is_enough. */
+static bool is_enough(const struct comparing *all)
+{
+    uint64_t n = all->tally->tallies[0]->replications;
+    uint32_t ppm = all->plan->precision_ppm;
+    return ppm > 0 && cs_years_next_look(n - 1) == n &&
+           cs_contest_missed(all->contest, all->tally, ppm).ppm == 0;
+}
+
+static bool goes_on(void *context)
+{
+    struct comparing *all = context;
+    for (size_t i = 0; i < all->count; i++) {
+        const struct cs_campaign *campaign = all->contest->campaigns[i];
+        const struct cs_tally *tally = all->tally->tallies[i];
+        if (cs_pilot_is_rare(all->plan, campaign, tally)) {
+            all->designs[i].method = CS_METHOD_SPLITTING;
+            all->designs[i].seen = tally->services[cs_campaign_headline(campaign)].seen;
+            all->restarts = true;
+        }
+    }
+    return !all->restarts && !is_enough(all);
+}
+
+/* Runs all from the first replication on. False when the user interrupted it. */
+static bool run(struct cs_arena *arena, struct comparing *all)
+{
+    const struct cs_campaign **campaigns = CS_NEW_ARRAY(arena, const struct cs_campaign *,
+                                                        all->count);
+    for (size_t i = 0; i < all->count; i++) {
+        struct cs_campaign_options options = all->plan->options;
+        options.method = all->designs[i].method;
+        campaigns[i] = cs_campaign_new(arena, all->designs[i].scenario, &options);
+    }
+    all->restarts = false;
+    all->contest = cs_contest_new(arena, campaigns, (int)all->count);
+    all->tally = cs_contest_tally_new(arena, all->contest);
+    const struct cs_replications replications = {.count = all->plan->replications,
+                                                 .contest = all->contest,
+                                                 .contest_tally = all->tally,
+                                                 .goes_on = goes_on,
+                                                 .context = all,
+                                                 .title = "compare"};
+    return cs_replications_run(&all->plan->workers, &replications);
+}
+
+static void add_results(struct cs_arena *arena, const struct comparing *all,
+                        struct cs_compared *result)
+{
+    struct cs_sizing_comparison *comparison = CS_NEW(arena, struct cs_sizing_comparison);
+    result->comparison = comparison;
+    result->designs = CS_NEW_ARRAY(arena, struct cs_sizing *, all->count);
+    comparison->n_designs = all->count;
+    comparison->designs = CS_NEW_ARRAY(arena, const struct cs_sizing *, all->count);
+    for (size_t i = 0; i < all->count; i++) {
+        const struct cs_campaign *campaign = all->contest->campaigns[i];
+        const struct cs_tally *tally = all->tally->tallies[i];
+        struct cs_sizing *sizing = cs_campaign_size(arena, campaign, tally, result->interrupted);
+        result->agree = cs_years_judge(arena, campaign, sizing) && result->agree;
+        sizing->reason = cs_reason_of_method(arena, all->plan, campaign, tally,
+                                             all->designs[i].seen);
+        comparison->designs[i] = result->designs[i] = sizing;
+    }
+    comparison->differences = cs_contest_differences(arena, all->contest, all->tally);
+    comparison->n_differences = (size_t)all->contest->n_subjects;
+    if (all->plan->precision_ppm > 0 && !result->interrupted) {
+        comparison->missed = cs_contest_missed(all->contest, all->tally, all->plan->precision_ppm);
+    }
+}
+
+struct cs_compared cs_years_compare(struct cs_arena *arena, const struct cs_plan_of_years *plan,
+                                    const struct cs_scenario *const *scenarios, size_t count)
+{
+    struct comparing all = {
+        .plan = plan, .designs = CS_NEW_ARRAY(arena, struct alternative, count), .count = count};
+    struct cs_compared result = {.agree = true};
+    for (size_t i = 0; i < count; i++) {
+        all.designs[i] = (struct alternative){scenarios[i], plan->options.method, 0};
+    }
+    do {
+        result.interrupted = !run(arena, &all);
+    } while (all.restarts && !result.interrupted);
+    if (all.tally->tallies[0]->replications > 0) {
+        add_results(arena, &all, &result);
+    }
+    return result;
+}
+
+void cs_sweep_compare(const struct cs_years *years, struct cs_sizing_sweep *sweep)
+{
+    double least = 0.0;
+    sweep->best = sweep->n_steps;
+    for (size_t i = 0; i < sweep->n_steps; i++) {
+        const struct cs_sizing *sizing = sweep->steps[i].sizing;
+        double downtime = sizing->services[sizing->headline].downtime_us.value;
+        if (cs_sizing_can_fail(sizing) && (sweep->best == sweep->n_steps || downtime < least)) {
+            sweep->best = i;
+            least = downtime;
+        }
+    }
+    for (size_t i = 0; i < sweep->n_steps && sweep->best < sweep->n_steps; i++) {
+        const struct cs_years *best = &years[sweep->best];
+        const struct cs_contestant pair[2] = {
+            {best->campaign, best->tally, &best->followed},
+            {years[i].campaign, years[i].tally, &years[i].followed},
+        };
+        sweep->steps[i].more_us = cs_contest_between(&pair[0], &pair[1]);
+    }
+}

@@ -1,0 +1,124 @@
+/* Runs batches of replications on a ring of engines, which are built once and used again. */
+#include "study/years/replications.h"
+
+#include <inttypes.h>
+
+/* One place of the ring: what runs a batch, and where it counts. */
+struct place {
+    struct cs_arena *arena;
+    struct cs_engine *engine;
+    struct cs_tally *tally;
+    struct cs_contest_engine *contest_engine; /* instead of the two above */
+    struct cs_contest_tally *contest_tally;
+};
+
+struct running {
+    const struct cs_replications *wanted;
+    struct place *places; /* by job modulo `window` */
+    size_t window;
+    uint64_t done; /* replications */
+};
+
+static uint32_t batch_size(const struct cs_replications *wanted, size_t job)
+{
+    uint64_t left = wanted->count - (uint64_t)job * CS_REPLICATIONS_PER_BATCH;
+    return left < CS_REPLICATIONS_PER_BATCH ? (uint32_t)left : CS_REPLICATIONS_PER_BATCH;
+}
+
+static void build_engine(const struct cs_replications *wanted, struct place *place)
+{
+    place->arena = cs_arena_new(CS_MEMORY_MOST);
+    if (wanted->contest != NULL) {
+        place->contest_engine = cs_contest_engine_new(place->arena, wanted->contest);
+        place->contest_tally = cs_contest_tally_new(place->arena, wanted->contest);
+    } else {
+        place->engine = cs_engine_new(place->arena, wanted->campaign);
+        place->tally = cs_campaign_tally(place->arena, wanted->campaign);
+    }
+}
+
+static void free_engine(struct place *place)
+{
+    if (place->contest_engine != NULL) {
+        cs_contest_engine_free(place->contest_engine);
+    } else if (place->engine != NULL) {
+        cs_engine_free(place->engine);
+    }
+    cs_arena_free(place->arena);
+}
+
+static void run_batch(void *context, size_t job)
+{
+    const struct running *running = context;
+    const struct cs_replications *wanted = running->wanted;
+    struct place *place = &running->places[job % running->window];
+    uint32_t first = (uint32_t)(wanted->first + (uint64_t)job * CS_REPLICATIONS_PER_BATCH);
+    uint32_t count = batch_size(wanted, job);
+    if (place->arena == NULL) {
+        build_engine(wanted, place);
+    }
+    if (wanted->contest != NULL) {
+        cs_contest_clear(wanted->contest, place->contest_tally);
+        cs_contest_run(place->contest_engine, first, count, place->contest_tally);
+        return;
+    }
+    cs_tally_clear(place->tally);
+    if (wanted->followed != NULL) {
+        cs_followed_run(place->engine, first, count, place->tally, wanted->followed);
+    } else {
+        cs_engine_run(place->engine, first, count, place->tally);
+    }
+}
+
+static bool take_batch(void *context, size_t job)
+{
+    struct running *running = context;
+    const struct cs_replications *wanted = running->wanted;
+    const struct place *place = &running->places[job % running->window];
+    if (wanted->contest != NULL) {
+        cs_contest_merge(wanted->contest, wanted->contest_tally, place->contest_tally);
+    } else {
+        cs_tally_merge(wanted->tally, place->tally);
+    }
+    running->done += batch_size(wanted, job);
+    return wanted->goes_on == NULL || wanted->goes_on(wanted->context);
+}
+
+/* "campaign: 40 % of 10000 years, 3200 years per second, 2 s left" */
+static void describe(void *context, cs_time elapsed, struct cs_text *line)
+{
+    const struct running *running = context;
+    const struct cs_replications *wanted = running->wanted;
+    const struct cs_campaign *campaign = wanted->contest != NULL ? wanted->contest->campaigns[0]
+                                                                 : wanted->campaign;
+    double years = (double)campaign->options.replication / (double)CS_YEAR;
+    double seconds = (double)elapsed / (double)CS_SECOND;
+    double rate = (double)running->done / (seconds > 0.0 ? seconds : 1.0);
+    cs_text_printf(line, "%s: %" PRIu64 " %% of %.0f years, %.0f years per second", wanted->title,
+                   running->done * 100 / wanted->count, (double)wanted->count * years,
+                   rate * years);
+    if (wanted->goes_on == NULL) {
+        cs_text_printf(line, ", %.0f s left", (double)(wanted->count - running->done) / rate);
+    }
+}
+
+bool cs_replications_run(const struct cs_workers *workers,
+                         const struct cs_replications *replications)
+{
+    size_t count = (size_t)((replications->count + CS_REPLICATIONS_PER_BATCH - 1) /
+                            CS_REPLICATIONS_PER_BATCH);
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    struct running running = {.wanted = replications, .window = workers->window(workers, count)};
+    running.places = CS_NEW_ARRAY(arena, struct place, running.window);
+    const struct cs_jobs jobs = {.count = count,
+                                 .run = run_batch,
+                                 .done = take_batch,
+                                 .context = &running,
+                                 .describe = describe};
+    bool whole = workers->run(workers, &jobs);
+    for (size_t i = 0; i < running.window; i++) {
+        free_engine(&running.places[i]);
+    }
+    cs_arena_free(arena);
+    return whole;
+}
