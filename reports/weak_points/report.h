@@ -17,6 +17,7 @@ struct cs_weak_report {
     const char *options;
     /* The same for the earlier design, whose findings may be gone. */
     const char *against_options;
+    bool fails_on_new; /* in JUnit a new finding is a failure, and not skipped */
 };
 
 /* The first screen. */
@@ -29,7 +30,29 @@ void cs_weak_print_details(struct cs_paper *paper, const struct cs_weak_report *
 void cs_weak_print_finding(struct cs_paper *paper, const struct cs_weak_report *report,
                            size_t number);
 
-/* One JSON object and a newline; the order of the keys never changes. */
+/* One JSON object and a newline; the order of the keys never changes. What is unknown is null.
+ *   file, replay (the command), title, seed (a text), partial, singleOnly
+ *   summary    partial, alwaysOut, against, headline, sentence,
+ *              verdict ("met", "missed", "no targets"),
+ *              targets, lists [kind, title, meaning, extent, count, shown (numbers of findings)],
+ *              changes [finding, title, effect, sideEffects, drawback, option, changes], noChanges,
+ *              basis, leftOut
+ *   simulated  failures, planned, represented, pairs, allPairs, runs, watch_us
+ *   targets    services, missedBy
+ *   leftOut    [texts]
+ *   against    file, title, new (numbers), gone [findings of the earlier design]
+ *   services   [id, name, hasTarget, alwaysOut]
+ *   findings   [number, kind, title, reason, cause, recovery, phase, alone_us, missed, minor, new,
+ *              perYear, downtimePerYear_us, outages, failures (names), pairs (a count),
+ *              text {service, outage, brief, impact, ending, frequency, downtimePerYear, services,
+ *              timing, alone, target, includes, recommendation, sideEffects},
+ *              steps [failure, at_us], faults (values of --fault), until, until_us,
+ *              replication (for --replication, unless it is 0), replay,
+ *              recommendations (as `run` has them; missing if none was looked for)]
+ *   failures   [name, title, group, planned, standsFor, perYear, recovery, missed, outages]
+ *   pairs      [first, second, phase, phases, gap_us, outage, finding]
+ * An outage has service (an id), downtime_us, longest_us, ongoing and, if it was judged, limit_us
+ * and missed. */
 void cs_weak_json(struct cs_text *out, const struct cs_weak_report *report);
 
 /* For cs_format_write, with the formats of CS_OF_WEAK_POINTS: .html, .pdf, .md, .csv, .json, .xml,

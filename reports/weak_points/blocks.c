@@ -1,0 +1,182 @@
+/* What --details and reports both have: a finding in full, missed targets, the method. */
+#include <inttypes.h>
+
+#include "reports/language/numbers.h"
+#include "reports/language/screen.h"
+#include "reports/story/folders.h"
+#include "reports/weak_points/layout.h"
+
+struct cs_weak_layout cs_weak_layout_new(const struct cs_weak_summary *summary,
+                                         const struct cs_paper *paper)
+{
+    struct cs_arena *arena = summary->words.arena;
+    struct cs_document *document = CS_NEW(arena, struct cs_document);
+    struct cs_cover *plain = CS_NEW(arena, struct cs_cover);
+    plain->language = summary->words.language;
+    document->arena = arena;
+    document->cover = summary->report->cover != NULL ? summary->report->cover : plain;
+    document->title = paper == NULL ? summary->title : NULL;
+    return (struct cs_weak_layout){document, summary, paper};
+}
+
+void cs_weak_add_text(const struct cs_weak_layout *layout, enum cs_ink ink, const char *text)
+{
+    if (text != NULL && text[0] != '\0') {
+        cs_doc_text(layout->document, ink, text);
+    }
+}
+
+void cs_weak_add_verdict(const struct cs_weak_layout *layout)
+{
+    static const enum cs_ink inks[] = {[CS_WEAK_NO_TARGETS] = CS_INK_PLAIN,
+                                       [CS_WEAK_TARGETS_MET] = CS_INK_GOOD,
+                                       [CS_WEAK_TARGETS_MISSED] = CS_INK_BAD};
+    cs_weak_add_text(layout, CS_INK_BAD, layout->summary->always_out);
+    cs_doc_text(layout->document, inks[layout->summary->verdict], layout->summary->targets);
+}
+
+static void add_command(const struct cs_weak_layout *layout, const char *command)
+{
+    struct cs_arena *arena = layout->document->arena;
+    struct cs_text typed = {0};
+    if (layout->paper == NULL) {
+        cs_doc_command(layout->document, cs_command_without_folders(arena, command));
+        return;
+    }
+    cs_screen_as_typed(&typed, layout->paper, command);
+    cs_doc_command(layout->document, cs_text_keep(arena, &typed));
+}
+
+/* ---- A finding ---- */
+
+static void add_advice(struct cs_document *document, const struct cs_weak_row *row)
+{
+    const struct cs_advice *advice = row->advice;
+    if (advice != NULL) {
+        cs_doc_fact(document, CS_T_WEAK_CHANGE, advice->title);
+        cs_doc_fact(document, CS_T_ADVICE_EFFECT, advice->effect);
+        cs_doc_fact(document, CS_T_WEAK_SIDE_EFFECTS, cs_weak_side_effects(advice));
+        cs_doc_fact(document, CS_T_ADVICE_DRAWBACK, advice->drawback);
+    } else if (row->finding->advice != NULL) {
+        cs_doc_fact(document, CS_T_WEAK_CHANGE, cs_doc_fixed(document, CS_T_WEAK_NO_CHANGE));
+    }
+}
+
+void cs_weak_add_finding(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_weak_words *words = &layout->summary->words;
+    const struct cs_weak_finding *finding = row->finding;
+    cs_doc_heading(document, row->number[0] == '\0'
+                                 ? finding->title
+                                 : CS_WEAK_SAY(words, CS_T_WEAK_HEADING, {"number", row->number},
+                                               {"title", finding->title}));
+    cs_doc_set_more(document, finding->is_new ? cs_doc_fixed(document, CS_T_WEAK_IS_NEW) : NULL);
+    cs_doc_facts(document);
+    cs_doc_fact(document, CS_T_WEAK_REASON, finding->reason);
+    cs_doc_fact(document, CS_T_WEAK_TIMING, row->timing);
+    for (size_t i = 0; i < row->n_services; i++) {
+        cs_doc_add(document, i == 0 ? cs_doc_fixed(document, CS_T_WEAK_OUTAGE) : "", CS_INK_FAINT,
+                   0);
+        cs_doc_add(document, row->services[i], CS_INK_PLAIN, 0);
+    }
+    cs_doc_fact(document, CS_T_WEAK_COMPARED, row->alone);
+    cs_doc_fact(document, CS_T_WEAK_ENDS, row->ending);
+    cs_doc_fact(document, CS_T_TARGET, row->target);
+    cs_doc_fact(document, CS_T_WEAK_FREQUENCY,
+                CS_WEAK_SAY(words,
+                            row->frequency == NULL ? CS_T_WEAK_YEARLY_UNKNOWN : CS_T_WEAK_YEARLY,
+                            {"frequency", row->frequency}, {"span", row->downtime}));
+    cs_doc_fact(document, CS_T_WEAK_INCLUDES, row->includes);
+    add_advice(document, row);
+    add_command(layout, row->replay);
+    if (row->advice != NULL && row->advice->option[0] != '\0') {
+        cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_WEAK_OPTION));
+        cs_doc_command(document, row->advice->option);
+    }
+}
+
+/* ---- Targets ---- */
+
+static void add_miss(const struct cs_weak_layout *layout, const struct cs_weak_failure *failure)
+{
+    const struct cs_weak_words *words = &layout->summary->words;
+    const struct cs_weak_outage *first = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < failure->n_outages; i++) {
+        if (failure->outages[i].missed && count++ == 0) {
+            first = &failure->outages[i];
+        }
+    }
+    if (first == NULL) {
+        return;
+    }
+    const char *name = first->service->name;
+    cs_doc_add(layout->document, failure->title, CS_INK_PLAIN, 0);
+    cs_doc_add(layout->document,
+               count == 1 ? name
+                          : CS_WEAK_SAY(words, CS_T_WEAK_AND_MORE, {"list", name},
+                                        {"count", cs_say_whole(words->arena, count - 1)}),
+               CS_INK_PLAIN, 0);
+    cs_doc_add(layout->document, cs_weak_longest(words, first), CS_INK_BOLD, 0);
+    cs_doc_add(layout->document, cs_weak_span(words, first->limit), CS_INK_PLAIN, 0);
+}
+
+void cs_weak_add_missed(const struct cs_weak_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_weak_points *points = layout->summary->points;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_WEAK_FAILURE), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_WEAK_OUTAGE), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_WEAK_ALLOWED), CS_ALIGN_END, 0}};
+    if (points->n_missed == 0) {
+        return;
+    }
+    cs_doc_section(document, "targets", CS_T_WEAK_MISSED_TARGETS);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < points->n_failures; i++) {
+        if (cs_weak_is_judged(&points->failures[i])) {
+            add_miss(layout, &points->failures[i]);
+        }
+    }
+}
+
+/* ---- The method ---- */
+
+void cs_weak_add_method(const struct cs_weak_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_weak_summary *summary = layout->summary;
+    const struct cs_weak_words *words = &summary->words;
+    const struct cs_weak_points *points = summary->points;
+    struct cs_arena *arena = words->arena;
+    const char *const items[] = {
+        summary->partial,
+        CS_WEAK_SAY(words,
+                    points->is_single_only ? CS_T_WEAK_METHOD_SINGLE : CS_T_WEAK_METHOD_PAIRS,
+                    {"count", cs_say_whole(arena, points->simulated.failures)},
+                    {"pairs", cs_say_whole(arena, points->simulated.pairs)},
+                    {"runs", cs_say_whole(arena, points->simulated.runs)}),
+        points->simulated.represented == 0
+            ? NULL
+            : CS_WEAK_SAY(words, CS_T_WEAK_METHOD_CLASS,
+                          {"count", cs_say_whole(arena, points->simulated.represented)}),
+        cs_doc_fixed(document, CS_T_WEAK_METHOD_ROWS),
+        cs_doc_fixed(document, CS_T_WEAK_METHOD_RANK),
+        cs_doc_fixed(document, CS_T_WEAK_METHOD_RATES),
+        CS_WEAK_SAY(words, CS_T_WEAK_METHOD_SEED,
+                    {"seed", cs_arena_printf(arena, "%" PRIu64, points->seed)}),
+        points->n_targets == 0 ? NULL : cs_doc_fixed(document, CS_T_WEAK_METHOD_TARGETS),
+        summary->left_out};
+    cs_doc_section(document, "method", CS_T_WEAK_METHOD);
+    cs_doc_list(document);
+    for (size_t i = 0; i < CS_LEN(items); i++) {
+        if (items[i] != NULL) {
+            cs_doc_add(document, items[i], CS_INK_PLAIN, 0);
+        }
+    }
+    cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_WEAK_REPEAT));
+    add_command(layout, summary->report->command);
+}

@@ -1,0 +1,310 @@
+/* Weak points as JSON: the summary, and every finding, failure and pair. report.h has the members.
+ */
+#include <inttypes.h>
+#include <math.h>
+
+#include "reports/language/numbers.h"
+#include "reports/weak_points/layout.h"
+#include "sim/base/json_writer.h"
+
+/* Null unless it `is_known`. */
+static void put_real(struct cs_text *out, const char *name, double value, bool is_known)
+{
+    char text[40];
+    cs_json_begin(out, name,
+                  is_known && isfinite(value) ? cs_say_exactly(value, text, sizeof text) : "null");
+}
+
+static void put_texts(struct cs_text *out, const char *name, const char *const *texts, size_t count)
+{
+    cs_json_begin(out, name, "[");
+    for (size_t i = 0; i < count; i++) {
+        cs_json_text(out, NULL, texts[i]);
+    }
+    cs_text_puts(out, "]");
+}
+
+static void put_numbers(struct cs_text *out, const char *name, const struct cs_weak_list *list,
+                        size_t count)
+{
+    cs_json_begin(out, name, "[");
+    for (size_t i = 0; i < count; i++) {
+        cs_json_count(out, NULL, list->rows[i]->finding->number);
+    }
+    cs_text_puts(out, "]");
+}
+
+static void put_outage(struct cs_text *out, const char *name, const struct cs_weak_outage *outage)
+{
+    cs_json_begin(out, name, "{");
+    cs_json_text(out, "service", outage->service->id);
+    cs_json_integer(out, "downtime_us", outage->downtime);
+    cs_json_integer(out, "longest_us", outage->longest);
+    cs_json_flag(out, "ongoing", outage->lasts);
+    if (outage->limit > 0 || outage->missed) {
+        cs_json_integer(out, "limit_us", outage->limit);
+        cs_json_flag(out, "missed", outage->missed);
+    }
+    cs_text_puts(out, "}");
+}
+
+static void put_outages(struct cs_text *out, const struct cs_weak_outage *outages, size_t count)
+{
+    cs_json_begin(out, "outages", "[");
+    for (size_t i = 0; i < count; i++) {
+        put_outage(out, NULL, &outages[i]);
+    }
+    cs_text_puts(out, "]");
+}
+
+/* ---- Findings ---- */
+
+static void put_words(struct cs_text *out, const struct cs_weak_row *row)
+{
+    cs_json_begin(out, "text", "{");
+    cs_json_text(out, "service", row->service);
+    cs_json_text(out, "outage", row->outage);
+    cs_json_text(out, "brief", row->brief);
+    cs_json_text(out, "impact", row->impact);
+    cs_json_text(out, "ending", row->ending);
+    cs_json_text(out, "frequency", row->frequency);
+    cs_json_text(out, "downtimePerYear", row->downtime);
+    put_texts(out, "services", row->services, row->n_services);
+    cs_json_text(out, "timing", row->timing);
+    cs_json_text(out, "alone", row->alone);
+    cs_json_text(out, "target", row->target);
+    cs_json_text(out, "includes", row->includes);
+    cs_json_text(out, "recommendation", row->advice == NULL ? NULL : row->advice->title);
+    cs_json_text(out, "sideEffects",
+                 row->advice == NULL ? NULL : cs_weak_side_effects(row->advice));
+    cs_text_puts(out, "}");
+}
+
+static void put_replay(struct cs_text *out, const struct cs_weak_row *row)
+{
+    const struct cs_weak_finding *finding = row->finding;
+    cs_json_begin(out, "steps", "[");
+    for (size_t i = 0; i < finding->n_steps; i++) {
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "failure", finding->steps[i].failure->name);
+        cs_json_integer(out, "at_us", finding->steps[i].at);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+    put_texts(out, "faults", row->faults, finding->n_steps);
+    cs_json_text(out, "until", row->until);
+    cs_json_integer(out, "until_us", finding->until);
+    cs_json_count(out, "replication", finding->replication);
+    cs_json_text(out, "replay", row->replay);
+}
+
+static void put_finding(struct cs_text *out, const struct cs_weak_row *row)
+{
+    const struct cs_weak_finding *finding = row->finding;
+    bool is_pair = finding->n_steps == 2;
+    cs_json_begin(out, NULL, "{");
+    cs_json_count(out, "number", finding->number);
+    cs_json_text(out, "kind", cs_weak_kind_names[finding->kind]);
+    cs_json_text(out, "title", finding->title);
+    cs_json_text(out, "reason", finding->reason);
+    cs_json_text(out, "cause", finding->cause);
+    cs_json_text(out, "recovery", cs_recovery_names[finding->recovery]);
+    cs_json_text(out, "phase", is_pair ? cs_failure_phase_names[finding->phase] : NULL);
+    put_real(out, "alone_us", (double)finding->alone, is_pair);
+    cs_json_flag(out, "missed", finding->missed);
+    cs_json_flag(out, "minor", finding->is_minor);
+    cs_json_flag(out, "new", finding->is_new);
+    put_real(out, "perYear", finding->per_year, finding->per_year > 0);
+    put_real(out, "downtimePerYear_us", round(finding->downtime_per_year), finding->per_year > 0);
+    put_outages(out, finding->outages, finding->n_outages);
+    cs_json_begin(out, "failures", "[");
+    for (size_t i = 0; i < finding->n_failures; i++) {
+        cs_json_text(out, NULL, finding->failures[i]->name);
+    }
+    cs_text_puts(out, "]");
+    cs_json_count(out, "pairs", finding->n_pairs);
+    put_words(out, row);
+    put_replay(out, row);
+    cs_advice_json(out, finding->advice);
+    cs_text_puts(out, "}");
+}
+
+/* ---- The summary ---- */
+
+static void put_changes(struct cs_text *out, const struct cs_weak_summary *summary)
+{
+    cs_json_begin(out, "changes", "[");
+    for (size_t i = 0; i < summary->n_changes; i++) {
+        const struct cs_weak_change *change = &summary->changes[i];
+        cs_json_begin(out, NULL, "{");
+        cs_json_count(out, "finding", change->row->finding->number);
+        cs_json_text(out, "title", change->title);
+        cs_json_text(out, "effect", change->advice->effect);
+        cs_json_text(out, "sideEffects", cs_weak_side_effects(change->advice));
+        cs_json_text(out, "drawback", change->advice->drawback);
+        cs_json_text(out, "option", change->advice->option);
+        put_texts(out, "changes", change->advice->changes, change->advice->n_changes);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+    cs_json_text(out, "noChanges", summary->no_changes);
+}
+
+static void put_summary(struct cs_text *out, const struct cs_weak_summary *summary)
+{
+    static const char *const verdicts[] = {[CS_WEAK_NO_TARGETS] = "no targets",
+                                           [CS_WEAK_TARGETS_MET] = "met",
+                                           [CS_WEAK_TARGETS_MISSED] = "missed"};
+    cs_json_begin(out, "summary", "{");
+    cs_json_text(out, "partial", summary->partial);
+    cs_json_text(out, "alwaysOut", summary->always_out);
+    cs_json_text(out, "against", summary->against);
+    cs_json_text(out, "headline", summary->headline);
+    cs_json_text(out, "sentence", summary->sentence);
+    cs_json_text(out, "verdict", verdicts[summary->verdict]);
+    cs_json_text(out, "targets", summary->targets);
+    cs_json_begin(out, "lists", "[");
+    for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
+        const struct cs_weak_list *list = &summary->lists[kind];
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "kind", list->id);
+        cs_json_text(out, "title", list->title);
+        cs_json_text(out, "meaning", list->meaning);
+        cs_json_text(out, "extent", list->extent);
+        cs_json_count(out, "count", list->count);
+        put_numbers(out, "shown", list, list->n_shown);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+    put_changes(out, summary);
+    cs_json_text(out, "basis", summary->basis);
+    cs_json_text(out, "leftOut", summary->left_out);
+    cs_text_puts(out, "}");
+}
+
+static void put_against(struct cs_text *out, const struct cs_weak_summary *summary)
+{
+    const struct cs_weak_points *earlier = summary->points->against;
+    cs_json_begin(out, "against", earlier == NULL ? "null" : "{");
+    if (earlier == NULL) {
+        return;
+    }
+    cs_json_text(out, "file", earlier->file);
+    cs_json_text(out, "title", earlier->title);
+    put_numbers(out, "new", &summary->added, summary->added.count);
+    cs_json_begin(out, "gone", "[");
+    for (size_t i = 0; i < summary->gone.count; i++) {
+        put_finding(out, summary->gone.rows[i]);
+    }
+    cs_text_puts(out, "]}");
+}
+
+/* ---- What was simulated ---- */
+
+static void put_services(struct cs_text *out, const struct cs_weak_points *points)
+{
+    cs_json_begin(out, "services", "[");
+    for (size_t i = 0; i < points->n_services; i++) {
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "id", points->services[i].id);
+        cs_json_text(out, "name", points->services[i].name);
+        cs_json_flag(out, "hasTarget", points->services[i].has_target);
+        cs_json_flag(out, "alwaysOut", points->services[i].is_always_out);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+}
+
+static void put_failures(struct cs_text *out, const struct cs_weak_points *points)
+{
+    cs_json_begin(out, "failures", "[");
+    for (size_t i = 0; i < points->n_failures; i++) {
+        const struct cs_weak_failure *failure = &points->failures[i];
+        if (failure->stands_for == 0) {
+            continue;
+        }
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "name", failure->name);
+        cs_json_text(out, "title", failure->title);
+        cs_json_text(out, "group", failure->group);
+        cs_json_flag(out, "planned", failure->planned);
+        cs_json_count(out, "standsFor", failure->stands_for);
+        put_real(out, "perYear", failure->per_year, failure->per_year > 0);
+        cs_json_text(out, "recovery",
+                     failure->n_outages > 0 ? cs_recovery_names[failure->recovery] : NULL);
+        cs_json_flag(out, "missed", failure->missed);
+        put_outages(out, failure->outages, failure->n_outages);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+}
+
+static void put_pairs(struct cs_text *out, const struct cs_weak_points *points)
+{
+    cs_json_begin(out, "pairs", "[");
+    for (size_t i = 0; i < points->n_pairs; i++) {
+        const struct cs_weak_pair *pair = &points->pairs[i];
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "first", pair->first->name);
+        cs_json_text(out, "second", pair->second->name);
+        cs_json_text(out, "phase", cs_failure_phase_names[pair->phase]);
+        cs_json_begin(out, "phases", "[");
+        for (unsigned phase = 0; phase < CS_FAILURE_PHASES; phase++) {
+            if ((pair->phases >> phase & 1U) != 0) {
+                cs_json_text(out, NULL, cs_failure_phase_names[phase]);
+            }
+        }
+        cs_text_puts(out, "]");
+        cs_json_integer(out, "gap_us", pair->gap);
+        put_outage(out, "outage", &pair->outage);
+        cs_json_count(out, "finding", pair->finding);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+}
+
+static void put_counts(struct cs_text *out, const struct cs_weak_points *points)
+{
+    cs_json_begin(out, "simulated", "{");
+    cs_json_count(out, "failures", points->simulated.failures);
+    cs_json_count(out, "planned", points->simulated.planned);
+    cs_json_count(out, "represented", points->simulated.represented);
+    cs_json_count(out, "pairs", points->simulated.pairs);
+    cs_json_count(out, "allPairs", points->simulated.all_pairs);
+    cs_json_count(out, "runs", points->simulated.runs);
+    cs_json_integer(out, "watch_us", points->watch);
+    cs_text_puts(out, "}");
+    cs_json_begin(out, "targets", "{");
+    cs_json_count(out, "services", points->n_targets);
+    cs_json_count(out, "missedBy", points->n_missed);
+    cs_text_puts(out, "}");
+    put_texts(out, "leftOut", points->left_out, points->n_left_out);
+}
+
+void cs_weak_json(struct cs_text *out, const struct cs_weak_report *report)
+{
+    const struct cs_weak_points *points = report->points;
+    struct cs_arena *arena = cs_arena_new(CS_WEAK_MEMORY);
+    const struct cs_weak_summary *summary = cs_weak_summary_make(arena, report);
+    cs_text_puts(out, "{");
+    cs_json_text(out, "file", points->file);
+    cs_json_text(out, "replay", report->command);
+    cs_json_text(out, "title", points->title);
+    /* As a text: a double would not hold every seed. */
+    cs_json_text(out, "seed", cs_arena_printf(arena, "%" PRIu64, points->seed));
+    cs_json_flag(out, "partial", points->is_partial);
+    cs_json_flag(out, "singleOnly", points->is_single_only);
+    put_summary(out, summary);
+    put_counts(out, points);
+    put_against(out, summary);
+    put_services(out, points);
+    cs_json_begin(out, "findings", "[");
+    for (size_t i = 0; i < points->n_findings; i++) {
+        put_finding(out, &summary->rows[i]);
+    }
+    cs_text_puts(out, "]");
+    put_failures(out, points);
+    put_pairs(out, points);
+    cs_text_puts(out, "}\n");
+    cs_arena_free(arena);
+}

@@ -1,0 +1,291 @@
+/* A finding in words: its outages, its frequency, and the command that replays it. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "reports/language/numbers.h"
+#include "reports/language/shell.h"
+#include "reports/weak_points/summary.h"
+
+enum { MOST_NAMES = 12, MOST_FAILURES = 8 };
+
+const char *cs_weak_span(const struct cs_weak_words *words, cs_time span)
+{
+    const struct cs_story story = {.language = words->language};
+    struct cs_text out = {0};
+    cs_story_short_span(&story, span, &out);
+    return cs_text_keep(words->arena, &out);
+}
+
+const char *cs_weak_join(const struct cs_weak_words *words, const char *const *items, size_t count,
+                         size_t most, const char *between)
+{
+    struct cs_text out = {0};
+    size_t named = count > most + 1 ? most : count; /* "and 1 more" saves nothing */
+    for (size_t i = 0; i < named; i++) {
+        cs_text_printf(&out, "%s%s", i == 0 ? "" : between, items[i]);
+    }
+    const char *list = cs_text_keep(words->arena, &out);
+    return named == count ? list
+                          : CS_WEAK_SAY(words, CS_T_WEAK_AND_MORE, {"list", list},
+                                        {"count", cs_say_whole(words->arena, count - named)});
+}
+
+/* ---- Outages ---- */
+
+const char *cs_weak_longest(const struct cs_weak_words *words, const struct cs_weak_outage *outage)
+{
+    const char *span = cs_weak_span(words, outage->longest);
+    return outage->lasts ? CS_WEAK_SAY(words, CS_T_WEAK_AT_LEAST, {"span", span}) : span;
+}
+
+static const char *say_downtime(const struct cs_weak_words *words,
+                                const struct cs_weak_outage *outage)
+{
+    const char *span = cs_weak_span(words, outage->downtime);
+    const char *longest = cs_weak_span(words, outage->longest);
+    if (outage->lasts) {
+        return CS_WEAK_SAY(words, CS_T_WEAK_ONGOING, {"span", span});
+    }
+    return strcmp(span, longest) == 0
+               ? span
+               : CS_WEAK_SAY(words, CS_T_WEAK_IN_TOTAL, {"span", span}, {"longest", longest});
+}
+
+/* Services with the same outage share a line. */
+static void add_services(const struct cs_weak_words *words, struct cs_weak_row *row)
+{
+    const struct cs_weak_finding *finding = row->finding;
+    size_t count = finding->n_outages;
+    const char **downtimes = CS_NEW_ARRAY(words->arena, const char *, count);
+    const char **names = CS_NEW_ARRAY(words->arena, const char *, count);
+    row->services = CS_NEW_ARRAY(words->arena, const char *, count);
+    for (size_t i = 0; i < count; i++) {
+        downtimes[i] = say_downtime(words, &finding->outages[i]);
+    }
+    for (size_t i = 0; i < count; i++) {
+        const char *downtime = downtimes[i];
+        size_t alike = 0;
+        for (size_t k = i; downtime != NULL && k < count; k++) {
+            if (cs_same_text(downtimes[k], downtime)) {
+                names[alike++] = finding->outages[k].service->name;
+                downtimes[k] = NULL;
+            }
+        }
+        if (alike > 0) { /* names may have commas: "Recording, REC1" */
+            row->services[row->n_services++] = CS_WEAK_SAY(
+                words, CS_T_WEAK_OF_SERVICE,
+                {"service", cs_weak_join(words, names, alike, MOST_NAMES, "; ")},
+                {"outage", downtime});
+        }
+    }
+}
+
+static void add_outage(const struct cs_weak_words *words, struct cs_weak_row *row)
+{
+    static const enum cs_fixed_text endings[CS_RECOVERIES] = {
+        CS_T_WEAK_ENDS_AUTOMATIC, CS_T_WEAK_ENDS_MANUAL, CS_T_WEAK_ENDS_REPAIR,
+        CS_T_WEAK_ENDS_NONE};
+    static const enum cs_fixed_text ends[CS_RECOVERIES] = {
+        CS_T_WEAK_AT_LEAST, CS_T_WEAK_UNTIL_MANUAL, CS_T_WEAK_UNTIL_REPAIR, CS_T_WEAK_UNTIL_NONE};
+    const struct cs_weak_finding *finding = row->finding;
+    const struct cs_weak_outage *first = &finding->outages[0];
+    const char *span = cs_weak_span(words, first->downtime);
+    bool is_span = !first->lasts || finding->recovery == CS_RECOVERY_AUTOMATIC;
+    size_t more = finding->n_outages - 1;
+    row->service = first->service->name;
+    row->ending = words->language->texts[endings[finding->recovery]];
+    row->outage = first->lasts ? CS_WEAK_SAY(words, ends[finding->recovery], {"span", span}) : span;
+    row->brief = CS_WEAK_SAY(words, CS_T_WEAK_OF_SERVICE, {"service", row->service},
+                             {"outage", row->outage});
+    if (finding->missed) {
+        row->brief = CS_WEAK_SAY(words, CS_T_WEAK_MARK_MISSED, {"outage", row->brief});
+    }
+    const char *how_long = is_span ? CS_WEAK_SAY(words, CS_T_WEAK_FOR, {"span", row->outage})
+                                   : row->outage;
+    enum cs_fixed_text several = more == 1 ? CS_T_WEAK_IMPACT_ONE_MORE : CS_T_WEAK_IMPACT_MORE;
+    row->impact = CS_WEAK_SAY(words, more == 0 ? CS_T_WEAK_IMPACT : several,
+                              {"service", row->service}, {"outage", how_long},
+                              {"count", cs_say_whole(words->arena, more)});
+}
+
+static const char *say_target(const struct cs_weak_words *words,
+                              const struct cs_weak_finding *finding)
+{
+    const char **missed = CS_NEW_ARRAY(words->arena, const char *, finding->n_outages);
+    size_t count = 0;
+    for (size_t i = 0; i < finding->n_outages; i++) {
+        const struct cs_weak_outage *outage = &finding->outages[i];
+        if (outage->missed) {
+            missed[count++] = CS_WEAK_SAY(words, CS_T_WEAK_MISSES_LIMIT,
+                                          {"service", outage->service->name},
+                                          {"span", cs_weak_span(words, outage->limit)});
+        }
+    }
+    return CS_WEAK_SAY(words, count > 0 ? CS_T_WEAK_MISSES : CS_T_WEAK_MISSES_OTHER,
+                       {"list", cs_weak_join(words, missed, count, MOST_NAMES, "; ")});
+}
+
+/* ---- Frequency ---- */
+
+/* Two digits: the rates are assumed. */
+static const char *say_years(struct cs_arena *arena, double years)
+{
+    uint64_t unit = 1;
+    while (years / (double)unit >= 100) {
+        unit *= 10;
+    }
+    uint64_t tenths = (uint64_t)(years * 10 + 0.5);
+    if (tenths < 100 && tenths % 10 != 0) {
+        return cs_say_count(arena, years);
+    }
+    return cs_say_whole(arena, (uint64_t)(years / (double)unit + 0.5) * unit);
+}
+
+static const char *say_frequency(const struct cs_weak_words *words, double per_year)
+{
+    if (per_year < 1e-6) {
+        return words->language->texts[CS_T_WEAK_RARER];
+    }
+    if (per_year > 0.95 && per_year < 1.05) {
+        return words->language->texts[CS_T_WEAK_ONCE_A_YEAR];
+    }
+    return per_year < 1 ? CS_WEAK_SAY(words, CS_T_FRONT_ONCE_IN_YEARS,
+                                      {"count", say_years(words->arena, 1 / per_year)})
+                        : CS_WEAK_SAY(words, CS_T_FRONT_TIMES_A_YEAR,
+                                      {"count", cs_say_count(words->arena, per_year)});
+}
+
+/* ---- What the row stands for ---- */
+
+static void add_pair(const struct cs_weak_words *words, struct cs_weak_row *row)
+{
+    static const enum cs_fixed_text phases[CS_FAILURE_PHASES] = {
+        CS_T_WEAK_IN_DETECTION, CS_T_WEAK_IN_ARBITRATION, CS_T_WEAK_IN_STARTUP,
+        CS_T_WEAK_IN_RECOVERY, CS_T_WEAK_IN_AFTERWARDS};
+    const struct cs_weak_finding *finding = row->finding;
+    cs_time gap = finding->steps[1].at - finding->steps[0].at;
+    enum cs_fixed_text phase = finding->steps[0].failure->planned ? CS_T_WEAK_IN_MAINTENANCE
+                                                                  : phases[finding->phase];
+    row->timing = CS_WEAK_SAY(words, gap == 0 ? CS_T_WEAK_SECOND_AT_ONCE : CS_T_WEAK_SECOND,
+                              {"span", cs_weak_span(words, gap)},
+                              {"phase", words->language->texts[phase]});
+    row->alone = CS_WEAK_SAY(words, finding->alone > 0 ? CS_T_WEAK_ALONE : CS_T_WEAK_ALONE_NONE,
+                             {"span", cs_weak_span(words, finding->alone)});
+}
+
+static const char *say_included(const struct cs_weak_words *words,
+                                const struct cs_weak_finding *finding)
+{
+    if (finding->n_failures > 1) {
+        const char **titles = CS_NEW_ARRAY(words->arena, const char *, finding->n_failures);
+        for (size_t i = 0; i < finding->n_failures; i++) {
+            titles[i] = finding->failures[i]->title;
+        }
+        return cs_weak_join(words, titles, finding->n_failures, MOST_FAILURES, "; ");
+    }
+    return finding->kind == CS_WEAK_SINGLE || finding->n_pairs < 2
+               ? NULL
+               : CS_WEAK_SAY(words, CS_T_WEAK_HAS_PAIRS,
+                             {"count", cs_say_whole(words->arena, finding->n_pairs)});
+}
+
+/* ---- The replay ---- */
+
+/* Exact, and never "12.345s", at which the program warns that it might be 12,345 s. */
+static const char *option_time(struct cs_arena *arena, cs_time time)
+{
+    char text[32];
+    struct cs_text readings = {0};
+    bool is_ambiguous = cs_duration_readings(cs_duration_text(time, text, sizeof text), &readings);
+    cs_text_free(&readings);
+    size_t digits = strspn(text, "0123456789.");
+    return cs_arena_printf(arena, "%.*s%s%s", (int)digits, text, is_ambiguous ? "0" : "",
+                           text + digits);
+}
+
+static void begin_replay(struct cs_text *out, const char *file, const char *options)
+{
+    struct cs_text operand = {0};
+    bool looks_like_option = file[0] == '-' && file[1] != '\0';
+    cs_text_printf(&operand, "%s%s", looks_like_option ? "./" : "", file);
+    cs_text_puts(out, "clustersim run ");
+    cs_shell_word(out, operand.bytes, CS_SHELL_HERE);
+    cs_text_puts(out, options == NULL ? "" : options);
+    cs_text_free(&operand);
+}
+
+static const char *replay_of(struct cs_arena *arena, const char *file, const char *options,
+                             const struct cs_weak_row *row)
+{
+    struct cs_text out = {0};
+    begin_replay(&out, file, options);
+    for (size_t i = 0; i < row->finding->n_steps; i++) {
+        cs_shell_option(&out, "fault", row->faults[i]);
+    }
+    cs_shell_option(&out, "until", row->until);
+    if (row->finding->replication > 0) {
+        cs_shell_option(&out, "replication",
+                        cs_arena_printf(arena, "%" PRIu32, row->finding->replication));
+    }
+    cs_shell_option(&out, "runs", "1");
+    return cs_text_keep(arena, &out);
+}
+
+const char *cs_weak_failure_replay(const struct cs_weak_summary *summary,
+                                   const struct cs_weak_failure *failure)
+{
+    struct cs_text out = {0};
+    begin_replay(&out, summary->points->file, summary->report->options);
+    cs_shell_option(&out, "fault", failure->name);
+    return cs_text_keep(summary->words.arena, &out);
+}
+
+/* ---- The recommendation ---- */
+
+static const struct cs_advice *best_advice(const struct cs_advice_list *list)
+{
+    if (list == NULL || list->count == 0) {
+        return NULL;
+    }
+    for (size_t i = 0; i < list->count; i++) {
+        if (list->list[i].option[0] != '\0') {
+            return &list->list[i];
+        }
+    }
+    return &list->list[0];
+}
+
+const char *cs_weak_side_effects(const struct cs_advice *advice)
+{
+    return advice->side_effects == NULL ? NULL : advice->side_effects->text;
+}
+
+struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
+                                    const struct cs_weak_points *points, const char *options,
+                                    const struct cs_weak_finding *finding)
+{
+    struct cs_arena *arena = words->arena;
+    const struct cs_weak_step *steps = finding->steps;
+    struct cs_weak_row row = {.finding = finding,
+                              .number = cs_arena_printf(arena, "%zu", finding->number),
+                              .target = finding->missed ? say_target(words, finding) : NULL,
+                              .includes = say_included(words, finding),
+                              .faults = {steps[0].failure->name},
+                              .until = option_time(arena, finding->until),
+                              .advice = best_advice(finding->advice)};
+    add_outage(words, &row);
+    add_services(words, &row);
+    if (finding->per_year > 0) {
+        row.frequency = say_frequency(words, finding->per_year);
+        row.downtime = finding->downtime_per_year < (double)CS_SECOND
+                           ? words->language->texts[CS_T_WEAK_BELOW_SECOND]
+                           : cs_say_roughly(arena, finding->downtime_per_year);
+    }
+    if (finding->n_steps == 2) {
+        add_pair(words, &row);
+        row.faults[1] = cs_arena_printf(arena, "%s after %s", steps[1].failure->name,
+                                        option_time(arena, steps[1].at - steps[0].at));
+    }
+    row.replay = replay_of(arena, points->file, options, &row);
+    return row;
+}

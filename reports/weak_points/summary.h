@@ -1,0 +1,113 @@
+/* reports/weak_points/summary.h: what matters about the weak points of a design, selected once and
+ * put into words. Terminal, reports and data files only lay it out. Everything is the arena's. */
+#ifndef CS_WEAK_SUMMARY_H
+#define CS_WEAK_SUMMARY_H
+
+#include "reports/document/advice.h"
+#include "reports/weak_points/report.h"
+
+/* Where texts are made. */
+struct cs_weak_words {
+    struct cs_arena *arena;
+    const struct cs_language *language;
+};
+
+#define CS_WEAK_SAY(words, text, ...)                                                              \
+    CS_FILLED((words)->arena, (words)->language, text, __VA_ARGS__)
+
+/* A finding in words. */
+struct cs_weak_row {
+    const struct cs_weak_finding *finding;
+    const char *number;
+    const char *service;   /* the most important one that is affected: "Log in" */
+    const char *outage;    /* of that: "2 min 3 s", "until repair" */
+    const char *brief;     /* both for a table, and whether a target is missed */
+    const char *impact;    /* "This interrupts Log in until repair, and affects 8 more services." */
+    const char *ending;    /* "automatically", "after repair" */
+    const char *frequency; /* "once in 5 years"; NULL: no rate is known */
+    const char *downtime;  /* a year: "1 h 52 min"; NULL as well */
+    const char **services; /* all, by their outage: "Log in, Configuration: 2 min 3 s" */
+    size_t n_services;
+    const char *timing, *alone; /* with two failures: when the second is; what one does. Or NULL */
+    const char *target;         /* "missed: Log in (at most 2 min)"; NULL: none is missed */
+    const char *includes;       /* what else the row stands for; NULL: nothing */
+    const char *faults[2];      /* the values of --fault; `finding->n_steps` of them */
+    const char *until;          /* the value of --until */
+    const char *replay;         /* the whole command */
+    const struct cs_advice *advice; /* the best recommendation; NULL: none */
+};
+
+/* Rows under one title. The summary has the first `n_shown`. */
+struct cs_weak_list {
+    const char *id, *title; /* "single", "Single failures" */
+    const char *meaning;    /* a sentence; NULL for new and gone rows */
+    const char *extent;     /* of the summary: "4 of 18", "3", "none" */
+    const struct cs_weak_row **rows;
+    size_t count, n_shown;
+};
+
+/* A recommendation of the summary. */
+struct cs_weak_change {
+    const struct cs_advice *advice; /* as it is for the first row that it helps */
+    const struct cs_weak_row *row;  /* that one */
+    const char *title;              /* "For no. 1, 4: Add a second storage controller" */
+};
+
+enum { CS_WEAK_MOST_CHANGES = 3 };
+
+enum cs_weak_verdict { CS_WEAK_NO_TARGETS, CS_WEAK_TARGETS_MET, CS_WEAK_TARGETS_MISSED };
+
+struct cs_weak_summary {
+    struct cs_weak_words words;
+    const struct cs_weak_report *report;
+    const struct cs_weak_points *points;
+    const char *title;      /* of a report */
+    const char *headline;   /* no full stop */
+    const char *sentence;   /* below it; may be "" */
+    const char *partial;    /* what is missing; NULL: nothing */
+    const char *always_out; /* services that never work, and are in no list; NULL: none */
+    enum cs_weak_verdict verdict;
+    const char *targets;      /* the same as a sentence */
+    struct cs_weak_row *rows; /* one for each finding */
+    struct cs_weak_list lists[CS_WEAK_KINDS];
+    const char *against; /* a sentence; NULL: there is no earlier design, and two empty lists */
+    struct cs_weak_list added, gone;
+    struct cs_weak_change changes[CS_WEAK_MOST_CHANGES];
+    size_t n_changes;
+    const char *no_changes; /* that some were tried in vain; else NULL */
+    const char *basis;      /* what was simulated, and that rates are assumed */
+    const char *left_out;   /* what was not; NULL: nothing */
+};
+
+/* `report` must outlive the summary. */
+const struct cs_weak_summary *cs_weak_summary_make(struct cs_arena *arena,
+                                                   const struct cs_weak_report *report);
+
+/* Whether targets apply to it: it was simulated, and is no planned maintenance. */
+bool cs_weak_is_judged(const struct cs_weak_failure *failure);
+
+/* ---- row.c ---- */
+
+/* `options` as in struct cs_weak_report. */
+struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
+                                    const struct cs_weak_points *points, const char *options,
+                                    const struct cs_weak_finding *finding);
+
+/* The command that simulates one failure in all the runs in which targets must be met. */
+const char *cs_weak_failure_replay(const struct cs_weak_summary *summary,
+                                   const struct cs_weak_failure *failure);
+
+/* Rounded as `run` prints it. */
+const char *cs_weak_span(const struct cs_weak_words *words, cs_time span);
+
+/* The longest outage, which is what a target limits: "3 min", "at least 1 h". */
+const char *cs_weak_longest(const struct cs_weak_words *words, const struct cs_weak_outage *outage);
+
+/* The first `most` items with `between` them, and how many more there are. */
+const char *cs_weak_join(const struct cs_weak_words *words, const char *const *items, size_t count,
+                         size_t most, const char *between);
+
+/* What a recommendation makes worse; NULL: that was not tested. */
+const char *cs_weak_side_effects(const struct cs_advice *advice);
+
+#endif
