@@ -191,16 +191,11 @@ static const char *say_included(const struct cs_weak_words *words,
 
 /* ---- The replay ---- */
 
-/* Exact, and never "12.345s", at which the program warns that it might be 12,345 s. */
+/* Exact to the microsecond. */
 static const char *option_time(struct cs_arena *arena, cs_time time)
 {
     char text[32];
-    struct cs_text readings = {0};
-    bool is_ambiguous = cs_duration_readings(cs_duration_text(time, text, sizeof text), &readings);
-    cs_text_free(&readings);
-    size_t digits = strspn(text, "0123456789.");
-    return cs_arena_printf(arena, "%.*s%s%s", (int)digits, text, is_ambiguous ? "0" : "",
-                           text + digits);
+    return cs_arena_printf(arena, "%s", cs_duration_text(time, text, sizeof text));
 }
 
 static void begin_replay(struct cs_text *out, const char *file, const char *options)
