@@ -261,9 +261,7 @@ static void add_components(struct maker *m, int kind)
     }
 }
 
-/* Whether the computer is there only for people to look: what is measured is what they see, and not
- * whether somebody's own computer works. */
-static bool is_for_people(const struct cs_design *d, int computer)
+bool cs_is_workstation(const struct cs_design *d, int computer)
 {
     bool people = false;
     for (int i = 0; i < d->n_components; i++) {
@@ -288,7 +286,7 @@ static void add_site(struct maker *m, int kind)
         machines[n++].node = i;
     }
     for (int i = 0; i < m->design->n_computers; i++) {
-        if (!is_for_people(m->design, i)) {
+        if (!cs_is_workstation(m->design, i)) {
             machines[n] = cs_no_action();
             machines[n++].computer = i;
         }
@@ -326,7 +324,7 @@ static void add_computers(struct maker *m, int kind)
     for (int i = 0; i < m->design->n_computers; i++) {
         struct cs_action_spec what = cs_no_action();
         what.computer = i;
-        if (!is_for_people(m->design, i)) {
+        if (!cs_is_workstation(m->design, i)) {
             add(m, kind, m->design->computers[i].name, what);
         }
     }

@@ -60,6 +60,10 @@ struct cs_action_spec cs_no_action(void);
 struct cs_hazard *cs_default_hazards(struct cs_arena *arena, const struct cs_design *design,
                                      int *count);
 
+/* Whether the computer runs only clients. Services are observed there, so its failures are left out
+ * of campaigns and weak points. */
+bool cs_is_workstation(const struct cs_design *design, int computer);
+
 /* How soon an operator starts roles that have failed, unless a design says otherwise. */
 struct cs_duration cs_default_reaction(void);
 

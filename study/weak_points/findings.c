@@ -60,26 +60,34 @@ static bool is_one_of(const char *cause, const char *const *causes, size_t count
 static bool is_general(const struct cs_weak_finding *finding)
 {
     static const char *const singles[] = {"failover", "restart"};
-    static const char *const pairs[] = {"failover",       "restart",    "returns",
-                                        "failover-limit", "retry-wait", "node-paused"};
-    return finding->kind == CS_WEAK_SINGLE ? is_one_of(finding->cause, singles, CS_LEN(singles))
-           : finding->kind == CS_WEAK_PAIR ? is_one_of(finding->cause, pairs, CS_LEN(pairs))
-                                           : false;
+    static const char *const pairs[] = {"failover-limit", "node-paused", "unmonitored",
+                                        "standby-without-management-server"};
+    return finding->kind == CS_WEAK_SINGLE
+               ? is_one_of(finding->cause, singles, CS_LEN(singles))
+               : !finding->outages->lasts || is_one_of(finding->cause, pairs, CS_LEN(pairs));
 }
 
+/* A row of single failures has one service and one cause. Pairs are many: those that end by
+ * themselves are merged by their cause, the others by the parts that fail. */
 static bool belong_together(const struct cs_weak_group *one, const struct cs_weak_group *other)
 {
     const struct cs_weak_finding *a = &one->finding;
     const struct cs_weak_finding *b = &other->finding;
+    if (a->kind != b->kind || a->outages->lasts != b->outages->lasts) {
+        return false;
+    }
+    bool same_parts = strcmp(one->parts, other->parts) == 0;
+    bool same_cause = strcmp(a->cause, b->cause) == 0;
+    if (a->kind == CS_WEAK_LATENT) {
+        return same_parts && a->is_minor == b->is_minor;
+    }
+    if (a->kind == CS_WEAK_PAIR) {
+        return is_general(a) || is_general(b) ? same_cause : same_parts;
+    }
     int length = cs_family_length(a->outages->service);
-    bool same_service = length == cs_family_length(b->outages->service) &&
-                        strncmp(a->outages->service->id, b->outages->service->id, (size_t)length) ==
-                            0;
-    return a->kind == b->kind && a->missed == b->missed && a->is_minor == b->is_minor &&
-           a->outages->lasts == b->outages->lasts &&
-           (a->kind != CS_WEAK_SINGLE || (same_service && a->recovery == b->recovery)) &&
-           (a->kind == CS_WEAK_LATENT || strcmp(a->cause, b->cause) == 0) &&
-           (is_general(a) || strcmp(one->parts, other->parts) == 0);
+    return same_cause && (same_parts || is_general(a)) && a->missed == b->missed &&
+           a->recovery == b->recovery && length == cs_family_length(b->outages->service) &&
+           strncmp(a->outages->service->id, b->outages->service->id, (size_t)length) == 0;
 }
 
 static void merge_into(struct cs_weak_group *leader, const struct cs_weak_group *group)

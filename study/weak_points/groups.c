@@ -291,11 +291,12 @@ static size_t add_pair(struct grouping *g, const struct cs_weak_pair *pair,
         return known;
     }
     bool swaps = strcmp(g->parts[first], g->parts[second]) > 0;
-    member->parts = cs_arena_printf(g->arena, "%s|%s|%d", g->parts[swaps ? second : first],
-                                    g->parts[swaps ? first : second], pair->first->planned);
-    member->key = cs_arena_printf(g->arena, "pair %s|%.*s|%d|%u", member->parts,
+    member->parts = cs_arena_printf(g->arena, "%s|%s", g->parts[swaps ? second : first],
+                                    g->parts[swaps ? first : second]);
+    member->key = cs_arena_printf(g->arena, "pair %s|%.*s|%d|%u|%d", member->parts,
                                   cs_family_length(pair->outage.service), pair->outage.service->id,
-                                  pair->outage.lasts, signs);
+                                  pair->outage.lasts, signs,
+                                  pair->first->planned ? (int)first : -1);
     return add(g, member);
 }
 

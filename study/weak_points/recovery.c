@@ -65,6 +65,21 @@ static bool needs_only_operator(const struct cs_failure *failure)
     return verb == CS_V_KILL_SERVICE || verb == CS_V_START_SERVICE;
 }
 
+/* For a program without a service of its own, an operator restarts the machine. */
+static void restart_machine(struct cs_arena *arena, struct cs_simulator *simulator,
+                            const struct cs_failure *failure)
+{
+    const struct cs_action_spec *fault = failure->fault.steps;
+    if (fault->component != CS_NONE && failure->repair.n_steps == 0) {
+        struct cs_action_spec *restart = CS_NEW(arena, struct cs_action_spec);
+        *restart = cs_no_action();
+        restart->verb = CS_V_RESTART_COMPUTER;
+        restart->node = fault->node;
+        restart->computer = fault->computer;
+        perform(simulator, &(const struct cs_operation){.steps = restart, .n_steps = 1});
+    }
+}
+
 enum cs_recovery cs_recovery_of(struct cs_arena *arena, struct cs_simulator *simulator,
                                 const struct cs_failure *const *failures, size_t count, int service)
 {
@@ -77,6 +92,7 @@ enum cs_recovery cs_recovery_of(struct cs_arena *arena, struct cs_simulator *sim
         for (size_t i = 0; i < count; i++) {
             if (way == CS_RECOVERY_REPAIR || needs_only_operator(failures[i])) {
                 repair(simulator, failures[i]);
+                restart_machine(arena, simulator, failures[i]);
             }
         }
         wait(simulator, SETTLING);

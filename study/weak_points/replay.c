@@ -35,13 +35,12 @@ static void find_pair_outages(struct cs_arena *arena, const struct cs_weak_searc
     size_t lead = (size_t)(service - search->services);
     finding->until = CS_FIRST_FAULT + CS_PAIR_WATCH;
     struct cs_variant variant = cs_weak_replay(arena, search, finding);
-    cs_time until = cs_what_if_until(arena, cs_variant_scenario(arena, &variant), CS_FIRST_FAULT);
-    finding->until = until;
+    finding->until = cs_what_if_until(arena, cs_variant_scenario(arena, &variant), CS_FIRST_FAULT);
 
     struct cs_simulator *simulator = cs_weak_simulator(arena, search);
     cs_simulator_inject(simulator, variant.faults[0]);
     cs_simulator_inject(simulator, variant.faults[1]);
-    (void)cs_simulator_advance(simulator, until);
+    (void)cs_simulator_advance(simulator, finding->until);
     struct cs_weak_outage *outages = cs_weak_outages(arena, search, simulator, &finding->n_outages);
     for (size_t i = 0; i < finding->n_outages; i++) {
         if (outages[i].service == service) {
@@ -129,7 +128,35 @@ static void explain_recovery(const struct cs_story *story, const struct cs_outag
     finding->reason = CS_FILLED(story->arena, story->language, text, {"node", node});
 }
 
-static void explain(const struct cs_story *story, struct cs_weak_finding *finding)
+/* An outage that lasts although the cluster has met no obstacle. */
+static void explain_standstill(const struct cs_story *story, const struct cs_served *served,
+                               const struct cs_single *last, struct cs_weak_finding *finding)
+{
+    const struct cs_record *missing = cs_outage_reason(story, served, story->horizon);
+    if (last->member != NULL) {
+        finding->cause = "unmonitored";
+        finding->reason = CS_FILLED(story->arena, story->language, CS_T_OBSTACLE_OUTSIDE,
+                                    {"name", finding->steps[finding->n_steps - 1].failure->group});
+    } else if (missing != NULL) {
+        finding->reason = CS_FILLED(story->arena, story->language, CS_T_FINDING_MISSING,
+                                    {"why", cs_story_why_work(story, missing)});
+    }
+}
+
+/* A failover recording server takes over only if it reaches the Management Server. */
+static bool lacks_management_server(const struct cs_weak_finding *finding)
+{
+    for (size_t i = 0; finding->n_steps == 2 && i < finding->n_outages; i++) {
+        const struct cs_weak_outage *outage = &finding->outages[i];
+        if (outage->service->rank == CS_SERVICE_LOG_IN) {
+            return finding->outages[0].service->rank == CS_SERVICE_RECORDING;
+        }
+    }
+    return false;
+}
+
+static void explain(const struct cs_weak_search *search, const struct cs_story *story,
+                    struct cs_weak_finding *finding)
 {
     const struct cs_served *served = cs_served_find(cs_outages_find(story),
                                                     finding->outages[0].service->id);
@@ -143,12 +170,20 @@ static void explain(const struct cs_story *story, struct cs_weak_finding *findin
         return;
     }
     const struct cs_obstacles *obstacles = cs_obstacles_find(story, served, outage);
-    if (obstacles->count == 0) {
+    if (obstacles->count > 0) {
+        finding->cause = obstacles->list[0].name;
+        finding->reason = obstacles->list[0].text;
+    } else {
         explain_recovery(story, outage, finding);
-        return;
     }
-    finding->cause = obstacles->list[0].name;
-    finding->reason = obstacles->list[0].text;
+    if (obstacles->count == 0 && outage->lasts) {
+        explain_standstill(story, served, single_of(search, &finding->steps[finding->n_steps - 1]),
+                           finding);
+    }
+    if (lacks_management_server(finding)) {
+        finding->cause = "standby-without-management-server";
+        finding->reason = story->language->texts[CS_T_FINDING_NO_MANAGER];
+    }
 }
 
 /* What the latent failure puts at risk, as a run with it alone says. */
@@ -184,7 +219,7 @@ void cs_finding_replay(struct cs_arena *arena, const struct cs_weak_search *sear
     const struct cs_story *story = cs_variant_story(arena, &variant);
     finding->title = title_of(search, story, finding);
     finding->is_minor = !cs_weak_is_main(finding->outages[0].service);
-    explain(story, finding);
+    explain(search, story, finding);
     if (finding->kind == CS_WEAK_LATENT) {
         explain_risk(arena, variant, finding);
     }

@@ -58,7 +58,7 @@ static void list_services(struct cs_weak_search *search)
     size_t most = (size_t)measures->n_services + 1;
     search->services = CS_NEW_ARRAY(arena, struct cs_weak_service, most);
     search->measured = CS_NEW_ARRAY(arena, int, most);
-    search->left_out = CS_NEW_ARRAY(arena, const char *, most + search->catalogue->n_left_out);
+    search->left_out = CS_NEW_ARRAY(arena, const char *, most + search->catalogue->n_left_out + 1);
     search->cluster = measures->n_roles > 0 ? measures->n_clients + measures->n_roles - 1 : CS_NONE;
     (void)cs_simulator_advance(simulator, CS_FIRST_FAULT + CS_PAIR_WATCH);
     for (int s = 0; s < measures->n_services; s++) {
@@ -164,13 +164,17 @@ static void list_failures(struct cs_weak_search *search)
     struct cs_arena *arena = search->arena;
     const struct cs_design *design = search->scenario->design;
     const struct cs_class_member *classes = cs_classes_of(arena, design);
-    search->count = search->catalogue->count;
-    search->failures = CS_NEW_ARRAY(arena, struct cs_weak_failure, search->count + 1);
-    search->singles = CS_NEW_ARRAY(arena, struct cs_single, search->count + 1);
-    search->pairs = CS_NEW_ARRAY(arena, struct cs_pair_list, search->count + 1);
-    for (size_t i = 0; i < search->count; i++) {
-        const struct cs_failure *failure = &search->catalogue->list[i];
+    size_t most = search->catalogue->count;
+    search->failures = CS_NEW_ARRAY(arena, struct cs_weak_failure, most + 1);
+    search->singles = CS_NEW_ARRAY(arena, struct cs_single, most + 1);
+    search->pairs = CS_NEW_ARRAY(arena, struct cs_pair_list, most + 1);
+    for (size_t k = 0; k < most; k++) {
+        const struct cs_failure *failure = &search->catalogue->list[k];
         const struct cs_class_member *member = cs_class_of(classes, failure);
+        if (member != NULL && cs_is_workstation(design, failure->fault.steps->computer)) {
+            continue;
+        }
+        size_t i = search->count++;
         search->singles[i] = (struct cs_single){.failure = failure, .member = member};
         search->failures[i] = (struct cs_weak_failure){
             .name = failure->fault.name,
@@ -180,6 +184,9 @@ static void list_failures(struct cs_weak_search *search)
             .planned = failure->planned,
             .stands_for = member == NULL ? 1 : member->stands_for,
             .per_year = rate_of(design, failure)};
+    }
+    if (search->count < most) {
+        search->left_out[search->n_left_out++] = cs_languages[0]->texts[CS_T_FINDING_WORKSTATIONS];
     }
 }
 

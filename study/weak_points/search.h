@@ -54,7 +54,7 @@ struct cs_weak_search {
     int cluster; /* the cluster's place there; CS_NONE: it has none */
     const char **left_out;
     size_t n_left_out;
-    /* All three by failure of the catalogue. Those that another stands for are not simulated. */
+    /* All three by failure. Those that another stands for are not simulated. */
     struct cs_weak_failure *failures;
     struct cs_single *singles;
     struct cs_pair_list *pairs;

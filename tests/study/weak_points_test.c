@@ -1,0 +1,189 @@
+/* The search for weak points: its lists, targets, classes, shards and comparisons. */
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "study/weak_points/classes.h"
+#include "study/weak_points/weak_points.h"
+#include "tests/study/support.h"
+
+#define SMALL        "scenarios/designs/two-node.json"
+#define GUIDE        "scenarios/designs/xprotect.json"
+#define CHANGES(...) ((const char *const[]){__VA_ARGS__, NULL})
+
+static struct cs_arena *arena;
+
+static void begin(void)
+{
+    arena = cs_arena_new(CS_MEMORY_MOST);
+}
+
+static void end(void)
+{
+    cs_arena_free(arena);
+}
+
+TestSuite(weak_search, .init = begin, .fini = end);
+
+static struct cs_weak_search *search_of(const char *path, const char *const *changes)
+{
+    return cs_weak_search_new(arena, cs_test_calm(arena, path, changes), &cs_serial_workers);
+}
+
+static struct cs_weak_points *points_of(const char *path, const char *const *changes, bool pairs)
+{
+    struct cs_weak_search *search = search_of(path, changes);
+    cr_assert(!pairs || cs_weak_search_pairs(search, 0, 1, &cs_serial_workers));
+    return cs_weak_search_result(search, &cs_serial_workers);
+}
+
+/* The row of a list that has the failure; NULL: none. */
+static const struct cs_weak_finding *row_of(const struct cs_weak_points *points,
+                                            enum cs_weak_kind kind, const char *name)
+{
+    for (size_t i = 0; i < points->n_findings; i++) {
+        const struct cs_weak_finding *row = &points->findings[i];
+        for (size_t k = 0; row->kind == kind && k < row->n_failures; k++) {
+            if (strcmp(row->failures[k]->name, name) == 0) {
+                return row;
+            }
+        }
+    }
+    return NULL;
+}
+
+static const struct cs_weak_pair *pair_of(const struct cs_weak_points *points, const char *first,
+                                          const char *second)
+{
+    for (size_t i = 0; i < points->n_pairs; i++) {
+        const struct cs_weak_pair *pair = &points->pairs[i];
+        if (strcmp(pair->first->name, first) == 0 && strcmp(pair->second->name, second) == 0) {
+            return pair;
+        }
+    }
+    return NULL;
+}
+
+Test(weak_search, single_failures_say_how_they_end_and_what_they_cost)
+{
+    const struct cs_weak_points *points = points_of(GUIDE, NULL, false);
+    const struct cs_weak_finding *storage = row_of(points, CS_WEAK_SINGLE, "FailStorage");
+    const struct cs_weak_finding *node = row_of(points, CS_WEAK_SINGLE, "PowerLoss Cluster1");
+    cr_assert(storage != NULL && node != NULL);
+    cr_expect_eq(storage->number, 1);
+    cr_expect_eq(storage->recovery, CS_RECOVERY_REPAIR);
+    cr_expect_str_eq(storage->outages->service->name, "Log in");
+    /* Once in five years for 9 h 40 min on average, and the time to start again. */
+    cr_expect_float_eq(storage->downtime_per_year / (double)CS_MINUTE, 0.2 * 580 + 2, 3);
+    cr_expect_eq(node->recovery, CS_RECOVERY_AUTOMATIC);
+    cr_expect_eq(row_of(points, CS_WEAK_SINGLE, "Crash Cluster1"), node);
+    cr_expect_eq(row_of(points, CS_WEAK_SINGLE, "HangService Milestone XProtect Management Server")
+                     ->recovery,
+                 CS_RECOVERY_MANUAL);
+    cr_expect_null(row_of(points, CS_WEAK_SINGLE, "PowerLoss Cluster2"));
+    cr_expect_null(row_of(points, CS_WEAK_SINGLE, "PowerLoss OPS1"), "a workstation");
+    cr_expect(points->is_partial);
+}
+
+Test(weak_search, pairs_and_latent_failures_of_the_guide)
+{
+    const struct cs_weak_points *points = points_of(GUIDE, NULL, true);
+    const struct cs_weak_pair *quorum = pair_of(points, "PowerLoss Cluster2", "FailDisk Quorum");
+    cr_assert_not_null(quorum);
+    cr_expect_str_eq(points->findings[quorum->finding - 1].cause, "quorum-lost");
+    cr_expect_not_null(pair_of(points, "Suspend-ClusterNode Cluster2", "PowerLoss Cluster1"));
+    cr_expect_null(pair_of(points, "FailStorage", "PowerLoss Cluster1"), "no worse than alone");
+    const char *password = "ExpirePassword TESTDOMAIN\\xprotect";
+    const struct cs_weak_finding *latent = row_of(points, CS_WEAK_LATENT, password);
+    cr_assert_not_null(latent);
+    cr_expect_eq(pair_of(points, password, "PowerLoss Cluster1")->finding, latent->number);
+    cr_expect(points->n_pairs > 1000 && points->n_findings < 100 && !points->is_partial);
+}
+
+Test(weak_search, a_target_must_be_met_in_every_run)
+{
+    const char *name = "PowerLoss Cluster1";
+    const struct cs_weak_failure *alone =
+        row_of(points_of(GUIDE, NULL, false), CS_WEAK_SINGLE, name)->failures[0];
+    cr_assert_str_eq(alone->name, name);
+    const char *tight = cs_arena_printf(
+        arena, "Targets=[{\"Service\":\"Log in\",\"LongestOutage\":\"%llds\"}]",
+        (long long)(alone->outages->longest / CS_SECOND + 2));
+    const struct cs_weak_points *points = points_of(GUIDE, CHANGES(tight), false);
+    const struct cs_weak_finding *row = row_of(points, CS_WEAK_SINGLE, name);
+    cr_expect(row->missed && row->outages->longest > row->outages->limit);
+    cr_expect_str_eq(row->failures[0]->name, name);
+    cr_expect(row->failures[0]->missed, "although its first run meets the target");
+    cr_expect_not(row_of(points, CS_WEAK_SINGLE, "KillService SQL Server")->missed);
+    cr_expect(row_of(points, CS_WEAK_SINGLE, "FailStorage")->missed);
+}
+
+Test(weak_search, two_recording_servers_stand_for_their_equals)
+{
+    const struct cs_design *design = cs_test_calm(arena, GUIDE, NULL)->design;
+    struct cs_design more = *design;
+    enum { ADDED = 4 };
+    int model = 0;
+    while (strcmp(design->components[model].name, "Recording Server REC2") != 0) {
+        model++;
+    }
+    more.computers = CS_NEW_ARRAY(arena, struct cs_computer, (size_t)design->n_computers + ADDED);
+    more.components = CS_NEW_ARRAY(arena, struct cs_component,
+                                   (size_t)design->n_components + ADDED);
+    memcpy(more.computers, design->computers, (size_t)design->n_computers * sizeof *more.computers);
+    memcpy(more.components, design->components,
+           (size_t)design->n_components * sizeof *more.components);
+    for (int i = 0; i < ADDED; i++) {
+        more.components[more.n_components] = design->components[model];
+        more.components[more.n_components++].computer = more.n_computers;
+        more.computers[more.n_computers++] = design->computers[design->components[model].computer];
+    }
+    more.n_hazards = 0;
+    more.computers[more.n_computers - 1].network++;
+    const struct cs_class_member *members = cs_classes_of(arena, &more);
+    cr_expect_eq(members[design->components[model].computer].stands_for, ADDED - 1);
+    cr_expect_eq(members[design->n_computers].stands_for, 1);
+    cr_expect_eq(members[design->n_computers + 1].stands_for, 0);
+    cr_expect_eq(members[more.n_computers - 1].size, 1, "it is on another network");
+    cr_expect_eq(members[0].size, 1, "REC1 has a standby");
+}
+
+Test(weak_search, shards_add_up_and_damage_is_refused)
+{
+    struct cs_weak_search *whole = search_of(SMALL, NULL);
+    struct cs_weak_search *merged = search_of(SMALL, NULL);
+    struct cs_text expected = {0};
+    struct cs_text text = {0};
+    cr_assert(cs_weak_search_pairs(whole, 0, 1, &cs_serial_workers));
+    for (size_t shard = 0; shard < 2; shard++) {
+        struct cs_weak_search *part = search_of(SMALL, NULL);
+        cr_assert(cs_weak_search_pairs(part, shard, 2, &cs_serial_workers));
+        cs_weak_search_write(part, &text);
+        for (size_t at = 0; at < text.length; at += text.length / 23) {
+            text.bytes[at] ^= 1;
+            cr_expect_not(cs_weak_search_read(merged, text.bytes));
+            text.bytes[at] ^= 1;
+            cr_expect_not(cs_weak_search_read(merged, cs_arena_text(arena, text.bytes, at)));
+        }
+        cr_expect(cs_weak_search_read(merged, text.bytes));
+        cr_expect_not(cs_weak_search_read(merged, text.bytes), "twice");
+        cs_text_free(&text);
+    }
+    cs_weak_search_write(whole, &expected);
+    cs_weak_search_write(merged, &text);
+    cr_expect_str_eq(text.bytes, expected.bytes);
+    cs_text_free(&text);
+    cs_text_free(&expected);
+}
+
+Test(weak_search, a_comparison_names_what_is_new_and_what_is_gone)
+{
+    struct cs_weak_points *sound = points_of(GUIDE, NULL, false);
+    struct cs_weak_points *flawed = points_of(
+        GUIDE, CHANGES("Resources[SQL Server].RestartAction=0"), false);
+    cs_weak_points_compare(flawed, sound);
+    cr_expect(row_of(flawed, CS_WEAK_SINGLE, "KillService SQL Server")->is_new);
+    cr_expect_not(row_of(flawed, CS_WEAK_SINGLE, "FailStorage")->is_new);
+    cs_weak_points_compare(sound, flawed);
+    cr_expect(row_of(flawed, CS_WEAK_SINGLE, "KillService SQL Server")->is_gone);
+    cr_expect_not(row_of(flawed, CS_WEAK_SINGLE, "FailStorage")->is_gone);
+}
