@@ -105,9 +105,8 @@ Test(weak_search, a_target_must_be_met_in_every_run)
     const struct cs_weak_failure *alone =
         row_of(points_of(GUIDE, NULL, false), CS_WEAK_SINGLE, name)->failures[0];
     cr_assert_str_eq(alone->name, name);
-    const char *tight = cs_arena_printf(
-        arena, "Targets=[{\"Service\":\"Log in\",\"LongestOutage\":\"%llds\"}]",
-        (long long)(alone->outages->longest / CS_SECOND + 2));
+    const char *tight = cs_arena_printf(arena, "Targets={\"Log in\":\"%llds\"}",
+                                        (long long)(alone->outages->longest / CS_SECOND + 2));
     const struct cs_weak_points *points = points_of(GUIDE, CHANGES(tight), false);
     const struct cs_weak_finding *row = row_of(points, CS_WEAK_SINGLE, name);
     cr_expect(row->missed && row->outages->longest > row->outages->limit);
@@ -179,7 +178,8 @@ Test(weak_search, a_comparison_names_what_is_new_and_what_is_gone)
 {
     struct cs_weak_points *sound = points_of(GUIDE, NULL, false);
     struct cs_weak_points *flawed = points_of(
-        GUIDE, CHANGES("Resources[SQL Server].RestartAction=0"), false);
+        GUIDE, CHANGES("Groups[SQL Server (SQLCLUSTER)].Resources[SQL Server].RestartAction=0"),
+        false);
     cs_weak_points_compare(flawed, sound);
     cr_expect(row_of(flawed, CS_WEAK_SINGLE, "KillService SQL Server")->is_new);
     cr_expect_not(row_of(flawed, CS_WEAK_SINGLE, "FailStorage")->is_new);
