@@ -391,11 +391,11 @@ static void document_failures(struct cs_text *out)
         } else {
             distribution(&kind->every, out);
         }
-        if (kind->repair == CS_NONE) {
+        if (cs_repair_verb(kind->strike) == CS_NONE) {
             cs_text_puts(out, "| recovers automatically | ");
         } else {
             distribution(&kind->takes, out);
-            cs_text_cell(out, cs_verbs[kind->repair].name);
+            cs_text_cell(out, cs_verbs[cs_repair_verb(kind->strike)].name);
         }
         cs_text_cell(out, kind->source);
         cs_text_puts(out, "|\n");

@@ -1,5 +1,4 @@
-#include "study/faults/faults.h"
-
+/* clustersim faults: prints the failure catalogue of a design. */
 #include <string.h>
 
 #include "cli/cli.h"
@@ -8,6 +7,7 @@
 #include "cli/warnings.h"
 #include "reports/language/screen.h"
 #include "sim/base/json_writer.h"
+#include "study/faults/catalogue.h"
 #include "study/faults/duration.h"
 
 /* ---- JSON ---- */
@@ -73,6 +73,53 @@ static void put_part(struct cs_text *out, const struct cs_design *design,
     cs_text_puts(out, "}");
 }
 
+/* Each step is an action, with the time from the start of the operation. */
+static void put_operation(struct cs_text *out, const struct cs_design *design,
+                          const struct cs_operation *operation)
+{
+    cs_json_text(out, "name", operation->name);
+    cs_json_begin(out, "steps", "[");
+    for (size_t i = 0; i < operation->n_steps; i++) {
+        cs_json_begin(out, NULL, "{");
+        cs_json_integer(out, "delay_us", operation->steps[i].delay);
+        cs_fault_action_json(out, "action", design, &operation->steps[i]);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+}
+
+static void put_failure(struct cs_text *out, const struct cs_design *design,
+                        const struct cs_failure *failure)
+{
+    cs_json_begin(out, NULL, "{");
+    put_operation(out, design, &failure->fault);
+    cs_json_text(out, "title", failure->title);
+    cs_json_text(out, "kind", failure->kind);
+    cs_json_text(out, "component", failure->part == NULL ? NULL : failure->part->id);
+    cs_json_flag(out, "planned", failure->planned);
+    cs_json_text(out, "process", failure->hazard == NULL ? NULL : failure->hazard->name);
+    cs_json_begin(out, "repair", failure->repair.n_steps == 0 ? "null" : "{");
+    if (failure->repair.n_steps > 0) {
+        put_operation(out, design, &failure->repair);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "}");
+}
+
+static void put_catalogue(struct cs_text *out, const struct cs_catalogue *catalogue)
+{
+    cs_json_begin(out, "failures", "[");
+    for (size_t i = 0; i < catalogue->count; i++) {
+        put_failure(out, catalogue->parts->design, &catalogue->list[i]);
+    }
+    cs_text_puts(out, "]");
+    cs_json_begin(out, "notSimulated", "[");
+    for (size_t i = 0; i < catalogue->n_left_out; i++) {
+        cs_json_text(out, NULL, catalogue->left_out[i]);
+    }
+    cs_text_puts(out, "]");
+}
+
 /* Until when the scenario has to run to show the consequences of its actions. */
 static cs_time until_of(struct cs_arena *arena, const struct cs_scenario *scenario)
 {
@@ -87,9 +134,10 @@ static cs_time until_of(struct cs_arena *arena, const struct cs_scenario *scenar
 }
 
 /* `scenario`: NULL for a design. */
-static void put_list(struct cs_text *out, struct cs_arena *arena, const struct cs_part_list *list,
+static void put_list(struct cs_text *out, struct cs_arena *arena, const struct cs_catalogue *catalogue,
                      const struct cs_scenario *scenario)
 {
+    const struct cs_part_list *list = catalogue->parts;
     const struct cs_design *design = list->design;
     cs_text_puts(out, "{");
     cs_json_text(out, "title", design->title);
@@ -111,117 +159,152 @@ static void put_list(struct cs_text *out, struct cs_arena *arena, const struct c
         cs_json_text(out, "users", list->services[i].users);
         cs_text_puts(out, "}");
     }
-    cs_text_puts(out, "]}\n");
+    cs_text_puts(out, "]");
+    put_catalogue(out, catalogue);
+    cs_text_puts(out, "}\n");
 }
 
 /* ---- Text ---- */
 
-/* Everything: for each part its faults, as `run --fault` takes them and as actions of scenarios. */
-static void print_details(struct cs_paper *paper, struct cs_arena *arena,
-                          const struct cs_part_list *list)
+static void print_left_out(struct cs_paper *paper, struct cs_arena *arena,
+                           const struct cs_catalogue *catalogue)
+{
+    struct cs_text text = {0};
+    for (size_t i = 0; i < catalogue->n_left_out; i++) {
+        cs_text_printf(&text, "%s%s", i == 0 ? "Not simulated: " : "; ", catalogue->left_out[i]);
+    }
+    cs_text_puts(&text, ".");
+    cs_paper_gap(paper);
+    cs_paper_text(paper, 0, CS_INK_PLAIN, cs_text_keep(arena, &text));
+}
+
+/* As `run --fault` takes it, and as actions of scenarios. */
+static void print_failure(struct cs_paper *paper, struct cs_arena *arena,
+                          const struct cs_design *design, const struct cs_failure *failure)
 {
     enum { TITLE = 36 };
-    for (size_t i = 0; i < list->count; i++) {
-        const struct cs_design_part *part = &list->parts[i];
-        if (part->n_faults == 0) {
-            continue;
+    const struct cs_cell cells[] = {
+        {failure->type == NULL ? failure->title : failure->type->title, TITLE, CS_INK_PLAIN},
+        {failure->fault.name, 0, CS_INK_PLAIN}};
+    cs_paper_row(paper, 2, cells, CS_LEN(cells));
+    for (size_t i = 0; i < failure->fault.n_steps; i++) {
+        const struct cs_action_spec *step = &failure->fault.steps[i];
+        struct cs_text action = {0};
+        char delay[32];
+        cs_fault_action_json(&action, NULL, design, step);
+        if (step->delay > 0) {
+            cs_text_printf(&action, " after %s", cs_duration_text(step->delay, delay, sizeof delay));
         }
-        if (paper->out->length > 0) {
-            cs_paper_gap(paper);
-        }
-        cs_paper_text(paper, 0, CS_INK_BOLD,
-                      cs_arena_printf(arena, "%s (%s)", part->name, part->type));
-        for (size_t k = 0; k < part->n_faults; k++) {
-            struct cs_text action = {0};
-            cs_fault_action_json(&action, NULL, list->design, &part->faults[k].action);
-            const char *spelling = cs_fault_spelling(arena, list->design, &part->faults[k].action);
-            const struct cs_cell cells[] = {{part->faults[k].title, TITLE, CS_INK_PLAIN},
-                                            {spelling, 0, CS_INK_PLAIN}};
-            cs_paper_row(paper, 2, cells, CS_LEN(cells));
-            cs_paper_text(paper, 4, CS_INK_FAINT, action.bytes);
-            cs_text_free(&action);
-            if (part->faults[k].repair.verb != CS_VERBS) {
-                cs_paper_text(paper, 4, CS_INK_FAINT,
-                              cs_arena_printf(
-                                  arena, "Repair: %s",
-                                  cs_fault_spelling(arena, list->design, &part->faults[k].repair)));
-            }
-        }
+        cs_paper_text(paper, 4, CS_INK_FAINT, cs_text_keep(arena, &action));
     }
+    if (failure->repair.n_steps > 0) {
+        cs_paper_text(paper, 4, CS_INK_FAINT,
+                      cs_arena_printf(arena, "Repair: %s", failure->repair.name));
+    }
+}
+
+/* The part under which a failure is shown; NULL: under "Other failures". */
+static const struct cs_design_part *heading_of(const struct cs_failure *failure)
+{
+    return failure->type == NULL ? NULL : failure->part;
+}
+
+static void print_details(struct cs_paper *paper, struct cs_arena *arena,
+                          const struct cs_catalogue *catalogue)
+{
+    for (size_t i = 0; i < catalogue->count; i++) {
+        const struct cs_design_part *part = heading_of(&catalogue->list[i]);
+        if (i == 0 || part != heading_of(&catalogue->list[i - 1])) {
+            if (i > 0) {
+                cs_paper_gap(paper);
+            }
+            cs_paper_text(paper, 0, CS_INK_BOLD,
+                          part == NULL ? "Other failures"
+                                       : cs_arena_printf(arena, "%s (%s)", part->name, part->type));
+        }
+        print_failure(paper, arena, catalogue->parts->design, &catalogue->list[i]);
+    }
+    print_left_out(paper, arena, catalogue);
 }
 
 struct screen {
     struct cs_arena *arena;
-    const struct cs_part_list *list;
+    const struct cs_catalogue *catalogue;
     const char *details;
     const char *example; /* simulates a failure; NULL: the file is a scenario */
 };
 
-static bool is_told(const struct cs_part_list *list, const struct cs_fault *fault, const char *type)
+/* A row of the first screen: all parts of a type, or with NULL what affects several. */
+struct row {
+    const char *type, *one, *many;
+};
+
+static bool is_in_row(const struct cs_failure *failure, const struct row *row)
 {
-    for (size_t i = 0; i < list->count; i++) {
-        for (size_t k = 0; k < list->parts[i].n_faults; k++) {
-            const struct cs_fault *other = &list->parts[i].faults[k];
-            if (strcmp(list->parts[i].type, type) == 0 && other->type == fault->type) {
-                return other != fault;
-            }
-        }
-    }
-    return false;
+    return !failure->planned && (failure->part == NULL || row->type == NULL
+                                     ? failure->part == NULL && row->type == NULL
+                                     : strcmp(failure->part->type, row->type) == 0);
 }
 
-/* A row of all parts of a type: "2 nodes  Power loss, Windows crash …". */
-static void print_type(struct cs_paper *paper, const struct screen *screen, const char *type,
-                       const char *one, const char *many)
+/* "2 nodes  Power loss, Windows crash …". */
+static void print_row(struct cs_paper *paper, const struct screen *screen, const struct row *row)
 {
-    enum { COUNT = 14 };
-    const struct cs_part_list *list = screen->list;
+    enum { COUNT = 14, KINDS_SHOWN = 12 };
+    const struct cs_catalogue *catalogue = screen->catalogue;
+    const char *kinds[KINDS_SHOWN + 1];
+    size_t n_kinds = 0;
     struct cs_text titles = {0};
-    size_t count = 0;
-    for (size_t i = 0; i < list->count; i++) {
-        const struct cs_design_part *part = &list->parts[i];
-        bool is = strcmp(part->type, type) == 0 && part->n_faults > 0;
-        count += is;
-        for (size_t k = 0; k < part->n_faults && is; k++) {
-            if (!cs_fault_is_planned(&part->faults[k]) && !is_told(list, &part->faults[k], type)) {
-                cs_text_printf(&titles, "%s%s", titles.length == 0 ? "" : ", ",
-                               part->faults[k].type->title);
-            }
+    for (size_t i = 0; i < catalogue->count && n_kinds <= KINDS_SHOWN; i++) {
+        const struct cs_failure *failure = &catalogue->list[i];
+        bool is_new = is_in_row(failure, row);
+        for (size_t k = 0; k < n_kinds && is_new; k++) {
+            is_new = strcmp(kinds[k], failure->kind) != 0;
+        }
+        if (is_new) {
+            kinds[n_kinds++] = failure->kind;
+            cs_text_printf(&titles, "%s%s", n_kinds == 1 ? "" : ", ",
+                           n_kinds > KINDS_SHOWN ? "and more" : failure->kind);
         }
     }
-    if (titles.length > 0) {
-        const struct cs_cell cells[] = {
-            {cs_arena_printf(screen->arena, "%zu %s", count, count == 1 ? one : many), COUNT,
-             CS_INK_BOLD},
-            {cs_text_keep(screen->arena, &titles), 0, CS_INK_PLAIN}};
+    size_t count = 0;
+    for (size_t i = 0; row->type != NULL && i < catalogue->parts->count; i++) {
+        const struct cs_design_part *part = &catalogue->parts->parts[i];
+        count += strcmp(part->type, row->type) == 0 && part->n_faults > 0;
+    }
+    if (n_kinds > 0) {
+        const char *label = row->type == NULL ? row->one
+                                              : cs_arena_printf(screen->arena, "%zu %s", count,
+                                                                count == 1 ? row->one : row->many);
+        const struct cs_cell cells[] = {{label, COUNT, CS_INK_BOLD},
+                                        {cs_text_keep(screen->arena, &titles), 0, CS_INK_PLAIN}};
         cs_paper_row(paper, 2, cells, CS_LEN(cells));
     }
 }
 
 static void print_screen(struct cs_paper *paper, const struct screen *screen)
 {
-    static const struct {
-        const char *type, *one, *many;
-    } types[] = {{"node", "node", "nodes"},
-                 {"computer", "computer", "computers"},
-                 {"network", "network", "networks"},
-                 {"storage", "storage", "storages"},
-                 {"controller", "controller", "controllers"},
-                 {"disk", "disk", "disks"},
-                 {"witness", "witness", "witnesses"},
-                 {"group", "role", "roles"},
-                 {"resource", "service", "services"},
-                 {"component", "component", "components"},
-                 {"database", "database", "databases"}};
-    const struct cs_design *design = screen->list->design;
+    static const struct row rows[] = {{"node", "node", "nodes"},
+                                      {"computer", "computer", "computers"},
+                                      {"network", "network", "networks"},
+                                      {"storage", "storage", "storages"},
+                                      {"controller", "controller", "controllers"},
+                                      {"disk", "disk", "disks"},
+                                      {"witness", "witness", "witnesses"},
+                                      {"group", "role", "roles"},
+                                      {"resource", "service", "services"},
+                                      {"component", "component", "components"},
+                                      {"database", "database", "databases"},
+                                      {NULL, "Other", NULL}};
+    const struct cs_design *design = screen->catalogue->parts->design;
     cs_paper_text(paper, 0, CS_INK_BOLD,
                   cs_arena_printf(screen->arena, "%s: %zu possible failures",
                                   design->title == NULL ? design->name : design->title,
-                                  screen->list->n_faults));
+                                  screen->catalogue->n_failures));
     cs_paper_gap(paper);
-    for (size_t i = 0; i < CS_LEN(types); i++) {
-        print_type(paper, screen, types[i].type, types[i].one, types[i].many);
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        print_row(paper, screen, &rows[i]);
     }
+    print_left_out(paper, screen->arena, screen->catalogue);
     cs_paper_gap(paper);
     if (screen->example != NULL) {
         cs_paper_text(paper, 0, CS_INK_PLAIN, "Simulate one of them:");
@@ -233,21 +316,15 @@ static void print_screen(struct cs_paper *paper, const struct screen *screen)
 
 /* ---- The command ---- */
 
-/* The command that simulates the first failure of the design; NULL: it has none. */
-static const char *example(const struct cs_args *args, const struct cs_part_list *list)
+/* The command that simulates the first failure of the design; there is always the site's. */
+static const char *example(const struct cs_args *args, const struct cs_catalogue *catalogue)
 {
     struct cs_text text = {0};
-    for (size_t i = 0; i < list->count; i++) {
-        if (list->parts[i].n_faults > 0) {
-            const struct cs_action_spec *action = &list->parts[i].faults[0].action;
-            cs_text_puts(&text, "clustersim run");
-            cs_add_path(&text, args->operands[0]);
-            cs_text_puts(&text, " --fault");
-            cs_add_word(&text, cs_fault_spelling(args->arena, list->design, action));
-            return cs_text_keep(args->arena, &text);
-        }
-    }
-    return NULL;
+    cs_text_puts(&text, "clustersim run");
+    cs_add_path(&text, args->operands[0]);
+    cs_text_puts(&text, " --fault");
+    cs_add_word(&text, catalogue->list[0].fault.name);
+    return cs_text_keep(args->arena, &text);
 }
 
 static int command(const struct cs_args *args)
@@ -266,7 +343,7 @@ static int command(const struct cs_args *args)
         return cs_say_diags(&diags);
     }
     cs_warnings_note(&diags);
-    const struct cs_part_list *list = cs_parts_of(args->arena, design);
+    const struct cs_catalogue *list = cs_catalogue_of(args->arena, design);
     if (cs_args_has(args, "json")) {
         put_list(&out, args->arena, list, scenario);
     } else if (cs_args_has(args, "details")) {
@@ -304,7 +381,8 @@ const struct cs_command cs_command_faults = {
     .summary = "list the components of a design and how each can fail",
     .text = "Lists the failures that can be simulated with a design, or with the design of a "
             "scenario. Each has an action that can be copied into a scenario. Failures that "
-            "cannot occur in this design are left out.\n",
+            "cannot occur in this design are left out, and those that cannot be simulated are "
+            "named.\n",
     .examples = examples,
     .options = options,
     .least = 1,

@@ -263,6 +263,8 @@ struct cs_endpoint {
 struct cs_computer_run {
     uint8_t state; /* enum cs_computer_states */
     bool boot_again;
+    bool unplugged;          /* its network cable */
+    bool sql_ended, sql_hung; /* the process of SQL Server on it, until it boots */
     struct cs_stream boot, down;
 };
 

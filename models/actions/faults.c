@@ -5,6 +5,7 @@
 #include "models/cluster/network.h"
 #include "models/cluster/resource.h"
 #include "models/xprotect/components.h"
+#include "models/xprotect/computer.h"
 
 #include <string.h>
 
@@ -74,6 +75,11 @@ FAULT(power_on)
 
 FAULT(crash)
 {
+    if (action->computer != CS_NONE) {
+        return cs_computer_runs(w, action->computer)
+                   ? to_computer(w, action, CS_CPU_ON_BUGCHECK)
+                   : cs_refused("Windows does not run on the computer", 0);
+    }
     return w->nodes[action->node].host != CS_HOST_RUNNING
                ? cs_refused("Windows does not run on the node", 0)
                : to_host(w, action, CS_HOST_ON_BUGCHECK);
@@ -143,14 +149,30 @@ static struct cs_interface_run *interface_of(struct cs_world *w,
     return &w->interfaces[action->node * w->design->n_networks + action->network];
 }
 
+/* A computer has one cable, and no interface that the cluster knows of. */
+static struct cs_outcome set_cable(struct cs_world *w, const struct cs_action_spec *action,
+                                   bool out, const char *why)
+{
+    if (action->computer == CS_NONE) {
+        return set_interface(w, action, &interface_of(w, action)->pulled, out, why);
+    }
+    if (w->computers[action->computer].unplugged == out) {
+        return cs_refused(why, 0);
+    }
+    (void)cs_tell_fault(w, action, w->names.computer[action->computer], CS_NONE);
+    w->computers[action->computer].unplugged = out;
+    cs_physical_change(w);
+    return cs_done();
+}
+
 FAULT(pull_cable)
 {
-    return set_interface(w, action, &interface_of(w, action)->pulled, true, "the cable is out");
+    return set_cable(w, action, true, "the cable is out");
 }
 
 FAULT(plug_cable)
 {
-    return set_interface(w, action, &interface_of(w, action)->pulled, false, "the cable is in");
+    return set_cable(w, action, false, "the cable is in");
 }
 
 FAULT(block_interface)
@@ -414,8 +436,31 @@ static struct cs_outcome set_process(struct cs_world *w, const struct cs_action_
     return cs_done();
 }
 
+/* SQL Server outside the cluster. Nothing restarts it but a person or a boot: assumed. */
+static struct cs_outcome set_instance(struct cs_world *w, const struct cs_action_spec *action,
+                                      enum cs_process process)
+{
+    struct cs_computer_run *run = &w->computers[action->computer];
+    bool ended = process == CS_PROC_KILLED;
+    bool hung = process == CS_PROC_HUNG;
+    if (!cs_computer_runs(w, action->computer) || (run->sql_ended && process != CS_PROC_WELL)) {
+        return cs_refused(no_process, 0);
+    }
+    if (run->sql_ended == ended && run->sql_hung == hung) {
+        return cs_refused(hung ? "the process hangs" : "the process runs", 0);
+    }
+    (void)cs_tell_fault(w, action, w->names.instance, CS_NONE);
+    run->sql_ended = ended;
+    run->sql_hung = hung;
+    cs_tell_news(w, CS_NEWS_INSTANCE | CS_NEWS_DATABASES);
+    return cs_done();
+}
+
 FAULT(kill_service)
 {
+    if (action->computer != CS_NONE) {
+        return set_instance(w, action, CS_PROC_KILLED);
+    }
     uint8_t process = w->resources[action->resource].process;
     if (!is_of_class(w, action->resource, CS_CLASS_SERVICE)) {
         return cs_refused(not_a_service, 0);
@@ -434,6 +479,9 @@ FAULT(kill_service)
 
 FAULT(hang_service)
 {
+    if (action->computer != CS_NONE) {
+        return set_instance(w, action, CS_PROC_HUNG);
+    }
     if (!is_of_class(w, action->resource, CS_CLASS_SERVICE)) {
         return cs_refused(not_a_service, 0);
     }
@@ -488,6 +536,9 @@ FAULT(stall_stop)
 
 FAULT(repair_service)
 {
+    if (action->computer != CS_NONE) {
+        return set_instance(w, action, CS_PROC_WELL);
+    }
     struct cs_resource_run *run = &w->resources[action->resource];
     bool hangs = run->process == CS_PROC_HUNG || run->hung;
     if (run->start_broken == 0 && run->start_stalled == 0 && !run->stall_stop && !hangs) {

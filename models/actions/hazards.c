@@ -7,21 +7,18 @@
 
 /* ---- The table ---- */
 
-#define VERB_NONE         CS_NONE
-#define CS_V_NONE         CS_NONE
 #define CS_DIST_NEVER     CS_DIST_CONSTANT
 #define NEVER_EXPONENTIAL false
 #define NEVER_CONSTANT    false
 #define NEVER_NEVER       true
 
 const struct cs_hazard_kind cs_hazard_kinds[CS_HAZARD_KINDS] = {
-#define FAILURE(id, name, title, of, strike, e_family, e_a, e_b, e_c, repair, r_family, r_a, r_b,  \
+#define FAILURE(id, name, title, of, strike, e_family, e_a, e_b, e_c, r_family, r_a, r_b,          \
                 r_c, source, meaning)                                                              \
     {name,                                                                                         \
      title,                                                                                        \
      CS_HAZARD_##of,                                                                               \
      CS_V_##strike,                                                                                \
-     CS_V_##repair,                                                                                \
      NEVER_##e_family,                                                                             \
      {.family = CS_DIST_##e_family, .a = e_a * CS_HOUR, .b = e_b * CS_HOUR, .c = e_c * CS_HOUR},   \
      {.family = CS_DIST_##r_family,                                                                \
@@ -115,12 +112,13 @@ static struct cs_hazard *add_all(struct maker *m, int kind, const char *name,
                                  const struct cs_action_spec *what, int n)
 {
     const struct cs_hazard_kind *k = &cs_hazard_kinds[kind];
+    int repair = cs_repair_verb(k->strike);
     struct cs_hazard *hazard = begin(m, kind, name, 2 * n);
     for (int i = 0; hazard != NULL && i < n; i++) {
         add_step(m, false, (int)k->strike, what[i], 0);
     }
-    for (int i = 0; hazard != NULL && i < n && k->repair != CS_NONE; i++) {
-        add_step(m, true, k->repair, what[i], 0);
+    for (int i = 0; hazard != NULL && i < n && repair != CS_NONE; i++) {
+        add_step(m, true, repair, what[i], 0);
     }
     return hazard;
 }
@@ -185,7 +183,7 @@ static void add_services(struct maker *m, int kind)
         if (hazard != NULL) {
             add_step(m, false, CS_V_BREAK_SERVICE, what, 0);
             add_step(m, false, CS_V_KILL_SERVICE, what, 0);
-            add_step(m, true, CS_V_REPAIR_SERVICE, what, 0);
+            add_step(m, true, cs_repair_verb(CS_V_BREAK_SERVICE), what, 0);
             add_step(m, true, CS_V_START_CLUSTER_RESOURCE, what, CS_SECOND);
         }
     }

@@ -7,7 +7,7 @@
 #ifndef CS_HAZARDS_H
 #define CS_HAZARDS_H
 
-#include "models/design/design.h"
+#include "models/actions/fault_types.h"
 
 /* What each line of hazards.def makes a process for. */
 enum cs_hazard_of {
@@ -34,9 +34,8 @@ struct cs_hazard_kind {
     const char *name;  /* the identifier, "ServerHardware" */
     const char *title; /* for people, "server hardware failure" */
     enum cs_hazard_of of;
-    enum cs_verb_id strike;
-    int repair; /* enum cs_verb_id; CS_NONE: it mends itself */
-    bool never; /* unless a design says how often */
+    enum cs_verb_id strike; /* cs_repair_verb has its repair */
+    bool never;             /* unless a design says how often */
     struct cs_dist every, takes;
     const char *source, *meaning;
 };
@@ -49,7 +48,8 @@ enum cs_hazard_id {
 /* Time between failures of a storage whose controllers fail by themselves: of what they share. With
  * one controller, both together are as frequent as StorageFailure alone. */
 extern const struct cs_dist cs_storage_without_controllers;
-enum { CS_UPDATE_STEPS = 3 }; /* of Updates, for each node */
+enum { CS_UPDATE_STEPS = 3 };     /* of Updates, for each node */
+#define CS_UPDATE_TURN (90 * CS_MINUTE) /* from one node of Updates to the next */
 extern const struct cs_hazard_kind cs_hazard_kinds[CS_HAZARD_KINDS];
 
 /* An action that names nothing yet: every reference is CS_NONE. */

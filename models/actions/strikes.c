@@ -323,8 +323,6 @@ static bool is_whole(const struct cs_world *w)
     return true;
 }
 
-enum { NEXT_NODE = 90 }; /* minutes after which its turn comes */
-
 /* The turn of the next node. Nobody takes one away while another is missing or paused: a round is
  * put off by a day, and by an hour once it has begun. */
 static void update_node(struct cs_world *w, uint32_t h)
@@ -346,7 +344,7 @@ static void update_node(struct cs_world *w, uint32_t h)
     do_failures(w, h, run->turn * CS_UPDATE_STEPS, (run->turn + 1) * CS_UPDATE_STEPS);
     run->turn++;
     if (run->turn < w->design->n_nodes) {
-        post(w, h, CS_HAZARD_ON_STRIKE, now + NEXT_NODE * CS_MINUTE);
+        post(w, h, CS_HAZARD_ON_STRIKE, now + CS_UPDATE_TURN);
         return;
     }
     run->turn = 0;

@@ -626,6 +626,12 @@ struct cs_action_spec {
     uint32_t chance_ppm; /* of a hazard: how often of a million times it is done */
 };
 
+/* Whether the action names a computer in place of a resource: it means SQL Server on it. */
+static inline bool cs_is_about_sql_outside(const struct cs_action_spec *action)
+{
+    return action->computer != CS_NONE && (cs_verbs[action->verb].may & CS_A_COMPUTER) != 0;
+}
+
 /* ---- What fails by itself, in campaigns ---- */
 
 /* The ends between which the mean of a guessed time may lie; both 0: nobody says. */

@@ -29,7 +29,8 @@ static int process_on(const struct cs_world *w)
 {
     const struct cs_sql *sql = &w->design->sql;
     if (sql->resource == CS_NONE) {
-        bool runs = sql->computer != CS_NONE && cs_computer_runs(w, sql->computer);
+        bool runs = sql->computer != CS_NONE && cs_computer_runs(w, sql->computer) &&
+                    !w->computers[sql->computer].sql_ended;
         return runs ? w->design->n_nodes + sql->computer : CS_NONE;
     }
     const struct cs_resource_run *res = &w->resources[sql->resource];
@@ -43,7 +44,8 @@ int cs_sql_machine(const struct cs_world *w)
     if (!sql->present || (sql->resource != CS_NONE && !w->resources[sql->resource].works)) {
         return CS_NONE;
     }
-    return process_on(w);
+    return sql->computer != CS_NONE && w->computers[sql->computer].sql_hung ? CS_NONE
+                                                                            : process_on(w);
 }
 
 /* It is being stopped as it should be, and does what that takes. */
@@ -51,7 +53,8 @@ static bool stops_in_order(const struct cs_world *w)
 {
     const struct cs_sql *sql = &w->design->sql;
     if (sql->resource == CS_NONE) {
-        return w->computers[sql->computer].state == CS_CPU_SHUTTING_DOWN;
+        const struct cs_computer_run *computer = &w->computers[sql->computer];
+        return computer->state == CS_CPU_SHUTTING_DOWN && !computer->sql_hung;
     }
     return w->g->sql_well && w->resources[sql->resource].state == CS_RES_OFFLINE_PENDING;
 }

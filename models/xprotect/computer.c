@@ -37,7 +37,8 @@ static uint32_t networks_of(const struct cs_world *w, int machine)
     uint32_t on = 0;
     if (machine >= nodes) {
         int network = w->design->computers[machine - nodes].network;
-        return network == CS_NONE || w->networks[network].failed ? 0 : 1U << network;
+        bool cut = network == CS_NONE || w->computers[machine - nodes].unplugged;
+        return cut || w->networks[network].failed ? 0 : 1U << network;
     }
     for (int k = 0; k < w->design->n_networks; k++) {
         on |= cs_link_up(w, machine, k) ? 1U << k : 0;
@@ -221,8 +222,17 @@ static void begin_boot(void *v, uint32_t c)
     const struct cs_dist *takes =
         &w->design->computers[c].timings[CS_T_COMPUTER_BOOT].dist;
     w->computers[c].boot_again = false;
+    w->computers[c].sql_ended = w->computers[c].sql_hung = false;
     cs_post(&w->kernel, CS_CAST_COMPUTER, c, CS_CPU_ON_BOOTED,
             cs_dist_sample(takes, &w->computers[c].boot));
+}
+
+/* A power loss of the same instant still takes place. */
+static void restart(void *v, uint32_t c)
+{
+    struct cs_world *w = v;
+    cs_procedures_end(w, w->design->n_nodes + (int)c);
+    begin_boot(w, c);
 }
 
 static void begin_down(void *v, uint32_t c)

@@ -313,7 +313,8 @@ static void resource_state(struct cs_observed *world, const struct cs_record *re
 void cs_told_mended(struct cs_observed *world, struct cs_ow_ref who, enum cs_ow_type type)
 {
     for (int i = 0; i < world->fault_count; i++) {
-        if (world->faults[i].subject.type == type && world->faults[i].subject.index == who.index) {
+        if (world->faults[i].subject.type == type && world->faults[i].subject.index == who.index &&
+            !cs_same_text(world->faults[i].record->what, "PullCable")) { /* outlasts a boot */
             world->faults[i--] = world->faults[--world->fault_count];
         }
     }
@@ -587,7 +588,7 @@ static bool mends_another(const struct cs_record *fault, const struct cs_record 
         {"FailNetwork", "RepairNetwork"}, {"SplitNetwork", "MendNetwork"},
         {"LoseOneWay", "MendOneWay"},     {"LosePackets", "LosePackets"},
         {"FailDisk", "RepairDisk"},       {"FailPath", "RepairPath"},
-        {"CorruptVolume", "RepairVolume"},
+        {"CorruptVolume", "RepairVolume"}, {"PowerLoss", "PowerOn"},
     };
     for (size_t i = 0; i < CS_LEN(pairs); i++) {
         if (cs_same_text(repair->what, pairs[i][1])) {

@@ -278,6 +278,11 @@ void cs_software_state(struct cs_observed *world, const struct cs_record *record
         it->machine = world->object;
         if (who.type == CS_OW_COMPUTER && world->to == CS_OWS_RUNNING) {
             cs_told_mended(world, who, CS_OW_COMPUTER);
+            for (int i = 0; i < world->counts[CS_OW_INSTANCE]; i++) {
+                if (world->instances[i].computer == who.index) {
+                    cs_told_mended(world, (struct cs_ow_ref){CS_OW_INSTANCE, i}, CS_OW_INSTANCE);
+                }
+            }
         }
     }
 }
@@ -408,7 +413,8 @@ static bool instance_works(const struct cs_observed *world, int instance)
         return world->resources[it->resource].work == CS_OWS_WORKING;
     }
     return it->computer < 0 ||
-           cs_told_machine_runs(world, (struct cs_ow_ref){CS_OW_COMPUTER, it->computer});
+           (cs_told_machine_runs(world, (struct cs_ow_ref){CS_OW_COMPUTER, it->computer}) &&
+            cs_told_fault(world, (struct cs_faults){.thing = {CS_OW_INSTANCE, instance}}) == NULL);
 }
 
 /* Whether one of these computers runs, or there are none. */

@@ -276,6 +276,8 @@ static const struct pair deeds[] = {
     {FAULT_OF("computer/", "PowerLoss"), BECOMES("Off"), "the computer is not Off at that time"},
     {FAULT_OF("host/", "Crash"), BECOMES("Dumping", "Frozen", "Off", "ShuttingDown"),
      "the host continues to run"},
+    {FAULT_OF("computer/", "Crash"), BECOMES("Booting", "Off", "ShuttingDown"),
+     "the computer continues to run"},
     {FAULT_OF("account/", "ExpirePassword"), BECOMES("Expired"),
      "the password is not Expired at that time"},
 };

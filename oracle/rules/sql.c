@@ -2,6 +2,7 @@
  * which FailureConditionLevel, how databases come back, and who uses them. */
 #include "oracle/rules/guide_common.h"
 #include "oracle/rules/rule.h"
+#include "oracle/observed/faults.h"
 #include "oracle/observed/software.h"
 
 static bool server(const struct cs_ow_resource *resource)
@@ -446,6 +447,21 @@ static bool uses(const struct cs_observed *world, int copy)
     return component >= 0 && world->components[component].databases.room > 0;
 }
 
+/* Whether the copy can use its databases: not over the unplugged cable of their computer. */
+static bool has_databases(const struct cs_observed *world, const struct cs_ow_copy *copy)
+{
+    for (int i = 0; i < world->counts[CS_OW_INSTANCE]; i++) {
+        struct cs_faults cable = {.thing = {CS_OW_COMPUTER, world->instances[i].computer},
+                                  .what = "PullCable"};
+        bool beside = copy->machine.type == CS_OW_COMPUTER &&
+                      copy->machine.index == cable.thing.index;
+        if (cable.thing.index >= 0 && !beside && cs_told_fault(world, cable) != NULL) {
+            return false;
+        }
+    }
+    return cs_told_databases_ok(world, copy->component);
+}
+
 static void settle_away(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
@@ -456,20 +472,20 @@ static void settle_away(struct cs_case *of)
         const struct cs_ow_copy *it = &world->copies[i];
         struct cs_duty *duty = cs_duty_find(of, i, 0);
         bool lacks = it->state == CS_OWS_RUNNING &&
-                     !cs_told_databases_ok(world, it->component) &&
+                     !has_databases(world, it) &&
                      cs_told_machine_runs(world, it->machine);
         if (lacks && duty == NULL) {
             cs_duty_open(of, (struct cs_duty){.who = i, .since = world->now,
                 .seq = it->seq > world->disturbed_seq ? it->seq : world->disturbed_seq,
                 .due = world->now + CS_MINUTE});
         } else if (!lacks && duty != NULL) {
-            if (it->state != CS_OWS_RUNNING && !cs_told_databases_ok(world, it->component)) {
+            if (it->state != CS_OWS_RUNNING && !has_databases(world, it)) {
                 cs_duty_kept(of, duty);
             } else {
                 cs_duty_drop(of, duty);
             }
         } else if (duty == NULL && it->since == world->now && it->state == CS_OWS_WAITING &&
-                   !cs_told_databases_ok(world, it->component)) {
+                   !has_databases(world, it)) {
             cs_case_kept(of, it->seq);
         }
     }
@@ -758,7 +774,7 @@ const struct cs_rule_code cs_rules_sql[] = {
     {{"SQL-O77-AWAY", "Components detect that their database is unavailable",
       "facts O77, 7.4.a, SQL client pages (the connection is broken); xprotect-facts X82; the "
       "limit of 1 min (call timeouts) is assumed",
-      "a database is not ONLINE, or the name of its instance does not respond",
+      "a database is not ONLINE, or its instance does not respond",
       "after 1 min no copy of a component that uses it is Running", "one of them is Running"},
      .settle = settle_away,
      .due = due_away},

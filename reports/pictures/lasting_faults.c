@@ -31,8 +31,11 @@ static const struct fault {
 static const struct fault *fault_of(const struct cs_record *record)
 {
     static const struct fault of_service = {NULL, CS_T_BRIEF_SERVICE_FAILED, true};
+    static const struct fault of_instance = {NULL, CS_T_BRIEF_SERVICE_FAILED, false};
     static const struct fault other = {NULL, CS_T_BRIEF_FAILED, true};
-    const struct fault *fault = cs_story_is(record->subject, "resource") ? &of_service : &other;
+    const struct fault *fault = cs_story_is(record->subject, "resource")   ? &of_service
+                                : cs_story_is(record->subject, "instance") ? &of_instance
+                                                                           : &other;
     for (size_t i = 0; i < CS_LEN(faults); i++) {
         fault = strcmp(faults[i].what, record->what) == 0 ? &faults[i] : fault;
     }
@@ -46,7 +49,7 @@ static const char *part_of(const struct cs_story *story, const struct cs_record 
     if (cs_story_is(subject, "host") || cs_story_is(subject, "service")) {
         return cs_arena_printf(story->arena, "node/%s", cs_story_name(subject));
     }
-    if (cs_story_is(subject, "interface")) {
+    if (cs_story_is(subject, "interface") || cs_story_is(subject, "instance")) {
         return cs_story_container(story, subject);
     }
     if (cs_story_is(subject, "disk") && record->object != NULL) {
@@ -61,7 +64,14 @@ static const char *part_of(const struct cs_story *story, const struct cs_record 
 static bool ends(const struct cs_record *record, const struct cs_lasting_fault *fault)
 {
     static const char *const states[] = {"Running", "Online", "ONLINE", "Up"};
-    if (fault->to != CS_TIME_MAX || strcmp(fault->source, record->subject) != 0) {
+    bool boots = record->kind == CS_KIND_STATE && cs_story_is(fault->source, "instance") &&
+                 strcmp(fault->id, record->subject) == 0;
+    if (fault->to != CS_TIME_MAX || (strcmp(fault->source, record->subject) != 0 && !boots)) {
+        return false;
+    }
+    /* A computer's cable and its power have nothing to do with each other. */
+    if (cs_story_is(record->subject, "computer") &&
+        cs_same_text(fault->record->what, "PullCable") != cs_same_text(record->what, "PlugCable")) {
         return false;
     }
     if (record->kind == CS_KIND_REPAIR) {

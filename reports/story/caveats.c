@@ -5,7 +5,7 @@
 #include "reports/story/lookup.h"
 #include "reports/story/partial.h"
 
-enum { MOST_CAVEATS = 3, ROLE_CLUSTER_AND_CLIENT = 3 };
+enum { MOST_CAVEATS = 4, ROLE_CLUSTER_AND_CLIENT = 3 };
 
 /* Whether the resource failed by itself in this outage, or was stopped by itself. That it goes down
  * with its role and starts a few seconds after the rest of it is not worth a word. */
@@ -125,12 +125,46 @@ static void add_camera_network(const struct cs_story *story, const struct cs_out
     }
 }
 
+/* Whether a recording server runs on the computer. */
+static bool records(const struct cs_story *story, const struct cs_outages *outages,
+                    const char *computer)
+{
+    for (size_t i = 0; i < outages->count; i++) {
+        const struct cs_served *served = &outages->served[i];
+        const struct cs_record *seen = cs_is_client(served, "Recording")
+                                           ? cs_next_link(story, NULL, served->told->id, "seen-by",
+                                                          NULL)
+                                           : NULL;
+        if (seen != NULL &&
+            cs_story_entity(story, cs_arena_printf(story->arena, "%s on %s", seen->object,
+                                                   cs_story_name(computer))) != NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The same for the cable of a recording server. */
+static void add_camera_cable(const struct cs_story *story, const struct cs_outages *outages,
+                             struct cs_notices *found)
+{
+    for (const struct cs_record *at = story->begin; at < story->end; at++) {
+        if (at->kind == CS_KIND_FAULT && strcmp(at->what, "PullCable") == 0 &&
+            cs_story_is(at->subject, "computer") && records(story, outages, at->subject)) {
+            cs_notice_add(story, found, CS_NOTICE_ASSUMED,
+                          story->language->texts[CS_T_CAVEAT_CAMERA_CABLE], at);
+            return;
+        }
+    }
+}
+
 struct cs_notices *cs_caveats_find(const struct cs_story *story, const struct cs_outages *outages)
 {
     struct cs_notices *found = CS_NEW(story->arena, struct cs_notices);
     found->list = CS_NEW_ARRAY(story->arena, struct cs_notice, MOST_CAVEATS);
     add_partial(story, outages, found);
     add_camera_network(story, outages, found);
+    add_camera_cable(story, outages, found);
     add_auxiliary(story, outages, found);
     return found;
 }

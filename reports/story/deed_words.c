@@ -23,7 +23,7 @@ static const char *options_of(const struct cs_story *story, const struct cs_reco
 
 /* What stands in the holes of sentences for actions. */
 struct details {
-    struct cs_hole holes[8];
+    struct cs_hole holes[10];
     char texts[4][128];
 };
 
@@ -54,14 +54,16 @@ static void find_details(struct details *details, const char *what, const char *
 {
     const char *equals = options == NULL ? NULL : strchr(options, '=');
     enum { NODE, TO, PROPERTY, PERCENT };
-    *details = (struct details){.holes = {{"what", what},
+    *details = (struct details){.holes = {{"what", cs_story_name(what)},
                                           {"node", NULL},
                                           {"to", NULL},
                                           {"property", NULL},
                                           {"value", NULL},
                                           {"sides", NULL},
                                           {"percent", NULL},
-                                          {"drain", NULL}}};
+                                          {"drain", NULL},
+                                          {"computer", cs_story_is(what, "computer") ? "" : NULL},
+                                          {"sql", cs_story_is(what, "instance") ? "" : NULL}}};
     if (options == NULL) {
         return;
     }
@@ -96,7 +98,7 @@ static const char *find_deed(const struct cs_story *story, const struct cs_recor
     if (!deed || what == NULL) {
         return NULL;
     }
-    find_details(details, cs_story_name(what), options_of(story, record));
+    find_details(details, what, options_of(story, record));
     return cs_language_deed(story->language, record->what, details->holes, CS_LEN(details->holes));
 }
 

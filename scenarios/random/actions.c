@@ -171,11 +171,11 @@ static void put_action(struct maker *m, struct done *done)
     enum cs_verb_id verb = done->verb;
     const struct objects *o = &done->objects;
     static const int losses[] = {0, 1000, 200000, 500000, 900000, 1000000};
-    unsigned needs = cs_verbs[verb].needs;
+    unsigned needs = cs_verbs[verb].needs | (cs_is_mainly_of_nodes(verb) ? CS_A_NODE : 0);
     cs_text_printf(m->out, ", \"do\": \"%s\"", cs_verbs[verb].name);
     if (verb == CS_V_SET_PROPERTY) {
         cs_put_set_property(m, o);
-    } else {
+    } else if (!cs_put_computer_instead(m, verb, o)) {
         struct {
             unsigned flag;
             const char *member, *letter;
@@ -211,7 +211,7 @@ enum cs_verb_id cs_repair_of(enum cs_verb_id verb)
     int repair = cs_repair_verb(verb);
     bool is = repair != CS_NONE && cs_verbs[verb].class == CS_VERB_FAULT &&
               cs_verbs[repair].class == CS_VERB_REPAIR &&
-              cs_verbs[repair].may == cs_verbs[verb].may;
+              (cs_verbs[repair].may | CS_A_COMPUTER) == (cs_verbs[verb].may | CS_A_COMPUTER);
     return is ? (enum cs_verb_id)repair : verb;
 }
 

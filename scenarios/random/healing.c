@@ -197,7 +197,7 @@ static enum cs_verb_id mending(enum cs_verb_id verb)
     if (verb == CS_V_LOSE_PACKETS || verb == CS_V_SET_DIAGNOSTICS) {
         return verb;
     }
-    return repair != verb && (cs_verbs[verb].needs & CS_A_HOST) == 0 && verb != CS_V_FREEZE
+    return repair != verb && verb != CS_V_POWER_LOSS && verb != CS_V_FREEZE
                ? repair
                : CS_VERBS;
 }

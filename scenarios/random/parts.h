@@ -87,6 +87,7 @@ struct maker {
     struct objects focus;
     bool software; /* SQL Server and XProtect are there */
     int computers, components, databases, accounts;
+    int sql_computer; /* where SQL Server runs, if it is no resource */
     enum cs_component_id component[COMPONENTS];
     int component_on[COMPONENTS]; /* computer; CS_NONE: nodes */
     bool taken[ROLES * IN_ROLE];  /* resources that a component runs as */
@@ -141,6 +142,10 @@ int cs_resource_of_type(const struct maker *m, enum cs_type_id type);
 void cs_put_software(struct maker *m);
 /* Whether the design has what the verb needs. */
 bool cs_can_be_done(const struct maker *m, enum cs_verb_id verb);
+/* Whether the verb takes a node, unless cs_put_computer_instead gives it a computer. */
+bool cs_is_mainly_of_nodes(enum cs_verb_id verb);
+/* For some objects, puts the members for a fault of a computer or of SQL Server on one. */
+bool cs_put_computer_instead(struct maker *m, enum cs_verb_id verb, const struct objects *o);
 /* What the verb needs or may have of the software. */
 void cs_put_software_members(struct maker *m, enum cs_verb_id verb, int node);
 

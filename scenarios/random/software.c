@@ -85,7 +85,8 @@ static void put_sql(struct maker *m)
     if (sql != CS_NONE) {
         cs_text_printf(m->out, ", \"Resource\": \"R%d\"", sql + 1);
     } else {
-        cs_text_printf(m->out, ", \"Computer\": \"C%d\"", 1 + (int)below(m, COMPUTERS));
+        m->sql_computer = (int)below(m, COMPUTERS);
+        cs_text_printf(m->out, ", \"Computer\": \"C%d\"", m->sql_computer + 1);
     }
     if (chance(m, 50)) {
         put(m, ", \"ServiceAccount\": \"A1\", \"AgentAccount\": \"A2\"");
@@ -252,11 +253,35 @@ static void put_machine(struct maker *m, int node)
     }
 }
 
+bool cs_is_mainly_of_nodes(enum cs_verb_id verb)
+{
+    return verb == CS_V_CRASH || verb == CS_V_PULL_CABLE || verb == CS_V_PLUG_CABLE;
+}
+
+bool cs_put_computer_instead(struct maker *m, enum cs_verb_id verb, const struct objects *o)
+{
+    /* By the objects and not by a draw, so that a repair gets the computer of its fault. */
+    if (!m->software || m->healing || (o->group + o->to + o->resource) % 2 != 0) {
+        return false;
+    }
+    bool sql = (cs_verbs[verb].may & CS_A_COMPUTER) != 0 &&
+               cs_resource_of_type(m, CS_TYPE_SQL_SERVER) == CS_NONE;
+    bool cable = cs_is_mainly_of_nodes(verb) && verb != CS_V_CRASH;
+    if (!sql && !cable && verb != CS_V_CRASH) {
+        return false;
+    }
+    cs_put_one(m, "computer", "C", sql ? m->sql_computer : (o->resource + o->node) % COMPUTERS);
+    if (cable) {
+        cs_put_one(m, "network", "Net", 0); /* the first one for clients */
+    }
+    return true;
+}
+
 void cs_put_software_members(struct maker *m, enum cs_verb_id verb, int node)
 {
     unsigned needs = cs_verbs[verb].needs;
     unsigned may = cs_verbs[verb].may;
-    if ((needs & CS_A_HOST) != 0) {
+    if ((needs & CS_A_HOST) != 0 && !cs_is_mainly_of_nodes(verb)) {
         put_machine(m, node);
     }
     if ((needs & CS_A_COMPONENT) != 0) {

@@ -128,7 +128,9 @@ static bool read_verb(struct cs_scenario_reader *s, const cJSON *item, const cha
             allowed[count++] = cs_members[i].name;
         }
         bool host = cs_members[i].flag == CS_A_HOST; /* one of two: check_host */
-        if (!host && (cs_verbs[choice].needs & cs_members[i].flag) != 0 &&
+        bool replaced = (cs_verbs[choice].may & CS_A_COMPUTER) != 0 &&
+                        cs_json_member(item, "computer") != NULL;
+        if (!host && !replaced && (cs_verbs[choice].needs & cs_members[i].flag) != 0 &&
             cs_json_member(item, cs_members[i].name) == NULL) {
             cs_error(s->reader, item, "\"%s\" is missing. %s requires it.", cs_members[i].name,
                      cs_verbs[choice].name);
@@ -346,7 +348,6 @@ static void read_diagnosis(struct cs_scenario_reader *s, const cJSON *item,
 static void read_software(struct cs_scenario_reader *s, const cJSON *item,
                           struct cs_action_spec *action)
 {
-    action->computer = read_one(s, item, "computer", &s->names.computers);
     action->component = read_one(s, item, "component", &s->names.components);
     action->database = read_one(s, item, "database", &s->names.databases);
     action->account = read_one(s, item, "account", &s->names.accounts);
@@ -401,6 +402,20 @@ static void check_places(struct cs_scenario_reader *s, const cJSON *item,
                          const struct cs_action_spec *action)
 {
     const struct cs_design *design = s->design;
+    const cJSON *computer = cs_json_member(item, "computer");
+    if (action->computer != CS_NONE && action->network != CS_NONE &&
+        design->computers[action->computer].network != action->network) {
+        cs_error(s->reader, computer, "Computer %s has no interface on network %s.",
+                 design->computers[action->computer].name, design->networks[action->network].name);
+    }
+    if (cs_is_about_sql_outside(action) && cs_json_member(item, "resource") != NULL) {
+        cs_error(s->reader, computer, "Give either \"resource\" or \"computer\".");
+    } else if (cs_is_about_sql_outside(action) &&
+               (!design->sql.present || design->sql.computer != action->computer)) {
+        cs_error(s->reader, computer,
+                 "SQL Server doesn't run on %s. For a component of XProtect, use KillComponent.",
+                 design->computers[action->computer].name);
+    }
     if (action->node != CS_NONE && action->network != CS_NONE &&
         (design->networks[action->network].nodes >> action->node & 1) == 0) {
         cs_error(s->reader, cs_json_member(item, "node"), "Node %s has no interface on network %s.",
@@ -427,6 +442,7 @@ static void read_objects(struct cs_scenario_reader *s, const cJSON *item,
     action->group = read_one(s, item, "group", &s->names.groups);
     action->resource = read_one(s, item, "resource", &s->names.resources);
     action->to = read_one(s, item, "to", &s->names.nodes);
+    action->computer = read_one(s, item, "computer", &s->names.computers);
     check_places(s, item, action);
     read_software(s, item, action);
     read_sides(s, item, action);

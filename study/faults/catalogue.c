@@ -1,72 +1,314 @@
-/* Makes one list from the faults of all parts, and finds the failure process of each. */
+/* Makes one list from the faults of all parts and the failure processes, and links the two. */
 #include "study/faults/catalogue.h"
 
 #include <string.h>
 
-static bool is_same_action(const struct cs_action_spec *a, const struct cs_action_spec *b)
+#include "models/actions/hazards.h"
+#include "study/faults/left_out.h"
+
+struct maker {
+    struct cs_arena *arena;
+    const struct cs_design *design;
+    struct cs_catalogue *catalogue;
+    struct cs_failure **by_name; /* a hash table with open addressing, at most half full */
+    size_t slots;                /* a power of two */
+};
+
+/* ---- The list ---- */
+
+/* The place in the table that has the failure of this name, or else the free one for it. */
+static struct cs_failure **slot_of(const struct maker *m, const char *name)
 {
-    return a->verb == b->verb && a->node == b->node && a->computer == b->computer &&
-           a->network == b->network && a->disk == b->disk && a->component == b->component &&
-           a->database == b->database && a->controller == b->controller &&
-           a->resource == b->resource;
+    uint32_t hash = 2166136261U; /* FNV-1a, without the bit that tells the case of a letter */
+    for (const char *c = name; *c != '\0'; c++) {
+        hash = (hash ^ ((unsigned char)*c | 0x20U)) * 16777619U;
+    }
+    size_t at = hash & (m->slots - 1);
+    while (m->by_name[at] != NULL && !cs_same_name(m->by_name[at]->fault.name, name)) {
+        at = (at + 1) & (m->slots - 1);
+    }
+    return &m->by_name[at];
 }
 
-static const struct cs_hazard *hazard_of(const struct cs_design *design,
-                                         const struct cs_action_spec *action)
+/* Adds the failure, unless there is one of its name: several services use one account. */
+static void add(const struct maker *m, struct cs_failure failure)
 {
-    for (int h = 0; h < design->n_hazards; h++) {
-        const struct cs_hazard *hazard = &design->hazards[h];
-        if (!hazard->never && hazard->n_strikes == 1 && is_same_action(hazard->steps, action)) {
-            return hazard;
+    struct cs_catalogue *catalogue = m->catalogue;
+    struct cs_failure **slot = slot_of(m, failure.fault.name);
+    if (*slot != NULL) {
+        return;
+    }
+    *slot = &catalogue->list[catalogue->count++];
+    **slot = failure;
+    catalogue->n_failures += !failure.planned;
+    size_t steps = failure.fault.n_steps > failure.repair.n_steps ? failure.fault.n_steps
+                                                                  : failure.repair.n_steps;
+    catalogue->most_steps = steps > catalogue->most_steps ? steps : catalogue->most_steps;
+}
+
+static const char *spelling(const struct maker *m, const struct cs_action_spec *action)
+{
+    return cs_fault_spelling(m->arena, m->design, action);
+}
+
+/* ---- The faults of parts ---- */
+
+static struct cs_operation operation_of(const struct maker *m, const struct cs_action_spec *action)
+{
+    return action->verb == CS_VERBS ? (struct cs_operation){0}
+                                    : (struct cs_operation){spelling(m, action), action, 1};
+}
+
+static void add_part(const struct maker *m, const struct cs_design_part *part)
+{
+    for (size_t i = 0; i < part->n_faults; i++) {
+        const struct cs_fault *fault = &part->faults[i];
+        add(m, (struct cs_failure){
+                   .fault = operation_of(m, &fault->action),
+                   .repair = operation_of(m, &fault->repair),
+                   .title = cs_arena_printf(m->arena, "%s: %s", part->name, fault->title),
+                   .kind = fault->type->title,
+                   .part = part,
+                   .planned = cs_fault_is_planned(fault),
+                   .type = fault});
+    }
+}
+
+/* ---- The failures of several steps ---- */
+
+static const char *capitalized(const struct maker *m, const char *text)
+{
+    char *copy = cs_arena_printf(m->arena, "%s", text);
+    copy[0] = (char)(copy[0] >= 'a' && copy[0] <= 'z' ? copy[0] - 'a' + 'A' : copy[0]);
+    return copy;
+}
+
+/* The one part that has all steps of the process among its faults; NULL. */
+static const struct cs_design_part *part_of(const struct maker *m, const struct cs_hazard *hazard)
+{
+    const struct cs_design_part *part = NULL;
+    for (int i = 0; i < hazard->n_strikes; i++) {
+        const struct cs_failure *same = *slot_of(m, spelling(m, &hazard->steps[i]));
+        if (same == NULL || same->part == NULL || (i > 0 && same->part != part)) {
+            return NULL;
+        }
+        part = same->part;
+    }
+    return part;
+}
+
+/* The failure that does what the process does; it has no rate yet. */
+static struct cs_failure failure_of(const struct maker *m, const struct cs_hazard *hazard,
+                                    const char *name, const char *repair)
+{
+    struct cs_failure failure = {.fault = {name, hazard->steps, (size_t)hazard->n_strikes},
+                                 .kind = capitalized(m, cs_hazard_kind_title(hazard)),
+                                 .part = part_of(m, hazard)};
+    if (hazard->n_repairs > 0) {
+        failure.repair = (struct cs_operation){repair, hazard->steps + hazard->n_strikes,
+                                               (size_t)hazard->n_repairs};
+    }
+    failure.title = hazard->target != NULL && failure.part != NULL
+                        ? cs_arena_printf(m->arena, "%s: %s", failure.part->name, failure.kind)
+                        : capitalized(m, cs_hazard_title(m->arena, hazard));
+    return failure;
+}
+
+/* What --fault calls a default process. */
+static const char *name_of(const struct maker *m, const struct cs_hazard *hazard)
+{
+    const char *kind = cs_hazard_kinds[hazard->kind].name;
+    if (hazard->kind == CS_HZ_BAD_UPDATE) {
+        return cs_arena_printf(m->arena, "%s %s", kind, hazard->target);
+    }
+    return hazard->kind == CS_HZ_SITE_POWER || hazard->kind == CS_HZ_UPDATES
+               ? kind
+               : spelling(m, hazard->steps);
+}
+
+static const char *repair_name_of(const struct maker *m, const struct cs_hazard *hazard)
+{
+    if (hazard->kind == CS_HZ_BAD_UPDATE) {
+        return cs_arena_printf(m->arena, "RollBackUpdate %s", hazard->target);
+    }
+    if (hazard->kind == CS_HZ_SITE_POWER) {
+        return "RestoreSitePower";
+    }
+    return hazard->n_repairs == 0 ? NULL : spelling(m, &hazard->steps[hazard->n_strikes]);
+}
+
+/* The steps of Updates have their delays from the turn of their node. */
+static const struct cs_action_spec *one_after_the_other(const struct maker *m,
+                                                        const struct cs_hazard *hazard)
+{
+    struct cs_action_spec *steps = CS_NEW_ARRAY(m->arena, struct cs_action_spec,
+                                                (size_t)hazard->n_strikes);
+    for (int i = 0; i < hazard->n_strikes; i++) {
+        steps[i] = hazard->steps[i];
+        steps[i].delay += i / CS_UPDATE_STEPS * CS_UPDATE_TURN;
+    }
+    return steps;
+}
+
+/* The failure of a default process. It is added if no part has it. */
+static struct cs_failure *failure_for(const struct maker *m, const struct cs_hazard *hazard)
+{
+    const char *name = name_of(m, hazard);
+    struct cs_failure **slot = slot_of(m, name);
+    if (*slot == NULL) {
+        struct cs_failure failure = failure_of(m, hazard, name, repair_name_of(m, hazard));
+        failure.planned = cs_verbs[hazard->steps[0].verb].class == CS_VERB_OPERATOR;
+        if (hazard->kind == CS_HZ_UPDATES) {
+            failure.fault.steps = one_after_the_other(m, hazard);
+        } else if (hazard->kind == CS_HZ_SITE_POWER) {
+            failure.part = NULL;
+        }
+        add(m, failure);
+    }
+    return *slot;
+}
+
+/* A power failure of the site and faulty updates can happen, whether or not they have a rate. */
+static void add_common_causes(const struct maker *m, const struct cs_hazard *defaults, int count)
+{
+    for (const struct cs_hazard *hazard = defaults; hazard < defaults + count; hazard++) {
+        if (hazard->kind == CS_HZ_SITE_POWER ||
+            (hazard->kind == CS_HZ_BAD_UPDATE && part_of(m, hazard) != NULL)) {
+            (void)failure_for(m, hazard);
         }
     }
-    return NULL;
 }
 
-static struct cs_operation operation_of(struct cs_arena *arena, const struct cs_design *design,
-                                        const struct cs_action_spec *action)
+/* ---- Rates ---- */
+
+static bool is_same_step(const struct maker *m, const struct cs_action_spec *a,
+                         const struct cs_action_spec *b)
 {
-    return action->verb == CS_VERBS
-               ? (struct cs_operation){0}
-               : (struct cs_operation){cs_fault_spelling(arena, design, action), action, 1};
+    struct cs_text left = {0};
+    struct cs_text right = {0};
+    cs_fault_action_json(&left, NULL, m->design, a);
+    cs_fault_action_json(&right, NULL, m->design, b);
+    bool same = strcmp(left.bytes, right.bytes) == 0 && a->delay == b->delay &&
+                a->chance_ppm == b->chance_ppm;
+    cs_text_free(&left);
+    cs_text_free(&right);
+    return same;
 }
 
-static bool is_listed(const struct cs_catalogue *catalogue, const char *name)
+/* Whether the process only gives a rate to the fault of a part that has none. */
+static bool is_rate_of(const struct maker *m, const struct cs_hazard *hazard,
+                       const struct cs_failure *failure)
 {
-    for (size_t i = 0; i < catalogue->count; i++) {
-        if (strcmp(catalogue->list[i].fault.name, name) == 0) {
-            return true;
+    return failure != NULL && failure->type != NULL && failure->hazard == NULL &&
+           !failure->planned && hazard->n_strikes == 1 &&
+           (size_t)hazard->n_repairs == failure->repair.n_steps &&
+           is_same_step(m, hazard->steps, failure->fault.steps) &&
+           (hazard->n_repairs == 0 || is_same_step(m, hazard->steps + 1, failure->repair.steps));
+}
+
+/* Whether all that the process does is what an administrator does on purpose, and it isn't named
+ * after a failure, as "SystemCrash of SQL1" is. */
+static bool is_planned(const struct cs_hazard *hazard)
+{
+    bool planned = cs_hazard_kind_title(hazard) == hazard->name;
+    for (int i = 0; i < hazard->n_strikes; i++) {
+        enum cs_verb_id verb = hazard->steps[i].verb;
+        planned = planned && cs_verbs[verb].class == CS_VERB_OPERATOR &&
+                  verb != CS_V_TEST_CLUSTER_RESOURCE_FAILURE;
+    }
+    return planned;
+}
+
+/* Marks the faults of the process's part that it is named after. */
+static void cover(const struct maker *m, const struct cs_failure *own)
+{
+    const char *kind = cs_hazard_kind_title(own->hazard);
+    enum cs_verb_id verb = CS_VERBS;
+    for (int k = 0; k < CS_HAZARD_KINDS; k++) {
+        verb = cs_hazard_kinds[k].title == kind ? cs_hazard_kinds[k].strike : verb;
+    }
+    for (size_t i = 0; own->part != NULL && i < own->part->n_faults; i++) {
+        const struct cs_fault *fault = &own->part->faults[i];
+        if (fault->action.verb == verb || cs_same_name(fault->type->title, kind)) {
+            (*slot_of(m, spelling(m, &fault->action)))->covered = true;
         }
     }
-    return false;
+}
+
+static void add_own(const struct maker *m, const struct cs_hazard *hazard)
+{
+    struct cs_failure *same = *slot_of(m, spelling(m, hazard->steps));
+    if (!hazard->never && is_rate_of(m, hazard, same)) {
+        same->hazard = hazard;
+        return;
+    }
+    const char *name = hazard->name;
+    for (int number = 2; *slot_of(m, name) != NULL; number++) {
+        name = cs_arena_printf(m->arena, "%s (%d)", hazard->name, number);
+    }
+    struct cs_failure failure = failure_of(m, hazard, name,
+                                           cs_arena_printf(m->arena, "Undo %s", name));
+    failure.hazard = hazard->never ? NULL : hazard;
+    failure.planned = is_planned(hazard);
+    if (cs_hazard_kind_title(hazard) == hazard->name) { /* the design's words stay as they are */
+        failure.title = failure.kind = hazard->name;
+    }
+    add(m, failure);
+    if (failure.hazard != NULL) {
+        cover(m, &failure);
+    }
+}
+
+static bool is_dated(const struct cs_design *design, const struct cs_hazard *hazard)
+{
+    const struct cs_action_spec *step = hazard->steps;
+    return (hazard->kind == CS_HZ_PASSWORD_EXPIRY &&
+            design->accounts[step->account].expires != CS_MOMENT_NEVER) ||
+           (hazard->kind == CS_HZ_CERTIFICATE_EXPIRY &&
+            design->xprotect.certificates[step->node].expires != CS_MOMENT_NEVER);
+}
+
+/* The default processes stand before the design's own. */
+static void link_processes(const struct maker *m)
+{
+    for (int h = 0; h < m->design->n_hazards; h++) {
+        const struct cs_hazard *hazard = &m->design->hazards[h];
+        if (hazard->kind == CS_NONE) {
+            add_own(m, hazard);
+        } else if (!hazard->never || is_dated(m->design, hazard)) {
+            struct cs_failure *failure = failure_for(m, hazard);
+            failure->hazard = hazard->never ? NULL : hazard;
+            failure->covered = is_dated(m->design, hazard);
+        }
+    }
+}
+
+bool cs_failure_is_unrated(const struct cs_failure *failure)
+{
+    return !failure->planned && failure->hazard == NULL && !failure->covered;
 }
 
 const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct cs_design *design)
 {
     struct cs_catalogue *catalogue = CS_NEW(arena, struct cs_catalogue);
+    struct maker m = {.arena = arena, .design = design, .catalogue = catalogue, .slots = 2};
     const struct cs_part_list *parts = catalogue->parts = cs_parts_of(arena, design);
-    size_t most = 1;
+    int n_defaults = 0;
+    const struct cs_hazard *defaults = cs_default_hazards(arena, design, &n_defaults);
+    size_t most = (size_t)n_defaults + (size_t)design->n_hazards + 1;
     for (size_t i = 0; i < parts->count; i++) {
         most += parts->parts[i].n_faults;
     }
-    catalogue->list = CS_NEW_ARRAY(arena, struct cs_failure, most);
-    catalogue->most_steps = 1;
-    for (size_t i = 0; i < parts->count; i++) {
-        const struct cs_design_part *part = &parts->parts[i];
-        for (const struct cs_fault *fault = part->faults; fault < part->faults + part->n_faults;
-             fault++) {
-            const struct cs_failure failure = {
-                .fault = operation_of(arena, design, &fault->action),
-                .repair = operation_of(arena, design, &fault->repair),
-                .title = cs_arena_printf(arena, "%s: %s", part->name, fault->title),
-                .kind = fault->type->title,
-                .part = part,
-                .planned = cs_fault_is_planned(fault),
-                .hazard = hazard_of(design, &fault->action)};
-            if (!is_listed(catalogue, failure.fault.name)) {
-                catalogue->list[catalogue->count++] = failure;
-            }
-        }
+    while (m.slots < 2 * most) {
+        m.slots *= 2;
     }
+    m.by_name = CS_NEW_ARRAY(arena, struct cs_failure *, m.slots);
+    catalogue->list = CS_NEW_ARRAY(arena, struct cs_failure, most);
+    for (size_t i = 0; i < parts->count; i++) {
+        add_part(&m, &parts->parts[i]);
+    }
+    add_common_causes(&m, defaults, n_defaults);
+    link_processes(&m);
+    catalogue->left_out = cs_left_out_of(arena, design, &catalogue->n_left_out);
     return catalogue;
 }

@@ -12,21 +12,34 @@ struct cs_failure {
     const char *kind;                  /* the same without what it affects: "Power loss" */
     const struct cs_design_part *part; /* NULL: it affects several, as a site's power failure */
     bool planned;                      /* maintenance, which somebody does on purpose */
-    /* The failure process that gives its rate and repair time; NULL: campaigns leave it out. */
+    /* The failure process that gives its rate and repair time; NULL: it has no rate. That of
+     * planned work may be of doing it by mistake. The steps of `fault` are all of the process's,
+     * also those that have only a "chance". */
     const struct cs_hazard *hazard;
+    /* Campaigns have it even without `hazard`: on a date of the design, or as a process of the
+     * design's own that is named after it ("SystemCrash of SQL1"). */
+    bool covered;
+    const struct cs_fault *type; /* among the part's faults; NULL: only a failure process has it */
 };
 
 struct cs_catalogue {
     const struct cs_part_list *parts;
+    /* The faults of the parts in their order, then those that only failure processes have. The
+     * names of their `fault`s differ, whatever the case of the letters. */
     struct cs_failure *list;
     size_t count;
+    size_t n_failures; /* without what is planned */
     size_t most_steps; /* of a fault or repair */
     /* Failures that can happen to this design and that are not in the list, as noun phrases. */
     const char *const *left_out;
     size_t n_left_out;
 };
 
-/* Lists what can fail after an undisturbed start. Everything is the arena's or the design's. */
+/* Lists what can fail after an undisturbed start. Each of the design's failure processes that has a
+ * rate belongs to exactly one failure. Everything is the arena's or the design's. */
 const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct cs_design *design);
+
+/* Whether it is a failure that campaigns leave out, because nothing says when it happens. */
+bool cs_failure_is_unrated(const struct cs_failure *failure);
 
 #endif

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "models/cluster/nodes.h"
-#include "sim/base/json_writer.h"
 #include "study/faults/listing.h"
 
 /* Heartbeats of a million that are lost when nobody says how many. */
@@ -15,20 +14,6 @@ enum { USUAL_LOSS = 500000 };
 bool cs_fault_is_planned(const struct cs_fault *fault)
 {
     return cs_verbs[fault->type->verb].class == CS_VERB_OPERATOR;
-}
-
-/* The Server Configurator comes with the servers of XProtect, not with its clients. */
-static bool has_configurator(const struct cs_design *design, const struct cs_action_spec *action)
-{
-    for (int c = 0; c < design->n_components; c++) {
-        const struct cs_component *component = &design->components[c];
-        bool is_there = action->node == CS_NONE ? component->computer == action->computer
-                                                : cs_has(component->nodes, action->node);
-        if (is_there && cs_component_types[component->type].service_name[0] != '\0') {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* Milestone's guide pauses the monitoring of the roles that run XProtect, and of no others. */
@@ -53,7 +38,8 @@ static bool can_happen(const struct cs_listing *l, const struct cs_design_part *
         return cs_component_types[type].service_name[0] != '\0';
     }
     if (action->verb == CS_V_CONFIGURE_SERVER) {
-        return has_configurator(design, action);
+        return action->node == CS_NONE ? l->on_computer[action->computer].has_configurator
+                                       : cs_has(l->with_configurator, action->node);
     }
     if (action->verb == CS_V_SUSPEND_MONITORING) {
         return runs_xprotect(design, action->group);
@@ -83,13 +69,42 @@ static bool can_repair(const struct cs_design *design, int repair,
            design->sql.databases[action->database].props[CS_P_BACKUP_INTERVAL].value > 0;
 }
 
+/* The action with only those members of `about` that the verb takes, as the reader would make it. */
+static struct cs_action_spec action_of(enum cs_verb_id verb, const struct cs_action_spec *about)
+{
+    unsigned takes = cs_verbs[verb].needs | cs_verbs[verb].may;
+    struct cs_action_spec action = cs_no_action();
+#define TAKE(member, flags) action.member = (takes & (flags)) != 0 ? about->member : action.member
+    TAKE(node, CS_A_NODE | CS_A_HOST);
+    TAKE(computer, CS_A_COMPUTER | CS_A_HOST);
+    TAKE(to, CS_A_TO);
+    TAKE(network, CS_A_NETWORK);
+    TAKE(disk, CS_A_DISK);
+    TAKE(controller, CS_A_CONTROLLER);
+    TAKE(group, CS_A_GROUP);
+    TAKE(resource, CS_A_RESOURCE);
+    TAKE(component, CS_A_COMPONENT);
+    TAKE(database, CS_A_DATABASE);
+    TAKE(account, CS_A_ACCOUNT);
+    TAKE(diagnostic, CS_A_DIAGNOSTIC);
+    TAKE(state, CS_A_STATE);
+    TAKE(sides, CS_A_SIDES);
+    TAKE(n_sides, CS_A_SIDES);
+    TAKE(value, CS_A_VALUE);
+#undef TAKE
+    action.flags = about->flags & takes;
+    action.verb = verb;
+    return action;
+}
+
 static struct cs_action_spec repair_of(const struct cs_design *design,
                                        const struct cs_fault_type *type,
                                        const struct cs_action_spec *action)
 {
-    struct cs_action_spec repair = *action;
     bool can = type->repair != CS_NONE && can_repair(design, type->repair, action);
-    repair.verb = can ? (enum cs_verb_id)type->repair : CS_VERBS;
+    struct cs_action_spec repair = can ? action_of((enum cs_verb_id)type->repair, action)
+                                       : cs_no_action();
+    repair.verb = can ? repair.verb : CS_VERBS;
     repair.value = 0;
     return repair;
 }
@@ -119,9 +134,8 @@ void cs_list_faults(struct cs_listing *l, struct cs_design_part *part, enum cs_f
                                     ? type->title
                                     : cs_arena_printf(l->arena, "%s (%s)", type->title, other);
             struct cs_fault *fault = new_fault(l, part);
-            *fault = (struct cs_fault){type, title, about,
+            *fault = (struct cs_fault){type, title, action_of(type->verb, &about),
                                        repair_of(l->list->design, type, &about)};
-            l->list->n_faults += !cs_fault_is_planned(fault);
         }
     }
 }
@@ -154,8 +168,16 @@ void cs_list_node_faults(struct cs_listing *l, struct cs_design_part *part, int 
 void cs_list_computer_faults(struct cs_listing *l, struct cs_design_part *part, int computer)
 {
     struct cs_action_spec about = cs_no_action();
+    const struct cs_design *design = l->list->design;
     about.computer = computer;
+    about.network = design->computers[computer].network;
     cs_list_faults(l, part, CS_FAULT_OF_HOST, NULL, about);
+    if (about.network != CS_NONE) {
+        cs_list_faults(l, part, CS_FAULT_OF_CABLE, design->networks[about.network].name, about);
+    }
+    if (design->sql.present && design->sql.computer == computer) {
+        cs_list_faults(l, part, CS_FAULT_OF_SQL_OUTSIDE, NULL, about);
+    }
 }
 
 /* Half of the nodes on the network, and the others. */
@@ -273,100 +295,4 @@ void cs_list_component_faults(struct cs_listing *l, struct cs_design_part *part,
             cs_list_faults(l, part, CS_FAULT_OF_COMPONENT, name, about);
         }
     }
-}
-
-/* ---- Actions as JSON ---- */
-
-static void put_sides(struct cs_text *out, const struct cs_design *design,
-                      const struct cs_action_spec *action)
-{
-    cs_json_begin(out, "sides", "[");
-    for (int i = 0; i < action->n_sides; i++) {
-        cs_json_begin(out, NULL, "[");
-        CS_EACH_NODE(n, action->sides[i])
-        {
-            cs_json_text(out, NULL, design->nodes[n].name);
-        }
-        cs_text_puts(out, "]");
-    }
-    cs_text_puts(out, "]");
-}
-
-struct member {
-    const char *name, *value;
-};
-enum { MEMBERS_MOST = 13 };
-
-/* The members of the action that name something of the design, machines first; their number. */
-static size_t members_of(const struct cs_design *design, const struct cs_action_spec *action,
-                         struct member out[MEMBERS_MOST])
-{
-#define NAME(list, place) ((place) == CS_NONE ? NULL : (list)[place].name)
-    const struct cs_verb *verb = &cs_verbs[action->verb];
-    unsigned host = (verb->needs | verb->may) & CS_A_HOST;
-    const struct {
-        unsigned wanted;
-        struct member member;
-    } all[] = {
-        {host | (verb->needs & CS_A_NODE), {"node", NAME(design->nodes, action->node)}},
-        {host, {"computer", NAME(design->computers, action->computer)}},
-        {verb->needs & CS_A_TO, {"to", NAME(design->nodes, action->to)}},
-        {verb->needs & CS_A_NETWORK, {"network", NAME(design->networks, action->network)}},
-        {verb->needs & CS_A_DISK, {"disk", NAME(design->disks, action->disk)}},
-        {verb->needs & CS_A_CONTROLLER,
-         {"controller", NAME(design->controllers, action->controller)}},
-        {verb->needs & CS_A_GROUP, {"group", NAME(design->groups, action->group)}},
-        {verb->needs & CS_A_RESOURCE, {"resource", NAME(design->resources, action->resource)}},
-        {verb->needs & CS_A_COMPONENT, {"component", NAME(design->components, action->component)}},
-        {verb->needs & CS_A_DATABASE, {"database", NAME(design->sql.databases, action->database)}},
-        {verb->needs & CS_A_ACCOUNT, {"account", NAME(design->accounts, action->account)}},
-    };
-#undef NAME
-    size_t count = 0;
-    for (size_t i = 0; i < CS_LEN(all); i++) {
-        if (all[i].wanted != 0 && all[i].member.value != NULL) {
-            out[count++] = all[i].member;
-        }
-    }
-    return count;
-}
-
-void cs_fault_action_json(struct cs_text *out, const char *name, const struct cs_design *design,
-                          const struct cs_action_spec *action)
-{
-    const struct cs_verb *verb = &cs_verbs[action->verb];
-    struct member members[MEMBERS_MOST];
-    size_t count = members_of(design, action, members);
-    cs_json_begin(out, name, "{");
-    cs_json_text(out, "do", verb->name);
-    for (size_t i = 0; i < count; i++) {
-        cs_json_text(out, members[i].name, members[i].value);
-    }
-    if ((verb->needs & CS_A_DIAGNOSTIC) != 0) {
-        cs_json_text(out, "diagnostic", cs_diagnostic_name(action->diagnostic));
-        cs_json_text(out, "state", cs_diagnosis_name(action->state));
-    }
-    if ((verb->may & action->flags & CS_A_DRAIN) != 0) {
-        cs_json_flag(out, "drain", true);
-    }
-    if ((verb->needs & CS_A_SIDES) != 0) {
-        put_sides(out, design, action);
-    }
-    if ((verb->needs & CS_A_VALUE) != 0) {
-        cs_json_integer(out, "value", action->value);
-    }
-    cs_text_puts(out, "}");
-}
-
-const char *cs_fault_spelling(struct cs_arena *arena, const struct cs_design *design,
-                              const struct cs_action_spec *action)
-{
-    struct member members[MEMBERS_MOST];
-    struct cs_text text = {0};
-    size_t count = members_of(design, action, members);
-    cs_text_puts(&text, cs_verbs[action->verb].name);
-    for (size_t i = 0; i < count; i++) {
-        cs_text_printf(&text, " %s", members[i].value);
-    }
-    return cs_text_keep(arena, &text);
 }

@@ -35,7 +35,6 @@ struct cs_part_list {
     const struct cs_design *design;
     struct cs_design_part *parts;
     size_t count;
-    size_t n_faults; /* of all parts, without what is planned */
     struct cs_used_service *services;
     size_t n_services;
 };
@@ -46,11 +45,12 @@ struct cs_part_list *cs_parts_of(struct cs_arena *arena, const struct cs_design 
 /* Whether somebody does it on purpose: it is no failure. */
 bool cs_fault_is_planned(const struct cs_fault *fault);
 
-/* Adds an action as a JSON object with the members that its verb requires. */
+/* Adds an action as a JSON object with all that it names, but not its time. */
 void cs_fault_action_json(struct cs_text *out, const char *name, const struct cs_design *design,
                           const struct cs_action_spec *action);
 
-/* The same for --fault: "PowerLoss Cluster1", "PullCable Cluster1 Public". */
+/* The same for --fault: "PowerLoss Cluster1", "PullCable Cluster1 Public". It has
+ * the names of what the action is about, but no values or options. */
 const char *cs_fault_spelling(struct cs_arena *arena, const struct cs_design *design,
                               const struct cs_action_spec *action);
 

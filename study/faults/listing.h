@@ -13,6 +13,11 @@ struct cs_listing {
     struct cs_story *story;
     const struct cs_record **states; /* by subject */
     size_t n_states;
+    struct cs_installed {
+        const struct cs_component *first; /* NULL: it has no component */
+        bool has_configurator;
+    } *on_computer;
+    cs_nodes with_configurator;
 };
 
 /* Whether the entity of the trace was in the state at the end of the undisturbed run. */

@@ -66,6 +66,22 @@ bool cs_listing_is(const struct cs_listing *l, const char *id, const char *state
 
 /* ---- Parts ---- */
 
+/* The Server Configurator comes with the servers of XProtect, not with its clients. */
+static void find_installed(struct cs_listing *l)
+{
+    const struct cs_design *design = l->list->design;
+    l->on_computer = CS_NEW_ARRAY(l->arena, struct cs_installed, (size_t)design->n_computers + 1);
+    for (int c = design->n_components - 1; c >= 0; c--) {
+        const struct cs_component *component = &design->components[c];
+        bool is_server = cs_component_types[component->type].service_name[0] != '\0';
+        l->with_configurator |= is_server ? component->nodes : 0;
+        if (component->computer != CS_NONE) {
+            l->on_computer[component->computer].first = component;
+            l->on_computer[component->computer].has_configurator |= is_server;
+        }
+    }
+}
+
 static struct cs_design_part *add(struct cs_listing *l, const char *kind, const char *type,
                                   const char *name)
 {
@@ -112,18 +128,16 @@ static const char *purpose_of(const struct cs_listing *l, int computer)
     if (design->sql.present && design->sql.computer == computer) {
         return "SQL Server";
     }
-    for (int c = 0; c < design->n_components; c++) {
-        const struct cs_component *component = &design->components[c];
-        int other = component->stands_in_for == CS_NONE
-                        ? CS_NONE
-                        : design->components[component->stands_in_for].computer;
-        if (component->computer == computer) {
-            return other == CS_NONE ? cs_component_types[component->type].name
-                                    : cs_arena_printf(l->arena, "Failover for %s",
-                                                      design->computers[other].name);
-        }
+    const struct cs_component *component = l->on_computer[computer].first;
+    if (component == NULL) {
+        return NULL;
     }
-    return NULL;
+    int other = component->stands_in_for == CS_NONE
+                    ? CS_NONE
+                    : design->components[component->stands_in_for].computer;
+    return other == CS_NONE
+               ? cs_component_types[component->type].name
+               : cs_arena_printf(l->arena, "Failover for %s", design->computers[other].name);
 }
 
 static void add_computers(struct cs_listing *l)
@@ -330,6 +344,7 @@ struct cs_part_list *cs_parts_of(struct cs_arena *arena, const struct cs_design 
     list->design = design;
     list->parts = CS_NEW_ARRAY(arena, struct cs_design_part, most);
     observe(&l);
+    find_installed(&l);
     add_nodes(&l);
     add_computers(&l);
     add_networks(&l);

@@ -103,7 +103,10 @@ Test(faults, have_a_type_for_each_action_that_is_one)
     for (int verb = 0; verb < CS_VERBS; verb++) {
         size_t count = 0;
         for (size_t i = 0; i < cs_fault_type_count; i++) {
-            count += (int)cs_fault_types[i].verb == verb;
+            /* A node's cable and service have a second line, for computers. */
+            enum cs_fault_part part = cs_fault_types[i].part;
+            count += (int)cs_fault_types[i].verb == verb && part != CS_FAULT_OF_CABLE &&
+                     part != CS_FAULT_OF_SQL_OUTSIDE;
         }
         bool planned = count == 1 && cs_verbs[verb].class == CS_VERB_OPERATOR;
         cr_expect(planned || count == (cs_verbs[verb].class == CS_VERB_FAULT), "%s",

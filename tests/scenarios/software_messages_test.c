@@ -296,10 +296,13 @@ static const struct mistake in_software_scenarios[] = {
      "s.json:2:1: $.actions[0]: PowerLoss requires a machine. Add \"node\" or \"computer\".\n"},
     {"two machines at once", "\"computer\": \"R1\"", "\"computer\": \"R1\", \"node\": \"N1\"",
      "s.json:2:1: $.actions[0]: Only one of these members is allowed: node, computer.\n"},
-    {"a computer for a verb of nodes", "\"do\": \"PowerLoss\"", "\"do\": \"Crash\"",
-     "s.json:2:1: $.actions[0]: \"node\" is missing. Crash requires it.\n"
-     "s.json:2:29: $.actions[0].computer: \"computer\" is not a member of Crash. Members: "
+    {"a computer for a verb of nodes", "\"do\": \"PowerLoss\"", "\"do\": \"Freeze\"",
+     "s.json:2:1: $.actions[0]: \"node\" is missing. Freeze requires it.\n"
+     "s.json:2:30: $.actions[0].computer: \"computer\" is not a member of Freeze. Members: "
      "node, id, do, at, after, when, delay, mayHaveNoEffect.\n"},
+    {"SQL Server on a computer without it", "\"do\": \"PowerLoss\"", "\"do\": \"KillService\"",
+     "s.json:2:47: $.actions[0].computer: SQL Server doesn't run on R1. For a component of "
+     "XProtect, use KillComponent.\n"},
     {"a component's machine that it is not on", "\"component\": \"Recording Server R2\"",
      "\"component\": \"Recording Server R2\", \"computer\": \"R1\"",
      "s.json:3:84: $.actions[1].computer: Recording Server R2 is not installed on \"R1\". "

@@ -195,7 +195,7 @@ static void change(const cJSON *item, const struct cs_hazard *said, struct cs_ha
 static void read_default(struct failures *f, const cJSON *item, int kind, bool one)
 {
     static const char *const allowed[] = {"Every", "On", "At", "Doubt", "Repair", "Crew"};
-    bool mended = cs_hazard_kinds[kind].repair != CS_NONE; /* the others mend themselves */
+    bool mended = cs_repair_verb(cs_hazard_kinds[kind].strike) != CS_NONE; /* else by itself */
     if (!cs_is_object(f->reader, item, "a failure")) {
         return;
     }

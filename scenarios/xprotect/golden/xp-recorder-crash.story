@@ -1,0 +1,10 @@
+# A golden story: clustersim test compares it with the run, and --update writes it.
+00:10:00.000000 action action/crash [computer/REC2]: (Crash)
+00:10:00.000000 fault computer/REC2: (Crash)
+00:10:00.000000 state computer/REC2: Running -> Booting (bugcheck)
+00:10:00.000000 work client/Recording, Recording Server REC2: working -> not working (a recording server is away)
+00:10:00.000000 state component/Recording Server REC2 on REC2: Running -> Stopped (stop)
+00:12:33.491108 state computer/REC2: Booting -> Running (booted)
+00:12:33.491108 state component/Recording Server REC2 on REC2: Stopped -> Starting (start)
+00:12:57.479949 state component/Recording Server REC2 on REC2: Starting -> Running (started)
+00:12:57.479949 work client/Recording, Recording Server REC2 [computer/REC2]: not working -> working (all is there)

@@ -1,0 +1,47 @@
+/* The failures that the model cannot simulate, and to which designs each can happen. */
+#include "study/faults/left_out.h"
+
+/* What a design has that decides about the list. */
+struct traits {
+    bool domain_controller, dns_server, recorders, unclustered;
+};
+
+static struct traits traits_of(const struct cs_design *design)
+{
+    struct traits has = {0};
+    for (int i = 0; i < design->n_computers; i++) {
+        has.domain_controller |= design->computers[i].domain_controller;
+        has.dns_server |= design->computers[i].dns_server;
+    }
+    for (int i = 0; i < design->n_components; i++) {
+        has.recorders |= design->components[i].type == CS_C_RECORDING_SERVER;
+        has.unclustered |= design->components[i].resource == CS_NONE;
+    }
+    return has;
+}
+
+const char *const *cs_left_out_of(struct cs_arena *arena, const struct cs_design *design,
+                                  size_t *count)
+{
+    const struct traits has = traits_of(design);
+    const struct {
+        bool applies;
+        const char *text;
+    } all[] = {
+        {!has.domain_controller, "domain controller failures"},
+        {!has.dns_server, "DNS server failures"},
+        {true, "loss of one room or of a host of several virtual machines"},
+        {true, "overload and full or slow disks"},
+        {has.recorders, "failures of cameras and video storage"},
+        {design->n_computers > 0, "freezes of computers outside the cluster"},
+        {has.unclustered, "hangs of XProtect components outside the cluster's control"},
+    };
+    const char **texts = CS_NEW_ARRAY(arena, const char *, CS_LEN(all));
+    *count = 0;
+    for (size_t i = 0; i < CS_LEN(all); i++) {
+        if (all[i].applies) {
+            texts[(*count)++] = all[i].text;
+        }
+    }
+    return texts;
+}

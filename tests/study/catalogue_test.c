@@ -1,0 +1,177 @@
+/* The catalogue has each failure once, and every failure process that has a rate. */
+#include <criterion/criterion.h>
+#include <glob.h>
+#include <string.h>
+
+#include "models/actions/hazards.h"
+#include "scenarios/reader/load.h"
+#include "study/faults/catalogue.h"
+#include "tests/study/support.h"
+
+#define GUIDE      "scenarios/designs/xprotect.json"
+#define STANDALONE "scenarios/designs/xprotect-standalone.json"
+
+static struct cs_arena *arena;
+
+static void begin(void)
+{
+    arena = cs_arena_new(CS_MEMORY_MOST);
+}
+
+static void end(void)
+{
+    cs_arena_free(arena);
+}
+
+TestSuite(catalogue, .init = begin, .fini = end);
+
+static const struct cs_catalogue *catalogue_of(const char *path, const char *change)
+{
+    return cs_catalogue_of(arena,
+                           cs_test_calm(arena, path, (const char *[]){change, NULL})->design);
+}
+
+static const struct cs_failure *find(const struct cs_catalogue *all, const char *name)
+{
+    for (size_t i = 0; i < all->count; i++) {
+        if (cs_same_name(all->list[i].fault.name, name)) {
+            return &all->list[i];
+        }
+    }
+    return NULL;
+}
+
+static const struct cs_failure *named(const struct cs_catalogue *all, const char *name)
+{
+    const struct cs_failure *failure = find(all, name);
+    cr_assert_not_null(failure, "%s", name);
+    return failure;
+}
+
+static void expect_steps(const struct cs_design *design, const struct cs_operation *operation,
+                         const struct cs_action_spec *steps, int count)
+{
+    cr_assert_eq(operation->n_steps, (size_t)count, "%s", operation->name);
+    for (int i = 0; i < count; i++) {
+        cr_expect_str_eq(cs_fault_spelling(arena, design, &operation->steps[i]),
+                         cs_fault_spelling(arena, design, &steps[i]));
+    }
+}
+
+static void expect_complete(const struct cs_catalogue *all)
+{
+    const struct cs_design *design = all->parts->design;
+    for (size_t i = 0; i < all->count; i++) {
+        cr_expect_eq(find(all, all->list[i].fault.name), &all->list[i], "%s is there twice",
+                     all->list[i].fault.name);
+    }
+    for (int h = 0; h < design->n_hazards; h++) {
+        const struct cs_hazard *hazard = &design->hazards[h];
+        int linked = 0;
+        for (const struct cs_failure *it = all->list; it < all->list + all->count; it++) {
+            if (it->hazard == hazard) {
+                linked++;
+                expect_steps(design, &it->fault, hazard->steps, hazard->n_strikes);
+                expect_steps(design, &it->repair, hazard->steps + hazard->n_strikes,
+                             hazard->n_repairs);
+            }
+        }
+        cr_expect_eq(linked, !hazard->never, "%s in %s", hazard->name, design->file);
+    }
+}
+
+Test(catalogue, has_each_failure_once_and_every_process_with_a_rate)
+{
+    glob_t files;
+    size_t loaded = 0;
+    cr_assert_eq(glob(CS_SOURCE_DIR "/scenarios/designs/*.json", 0, NULL, &files), 0);
+    for (size_t i = 0; i < files.gl_pathc; i++) {
+        struct cs_diags diags;
+        cs_diags_init(&diags, arena);
+        const struct cs_design *design = cs_design_load(arena, files.gl_pathv[i], NULL, &diags);
+        if (design != NULL) { /* one shows the errors of a printed checklist */
+            expect_complete(cs_catalogue_of(arena, design));
+            loaded++;
+        }
+    }
+    cr_expect_geq(loaded + 1, files.gl_pathc);
+    globfree(&files);
+}
+
+Test(catalogue, has_the_processes_that_get_their_rate_from_the_design)
+{
+    const struct cs_catalogue *all = catalogue_of(
+        GUIDE, "Failures={\"Updates\":{\"Every\":\"28d\"},\"ComputerUpdates\":{\"Every\":\"28d\"},"
+               "\"PasswordExpiry\":{\"Every\":\"1y\"},\"CertificateExpiry\":{\"Every\":\"1y\"},"
+               "\"ConfigurationError\":{\"Every\":\"1y\"}}");
+    expect_complete(all);
+    const struct cs_failure *updates = named(all, "Updates");
+    cr_expect(updates->planned);
+    cr_expect_eq(updates->fault.steps[CS_UPDATE_STEPS].delay, 90 * CS_MINUTE);
+}
+
+Test(catalogue, has_common_causes_without_their_rates_too)
+{
+    const struct cs_catalogue *all = catalogue_of(GUIDE, "Failures={\"Defaults\":false}");
+    const struct cs_failure *site = named(all, "SitePower");
+    cr_expect(cs_failure_is_unrated(site));
+    cr_expect_null(site->part);
+    cr_expect_str_eq(site->repair.name, "RestoreSitePower");
+    cr_expect_eq(all->most_steps, site->fault.n_steps);
+    const struct cs_failure *update = named(all, "BadUpdate SQL Server");
+    cr_expect_str_eq(update->title, "SQL Server: Faulty update");
+    cr_expect_str_eq(update->repair.name, "RollBackUpdate SQL Server");
+}
+
+Test(catalogue, has_the_failures_of_computers)
+{
+    const struct cs_catalogue *all = catalogue_of(STANDALONE, NULL);
+    cr_expect_str_eq(named(all, "KillService SQL Server")->repair.name, "RepairService SQL Server");
+    cr_expect_eq(named(all, "Crash Server")->repair.n_steps, 0);
+    cr_expect_str_eq(named(catalogue_of(GUIDE, NULL), "PullCable REC1 Public")->repair.name,
+                     "PlugCable REC1 Public");
+    /* The design has processes of its own for the first two. */
+    cr_expect_not(cs_failure_is_unrated(named(all, "HangService SQL Server")));
+    cr_expect_not(cs_failure_is_unrated(named(all, "Crash Server")));
+    cr_expect(cs_failure_is_unrated(named(all, "KillService SQL Server")));
+    cr_expect_not(named(all, "SystemCrash of Server")->planned);
+}
+
+Test(catalogue, an_own_process_is_the_rate_of_an_equal_fault_or_else_a_failure)
+{
+#define OWN(name, does, undoes)                                                                    \
+    "\"" name "\":{\"Every\":\"1y\",\"Repair\":\"1m\",\"Do\":[{" does "}],\"Undo\":[{" undoes "}]" \
+                                                                                              "}"
+#define ON_NODE(verb) "\"do\":\"" verb "\",\"node\":\"Cluster1\""
+#define LOSS(value)   "\"do\":\"LosePackets\",\"network\":\"Public\",\"value\":" value
+#define PAUSE(name)   OWN(name, ON_NODE("Freeze"), ON_NODE("Thaw"))
+#define CONGESTION    OWN("Congestion", LOSS("1000"), LOSS("0"))
+    const struct cs_catalogue *all = catalogue_of(
+        GUIDE, "Failures={" PAUSE("Pause") "," PAUSE("crash cluster1") "," CONGESTION "}");
+    expect_complete(all);
+    cr_expect_str_eq(named(all, "Freeze Cluster1")->hazard->name, "Pause");
+    cr_expect_null(find(all, "Pause"));
+    cr_expect_str_eq(named(all, "crash cluster1 (2)")->hazard->name, "crash cluster1");
+    cr_expect_null(named(all, "LosePackets Public")->hazard);
+    cr_expect_str_eq(named(all, "Congestion")->repair.name, "Undo Congestion");
+}
+
+/* Members that the verb doesn't take would appear in the trace. */
+Test(catalogue, packet_loss_has_a_repair_of_its_own_and_no_other_members)
+{
+    const struct cs_failure *loss = named(catalogue_of(GUIDE, NULL), "LosePackets Public");
+    cr_expect_str_eq(loss->repair.name, "EndPacketLoss Public");
+    cr_expect_eq(loss->repair.steps->value, 0);
+    const struct cs_action_spec *step = loss->fault.steps;
+    cr_expect(step->value > 0 && step->node == CS_NONE && step->to == CS_NONE &&
+              step->n_sides == 0);
+}
+
+Test(catalogue, leaves_out_the_domain_controller_only_if_the_design_has_none)
+{
+    const struct cs_catalogue *without = catalogue_of(GUIDE, NULL);
+    const struct cs_catalogue *with = catalogue_of(GUIDE, "Computers[MOB1].DomainController=true");
+    cr_expect_str_eq(without->left_out[0], "domain controller failures");
+    cr_expect_str_eq(with->left_out[0], "DNS server failures");
+    cr_expect_eq(with->n_left_out + 1, without->n_left_out);
+}
