@@ -480,6 +480,25 @@ static int run_command(const struct cs_command *command, int argc, char **argv)
     return status;
 }
 
+static const struct cs_command *find_command(const char *name)
+{
+    for (size_t i = 0; i < cs_command_count; i++) {
+        if (strcmp(cs_commands[i]->name, name) == 0) {
+            return cs_commands[i];
+        }
+    }
+    return NULL;
+}
+
+int cs_run_instead(const struct cs_args *args, const char *name, int argc, char **argv)
+{
+    struct cs_args other = {.command = find_command(name), .arena = args->arena};
+    CS_ASSERT(other.command != NULL);
+    int status = parse(&other, argc, argv);
+    other.typed = other.operands;
+    return status == CS_EXIT_HELD ? other.command->run(&other) : status;
+}
+
 static int unknown_command(const char *name)
 {
     const char *names[64];
@@ -526,11 +545,9 @@ int cs_cli_main(int argc, char **argv)
     }
     const char *word = argv[is_help ? 2 : 1];
     const char *name = strcmp(word, "--version") == 0 ? "version" : word;
-    for (size_t i = 0; i < cs_command_count; i++) {
-        if (strcmp(cs_commands[i]->name, name) == 0) {
-            return is_help ? put_help(cs_commands[i])
-                           : run_command(cs_commands[i], argc - 2, argv + 2);
-        }
+    const struct cs_command *command = find_command(name);
+    if (command == NULL) {
+        return unknown_command(word);
     }
-    return unknown_command(word);
+    return is_help ? put_help(command) : run_command(command, argc - 2, argv + 2);
 }

@@ -70,6 +70,10 @@ struct cs_args {
 /* The whole program but for main itself. */
 int cs_cli_main(int argc, char **argv);
 
+/* Leaves the rest of the running command to another one, as if `argv` had been typed after its
+ * name. The files that may be written stay those of `args`. Returns its exit status. */
+int cs_run_instead(const struct cs_args *args, const char *name, int argc, char **argv);
+
 /* The last value of `name`, an option of some command; NULL when it was not given. */
 const char *cs_args_value(const struct cs_args *args, const char *name);
 bool cs_args_has(const struct cs_args *args, const char *name);

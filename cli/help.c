@@ -17,7 +17,9 @@ static const struct {
     const char *status, *brief, *meaning; /* brief: for one line; NULL ends it */
 } exits[] = {
     {"0", "met", "All expectations and documented outcomes were met."},
-    {"1", "not met", "An expectation or a documented outcome was not met, or a design has errors."},
+    {"1", "not met",
+     "An expectation or a documented outcome was not met, a design has errors, or a single failure "
+     "of weak-points misses a target."},
     {"2", "invalid input",
      "The command line or an input file is invalid. No file was written, except reports of test."},
     {"3", "system error",
@@ -37,12 +39,12 @@ void cs_help_program(struct cs_text *out)
     cs_text_printf(out, "%s\nStart here:\n  %s\n\nCommands:\n", purpose, first_command);
     for (size_t i = 0; i < cs_command_count; i++) {
         if (!cs_commands[i]->is_minor) {
-            cs_text_printf(out, "  %-9s %s\n", cs_commands[i]->name, cs_commands[i]->summary);
+            cs_text_printf(out, "  %-11s %s\n", cs_commands[i]->name, cs_commands[i]->summary);
         }
     }
     for (size_t i = 0; i < cs_command_count; i++) {
         if (cs_commands[i]->is_minor) {
-            cs_text_printf(out, "%s%s", minor ? ", " : "  more      ", cs_commands[i]->name);
+            cs_text_printf(out, "%s%s", minor ? ", " : "  more        ", cs_commands[i]->name);
             minor = true;
         }
     }

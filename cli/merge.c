@@ -1,12 +1,14 @@
-/* clustersim merge: combines the parts of a campaign that ran on several machines. */
+/* clustersim merge: combines the parts of a campaign, or of a search for weak points, that ran on
+ * several machines. */
 #include <inttypes.h>
 #include <string.h>
 
 #include "cli/campaign/parts.h"
 #include "cli/campaign/result.h"
 #include "cli/options.h"
+#include "cli/outputs.h"
 #include "cli/paths.h"
-#include "cli/report.h"
+#include "cli/weak_points/output.h"
 
 struct merge {
     const struct cs_args *args;
@@ -14,7 +16,12 @@ struct merge {
     struct cs_args asked;           /* the command line that has made them */
 };
 
-/* Whether the parts are of one campaign: all as the first. */
+static bool is_campaign(const struct cs_campaign_part *part)
+{
+    return part->command == NULL;
+}
+
+/* Whether the parts are of one command: all as the first. */
 static int check_same(const struct merge *m)
 {
     const struct cs_campaign_part *first = &m->parts[0];
@@ -23,18 +30,19 @@ static int check_same(const struct merge *m)
         const struct cs_campaign_part *part = &m->parts[i];
         struct cs_args asked;
         if (part->input == first->input && part->replications == first->replications &&
-            part->method == first->method && part->shards == first->shards) {
+            part->method == first->method && part->shards == first->shards &&
+            is_campaign(part) == is_campaign(first)) {
             continue;
         }
         const char *here = cs_years_command(&m->asked, m->args->arena);
         const char *there = cs_parts_asked(m->args->arena, part, &asked)
                                 ? cs_years_command(&asked, m->args->arena)
-                                : "clustersim campaign";
+                                : cs_arena_printf(m->args->arena, "clustersim %s", cs_part_command(part));
         if (part->shards != first->shards) {
             cs_say("%s is one of %" PRIu64 " parts, but %s is one of %" PRIu64, files[i],
                    part->shards, files[0], first->shards);
         } else if (strcmp(here, there) != 0) {
-            cs_say("%s and %s are from different campaigns: %s, and %s", files[0], files[i], here,
+            cs_say("%s and %s are from different %s: %s, and %s", files[0], files[i], is_campaign(first) && is_campaign(part) ? "campaigns" : "commands", here,
                    there);
         } else {
             cs_say("%s and %s are from the same command, but with a different scenario, design or "
@@ -128,20 +136,68 @@ static int add_up(const struct merge *m, struct cs_paper *paper)
     return cs_years_report(m->args, &m->asked, source, &years, paper);
 }
 
-static int command(const struct cs_args *args)
+static int check(const struct merge *m)
 {
-    struct merge merge = {.args = args};
+    int status = check_same(m);
+    return status == CS_EXIT_HELD ? check_whole(m) : status;
+}
+
+static int merge_campaign(const struct merge *m)
+{
     struct cs_text out = {0};
     struct cs_paper paper;
     struct cs_report_wish wish;
     uint64_t worst = 0;
-    int wrong = CS_EXIT_HELD;
-    if (!cs_paper_for(args, &out, &paper) || !cs_worst_read(args, &worst)) {
+    int status = CS_EXIT_HELD;
+    if (!cs_paper_for(m->args, &out, &paper) || !cs_worst_read(m->args, &worst)) {
         return CS_EXIT_USAGE;
     }
-    if (!cs_sizing_wish_read(args, "report", CS_OF_CAMPAIGN, &wish, &wrong)) {
-        return wrong;
+    if (!cs_sizing_wish_read(m->args, "report", CS_OF_CAMPAIGN, &wish, &status)) {
+        return status;
     }
+    status = check(m);
+    status = status == CS_EXIT_HELD ? add_up(m, &paper) : status;
+    cs_text_free(&out);
+    return status;
+}
+
+/* The parts have the pairs; the single failures are simulated again. */
+static int merge_weak_points(const struct merge *m)
+{
+    struct cs_weak_output output;
+    struct cs_analysis analysis;
+    if (cs_args_has(m->args, "keep-worst") || cs_args_has(m->args, "traces")) {
+        return cs_usage_error(m->args, "--keep-worst and --traces are for campaigns, but %s is a "
+                                       "part of weak-points", m->args->operands[0]);
+    }
+    int status = cs_weak_output_read(&output, m->args);
+    status = status == CS_EXIT_HELD ? check(m) : status;
+    status = status == CS_EXIT_HELD ? cs_analysis_load(&analysis, &m->asked, 0) : status;
+    if (status != CS_EXIT_HELD) {
+        return status;
+    }
+    if (!cs_outputs_spare(m->asked.operands[0])) {
+        return CS_EXIT_USAGE;
+    }
+    if (!cs_analysis_begin(&analysis)) {
+        return CS_EXIT_INTERRUPTED;
+    }
+    for (size_t i = 0; i < m->args->n_operands; i++) {
+        const struct cs_campaign_part *part = &m->parts[i];
+        if (!cs_analysis_take(&analysis, part)) {
+            cs_say(part->design == analysis.design
+                       ? "%s was written for %s by another version of clustersim: run weak-points again"
+                       : "%s was written before %s changed: run weak-points again",
+                   m->args->operands[i], part->scenario);
+            return CS_EXIT_USAGE;
+        }
+    }
+    return cs_weak_output_write(&output, &analysis, NULL, CS_EXIT_HELD);
+}
+
+static int command(const struct cs_args *args)
+{
+    struct merge merge = {.args = args};
     merge.parts = CS_NEW_ARRAY(args->arena, struct cs_campaign_part, args->n_operands);
     for (size_t i = 0; i < args->n_operands; i++) {
         int status = cs_parts_read(args->arena, args->operands[i], &merge.parts[i]);
@@ -149,15 +205,13 @@ static int command(const struct cs_args *args)
             return status;
         }
     }
-    if (!cs_parts_asked(args->arena, &merge.parts[0], &merge.asked)) {
+    bool is_weak_points = cs_same_text(merge.parts[0].command, "weak-points");
+    if ((!is_weak_points && !is_campaign(&merge.parts[0])) ||
+        !cs_parts_asked(args->arena, &merge.parts[0], &merge.asked)) {
         cs_say("%s has options that this version of clustersim does not know", args->operands[0]);
         return CS_EXIT_USAGE;
     }
-    int status = check_same(&merge);
-    status = status == CS_EXIT_HELD ? check_whole(&merge) : status;
-    status = status == CS_EXIT_HELD ? add_up(&merge, &paper) : status;
-    cs_text_free(&out);
-    return status;
+    return is_weak_points ? merge_weak_points(&merge) : merge_campaign(&merge);
 }
 
 /* ---- The command line ---- */
@@ -180,11 +234,11 @@ static const char *const examples[] = {
 const struct cs_command cs_command_merge = {
     .name = "merge",
     .operands = "PART...",
-    .summary = "combine the parts of a campaign that ran on several machines",
-    .text = "Reads the files that campaign --shard K/N --part FILE has written, in any order, and "
-            "prints the same result as the campaign on one machine, byte for byte. The scenario "
-            "must still be at the same path. A part that is missing, duplicate, damaged or from "
-            "another campaign is reported as an error.\n",
+    .summary = "combine the parts that several machines have simulated",
+    .text = "Reads the files that campaign or weak-points has written with --shard K/N --part FILE, "
+            "in any order, and prints the same result as that command on one machine, byte for byte. "
+            "The scenario or design must still be at the same path. A part that is missing, duplicate, damaged or from "
+            "another command is reported as an error.\n",
     .examples = examples,
     .options = options,
     .least = 1,

@@ -117,4 +117,5 @@ const struct cs_command cs_command_report = {
     .least = 1,
     .most = 26,
     .run = command,
+    .is_minor = true,
 };

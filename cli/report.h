@@ -66,6 +66,11 @@ int cs_comparison_write(const struct cs_report_wish *wish, struct cs_arena *aren
 int cs_sizing_write(const struct cs_args *args, const struct cs_report_wish *wish,
                     const struct cs_sizing_result *result, int status);
 
+/* The same of any result: data is made from `own`, documents and pictures from `sent`, which has no
+ * folders. */
+int cs_results_write(const struct cs_report_wish *wish, struct cs_arena *arena,
+                     struct cs_result own, struct cs_result sent, int status);
+
 /* The same of design reviews. */
 int cs_review_write(const struct cs_args *args, const struct cs_report_wish *wish,
                     const struct cs_review_report *reports, size_t count, int status);

@@ -40,6 +40,25 @@ bool cs_require_campaign_targets(const struct cs_args *args, const struct cs_sce
     return false;
 }
 
+bool cs_require_outage_targets(const struct cs_args *args, const struct cs_scenario *scenario)
+{
+    bool any = !cs_args_has(args, "require-targets");
+    for (int i = 0; i < scenario->design->n_targets; i++) {
+        const struct cs_service_target *target = &scenario->design->targets[i];
+        any = any || target->longest_outage > 0;
+        for (int type = 0; type < CS_AFTER_TYPES; type++) {
+            any = any || target->after[type] > 0;
+        }
+    }
+    if (!any) {
+        (void)cs_usage_error(args,
+                             "--require-targets: %s has no target for an outage. Add one, such as "
+                             "--target \"SERVICE=5m\"",
+                             scenario->file);
+    }
+    return any;
+}
+
 int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing,
                       const char *design)
 {

@@ -18,6 +18,10 @@ CS_MUST_USE bool cs_require_run_targets(const struct cs_args *args,
 CS_MUST_USE bool cs_require_campaign_targets(const struct cs_args *args,
                                              const struct cs_scenario *scenario);
 
+/* The same for weak points, which are judged by the length of outages. */
+CS_MUST_USE bool cs_require_outage_targets(const struct cs_args *args,
+                                           const struct cs_scenario *scenario);
+
 /* The exit status that the targets of a campaign give: 0 without the option. Names each target that
  * is not met on standard error. `design` is its name in a comparison; else NULL. */
 int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing,

@@ -51,6 +51,11 @@ void cs_warnings_add(const char *warning)
     noted.list[noted.count++] = cs_arena_text(noted.arena, warning, strlen(warning));
 }
 
+size_t cs_warnings_count(void)
+{
+    return noted.count;
+}
+
 void cs_warnings_note(const struct cs_diags *diags)
 {
     const struct cs_warnings warnings = cs_warnings_of(diags->arena, diags);

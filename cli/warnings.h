@@ -20,6 +20,9 @@ struct cs_warnings cs_warnings_of(struct cs_arena *arena, const struct cs_diags 
 /* Notes a copy of the warning, unless it is noted already. */
 void cs_warnings_add(const char *warning);
 
+/* How many are noted. */
+size_t cs_warnings_count(void);
+
 /* Notes the warnings of a load. */
 void cs_warnings_note(const struct cs_diags *diags);
 

@@ -70,5 +70,13 @@ while IFS= read -r scenario; do
 done < <(find "$root/scenarios" -name '*.json' -not -path '*/designs/*' \
     -not -name '*schema*.json' | LC_ALL=C sort)
 
+for scenario in "$root"/scenarios/designs/{quorum-2-witness,standalone}.json; do
+    run "$folder/weak" elsewhere "${programs[0]}" weak-points --json --jobs 1 "$scenario"
+    for program in "${programs[@]}"; do
+        run "$folder/weak.again" "$program" weak-points --json "$scenario"
+        same "weak-points of $program" weak.again
+    done
+done
+
 echo "$count scenarios, ${#programs[@]} programs"
 [ "$count" -gt 0 ] && [ "$bad" -eq 0 ]

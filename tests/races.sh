@@ -29,4 +29,5 @@ in_parallel campaign $guide --years 100 --details --checkpoint "$folder/checkpoi
 in_parallel campaign scenarios/availability/both-nodes.json --service cluster --years 2000 # splitting
 in_parallel compare $guide scenarios/availability/no-witness.json --years 50
 in_parallel sweep $guide --vary Cluster.SameSubnetThreshold=10,20 --years 50
+in_parallel weak-points scenarios/designs/quorum-2.json --details # with recommendations
 exit $bad

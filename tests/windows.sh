@@ -70,6 +70,13 @@ digest() {
 [ "$(windows run 'scenarios\nodes\node-restart.json' --json | digest)" = \
     "$("$native" run scenarios/nodes/node-restart.json --json | digest)" ] || fail "another digest than natively"
 
+# The weak points, from a native part and one of Windows.
+small=scenarios/designs/quorum-2.json
+"$native" weak-points $small --shard 1/2 --part weak-1
+windows weak-points $small --shard 2/2 --part weak-2 || fail "no part of weak-points"
+"$native" weak-points $small --json >out.native
+windows merge weak-1 weak-2 --json | cmp - out.native || fail "other weak points than natively"
+
 # says STATUS TEXT COMMAND…: the command ends with that status and prints the text.
 says() {
     local status=$1 text=$2

@@ -180,6 +180,12 @@ int cs_sizing_write(const struct cs_args *args, const struct cs_report_wish *wis
     return write_all(wish, &content, status);
 }
 
+int cs_results_write(const struct cs_report_wish *wish, struct cs_arena *arena,
+                     struct cs_result own, struct cs_result sent, int status)
+{
+    return write_all(wish, &(const struct content){arena, own, sent}, status);
+}
+
 int cs_review_write(const struct cs_args *args, const struct cs_report_wish *wish,
                     const struct cs_review_report *reports, size_t count, int status)
 {

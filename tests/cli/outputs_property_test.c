@@ -166,6 +166,9 @@ static void make_line(struct line *line)
                 add(line, cs_arena_printf(line->arena, "--%s=%s", quick[i][0], quick[i][1]), NULL);
             }
         }
+        if (strcmp(option->name, "single-only") == 0) {
+            add(line, "--single-only", NULL);
+        }
         if (strcmp(option->name, "force") == 0 && below(2) == 0) {
             add(line, "--force", NULL);
         }
@@ -248,7 +251,7 @@ static bool is_authored(const char *path)
 /* Whether the command line names the file as an output, and as nothing else. */
 static bool is_output(const struct line *line, const char *path)
 {
-    static const char inputs[] = " cover logo design ";
+    static const char inputs[] = " cover logo design against ";
     bool writes_operand = strstr(line->command->operands, "[FILE]") != NULL;
     bool output = false;
     for (size_t i = 2; i < line->count; i++) {

@@ -68,6 +68,10 @@ static void shorten(char *command)
         replace(command, " --years [0-9]+", "");
         replace(command, "$", " --years 20");
     }
+    if (manual_matches(command, "^clustersim weak-points ") &&
+        !manual_matches(command, "--part|--show|designs/quorum-")) {
+        replace(command, "^clustersim weak-points ", "clustersim weak-points --single-only ");
+    }
     if (manual_matches(command, "^clustersim test scenarios/?( |$)") &&
         strstr(command, "--only") == NULL) {
         replace(command, "$", " --shard 1/30");

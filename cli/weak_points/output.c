@@ -1,0 +1,140 @@
+/* Turns a finished search into findings, and hands them to the terminal, JSON and reports. */
+#include "cli/weak_points/output.h"
+
+#include <string.h>
+
+#include "cli/outputs.h"
+#include "cli/paths.h"
+#include "cli/warnings.h"
+#include "reports/story/folders.h"
+
+int cs_weak_output_read(struct cs_weak_output *output, const struct cs_args *args)
+{
+    struct cs_text out = {0};
+    struct cs_paper paper;
+    int status = CS_EXIT_HELD;
+    *output = (struct cs_weak_output){.args = args};
+    if (!cs_paper_for(args, &out, &paper) || !cs_detail_check(args) ||
+        !cs_args_number(args, "show", 1, UINT32_MAX, &output->row)) {
+        return CS_EXIT_USAGE;
+    }
+    enum cs_result_kind of = output->row > 0 ? CS_OF_RUN : CS_OF_WEAK_POINTS;
+    return cs_sizing_wish_read(args, "report", of, &output->reports, &status) ? CS_EXIT_HELD
+                                                                              : status;
+}
+
+/* " --set … --target … --seed …" */
+static const char *replay_options(const struct cs_analysis *analysis)
+{
+    struct cs_text text = {0};
+    size_t count = 0;
+    const struct cs_replay_option *options = cs_analysis_replay_options(analysis, &count);
+    cs_text_puts(&text, "");
+    for (size_t i = 0; i < count; i++) {
+        cs_add_option(&text, options[i].name, options[i].value);
+    }
+    return cs_text_keep(analysis->asked->arena, &text);
+}
+
+static const char *command_of(const struct cs_args *asked)
+{
+    struct cs_text text = {0};
+    cs_text_printf(&text, "clustersim %s", asked->command->name);
+    cs_add_path(&text, asked->operands[0]);
+    for (size_t i = 0; i < asked->n_given; i++) {
+        const char *name = asked->given[i].option->name;
+        if (cs_analysis_depends_on(name) || strcmp(name, "single-only") == 0 ||
+            strcmp(name, "against") == 0) {
+            cs_add_option(&text, name, asked->given[i].value);
+        }
+    }
+    return cs_text_keep(asked->arena, &text);
+}
+
+static struct cs_weak_points *findings_of(const struct cs_analysis *analysis)
+{
+    struct cs_weak_points *points = cs_weak_search_result(analysis->search, &analysis->workers);
+    points->file = analysis->asked->operands[0]; /* of a scenario: its changes count */
+    if (cs_args_has(analysis->asked, "single-only")) {
+        points->is_partial = false;
+        points->is_single_only = true;
+    }
+    return points;
+}
+
+static int verdict(const struct cs_args *args, const struct cs_weak_points *points)
+{
+    bool fails = points->n_missed > 0;
+    for (size_t i = 0; cs_args_has(args, "fail-on-new") && i < points->n_findings; i++) {
+        fails = fails || points->findings[i].is_new;
+    }
+    if (cs_args_has(args, "strict") && cs_warnings_count() > 0) {
+        cs_say("--strict: there are warnings");
+        fails = true;
+    }
+    return fails ? CS_EXIT_FAILED : CS_EXIT_HELD;
+}
+
+/* Documents and pictures go to people who don't know our folders. */
+static int write_reports(const struct cs_weak_output *output, const struct cs_weak_report *report,
+                         int status)
+{
+    struct cs_arena *arena = output->args->arena;
+    struct cs_weak_points points = *report->points;
+    struct cs_weak_points against;
+    struct cs_weak_report sent = *report;
+    points.file = cs_path_base(points.file);
+    if (points.against != NULL) {
+        against = *points.against;
+        against.file = cs_path_base(against.file);
+        points.against = &against;
+    }
+    sent.points = &points;
+    sent.command = cs_command_without_folders(arena, report->command);
+    return cs_results_write(&output->reports, arena, cs_weak_result(report), cs_weak_result(&sent),
+                            status);
+}
+
+static int print(const struct cs_weak_output *output, const struct cs_weak_report *report,
+                 int status)
+{
+    const struct cs_args *args = output->args;
+    struct cs_text out = {0};
+    struct cs_paper paper;
+    if (!cs_paper_for(args, &out, &paper)) {
+        return CS_EXIT_USAGE;
+    }
+    if (cs_args_has(args, "json")) {
+        cs_weak_json(&out, report);
+    } else if (cs_detail_of(args) >= CS_DETAIL_FULL) {
+        cs_weak_print_details(&paper, report);
+    } else {
+        cs_weak_print_summary(&paper, report);
+    }
+    cs_warnings_print(args, &paper);
+    status = cs_put(&out, write_reports(output, report, status));
+    cs_text_free(&out);
+    return status;
+}
+
+int cs_weak_output_write(const struct cs_weak_output *output, const struct cs_analysis *analysis,
+                         const struct cs_analysis *earlier, int status)
+{
+    struct cs_weak_points *points = findings_of(analysis);
+    if (earlier != NULL && status == CS_EXIT_HELD) {
+        cs_weak_points_compare(points, findings_of(earlier));
+    } else if (earlier != NULL) {
+        cs_say("interrupted: the result is not compared with %s", earlier->scenario->file);
+    }
+    const struct cs_weak_report report = {
+        .points = points,
+        .cover = &output->reports.cover,
+        .command = command_of(analysis->asked),
+        .options = replay_options(analysis),
+        .against_options = earlier == NULL ? NULL : replay_options(earlier),
+        .fails_on_new = cs_args_has(output->args, "fail-on-new")};
+    if (output->row > 0) {
+        return status == CS_EXIT_HELD ? cs_weak_show(output, analysis, &report) : status;
+    }
+    return print(output, &report, cs_worse(status, verdict(output->args, points)));
+}
