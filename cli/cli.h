@@ -121,29 +121,9 @@ void cs_report_to(const struct cs_args *args, struct cs_paper *paper, const stru
 bool cs_result_add_list(struct cs_text *out, const char *member, const char *const *texts,
                         size_t count);
 
-/* Runs the scenario (from `bytes` when not NULL) with the options --seed, --until, --set and
- * --eager. NULL after messages; then *status is the exit status. *replay is the command that
- * repeats the run. */
-struct cs_trace;
-struct cs_trace *cs_run_scenario(const struct cs_args *args, struct cs_arena *arena,
-                                 const char *path, const struct cs_text *bytes, const char **replay,
-                                 int *status);
-
-/* False after a message when a --target has no service or no value. */
-CS_MUST_USE bool cs_targets_check(const struct cs_args *args);
-
-/* The options --set and --target, and the rules that an expectation may name. */
-struct cs_load_options cs_load_options_of(const struct cs_args *args);
-
-/* Adds a line of what cs_run_options.changes says. */
-void cs_add_change(struct cs_text *lines, const char *option, const char *value);
-
 /* Adds a blank and a word of a command line, in quotes where a shell would not take it as one: see
  * cs_shell_word. For the value of an option, use cs_add_option. */
 void cs_add_word(struct cs_text *out, const char *word);
-
-/* The ids of the oracle's rules, and how many. */
-const char *const *cs_rule_ids(struct cs_arena *arena, size_t *count);
 
 /* The values of an option that may be given again and again, and how many. */
 const char *const *cs_args_values(const struct cs_args *args, const char *name, size_t *count);
@@ -164,6 +144,15 @@ CS_MUST_USE bool cs_args_shard(const struct cs_args *args, uint64_t *shard, uint
 /* Adds the file at `path` ("-": standard input) to `bytes`. Returns an exit status, after a message
  * that names a similar file if it is missing. One beyond the limit is refused by its size. */
 CS_MUST_USE int cs_read_input(struct cs_arena *arena, const char *path, struct cs_text *bytes);
+
+/* False after a message when a --target has no service or no value. */
+CS_MUST_USE bool cs_targets_check(const struct cs_args *args);
+
+/* The options --set and --target, and the rules that an expectation may name. */
+struct cs_load_options cs_load_options_of(const struct cs_args *args);
+
+/* The ids of the oracle's rules, and how many. */
+const char *const *cs_rule_ids(struct cs_arena *arena, size_t *count);
 
 /* Prints the mistakes of a load on stderr; returns the exit status that they mean. */
 int cs_say_diags(const struct cs_diags *diags);

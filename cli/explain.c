@@ -1,6 +1,7 @@
 #include "reports/story/explain.h"
 #include "cli/cli.h"
 #include "cli/options.h"
+#include "cli/run/first_run.h"
 #include "cli/warnings.h"
 #include "reports/formats/terminal.h"
 
@@ -9,14 +10,15 @@ static struct cs_trace *load_either(const struct cs_args *args, int *status)
     const char *path = args->operands[0];
     struct cs_text bytes = {0};
     struct cs_trace *trace = NULL;
-    const char *replay = NULL;
     int read = cs_read_input(args->arena, path, &bytes);
     if (read != CS_EXIT_HELD) {
         *status = read;
     } else if (cs_looks_like_trace(bytes.bytes, bytes.length)) {
         trace = cs_load_trace(args->arena, path, &bytes, status);
     } else {
-        trace = cs_run_scenario(args, args->arena, path, &bytes, &replay, status);
+        struct cs_first_run run;
+        *status = cs_first_run_make(args, args->arena, path, &bytes, &run);
+        trace = run.trace;
     }
     cs_text_free(&bytes);
     return trace;

@@ -161,3 +161,14 @@ void cs_add_path(struct cs_text *out, const char *path)
     cs_add_word(out, word.bytes);
     cs_text_free(&word);
 }
+
+void cs_add_change(struct cs_text *lines, const char *option, const char *value)
+{
+    cs_text_printf(lines, "%s%s%s", lines->length == 0 ? "" : "\n", option,
+                   value == NULL ? "" : "=");
+    if (strcmp(option, "set") == 0) { /* one digest, with or without inner quotes */
+        cs_override_quoted(lines, value);
+    } else {
+        cs_text_puts(lines, value == NULL ? "" : value);
+    }
+}

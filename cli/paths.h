@@ -42,4 +42,7 @@ void cs_add_option(struct cs_text *out, const char *name, const char *value);
  * inner quotes are only left out if cs_add_change puts them back as they were. */
 void cs_add_replay_option(struct cs_text *out, const char *name, const char *value);
 
+/* Adds a line of what cs_run_options.changes says. */
+void cs_add_change(struct cs_text *lines, const char *option, const char *value);
+
 #endif

@@ -53,15 +53,16 @@ struct cs_load_options cs_search_options(const struct cs_search *search, const c
 const struct cs_scenario *cs_search_change(const struct cs_search *search, const char *const *sets,
                                            size_t n_sets)
 {
-    const struct cs_load_options options = cs_search_options(search, sets, n_sets);
-    struct cs_diags diags;
-    cs_diags_init(&diags, search->arena);
-    const char *text = search->made->text;
-    const struct cs_scenario *scenario = text == NULL
-                                             ? cs_scenario_load(search->arena, search->path,
-                                                                &options, &diags)
-                                             : cs_scenario_read(search->arena, search->path, text,
-                                                                strlen(text), &options, &diags);
+    struct cs_change *list = CS_NEW_ARRAY(search->arena, struct cs_change, n_sets + 1);
+    for (size_t i = 0; i < n_sets; i++) {
+        list[i] = cs_change_of(search->arena, sets[i]);
+    }
+    const struct cs_source *source = search->made->source;
+    const struct cs_scenario *scenario = !cs_source_is_regular(source)
+                                             ? NULL
+                                             : cs_source_scenario(search->arena, source,
+                                                                  (struct cs_changes){list, n_sets},
+                                                                  NULL);
     return scenario != NULL && cs_args_has(search->args, "failures")
                ? cs_scenario_with_hazards(search->arena, scenario)
                : scenario;
@@ -487,7 +488,7 @@ size_t cs_advice_candidates(uint64_t records)
     return count < CS_ADVICE_TRIED ? (size_t)count : CS_ADVICE_TRIED;
 }
 
-bool cs_advise(const struct cs_args *args, const char *path, const struct cs_repetition *made,
+bool cs_advise(const struct cs_args *args, const char *path, const struct cs_first_run *made,
                const struct cs_trace *trace, const struct cs_judgement *judgement,
                const struct cs_advice_list **advice)
 {

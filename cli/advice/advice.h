@@ -5,7 +5,7 @@
 
 #include "cli/campaign/options.h"
 #include "cli/cli.h"
-#include "cli/run/repeat.h"
+#include "cli/run/first_run.h"
 #include "reports/document/advice.h"
 
 enum {
@@ -23,7 +23,7 @@ size_t cs_advice_candidates(uint64_t records);
  * trace and judgement. They are the trace's arena's; *advice is NULL when nothing could be tried
  * (standard input, or a run that is too long). False after a message when Ctrl-C came. */
 CS_MUST_USE bool cs_advise(const struct cs_args *args, const char *path,
-                           const struct cs_repetition *made, const struct cs_trace *trace,
+                           const struct cs_first_run *made, const struct cs_trace *trace,
                            const struct cs_judgement *judgement,
                            const struct cs_advice_list **advice);
 

@@ -3,7 +3,7 @@
 #define CS_ADVISING_H
 
 #include "campaign/sizing.h"
-#include "cli/run/repeat.h"
+#include "cli/run/first_run.h"
 #include "reports/document/advice.h"
 #include "reports/language/language.h"
 #include "scenarios/check/check.h"
@@ -94,7 +94,7 @@ struct cs_advised_service {
 struct cs_search {
     const struct cs_args *args;
     const char *path; /* of the scenario */
-    const struct cs_repetition *made;
+    const struct cs_first_run *made;
     const struct cs_story *story;
     const struct cs_judgement *judgement;
     struct cs_arena *arena;

@@ -89,7 +89,7 @@ static struct cs_search simulate(const struct trial *trial, const struct cs_desi
                                          .until = 3 * CS_HOUR,
                                          .actions = trial->actions,
                                          .n_actions = trial->n_actions};
-    const struct cs_repetition made = {.options = {.seed = 1}};
+    const struct cs_first_run made = {.options = {.seed = 1}};
     struct cs_search search = {.made = &made, .judgement = &unjudged, .arena = trial->arena};
     search.story = cs_search_run(&search, trial->arena, &scenario, replication);
     search.made = NULL;

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/run/repeat.h"
+#include "study/repeat.h"
 #include "tests/cli/support.h"
 
 #define PEOPLE CS_SOURCE_DIR "/scenarios/xprotect/xp-node-restart.json"

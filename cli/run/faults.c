@@ -1,0 +1,141 @@
+/* Reads the options --fault: their names and times. */
+#include "cli/run/faults.h"
+
+#include <string.h>
+
+#include "cli/warnings.h"
+#include "study/what_if.h"
+
+/* What a time follows: one since the start, or since the failure before it. */
+static const char *const words[] = {" at ", " after "};
+
+static void warn_of_time(struct cs_arena *arena, const char *fault, const char *time)
+{
+    struct cs_text readings = {0};
+    if (cs_duration_readings(time, &readings)) {
+        cs_warnings_add(cs_arena_printf(
+            arena, "--fault %s: %s", cs_diag_quote(arena, fault, strlen(fault)), readings.bytes));
+    }
+    cs_text_free(&readings);
+}
+
+/* Takes " at 20m" or " after 10m" off the end of the text: after the failure before it. */
+static const char *take_time(struct cs_arena *arena, const char *text, cs_time *at)
+{
+    for (size_t i = 0; i < CS_LEN(words); i++) {
+        const char *last = NULL;
+        for (const char *next = strstr(text, words[i]); next != NULL;
+             next = strstr(next + 1, words[i])) {
+            last = next;
+        }
+        cs_time time = 0;
+        if (last != NULL && cs_duration_read(last + strlen(words[i]), &time) && time >= 0 &&
+            time <= CS_TIME_MAX / 4) {
+            warn_of_time(arena, text, last + strlen(words[i]));
+            *at = i == 0 ? time : *at + time;
+            return cs_arena_text(arena, text, (size_t)(last - text));
+        }
+    }
+    return text;
+}
+
+/* What stands in place of a time in "PowerLoss Node1 at 0:20"; NULL: there is none. */
+static const char *wrong_time(const char *text)
+{
+    const char *found = NULL;
+    for (size_t i = 0; i < CS_LEN(words); i++) {
+        for (const char *at = strstr(text, words[i]); at != NULL; at = strstr(at + 1, words[i])) {
+            const char *time = at + strlen(words[i]);
+            found = *time >= '0' && *time <= '9' ? time : found;
+        }
+    }
+    return found;
+}
+
+static void say_time(const struct cs_args *args, const char *fault, const char *time)
+{
+    if (time[strspn(time, "0123456789")] == '\0') {
+        (void)cs_usage_error(args, "--fault \"%s\": \"%s\" has no unit. Did you mean %sm?", fault,
+                             time, time);
+        return;
+    }
+    struct cs_text advice = {0};
+    cs_duration_advice(time, &advice);
+    (void)cs_usage_error(args, "--fault \"%s\": expected a time such as 20m%s%s", fault,
+                         advice.length > 0 ? ". " : "", advice.bytes);
+    cs_text_free(&advice);
+}
+
+static void say_no_match(const struct cs_args *args, const struct cs_fault_match *match)
+{
+    const char *time = wrong_time(match->name);
+    if (time != NULL) {
+        say_time(args, match->name, time);
+    } else if (match->several != NULL) {
+        (void)cs_usage_error(args, "--fault \"%s\" can be any of %s", match->name, match->several);
+    } else if (match->nearest == NULL) {
+        (void)cs_usage_error(args,
+                             "--fault \"%s\": the design has no such failure. "
+                             "`clustersim faults FILE --details` lists all",
+                             match->name);
+    } else {
+        (void)cs_usage_error(args,
+                             "--fault \"%s\": the design has no such failure. Did you mean \"%s\"?",
+                             match->name, match->nearest);
+    }
+}
+
+/* Finds the faults in the catalogue of `faults`. False after a message. */
+static bool read_faults(const struct cs_args *args, struct cs_arena *arena,
+                        struct cs_named_faults *faults)
+{
+    const char *const *texts = cs_args_values(args, "fault", &faults->count);
+    struct cs_injection *list = CS_NEW_ARRAY(arena, struct cs_injection, faults->count);
+    struct cs_text title = {0};
+    cs_time at = 0;
+    for (size_t i = 0; i < faults->count; i++) {
+        const char *name = take_time(arena, texts[i], &at);
+        at = i == 0 && name == texts[i] ? CS_FIRST_FAULT : at;
+        const struct cs_fault_match match = cs_fault_find(arena, faults->catalogue, name);
+        if (match.operation == NULL) {
+            say_no_match(args, &match);
+            cs_text_free(&title);
+            return false;
+        }
+        list[i] = (struct cs_injection){match.operation, at};
+        if (match.title != NULL) {
+            cs_text_printf(&title, "%s%s", title.length == 0 ? "" : "; ", match.title);
+        }
+    }
+    faults->list = list;
+    faults->title = title.length == 0 ? texts[0] : cs_text_keep(arena, &title);
+    return true;
+}
+
+const struct cs_source *cs_open_with_faults(const struct cs_args *args, struct cs_arena *arena,
+                                            const char *path, int *status)
+{
+    const struct cs_source *source = strcmp(path, "-") == 0
+                                         ? NULL
+                                         : cs_open_input(args, arena, path, CS_SOURCE_DESIGN);
+    if (source == NULL || cs_source_kind(source) == CS_FILE_SCENARIO) {
+        *status = cs_usage_error(args,
+                                 "--fault requires the file of a design. In a scenario, add the "
+                                 "failure to its \"actions\"");
+        return NULL;
+    }
+    struct cs_diags diags;
+    cs_diags_init(&diags, arena);
+    const struct cs_design *design = cs_source_design(arena, source, CS_NO_CHANGES, &diags);
+    if (design == NULL) {
+        *status = cs_say_diags(&diags);
+        return NULL;
+    }
+    struct cs_named_faults faults = {.catalogue = cs_catalogue_of(arena, design),
+                                     .has_own_end = cs_args_has(args, "until")};
+    if (!read_faults(args, arena, &faults)) {
+        *status = CS_EXIT_USAGE;
+        return NULL;
+    }
+    return cs_source_with_faults(arena, source, &faults);
+}

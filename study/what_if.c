@@ -1,0 +1,243 @@
+/* Finds faults by name in the catalogue, and adds them to the scenarios of a design. */
+#include "study/what_if.h"
+
+#include <string.h>
+
+#include "models/cluster/nodes.h"
+#include "sim/base/json_writer.h"
+#include "sim/base/spelling.h"
+#include "study/faults/duration.h"
+
+/* ---- Names ---- */
+
+/* " (A, B | C)" for a network that is split; else "". */
+static const char *sides_text(struct cs_arena *arena, const struct cs_design *design,
+                              const struct cs_action_spec *action)
+{
+    struct cs_text text = {0};
+    cs_text_puts(&text, "");
+    for (int i = 0; action->verb == CS_V_SPLIT_NETWORK && i < action->n_sides; i++) {
+        const char *between = i == 0 ? " (" : " | ";
+        CS_EACH_NODE(n, action->sides[i])
+        {
+            cs_text_printf(&text, "%s%s", between, design->nodes[n].name);
+            between = ", ";
+        }
+    }
+    cs_text_puts(&text, text.length > 0 ? ")" : "");
+    return cs_text_keep(arena, &text);
+}
+
+/* The failure's name with the names of machines instead of their full ones: "PowerLoss N1". */
+static const char *with_short_names(struct cs_arena *arena, const struct cs_design *design,
+                                    const char *name)
+{
+    for (int i = 0; i < design->n_nodes + design->n_computers; i++) {
+        bool is_node = i < design->n_nodes;
+        const char *full = is_node ? design->nodes[i].full_name
+                                   : design->computers[i - design->n_nodes].full_name;
+        size_t length = full == NULL ? 0 : strlen(full);
+        size_t before = strlen(name) - (length < strlen(name) ? length : 0);
+        if (length > 0 && before < strlen(name) && name[before - 1] == ' ' &&
+            cs_same_name(name + before, full)) {
+            return cs_arena_printf(arena, "%.*s%s", (int)before, name,
+                                   is_node ? design->nodes[i].name
+                                           : design->computers[i - design->n_nodes].name);
+        }
+    }
+    return name;
+}
+
+/* The operations in the order in which they are looked for: each fault, then its repair. */
+static const struct cs_operation *operation_at(const struct cs_catalogue *catalogue, size_t place)
+{
+    const struct cs_failure *failure = &catalogue->list[place / 2];
+    return place % 2 == 0 ? &failure->fault : &failure->repair;
+}
+
+/* The first place with this name; SIZE_MAX: there is none. */
+static size_t place_of(const struct cs_catalogue *catalogue, const char *name)
+{
+    for (size_t i = 0; i < 2 * catalogue->count; i++) {
+        const struct cs_operation *operation = operation_at(catalogue, i);
+        if (operation->n_steps > 0 && cs_same_name(operation->name, name)) {
+            return i;
+        }
+    }
+    return SIZE_MAX;
+}
+
+/* Whether `name` is `full` without its last words: the network, disk or node. */
+static bool is_short_for(struct cs_arena *arena, const char *name, const char *full)
+{
+    size_t length = strlen(name);
+    return strchr(name, ' ') != NULL && length < strlen(full) && full[length] == ' ' &&
+           cs_same_name(cs_arena_text(arena, full, length), name);
+}
+
+/* Marks the places that the name is short for, or whose words in the list of faults it is. */
+static bool *places_that_fit(struct cs_arena *arena, const struct cs_catalogue *catalogue,
+                             const char *name)
+{
+    const struct cs_part_list *parts = catalogue->parts;
+    bool *fits = CS_NEW_ARRAY(arena, bool, 2 * catalogue->count + 1);
+    for (size_t i = 0; i < 2 * catalogue->count; i++) {
+        const struct cs_operation *operation = operation_at(catalogue, i);
+        if (operation->n_steps > 0 && is_short_for(arena, name, operation->name)) {
+            fits[place_of(catalogue, operation->name)] = true;
+        }
+    }
+    for (const struct cs_design_part *part = parts->parts; part < parts->parts + parts->count;
+         part++) {
+        for (size_t i = 0; i < part->n_faults; i++) {
+            const struct cs_fault *fault = &part->faults[i];
+            const char *words = cs_arena_printf(arena, "%s %s", fault->type->title, part->name);
+            if (cs_same_name(words, name)) {
+                const char *own = cs_fault_spelling(arena, parts->design, &fault->action);
+                fits[place_of(catalogue, own)] = true;
+            }
+        }
+    }
+    return fits;
+}
+
+/* The only place that the match's name fits; else SIZE_MAX, and the match says what else fits. */
+static size_t guess_place(struct cs_arena *arena, const struct cs_catalogue *catalogue,
+                          struct cs_fault_match *match)
+{
+    const bool *fits = places_that_fit(arena, catalogue, match->name);
+    const char **names = CS_NEW_ARRAY(arena, const char *, 2 * catalogue->count + 1);
+    struct cs_text several = {0};
+    size_t n_names = 0, count = 0, last = SIZE_MAX;
+    for (size_t i = 0; i < 2 * catalogue->count; i++) {
+        const struct cs_operation *operation = operation_at(catalogue, i);
+        if (operation->n_steps > 0) {
+            names[n_names++] = operation->name;
+        }
+        if (fits[i]) {
+            cs_text_printf(&several, "%s\"%s\"", count++ == 0 ? "" : ", ", operation->name);
+            last = i;
+        }
+    }
+    const char *listed = cs_text_keep(arena, &several);
+    if (count == 1) {
+        return last;
+    }
+    match->several = count == 0 ? NULL : listed;
+    match->nearest = cs_nearest(match->name, names, n_names);
+    return SIZE_MAX;
+}
+
+struct cs_fault_match cs_fault_find(struct cs_arena *arena, const struct cs_catalogue *catalogue,
+                                    const char *name)
+{
+    const struct cs_design *design = catalogue->parts->design;
+    struct cs_fault_match match = {.name = with_short_names(arena, design, name)};
+    size_t place = place_of(catalogue, match.name);
+    place = place == SIZE_MAX ? place_of(catalogue, name) : place;
+    place = place == SIZE_MAX ? guess_place(arena, catalogue, &match) : place;
+    if (place == SIZE_MAX) {
+        return match;
+    }
+    match.operation = operation_at(catalogue, place);
+    if (place % 2 == 0) {
+        match.title = cs_arena_printf(arena, "%s%s", catalogue->list[place / 2].title,
+                                      sides_text(arena, design, match.operation->steps));
+    }
+    return match;
+}
+
+/* ---- Scenarios ---- */
+
+/* A change can move or add parts, so the steps are those of the changed design's catalogue. */
+static const struct cs_scenario *add_faults(const void *context, struct cs_arena *arena,
+                                            const struct cs_scenario *scenario)
+{
+    const struct cs_named_faults *faults = context;
+    const struct cs_catalogue *catalogue = cs_catalogue_of(arena, scenario->design);
+    struct cs_injection *list = CS_NEW_ARRAY(arena, struct cs_injection, faults->count + 1);
+    for (size_t i = 0; i < faults->count; i++) {
+        size_t place = place_of(catalogue, faults->list[i].operation->name);
+        if (place == SIZE_MAX) {
+            return NULL;
+        }
+        list[i] = (struct cs_injection){operation_at(catalogue, place), faults->list[i].at};
+    }
+    return cs_variant_scenario(
+        arena,
+        &(struct cs_variant){.scenario = scenario, .faults = list, .n_faults = faults->count});
+}
+
+/* Whether a change of the source may refer to the actions, or has to be checked against them. */
+static bool changes_need_actions(const struct cs_source *source)
+{
+    static const char *const members[] = {"actions", "expect", "until", "design"};
+    const struct cs_load_options *options = cs_source_options(source);
+    for (size_t i = 0; i < options->n_sets; i++) {
+        for (size_t k = 0; k < CS_LEN(members); k++) {
+            if (strncmp(options->sets[i], members[k], strlen(members[k])) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The actions as a scenario file would have them, so that changes can edit them. */
+static const char *actions_json(struct cs_arena *arena, const struct cs_named_faults *faults)
+{
+    struct cs_text json = {0};
+    size_t number = 0;
+    cs_text_puts(&json, "[");
+    for (size_t i = 0; i < faults->count; i++) {
+        for (size_t step = 0; step < faults->list[i].operation->n_steps; step++) {
+            const struct cs_action_spec action = cs_injected_action(&faults->list[i], step);
+            char time[32];
+            cs_fault_action_json(&json, NULL, faults->catalogue->parts->design, &action);
+            json.length--; /* its last brace */
+            cs_json_text(&json, "id", cs_injected_id(arena, number++));
+            cs_json_text(&json, "at", cs_duration_text(action.delay, time, sizeof time));
+            cs_json_flag(&json, "mayHaveNoEffect", action.may_have_no_effect);
+            cs_text_puts(&json, "}");
+        }
+    }
+    cs_text_puts(&json, "]");
+    return cs_text_keep(arena, &json);
+}
+
+static cs_time last_step(const struct cs_named_faults *faults)
+{
+    cs_time last = 0;
+    for (size_t i = 0; i < faults->count; i++) {
+        for (size_t step = 0; step < faults->list[i].operation->n_steps; step++) {
+            cs_time at = cs_injected_action(&faults->list[i], step).delay;
+            last = at > last ? at : last;
+        }
+    }
+    return last;
+}
+
+const struct cs_source *cs_source_with_faults(struct cs_arena *arena,
+                                              const struct cs_source *source,
+                                              const struct cs_named_faults *faults)
+{
+    cs_time last = last_step(faults);
+    struct cs_what_if what_if = {.title = faults->title, .until = last + CS_HOUR};
+    if (changes_need_actions(source)) {
+        what_if.actions = actions_json(arena, faults);
+    } else {
+        struct cs_named_faults *kept = CS_NEW(arena, struct cs_named_faults);
+        *kept = *faults;
+        what_if.complete = add_faults;
+        what_if.context = kept;
+    }
+    const struct cs_scenario *usual = faults->has_own_end
+                                          ? NULL
+                                          : cs_source_scenario(
+                                                arena, cs_source_what_if(arena, source, &what_if),
+                                                CS_NO_CHANGES, NULL);
+    if (usual != NULL) { /* else the caller's load reports why not */
+        what_if.until = cs_what_if_until(arena, usual, last);
+    }
+    return cs_source_what_if(arena, source, &what_if);
+}
