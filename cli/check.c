@@ -1,9 +1,11 @@
+/* clustersim check: reviews designs, and lists the checks. */
 #include "cli/check/check.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "cli/check/review.h"
+#include "cli/input.h"
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/report.h"
@@ -108,19 +110,6 @@ static void list(const struct cs_args *args, const bool chosen[CS_CHECKS], struc
 
 /* ---- The command ---- */
 
-/* Reviews the file. NULL after messages; then *status is the exit status. */
-static const struct cs_review *load(const struct cs_args *args, const char *path,
-                                    struct cs_diags *diags, int *status)
-{
-    struct cs_load_options options = cs_load_options_of(args);
-    cs_diags_init(diags, args->arena);
-    const struct cs_review *review = cs_review_load(args->arena, path, &options, diags);
-    if (review == NULL) {
-        *status = cs_worse(*status, cs_say_diags(diags));
-    }
-    return review;
-}
-
 /* The command that reviews one of the operands with the same changes and checks. */
 static const char *command_for(const struct cs_args *args, size_t operand, const char *more)
 {
@@ -140,6 +129,7 @@ static const char *command_for(const struct cs_args *args, size_t operand, const
 /* The files that were reviewed, in their order. */
 struct reviews {
     const struct cs_design_review **list;
+    const struct cs_source **sources;
     size_t *places;         /* among the operands */
     struct cs_diags *diags; /* of their loads */
     size_t count;
@@ -158,21 +148,29 @@ static int review_files(const struct cs_args *args, const bool chosen[CS_CHECKS]
     int status = CS_EXIT_HELD;
     *reviews = (struct reviews){
         CS_NEW_ARRAY(args->arena, const struct cs_design_review *, args->n_operands),
+        CS_NEW_ARRAY(args->arena, const struct cs_source *, args->n_operands),
         CS_NEW_ARRAY(args->arena, size_t, args->n_operands),
         CS_NEW_ARRAY(args->arena, struct cs_diags, args->n_operands), 0};
     for (size_t i = 0; i < args->n_operands; i++) {
         struct cs_diags *diags = &reviews->diags[reviews->count];
-        const struct cs_review *review = load(args, args->operands[i], diags, &status);
-        if (review != NULL) {
-            struct cs_design_review *result = cs_design_review_of(args->arena, review, chosen);
-            if (shows_remedies(args)) {
-                cs_review_add_costs(args, args->arena, args->operands[i], result);
-            }
-            reviews->list[reviews->count] = result;
-            bool failed = reviews->list[reviews->count]->of[CS_PRIORITY_ERROR] > 0;
-            status = cs_worse(status, failed ? CS_EXIT_FAILED : CS_EXIT_HELD);
-            reviews->places[reviews->count++] = i;
+        const struct cs_source *source = cs_open_input(args, args->arena, args->operands[i],
+                                                       CS_SOURCE_EITHER);
+        cs_diags_init(diags, args->arena);
+        const struct cs_review *review = cs_source_review(args->arena, source, CS_NO_CHANGES,
+                                                          diags);
+        if (review == NULL) {
+            status = cs_worse(status, cs_say_diags(diags));
+            continue;
         }
+        struct cs_design_review *result = cs_design_review_of(args->arena, review, chosen);
+        if (shows_remedies(args)) {
+            cs_review_add_costs(args->arena, source, result);
+        }
+        status = cs_worse(status,
+                          result->of[CS_PRIORITY_ERROR] > 0 ? CS_EXIT_FAILED : CS_EXIT_HELD);
+        reviews->list[reviews->count] = result;
+        reviews->sources[reviews->count] = source;
+        reviews->places[reviews->count++] = i;
     }
     return status;
 }
@@ -213,12 +211,11 @@ static int write_reports(const struct cs_args *args, const struct cs_report_wish
         return status;
     }
     for (size_t i = 0; i < reviews->count; i++) {
-        const char *path = args->operands[reviews->places[i]];
         struct cs_review_report *report = &reports[i];
         *report = (struct cs_review_report){.review = reviews->list[i],
                                             .cover = &wish->cover,
                                             .command = command_for(args, reviews->places[i], "")};
-        report->plan = cs_plan_of_design(args, path, &wish->cover);
+        report->plan = cs_plan_of_design(args->arena, reviews->sources[i], &wish->cover);
     }
     return cs_review_write(args, wish, reports, reviews->count, status);
 }

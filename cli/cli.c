@@ -1,10 +1,10 @@
+/* Splits the command line, finds its command and runs it. */
 #include "cli/cli.h"
 
-#include <stdarg.h>
-#include <stdio.h>
 #include <string.h>
 
 #include "cli/library.h"
+#include "cli/messages.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/patterns.h"
@@ -13,262 +13,12 @@
 #include "scenarios/reader/file.h"
 #include "sim/base/spelling.h"
 
-static void put_error(const struct cs_text *text)
-{
-    /* When stderr is gone too, nobody is left to be told. */
-    struct cs_text why = {0};
-    (void)(cs_os_write(CS_OS_STDERR, "standard error", text->bytes, text->length, &why) ? 0 : 1);
-    cs_text_free(&why);
-}
-
-enum { SENTENCE_MOST = 2048 };
-
-static struct {
-    char said[SENTENCE_MOST]; /* by the running command, as far as there is room */
-    bool muted;
-} messages;
-
-static void say_list(const char *format, va_list list)
-{
-    char sentence[SENTENCE_MOST];
-    if (messages.muted) {
-        return;
-    }
-    (void)vsnprintf(sentence, sizeof sentence, format, list);
-    size_t used = strlen(messages.said);
-    if (used + strlen(sentence) + 2 < sizeof messages.said) {
-        (void)snprintf(messages.said + used, sizeof messages.said - used, "%s%.*s",
-                       used == 0 ? "" : "; ", (int)(sizeof messages.said - used - 3), sentence);
-    }
-    struct cs_text text = {0};
-    cs_text_puts(&text, "clustersim: ");
-    cs_paper_clean(&text, sentence);
-    cs_text_puts(&text, "\n");
-    put_error(&text);
-    cs_text_free(&text);
-}
-
-void cs_say(const char *format, ...)
-{
-    va_list list;
-    va_start(list, format);
-    say_list(format, list);
-    va_end(list);
-}
-
-int cs_usage_error(const struct cs_args *args, const char *format, ...)
-{
-    va_list list;
-    va_start(list, format);
-    say_list(format, list);
-    va_end(list);
-    if (args == NULL) {
-        cs_say("see clustersim --help");
-    } else {
-        cs_say("see clustersim %s --help", args->command->name);
-    }
-    return CS_EXIT_USAGE;
-}
-
-/* The length of a blank at the start of the text: of one byte, or one of Unicode's. */
-static size_t blank_length(const char *text)
-{
-    static const char *const wide[] = {"\xC2\xA0", "\xE1\x9A\x80", "\xE2\x80\xAF", "\xE2\x81\x9F",
-                                       "\xE3\x80\x80"};
-    if (text[0] == ' ' || text[0] == '\t') {
-        return 1;
-    }
-    for (size_t i = 0; i < CS_LEN(wide); i++) {
-        if (strncmp(text, wide[i], strlen(wide[i])) == 0) {
-            return strlen(wide[i]);
-        }
-    }
-    bool space = strncmp(text, "\xE2\x80", 2) == 0 && (unsigned char)text[2] <= 0x8A;
-    return space ? 3 : 0;
-}
-
-/* A line that begins with "::" is a command to GitHub's runner, whoever has written it. */
-static void tame(struct cs_text *out, const struct cs_text *text)
-{
-    if (text->length == 0) {
-        return;
-    }
-    const char *end = text->bytes + text->length;
-    for (const char *at = text->bytes; at < end;) {
-        const char *newline = memchr(at, '\n', (size_t)(end - at));
-        const char *next = newline == NULL ? end : newline + 1;
-        const char *start = at;
-        for (size_t length; start < next && (length = blank_length(start)) > 0;) {
-            start += length;
-        }
-        bool command = next - start > 2 && start[0] == ':' && start[1] == ':';
-        cs_text_add(out, at, (size_t)(start - at));
-        cs_text_puts(out, command ? "<3A>" : "");
-        cs_text_add(out, start + command, (size_t)(next - start) - command);
-        at = next;
-    }
-}
-
-int cs_put(const struct cs_text *text, int status)
-{
-    struct cs_text tamed = {0};
-    tame(&tamed, text);
-    status = cs_put_commands(&tamed, status);
-    cs_text_free(&tamed);
-    return status;
-}
-
-int cs_put_commands(const struct cs_text *text, int status)
-{
-    struct cs_text why = {0};
-    if (text->length > 0 && !cs_os_print(text->bytes, text->length, &why)) {
-        if (why.length > 0) {
-            cs_say("%s", why.bytes);
-        }
-        status = CS_EXIT_ENVIRONMENT;
-    }
-    cs_text_free(&why);
-    return status;
-}
-
-int cs_worse(int a, int b)
-{
-    static const int order[] = {CS_EXIT_HELD,  CS_EXIT_UNDECIDED,   CS_EXIT_FAILED,
-                                CS_EXIT_USAGE, CS_EXIT_ENVIRONMENT, CS_EXIT_INTERRUPTED};
-    size_t place_a = 0;
-    size_t place_b = 0;
-    for (size_t i = 0; i < CS_LEN(order); i++) {
-        place_a = order[i] == a ? i : place_a;
-        place_b = order[i] == b ? i : place_b;
-    }
-    return place_a > place_b ? a : b;
-}
-
 const struct cs_command *const cs_commands[] = {
 #define COMMAND(name) &cs_command_##name,
 #include "cli/commands.def"
 #undef COMMAND
 };
 const size_t cs_command_count = CS_LEN(cs_commands);
-
-/* Shared functions ask for options that only some of their commands have. */
-static bool is_option(const char *name)
-{
-    for (size_t i = 0; i < cs_command_count; i++) {
-        const struct cs_option *option = cs_commands[i]->options;
-        for (; option->name != NULL; option++) {
-            if (strcmp(option->name, name) == 0) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
-const char *cs_args_value(const struct cs_args *args, const char *name)
-{
-    const char *value = NULL;
-    CS_ASSERT(is_option(name));
-    for (size_t i = 0; i < args->n_given; i++) {
-        if (strcmp(args->given[i].option->name, name) == 0) {
-            value = args->given[i].value;
-        }
-    }
-    return value;
-}
-
-bool cs_args_has(const struct cs_args *args, const char *name)
-{
-    CS_ASSERT(is_option(name));
-    for (size_t i = 0; i < args->n_given; i++) {
-        if (strcmp(args->given[i].option->name, name) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-const char *const *cs_args_values(const struct cs_args *args, const char *name, size_t *count)
-{
-    const char **values = CS_NEW_ARRAY(args->arena, const char *, args->n_given + 1);
-    CS_ASSERT(is_option(name));
-    *count = 0;
-    for (size_t i = 0; i < args->n_given; i++) {
-        if (strcmp(args->given[i].option->name, name) == 0) {
-            values[(*count)++] = args->given[i].value;
-        }
-    }
-    return values;
-}
-
-bool cs_args_number(const struct cs_args *args, const char *name, uint64_t least, uint64_t most,
-                    uint64_t *number)
-{
-    const char *text = cs_args_value(args, name);
-    if (text == NULL) {
-        return true;
-    }
-    uint64_t value = 0;
-    char *plain = cs_arena_text(args->arena, text, strlen(text));
-    cs_spelling_fold(plain);
-    if (!cs_whole_read(plain, most, &value) || value < least) {
-        (void)cs_usage_error(args, "--%s \"%s\": expected a whole number from %llu to %llu", name,
-                             text, (unsigned long long)least, (unsigned long long)most);
-        return false;
-    }
-    *number = value;
-    return true;
-}
-
-bool cs_args_duration(const struct cs_args *args, const char *name, cs_time least,
-                      const char *examples, cs_time *duration)
-{
-    const char *text = cs_args_value(args, name);
-    cs_time value = 0;
-    if (text == NULL) {
-        return true;
-    }
-    if (cs_duration_read(text, &value) && value >= least) {
-        struct cs_text readings = {0};
-        if (cs_duration_readings(text, &readings)) {
-            cs_say("warning: --%s: %s", name, readings.bytes);
-        }
-        cs_text_free(&readings);
-        *duration = value;
-        return true;
-    }
-    struct cs_text advice = {0};
-    cs_duration_advice(text, &advice);
-    (void)cs_usage_error(args, "--%s \"%s\": expected a duration such as %s%s%s", name, text,
-                         examples, advice.length > 0 ? ". " : "", advice.bytes);
-    cs_text_free(&advice);
-    return false;
-}
-
-bool cs_args_shard(const struct cs_args *args, uint64_t *shard, uint64_t *shards)
-{
-    enum { MOST = 100000 };
-    const char *text = cs_args_value(args, "shard");
-    uint64_t numbers[2] = {0, 0};
-    size_t which = 0;
-    bool good = true;
-    for (const char *at = text == NULL ? "" : text; good && *at != '\0'; at++) {
-        if (*at == '/') {
-            good = ++which == 1;
-        } else {
-            good = *at >= '0' && *at <= '9' && numbers[which] < MOST;
-            numbers[which] = numbers[which] * 10 + (uint64_t)(*at - '0');
-        }
-    }
-    if (text != NULL &&
-        (!good || which != 1 || numbers[0] == 0 || numbers[0] > numbers[1] || numbers[1] > MOST)) {
-        (void)cs_usage_error(args, "--shard \"%s\": expected K/N, the Kth of N parts", text);
-        return false;
-    }
-    *shard = numbers[0];
-    *shards = numbers[1];
-    return true;
-}
 
 static const struct cs_option *find_option(const struct cs_command *command, const char *name,
                                            size_t length)
@@ -386,12 +136,12 @@ static int parse(struct cs_args *args, int argc, char **argv)
             only_operands = true;
         } else if (!only_operands && argv[i][0] == '-' && argv[i][1] != '\0') {
             status = cs_worse(status, take_option(args, argc, argv, &i));
-            messages.muted = status != CS_EXIT_HELD;
+            cs_messages_mute(status != CS_EXIT_HELD);
         } else {
             args->operands[args->n_operands++] = cs_file_typed(args->arena, argv[i]);
         }
     }
-    messages.muted = false;
+    cs_messages_mute(false);
     return status;
 }
 
@@ -455,7 +205,7 @@ static int carry_out(const struct cs_args *args, int status)
     }
     if (command->after_error != NULL &&
         (status == CS_EXIT_USAGE || status == CS_EXIT_ENVIRONMENT)) {
-        command->after_error(args, messages.said, status);
+        command->after_error(args, cs_messages_said(), status);
     }
     cs_outputs_end(status);
     return status;
@@ -464,7 +214,7 @@ static int carry_out(const struct cs_args *args, int status)
 static int run_command(const struct cs_command *command, int argc, char **argv)
 {
     struct cs_args args = {.command = command, .arena = cs_arena_new(CS_ARENA_LIMIT)};
-    messages.said[0] = '\0';
+    cs_messages_begin();
     int status = parse(&args, argc, argv);
     if (status == CS_EXIT_HELD && cs_args_has(&args, "help")) {
         status = put_help(command);
@@ -527,7 +277,7 @@ static int help(bool is_missing)
     int status = CS_EXIT_USAGE;
     cs_help_program(&text);
     if (is_missing) {
-        put_error(&text);
+        cs_put_error(&text);
     } else {
         status = cs_put(&text, CS_EXIT_HELD);
     }

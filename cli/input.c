@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "cli/system/os.h"
+#include "cli/messages.h"
 #include "cli/warnings.h"
 #include "scenarios/reader/design/targets.h"
 
@@ -74,11 +74,8 @@ const char *const *cs_rule_ids(struct cs_arena *arena, size_t *count)
 int cs_say_diags(const struct cs_diags *diags)
 {
     struct cs_text messages = {0};
-    struct cs_text why = {0};
     cs_diags_text(diags, &messages);
-    if (!cs_os_write(CS_OS_STDERR, "standard error", messages.bytes, messages.length, &why)) {
-        cs_text_free(&why); /* nobody is left to be told */
-    }
+    cs_put_error(&messages);
     cs_text_free(&messages);
     return cs_diags_exit_status(diags);
 }

@@ -124,8 +124,9 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     }
     options.spread = cs_args_has(args, "runs") || prints_range(args) || requires ? spread : NULL;
     int done = whole ? judgement->exit_status : CS_EXIT_INTERRUPTED;
-    const struct cs_design_review *review = wish->n_files == 0 ? NULL
-                                                               : cs_review_again(args, arena, path);
+    const struct cs_design_review *review = wish->n_files == 0
+                                                ? NULL
+                                                : cs_review_for_run(arena, run.source);
     done = cs_report_write(wish, trace, judgement, spread, options.advice, review, options.replay,
                            done);
     bool unwritten = done == CS_EXIT_ENVIRONMENT && wish->n_files == 0;

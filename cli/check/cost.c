@@ -229,10 +229,12 @@ static const struct cs_remedy_cost *cost_of(struct trial *trial, const struct cs
     return cost == NULL && crash_twice(trial, idea) ? measure(trial, idea, arena) : cost;
 }
 
-void cs_review_add_costs(const struct cs_args *args, struct cs_arena *arena, const char *path,
+void cs_review_add_costs(struct cs_arena *arena, const struct cs_source *source,
                          struct cs_design_review *review)
 {
-    const struct cs_design *design = cs_design_again(args, arena, path, NULL, 0);
+    const struct cs_design *design = cs_source_is_regular(source)
+                                         ? cs_source_design(arena, source, CS_NO_CHANGES, NULL)
+                                         : NULL;
     size_t tried = 0;
     for (size_t i = 0; design != NULL && i < review->n_findings && tried < MOST_REMEDIES; i++) {
         struct cs_design_finding *finding = &review->findings[i];
@@ -241,7 +243,12 @@ void cs_review_add_costs(const struct cs_args *args, struct cs_arena *arena, con
             continue;
         }
         struct trial trial = {.arena = cs_arena_new(CS_ARENA_LIMIT), .designs = {design}};
-        trial.designs[1] = cs_design_again(args, trial.arena, path, idea->sets, idea->n_sets);
+        struct cs_change *list = CS_NEW_ARRAY(trial.arena, struct cs_change, idea->n_sets + 1);
+        for (size_t k = 0; k < idea->n_sets; k++) {
+            list[k] = cs_change_of(trial.arena, idea->sets[k]);
+        }
+        trial.designs[1] = cs_source_design(trial.arena, source,
+                                            (struct cs_changes){list, idea->n_sets}, NULL);
         finding->cost = trial.designs[1] == NULL ? NULL : cost_of(&trial, idea, arena);
         if (finding->cost != NULL) {
             finding->what_to_do = cs_arena_printf(arena, "%s. %s", finding->what_to_do,

@@ -1,8 +1,6 @@
+/* Turns the findings of a design review into what reports show. */
 #include "cli/check/review.h"
 
-#include <string.h>
-
-#include "cli/advice/advising.h"
 #include "models/run.h"
 #include "reports/story/folders.h"
 
@@ -92,48 +90,36 @@ struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struc
     return result;
 }
 
-const struct cs_design_review *cs_review_again(const struct cs_args *args, struct cs_arena *arena,
-                                               const char *path)
+const struct cs_design_review *cs_review_for_run(struct cs_arena *arena,
+                                                 const struct cs_source *source)
 {
-    const struct cs_search search = {.args = args, .path = path, .arena = arena};
-    const struct cs_review *review = strcmp(path, "-") == 0 ? NULL
-                                                            : cs_search_review(&search, NULL);
+    const struct cs_review *review = cs_source_is_regular(source)
+                                         ? cs_source_review(arena, source, CS_NO_CHANGES, NULL)
+                                         : NULL;
     if (review == NULL) {
         return NULL;
     }
     struct cs_design_review *result = cs_design_review_of(arena, review, NULL);
-    cs_review_add_costs(args, arena, path, result);
+    cs_review_add_costs(arena, source, result);
     return result;
 }
 
-const struct cs_design *cs_design_again(const struct cs_args *args, struct cs_arena *arena,
-                                        const char *path, const char *const *sets, size_t n_sets)
-{
-    const struct cs_search search = {.args = args, .arena = arena};
-    const struct cs_load_options options = cs_search_design_options(&search, sets, n_sets);
-    const struct cs_scenario *scenario = NULL;
-    const struct cs_design *design = NULL;
-    struct cs_diags diags;
-    cs_diags_init(&diags, arena);
-    if (strcmp(path, "-") == 0 || !cs_any_load(arena, path, &options, &diags, &scenario, &design)) {
-        return NULL;
-    }
-    return scenario == NULL ? design : scenario->design;
-}
-
-const struct cs_report *cs_plan_of_design(const struct cs_args *args, const char *path,
+const struct cs_report *cs_plan_of_design(struct cs_arena *arena, const struct cs_source *source,
                                           const struct cs_cover *cover)
 {
-    const struct cs_design *design = cs_design_again(args, args->arena, path, NULL, 0);
+    const struct cs_design *design = cs_source_is_regular(source)
+                                         ? cs_source_design(arena, source, CS_NO_CHANGES, NULL)
+                                         : NULL;
     if (design == NULL) {
         return NULL;
     }
-    const struct cs_scenario nothing = {.design = design, .name = "", .file = path};
-    struct cs_trace *trace = cs_trace_new(args->arena);
+    const struct cs_scenario nothing = {
+        .design = design, .name = "", .file = cs_source_path(source)};
+    struct cs_trace *trace = cs_trace_new(arena);
     const struct cs_run_options run = {.until = 1, .sink = cs_trace_add, .sink_argument = trace};
-    (void)cs_run(args->arena, &nothing, &run, NULL);
-    struct cs_report *plan = CS_NEW(args->arena, struct cs_report);
-    struct cs_story *story = cs_story_new(args->arena, cs_trace_without_folders(trace));
+    (void)cs_run(arena, &nothing, &run, NULL);
+    struct cs_report *plan = CS_NEW(arena, struct cs_report);
+    struct cs_story *story = cs_story_new(arena, cs_trace_without_folders(trace));
     story->language = cover->language;
     *plan = (struct cs_report){.story = story, .cover = cover};
     return plan;

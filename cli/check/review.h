@@ -2,9 +2,9 @@
 #ifndef CS_CLI_REVIEW_H
 #define CS_CLI_REVIEW_H
 
-#include "cli/cli.h"
 #include "reports/review/review_report.h"
 #include "scenarios/check/check.h"
+#include "scenarios/reader/source.h"
 
 /* The review with the results of the checks that are `chosen`; NULL: all. The arena's; its texts
  * are those of `review`. */
@@ -12,24 +12,17 @@ struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struc
                                              const bool *chosen);
 
 /* Simulates the remedies that are a change of settings, and notes in their findings which outage
- * they lengthen (cost.c). Does nothing if the design at `path` cannot be simulated, or read again.
- */
-void cs_review_add_costs(const struct cs_args *args, struct cs_arena *arena, const char *path,
+ * they lengthen (cost.c). Does nothing if the design cannot be simulated, or came from a pipe. */
+void cs_review_add_costs(struct cs_arena *arena, const struct cs_source *source,
                          struct cs_design_review *review);
 
-/* The design at `path`, or that of the scenario, with the command's changes and then these. NULL
- * when it cannot be simulated, or read again. */
-const struct cs_design *cs_design_again(const struct cs_args *args, struct cs_arena *arena,
-                                        const char *path, const char *const *sets, size_t n_sets);
+/* The whole review with these costs, for the report of a run. NULL for input from a pipe. */
+const struct cs_design_review *cs_review_for_run(struct cs_arena *arena,
+                                                 const struct cs_source *source);
 
-/* Reviews the design of a scenario that was loaded from `path` before, for the report of its run.
- * NULL when it cannot be read again, as from a pipe. */
-const struct cs_design_review *cs_review_again(const struct cs_args *args, struct cs_arena *arena,
-                                               const char *path);
-
-/* The design at `path` (or that of the scenario) before anything happens: what the report of a
- * review shows of it. NULL when it cannot be simulated, or read again. */
-const struct cs_report *cs_plan_of_design(const struct cs_args *args, const char *path,
+/* The design before anything happens: what the report of a review shows of it. NULL when it cannot
+ * be simulated, or came from a pipe. */
+const struct cs_report *cs_plan_of_design(struct cs_arena *arena, const struct cs_source *source,
                                           const struct cs_cover *cover);
 
 #endif
