@@ -87,6 +87,18 @@ const struct cs_source *cs_open_input(const struct cs_args *args, struct cs_aren
     return cs_source_open(arena, path, type, &options);
 }
 
+const struct cs_source *cs_open_for_faults(const struct cs_args *args, struct cs_arena *arena,
+                                           const char *path)
+{
+    bool is_stdin = strcmp(path, "-") == 0; /* it can be read only once */
+    const struct cs_source *source = cs_open_input(args, arena, path,
+                                                   is_stdin ? CS_SOURCE_EITHER : CS_SOURCE_DESIGN);
+    bool is_scenario = cs_source_kind(source) == CS_FILE_SCENARIO;
+    return is_scenario && cs_source_is_regular(source)
+               ? cs_open_input(args, arena, path, CS_SOURCE_SCENARIO)
+               : source;
+}
+
 const struct cs_scenario *cs_input_scenario(struct cs_arena *arena, const struct cs_source *source,
                                             int *status)
 {

@@ -9,6 +9,10 @@
 const struct cs_source *cs_open_input(const struct cs_args *args, struct cs_arena *arena,
                                       const char *path, enum cs_source_type type);
 
+/* The same for a command that adds faults: a design, or a scenario for its design and changes. */
+const struct cs_source *cs_open_for_faults(const struct cs_args *args, struct cs_arena *arena,
+                                           const char *path);
+
 /* The source's scenario; its warnings are noted (cli/warnings.h). NULL after messages; then
  * *status is the exit status. */
 CS_MUST_USE const struct cs_scenario *

@@ -8,6 +8,8 @@
 
 enum { TICKS_PER_ESTIMATE = 5 }; /* rates and remaining times would flicker */
 
+static bool was_interrupted;
+
 struct display {
     const struct cs_jobs *jobs;
     struct cs_progress progress;
@@ -59,7 +61,13 @@ static bool run(const struct cs_workers *workers, const struct cs_jobs *jobs)
                                  .context = &display};
     enum cs_pool_end end = cs_pool_run(&pool, jobs->count);
     cs_progress_clear(&display.progress);
+    was_interrupted = was_interrupted || end == CS_POOL_INTERRUPTED;
     return end != CS_POOL_INTERRUPTED;
+}
+
+bool cs_workers_were_interrupted(void)
+{
+    return was_interrupted;
 }
 
 struct cs_workers cs_pool_workers(unsigned threads)

@@ -149,11 +149,17 @@ struct cs_fault_match cs_fault_find(struct cs_arena *arena, const struct cs_cata
 
 /* ---- Scenarios ---- */
 
+struct completion {
+    struct cs_named_faults faults;
+    cs_time until; /* of a scenario's file, which takes the title, too; 0: the source is a design */
+};
+
 /* A change can move or add parts, so the steps are those of the changed design's catalogue. */
 static const struct cs_scenario *add_faults(const void *context, struct cs_arena *arena,
                                             const struct cs_scenario *scenario)
 {
-    const struct cs_named_faults *faults = context;
+    const struct completion *completion = context;
+    const struct cs_named_faults *faults = &completion->faults;
     const struct cs_catalogue *catalogue = cs_catalogue_of(arena, scenario->design);
     struct cs_injection *list = CS_NEW_ARRAY(arena, struct cs_injection, faults->count + 1);
     for (size_t i = 0; i < faults->count; i++) {
@@ -163,9 +169,15 @@ static const struct cs_scenario *add_faults(const void *context, struct cs_arena
         }
         list[i] = (struct cs_injection){operation_at(catalogue, place), faults->list[i].at};
     }
-    return cs_variant_scenario(
-        arena,
-        &(struct cs_variant){.scenario = scenario, .faults = list, .n_faults = faults->count});
+    struct cs_scenario base = *scenario;
+    if (completion->until > 0) {
+        base.title = faults->title;
+        base.description = NULL;
+    }
+    return cs_variant_scenario(arena, &(struct cs_variant){.scenario = &base,
+                                                           .faults = list,
+                                                           .n_faults = faults->count,
+                                                           .until = completion->until});
 }
 
 /* Whether a change of the source may refer to the actions, or has to be checked against them. */
@@ -223,11 +235,12 @@ const struct cs_source *cs_source_with_faults(struct cs_arena *arena,
 {
     cs_time last = last_step(faults);
     struct cs_what_if what_if = {.title = faults->title, .until = last + CS_HOUR};
-    if (changes_need_actions(source)) {
+    bool is_scenario = cs_source_kind(source) == CS_FILE_SCENARIO;
+    struct completion *kept = CS_NEW(arena, struct completion);
+    *kept = (struct completion){*faults, is_scenario ? what_if.until : 0};
+    if (!is_scenario && changes_need_actions(source)) {
         what_if.actions = actions_json(arena, faults);
     } else {
-        struct cs_named_faults *kept = CS_NEW(arena, struct cs_named_faults);
-        *kept = *faults;
         what_if.complete = add_faults;
         what_if.context = kept;
     }
@@ -238,6 +251,7 @@ const struct cs_source *cs_source_with_faults(struct cs_arena *arena,
                                                 CS_NO_CHANGES, NULL);
     if (usual != NULL) { /* else the caller's load reports why not */
         what_if.until = cs_what_if_until(arena, usual, last);
+        kept->until = is_scenario ? what_if.until : 0;
     }
     return cs_source_what_if(arena, source, &what_if);
 }

@@ -27,10 +27,11 @@ struct cs_named_faults {
     bool has_own_end; /* the caller ends the run, so late consequences needn't be looked for */
 };
 
-/* The source of a design with these faults in each of its scenarios, as cs_variant_scenario adds
- * them. They are found by name in each changed design; one that lacks a fault has no scenario. The
- * run ends an hour after the last step, or when late consequences have appeared (duration.h). What
- * `faults` refers to must live as long as the arena. */
+/* The source of a design, or of a scenario without actions, with these faults in each of its
+ * scenarios, as cs_variant_scenario adds them. They are found by name in each changed design; one
+ * that lacks a fault has no scenario. The run ends an hour after the last step, or when late
+ * consequences have appeared (duration.h). What `faults` refers to must live as long as the arena.
+ */
 const struct cs_source *cs_source_with_faults(struct cs_arena *arena,
                                               const struct cs_source *source,
                                               const struct cs_named_faults *faults);

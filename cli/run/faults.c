@@ -112,23 +112,30 @@ static bool read_faults(const struct cs_args *args, struct cs_arena *arena,
     return true;
 }
 
+static bool has_actions(struct cs_arena *arena, const struct cs_source *source)
+{
+    const struct cs_scenario *scenario = cs_source_kind(source) == CS_FILE_SCENARIO
+                                             ? cs_source_scenario(arena, source, CS_NO_CHANGES,
+                                                                  NULL)
+                                             : NULL;
+    return scenario != NULL && scenario->n_actions > 0;
+}
+
 const struct cs_source *cs_open_with_faults(const struct cs_args *args, struct cs_arena *arena,
                                             const char *path, int *status)
 {
-    const struct cs_source *source = strcmp(path, "-") == 0
-                                         ? NULL
-                                         : cs_open_input(args, arena, path, CS_SOURCE_DESIGN);
-    if (source == NULL || cs_source_kind(source) == CS_FILE_SCENARIO) {
-        *status = cs_usage_error(args,
-                                 "--fault requires the file of a design. In a scenario, add the "
-                                 "failure to its \"actions\"");
-        return NULL;
-    }
+    const struct cs_source *source = cs_open_for_faults(args, arena, path);
     struct cs_diags diags;
     cs_diags_init(&diags, arena);
     const struct cs_design *design = cs_source_design(arena, source, CS_NO_CHANGES, &diags);
     if (design == NULL) {
         *status = cs_say_diags(&diags);
+        return NULL;
+    }
+    if (has_actions(arena, source)) {
+        *status = cs_usage_error(args,
+                                 "--fault requires the file of a design. In a scenario, add the "
+                                 "failure to its \"actions\"");
         return NULL;
     }
     struct cs_named_faults faults = {.catalogue = cs_catalogue_of(arena, design),

@@ -48,7 +48,7 @@ int cs_analysis_load(struct cs_analysis *analysis, const struct cs_args *asked, 
         return CS_EXIT_USAGE;
     }
     int status = CS_EXIT_HELD;
-    analysis->source = cs_open_input(asked, asked->arena, asked->operands[0], CS_SOURCE_EITHER);
+    analysis->source = cs_open_for_faults(asked, asked->arena, asked->operands[0]);
     const struct cs_scenario *loaded = cs_input_scenario(asked->arena, analysis->source, &status);
     if (loaded == NULL) {
         return status;
@@ -68,6 +68,18 @@ bool cs_analysis_depends_on(const char *option)
            strcmp(option, "seed") == 0;
 }
 
+/* Whether the file is a scenario with actions, or with expectations besides those of targets. */
+static bool has_own_story(const struct cs_analysis *analysis)
+{
+    static const char of_target[] = "target-";
+    const struct cs_scenario *scenario = analysis->scenario;
+    bool any = scenario->n_actions > 0;
+    for (int i = 0; i < scenario->n_expectations; i++) {
+        any = any || strncmp(scenario->expectations[i].form, of_target, strlen(of_target)) != 0;
+    }
+    return any;
+}
+
 const struct cs_replay_option *cs_analysis_replay_options(const struct cs_analysis *analysis,
                                                           size_t *count)
 {
@@ -80,6 +92,10 @@ const struct cs_replay_option *cs_analysis_replay_options(const struct cs_analys
             options[(*count)++] = (struct cs_replay_option){asked->given[i].option->name,
                                                             asked->given[i].value};
         }
+    }
+    if (has_own_story(analysis)) {
+        options[(*count)++] = (struct cs_replay_option){"set", "actions=[]"};
+        options[(*count)++] = (struct cs_replay_option){"set", "expect=[]"};
     }
     return options;
 }

@@ -6,6 +6,7 @@
 #include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/warnings.h"
+#include "cli/workers.h"
 #include "reports/story/folders.h"
 
 int cs_weak_output_read(struct cs_weak_output *output, const struct cs_args *args)
@@ -108,6 +109,8 @@ static int print(const struct cs_weak_output *output, const struct cs_weak_repor
         cs_weak_json(&out, report);
     } else if (cs_detail_of(args) >= CS_DETAIL_FULL) {
         cs_weak_print_details(&paper, report);
+    } else if (cs_detail_of(args) == CS_DETAIL_QUIET) {
+        cs_weak_print_answer(&paper, report);
     } else {
         cs_weak_print_summary(&paper, report);
     }
@@ -125,6 +128,10 @@ int cs_weak_output_write(const struct cs_weak_output *output, const struct cs_an
         cs_weak_points_compare(points, findings_of(earlier));
     } else if (earlier != NULL) {
         cs_say("interrupted: the result is not compared with %s", earlier->scenario->file);
+    }
+    if (status == CS_EXIT_HELD && cs_workers_were_interrupted()) {
+        cs_say("interrupted: the findings are complete, but recommendations may be missing");
+        status = CS_EXIT_INTERRUPTED;
     }
     const struct cs_weak_report report = {
         .points = points,

@@ -20,6 +20,9 @@ struct cs_weak_report {
     bool fails_on_new; /* in JUnit a new finding is a failure, and not skipped */
 };
 
+/* The first lines of the summary, for --quiet: the worst failure and the verdict on the targets. */
+void cs_weak_print_answer(struct cs_paper *paper, const struct cs_weak_report *report);
+
 /* The first screen. */
 void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *report);
 

@@ -87,6 +87,13 @@ static void add_changes(const struct cs_weak_layout *layout)
     }
 }
 
+void cs_weak_print_answer(struct cs_paper *paper, const struct cs_weak_report *report)
+{
+    const struct cs_weak_layout layout = begin(paper, report);
+    add_answer(&layout);
+    end(paper, &layout);
+}
+
 void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *report)
 {
     const struct cs_weak_layout layout = begin(paper, report);

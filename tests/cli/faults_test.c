@@ -230,7 +230,8 @@ Test(faults, that_do_not_exist_are_refused_with_the_nearest_one)
         {"@ run " DESIGN " --fault 'PowerLos Cluster1'", "Did you mean \"PowerLoss Cluster1\"?"},
         {"@ run " DESIGN " --fault 'Meteorite strikes'", "clustersim faults"},
         {"@ run " SCENARIO " --fault 'PowerLoss Cluster1'", "\"actions\""},
-        {"@ run - --fault 'PowerLoss Cluster1' <" DESIGN, "requires the file of a design"},
+        {"cd $(dirname " SCENARIO ") && @ run - --fault 'PowerLoss Cluster1' <" SCENARIO,
+         "requires the file of a design"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         struct outcome *outcome = shell(cases[i].command);

@@ -62,3 +62,16 @@ void need_memory_limits(void)
         cr_skip_test("memory can't be limited: AddressSanitizer reserves terabytes");
     }
 }
+
+void need_mpirun(void)
+{
+    if (SANITIZED) {
+        cr_skip_test("Open MPI is not run under sanitizers");
+    }
+    struct outcome *outcome = shell("command -v mpirun && cd $(dirname @) && ls clustersim-mpi.so");
+    bool there = outcome->status == 0;
+    free(outcome);
+    if (!there) {
+        cr_skip_test("without Open MPI");
+    }
+}

@@ -20,6 +20,13 @@
 /* Skips the rest of the test if `ulimit -v` can't be used. */
 void need_memory_limits(void);
 
+#define MPIRUN                                                                                     \
+    "OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 OMPI_MCA_btl=self,vader mpirun "    \
+    "--oversubscribe -n "
+
+/* Skips the test where Open MPI is not there, or not to be watched for leaks. */
+void need_mpirun(void);
+
 struct outcome {
     int status;
     char out[1 << 20];

@@ -128,24 +128,6 @@ Test(parts, a_search_for_precision_ends_at_the_same_replication)
 /* ---- Under mpirun ---- */
 
 /* As root, with more processes than processors, without a network. */
-#define MPIRUN                                                                                     \
-    "OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 OMPI_MCA_btl=self,vader mpirun "    \
-    "--oversubscribe -n "
-
-/* Skips the test where Open MPI is not there, or not to be watched for leaks. */
-static void need_mpirun(void)
-{
-    if (SANITIZED) {
-        cr_skip_test("Open MPI is not run under sanitizers");
-    }
-    struct outcome *outcome = shell("command -v mpirun && cd $(dirname @) && ls clustersim-mpi.so");
-    bool there = outcome->status == 0;
-    free(outcome);
-    if (!there) {
-        cr_skip_test("without Open MPI");
-    }
-}
-
 Test(parts, any_number_of_ranks_tells_the_same)
 {
     need_mpirun();

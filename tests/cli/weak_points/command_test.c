@@ -1,0 +1,121 @@
+/* The options, exit statuses and errors of weak-points. */
+#include <criterion/criterion.h>
+#include <stdlib.h>
+
+#include "tests/cli/weak_points/support.h"
+
+#define QUICK "@ weak-points d.json --single-only"
+
+Test(weak_points, the_first_screen_has_the_three_lists)
+{
+    expect(DESIGN "@ weak-points d.json >o && grep -c 'Single failures (\\|Pairs of failures (\\|"
+                  "Latent failures (' o",
+           0, "3\n");
+}
+
+Test(weak_points, quiet_prints_only_the_answer)
+{
+    expect(DESIGN QUICK " >all; " QUICK " --quiet >o 2>e; head -n $(wc -l <o) all | cmp - o &&\n"
+                        "! grep -q 'Single failures (' o && grep Targets o",
+           0, "Targets");
+}
+
+Test(weak_points, single_only_is_not_partial_and_has_the_same_single_failures)
+{
+    expect(DESIGN "@ weak-points d.json --json | jq -c .failures >all\n" QUICK
+                  " --json >j && jq -c .failures j | cmp - all &&\n"
+                  "jq -c '[.partial, .singleOnly, .simulated.pairs]' j",
+           0, "[false,true,0]");
+    expect(QUICK, 0, "Pairs of failures (not simulated)");
+}
+
+Test(weak_points, a_single_failure_that_misses_a_target_fails_the_command)
+{
+    expect(DESIGN QUICK " --target App=10s --report w.xml >o; echo $?; grep -qc '<failure' w.xml",
+           0, "1\n");
+    expect(QUICK " --target 'App=node 100d' --require-targets", 0, "");
+    expect(QUICK " --require-targets", 2, "d.json has no target for an outage");
+    expect(QUICK " --target App=99% --require-targets", 2, "d.json has no target for an outage");
+}
+
+Test(weak_points, errors_of_the_review_are_a_warning_that_strict_counts)
+{
+    expect(DESIGN QUICK " --json | jq -r .warnings[0]", 0, "d.json fails clustersim check");
+    expect(QUICK " --strict", 1, "--strict: there are warnings");
+    expect("@ init design good.json --template xprotect >o &&\n"
+           "@ weak-points good.json --single-only --strict",
+           0, "");
+}
+
+Test(weak_points, set_changes_only_the_new_design)
+{
+    expect(DESIGN "@ weak-points d.json --against d.json --fail-on-new --json >j &&\n"
+                  "jq -c '[.against.new, .against.gone]' j",
+           0, "[[],[]]");
+    expect(QUICK " --against - --set 'Quorum={QuorumType:NodeMajority}' --fail-on-new --json "
+                 "<d.json >j\n"
+                 "echo $? $(jq '.against.new | length > 0' j)",
+           0, "1 true");
+    expect(QUICK " --against d.json --set 'Quorum={QuorumType:NodeMajority}'", 0, "");
+}
+
+Test(weak_points, the_design_can_come_from_standard_input_or_the_library)
+{
+    expect(DESIGN QUICK " --json | jq -c .failures >f\n"
+                        "@ weak-points - --single-only --json <d.json | jq -c .failures | cmp - f",
+           0, "");
+    expect("@ weak-points designs/quorum-2.json --against designs/quorum-3.json --single-only "
+           "--json | jq '.fromLibrary | length'",
+           0, "2\n");
+}
+
+Test(weak_points, reports_are_written_without_folders)
+{
+    expect(DESIGN "mkdir secret && mv d.json secret && @ weak-points secret/d.json --single-only "
+                  "--against secret/d.json --customer Acme --report w.md --report w.csv "
+                  "--report w.json >o &&\n"
+                  "grep -q Acme w.md && ! grep secret w.md && [ -s w.csv ] && jq -r .file w.json",
+           0, "secret/d.json");
+}
+
+Test(weak_points, invalid_command_lines_are_explained)
+{
+    static const char *const cases[][2] = {
+        {QUICK " --agianst d.json", "did you mean --against?"},
+        {QUICK " --target Ap=5m", "App"},
+        {QUICK " --set Cluster.SameSubnetTreshold=5", "SameSubnetThreshold"},
+        {QUICK " --seed x", "--seed \"x\": expected a number"},
+        {QUICK " --show 0", "--show \"0\": expected a whole number"},
+        {QUICK " --show 99", "--show 99: the result has"},
+        {QUICK " --report w.docx", "unknown format"},
+        {QUICK " --fail-on-new", "--fail-on-new requires --against"},
+        {QUICK " --against old.json --report old.json", "would overwrite an input file"},
+        {QUICK " --quiet --details", "cannot be combined"},
+        {"@ weak-points - --against - <d.json", "only one of the two designs"},
+        {"@ weak-points - --show 1 <d.json", "--show requires a design in a file"},
+        {"@ weak-points d.json --shard 1/2", "--shard requires --part"},
+        {"@ weak-points d.json --part p --json", "--json cannot be used with --part"},
+        {"@ weak-points d.json --part p --against old.json",
+         "--against cannot be used with --part"},
+        {"@ weak-points d.json --part old.json", "would overwrite a design"},
+    };
+    expect(DESIGN "cp d.json old.json", 0, "");
+    for (size_t i = 0; i < CS_LEN(cases); i++) {
+        expect(cases[i][0], 2, cases[i][1]);
+    }
+    expect(QUICK " --against olt.json", 3, "old.json");
+}
+
+/* The signal comes when the terminal shows the progress of the pairs. */
+Test(weak_points, an_interruption_gives_a_marked_partial_result)
+{
+    expect("cp " CS_SOURCE_DIR "/scenarios/designs/xprotect.json d.json; : >screen\n"
+           "(until grep -q paired screen || [ -s status ]; do sleep 0.05; done\n"
+           " kill -TERM $(cat pid)) &\n"
+           "script -qfec 'echo $$ >pid; exec @ weak-points d.json --jobs 1 --json >j' screen "
+           ">/dev/null </dev/null\n"
+           "echo $? >status; wait\n"
+           "echo $(cat status) $(jq '.partial, .simulated.pairs < .simulated.allPairs, "
+           "(.findings | length > 0)' j)",
+           0, "130 true true true");
+}
