@@ -1,5 +1,6 @@
 /* What --details and reports both have: a finding in full, missed targets, the method. */
 #include <inttypes.h>
+#include <string.h>
 
 #include "reports/language/numbers.h"
 #include "reports/language/screen.h"
@@ -49,50 +50,103 @@ static void add_command(const struct cs_weak_layout *layout, const char *command
 
 /* ---- A finding ---- */
 
-static void add_advice(struct cs_document *document, const struct cs_weak_row *row)
+struct fact {
+    enum cs_fixed_text label;
+    const char *text; /* NULL or "": there is none */
+};
+
+/* A table on a terminal. Reports have them in one paragraph, which takes half the pages. */
+static void add_facts(const struct cs_weak_layout *layout, const char *lead,
+                      const struct fact *facts, size_t count)
 {
-    const struct cs_advice *advice = row->advice;
-    if (advice != NULL) {
+    struct cs_document *document = layout->document;
+    struct cs_text rest = {0};
+    for (size_t i = 0; i < count; i++) {
+        const char *text = facts[i].text;
+        if (layout->paper != NULL) {
+            cs_doc_fact(document, facts[i].label, text);
+        } else if (text != NULL && text[0] != '\0') {
+            size_t length = strlen(text);
+            cs_text_puts(&rest, rest.length == 0 ? "" : " ");
+            CS_FILL(
+                &rest, document->cover->language, CS_T_WEAK_FACT,
+                {"label", cs_doc_fixed(document, facts[i].label)},
+                {"text", cs_arena_text(document->arena, text, length - (text[length - 1] == '.'))});
+        }
+    }
+    if (layout->paper == NULL) {
+        cs_doc_text(document, CS_INK_PLAIN, lead);
+        cs_doc_set_more(document, rest.bytes);
+    }
+    cs_text_free(&rest);
+}
+
+static void add_effects(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_weak_words *words = &layout->summary->words;
+    const struct fact facts[] = {
+        {CS_T_WEAK_COMPARED, row->alone},
+        {CS_T_WEAK_TIMING, row->timing},
+        {CS_T_WEAK_ENDS, row->ending},
+        {CS_T_TARGET, row->target},
+        {CS_T_WEAK_FREQUENCY,
+         CS_WEAK_SAY(words, row->frequency == NULL ? CS_T_WEAK_YEARLY_UNKNOWN : CS_T_WEAK_YEARLY,
+                     {"frequency", row->frequency}, {"span", row->downtime})},
+        {CS_T_WEAK_INCLUDES, row->includes}};
+    const char *outages = cs_weak_join(words, row->services, row->n_services, row->n_services,
+                                       ". ");
+    if (layout->paper != NULL) {
+        cs_doc_facts(document);
+        cs_doc_fact(document, CS_T_WEAK_REASON, row->finding->reason);
+        for (size_t i = 0; i < row->n_services; i++) {
+            cs_doc_add(document, i == 0 ? cs_doc_fixed(document, CS_T_WEAK_OUTAGE) : "",
+                       CS_INK_FAINT, 0);
+            cs_doc_add(document, row->services[i], CS_INK_PLAIN, 0);
+        }
+    }
+    add_facts(layout,
+              cs_arena_printf(words->arena, "%s %s", row->finding->reason,
+                              CS_WEAK_SAY(words, CS_T_WEAK_UNAVAILABLE, {"list", outages})),
+              facts, CS_LEN(facts));
+}
+
+static void add_advice(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_advice none = {.title = cs_doc_fixed(document, CS_T_WEAK_NO_CHANGE),
+                                   .option = ""};
+    const struct cs_advice *advice = row->advice != NULL ? row->advice : &none;
+    const struct fact facts[] = {{CS_T_ADVICE_EFFECT, advice->effect},
+                                 {CS_T_WEAK_SIDE_EFFECTS, cs_weak_side_effects(advice)},
+                                 {CS_T_ADVICE_DRAWBACK, advice->drawback}};
+    if (layout->paper != NULL) {
+        cs_doc_facts(document);
         cs_doc_fact(document, CS_T_WEAK_CHANGE, advice->title);
-        cs_doc_fact(document, CS_T_ADVICE_EFFECT, advice->effect);
-        cs_doc_fact(document, CS_T_WEAK_SIDE_EFFECTS, cs_weak_side_effects(advice));
-        cs_doc_fact(document, CS_T_ADVICE_DRAWBACK, advice->drawback);
-    } else if (row->finding->advice != NULL) {
-        cs_doc_fact(document, CS_T_WEAK_CHANGE, cs_doc_fixed(document, CS_T_WEAK_NO_CHANGE));
+    }
+    add_facts(layout,
+              CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_FACT,
+                          {"label", cs_doc_fixed(document, CS_T_WEAK_CHANGE)},
+                          {"text", advice->title}),
+              facts, CS_LEN(facts));
+    if (advice->option[0] != '\0') {
+        cs_doc_command(document, advice->option);
     }
 }
 
 void cs_weak_add_finding(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
 {
     struct cs_document *document = layout->document;
-    const struct cs_weak_words *words = &layout->summary->words;
     const struct cs_weak_finding *finding = row->finding;
     cs_doc_heading(document, row->number[0] == '\0'
                                  ? finding->title
-                                 : CS_WEAK_SAY(words, CS_T_WEAK_HEADING, {"number", row->number},
-                                               {"title", finding->title}));
+                                 : CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_HEADING,
+                                               {"number", row->number}, {"title", finding->title}));
     cs_doc_set_more(document, finding->is_new ? cs_doc_fixed(document, CS_T_WEAK_IS_NEW) : NULL);
-    cs_doc_facts(document);
-    cs_doc_fact(document, CS_T_WEAK_REASON, finding->reason);
-    cs_doc_fact(document, CS_T_WEAK_TIMING, row->timing);
-    for (size_t i = 0; i < row->n_services; i++) {
-        cs_doc_add(document, i == 0 ? cs_doc_fixed(document, CS_T_WEAK_OUTAGE) : "", CS_INK_FAINT,
-                   0);
-        cs_doc_add(document, row->services[i], CS_INK_PLAIN, 0);
-    }
-    cs_doc_fact(document, CS_T_WEAK_COMPARED, row->alone);
-    cs_doc_fact(document, CS_T_WEAK_ENDS, row->ending);
-    cs_doc_fact(document, CS_T_TARGET, row->target);
-    cs_doc_fact(document, CS_T_WEAK_FREQUENCY,
-                CS_WEAK_SAY(words,
-                            row->frequency == NULL ? CS_T_WEAK_YEARLY_UNKNOWN : CS_T_WEAK_YEARLY,
-                            {"frequency", row->frequency}, {"span", row->downtime}));
-    cs_doc_fact(document, CS_T_WEAK_INCLUDES, row->includes);
-    add_advice(document, row);
+    add_effects(layout, row);
     add_command(layout, row->replay);
-    if (row->advice != NULL && row->advice->option[0] != '\0') {
-        cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_WEAK_OPTION));
-        cs_doc_command(document, row->advice->option);
+    if (finding->advice != NULL) {
+        add_advice(layout, row);
     }
 }
 
@@ -166,6 +220,7 @@ void cs_weak_add_method(const struct cs_weak_layout *layout)
         cs_doc_fixed(document, CS_T_WEAK_METHOD_ROWS),
         cs_doc_fixed(document, CS_T_WEAK_METHOD_RANK),
         cs_doc_fixed(document, CS_T_WEAK_METHOD_RATES),
+        cs_doc_fixed(document, CS_T_WEAK_METHOD_REPLAY),
         CS_WEAK_SAY(words, CS_T_WEAK_METHOD_SEED,
                     {"seed", cs_arena_printf(arena, "%" PRIu64, points->seed)}),
         points->n_targets == 0 ? NULL : cs_doc_fixed(document, CS_T_WEAK_METHOD_TARGETS),

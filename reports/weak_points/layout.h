@@ -31,6 +31,16 @@ void cs_weak_add_finding(const struct cs_weak_layout *layout, const struct cs_we
 void cs_weak_add_missed(const struct cs_weak_layout *layout);
 void cs_weak_add_method(const struct cs_weak_layout *layout);
 
+/* ---- table.c ---- */
+
+/* The rows of the summary: those of the three lists; those that are new or gone, if any are. */
+void cs_weak_add_first_rows(const struct cs_weak_layout *layout);
+void cs_weak_add_differences(const struct cs_weak_layout *layout);
+
+/* All rows of a list. `caption` may be NULL. */
+void cs_weak_add_table(const struct cs_weak_layout *layout, const struct cs_weak_list *list,
+                       const char *caption);
+
 /* ---- pages.c: HTML, PDF and Markdown ---- */
 
 struct cs_document *cs_weak_document(const struct cs_weak_summary *summary);

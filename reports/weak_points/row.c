@@ -1,5 +1,6 @@
 /* A finding in words: its outages, its frequency, and the command that replays it. */
 #include <inttypes.h>
+#include <math.h>
 #include <string.h>
 
 #include "reports/language/numbers.h"
@@ -97,9 +98,7 @@ static void add_outage(const struct cs_weak_words *words, struct cs_weak_row *ro
     row->outage = first->lasts ? CS_WEAK_SAY(words, ends[finding->recovery], {"span", span}) : span;
     row->brief = CS_WEAK_SAY(words, CS_T_WEAK_OF_SERVICE, {"service", row->service},
                              {"outage", row->outage});
-    if (finding->missed) {
-        row->brief = CS_WEAK_SAY(words, CS_T_WEAK_MARK_MISSED, {"outage", row->brief});
-    }
+
     const char *how_long = is_span ? CS_WEAK_SAY(words, CS_T_WEAK_FOR, {"span", row->outage})
                                    : row->outage;
     enum cs_fixed_text several = more == 1 ? CS_T_WEAK_IMPACT_ONE_MORE : CS_T_WEAK_IMPACT_MORE;
@@ -128,17 +127,17 @@ static const char *say_target(const struct cs_weak_words *words,
 /* ---- Frequency ---- */
 
 /* Two digits: the rates are assumed. */
-static const char *say_years(struct cs_arena *arena, double years)
+static const char *say_digits(struct cs_arena *arena, double number)
 {
     uint64_t unit = 1;
-    while (years / (double)unit >= 100) {
+    while (number / (double)unit >= 100) {
         unit *= 10;
     }
-    uint64_t tenths = (uint64_t)(years * 10 + 0.5);
-    if (tenths < 100 && tenths % 10 != 0) {
-        return cs_say_count(arena, years);
+    long long tenths = llround(number * 10);
+    if (tenths < 10 || (tenths < 100 && tenths % 10 != 0)) {
+        return cs_say_count(arena, number);
     }
-    return cs_say_whole(arena, (uint64_t)(years / (double)unit + 0.5) * unit);
+    return cs_say_whole(arena, (uint64_t)llround(number / (double)unit) * unit);
 }
 
 static const char *say_frequency(const struct cs_weak_words *words, double per_year)
@@ -150,9 +149,23 @@ static const char *say_frequency(const struct cs_weak_words *words, double per_y
         return words->language->texts[CS_T_WEAK_ONCE_A_YEAR];
     }
     return per_year < 1 ? CS_WEAK_SAY(words, CS_T_FRONT_ONCE_IN_YEARS,
-                                      {"count", say_years(words->arena, 1 / per_year)})
+                                      {"count", say_digits(words->arena, 1 / per_year)})
                         : CS_WEAK_SAY(words, CS_T_FRONT_TIMES_A_YEAR,
                                       {"count", cs_say_count(words->arena, per_year)});
+}
+
+static const char *say_period(const struct cs_weak_words *words, double per_year)
+{
+    if (per_year >= 1.05) {
+        return CS_WEAK_SAY(words, CS_T_WEAK_DAYS,
+                           {"count", say_digits(words->arena, 365 / per_year)});
+    }
+    if (per_year < 1e-6) {
+        return words->language->texts[CS_T_WEAK_LONGER];
+    }
+    return per_year > 0.95 ? CS_WEAK_SAY(words, CS_T_SIZE_YEAR, {"count", "1"})
+                           : CS_WEAK_SAY(words, CS_T_SIZE_YEARS,
+                                         {"count", say_digits(words->arena, 1 / per_year)});
 }
 
 /* ---- What the row stands for ---- */
@@ -272,6 +285,7 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
     add_services(words, &row);
     if (finding->per_year > 0) {
         row.frequency = say_frequency(words, finding->per_year);
+        row.period = say_period(words, finding->per_year);
         row.downtime = finding->downtime_per_year < (double)CS_SECOND
                            ? words->language->texts[CS_T_WEAK_BELOW_SECOND]
                            : cs_say_roughly(arena, finding->downtime_per_year);

@@ -6,9 +6,9 @@
 #include "reports/language/numbers.h"
 #include "reports/story/folders.h"
 
-/* So many rows of each list are in the summary. A comparison needs room for its own. */
-static const size_t most_shown[CS_WEAK_KINDS] = {4, 2, 2};
-static const size_t most_compared[CS_WEAK_KINDS] = {2, 1, 1};
+/* The summary has the first row of each list, and more while their table stays within so many
+ * lines at 80 columns. A comparison needs that room for its own rows. */
+enum { TABLE_LINES = 9, TITLE_COLUMNS = 36, OUTAGE_COLUMNS = 24 };
 enum { MOST_DIFFERENCES = 3, MOST_NAMED = 4 };
 
 static const char *fixed(const struct cs_weak_summary *summary, enum cs_fixed_text text)
@@ -50,6 +50,29 @@ static void list_end(const struct cs_weak_summary *summary, struct cs_weak_list 
     }
 }
 
+static size_t lines_of(const struct cs_weak_row *row)
+{
+    size_t title = (cs_paper_columns(row->finding->title) + TITLE_COLUMNS - 1) / TITLE_COLUMNS;
+    size_t outage = (cs_paper_columns(row->brief) + OUTAGE_COLUMNS - 1) / OUTAGE_COLUMNS;
+    return title > outage ? title : outage;
+}
+
+static void choose_shown(const struct cs_weak_summary *summary, size_t shown[CS_WEAK_KINDS])
+{
+    static const enum cs_weak_kind turns[] = {
+        CS_WEAK_SINGLE, CS_WEAK_PAIR,   CS_WEAK_LATENT, CS_WEAK_SINGLE, CS_WEAK_SINGLE,
+        CS_WEAK_PAIR,   CS_WEAK_LATENT, CS_WEAK_SINGLE, CS_WEAK_SINGLE, CS_WEAK_PAIR};
+    size_t room = summary->points->against == NULL ? TABLE_LINES : 0;
+    size_t lines = 0;
+    for (size_t i = 0; i < CS_LEN(turns); i++) {
+        const struct cs_weak_list *list = &summary->lists[turns[i]];
+        size_t *count = &shown[turns[i]];
+        if (*count < list->count && (*count == 0 || lines + lines_of(list->rows[*count]) <= room)) {
+            lines += lines_of(list->rows[(*count)++]);
+        }
+    }
+}
+
 static void select_lists(struct cs_weak_summary *summary)
 {
     static const enum cs_fixed_text texts[CS_WEAK_KINDS][2] = {
@@ -58,6 +81,7 @@ static void select_lists(struct cs_weak_summary *summary)
         {CS_T_WEAK_LATENTS, CS_T_WEAK_LATENTS_ARE}};
     const struct cs_weak_points *points = summary->points;
     enum cs_fixed_text no_pairs = points->is_partial ? CS_T_WEAK_NONE_YET : CS_T_WEAK_NONE;
+    size_t shown[CS_WEAK_KINDS] = {0};
     no_pairs = points->is_single_only ? CS_T_WEAK_NOT_SIMULATED : no_pairs;
     for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
         struct cs_weak_list *list = &summary->lists[kind];
@@ -68,7 +92,10 @@ static void select_lists(struct cs_weak_summary *summary)
                 list->rows[list->count++] = &summary->rows[i];
             }
         }
-        list_end(summary, list, (points->against == NULL ? most_shown : most_compared)[kind],
+    }
+    choose_shown(summary, shown);
+    for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
+        list_end(summary, &summary->lists[kind], shown[kind],
                  kind == CS_WEAK_SINGLE ? CS_T_WEAK_NONE : no_pairs);
     }
 }
@@ -153,7 +180,7 @@ static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row
 static void select_changes(struct cs_weak_summary *summary)
 {
     bool were_tried = false;
-    for (size_t place = 0; place < most_shown[CS_WEAK_SINGLE]; place++) {
+    for (size_t place = 0; place < TABLE_LINES; place++) {
         for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
             const struct cs_weak_list *list = &summary->lists[kind];
             if (place < list->n_shown) {
@@ -195,17 +222,25 @@ static void select_targets(struct cs_weak_summary *summary)
 {
     const struct cs_weak_points *points = summary->points;
     size_t judged = points->simulated.failures + points->simulated.represented;
+    const char **numbers = CS_NEW_ARRAY(summary->words.arena, const char *, points->n_findings + 1);
+    size_t count = 0;
+    for (size_t i = 0; i < points->n_findings; i++) {
+        if (points->findings[i].missed) {
+            numbers[count++] = summary->rows[i].number;
+        }
+    }
     enum cs_fixed_text text = CS_T_WEAK_NO_TARGETS;
     if (points->n_missed > 0) {
         summary->verdict = CS_WEAK_TARGETS_MISSED;
-        text = points->n_missed == 1 ? CS_T_WEAK_TARGETS_MISSED_ONE : CS_T_WEAK_TARGETS_MISSED;
+        text = CS_T_WEAK_TARGETS_MISSED;
     } else if (points->n_targets > 0) {
         summary->verdict = CS_WEAK_TARGETS_MET;
         text = CS_T_WEAK_TARGETS_MET;
     }
-    summary->targets = CS_WEAK_SAY(&summary->words, text,
-                                   {"count", whole(summary, points->n_missed)},
-                                   {"all", whole(summary, judged)});
+    summary->targets = CS_WEAK_SAY(
+        &summary->words, text, {"count", whole(summary, points->n_missed)},
+        {"all", whole(summary, judged)},
+        {"numbers", cs_weak_join(&summary->words, numbers, count, MOST_NAMED, ", ")});
 }
 
 static void select_always_out(struct cs_weak_summary *summary)
@@ -230,15 +265,9 @@ static void select_basis(struct cs_weak_summary *summary)
 {
     const struct cs_weak_words *words = &summary->words;
     const struct cs_weak_points *points = summary->points;
-    size_t planned = points->simulated.planned;
-    const char *kinds = CS_WEAK_SAY(words, planned == 1 ? CS_T_WEAK_PLANNED_ONE : CS_T_WEAK_PLANNED,
-                                    {"count", whole(summary, planned)});
-    const char *simulated = CS_WEAK_SAY(
-        words, planned > 0 ? CS_T_WEAK_SIMULATED_PLANNED : CS_T_WEAK_SIMULATED,
-        {"failures", whole(summary, points->simulated.failures)}, {"planned", kinds},
-        {"pairs", whole(summary, points->simulated.pairs)});
-    summary->basis = cs_arena_printf(words->arena, "%s %s", simulated,
-                                     fixed(summary, CS_T_WEAK_RATES));
+    summary->basis = CS_WEAK_SAY(words, CS_T_WEAK_SIMULATED,
+                                 {"failures", whole(summary, points->simulated.failures)},
+                                 {"pairs", whole(summary, points->simulated.pairs)});
     if (points->n_left_out > 0) {
         summary->left_out = CS_WEAK_SAY(
             words, CS_T_WEAK_LEFT_OUT,

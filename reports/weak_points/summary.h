@@ -21,10 +21,11 @@ struct cs_weak_row {
     const char *number;
     const char *service;   /* the most important one that is affected: "Log in" */
     const char *outage;    /* of that: "2 min 3 s", "until repair" */
-    const char *brief;     /* both for a table, and whether a target is missed */
+    const char *brief;     /* both for a table: "Log in: until repair" */
     const char *impact;    /* "This interrupts Log in until repair, and affects 8 more services." */
     const char *ending;    /* "automatically", "after repair" */
     const char *frequency; /* "once in 5 years"; NULL: no rate is known */
+    const char *period;    /* the same below the title "Once in": "5 years", "60 days" */
     const char *downtime;  /* a year: "1 h 52 min"; NULL as well */
     const char **services; /* all, by their outage: "Log in, Configuration: 2 min 3 s" */
     size_t n_services;
@@ -53,7 +54,7 @@ struct cs_weak_change {
     const char *title;              /* "For no. 1, 4: Add a second storage controller" */
 };
 
-enum { CS_WEAK_MOST_CHANGES = 3 };
+enum { CS_WEAK_MOST_CHANGES = 2 };
 
 enum cs_weak_verdict { CS_WEAK_NO_TARGETS, CS_WEAK_TARGETS_MET, CS_WEAK_TARGETS_MISSED };
 

@@ -15,55 +15,13 @@ static void end(struct cs_paper *paper, const struct cs_weak_layout *layout)
 
 /* ---- The first screen ---- */
 
-static void add_cells(struct cs_document *document, enum cs_ink ink, const char *const cells[4])
-{
-    for (size_t i = 0; i < 4; i++) {
-        cs_doc_add(document, cells[i], ink, 0);
-    }
-}
-
-/* Lists share a table, so that their columns line up. Each begins with a row for its title. */
-static void add_lists(const struct cs_weak_layout *layout, const struct cs_weak_list *const *lists,
-                      size_t count)
-{
-    static const struct cs_column columns[] = {{"", CS_ALIGN_END, 0},
-                                               {"", CS_ALIGN_START, 3},
-                                               {"", CS_ALIGN_START, 2},
-                                               {"", CS_ALIGN_END, 0}};
-    struct cs_document *document = layout->document;
-    bool has_titles = false;
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < count; i++) {
-        const struct cs_weak_list *list = lists[i];
-        bool is_first = !has_titles && list->count > 0;
-        const char *const titles[] = {"",
-                                      CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_LIST_TITLE,
-                                                  {"title", list->title}, {"count", list->extent}),
-                                      is_first ? cs_doc_fixed(document, CS_T_WEAK_OUTAGE) : "",
-                                      is_first ? cs_doc_fixed(document, CS_T_WEAK_PER_YEAR) : ""};
-        add_cells(document, CS_INK_BOLD, titles);
-        has_titles = has_titles || is_first;
-        for (size_t k = 0; k < list->n_shown; k++) {
-            const struct cs_weak_row *row = list->rows[k];
-            const char *const cells[] = {
-                row->number, row->finding->title, row->brief,
-                row->downtime != NULL ? row->downtime : cs_doc_fixed(document, CS_T_WEAK_NO_RATE)};
-            add_cells(document, CS_INK_PLAIN, cells);
-        }
-    }
-}
-
 static void add_answer(const struct cs_weak_layout *layout)
 {
     const struct cs_weak_summary *summary = layout->summary;
     cs_weak_add_text(layout, CS_INK_DOUBT, summary->partial);
     if (summary->against != NULL) {
-        const struct cs_weak_list *const lists[] = {&summary->added, &summary->gone};
         cs_doc_text(layout->document, CS_INK_BOLD, summary->against);
-        if (summary->added.count + summary->gone.count > 0) {
-            add_lists(layout, lists + (summary->added.count == 0),
-                      (size_t)(summary->added.count > 0) + (summary->gone.count > 0));
-        }
+        cs_weak_add_differences(layout);
         cs_doc_gap(layout->document);
     }
     cs_doc_answer(layout->document, CS_INK_BOLD,
@@ -82,9 +40,6 @@ static void add_changes(const struct cs_weak_layout *layout)
                                     worse == NULL ? "" : " ", worse == NULL ? "" : worse));
     }
     cs_weak_add_text(layout, CS_INK_PLAIN, summary->no_changes);
-    if (summary->n_changes > 0 || summary->no_changes != NULL) {
-        cs_doc_gap(layout->document);
-    }
 }
 
 void cs_weak_print_answer(struct cs_paper *paper, const struct cs_weak_report *report)
@@ -98,14 +53,11 @@ void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *
 {
     const struct cs_weak_layout layout = begin(paper, report);
     const struct cs_weak_summary *summary = layout.summary;
-    const struct cs_weak_list *const lists[] = {&summary->lists[CS_WEAK_SINGLE],
-                                                &summary->lists[CS_WEAK_PAIR],
-                                                &summary->lists[CS_WEAK_LATENT]};
     size_t count = report->points->n_findings;
     add_answer(&layout);
     cs_doc_gap(layout.document);
     if (count > 0) {
-        add_lists(&layout, lists, CS_LEN(lists));
+        cs_weak_add_first_rows(&layout);
         cs_doc_gap(layout.document);
     }
     add_changes(&layout);

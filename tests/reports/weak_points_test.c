@@ -177,7 +177,7 @@ Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change
         "Worst single failure: N0 loses power.\n",
         "This interrupts Log in until repair, and affects 1 more service. No node can take over.",
         "the design has no outage target",
-        "Single failures (4 of 6)",
+        "Single failures (5 of 6)",
         "1 h 52 min",
         "Log in: 2 min 3 s",
         "7  N6 loses power, then N39",
@@ -185,14 +185,14 @@ Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change
         "For no. 1, 3: Add a controller.",
         "It makes 2 of 40 single failures worse.",
         "40 failures, 1,600 pairs",
-        "rates are assumed",
+        "Failure rates: assumed",
         "Not simulated: fire; theft.",
         "--show 1",
         "All 8 rows: --details"};
     for (size_t i = 0; i < CS_LEN(parts); i++) {
         has(screen(), parts[i]);
     }
-    lacks(screen(), "N4 loses");
+    lacks(screen(), "N5 loses");
     cr_expect_leq(count_of(printed(cs_weak_print_summary, 80), "\n"), 24, "%s", out.bytes);
 }
 
@@ -215,7 +215,7 @@ Test(weak_report, json_has_the_texts_of_the_screen_and_is_known_as_a_result)
     const char *json = file("a.json");
     has(json, "{\"file\":\"secret/my plan.json\",\"replay\":\"clustersim weak-points");
     has(json, "\"headline\":\"Worst single failure: N0 loses power\"");
-    has(json, "\"shown\":[1,2,3,4]");
+    has(json, "\"shown\":[1,2,3,4,5]");
     has(json, "\"ending\":\"after repair\",\"frequency\":\"once in 5 years\","
               "\"downtimePerYear\":\"1 h 52 min\"");
     has(json, "\"perYear\":null,\"downtimePerYear_us\":null");
@@ -261,7 +261,7 @@ Test(weak_report, junit_passes_only_what_was_judged)
     has(file("a.xml"), "Log in: outage of at least 1 h; the target allows 5 min");
     brief.limit = 0;
     has(file("a.xml"), "tests=\"39\" failures=\"1\" errors=\"0\" skipped=\"5\"");
-    has(screen(), "Target missed: 1 of 40 single failures exceeds an outage target.");
+    has(screen(), "Target missed by 1 of 40 single failures: no. 1.");
     has(details(), "missed: Log in (at most 5 min)");
 }
 

@@ -1,0 +1,99 @@
+/* Findings as rows of a table. A terminal has no room for their frequency. */
+#include "reports/weak_points/layout.h"
+
+enum column { NUMBER, TITLE, OUTAGE, PERIOD, DOWNTIME, COLUMNS };
+
+static bool has_column(const struct cs_weak_layout *layout, size_t column)
+{
+    return layout->paper == NULL || column != PERIOD;
+}
+
+static void begin_table(const struct cs_weak_layout *layout, const char *caption)
+{
+    static const enum cs_fixed_text titles[COLUMNS] = {CS_T_WEAK_NUMBER, CS_T_WEAK_FAILURE,
+                                                       CS_T_WEAK_OUTAGE, CS_T_FRONT_ONCE_IN,
+                                                       CS_T_WEAK_PER_YEAR};
+    static const unsigned weights[COLUMNS] = {[TITLE] = 3, [OUTAGE] = 2};
+    struct cs_column columns[COLUMNS];
+    size_t count = 0;
+    for (size_t i = 0; i < COLUMNS; i++) {
+        if (has_column(layout, i)) {
+            /* On a terminal the titles share a line with that of the first list. */
+            columns[count++] = (struct cs_column){
+                layout->paper == NULL ? cs_doc_fixed(layout->document, titles[i]) : "",
+                weights[i] > 0 ? CS_ALIGN_START : CS_ALIGN_END, weights[i]};
+        }
+    }
+    cs_doc_table(layout->document, caption, columns, count);
+}
+
+static void add_row(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
+{
+    bool missed = row->finding->missed;
+    const char *const cells[COLUMNS] = {
+        row->number, row->finding->title,
+        missed && layout->paper == NULL
+            ? CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_MARK_MISSED, {"outage", row->brief})
+            : row->brief,
+        row->period != NULL ? row->period : "",
+        row->downtime != NULL ? row->downtime : cs_doc_fixed(layout->document, CS_T_WEAK_NO_RATE)};
+    for (size_t i = 0; i < COLUMNS; i++) {
+        if (has_column(layout, i)) {
+            bool is_red = i == OUTAGE && missed && layout->paper != NULL;
+            cs_doc_add(layout->document, cells[i], is_red ? CS_INK_BAD : CS_INK_PLAIN, 0);
+        }
+    }
+}
+
+/* Lists share a table, so that their columns line up. Each begins with a row for its title. */
+static void add_lists(const struct cs_weak_layout *layout, const struct cs_weak_list *const *lists,
+                      size_t count)
+{
+    struct cs_document *document = layout->document;
+    bool needs_titles = layout->paper != NULL;
+    begin_table(layout, NULL);
+    for (size_t i = 0; i < count; i++) {
+        const struct cs_weak_list *list = lists[i];
+        bool has_titles = needs_titles && list->count > 0;
+        const char *const cells[COLUMNS] = {
+            "",
+            CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_LIST_TITLE, {"title", list->title},
+                        {"count", list->extent}),
+            has_titles ? cs_doc_fixed(document, CS_T_WEAK_OUTAGE) : "", "",
+            has_titles ? cs_doc_fixed(document, CS_T_WEAK_PER_YEAR) : ""};
+        needs_titles = needs_titles && !has_titles;
+        for (size_t k = 0; k < COLUMNS; k++) {
+            if (has_column(layout, k)) {
+                cs_doc_add(document, cells[k], cells[k][0] == '\0' ? CS_INK_PLAIN : CS_INK_BOLD, 0);
+            }
+        }
+        for (size_t k = 0; k < list->n_shown; k++) {
+            add_row(layout, list->rows[k]);
+        }
+    }
+}
+
+void cs_weak_add_first_rows(const struct cs_weak_layout *layout)
+{
+    const struct cs_weak_list *all = layout->summary->lists;
+    const struct cs_weak_list *const lists[] = {&all[CS_WEAK_SINGLE], &all[CS_WEAK_PAIR],
+                                                &all[CS_WEAK_LATENT]};
+    add_lists(layout, lists, CS_LEN(lists));
+}
+
+void cs_weak_add_differences(const struct cs_weak_layout *layout)
+{
+    const struct cs_weak_list *const lists[] = {&layout->summary->added, &layout->summary->gone};
+    if (lists[0]->count + lists[1]->count > 0) {
+        add_lists(layout, lists, CS_LEN(lists));
+    }
+}
+
+void cs_weak_add_table(const struct cs_weak_layout *layout, const struct cs_weak_list *list,
+                       const char *caption)
+{
+    begin_table(layout, caption);
+    for (size_t i = 0; i < list->count; i++) {
+        add_row(layout, list->rows[i]);
+    }
+}
