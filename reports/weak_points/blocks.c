@@ -55,7 +55,7 @@ struct fact {
     const char *text; /* NULL or "": there is none */
 };
 
-/* A table on a terminal. Reports have them in one paragraph, which takes half the pages. */
+/* A table on a terminal. Reports have a paragraph below `lead`, which takes half the pages. */
 static void add_facts(const struct cs_weak_layout *layout, const char *lead,
                       const struct fact *facts, size_t count)
 {
@@ -76,7 +76,7 @@ static void add_facts(const struct cs_weak_layout *layout, const char *lead,
     }
     if (layout->paper == NULL) {
         cs_doc_text(document, CS_INK_PLAIN, lead);
-        cs_doc_set_more(document, rest.bytes);
+        cs_weak_add_text(layout, CS_INK_FAINT, rest.bytes);
     }
     cs_text_free(&rest);
 }
@@ -85,7 +85,10 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
 {
     struct cs_document *document = layout->document;
     const struct cs_weak_words *words = &layout->summary->words;
+    const char *outages = cs_weak_join(words, row->services, row->n_services, row->n_services,
+                                       ". ");
     const struct fact facts[] = {
+        {CS_T_WEAK_UNAVAILABLE, layout->paper == NULL ? outages : NULL},
         {CS_T_WEAK_COMPARED, row->alone},
         {CS_T_WEAK_TIMING, row->timing},
         {CS_T_WEAK_ENDS, row->ending},
@@ -94,8 +97,7 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
          CS_WEAK_SAY(words, row->frequency == NULL ? CS_T_WEAK_YEARLY_UNKNOWN : CS_T_WEAK_YEARLY,
                      {"frequency", row->frequency}, {"span", row->downtime})},
         {CS_T_WEAK_INCLUDES, row->includes}};
-    const char *outages = cs_weak_join(words, row->services, row->n_services, row->n_services,
-                                       ". ");
+
     if (layout->paper != NULL) {
         cs_doc_facts(document);
         cs_doc_fact(document, CS_T_WEAK_REASON, row->finding->reason);
@@ -105,9 +107,7 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
             cs_doc_add(document, row->services[i], CS_INK_PLAIN, 0);
         }
     }
-    add_facts(layout,
-              cs_arena_printf(words->arena, "%s %s", row->finding->reason,
-                              CS_WEAK_SAY(words, CS_T_WEAK_UNAVAILABLE, {"list", outages})),
+    add_facts(layout, cs_arena_printf(words->arena, "%s %s", row->impact, row->finding->reason),
               facts, CS_LEN(facts));
 }
 
@@ -172,7 +172,7 @@ static void add_miss(const struct cs_weak_layout *layout, const struct cs_weak_f
                           : CS_WEAK_SAY(words, CS_T_WEAK_AND_MORE, {"list", name},
                                         {"count", cs_say_whole(words->arena, count - 1)}),
                CS_INK_PLAIN, 0);
-    cs_doc_add(layout->document, cs_weak_longest(words, first), CS_INK_BOLD, 0);
+    cs_doc_add(layout->document, cs_weak_longest(words, failure, first), CS_INK_BOLD, 0);
     cs_doc_add(layout->document, cs_weak_span(words, first->limit), CS_INK_PLAIN, 0);
 }
 

@@ -37,9 +37,9 @@ static void tell_miss(const struct cs_weak_summary *summary, const struct cs_wea
     for (size_t i = 0; i < failure->n_outages; i++) {
         const struct cs_weak_outage *outage = &failure->outages[i];
         if (outage->missed) {
-            lines[count++] = cs_arena_printf(words->arena, "%s: outage of %s; the target allows %s",
-                                             outage->service->name, cs_weak_longest(words, outage),
-                                             cs_weak_span(words, outage->limit));
+            lines[count++] = cs_arena_printf(
+                words->arena, "Outage of %s: %s; the target allows %s", outage->service->name,
+                cs_weak_longest(words, failure, outage), cs_weak_span(words, outage->limit));
         }
     }
     lines[count++] = cs_weak_failure_replay(summary, failure);

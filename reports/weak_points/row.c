@@ -33,10 +33,20 @@ const char *cs_weak_join(const struct cs_weak_words *words, const char *const *i
 
 /* ---- Outages ---- */
 
-const char *cs_weak_longest(const struct cs_weak_words *words, const struct cs_weak_outage *outage)
+/* How long an outage is that lasts when the replay ends. */
+static const enum cs_fixed_text ends[CS_RECOVERIES] = {
+    CS_T_WEAK_AT_LEAST, CS_T_WEAK_UNTIL_MANUAL, CS_T_WEAK_UNTIL_REPAIR, CS_T_WEAK_UNTIL_NONE};
+
+const char *cs_weak_longest(const struct cs_weak_words *words,
+                            const struct cs_weak_failure *failure,
+                            const struct cs_weak_outage *outage)
 {
     const char *span = cs_weak_span(words, outage->longest);
-    return outage->lasts ? CS_WEAK_SAY(words, CS_T_WEAK_AT_LEAST, {"span", span}) : span;
+    bool is_known = outage == failure->outages; /* the recovery is that of the first service */
+    return outage->lasts
+               ? CS_WEAK_SAY(words, is_known ? ends[failure->recovery] : CS_T_WEAK_AT_LEAST,
+                             {"span", span})
+               : span;
 }
 
 static const char *say_downtime(const struct cs_weak_words *words,
@@ -86,8 +96,6 @@ static void add_outage(const struct cs_weak_words *words, struct cs_weak_row *ro
     static const enum cs_fixed_text endings[CS_RECOVERIES] = {
         CS_T_WEAK_ENDS_AUTOMATIC, CS_T_WEAK_ENDS_MANUAL, CS_T_WEAK_ENDS_REPAIR,
         CS_T_WEAK_ENDS_NONE};
-    static const enum cs_fixed_text ends[CS_RECOVERIES] = {
-        CS_T_WEAK_AT_LEAST, CS_T_WEAK_UNTIL_MANUAL, CS_T_WEAK_UNTIL_REPAIR, CS_T_WEAK_UNTIL_NONE};
     const struct cs_weak_finding *finding = row->finding;
     const struct cs_weak_outage *first = &finding->outages[0];
     const char *span = cs_weak_span(words, first->downtime);

@@ -9,7 +9,7 @@
 /* The summary has the first row of each list, and more while their table stays within so many
  * lines at 80 columns. A comparison needs that room for its own rows. */
 enum { TABLE_LINES = 9, TITLE_COLUMNS = 36, OUTAGE_COLUMNS = 24 };
-enum { MOST_DIFFERENCES = 3, MOST_NAMED = 4 };
+enum { MOST_DIFFERENCES = 3, MOST_NAMED = 4, MOST_LEFT_OUT = 3 };
 
 static const char *fixed(const struct cs_weak_summary *summary, enum cs_fixed_text text)
 {
@@ -273,6 +273,13 @@ static void select_basis(struct cs_weak_summary *summary)
             words, CS_T_WEAK_LEFT_OUT,
             {"list",
              cs_weak_join(words, points->left_out, points->n_left_out, points->n_left_out, "; ")});
+    }
+    summary->left_out_brief = summary->left_out;
+    if (points->n_left_out > MOST_LEFT_OUT + 1) {
+        summary->left_out_brief = CS_WEAK_SAY(
+            words, CS_T_WEAK_LEFT_OUT_SOME,
+            {"list", cs_weak_join(words, points->left_out, MOST_LEFT_OUT, MOST_LEFT_OUT, "; ")},
+            {"count", whole(summary, points->n_left_out - MOST_LEFT_OUT)});
     }
     if (points->is_partial) {
         summary->partial = CS_WEAK_SAY(words, CS_T_WEAK_PARTIAL,

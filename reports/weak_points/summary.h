@@ -30,7 +30,7 @@ struct cs_weak_row {
     const char **services; /* all, by their outage: "Log in, Configuration: 2 min 3 s" */
     size_t n_services;
     const char *timing, *alone; /* with two failures: when the second is; what one does. Or NULL */
-    const char *target;         /* "missed: Log in (at most 2 min)"; NULL: none is missed */
+    const char *target;         /* "missed for Log in (2 min allowed)"; NULL: none is */
     const char *includes;       /* what else the row stands for; NULL: nothing */
     const char *faults[2];      /* the values of --fault; `finding->n_steps` of them */
     const char *until;          /* the value of --until */
@@ -51,7 +51,7 @@ struct cs_weak_list {
 struct cs_weak_change {
     const struct cs_advice *advice; /* as it is for the first row that it helps */
     const struct cs_weak_row *row;  /* that one */
-    const char *title;              /* "For no. 1, 4: Add a second storage controller" */
+    const char *title;              /* "Recommended for no. 1, 4: Add a second controller" */
 };
 
 enum { CS_WEAK_MOST_CHANGES = 2 };
@@ -75,9 +75,10 @@ struct cs_weak_summary {
     struct cs_weak_list added, gone;
     struct cs_weak_change changes[CS_WEAK_MOST_CHANGES];
     size_t n_changes;
-    const char *no_changes; /* that some were tried in vain; else NULL */
-    const char *basis;      /* what was simulated, and that rates are assumed */
-    const char *left_out;   /* what was not; NULL: nothing */
+    const char *no_changes;     /* that some were tried in vain; else NULL */
+    const char *basis;          /* what was simulated, and that rates are assumed */
+    const char *left_out;       /* what was not; NULL: nothing */
+    const char *left_out_brief; /* the first few of that, for the first screen */
 };
 
 /* `report` must outlive the summary. */
@@ -101,8 +102,11 @@ const char *cs_weak_failure_replay(const struct cs_weak_summary *summary,
 /* Rounded as `run` prints it. */
 const char *cs_weak_span(const struct cs_weak_words *words, cs_time span);
 
-/* The longest outage, which is what a target limits: "3 min", "at least 1 h". */
-const char *cs_weak_longest(const struct cs_weak_words *words, const struct cs_weak_outage *outage);
+/* The longest of a failure's outages of one service, which a target limits: "3 min", "until
+ * repair". */
+const char *cs_weak_longest(const struct cs_weak_words *words,
+                            const struct cs_weak_failure *failure,
+                            const struct cs_weak_outage *outage);
 
 /* The first `most` items with `between` them, and how many more there are. */
 const char *cs_weak_join(const struct cs_weak_words *words, const char *const *items, size_t count,

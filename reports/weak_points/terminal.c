@@ -34,7 +34,10 @@ static void add_changes(const struct cs_weak_layout *layout)
 {
     const struct cs_weak_summary *summary = layout->summary;
     for (size_t i = 0; i < summary->n_changes; i++) {
-        const char *worse = cs_weak_side_effects(summary->changes[i].advice);
+        const struct cs_advice *advice = summary->changes[i].advice;
+        const char *worse = advice->kind == CS_ADVICE_NOT_SIMULATED
+                                ? cs_doc_fixed(layout->document, CS_T_WEAK_NOT_TRIED)
+                                : cs_weak_side_effects(advice);
         cs_doc_text(layout->document, CS_INK_PLAIN,
                     cs_arena_printf(summary->words.arena, "%s.%s%s", summary->changes[i].title,
                                     worse == NULL ? "" : " ", worse == NULL ? "" : worse));
@@ -62,7 +65,7 @@ void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *
     }
     add_changes(&layout);
     cs_doc_text(layout.document, CS_INK_FAINT, summary->basis);
-    cs_weak_add_text(&layout, CS_INK_FAINT, summary->left_out);
+    cs_weak_add_text(&layout, CS_INK_FAINT, summary->left_out_brief);
     if (count > 0) {
         cs_doc_text(layout.document, CS_INK_PLAIN,
                     CS_WEAK_SAY(&summary->words, count == 1 ? CS_T_WEAK_MORE_ONE : CS_T_WEAK_MORE,

@@ -48,7 +48,9 @@ static void make_failures(void)
                                                .group = names[i][2],
                                                .stands_for = 1,
                                                .outages = i == 0 ? lasting : &brief,
-                                               .n_outages = i < SINGLES};
+                                               .n_outages = i < SINGLES,
+                                               .recovery = i == 0 ? CS_RECOVERY_REPAIR
+                                                                  : CS_RECOVERY_AUTOMATIC};
     }
 }
 
@@ -182,7 +184,7 @@ Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change
         "Log in: 2 min 3 s",
         "7  N6 loses power, then N39",
         "8  N7 loses power",
-        "For no. 1, 3: Add a controller.",
+        "Recommended for no. 1, 3: Add a controller.",
         "It makes 2 of 40 single failures worse.",
         "40 failures, 1,600 pairs",
         "Failure rates: assumed",
@@ -194,6 +196,21 @@ Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change
     }
     lacks(screen(), "N5 loses");
     cr_expect_leq(count_of(printed(cs_weak_print_summary, 80), "\n"), 24, "%s", out.bytes);
+}
+
+Test(weak_report, the_first_screen_leaves_out_rows_and_kinds_but_cuts_no_text)
+{
+    static const char *const left_out[] = {"fire", "theft", "flood", "war", "mice"};
+    points.left_out = left_out;
+    points.n_left_out = CS_LEN(left_out);
+    for (size_t i = 0; i < FINDINGS; i++) {
+        findings[i].title =
+            "The cable of interface Cluster1 - Heartbeat is unplugged, then that of Cluster2";
+    }
+    cr_expect_eq(count_of(screen(), findings[0].title), 1 + CS_WEAK_KINDS);
+    has(screen(), "Single failures (1 of 6)");
+    has(screen(), "fire; theft; flood; and 2 more kinds (see --details)");
+    has(details(), "fire; theft; flood; war; mice.");
 }
 
 Test(weak_report, a_replay_is_exact_and_reports_name_no_folder)
@@ -258,11 +275,11 @@ Test(weak_report, junit_passes_only_what_was_judged)
     miss_target();
     failures[FAILURES - 1].planned = true;
     has(file("a.xml"), "tests=\"39\" failures=\"1\" errors=\"0\" skipped=\"0\"");
-    has(file("a.xml"), "Log in: outage of at least 1 h; the target allows 5 min");
+    has(file("a.xml"), "Outage of Log in: until repair; the target allows 5 min");
     brief.limit = 0;
     has(file("a.xml"), "tests=\"39\" failures=\"1\" errors=\"0\" skipped=\"5\"");
-    has(screen(), "Target missed by 1 of 40 single failures: no. 1.");
-    has(details(), "missed: Log in (at most 5 min)");
+    has(screen(), "Target missed by 1 of 40 single failures; see no. 1.");
+    has(details(), "missed for Log in (5 min allowed)");
 }
 
 Test(weak_report, what_is_gone_and_new_comes_first)
