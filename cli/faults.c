@@ -134,8 +134,8 @@ static cs_time until_of(struct cs_arena *arena, const struct cs_scenario *scenar
 }
 
 /* `scenario`: NULL for a design. */
-static void put_list(struct cs_text *out, struct cs_arena *arena, const struct cs_catalogue *catalogue,
-                     const struct cs_scenario *scenario)
+static void put_list(struct cs_text *out, struct cs_arena *arena,
+                     const struct cs_catalogue *catalogue, const struct cs_scenario *scenario)
 {
     const struct cs_part_list *list = catalogue->parts;
     const struct cs_design *design = list->design;
@@ -193,7 +193,8 @@ static void print_failure(struct cs_paper *paper, struct cs_arena *arena,
         char delay[32];
         cs_fault_action_json(&action, NULL, design, step);
         if (step->delay > 0) {
-            cs_text_printf(&action, " after %s", cs_duration_text(step->delay, delay, sizeof delay));
+            cs_text_printf(&action, " after %s",
+                           cs_duration_text(step->delay, delay, sizeof delay));
         }
         cs_paper_text(paper, 4, CS_INK_FAINT, cs_text_keep(arena, &action));
     }
@@ -231,6 +232,7 @@ struct screen {
     struct cs_arena *arena;
     const struct cs_catalogue *catalogue;
     const char *details;
+    const char *all;     /* simulates every failure */
     const char *example; /* simulates a failure; NULL: the file is a scenario */
 };
 
@@ -310,6 +312,8 @@ static void print_screen(struct cs_paper *paper, const struct screen *screen)
         cs_paper_text(paper, 0, CS_INK_PLAIN, "Simulate one of them:");
         cs_screen_command(paper, screen->example, "Use `clustersim run` with --fault.");
     }
+    cs_paper_text(paper, 0, CS_INK_PLAIN, "Simulate all of them, alone and in pairs:");
+    cs_screen_command(paper, screen->all, "Use `clustersim weak-points` with the same file.");
     cs_paper_text(paper, 0, CS_INK_PLAIN, "Show all of them:");
     cs_screen_command(paper, screen->details, "Add --details to the same command.");
 }
@@ -324,6 +328,19 @@ static const char *example(const struct cs_args *args, const struct cs_catalogue
     cs_add_path(&text, args->operands[0]);
     cs_text_puts(&text, " --fault");
     cs_add_word(&text, catalogue->list[0].fault.name);
+    return cs_text_keep(args->arena, &text);
+}
+
+static const char *weak_points(const struct cs_args *args)
+{
+    struct cs_text text = {0};
+    cs_text_puts(&text, "clustersim weak-points");
+    cs_add_path(&text, args->typed[0]);
+    for (size_t i = 0; i < args->n_given; i++) {
+        if (strcmp(args->given[i].option->name, "set") == 0) {
+            cs_add_option(&text, "set", args->given[i].value);
+        }
+    }
     return cs_text_keep(args->arena, &text);
 }
 
@@ -349,9 +366,9 @@ static int command(const struct cs_args *args)
     } else if (cs_args_has(args, "details")) {
         print_details(&paper, args->arena, list);
     } else {
-        const struct screen screen = {args->arena, list,
-                                      cs_command_with(args, args->arena, "--details"),
-                                      scenario == NULL ? example(args, list) : NULL};
+        const struct screen screen = {
+            args->arena, list, cs_command_with(args, args->arena, "--details"), weak_points(args),
+            scenario == NULL ? example(args, list) : NULL};
         print_screen(&paper, &screen);
     }
     cs_warnings_print(args, &paper);

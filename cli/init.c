@@ -185,10 +185,13 @@ static int create(const struct cs_args *args, const struct cs_first *first, cons
     struct cs_text next = {0};
     struct cs_paper paper;
     if (cs_paper_for(args, &next, &paper)) {
-        cs_text_printf(&next, "Created. Next: %s %s",
-                       paper.program == NULL ? "clustersim" : paper.program,
-                       first->scenario ? "run" : "check");
+        const char *program = paper.program == NULL ? "clustersim" : paper.program;
+        cs_text_printf(&next, "Created. Next: %s %s", program, first->scenario ? "run" : "check");
         cs_add_word(&next, path);
+        if (!first->scenario) {
+            cs_text_printf(&next, "\nThen find what takes it down: %s weak-points", program);
+            cs_add_word(&next, path);
+        }
         cs_text_puts(&next, "\n");
         status = cs_put(&next, status);
     }

@@ -120,6 +120,7 @@ Test(faults, are_listed_on_one_screen_and_as_json)
         const char *command, *has;
     } cases[] = {
         {"@ faults " DESIGN, "\n  2 nodes         Power loss, Windows crash"},
+        {"@ faults " DESIGN, "alone and in pairs:\n  clustersim weak-points "},
         {"@ faults " DESIGN " --details", "{\"do\":\"PullCable\",\"node\":\"Cluster1\","},
         {"@ faults " DESIGN " --json",
          "{\"id\":\"node/Cluster2\",\"type\":\"node\",\"name\":\"Cluster2\",\"detail\":\"Standby\","

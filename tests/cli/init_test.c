@@ -396,6 +396,7 @@ Test(init, at_a_terminal_enter_takes_what_is_in_brackets)
     expect_talk("design", answers + 2, 0);
     expect("@ init design flags.json --force && cmp plan-2.json flags.json", 0);
     cr_expect_not_null(strstr(seen, "Created. Next: clustersim check plan-2.json"), "%s", seen);
+    cr_expect_not_null(strstr(seen, "clustersim weak-points plan-2.json"), "%s", seen);
     cr_expect_null(strstr(seen, "Fault"), "%s", seen);
     static const char hint[] = "Press Enter to accept the value in brackets.";
     cr_expect_eq(strncmp(seen, hint, sizeof hint - 1), 0, "%s", seen);
