@@ -444,14 +444,21 @@ int main(int argc, char **argv)
     if (argc == 3 && strcmp(argv[1], "--memory") == 0) { /* asked for by bench/campaigns.c */
         return cs_bench_memory((uint32_t)strtoul(argv[2], NULL, 10)) ? 0 : 1;
     }
+    if (argc >= 3 && strcmp(argv[1], "--recording-servers") == 0) { /* by bench/weak_points.c */
+        return cs_bench_recording_servers((unsigned)strtoul(argv[2], NULL, 10), argc > 3) ? 0 : 1;
+    }
+    if (argc == 2 && strcmp(argv[1], "--weak-points") == 0) {
+        return cs_bench_weak_points(false) ? 0 : 1;
+    }
     if (argc > 1 && !tiny) {
-        (void)fprintf(stderr, "usage: clustersim-bench [--tiny]\n");
+        (void)fprintf(stderr, "usage: clustersim-bench [--tiny | --weak-points]\n");
         return 2;
     }
     draw_increments();
     bench_hold(tiny ? 10000 : 3000000);
     bench_queue(tiny ? 10000 : 1000000);
     bool good = cs_bench_models(tiny ? 3 : 50) && cs_bench_reports(tiny) &&
-                cs_bench_first_screen() && cs_bench_campaigns(tiny) && cs_bench_parallel(tiny);
+                cs_bench_first_screen() && cs_bench_campaigns(tiny) && cs_bench_parallel(tiny) &&
+                cs_bench_weak_points(tiny);
     return good ? 0 : 1;
 }

@@ -36,4 +36,12 @@ bool cs_bench_first_screen(void);
 /* Prints what a second thread and a second process bring a campaign. False when it failed. */
 bool cs_bench_parallel(bool tiny);
 
+/* Prints what a variant of weak-points costs, and time and memory with few and many recording
+ * servers. False when it failed. */
+bool cs_bench_weak_points(bool tiny);
+
+/* Runs weak-points with so many recording servers; prints milliseconds and its peak memory in KB.
+ */
+bool cs_bench_recording_servers(unsigned servers, bool single_only);
+
 #endif
