@@ -66,3 +66,27 @@ Test(what_if, a_service_that_is_stopped_on_purpose_misses_its_target)
     expect_of(0, "",
               SQL "--fault 'Stop-ClusterResource SQL Server Agent' --target 'SQL Server=1m'");
 }
+
+Test(what_if, a_failure_of_several_steps_numbers_each)
+{
+    expect_of(0, "true\n",
+              GUIDE
+              "--fault SitePower --fault 'PowerOn Cluster1 after 5m' --trace - | jq -s "
+              "'[.[] | select(.kind == \"action\")] | length > 3 and last.what == \"PowerOn\" "
+              "and last.subject == \"action/fault\\(length)\"'");
+}
+
+Test(what_if, set_edits_and_refers_to_the_faults)
+{
+    expect_of(0, "[1200000000,1500000000]\n",
+              GUIDE "--fault 'PowerLoss Cluster1' --set 'actions[fault1].at=20m' "
+                    "--set 'actions[+]={do:PowerOn,node:Cluster1,after:fault1,delay:5m}' "
+                    "--trace - | jq -sc '[.[] | select(.kind == \"action\") | .t_us]'");
+    expect_of(2, "before this action", GUIDE "--fault 'PowerLoss Cluster1' --set until=5m 2>&1");
+    expect_of(2, "--set 2:", GUIDE "--fault 'PowerLoss Cluster1' --set seed=1 --set Foo=1 2>&1");
+}
+
+Test(what_if, a_short_name_fits_a_failure_that_two_parts_list)
+{
+    expect_of(0, "Event Server", GUIDE "--fault 'KillService Milestone XProtect Event'");
+}

@@ -347,3 +347,13 @@ Test(sweep, mistakes_are_said)
     };
     expect_mistakes(cases, sizeof cases / sizeof cases[0]);
 }
+
+/* Each limit is a change, so there are more changes than options. */
+Test(compare, a_target_may_have_more_limits_than_there_are_options)
+{
+    struct outcome *outcome = shell("@ compare " GUIDE " " GUIDE
+                                    " --years 2 --target 'Log in=5m, 99%; Reports=5m, 99%; "
+                                    "Logging=5m, 99%; Configuration=5m, 99%'");
+    cr_expect(outcome->status == 0 || outcome->status == 4, "%s", outcome->err);
+    free(outcome);
+}
