@@ -440,18 +440,18 @@ static void bench_queue(uint64_t customers)
 
 int main(int argc, char **argv)
 {
-    bool tiny = argc == 2 && strcmp(argv[1], "--tiny") == 0;
+    bool tiny = argc > 1 && strcmp(argv[argc - 1], "--tiny") == 0;
     if (argc == 3 && strcmp(argv[1], "--memory") == 0) { /* asked for by bench/campaigns.c */
         return cs_bench_memory((uint32_t)strtoul(argv[2], NULL, 10)) ? 0 : 1;
     }
     if (argc >= 3 && strcmp(argv[1], "--recording-servers") == 0) { /* by bench/weak_points.c */
-        return cs_bench_recording_servers((unsigned)strtoul(argv[2], NULL, 10), argc > 3) ? 0 : 1;
+        return cs_bench_recording_servers((unsigned)strtoul(argv[2], NULL, 10), tiny) ? 0 : 1;
     }
-    if (argc == 2 && strcmp(argv[1], "--weak-points") == 0) {
-        return cs_bench_weak_points(false) ? 0 : 1;
+    if (argc == 2 + tiny && strcmp(argv[1], "--weak-points") == 0) {
+        return cs_bench_weak_points(tiny) ? 0 : 1;
     }
-    if (argc > 1 && !tiny) {
-        (void)fprintf(stderr, "usage: clustersim-bench [--tiny | --weak-points]\n");
+    if (argc > 1 + tiny) {
+        (void)fprintf(stderr, "usage: clustersim-bench [--weak-points] [--tiny]\n");
         return 2;
     }
     draw_increments();

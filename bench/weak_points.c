@@ -33,8 +33,7 @@ static double run(const char *const *argv, const struct cs_text *input, struct c
 
 static double fastest_run(const char *design, const char *fault, int repeats)
 {
-    const char *const argv[] = {CS_BINARY, "run", design, "--fault", "PowerLoss Cluster1",
-                                "--runs",  "1",   NULL};
+    const char *const argv[] = {CS_BINARY, "run", design, "--fault", fault, "--runs", "1", NULL};
     double best = run(argv, NULL, NULL);
     for (int i = 1; i < repeats && best >= 0.0; i++) {
         double took = run(argv, NULL, NULL);
@@ -63,7 +62,8 @@ static bool print_variant(bool tiny)
     double both = run(whole, NULL, &json), runs = runs_in(&json);
     cs_text_free(&json);
     double one = both < 0.0 ? -1.0 : run(search, NULL, NULL);
-    double separate = one < 0.0 ? -1.0 : fastest_run(design, tiny ? 1 : SEPARATE_RUNS);
+    const char *fault = tiny ? "PowerLoss N1" : "PowerLoss Cluster1";
+    double separate = one < 0.0 ? -1.0 : fastest_run(design, fault, tiny ? 1 : SEPARATE_RUNS);
     if (separate < 0.0 || runs < 1.0) {
         return false;
     }
