@@ -159,6 +159,13 @@ struct cs_sizing_process {
     bool planned;   /* updates: work that somebody chose to do then */
 };
 
+/* A failure that can be simulated, but has no rate: the campaign leaves it out. */
+struct cs_sizing_unrated {
+    const char *name; /* as --fault takes it, "Freeze Cluster1" */
+    const char *kind; /* "Not responding" */
+    const char *part; /* what it affects, "Cluster1"; NULL: several things */
+};
+
 /* An outage whose replication can be run again alone. */
 struct cs_sizing_worst {
     const char *subject;
@@ -203,6 +210,10 @@ struct cs_sizing {
     bool doubt_assumed; /* … and others are as wrong as what is assumed may be */
     struct cs_sizing_process *processes;
     size_t n_processes;
+    struct cs_sizing_unrated *unrated;
+    size_t n_unrated;
+    const char *const *left_out; /* failures that cannot be simulated, as noun phrases */
+    size_t n_left_out;
     /* After a failure or its repair, until an operator starts roles that have failed: a
      * distribution, or "never". NULL in what several designs have in common, if they differ. */
     const char *reaction, *reaction_provenance, *reaction_source;

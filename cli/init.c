@@ -354,9 +354,8 @@ static const struct cs_option options[] = {
     CS_HEADING("Test"),
     {"design", "FILE", "an existing design for the scenario, instead of a new one"},
     {"fault", "KIND",
-     "fault of a scenario: power-loss, restart, public-cable, heartbeat-network, storage or disk "
-     "(default: "
-     "power-loss)"},
+     "fault of a scenario: power-loss, restart, public-cable, heartbeat-network, storage, disk, "
+     "or a name from `clustersim faults`, such as SitePower (default: power-loss)"},
     {"target", "SERVICE=TARGET",
      "a target, such as \"Log in=5m\" or \"Log in=99.9%\"; may be repeated (default: none)"},
     CS_HEADING("File"),

@@ -8,6 +8,7 @@
 #include "scenarios/reader/reader.h"
 #include "sim/base/json_writer.h"
 #include "sim/base/spelling.h"
+#include "study/faults/catalogue.h"
 
 static const char *const kinds[] = {"design", "scenario"};
 static const char *const witnesses[] = {"disk", "file-share", "cloud", "none"};
@@ -288,11 +289,55 @@ static const char *take_controllers(struct cs_arena *arena, struct cs_first *fir
 
 /* ---- The scenario ---- */
 
+/* The design that the answers so far describe; NULL: it doesn't load. */
+static const struct cs_design *design_of(struct cs_arena *arena, const struct cs_first *first)
+{
+    if (first->design != NULL) {
+        return first->design;
+    }
+    struct cs_first alone = *first;
+    struct cs_text text = {0};
+    struct cs_diags diags;
+    alone.scenario = false;
+    cs_first_write(&alone, NULL, &text);
+    cs_diags_init(&diags, arena);
+    const struct cs_design *design = cs_design_read(arena, "", text.bytes, text.length, NULL,
+                                                    &diags);
+    cs_text_free(&text);
+    return design;
+}
+
+/* Takes a name of the design's catalogue. `wrong` says which other answers there are. */
+static const char *take_failure(struct cs_arena *arena, struct cs_first *first, const char *answer,
+                                const char *wrong)
+{
+    const struct cs_design *design = design_of(arena, first);
+    if (design == NULL) {
+        return wrong;
+    }
+    const struct cs_catalogue *catalogue = cs_catalogue_of(arena, design);
+    const char **names = CS_NEW_ARRAY(arena, const char *, catalogue->count + 1);
+    for (size_t i = 0; i < catalogue->count; i++) {
+        names[i] = catalogue->list[i].fault.name;
+        if (cs_same_name(names[i], answer)) {
+            first->failure = &catalogue->list[i];
+            first->failure_design = design;
+            return NULL;
+        }
+    }
+    const char *nearest = cs_nearest(answer, names, catalogue->count);
+    return cs_arena_printf(arena, "%s, or a name from `clustersim faults` such as \"%s\"", wrong,
+                           nearest == NULL ? names[0] : nearest);
+}
+
 static const char *take_fault(struct cs_arena *arena, struct cs_first *first, const char *answer)
 {
     const char *wrong = choose(arena, cs_first_faults, CS_FIRST_FAULTS, answer, &first->fault);
-    const char *lacking = wrong == NULL ? cs_first_lacks(first) : NULL;
-    return lacking != NULL ? cs_arena_printf(arena, "%s requires %s", answer, lacking) : wrong;
+    if (wrong != NULL) {
+        return take_failure(arena, first, answer, wrong);
+    }
+    const char *lacking = cs_first_lacks(first);
+    return lacking != NULL ? cs_arena_printf(arena, "%s requires %s", answer, lacking) : NULL;
 }
 
 /* The limits as the "Targets" of a design: those of a service together. */

@@ -34,9 +34,12 @@ struct cs_first {
     int database;  /* enum cs_first_database */
     int recorders, failover_recorders;
     bool mobile;
-    int storage;         /* enum cs_first_storage */
-    int controllers;     /* of the storage; 0: not described */
-    int fault;           /* place in cs_first_faults */
+    int storage;     /* enum cs_first_storage */
+    int controllers; /* of the storage; 0: not described */
+    int fault;       /* place in cs_first_faults */
+    /* Or else a failure of the catalogue, with the design that it is of; NULL. */
+    const struct cs_failure *failure;
+    const struct cs_design *failure_design;
     const char *targets; /* as JSON; NULL: none */
 
     /* Of a scenario for a design that exists: the design, its path as the scenario names it, and

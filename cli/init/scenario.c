@@ -4,6 +4,7 @@
 
 #include "cli/init/first.h"
 #include "sim/base/json_writer.h"
+#include "study/faults/catalogue.h"
 
 /* ---- What a fault strikes ---- */
 
@@ -20,23 +21,24 @@ struct subjects {
  * after a loss of its disks by RetryPeriodOnFailure, an hour after it failed. In the texts ^ is the
  * node and ~ the disk. */
 static const struct fault {
-    const char *verb, *repair, *repaired_at;
+    enum cs_verb_id verb;
+    const char *repaired_at; /* NULL: its fault type has no repair */
     unsigned strikes;
     const char *title, *description;
 } faults[CS_FIRST_FAULTS] = {
-    {"PowerLoss", "PowerOn", "30m", NODE, "Power loss of ^",
+    {CS_V_POWER_LOSS, "30m", NODE, "Power loss of ^",
      "^, which runs all roles, loses power for 20 minutes. Another node takes over."},
-    {"Restart-Computer", NULL, NULL, NODE, "Restart of ^",
+    {CS_V_RESTART_COMPUTER, NULL, NODE, "Restart of ^",
      "^, which runs all roles, is restarted. Another node takes over."},
-    {"PullCable", "PlugCable", "30m", NODE | PUBLIC, "Network failure of ^",
+    {CS_V_PULL_CABLE, "30m", NODE | PUBLIC, "Network failure of ^",
      "^, which runs all roles, is disconnected from the public network for 20 minutes. Another "
      "node takes over."},
-    {"FailNetwork", "RepairNetwork", "30m", HEARTBEAT, "Failure of the heartbeat network",
+    {CS_V_FAIL_NETWORK, "30m", HEARTBEAT, "Failure of the heartbeat network",
      "The heartbeat network fails for 20 minutes. The nodes continue to communicate over the "
      "public network."},
-    {"FailStorage", "RepairStorage", "70m", STORAGE, "Failure of the storage",
+    {CS_V_FAIL_STORAGE, "70m", STORAGE, "Failure of the storage",
      "The shared storage fails for an hour, with all disks."},
-    {"FailDisk", "RepairDisk", "70m", DISK, "Failure of disk ~",
+    {CS_V_FAIL_DISK, "70m", DISK, "Failure of disk ~",
      "Disk ~ of the shared storage fails for an hour."},
 };
 
@@ -254,30 +256,87 @@ static bool may_stop(const struct cs_first *first)
     return (faults[first->fault].strikes & NODE) != 0 && !witness;
 }
 
+/* The steps of a failure of the catalogue or of its repair, as "fault", "fault2" … */
+static void put_steps(const struct cs_first *first, const char *id,
+                      const struct cs_operation *operation, cs_time at, struct cs_text *out)
+{
+    for (size_t i = 0; i < operation->n_steps; i++) {
+        struct cs_text text = {0};
+        char time[32];
+        cs_json_begin(out, NULL, "{");
+        cs_text_printf(&text, i == 0 ? "%s" : "%s%zu", id, i + 1);
+        cs_json_text(out, "id", text.bytes);
+        cs_text_free(&text);
+        cs_json_text(out, "at",
+                     cs_duration_text(at + operation->steps[i].delay, time, sizeof time));
+        cs_fault_action_members(out, first->failure_design, &operation->steps[i]);
+        if (operation == &first->failure->repair || operation->n_steps > 1) {
+            cs_json_flag(out, "mayHaveNoEffect", true); /* the cluster may have done it */
+        }
+        cs_text_puts(out, "}");
+    }
+}
+
+static cs_time length_of(const struct cs_operation *operation)
+{
+    cs_time last = 0;
+    for (size_t i = 0; i < operation->n_steps; i++) {
+        last = operation->steps[i].delay > last ? operation->steps[i].delay : last;
+    }
+    return last;
+}
+
+static void put_actions(const struct cs_first *first, const struct subjects *subjects,
+                        struct cs_text *out)
+{
+    const struct cs_failure *failure = first->failure;
+    const struct fault *fault = &faults[first->fault];
+    cs_json_begin(out, "actions", "[");
+    if (failure != NULL) {
+        put_steps(first, "fault", &failure->fault, CS_FIRST_FAULT, out);
+        put_steps(first, "repair", &failure->repair,
+                  CS_FIRST_FAULT + length_of(&failure->fault) + 20 * CS_MINUTE, out);
+    } else {
+        put_action("fault", "10m", cs_verbs[fault->verb].name, fault->strikes, subjects, out);
+    }
+    if (failure == NULL && fault->repaired_at != NULL) {
+        put_action("repair", fault->repaired_at, cs_verbs[cs_repair_verb(fault->verb)].name,
+                   fault->strikes, subjects, out);
+    }
+    cs_text_puts(out, "]");
+}
+
+/* Of a failure of the catalogue it is only expected that all works again in the end. */
 static void put_scenario(const struct cs_first *first, struct cs_text *out)
 {
+    const struct cs_failure *failure = first->failure;
     const struct fault *fault = &faults[first->fault];
     struct subjects subjects = subjects_of(first);
     const char *most = can_retry(first) ? "90m" : may_stop(first) ? "30m" : "5m";
-    put_text("title", fault->title, &subjects, out);
+    cs_time until = 2 * CS_HOUR;
+    char time[32];
+    if (failure != NULL) {
+        most = NULL;
+        until += length_of(&failure->fault) + length_of(&failure->repair);
+        cs_json_text(out, "title", failure->title);
+    } else {
+        put_text("title", fault->title, &subjects, out);
+    }
     if (first->design != NULL) {
         cs_json_text(out, "design", first->design_path);
     } else {
-        put_text("description", fault->description, &subjects, out);
+        if (failure == NULL) {
+            put_text("description", fault->description, &subjects, out);
+        }
         cs_json_begin(out, "design", "{");
         cs_first_put_design(first, out);
         cs_text_puts(out, "}");
     }
-    cs_json_text(out, "until", "2h");
+    cs_json_text(out, "until", cs_duration_text(until, time, sizeof time));
     if (first->design != NULL && first->targets != NULL) {
         cs_json_begin(out, "targets", first->targets);
     }
-    cs_json_begin(out, "actions", "[");
-    put_action("fault", "10m", fault->verb, fault->strikes, &subjects, out);
-    if (fault->repair != NULL) {
-        put_action("repair", fault->repaired_at, fault->repair, fault->strikes, &subjects, out);
-    }
-    cs_text_puts(out, "]");
+    put_actions(first, &subjects, out);
     cs_json_begin(out, "expect", "[");
     if (subjects.role != NULL) {
         put_expectation("group", subjects.role, "Online",

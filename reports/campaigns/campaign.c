@@ -322,6 +322,7 @@ static void tell_report(struct cs_document *document, const struct cs_sizing *si
     cs_tell_spread(document, sizing);
     cs_tell_rates(document, sizing);
     cs_tell_processes(document, sizing, wish);
+    cs_tell_left_out(document, &sizing, 1);
     cs_tell_worst(document, sizing, wish);
     cs_tell_method(document, &sizing, 1);
     cs_tell_notes(document, sizing);
@@ -353,6 +354,7 @@ struct cs_document *cs_tell_sizing(struct cs_arena *arena, const struct cs_sizin
     }
     cs_tell_rates(document, sizing);
     cs_tell_processes(document, sizing, wish);
+    cs_tell_left_out(document, &sizing, 1);
     cs_tell_worst(document, sizing, wish);
     cs_tell_method(document, &sizing, 1);
     cs_tell_notes(document, sizing);

@@ -355,6 +355,7 @@ static void tell_failures(struct cs_document *document,
                                            {"name", cs_design_label(document, comparison, i)}));
         }
     }
+    cs_tell_left_out(document, comparison->designs, comparison->n_designs);
 }
 
 static void tell_rest(struct cs_document *document, const struct cs_sizing_comparison *comparison,

@@ -336,6 +336,12 @@ static void put_sizing(struct cs_text *out, const char *name, const struct cs_si
     put_rates(out, sizing);
     put_influences(out, sizing);
     put_processes(out, sizing);
+    cs_json_begin(out, "failuresWithoutRate", "[");
+    for (size_t i = 0; i < sizing->n_unrated; i++) {
+        string(out, NULL, sizing->unrated[i].name);
+    }
+    cs_text_puts(out, "]");
+    strings(out, "notSimulated", sizing->left_out, sizing->n_left_out);
     put_worst(out, sizing);
     strings(out, "designErrors", sizing->errors, sizing->n_errors);
     string(out, "reviewCommand", sizing->review_command);

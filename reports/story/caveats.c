@@ -152,7 +152,9 @@ static void add_camera_cable(const struct cs_story *story, const struct cs_outag
         if (at->kind == CS_KIND_FAULT && strcmp(at->what, "PullCable") == 0 &&
             cs_story_is(at->subject, "computer") && records(story, outages, at->subject)) {
             cs_notice_add(story, found, CS_NOTICE_ASSUMED,
-                          story->language->texts[CS_T_CAVEAT_CAMERA_CABLE], at);
+                          CS_FILLED(story->arena, story->language, CS_T_CAVEAT_CAMERA_CABLE,
+                                    {"name", cs_story_name(at->subject)}),
+                          at);
             return;
         }
     }

@@ -13,6 +13,7 @@ static const enum cs_fixed_text listed[] = {
     CS_T_RISK_MONITORING,    CS_T_RISK_LIMIT,         CS_T_RISK_STANDBY,
     CS_T_RISK_STANDING_IN,   CS_T_RISK_STOP_HANGS,    CS_T_RISK_DNS,
     CS_T_RISK_STORAGE_PATHS, CS_T_RISK_HEARTBEATS,    CS_T_RISK_NOT_REPAIRED,
+    CS_T_RISK_CABLE,
 };
 
 enum { OTHER_RISKS = 3 }; /* tokens, the witness, nodes */
@@ -106,6 +107,10 @@ static void note_fault(struct finder *finder, const struct cs_record *fault)
         {"RefuseDnsUpdate", CS_T_RISK_DNS, CS_T_RISK_DNS},
         {"FailPath", CS_T_RISK_DISK_PATH, CS_T_RISK_DISK_PATH},
     };
+    if (cs_story_is(fault->subject, "computer")) { /* only its cable stays broken like this */
+        note(finder, CS_T_RISK_CABLE, cs_story_name(fault->subject), fault);
+        return;
+    }
     const struct cs_story *story = finder->story;
     const char *name = cs_story_name(fault->subject);
     for (size_t i = 0; i < CS_LEN(risks); i++) {

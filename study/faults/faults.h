@@ -49,6 +49,10 @@ bool cs_fault_is_planned(const struct cs_fault *fault);
 void cs_fault_action_json(struct cs_text *out, const char *name, const struct cs_design *design,
                           const struct cs_action_spec *action);
 
+/* Only its members, to an object that the caller begins and ends. */
+void cs_fault_action_members(struct cs_text *out, const struct cs_design *design,
+                             const struct cs_action_spec *action);
+
 /* The same for --fault: "PowerLoss Cluster1", "PullCable Cluster1 Public". It has
  * the names of what the action is about, but no values or options. */
 const char *cs_fault_spelling(struct cs_arena *arena, const struct cs_design *design,

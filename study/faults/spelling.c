@@ -93,18 +93,24 @@ static void put_values(struct cs_text *out, const struct cs_design *design,
     }
 }
 
-void cs_fault_action_json(struct cs_text *out, const char *name, const struct cs_design *design,
-                          const struct cs_action_spec *action)
+void cs_fault_action_members(struct cs_text *out, const struct cs_design *design,
+                             const struct cs_action_spec *action)
 {
     struct member members[MEMBERS_MOST];
     size_t count = members_of(design, action, members);
-    cs_json_begin(out, name, "{");
     cs_json_text(out, "do", cs_verbs[action->verb].name);
     for (size_t i = 0; i < count; i++) {
         cs_json_text(out, members[i].name, members[i].value);
     }
     put_options(out, action);
     put_values(out, design, action);
+}
+
+void cs_fault_action_json(struct cs_text *out, const char *name, const struct cs_design *design,
+                          const struct cs_action_spec *action)
+{
+    cs_json_begin(out, name, "{");
+    cs_fault_action_members(out, design, action);
     cs_text_puts(out, "}");
 }
 

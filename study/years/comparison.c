@@ -1,6 +1,7 @@
 /* Runs the campaigns of several designs side by side, and compares their downtime in pairs. */
 #include "study/years/comparison.h"
 
+#include "study/faults/unrated.h"
 #include "study/years/replications.h"
 
 struct alternative {
@@ -76,6 +77,7 @@ static void add_results(struct cs_arena *arena, const struct comparing *all,
         const struct cs_campaign *campaign = all->contest->campaigns[i];
         const struct cs_tally *tally = all->tally->tallies[i];
         struct cs_sizing *sizing = cs_campaign_size(arena, campaign, tally, result->interrupted);
+        cs_sizing_add_left_out(arena, campaign->scenario->design, sizing);
         result->agree = cs_years_judge(arena, campaign, sizing) && result->agree;
         sizing->reason = cs_reason_of_method(arena, all->plan, campaign, tally,
                                              all->designs[i].seen);

@@ -7,6 +7,7 @@
 #include "campaign/measure.h"
 #include "campaign/opinion.h"
 #include "campaign/states.h"
+#include "study/faults/unrated.h"
 #include "study/years/replications.h"
 
 enum {
@@ -303,6 +304,7 @@ struct cs_sizing *cs_years_result(const struct cs_years *years, bool *agree)
     bool partial = years->interrupted || (years->is_foreign && cs_years_is_incomplete(years));
     struct cs_sizing *sizing = cs_campaign_size(years->arena, years->campaign, years->tally,
                                                 partial);
+    cs_sizing_add_left_out(years->arena, years->campaign->scenario->design, sizing);
     if (years->plan->precision_ppm != 0 && !years->interrupted) {
         sizing->missed = cs_campaign_missed(years->campaign, years->tally, years->headline,
                                             years->plan->precision_ppm);

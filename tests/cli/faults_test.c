@@ -241,3 +241,57 @@ Test(faults, that_do_not_exist_are_refused_with_the_nearest_one)
         free(outcome);
     }
 }
+
+/* ---- What results leave out ---- */
+
+#define TWO_NODES CS_SOURCE_DIR "/scenarios/designs/two-node.json"
+#define PAUSES                                                                                     \
+    "'Failures.Pause={Every:1y,Repair:1m,Do:[{do:Freeze,node:Cluster1}],"                          \
+    "Undo:[{do:Thaw,node:Cluster1}]}'"
+
+Test(faults, that_are_left_out_are_named_by_each_result)
+{
+    static const struct {
+        const char *command, *has;
+    } cases[] = {
+        {"@ faults " TWO_NODES,
+         "\nNot simulated: domain controller failures; DNS server failures;"},
+        {"@ faults " TWO_NODES " --json", "\"notSimulated\":[\"domain controller failures\","},
+        {"@ run " DESIGN " --fault 'PullCable REC1 Public' --runs 1 --width 400",
+         "network of their own.\nAt risk: The network cable of REC1 is still unplugged.\n"},
+        {"@ campaign " TWO_NODES " --years 2 --width 400", "failures without a rate are not incl"},
+        {"@ campaign " TWO_NODES " --years 2 --details --width 400",
+         "because they have no rate: Not responding (Cluster1, Cluster2); "},
+        {"@ campaign " TWO_NODES " --years 2 --json --set " PAUSES,
+         "\"failuresWithoutRate\":[\"HangClusterService Cluster1\","},
+        {"@ compare " TWO_NODES " --with " PAUSES " --years 2 --details --width 400",
+         "no rate in at least one design: Not responding (Cluster1, Cluster2); "},
+    };
+    for (size_t i = 0; i < CS_LEN(cases); i++) {
+        struct outcome *outcome = shell(cases[i].command);
+        cr_expect_not_null(strstr(outcome->out, cases[i].has), "%s: %s%s", cases[i].command,
+                           outcome->out, outcome->err);
+        free(outcome);
+    }
+}
+
+Test(faults, and_their_repairs_are_all_accepted_by_name)
+{
+    struct outcome *outcome = shell(
+        "@ init design d.json --template xprotect --sql outside && @ faults d.json --json | "
+        "jq -r '.failures[] | .name, (.repair.name // empty) | \"--fault\", .' >names && "
+        "grep -c -x -e SitePower -e 'Undo SQL Server hangs' -e 'EndPacketLoss Public' names && "
+        "tr '\\n' '\\0' <names | xargs -0 -n 100 @ run d.json --runs 1 --until 11m --quiet "
+        "2>&1 >/dev/null");
+    cr_expect_str_eq(outcome->out, "3\n");
+    free(outcome);
+}
+
+Test(faults, packet_loss_ends_with_its_repair)
+{
+    struct outcome *outcome = shell(
+        "@ run " TWO_NODES " --fault 'LosePackets Public' --fault 'EndPacketLoss Public after 1m' "
+        "--runs 1 --trace t >/dev/null; jq -r 'select(.kind == \"repair\") | .what' t");
+    cr_expect_str_eq(outcome->out, "LosePackets\n", "%s", outcome->err);
+    free(outcome);
+}

@@ -225,6 +225,19 @@ Test(init, targets_are_in_the_design_and_judged)
            0);
 }
 
+Test(init, takes_the_names_of_the_catalogue)
+{
+    expect("@ init scenario --template xprotect --fault sitepower >s.json && "
+           "jq -e '.title == \"Site power failure\" and .actions[1].id == \"fault2\" and "
+           ".actions[-1].do == \"PowerOn\" and .actions[-1].at == \"30m\"' s.json && "
+           "@ run s.json --runs 1 --quiet",
+           0);
+    expect("@ init scenario --design " CS_SOURCE_DIR "/scenarios/designs/xprotect.json "
+           "--fault 'BadUpdate SQL Server' | @ run - --runs 1 --quiet",
+           0);
+    expect("@ init scenario --fault 'Freze N1' 2>&1 | grep -q 'such as \"Freeze N1\"'", 0);
+}
+
 Test(init, a_scenario_for_a_design_that_exists_refers_to_it)
 {
     expect("mkdir a b && cp " CS_SOURCE_DIR "/scenarios/designs/xprotect.json a/x.json && "

@@ -55,7 +55,12 @@ static const char *say_statistics(const struct cs_document *words,
         text = cs_join(words, text, " ", has_range ? cs_say_doubt_range(words, sizing) : NULL);
         text = cs_join(words, text, " ", say_lengths(words, service));
     }
-    return cs_join(words, text, " ", say_maintenance(words, sizing, service));
+    if (sizing->n_unrated > 0 && service->planned_outages == 0 && !cs_has_planned(&sizing, 1)) {
+        return cs_join(words, text, " ", cs_doc_fixed(words, CS_T_SIZE_FIRST_UNPLANNED_UNRATED));
+    }
+    text = cs_join(words, text, " ", say_maintenance(words, sizing, service));
+    return cs_join(words, text, " ",
+                   sizing->n_unrated > 0 ? cs_doc_fixed(words, CS_T_SIZE_FIRST_UNRATED) : NULL);
 }
 
 /* Recording matters most, whatever the verdict is about. */

@@ -56,7 +56,8 @@ Test(first_years, what_customers_ask_about)
         cr_assert_not_null(found, "%s is not at its place in\n%s", expected[i], outcome->out);
         at = found;
     }
-    cr_expect_not_null(strstr(outcome->out, " Planned maintenance (updates) is not included.\n"),
+    cr_expect_not_null(strstr(outcome->out, " Planned maintenance (updates) and failures without a "
+                                            "rate are not included.\n"),
                        "%s", outcome->out);
     free(outcome);
     outcome = shell("@ campaign " GUIDE
