@@ -205,6 +205,7 @@ static const struct cs_option options[] = {
     {"report", "FILE",
      "write a report: .html, .pdf, .md, .csv, .json, .xml (JUnit), "
      ".svg or .png (heat map); may be repeated"},
+    CS_SHORT_OPTION,
     CS_COVER_OPTIONS,
     CS_END,
 };

@@ -47,3 +47,25 @@ enum cs_service_class cs_service_class_of(const char *id)
     }
     return (enum cs_service_class)i;
 }
+
+const char *cs_service_server(const char *id)
+{
+    static const char type[] = "Recording Server ";
+    const char *comma = cs_story_is(id, "client") ? strstr(id, ", ") : NULL;
+    if (comma == NULL) {
+        return NULL;
+    }
+    return comma + 2 + (strncmp(comma + 2, type, strlen(type)) == 0 ? strlen(type) : 0);
+}
+
+const char *cs_service_name(struct cs_arena *arena, const struct cs_language *language,
+                            const char *id)
+{
+    const char *name = cs_story_name(id);
+    const char *server = cs_service_server(id);
+    if (server == NULL) {
+        return name;
+    }
+    name = cs_arena_text(arena, name, (size_t)(strstr(name, ", ") - name));
+    return CS_FILLED(arena, language, CS_T_FRONT_ON, {"name", name}, {"server", server});
+}

@@ -93,6 +93,13 @@ enum cs_service_class {
 /* The class of the service or role with this id: "client/Recording, REC1". */
 enum cs_service_class cs_service_class_of(const char *id);
 
+/* The server in the id of a service that each of several provides, "REC1"; NULL for any other. */
+const char *cs_service_server(const char *id);
+
+/* The name of a service or role in a sentence: "Log in", "Recording on REC1". */
+const char *cs_service_name(struct cs_arena *arena, const struct cs_language *language,
+                            const char *id);
+
 /* ---- Words ---- */
 
 /* "role SQL Server", "node Cluster1", "Cluster1's Windows". */

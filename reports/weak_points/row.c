@@ -82,10 +82,10 @@ static void add_services(const struct cs_weak_words *words, struct cs_weak_row *
                 downtimes[k] = NULL;
             }
         }
-        if (alike > 0) { /* names may have commas: "Recording, REC1" */
+        if (alike > 0) {
             row->services[row->n_services++] = CS_WEAK_SAY(
                 words, CS_T_WEAK_OF_SERVICE,
-                {"service", cs_weak_join(words, names, alike, MOST_NAMES, "; ")},
+                {"service", cs_weak_join(words, names, alike, MOST_NAMES, ", ")},
                 {"outage", downtime});
         }
     }

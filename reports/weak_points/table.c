@@ -21,7 +21,9 @@ static void begin_table(const struct cs_weak_layout *layout, const char *caption
             /* On a terminal the titles share a line with that of the first list. */
             columns[count++] = (struct cs_column){
                 layout->paper == NULL ? cs_doc_fixed(layout->document, titles[i]) : "",
-                weights[i] > 0 ? CS_ALIGN_START : CS_ALIGN_END, weights[i]};
+                weights[i] > 0 || (i == NUMBER && layout->paper == NULL) ? CS_ALIGN_START
+                                                                         : CS_ALIGN_END,
+                weights[i]};
         }
     }
     cs_doc_table(layout->document, caption, columns, count);

@@ -73,7 +73,7 @@ static void list_services(struct cs_weak_search *search)
         }
         search->measured[search->n_services] = s;
         search->services[search->n_services++] = (struct cs_weak_service){
-            id, cs_story_name(id), cs_service_class_of(id), has_target,
+            id, cs_service_name(arena, cs_languages[0], id), cs_service_class_of(id), has_target,
             cs_simulator_downtime(simulator, s).lasts};
     }
     for (size_t i = 0; i < search->catalogue->n_left_out; i++) {

@@ -315,6 +315,24 @@ Test(weak_report, the_heat_map_keeps_the_groups_with_pairs_and_shades_by_the_wor
     has(html, ">18 other parts</text>");
 }
 
+Test(weak_report, a_short_report_has_the_summary_and_the_heat_map_but_no_lists)
+{
+    cover.is_short = true;
+    has(file("a.html"), "Heat map of the pairs");
+    has(file("a.html"), "Method and limitations");
+    lacks(file("a.html"), "clustersim run");
+}
+
+Test(weak_report, a_recording_server_is_named_once)
+{
+    struct cs_arena *arena = cs_arena_new((size_t)1 << 20);
+    cr_expect_str_eq(
+        cs_service_name(arena, cover.language, "client/Recording, Recording Server R1"),
+        "Recording on R1");
+    cr_expect_str_eq(cs_service_name(arena, cover.language, "group/A, B"), "A, B");
+    cs_arena_free(arena);
+}
+
 Test(weak_report, names_stay_text)
 {
     findings[0].title = failures[0].name = failures[SINGLES].group = "=<i>\x1b[2J";

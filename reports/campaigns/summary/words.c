@@ -10,17 +10,16 @@ enum { NAMED = 3 }; /* items of a short list */
 
 static const char *say_name(const struct cs_document *words, const char *subject, bool in_text)
 {
-    static const char type[] = "Recording Server ";
     const char *name = cs_story_name(subject);
-    const char *comma = cs_story_is(subject, "client") ? strstr(name, ", ") : NULL;
-    if (comma == NULL) {
+    const char *server = cs_service_server(subject);
+    if (server == NULL) {
         return cs_doc_sentence(words, cs_sizing_name(words, subject));
     }
-    const char *server = comma + 2;
-    server += strncmp(server, type, strlen(type)) == 0 ? strlen(type) : 0;
-    name = cs_arena_text(words->arena, name, (size_t)(comma - name));
-    return in_text ? CS_SAID(words, CS_T_FRONT_ON, {"name", name}, {"server", server})
-                   : cs_join(words, name, ", ", server);
+    if (in_text) {
+        return cs_service_name(words->arena, words->cover->language, subject);
+    }
+    name = cs_arena_text(words->arena, name, (size_t)(strstr(name, ", ") - name));
+    return cs_join(words, name, ", ", server);
 }
 
 const char *cs_service_label(const struct cs_document *words, const char *subject)
