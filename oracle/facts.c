@@ -310,6 +310,14 @@ bool cs_told_witness_works(const struct cs_observed *world)
            witness->state != CS_OWS_FAILED;
 }
 
+bool cs_told_witness_damaged(const struct cs_observed *world)
+{
+    int disk = world->witness < 0 ? -1 : world->resources[world->witness].disk;
+    struct cs_faults damage = {.thing = {CS_OW_DISK, disk}, .what = "CorruptVolume"};
+    struct cs_faults failed = {.thing = {CS_OW_DISK, disk}, .what = "FailDisk"};
+    return cs_told_fault(world, damage) != NULL && cs_told_fault(world, failed) == NULL;
+}
+
 bool cs_told_quarantine_full(const struct cs_observed *world, int node)
 {
     int count = world->counts[CS_OW_NODE], inside = 0;

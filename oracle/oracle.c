@@ -3,6 +3,7 @@
 #include "oracle/oracle.h"
 
 #include "oracle/expect.h"
+#include "oracle/observed/causes.h"
 #include "oracle/rules/rule.h"
 #include "sim/trace/failure_type.h"
 
@@ -307,7 +308,7 @@ static void take(struct judge *judge, const struct cs_record *record)
     }
     uint64_t disturbed = world->disturbed_seq;
     cs_told_update(world, record);
-    if (world->disturbed_seq != disturbed) {
+    if (world->disturbed_seq != disturbed || cs_told_earlier_work(world, record)) {
         drop_fragile(judge, record->seq);
     }
     if (record->kind == CS_KIND_NO_EFFECT) {

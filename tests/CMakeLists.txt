@@ -68,6 +68,8 @@ target_link_libraries(proof PRIVATE cs_scenarios cs_oracle)
 target_compile_options(proof PRIVATE ${WARNINGS})
 target_compile_definitions(proof PRIVATE CS_SOURCE_DIR="${PROJECT_SOURCE_DIR}" _POSIX_C_SOURCE=200809L)
 
+add_dependencies(test_study clustersim)  # for the templates of `init`
+target_compile_definitions(test_study PRIVATE CS_BINARY="$<TARGET_FILE:clustersim>")
 add_dependencies(test_cli clustersim inject proof)
 target_sources(test_cli PRIVATE reports/made_sizing.c)
 target_compile_definitions(test_cli PRIVATE CS_BINARY="$<TARGET_FILE:clustersim>"

@@ -97,6 +97,9 @@ static void arm_deadlock(struct cs_world *w, uint32_t r)
         cs_due(&w->kernel, CS_CAST_RESOURCE, r, CS_RES_ON_DEADLOCK) != CS_NEVER) {
         return;
     }
+    if (res->state == CS_RES_ONLINE && w->groups[w->design->resources[r].group].unmonitored) {
+        return; /* no poll is made */
+    }
     cs_time now = cs_world_now(w);
     cs_time call = res->state == CS_RES_ONLINE ? next_look(w, r, now) : now;
     cs_time limit = cs_resource_time(w, (int)r, CS_P_DEADLOCK_TIMEOUT);

@@ -310,11 +310,17 @@ static void resource_state(struct cs_observed *world, const struct cs_record *re
     }
 }
 
+/* No restart plugs in a cable, or makes the DNS server accept an update (facts 1.6.d). */
+static bool outlasts_a_restart(const struct cs_record *fault)
+{
+    return cs_same_text(fault->what, "PullCable") || cs_same_text(fault->what, "RefuseDnsUpdate");
+}
+
 void cs_told_mended(struct cs_observed *world, struct cs_ow_ref who, enum cs_ow_type type)
 {
     for (int i = 0; i < world->fault_count; i++) {
         if (world->faults[i].subject.type == type && world->faults[i].subject.index == who.index &&
-            !cs_same_text(world->faults[i].record->what, "PullCable")) { /* outlasts a boot */
+            !outlasts_a_restart(world->faults[i].record)) {
             world->faults[i--] = world->faults[--world->fault_count];
         }
     }

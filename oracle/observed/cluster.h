@@ -411,7 +411,7 @@ bool cs_ow_set_has(const struct cs_ow_set *set, int index);
 /* Room for one more element of an array that has `used`; the array, or a bigger copy. */
 void *cs_told_grown(struct cs_observed *world, void *array, int used, int *room, size_t size);
 
-/* Forgets the faults of a thing of this type: it runs again. */
+/* Forgets the faults of a thing of this type that a restart ends: it runs again. */
 void cs_told_mended(struct cs_observed *world, struct cs_ow_ref who, enum cs_ow_type type);
 
 /* A world without anything, for a trace. */
@@ -502,6 +502,9 @@ bool cs_told_dynamic_votes(const struct cs_observed *world);
 int cs_told_votes(const struct cs_observed *world, uint64_t nodes);
 int cs_told_witness_vote(const struct cs_observed *world);
 bool cs_told_witness_works(const struct cs_observed *world);
+/* Whether the witness disk has a damaged volume and no other fault. It can be reserved, and chkdsk
+ * repairs it (facts 4.1.l); no document says whether it votes meanwhile. */
+bool cs_told_witness_damaged(const struct cs_observed *world);
 /* Of the given nodes, those that see the witness disk and have not lost their own path to it. */
 uint64_t cs_told_witness_paths(const struct cs_observed *world, uint64_t nodes);
 

@@ -112,6 +112,13 @@ static void see_cmdlet(struct cs_case *of, const struct cs_record *record)
     }
 }
 
+/* Whether the others have removed a frozen node since the cmdlet: whatever it became is gone. */
+static bool is_removed_frozen(const struct cs_observed *world, int node, const struct cs_duty *duty)
+{
+    const struct cs_ow_node *it = &world->nodes[node];
+    return it->host == CS_OWS_FROZEN && it->state == CS_OWS_DOWN && it->state_seq > duty->seq;
+}
+
 static void due_cmdlet(struct cs_case *of, const struct cs_duty *duty)
 {
     const struct cs_observed *world = of->world;
@@ -119,6 +126,9 @@ static void due_cmdlet(struct cs_case *of, const struct cs_duty *duty)
     bool drains = action->object.type == CS_OW_NODE && world->version >= 20120 &&
                   cs_ow_has(action->record->to, "drain") &&
                   !has_stopped(world, action->object.index, 0);
+    if (action->object.type == CS_OW_NODE && is_removed_frozen(world, action->object.index, duty)) {
+        return;
+    }
     if (drains && world->nodes[action->object.index].drain == CS_OWS_NOT_INITIATED) {
         cs_case_broken(of, duty->seq, duty->due, "%s at %s asks for a drain, but none has begun",
                        action->name, cs_case_clock(of, duty->since));
@@ -140,7 +150,7 @@ const struct cs_rule_code cs_rules_cmdlets[] = {
       "or moves a role",
       "1 s later the node or the monitoring is in the requested state, or on its way there (since "
       "2012 with a drain, if requested); the role or one of its resources has changed; or the "
-      "trace says why not",
+      "trace says why not; or the node was frozen, and has been removed meanwhile",
       "nothing happens, and no reason is given"},
      .kinds = CS_SEES(ACTION) | CS_SEES(NO_EFFECT) | CS_SEES(EVENT),
      .see = see_cmdlet,

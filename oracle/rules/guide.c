@@ -72,6 +72,7 @@ static void see_verify(struct cs_case *of, const struct cs_record *record)
         }
         return;
     }
+    cs_guide_excuse_witness(of);
     /* an orderly restart stops the Cluster service first, while the role is still there */
     bool leaves = world->from == CS_OWS_RUNNING &&
                   ((world->subject.type == CS_OW_SERVICE && world->to == CS_OWS_STOPPING) ||
@@ -142,7 +143,7 @@ const struct cs_rule_code cs_rules_guide[] = {
       "the host that runs the Management Server is restarted or shut down in an orderly way, with "
       "no other fault (GUIDE-P5-TAKEOVER covers a power failure)",
       "the Management Server comes online on another node within 10 min while the cluster has "
-      "quorum",
+      "quorum, unless it has stopped for want of its witness",
       "it does not come online there"},
      .kinds = CS_SEES(STATE),
      .see = see_verify,

@@ -1,4 +1,5 @@
 /* oracle/rules/guide_common.c: what the rules about the vendor's guide have in common. */
+#include "oracle/observed/causes.h"
 #include "oracle/rules/guide_common.h"
 
 #include "oracle/observed/faults.h"
@@ -135,10 +136,28 @@ bool cs_guide_followed(const struct cs_observed *world, int but_node)
            cs_guide_sound(world, but_node);
 }
 
+/* Whether all that could see a client are shut down: then nobody asks. */
+static bool is_deserted(const struct cs_observed *world, int client)
+{
+    bool any = false;
+    for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
+        const struct cs_ow_copy *it = &world->copies[i];
+        if (!cs_ow_set_has(&world->things[CS_OW_CLIENT][client].seen_by, it->component)) {
+            continue;
+        }
+        if (it->machine.type != CS_OW_COMPUTER ||
+            (cs_told_machine_runs(world, it->machine) && !cs_told_left_stopped(world, i))) {
+            return false;
+        }
+        any = true;
+    }
+    return any;
+}
+
 bool cs_guide_followed_for(const struct cs_observed *world, int client, int but_node)
 {
     return addresses_good(world, client) && !cs_told_old_addresses(world) &&
-           cs_guide_sound(world, but_node);
+           cs_guide_sound(world, but_node) && !is_deserted(world, client);
 }
 
 bool cs_guide_sound(const struct cs_observed *world, int but_node)
@@ -179,6 +198,17 @@ bool cs_guide_can_take_over(const struct cs_observed *world, int group, int node
     return world->groups[group].owner == node && world->groups[group].state == CS_OWS_ONLINE &&
            cs_told_candidates(world, group) != 0 && cs_guide_installed(world, group, others) &&
            (cs_told_live(world) & others) == others;
+}
+
+void cs_guide_excuse_witness(struct cs_case *of)
+{
+    const struct cs_observed *world = of->world;
+    if (world->subject.type == CS_OW_CLUSTER && world->to == CS_OWS_DOWN && world->witness >= 0 &&
+        !cs_told_witness_works(world)) {
+        while (of->duty_count > 0) {
+            cs_duty_drop(of, &of->duties[0]);
+        }
+    }
 }
 
 void cs_guide_reconnects(struct cs_case *of, int copy, bool ready)

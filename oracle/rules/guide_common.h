@@ -30,7 +30,8 @@ bool cs_guide_sound(const struct cs_observed *world, int but_node);
 /* Whether besides all addresses are the role's, without which nobody finds what runs. */
 bool cs_guide_followed(const struct cs_observed *world, int but_node);
 
-/* The same where one client alone matters: the addresses are those of what sees it. */
+/* The same where one client alone matters: the addresses are those of what sees it, and that has
+ * not been shut down. */
 bool cs_guide_followed_for(const struct cs_observed *world, int client, int but_node);
 
 /* Whether these nodes have everything installed that the cluster runs for the role. */
@@ -45,6 +46,10 @@ static inline bool cs_guide_client(const struct cs_observed *world, int client,
 {
     return world->things[CS_OW_CLIENT][client].client_type == type;
 }
+
+/* Voids all duties if by the present record the cluster stops while its witness is away, as when
+ * the computer of a share was shut down: the next cluster may put a role anywhere. */
+void cs_guide_excuse_witness(struct cs_case *of);
 
 /* The duty of a copy that waits or starts, with all that it needs and `ready` (what else the rule
  * asks for): it is Running in twice the time that it takes and two minutes (ours). */

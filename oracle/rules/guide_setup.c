@@ -1,5 +1,6 @@
 /* oracle/rules/guide_setup.c: the guide about accounts, addresses, control and monitoring, pages 16
  * to 20. */
+#include "oracle/observed/faults.h"
 #include "oracle/rules/guide_common.h"
 
 #include <string.h>
@@ -358,31 +359,11 @@ static void see_stopped(struct cs_case *of, const struct cs_record *record)
 
 /* ---- GUIDE-P18-PAUSED: the cluster does nothing about a role whose monitoring is paused ---- */
 
-/* Whether the role's last failure was that of a start: the pause is about services that run. */
+/* Whether the role's last failure was that of a start or of a monitor process: the pause is about
+ * services that stop. */
 struct pauses {
-    struct cs_cells start_failed; /* bool */
+    struct cs_cells restarts; /* bool */
 };
-
-/* Whether the present record is the cluster's answer to a failure. */
-static const char *interference(const struct cs_observed *world, const struct cs_record *record,
-                                bool start_failed)
-{
-    switch ((int)record->kind) {
-    case CS_KIND_DETECT:
-        return cs_ow_has(record->what, "Alive") ||
-                       cs_same_text(record->what, "sp_server_diagnostics")
-                   ? "a poll detected a failure"
-                   : NULL;
-    case CS_KIND_COUNT: return start_failed ? NULL : "a restart or failover was counted";
-    case CS_KIND_OWNER:
-        return cs_same_text(record->what, "Failover") && !start_failed ? "the role failed over"
-                                                                       : NULL;
-    case CS_KIND_STATE:
-        return world->subject.type == CS_OW_RESOURCE && world->from == CS_OWS_ONLINE &&
-               world->to == CS_OWS_FAILED ? "a resource failed" : NULL;
-    default: return NULL;
-    }
-}
 
 /* When its monitoring was paused; at no time. */
 static cs_time since_paused(const struct cs_observed *world, int group)
@@ -394,6 +375,39 @@ static cs_time since_paused(const struct cs_observed *world, int group)
         }
     }
     return 0;
+}
+
+/* Whether the record is the deadlock of a poll that can only have begun during the pause. */
+static bool is_poll_hung(const struct cs_observed *world, const struct cs_record *record)
+{
+    if (world->subject.type != CS_OW_RESOURCE || !cs_same_text(record->what, "deadlock")) {
+        return false;
+    }
+    const struct cs_ow_resource *it = &world->resources[world->subject.index];
+    struct cs_faults hang = {.thing = world->subject, .what = "HangMonitor"};
+    return it->state == CS_OWS_ONLINE &&
+           cs_told_broken_since(world, hang) > since_paused(world, it->group);
+}
+
+/* Whether the present record is the cluster's answer to a failure. */
+static const char *interference(const struct cs_observed *world, const struct cs_record *record,
+                                bool restarts)
+{
+    switch ((int)record->kind) {
+    case CS_KIND_DETECT:
+        return cs_ow_has(record->what, "Alive") || is_poll_hung(world, record) ||
+                       cs_same_text(record->what, "sp_server_diagnostics")
+                   ? "a poll detected a failure"
+                   : NULL;
+    case CS_KIND_COUNT: return restarts ? NULL : "a restart or failover was counted";
+    case CS_KIND_OWNER:
+        return cs_same_text(record->what, "Failover") && !restarts ? "the role failed over"
+                                                                       : NULL;
+    case CS_KIND_STATE:
+        return world->subject.type == CS_OW_RESOURCE && world->from == CS_OWS_ONLINE &&
+               world->to == CS_OWS_FAILED && !restarts ? "a resource failed" : NULL;
+    default: return NULL;
+    }
 }
 
 static void see_paused(struct cs_case *of, const struct cs_record *record)
@@ -409,17 +423,18 @@ static void see_paused(struct cs_case *of, const struct cs_record *record)
         return;
     }
     struct pauses *memory = of->memory;
-    bool *start_failed = cs_case_cell(of, &memory->start_failed, group, sizeof *start_failed);
+    bool *restarts = cs_case_cell(of, &memory->restarts, group, sizeof *restarts);
     if (world->subject.type == CS_OW_RESOURCE && record->kind == CS_KIND_STATE &&
         world->to == CS_OWS_FAILED) {
-        *start_failed = world->from == CS_OWS_ONLINE_PENDING;
+        *restarts =
+            world->from == CS_OWS_ONLINE_PENDING || cs_same_text(record->what, "monitor-died");
     }
     if (cs_told_monitored(world, group) ||
         since_paused(world, group) == record->t_us) { /* or just before it was paused */
         return;
     }
     int owner = world->groups[group].owner;
-    const char *why = interference(world, record, *start_failed);
+    const char *why = interference(world, record, *restarts);
     if (why != NULL && world->groups[group].owner_since > since_paused(world, group)) {
         cs_duty_drop(of, cs_duty_find(of, group, 0)); /* the role came to another node since */
     } else if (why != NULL && cs_told_serves(world, owner)) {
@@ -554,7 +569,8 @@ const struct cs_rule_code cs_rules_guide_setup[] = {
       "xprotect-facts X180 to X183",
       "monitoring of a role is paused, and one of its services stops",
       "until monitoring resumes, there is no poll, failure, restart, failover or count for the "
-      "role, while its node is running (a start that the cluster began can fail, and is repeated)",
+      "role, while its node is running (a start that the cluster began can fail, and is repeated; "
+      "so is what fails with a monitor process that it shares, facts 5.6.a)",
       "one of these happens"},
      .kinds = BEHIND,
      .memory = sizeof(struct pauses),

@@ -1,4 +1,5 @@
 /* oracle/rules/guide_system.c: what the guide promises of the whole system, pages 5 to 11. */
+#include "oracle/observed/causes.h"
 #include "oracle/observed/faults.h"
 #include "oracle/rules/guide_common.h"
 
@@ -46,6 +47,7 @@ static void see_takeover(struct cs_case *of, int (*resource)(const struct cs_obs
     const struct cs_observed *world = of->world;
     int node = world->subject.index;
     came_online(of, false);
+    cs_guide_excuse_witness(of);
     bool fell = world->subject.type == CS_OW_HOST && world->from == CS_OWS_RUNNING &&
                 (world->to == CS_OWS_OFF || world->to == CS_OWS_DUMPING);
     for (int i = 0; fell && i < world->counts[CS_OW_GROUP]; i++) {
@@ -302,6 +304,19 @@ static void see_mitigated(struct cs_case *of, const struct cs_record *record)
     }
 }
 
+/* Whether somebody has stopped a service on a node that still runs, such as IIS. */
+static bool is_service_stopped(const struct cs_observed *world)
+{
+    for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
+        struct cs_ow_ref machine = world->copies[i].machine;
+        if (machine.type == CS_OW_NODE && cs_told_machine_runs(world, machine) &&
+            cs_told_left_stopped(world, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void due_mitigated(struct cs_case *of, const struct cs_duty *duty)
 {
     const struct cs_observed *world = of->world;
@@ -309,7 +324,7 @@ static void due_mitigated(struct cs_case *of, const struct cs_duty *duty)
     if (it->state == CS_OWS_WORKING) {
         cs_case_kept(of, duty->seq);
     } else if (cs_told_quorate(world) != 0 && !cs_told_old_addresses(world) &&
-               cs_told_one_version(world)) {
+               cs_told_one_version(world) && !is_service_stopped(world)) {
         cs_case_broken(of, duty->seq, duty->due,
                        "a node failed at %s, and %s does not work at %s although another node "
                        "could take over", cs_case_clock(of, duty->since), it->name,
@@ -432,12 +447,29 @@ static void patch_begins(struct cs_case *of, const struct cs_record *record)
     }
 }
 
+/* A drained node that fails instead of shutting down can cost another node its interface. */
+static void interface_fails(struct cs_case *of)
+{
+    const struct cs_observed *world = of->world;
+    bool fails = world->subject.type == CS_OW_INTERFACE && world->to == CS_OWS_FAILED;
+    for (int i = of->duty_count - 1; fails && i >= 0; i--) {
+        int drained = (int)of->duties[i].number;
+        if (of->duties[i].whom == PATCHED &&
+            world->interfaces[world->subject.index].node != drained &&
+            cs_told_fault(world, (struct cs_faults){.nodes = cs_ow_bit(drained)}) != NULL) {
+            cs_duty_drop(of, &of->duties[i]);
+        }
+    }
+}
+
 static void see_patch(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
     if (record->kind == CS_KIND_STATE) {
         came_online(of, false);
         patch_begins(of, record);
+        interface_fails(of);
+        cs_guide_excuse_witness(of);
         return;
     }
     struct cs_duty *duty = world->subject.type == CS_OW_RESOURCE &&
@@ -554,7 +586,8 @@ static void due_seamless(struct cs_case *of, const struct cs_duty *duty)
 }
 
 #define OUTSIDE \
-    (CS_SEES(WORK) | CS_SEES(STATE) | CS_SEES(FAULT) | CS_SEES(REPAIR) | CS_SEES(ACTION))
+    (CS_SEES(WORK) | CS_SEES(STATE) | CS_SEES(FAULT) | CS_SEES(REPAIR) | CS_SEES(ACTION) | \
+     CS_SEES(STEP))
 
 const struct cs_rule_code cs_rules_guide_system[] = {
     {{"GUIDE-P5-ONE-ACTIVE", "Only one Management Server is active at a time",
@@ -567,7 +600,8 @@ const struct cs_rule_code cs_rules_guide_system[] = {
     {{"GUIDE-P5-TAKEOVER", "When its node fails, the Management Server fails over to another node",
       "GUIDE p.5, About Windows Server Failover Clustering; the limit of 10 min is assumed",
       "the node of an Online Management Server role loses power or crashes, with no other fault",
-      "10 min later the role is Online on another node, while the cluster has quorum",
+      "10 min later the role is Online on another node, while the cluster has quorum, unless it "
+      "has stopped for want of its witness",
       "it is not Online there"},
      .kinds = CS_SEES(STATE),
      .see = see_manager_node,
@@ -608,7 +642,8 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "min is assumed",
       "a node that runs the Management Server or SQL Server fails, with no other fault, and "
       "clients use the role's address",
-      "log-in works again within 10 min, while the cluster has quorum", "log-in does not work"},
+      "log-in works again within 10 min, while the cluster has quorum, unless somebody has "
+      "stopped the clients or a service on the remaining nodes", "log-in does not work"},
      .kinds = CS_SEES(STATE) | CS_SEES(WORK),
      .see = see_mitigated,
      .due = due_mitigated},
@@ -628,7 +663,9 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "a node with the role of the Management Server or SQL Server is drained, with no other "
       "fault; or a drained node is taken down",
       "10 min after the drain the role is Online on another node; when the drained node is taken "
-      "down, nothing on other nodes stops within 1 min",
+      "down, nothing on other nodes stops within 1 min. Not if it fails, and the interface of "
+      "another node fails with it, as between two subnets (facts 1.3.c), or if the cluster stops "
+      "for want of its witness",
       "the role is still on the node, is not Online, or is interrupted a second time"},
      .kinds = CS_SEES(STATE) | CS_SEES(WORK),
      .see = see_patch,
@@ -638,7 +675,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "GUIDE p.7, Seamless connection; p.16 to 18, addresses at the role's name; the limit of 5 "
       "min is assumed",
       "the role of the Management Server, with its Identity Provider, runs on another machine than "
-      "before, clients use the role's addresses, and there is no other fault",
+      "before, clients run and use the role's addresses, and there is no other fault",
       "log-in and configuration changes work within 5 min, without manual action or a change of "
       "address; log-in by the external provider too, if a certificate protects its data and the "
       "data is Readable there",
@@ -650,7 +687,8 @@ const struct cs_rule_code cs_rules_guide_system[] = {
     {{"GUIDE-P11-FAILOVER", "When its node fails, SQL Server fails over to another node",
       "GUIDE p.11, SQL Server Always On Failover Cluster Instances; the limit of 10 min is assumed",
       "as in GUIDE-P5-TAKEOVER, for the role of SQL Server",
-      "10 min later the role is Online on another node, while the cluster has quorum",
+      "10 min later the role is Online on another node, while the cluster has quorum, unless it "
+      "has stopped for want of its witness",
       "it is not Online there"},
      .kinds = CS_SEES(STATE),
      .see = see_server_node,

@@ -134,6 +134,13 @@ static void see_all_routes(struct cs_case *of, const struct cs_record *record)
                 cs_duty_kept(of, &of->duties[i]);
             }
         }
+    } else if (world->subject.type == CS_OW_SERVICE) {
+        for (int i = of->duty_count - 1; i >= 0; i--) {
+            if (!cs_told_alive(world, of->duties[i].who) &&
+                !cs_told_alive(world, of->duties[i].whom)) {
+                cs_duty_drop(of, &of->duties[i]); /* neither is left to remove the other */
+            }
+        }
     } else if (pair_of(world, &a, &b)) {
         if (world->to == CS_OWS_DOWN && world->routes_up[a][b] == 0 &&
             cs_told_together(world, a, b)) {
@@ -430,6 +437,7 @@ static void open_o7(struct cs_case *of, const struct cs_record *record, int reso
         world->nodes[it->node].host != CS_OWS_RUNNING || /* the node failed, not its interface */
         cs_told_prop(world, &resource->props, CS_OWP_RestartAction) != 2 ||
         cs_told_failovers_used(world, group) >= cs_told_threshold(world, group) ||
+        !cs_told_monitored(world, group) || cs_told_stopped(world, group) ||
         !another_can(world, group, it->network) || is_spare(world, resource_index)) {
         return;
     }
@@ -568,6 +576,12 @@ static bool has_interface(const struct cs_observed *world, int group)
     return false;
 }
 
+/* Whether the Cluster service of the role's owner checks it. */
+static bool is_watched(const struct cs_observed *world, int group)
+{
+    return cs_told_monitored(world, group) && cs_told_serves(world, world->groups[group].owner);
+}
+
 static void due_no_host(struct cs_case *of, const struct cs_duty *duty)
 {
     const struct cs_observed *world = of->world;
@@ -575,6 +589,7 @@ static void due_no_host(struct cs_case *of, const struct cs_duty *duty)
         cs_case_broken(of, duty->seq, duty->due, "network %s went down at %s without event 1130",
                        world->networks[duty->who].name, cs_case_clock(of, duty->since));
     } else if (networks_gone(world, duty->who) > 0 && has_interface(world, duty->who) &&
+               is_watched(world, duty->who) &&
                world->groups[duty->who].state != CS_OWS_FAILED &&
                world->groups[duty->who].state != CS_OWS_PENDING) { /* it is tried again */
         cs_case_broken(of, duty->seq, duty->due,
@@ -600,7 +615,8 @@ const struct cs_rule_code cs_rules_network[] = {
       "facts O2, 1.2.b, SA:problem-nodes-failover-cluster; the time is the sum of the regroup "
       "timeouts (N11)",
       "the last route between two members goes down",
-      "they are no longer members of the same view after the regroup timeouts",
+      "they are no longer members of the same view after the regroup timeouts, if the Cluster "
+      "service of one of them still runs",
       "both are still members after that time"},
      .kinds = CS_SEES(STATE) | CS_SEES(VIEW),
      .see = see_all_routes,
@@ -649,8 +665,8 @@ const struct cs_rule_code cs_rules_network[] = {
     {{"WSFC-O7", "Roles move when their owner loses its client network",
       "facts O7, 1.3.b, SA:cluster-ip-resources-fail-2-node-2-site-fsw-cluster",
       "two nodes in one subnet: the client interface of the owner of a role with an IP address "
-      "fails; the other node's interface works, another route is up, and the failover limit is not "
-      "reached",
+      "fails; the other node's interface works, another route is up, the failover limit is not "
+      "reached, and the role is monitored and not being stopped",
       "the role moves to the other node within 5 min, and no node is removed",
       "the role stays, or a node goes Down"},
      .kinds = CS_SEES(STATE) | CS_SEES(OWNER),
@@ -660,14 +676,16 @@ const struct cs_rule_code cs_rules_network[] = {
       "facts O8, 1.3.c, SA:cluster-ip-resources-fail-2-node-2-site-fsw-cluster",
       "the IP addresses of a role are on two or more networks, and all interfaces of these have "
       "failed",
-      "the role is Failed 10 min later, if nothing else happens", "the role is in any other state"},
+      "the role is Failed 10 min later, if its owner monitors it and nothing else happens",
+      "the role is in any other state"},
      .kinds = CS_SEES(STATE),
      .see = see_o8,
      .due = due_no_host},
     {{"WSFC-O9", "A client network that is down for all nodes: event 1130, roles Failed",
       "facts O9, 1.3.d, EVT, W32 (D/I)",
       "a network goes Down, or all interfaces of a role's client network have failed",
-      "event 1130 is logged within 1 s; the role is Failed 10 min later, if nothing else happens",
+      "event 1130 is logged within 1 s; the role is Failed 10 min later, if its owner monitors it "
+      "and nothing else happens",
       "event 1130 is missing, or the role is in another state"},
      .kinds = CS_SEES(STATE) | CS_SEES(EVENT),
      .see = see_o9,

@@ -1,4 +1,5 @@
 /* oracle/rules/node.c: stopping, pausing, draining, joining, hanging, quarantine. */
+#include "oracle/observed/causes.h"
 #include "oracle/observed/faults.h"
 #include "oracle/rules/rule.h"
 
@@ -175,15 +176,23 @@ static void see_o35(struct cs_case *of, const struct cs_record *record)
     }
 }
 
+/* Whether a role is Pending, and was not when it was last asked: at the end of an instant. */
+static bool begins_to_move(struct cs_case *of, int group)
+{
+    bool *pending = cs_case_cell(of, of->memory, group, sizeof *pending);
+    bool was = *pending;
+    *pending = of->world->groups[group].state == CS_OWS_PENDING;
+    return *pending && !was;
+}
+
 static void settle_priority(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
     for (int i = 0; i < world->dirty_group_count; i++) {
         int who = world->dirty_groups[i];
         const struct cs_ow_group *group = &world->groups[who];
-        if (group->owner < 0 || cs_told_is_core(world, who) || group->state != CS_OWS_PENDING ||
-            group->state_since != world->now || cs_told_crowded(world) ||
-            world->nodes[group->owner].drain != CS_OWS_IN_PROGRESS) {
+        if (!begins_to_move(of, who) || group->owner < 0 || cs_told_is_core(world, who) ||
+            cs_told_crowded(world) || world->nodes[group->owner].drain != CS_OWS_IN_PROGRESS) {
             continue;
         }
         int64_t mine = cs_told_prop(world, &group->props, CS_OWP_Priority);
@@ -565,8 +574,7 @@ static void see_o65(struct cs_case *of, const struct cs_record *record)
     int64_t action = cs_told_prop(world, &world->cluster, CS_OWP_HangRecoveryAction);
     if (world->subject.type == CS_OW_SERVICE && world->to == CS_OWS_HUNG) {
         if (!cs_told_nothing_but(world, (struct cs_faults){.thing = world->subject}) ||
-            cs_told_lossy(world) ||
-            cs_told_crowded(world)) {
+            cs_told_lossy(world) || cs_told_crowded(world) || cs_told_leaving(world) != 0) {
             return; /* that may be dealt with first */
         }
         cs_duty_open(of, (struct cs_duty){.who = who, .since = record->t_us, .seq = record->seq,
@@ -662,6 +670,7 @@ const struct cs_rule_code cs_rules_node[] = {
       "a role begins to leave a node that drains",
       "no role of higher priority that is Online still waits there",
       "a role of lower priority leaves first"},
+     .memory = sizeof(struct cs_cells),
      .settle = settle_priority},
     {{"WSFC-O36", "A role that cannot move makes the drain fail",
       "facts O36, 2.5.g, EVT, W32:nodes-nodedrainstatus", "a drain ends",
@@ -716,7 +725,8 @@ const struct cs_rule_code cs_rules_node[] = {
      .due = due_o41},
     {{"WSFC-O65", "A hung Cluster service is tolerated for ClusSvcHangTimeout",
       "facts O65, 2.1.a, N9, W32:clusters-clussvchangtimeout; 1 min for the memory dump is assumed",
-      "a Cluster service hangs on a running host, with no other fault",
+      "a Cluster service hangs on a running host, with no other fault, and no node is shutting "
+      "down: what a hung service does when the membership changes is not documented",
       "nothing happens for ClusSvcHangTimeout; then HangRecoveryAction is taken within 1 min",
       "action is taken earlier, or not at all"},
      .kinds = CS_SEES(STATE),

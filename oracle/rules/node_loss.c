@@ -1,5 +1,6 @@
 /* oracle/rules/node_loss.c: who goes on when nodes or the witness are lost. One machine for all;
  * each rule says which losses are its own. */
+#include "oracle/observed/causes.h"
 #include "oracle/observed/faults.h"
 #include "oracle/rules/rule.h"
 
@@ -54,7 +55,7 @@ static bool loss_of(const struct cs_observed *world, uint64_t fell, struct loss 
             view = it;
         }
     }
-    if (view == NULL || cs_told_disk_only(world)) {
+    if (view == NULL || cs_told_disk_only(world) || cs_told_witness_damaged(world)) {
         return false;
     }
     uint64_t live = cs_told_live(world);
@@ -355,7 +356,7 @@ static void settle_o12(struct cs_case *of)
     struct cs_observed *world = of->world;
     if (witness_fell(of) && world->counts[CS_OW_NODE] == 2 && cs_told_dynamic_votes(world) &&
         !cs_told_disk_only(world) && only_its_disk(world, 0) && cs_told_live(world) == 3 &&
-        cs_told_together(world, 0, 1)) {
+        cs_told_together(world, 0, 1) && cs_told_leaving(world) == 0) {
         ((struct losing *)of->memory)->logged = 0;
         cs_duty_open(of, (struct cs_duty){.since = world->now,
                                           .seq = world->disturbed_seq,
@@ -396,7 +397,7 @@ static void see_o12(struct cs_case *of, const struct cs_record *record)
 static void due_o12(struct cs_case *of, const struct cs_duty *duty)
 {
     const struct losing *losing = of->memory;
-    if (losing->logged != 3) {
+    if (losing->logged != 3 && !cs_told_witness_checked(of->world, duty->seq)) {
         cs_case_broken(of, duty->seq, duty->due,
                        "the witness was lost at %s, but by %s event %d had not been logged",
                        cs_case_clock(of, duty->since), cs_case_clock(of, duty->due),
@@ -412,7 +413,8 @@ static void settle_o16(struct cs_case *of)
     uint64_t live = cs_told_live(world);
     if (witness_fell(of) && world->counts[CS_OW_NODE] == 2 && cs_told_dynamic_votes(world) &&
         cs_told_count(live) == 1 && cs_told_witness_vote(world) == 1 &&
-        only_its_disk(world, ~live) && cs_told_quorate(world) == live) {
+        !cs_told_witness_damaged(world) && only_its_disk(world, ~live) &&
+        cs_told_quorate(world) == live) {
         begin(of, live, world->disturbed_seq, false, 10 * CS_MINUTE);
     }
 }
@@ -501,7 +503,8 @@ const struct cs_rule_code cs_rules_node_loss[] = {
     {{"WSFC-3.2.a", "A majority of the current votes keeps the cluster running",
       "facts 3.2.a, 3.2.b, 3.3, UQ, "
       "WSD:manage-cluster-quorum",
-      "hosts of a view with quorum go down at the same time, and the networks work",
+      "hosts of a view with quorum go down at the same time, and the networks work. No document "
+      "says whether a witness disk with only a damaged volume votes, so that is left out",
       "the remaining nodes continue if their votes, with the vote of a working witness, are at "
       "least total DIV 2 + 1, and stop otherwise",
       "they stop although they have a majority, or continue without one"},
@@ -513,9 +516,9 @@ const struct cs_rule_code cs_rules_node_loss[] = {
      LOSS(settle_o11)},
     {{"WSFC-O12", "Two nodes and a witness: the cluster survives the loss of the witness disk",
       "facts O12, Q2, 4.3.a, UQ, EVT; 180 s (two IsAlive polls and the restart) is assumed",
-      "two nodes and a witness disk: only the witness disk fails",
+      "two nodes and a witness disk: only the witness disk fails, and no node is shutting down",
       "within 180 s event 1069 is logged about it, and event 1558; no node leaves and no role "
-      "moves",
+      "moves. A damaged volume that is moved first is checked instead (facts 4.1.l)",
       "a node leaves, a role moves, or an event is missing"},
      .kinds = CS_SEES(STATE) | CS_SEES(EVENT) | CS_SEES(OWNER),
      .memory = sizeof(struct losing),
@@ -548,14 +551,15 @@ const struct cs_rule_code cs_rules_node_loss[] = {
     {{"WSFC-O16", "One of two nodes lost, then the witness: the cluster stops",
       "facts O16, Q6, 3.2.f, N42, DW; the witness failure is assumed to be detected within 10 min",
       "two nodes and a witness disk, one node is down, and the other has quorum with the vote of "
-      "the witness: the witness disk fails",
+      "the witness: the witness disk fails. No document says whether a disk with only a damaged "
+      "volume votes, so that is left out",
       "event 1177 is logged, and the remaining node loses quorum within 10 min",
       "the remaining node continues to run"},
      LOSS(settle_o16)},
     {{"WSFC-O17", "Node and witness lost together: the cluster stops",
       "facts O17, Q7, WSD:manage-cluster-quorum (D/I)",
       "two nodes and a witness disk: a host goes down while the witness has failed but still has "
-      "its vote",
+      "its vote. A disk with only a damaged volume is left out, as in WSFC-3.2.a",
       STOPPED, "the remaining node continues to run"},
      LOSS(settle_o17)},
 };

@@ -1,5 +1,6 @@
 /* oracle/rules/resource_faults.c: calls that do not end, lost disks, addresses that are taken, and
  * services that hang. */
+#include "oracle/observed/causes.h"
 #include "oracle/observed/faults.h"
 #include "oracle/observed/software.h"
 #include "oracle/rules/resource.h"
@@ -217,7 +218,7 @@ static void see_disk(struct cs_case *of, const struct cs_record *record, bool ev
         (cs_told_fault(world, (struct cs_faults){.thing = world->subject})->record !=
              record || /* another node may have lost its path before */
          cs_told_prop(world, &it->props, CS_OWP_RestartAction) != 2 ||
-         cs_told_candidates(world, it->group) == 0 ||
+         cs_told_candidates(world, it->group) == 0 || cs_told_stopped(world, it->group) ||
          cs_told_failovers_used(world, it->group) >= cs_told_threshold(world, it->group))) {
         return;
     }
@@ -350,9 +351,12 @@ static bool witness_fails(const struct cs_observed *world, const struct cs_recor
         return false;
     }
     const struct cs_ow_resource *it = &world->resources[world->witness];
-    bool fault = record->kind == CS_KIND_FAULT && it->state == CS_OWS_ONLINE &&
-                 !cs_told_witness_works(world) && it->group >= 0 &&
-                 cs_told_serves(world, world->groups[it->group].owner);
+    int owner = it->group < 0 ? -1 : world->groups[it->group].owner;
+    bool ends_checks = (world->subject.type == CS_OW_HOST ||
+                        world->subject.type == CS_OW_SERVICE) &&
+                       world->subject.index == owner && it->stored_on.type != CS_OW_NODE;
+    bool fault = record->kind == CS_KIND_FAULT && it->state == CS_OWS_ONLINE && !ends_checks &&
+                 !cs_told_witness_works(world) && cs_told_serves(world, owner);
     return fault || (record->kind == CS_KIND_STATE && world->subject.type == CS_OW_RESOURCE &&
                      world->subject.index == world->witness && world->to == CS_OWS_FAILED &&
                      world->from == CS_OWS_ONLINE);
@@ -390,7 +394,8 @@ static void see_o68(struct cs_case *of, const struct cs_record *record)
 static void due_o68(struct cs_case *of, const struct cs_duty *duty)
 {
     const struct cs_observed *world = of->world;
-    if (duty->who == REPORTED && cs_told_quorate(world) != 0) {
+    if (duty->who == REPORTED && cs_told_quorate(world) != 0 &&
+        !cs_told_witness_checked(world, duty->seq)) {
         cs_case_broken(of, duty->seq, duty->due, "the witness failed at %s without event 1558",
                        cs_case_clock(of, duty->since));
     } else if (duty->who == RETRIED && world->resources[world->witness].state == CS_OWS_FAILED &&
@@ -501,7 +506,7 @@ static void see_o83(struct cs_case *of, const struct cs_record *record)
             cs_resource_duty(of, record, 2 * CS_MINUTE);
         }
     } else if (cs_duty_find(of, who, 0) != NULL) {
-        if (world->to != CS_OWS_OFFLINE_PENDING) { /* its role goes elsewhere, because of another */
+        if (!cs_told_taken_down(world, record)) {
             cs_case_broken(of, record->seq, record->t_us,
                            "%s became %s at %s although its service only hangs", record->subject,
                            cs_ow_state_text(world->to), cs_case_clock(of, record->t_us));
@@ -542,7 +547,7 @@ const struct cs_rule_code cs_rules_resource_faults[] = {
     {{"WSFC-O66", "If only the owner loses a disk, the role moves to another node",
       "facts O66, 4.3.b, W32:resource-failure; the limit of 10 min is assumed",
       "the owner of a data disk loses access to it, with no other fault, and the role can fail "
-      "over",
+      "over and is not being stopped",
       "10 min later another node owns the role, and the disk works",
       "the role stays, or the disk does not work"},
      .kinds = CS_SEES(FAULT),
@@ -572,7 +577,9 @@ const struct cs_rule_code cs_rules_resource_faults[] = {
       "W32:resources-retryperiodonfailure; the limit of 5 min is assumed",
       "the witness can no longer be used, or its resource fails, and the cluster has quorum",
       "event 1558 is logged within 5 min; the witness is retried when WitnessRestartInterval is "
-      "over, a disk when its RetryPeriodOnFailure is",
+      "over, a disk when its RetryPeriodOnFailure is. No event is due if its owner fails before "
+      "the "
+      "next check, or a damaged volume is moved and checked first (facts 4.1.l)",
       "event 1558 is missing, or the witness is not retried"},
      .kinds = CS_SEES(STATE) | CS_SEES(EVENT) | CS_SEES(WAIT) | CS_SEES(FAULT),
      .see = see_o68,
@@ -596,7 +603,9 @@ const struct cs_rule_code cs_rules_resource_faults[] = {
      .due = due_o70},
     {{"WSFC-O83", "A service that hangs but keeps running is not detected",
       "facts O83, 5.7.e, KB914458 (I)", "a Generic Service hangs while Online",
-      "it is still Online 2 min later, if nothing else happens", "it fails"},
+      "it is still Online 2 min later, unless it is taken offline, or loses a provider, its node "
+      "or its monitor",
+      "it fails"},
      .kinds = CS_SEES(WORK) | CS_SEES(STATE),
      .see = see_o83},
 };

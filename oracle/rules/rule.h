@@ -15,7 +15,8 @@ struct cs_duty {
     cs_time since, due;
     uint64_t seq;   /* the record that began it */
     int64_t number; /* as the rule likes */
-    bool fragile;   /* any later fault, repair, action or changed property makes it void */
+    bool fragile;   /* any later fault, repair, action or changed property makes it void, and so
+                       does a step of earlier work (cs_told_earlier_work) */
 };
 
 struct cs_rule_code {

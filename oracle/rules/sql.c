@@ -1,5 +1,6 @@
 /* oracle/rules/sql.c: SQL Server as a failover cluster instance: what is noticed and acted on at
  * which FailureConditionLevel, how databases come back, and who uses them. */
+#include "oracle/observed/causes.h"
 #include "oracle/rules/guide_common.h"
 #include "oracle/rules/rule.h"
 #include "oracle/observed/faults.h"
@@ -158,7 +159,10 @@ static void see_silent(struct cs_case *of, const struct cs_record *record)
         }
     } else if (hang != NULL && world->to != CS_OWS_ONLINE) {
         /* the last good result is at most one interval, HealthCheckTimeout / 3, old */
-        if (record->t_us < hang->since + timeout - timeout / 3) {
+        bool early = record->t_us < hang->since + timeout - timeout / 3;
+        if (early && cs_told_taken_down(world, record)) {
+            cs_duty_drop(of, hang);
+        } else if (early) {
             cs_case_broken(of, record->seq, record->t_us,
                            "%s has been hanging since %s and is %s at %s, before "
                            "HealthCheckTimeout (%s) can be over",
@@ -175,7 +179,7 @@ static void see_silent(struct cs_case *of, const struct cs_record *record)
 static void due_silent(struct cs_case *of, const struct cs_duty *duty)
 {
     const struct cs_observed *world = of->world;
-    if (cs_told_looked_after(world, duty->who)) {
+    if (cs_told_looked_after(world, duty->who) && !cs_told_hangs(world, duty->who)) {
         cs_case_broken(
             of, duty->seq, duty->due,
             "%s has been hanging since %s and is still Online at %s; HealthCheckTimeout is %s",
@@ -336,7 +340,7 @@ static void see_error(struct cs_case *of, const struct cs_record *record)
 static void due_error(struct cs_case *of, const struct cs_duty *duty)
 {
     const struct cs_observed *world = of->world;
-    if (cs_told_looked_after(world, duty->who) &&
+    if (cs_told_looked_after(world, duty->who) && !cs_told_hangs(world, duty->who) &&
         world->resources[duty->who].state_seq < duty->seq) {
         cs_case_broken(of, duty->seq, duty->due,
                        "a component error was reported at %s and FailureConditionLevel is %lld, "
@@ -347,6 +351,18 @@ static void due_error(struct cs_case *of, const struct cs_duty *duty)
 }
 
 /* ---- SQL-O76: the Agent ---- */
+
+static bool another_is_failed(const struct cs_observed *world, int who)
+{
+    const struct cs_ow_group *group = &world->groups[world->resources[who].group];
+    for (int i = 0; i < group->resource_count; i++) {
+        const struct cs_ow_resource *it = &world->resources[group->resources[i]];
+        if (group->resources[i] != who && it->state == CS_OWS_FAILED) {
+            return true;
+        }
+    }
+    return false;
+}
 
 static void see_agent(struct cs_case *of, const struct cs_record *record)
 {
@@ -369,7 +385,7 @@ static void see_agent(struct cs_case *of, const struct cs_record *record)
     const struct cs_ow_resource *it = &world->resources[who];
     if (agent(it) && it->group >= 0) {
         if (cs_told_prop(world, &it->props, CS_OWP_RestartAction) == 1 &&
-            cs_duty_find(of, who, 0) == NULL) {
+            cs_duty_find(of, who, 0) == NULL && !another_is_failed(world, who)) {
             open_for(of, record, who, 5 * CS_MINUTE);
         }
         return;
@@ -592,8 +608,8 @@ static void due_redo(struct cs_case *of, const struct cs_duty *duty)
     }
 }
 
-/* Whether the instance depends on all disks of the database (facts 7.1): else one may be away
- * before it has written everything. */
+/* Whether the instance depends on all disks of the database (facts 7.1), and they work: else one
+ * may be away before it has written everything. */
 static bool has_its_disks(const struct cs_observed *world, int database)
 {
     const struct cs_ow_resource *server = &world->resources[world->subject.index];
@@ -601,7 +617,8 @@ static bool has_its_disks(const struct cs_observed *world, int database)
         int resource = world->disks[i].resource;
         bool provides = false;
         for (int k = 0; k < server->provider_count; k++) {
-            provides = provides || server->providers[k] == resource;
+            provides = provides || (server->providers[k] == resource &&
+                                    world->resources[resource].work != CS_OWS_NOT_WORKING);
         }
         if (cs_ow_set_has(&world->databases[database].disks, i) && !provides) {
             return false;
@@ -622,6 +639,20 @@ static void note_stop(struct cs_case *of, bool in_order)
     }
 }
 
+/* A disk that fails while the instance stops does not get its dirty pages. */
+static void note_disk(struct cs_case *of, int disk)
+{
+    const struct cs_observed *world = of->world;
+    for (int i = 0; i < world->counts[CS_OW_DATABASE]; i++) {
+        const struct cs_ow_database *it = &world->databases[i];
+        int resource = it->instance < 0 ? -1 : world->instances[it->instance].resource;
+        if (resource >= 0 && world->resources[resource].state == CS_OWS_OFFLINE_PENDING &&
+            cs_ow_set_has(&it->disks, disk)) {
+            *orderly(of, i) = false;
+        }
+    }
+}
+
 static void see_planned(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
@@ -635,6 +666,10 @@ static void see_planned(struct cs_case *of, const struct cs_record *record)
                    : record->kind == CS_KIND_WORK && world->to == CS_OWS_NOT_WORKING &&
                      !cs_same_text(record->what, "stopped")) {
             note_stop(of, false);
+        }
+    } else if (world->subject.type == CS_OW_RESOURCE) {
+        if (record->kind == CS_KIND_WORK && cs_same_text(record->what, "path")) {
+            note_disk(of, world->resources[who].disk);
         }
     } else if (world->subject.type == CS_OW_DATABASE && *orderly(of, who)) {
         if (record->kind == CS_KIND_WAIT && cs_same_text(record->what, "redo")) {
@@ -722,7 +757,8 @@ const struct cs_rule_code cs_rules_sql[] = {
       "unresponsive",
       "it is reported as unresponsive no earlier than HealthCheckTimeout after the last good "
       "result of sp_server_diagnostics (at most HealthCheckTimeout / 3 before the hang), and is no "
-      "longer Online HealthCheckTimeout + IsAlivePollInterval after the hang",
+      "longer Online HealthCheckTimeout + IsAlivePollInterval after the hang. Not if its health "
+      "check hangs too (facts 5.6.a), or it is taken down earlier for another reason",
       "the cluster reacts too early, or not at all"},
      .kinds = CS_SEES(WORK) | CS_SEES(STATE) | CS_SEES(DETECT),
      .see = see_silent,
@@ -745,7 +781,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "sp_server_diagnostics reports an error of system, resource or query_processing while "
       "FailureConditionLevel is at least 3, 4 or 5",
       "the resource is Failed after the next result and the next poll (HealthCheckTimeout / 3 + "
-      "IsAlivePollInterval)",
+      "IsAlivePollInterval), unless that poll hangs (facts 5.6.a)",
       "it is still Online after that time"},
      .kinds = CS_SEES(STATE),
      .see = see_error,
@@ -762,7 +798,8 @@ const struct cs_rule_code cs_rules_sql[] = {
       "facts O76, 7.1.b, SQL:windows-server-failover-clustering-wsfc-with-sql-server; the limit of "
       "5 min is assumed",
       "a SQL Server Agent resource with RestartAction 1 fails",
-      "its role does not fail over within 5 min, unless another of its resources fails",
+      "its role does not fail over within 5 min, unless another of its resources is Failed or "
+      "fails",
       "it fails over"},
      .kinds = CS_SEES(STATE) | CS_SEES(OWNER),
      .see = see_agent},
@@ -806,7 +843,8 @@ const struct cs_rule_code cs_rules_sql[] = {
      .due = due_undo},
     {{"SQL-7.3.a", "A database needs no redo after its instance was stopped normally",
       "facts O78, 7.3.a, SQL:always-on-failover-cluster-instances-sql-server",
-      "a database comes ONLINE again after its instance was taken offline normally",
+      "a database comes ONLINE again after its instance was taken offline normally, with disks that "
+      "worked: otherwise it could not write its dirty pages",
       "it needs no redo", "it starts redo"},
      .kinds = CS_SEES(STATE) | CS_SEES(CALL) | CS_SEES(WORK) | CS_SEES(WAIT),
      .memory = sizeof(struct stop),

@@ -1,4 +1,5 @@
 /* oracle/rules/storage.c: the paths to the storage, and what the loss of one does to a disk. */
+#include "oracle/observed/causes.h"
 #include "oracle/observed/faults.h"
 #include "oracle/observed/software.h"
 #include "oracle/rules/rule.h"
@@ -197,7 +198,7 @@ static bool can_move(const struct cs_observed *world, int resource)
     uint64_t nodes = it->disk < 0 || resource == world->witness || it->group < 0
                          ? 0
                          : cs_told_candidates(world, it->group);
-    if (nodes == 0 || !cs_told_looked_after(world, resource) ||
+    if (nodes == 0 || !cs_told_looked_after(world, resource) || cs_told_stopped(world, it->group) ||
         paths_to(world, it->disk, world->groups[it->group].owner).work > 0 ||
         cs_told_prop(world, &it->props, CS_OWP_RestartAction) != 2 ||
         cs_told_failovers_used(world, it->group) >= cs_told_threshold(world, it->group)) {
@@ -249,7 +250,8 @@ static void see_o10(struct cs_case *of, const struct cs_record *record)
             cs_told_live(world) != cs_told_all(world) || cuts_somebody_off(world)) {
             return;
         }
-        if (!cs_told_disk_only(world)) { /* or it takes the quorum along */
+        if (!cs_told_disk_only(world) && /* or it takes the quorum along */
+            cs_told_leaving(world) == 0) {
             open_o10(of, record, network, MEMBERS);
         }
         for (int i = 0; i < world->counts[CS_OW_RESOURCE]; i++) {
@@ -291,9 +293,10 @@ const struct cs_rule_code cs_rules_storage[] = {
       "assumed",
       "a network with Role 0, or an interface on it, fails, with no other fault, and every node "
       "has another network",
-      "for 60 s no heartbeats are missed and no node is removed, unless QuorumType is DiskOnly. A "
-      "role whose owner has lost its disk moves within 10 min, if every node that can take it has "
-      "the disk",
+      "for 60 s no heartbeats are missed and no node is removed, unless QuorumType is DiskOnly or "
+      "a node is shutting down. A role whose owner has lost its disk moves within 10 min, if every "
+      "node that can take it has "
+      "the disk and the role is not being stopped",
       "a node goes Down, or the role stays"},
      .kinds = CS_SEES(FAULT) | CS_SEES(STATE) | CS_SEES(DETECT),
      .see = see_o10,

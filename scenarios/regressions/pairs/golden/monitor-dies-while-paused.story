@@ -1,0 +1,200 @@
+# A golden story: clustersim test compares it with the run, and --update writes it.
+00:10:00.000000 action action/fault1 [group/Milestone XProtect Management Server]: (Suspend-Monitoring)
+00:10:00.000000 state monitoring/Milestone XProtect Management Server: Active -> Paused (Suspend-Monitoring)
+00:10:05.000000 action action/fault2 [resource/SQL Server]: (HangMonitor)
+00:10:05.000000 fault resource/SQL Server: (HangMonitor)
+00:15:06.670506 detect resource/SQL Server [node/Cluster1]: (deadlock) = 606670506
+00:15:06.670506 event node/Cluster1 [resource/SQL Server]: System error -> - (the resource exceeded its time-out; its RHS process is ended) = 1230
+00:15:06.670506 event node/Cluster1 [resource/SQL Server]: System critical -> - (an RHS process ended and will be restarted) = 1146
+00:15:06.670506 state resource/SQL IP Address 1: Online -> Failed (monitor-died)
+00:15:06.670506 event node/Cluster1 [resource/SQL IP Address 1]: System error -> - (a resource of a role failed) = 1069
+00:15:06.670506 work resource/SQL IP Address 1 [node/Cluster1]: working -> not working (terminated)
+00:15:06.670506 count resource/SQL IP Address 1: 1 -> allowed (RestartThreshold) = 1
+00:15:06.670506 wait resource/SQL IP Address 1: (RestartDelay) = 907170506
+00:15:06.670506 state group/SQL Server (SQLCLUSTER): Online -> Failed (resources)
+00:15:06.670506 state resource/SQL Network Name (SQL2016Cluster): Online -> Failed (monitor-died)
+00:15:06.670506 event node/Cluster1 [resource/SQL Network Name (SQL2016Cluster)]: System error -> - (a resource of a role failed) = 1069
+00:15:06.670506 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster1]: working -> not working (terminated)
+00:15:06.670506 count resource/SQL Network Name (SQL2016Cluster): 1 -> allowed (RestartThreshold) = 1
+00:15:06.670506 wait resource/SQL Network Name (SQL2016Cluster): (RestartDelay) = 907170506
+00:15:06.670506 state resource/SQL Server: Online -> Failed (monitor-died)
+00:15:06.670506 event node/Cluster1 [resource/SQL Server]: System error -> - (a resource of a role failed) = 1069
+00:15:06.670506 work resource/SQL Server [node/Cluster1]: working -> not working (terminated)
+00:15:06.670506 count resource/SQL Server: 1 -> allowed (RestartThreshold) = 1
+00:15:06.670506 wait resource/SQL Server: (RestartDelay) = 907170506
+00:15:06.670506 state resource/SQL Server Agent: Online -> Failed (monitor-died)
+00:15:06.670506 event node/Cluster1 [resource/SQL Server Agent]: System error -> - (a resource of a role failed) = 1069
+00:15:06.670506 work resource/SQL Server Agent [node/Cluster1]: working -> not working (terminated)
+00:15:06.670506 count resource/SQL Server Agent: 1 -> allowed (RestartThreshold) = 1
+00:15:06.670506 wait resource/SQL Server Agent: (RestartDelay) = 907170506
+00:15:06.670506 state resource/Milestone IP Address: Online -> Failed (monitor-died)
+00:15:06.670506 event node/Cluster1 [resource/Milestone IP Address]: System error -> - (a resource of a role failed) = 1069
+00:15:06.670506 work resource/Milestone IP Address [node/Cluster1]: working -> not working (terminated)
+00:15:06.670506 count resource/Milestone IP Address: 1 -> allowed (RestartThreshold) = 1
+00:15:06.670506 wait resource/Milestone IP Address: (RestartDelay) = 907170506
+00:15:06.670506 state group/Milestone XProtect Management Server: Online -> Failed (resources)
+00:15:06.670506 work client/Log in: working -> not working (no Management Server that works answers at its address)
+00:15:06.670506 work client/Log in by external provider: working -> not working (no Management Server that works answers at its address)
+00:15:06.670506 work client/Events and alarms [node/Cluster1]: working -> not working (its registered address does not lead to it)
+00:15:06.670506 work client/Configuration: working -> not working (no Management Server that works answers at its address)
+00:15:06.670506 work client/Logging [node/Cluster1]: working -> not working (its registered address does not lead to it)
+00:15:06.670506 work client/Reports [node/Cluster1]: working -> not working (its registered address does not lead to it)
+00:15:06.670506 work client/API [node/Cluster1]: working -> not working (its registered address does not lead to it)
+00:15:06.670506 state resource/MILESTONE: Online -> Failed (monitor-died)
+00:15:06.670506 event node/Cluster1 [resource/MILESTONE]: System error -> - (a resource of a role failed) = 1069
+00:15:06.670506 work resource/MILESTONE [node/Cluster1]: working -> not working (terminated)
+00:15:06.670506 count resource/MILESTONE: 1 -> allowed (RestartThreshold) = 1
+00:15:06.670506 wait resource/MILESTONE: (RestartDelay) = 907170506
+00:15:06.670506 state resource/Milestone XProtect Management Server: Online -> Failed (monitor-died)
+00:15:06.670506 event node/Cluster1 [resource/Milestone XProtect Management Server]: System error -> - (a resource of a role failed) = 1069
+00:15:06.670506 work resource/Milestone XProtect Management Server [node/Cluster1]: working -> not working (terminated)
+00:15:06.670506 count resource/Milestone XProtect Management Server: 1 -> allowed (RestartThreshold) = 1
+00:15:06.670506 wait resource/Milestone XProtect Management Server: (RestartDelay) = 907170506
+00:15:06.670506 state resource/Milestone XProtect Event Server: Online -> Failed (monitor-died)
+00:15:06.670506 event node/Cluster1 [resource/Milestone XProtect Event Server]: System error -> - (a resource of a role failed) = 1069
+00:15:06.670506 work resource/Milestone XProtect Event Server [node/Cluster1]: working -> not working (terminated)
+00:15:06.670506 count resource/Milestone XProtect Event Server: 1 -> allowed (RestartThreshold) = 1
+00:15:06.670506 wait resource/Milestone XProtect Event Server: (RestartDelay) = 907170506
+00:15:06.670506 state resource/Milestone XProtect Log Server: Online -> Failed (monitor-died)
+00:15:06.670506 event node/Cluster1 [resource/Milestone XProtect Log Server]: System error -> - (a resource of a role failed) = 1069
+00:15:06.670506 work resource/Milestone XProtect Log Server [node/Cluster1]: working -> not working (terminated)
+00:15:06.670506 count resource/Milestone XProtect Log Server: 1 -> allowed (RestartThreshold) = 1
+00:15:06.670506 wait resource/Milestone XProtect Log Server: (RestartDelay) = 907170506
+00:15:06.670506 state resource/Milestone XProtect Data Collector Server: Online -> Failed (monitor-died)
+00:15:06.670506 event node/Cluster1 [resource/Milestone XProtect Data Collector Server]: System error -> - (a resource of a role failed) = 1069
+00:15:06.670506 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: working -> not working (terminated)
+00:15:06.670506 count resource/Milestone XProtect Data Collector Server: 1 -> allowed (RestartThreshold) = 1
+00:15:06.670506 wait resource/Milestone XProtect Data Collector Server: (RestartDelay) = 907170506
+00:15:06.670506 state component/Management Server on Cluster1: Running -> Waiting (need-lost)
+00:15:06.670506 work client/Reports: not working -> not working (no Management Server works)
+00:15:06.670506 work client/API: not working -> not working (no Management Server works)
+00:15:06.670506 state component/Event Server on Cluster1: Running -> Waiting (need-lost)
+00:15:06.670506 work client/Events and alarms: not working -> not working (the service does not work)
+00:15:06.670506 state component/Log Server on Cluster1: Running -> Waiting (need-lost)
+00:15:06.670506 work client/Logging: not working -> not working (the service does not work)
+00:15:06.670506 state component/Identity Provider on Cluster1: Running -> Waiting (need-lost)
+00:15:06.670506 state component/Identity Provider on Cluster2: Running -> Waiting (need-lost)
+00:15:06.670506 state component/Report Server on Cluster1: Running -> Waiting (need-lost)
+00:15:06.670506 state component/Report Server on Cluster2: Running -> Waiting (need-lost)
+00:15:06.670506 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
+00:15:06.670506 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
+00:15:06.670506 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
+00:15:06.670506 state component/Data Collector on Cluster1: Running -> Waiting (need-lost)
+00:15:06.670506 work client/System monitor: working -> not working (the service does not work)
+00:15:06.670506 state component/API Gateway on Cluster1: Running -> Waiting (need-lost)
+00:15:06.670506 state component/API Gateway on Cluster2: Running -> Waiting (need-lost)
+00:15:06.670506 state component/Recording Server REC1 on REC1: Running -> Waiting (need-lost)
+00:15:06.670506 state component/Recording Server REC2 on REC2: Running -> Waiting (need-lost)
+00:15:06.670506 state component/Failover Recording Server FOREC1 on FOREC1: Running -> Waiting (need-lost)
+00:15:06.670506 state component/Mobile Server MOB1 on MOB1: Running -> Waiting (need-lost)
+00:15:06.670506 work client/Mobile and web: working -> not working (the service does not work)
+00:15:06.670506 state component/Smart Client OPS1 on OPS1: Running -> Waiting (need-lost)
+00:15:06.670506 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
+00:15:06.670506 state component/Management Server on Cluster1: Waiting -> Stopped (stop)
+00:15:06.670506 state component/Event Server on Cluster1: Waiting -> Stopped (stop)
+00:15:06.670506 state component/Log Server on Cluster1: Waiting -> Stopped (stop)
+00:15:06.670506 state component/Data Collector on Cluster1: Waiting -> Stopped (stop)
+00:15:07.170506 state resource/SQL IP Address 1: Failed -> OnlinePending (restart)
+00:15:07.170506 state resource/SQL Network Name (SQL2016Cluster): Failed -> Offline (restart)
+00:15:07.170506 state resource/SQL Server: Failed -> Offline (restart)
+00:15:07.170506 state resource/SQL Server Agent: Failed -> Offline (restart)
+00:15:07.170506 state group/SQL Server (SQLCLUSTER): Failed -> Pending (resources)
+00:15:07.170506 state resource/Milestone IP Address: Failed -> OnlinePending (restart)
+00:15:07.170506 state resource/MILESTONE: Failed -> Offline (restart)
+00:15:07.170506 state resource/Milestone XProtect Management Server: Failed -> Offline (restart)
+00:15:07.170506 state resource/Milestone XProtect Event Server: Failed -> Offline (restart)
+00:15:07.170506 state resource/Milestone XProtect Log Server: Failed -> Offline (restart)
+00:15:07.170506 state resource/Milestone XProtect Data Collector Server: Failed -> Offline (restart)
+00:15:07.170506 state group/Milestone XProtect Management Server: Failed -> Pending (resources)
+00:15:08.218603 state resource/Milestone IP Address: OnlinePending -> Online (call-done)
+00:15:08.218603 work resource/Milestone IP Address [node/Cluster1]: not working -> working (started)
+00:15:08.218603 state group/Milestone XProtect Management Server: Pending -> PartialOnline (resources)
+00:15:08.218603 state resource/MILESTONE: Offline -> OnlinePending (bring-online)
+00:15:08.218603 state group/Milestone XProtect Management Server: PartialOnline -> Pending (resources)
+00:15:08.631050 state resource/SQL IP Address 1: OnlinePending -> Online (call-done)
+00:15:08.631050 work resource/SQL IP Address 1 [node/Cluster1]: not working -> working (started)
+00:15:08.631050 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:15:08.631050 state resource/SQL Network Name (SQL2016Cluster): Offline -> OnlinePending (bring-online)
+00:15:08.631050 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:15:10.090213 state resource/MILESTONE: OnlinePending -> Online (call-done)
+00:15:10.090213 work resource/MILESTONE [node/Cluster1]: not working -> working (started)
+00:15:10.090213 state group/Milestone XProtect Management Server: Pending -> PartialOnline (resources)
+00:15:10.090213 state resource/Milestone XProtect Management Server: Offline -> OnlinePending (bring-online)
+00:15:10.090213 state group/Milestone XProtect Management Server: PartialOnline -> Pending (resources)
+00:15:10.090213 state resource/Milestone XProtect Log Server: Offline -> OnlinePending (bring-online)
+00:15:10.090213 state resource/Milestone XProtect Data Collector Server: Offline -> OnlinePending (bring-online)
+00:15:10.928687 state resource/SQL Network Name (SQL2016Cluster): OnlinePending -> Online (call-done)
+00:15:10.928687 work resource/SQL Network Name (SQL2016Cluster) [node/Cluster1]: not working -> working (started)
+00:15:10.928687 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:15:10.928687 state resource/SQL Server: Offline -> OnlinePending (bring-online)
+00:15:10.928687 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:15:21.579907 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
+00:15:21.579907 work resource/Milestone XProtect Management Server [node/Cluster1]: not working -> working (started)
+00:15:21.579907 state resource/Milestone XProtect Event Server: Offline -> OnlinePending (bring-online)
+00:15:21.579907 state component/Management Server on Cluster1: Stopped -> Starting (start)
+00:15:29.543564 state resource/Milestone XProtect Event Server: OnlinePending -> Online (call-done)
+00:15:29.543564 work resource/Milestone XProtect Event Server [node/Cluster1]: not working -> working (started)
+00:15:29.543564 state component/Event Server on Cluster1: Stopped -> Starting (start)
+00:15:29.844090 state resource/Milestone XProtect Data Collector Server: OnlinePending -> Online (call-done)
+00:15:29.844090 work resource/Milestone XProtect Data Collector Server [node/Cluster1]: not working -> working (started)
+00:15:29.844090 state component/Data Collector on Cluster1: Stopped -> Starting (start)
+00:15:33.723827 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
+00:15:33.723827 work resource/Milestone XProtect Log Server [node/Cluster1]: not working -> working (started)
+00:15:33.723827 state group/Milestone XProtect Management Server: Pending -> Online (resources)
+00:15:33.723827 state component/Log Server on Cluster1: Stopped -> Starting (start)
+00:15:37.127139 state component/Data Collector on Cluster1: Starting -> Waiting (started)
+00:15:39.549054 state component/Log Server on Cluster1: Starting -> Waiting (started)
+00:15:52.418113 state resource/SQL Server: OnlinePending -> Online (call-done)
+00:15:52.418113 work resource/SQL Server [node/Cluster1]: not working -> working (started)
+00:15:52.418113 state group/SQL Server (SQLCLUSTER): Pending -> PartialOnline (resources)
+00:15:52.418113 state resource/SQL Server Agent: Offline -> OnlinePending (bring-online)
+00:15:52.418113 state group/SQL Server (SQLCLUSTER): PartialOnline -> Pending (resources)
+00:15:52.418113 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:15:52.418113 wait database/Surveillance: (analysis) = 953505321
+00:15:52.418113 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:15:52.418113 wait database/Surveillance_IDP: (analysis) = 954731501
+00:15:52.418113 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:15:52.418113 wait database/SurveillanceLogServerV2: (analysis) = 953701872
+00:15:52.984436 state component/Event Server on Cluster1: Starting -> Waiting (started)
+00:15:53.505321 wait database/Surveillance: 4392 -> - (redo) = 953593161
+00:15:53.593161 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:15:53.593161 wait database/Surveillance: (undo) = 959669772
+00:15:53.701872 wait database/SurveillanceLogServerV2: 14540 -> - (redo) = 953992672
+00:15:53.992672 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:15:53.992672 wait database/SurveillanceLogServerV2: (undo) = 961200193
+00:15:54.731501 wait database/Surveillance_IDP: 22210 -> - (redo) = 955175701
+00:15:55.175701 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:15:55.175701 wait database/Surveillance_IDP: (undo) = 962683904
+00:15:55.707659 state resource/SQL Server Agent: OnlinePending -> Online (call-done)
+00:15:55.707659 work resource/SQL Server Agent [node/Cluster1]: not working -> working (started)
+00:15:55.707659 state group/SQL Server (SQLCLUSTER): Pending -> Online (resources)
+00:16:10.687153 state component/Management Server on Cluster1: Starting -> Running (started)
+00:16:10.687153 work client/Log in [node/Cluster1]: not working -> not working (the Identity Provider does not work)
+00:16:10.687153 work client/Log in by external provider [node/Cluster1]: not working -> not working (the Identity Provider does not work)
+00:16:10.687153 work client/Configuration [node/Cluster1]: not working -> not working (the Identity Provider does not work)
+00:16:10.687153 work client/Reports [node/Cluster1]: not working -> not working (the service does not work)
+00:16:10.687153 work client/API [node/Cluster1]: not working -> not working (the service does not work)
+00:16:11.373540 state component/Identity Provider on Cluster2: Waiting -> Running (reconnected)
+00:16:15.845391 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:16:16.891222 state component/Data Collector on Cluster1: Waiting -> Running (reconnected)
+00:16:16.891222 work client/System monitor [node/Cluster1]: not working -> working (all is there)
+00:16:17.711760 state component/Identity Provider on Cluster1: Waiting -> Running (reconnected)
+00:16:17.711760 work client/Log in [node/Cluster1]: not working -> working (all is there)
+00:16:17.711760 work client/Log in by external provider [node/Cluster1]: not working -> working (all is there)
+00:16:17.711760 work client/Configuration [node/Cluster1]: not working -> working (all is there)
+00:16:19.622569 state component/API Gateway on Cluster2: Waiting -> Running (reconnected)
+00:16:22.985148 state component/Report Server on Cluster1: Waiting -> Running (reconnected)
+00:16:22.985148 work client/Reports [node/Cluster1]: not working -> working (all is there)
+00:16:23.552132 state component/API Gateway on Cluster1: Waiting -> Running (reconnected)
+00:16:23.552132 work client/API [node/Cluster1]: not working -> working (all is there)
+00:16:29.773488 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:16:31.203388 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:16:31.575211 state component/Log Server on Cluster1: Waiting -> Running (reconnected)
+00:16:31.575211 work client/Logging [node/Cluster1]: not working -> working (all is there)
+00:16:35.343441 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:16:44.233592 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:16:44.409279 state component/Report Server on Cluster2: Waiting -> Running (reconnected)
+00:16:47.282464 state component/Event Server on Cluster1: Waiting -> Running (reconnected)
+00:16:47.282464 work client/Events and alarms [node/Cluster1]: not working -> working (all is there)
+00:16:55.387986 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:16:55.387986 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
