@@ -8,6 +8,7 @@
 #include "cli/system/pool.h"
 #include "cli/warnings.h"
 #include "cli/weak_points/output.h"
+#include "cli/workers.h"
 
 struct request {
     const struct cs_args *args;
@@ -113,6 +114,15 @@ static int prepare(struct request *request)
 
 /* ---- The search ---- */
 
+/* The rows of single failures come first and don't depend on pairs, so --show 1 is quick. */
+static bool shows_single_failure(const struct request *request)
+{
+    const struct cs_analysis *design = &request->design;
+    return request->output.row > 0 && !request->compares && request->ranks->mpi == NULL &&
+           request->output.row <=
+               cs_weak_search_result(design->search, &design->workers)->in_list[CS_WEAK_SINGLE];
+}
+
 /* `status` is this process's so far: the first process must learn that another has failed. */
 static int search(const struct request *request, struct cs_analysis *analysis, int status)
 {
@@ -123,10 +133,13 @@ static int search(const struct request *request, struct cs_analysis *analysis, i
     }
     if (status != CS_EXIT_HELD) {
         status = cs_ranks_collect(ranks, NULL, status);
-    } else if (cs_analysis_begin(analysis)) {
-        status = cs_analysis_pairs(analysis, ranks);
-    } else {
+    } else if (!cs_analysis_begin(analysis)) {
         status = CS_EXIT_INTERRUPTED;
+    } else if (shows_single_failure(request)) {
+        analysis->is_single_only = true;
+    } else {
+        status = cs_workers_were_interrupted() ? CS_EXIT_INTERRUPTED
+                                               : cs_analysis_pairs(analysis, ranks);
     }
     /* No process sends its next part before the first one has all of these. */
     return status == CS_EXIT_INTERRUPTED ? status : cs_ranks_agree(ranks, status);
@@ -213,7 +226,7 @@ static const struct cs_option options[] = {
 static const char *const examples[] = {
     "clustersim weak-points scenarios/designs/two-node.json",
     "What can take this design down?",
-    "clustersim weak-points design.json --single-only --show 1",
+    "clustersim weak-points design.json --show 1",
     "Replay the worst single failure",
     "clustersim weak-points design.json --against standalone.json",
     "Which weak points of the earlier design are gone, and which are new?",

@@ -36,8 +36,11 @@ static void warn_of_errors(const struct cs_analysis *analysis)
 
 int cs_analysis_load(struct cs_analysis *analysis, const struct cs_args *asked, unsigned threads)
 {
-    *analysis = (struct cs_analysis){
-        .asked = asked, .workers = cs_pool_workers(threads), .shard = 1, .shards = 1};
+    *analysis = (struct cs_analysis){.asked = asked,
+                                     .workers = cs_pool_workers(threads),
+                                     .shard = 1,
+                                     .shards = 1,
+                                     .is_single_only = cs_args_has(asked, "single-only")};
     const char *text = cs_args_value(asked, "seed");
     uint64_t seed = 0;
     if (text != NULL && !cs_seed_read(text, &seed)) {
@@ -68,12 +71,11 @@ bool cs_analysis_depends_on(const char *option)
            strcmp(option, "seed") == 0;
 }
 
-/* Whether the file is a scenario with actions, or with expectations besides those of targets. */
-static bool has_own_story(const struct cs_analysis *analysis)
+/* Whether it has any besides those of the design's targets. */
+static bool has_own_expectations(const struct cs_scenario *scenario)
 {
     static const char of_target[] = "target-";
-    const struct cs_scenario *scenario = analysis->scenario;
-    bool any = scenario->n_actions > 0;
+    bool any = false;
     for (int i = 0; i < scenario->n_expectations; i++) {
         any = any || strncmp(scenario->expectations[i].form, of_target, strlen(of_target)) != 0;
     }
@@ -93,8 +95,10 @@ const struct cs_replay_option *cs_analysis_replay_options(const struct cs_analys
                                                             asked->given[i].value};
         }
     }
-    if (has_own_story(analysis)) {
+    if (analysis->scenario->n_actions > 0) {
         options[(*count)++] = (struct cs_replay_option){"set", "actions=[]"};
+    }
+    if (has_own_expectations(analysis->scenario)) {
         options[(*count)++] = (struct cs_replay_option){"set", "expect=[]"};
     }
     return options;

@@ -15,6 +15,7 @@ struct cs_analysis {
     uint64_t design;                    /* a fingerprint of the design with its changes */
     struct cs_workers workers;
     uint64_t shard, shards;        /* the pairs that this process simulates: 1 … shards */
+    bool is_single_only;           /* no pair is wanted */
     struct cs_weak_search *search; /* NULL before cs_analysis_begin */
     uint64_t input;                /* after it: a fingerprint of all that a part depends on */
 };

@@ -56,7 +56,7 @@ static struct cs_weak_points *findings_of(const struct cs_analysis *analysis)
 {
     struct cs_weak_points *points = cs_weak_search_result(analysis->search, &analysis->workers);
     points->file = analysis->asked->operands[0]; /* of a scenario: its changes count */
-    if (cs_args_has(analysis->asked, "single-only")) {
+    if (analysis->is_single_only) {
         points->is_partial = false;
         points->is_single_only = true;
     }

@@ -20,10 +20,12 @@ Test(weak_points, quiet_prints_only_the_answer)
            0, "Targets");
 }
 
-Test(weak_points, single_only_is_not_partial_and_has_the_same_single_failures)
+/* --show relies on the same rows, to skip the pairs. */
+Test(weak_points, single_only_is_not_partial_and_has_the_same_rows_of_single_failures)
 {
-    expect(DESIGN "@ weak-points d.json --json | jq -c .failures >all\n" QUICK
-                  " --json >j && jq -c .failures j | cmp - all &&\n"
+    expect(DESIGN "rows='.failures, (.findings[] | select(.kind == \"single\") | del(.pairs))'\n"
+                  "@ weak-points d.json --json | jq -c \"$rows\" >all\n" QUICK
+                  " --json >j && jq -c \"$rows\" j | cmp - all &&\n"
                   "jq -c '[.partial, .singleOnly, .simulated.pairs]' j",
            0, "[false,true,0]");
     expect(QUICK, 0, "Pairs of failures (not simulated)");

@@ -61,15 +61,16 @@ Test(weak_replay, a_scenario_without_actions_takes_faults_as_its_design_does)
 
 Test(weak_replay, show_prints_the_row_and_what_its_command_prints)
 {
-    expect(DESIGN
-           "mkdir bin; ln -s @ bin/clustersim; PATH=$PWD/bin:$PATH\n"
-           "weak='clustersim weak-points d.json --seed 5 --target App=50s'\n"
-           "$weak --json >j; n=$(jq 'first(.findings[] | select(.kind == \"pair\")).number' j)\n"
-           "run=$(jq -r \".findings[$n - 1].replay\" j)\n"
-           "sh -c \"$run --json\" >run; echo $? >>run\n"
-           "$weak --show $n --json >shown; echo $? >>shown; cmp run shown || exit\n"
-           "sh -c \"$run --date= --report r.md\" >run; mv r.md run.md\n"
-           "$weak --show $n --date= --report r.md >shown; cmp run.md r.md &&\n"
-           "tail -n $(wc -l <run) shown | cmp - run && grep -c \"^$n\\. \" shown",
-           0, "1\n");
+    expect(DESIGN "mkdir bin; ln -s @ bin/clustersim; PATH=$PWD/bin:$PATH\n"
+                  "weak='clustersim weak-points d.json --seed 5 --target App=50s'\n"
+                  "$weak --json >j\n"
+                  "for n in 2 $(jq 'first(.findings[] | select(.kind == \"pair\")).number' j); do\n"
+                  "  run=$(jq -r \".findings[$n - 1].replay\" j)\n"
+                  "  sh -c \"$run --json\" >run; echo $? >>run\n"
+                  "  $weak --show $n --json >shown; echo $? >>shown; cmp run shown || exit\n"
+                  "  sh -c \"$run --date= --report r.md\" >run; mv r.md run.md\n"
+                  "  $weak --show $n --date= --report r.md >shown; cmp run.md r.md &&\n"
+                  "  tail -n $(wc -l <run) shown | cmp - run && grep -c \"^$n\\. \" shown\n"
+                  "done",
+           0, "1\n1\n");
 }
