@@ -37,13 +37,14 @@ static int check_same(const struct merge *m)
         const char *here = cs_years_command(&m->asked, m->args->arena);
         const char *there = cs_parts_asked(m->args->arena, part, &asked)
                                 ? cs_years_command(&asked, m->args->arena)
-                                : cs_arena_printf(m->args->arena, "clustersim %s", cs_part_command(part));
+                                : cs_arena_printf(m->args->arena, "clustersim %s",
+                                                  cs_part_command(part));
         if (part->shards != first->shards) {
             cs_say("%s is one of %" PRIu64 " parts, but %s is one of %" PRIu64, files[i],
                    part->shards, files[0], first->shards);
         } else if (strcmp(here, there) != 0) {
-            cs_say("%s and %s are from different %s: %s, and %s", files[0], files[i], is_campaign(first) && is_campaign(part) ? "campaigns" : "commands", here,
-                   there);
+            cs_say("%s and %s are from different %s: %s, and %s", files[0], files[i],
+                   is_campaign(first) && is_campaign(part) ? "campaigns" : "commands", here, there);
         } else {
             cs_say("%s and %s are from the same command, but with a different scenario, design or "
                    "version of clustersim",
@@ -167,8 +168,10 @@ static int merge_weak_points(const struct merge *m)
     struct cs_weak_output output;
     struct cs_analysis analysis;
     if (cs_args_has(m->args, "keep-worst") || cs_args_has(m->args, "traces")) {
-        return cs_usage_error(m->args, "--keep-worst and --traces are for campaigns, but %s is a "
-                                       "part of weak-points", m->args->operands[0]);
+        return cs_usage_error(m->args,
+                              "--keep-worst and --traces are for campaigns, but %s is a "
+                              "part of weak-points",
+                              m->args->operands[0]);
     }
     int status = cs_weak_output_read(&output, m->args);
     status = status == CS_EXIT_HELD ? check(m) : status;
@@ -186,7 +189,8 @@ static int merge_weak_points(const struct merge *m)
         const struct cs_campaign_part *part = &m->parts[i];
         if (!cs_analysis_take(&analysis, part)) {
             cs_say(part->design == analysis.design
-                       ? "%s was written for %s by another version of clustersim: run weak-points again"
+                       ? "%s was written for %s by another version of clustersim: run weak-points "
+                         "again"
                        : "%s was written before %s changed: run weak-points again",
                    m->args->operands[i], part->scenario);
             return CS_EXIT_USAGE;
@@ -235,10 +239,12 @@ const struct cs_command cs_command_merge = {
     .name = "merge",
     .operands = "PART...",
     .summary = "combine the parts that several machines have simulated",
-    .text = "Reads the files that campaign or weak-points has written with --shard K/N --part FILE, "
-            "in any order, and prints the same result as that command on one machine, byte for byte. "
-            "The scenario or design must still be at the same path. A part that is missing, duplicate, damaged or from "
-            "another command is reported as an error.\n",
+    .text =
+        "Reads the files that campaign or weak-points has written with --shard K/N --part FILE, "
+        "in any order, and prints the same result as that command on one machine, byte for byte. "
+        "The scenario or design must still be at the same path. A part that is missing, duplicate, "
+        "damaged or from "
+        "another command is reported as an error.\n",
     .examples = examples,
     .options = options,
     .least = 1,
