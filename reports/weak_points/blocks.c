@@ -139,9 +139,9 @@ void cs_weak_add_finding(const struct cs_weak_layout *layout, const struct cs_we
     struct cs_document *document = layout->document;
     const struct cs_weak_finding *finding = row->finding;
     cs_doc_heading(document, row->number[0] == '\0'
-                                 ? finding->title
+                                 ? row->label
                                  : CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_HEADING,
-                                               {"number", row->number}, {"title", finding->title}));
+                                               {"number", row->number}, {"title", row->label}));
     cs_doc_set_more(document, finding->is_new ? cs_doc_fixed(document, CS_T_WEAK_IS_NEW) : NULL);
     add_effects(layout, row);
     add_command(layout, row->replay);
@@ -166,7 +166,8 @@ static void add_miss(const struct cs_weak_layout *layout, const struct cs_weak_f
         return;
     }
     const char *name = first->service->name;
-    cs_doc_add(layout->document, failure->title, CS_INK_PLAIN, 0);
+    cs_doc_add(layout->document, cs_weak_label(words, failure->title, failure->stands_for),
+               CS_INK_PLAIN, 0);
     cs_doc_add(layout->document,
                count == 1 ? name
                           : CS_WEAK_SAY(words, CS_T_WEAK_AND_MORE, {"list", name},

@@ -211,7 +211,10 @@ static struct cs_picture_words lay_out(const struct cs_weak_summary *summary,
     if (summary->partial != NULL) {
         cs_draw_lines(&drawing, CS_ON_WARNING, summary->partial, CS_NOTE_LINES);
     }
-    if (map->count > 0) {
+    if (summary->points->is_single_only) {
+        cs_draw_lines(&drawing, CS_ON_WARNING, language->texts[CS_T_WEAK_MAP_NO_PAIRS],
+                      CS_NOTE_LINES);
+    } else if (map->count > 0) {
         count_pairs(map);
         draw_cells(&drawing, map);
         draw_legend(&drawing, summary);

@@ -62,6 +62,7 @@ static void put_outages(struct cs_text *out, const struct cs_weak_outage *outage
 static void put_words(struct cs_text *out, const struct cs_weak_row *row)
 {
     cs_json_begin(out, "text", "{");
+    cs_json_text(out, "label", row->label);
     cs_json_text(out, "service", row->service);
     cs_json_text(out, "outage", row->outage);
     cs_json_text(out, "brief", row->brief);

@@ -47,8 +47,8 @@ void cs_weak_print_finding(struct cs_paper *paper, const struct cs_weak_report *
  *   services   [id, name, hasTarget, alwaysOut]
  *   findings   [number, kind, title, reason, cause, recovery, phase, alone_us, missed, minor, new,
  *              perYear, downtimePerYear_us, outages, failures (names), pairs (a count),
- *              text {service, outage, brief, impact, ending, frequency, downtimePerYear, services,
- *              timing, alone, target, includes, recommendation, sideEffects},
+ *              text {label, service, outage, brief, impact, ending, frequency, downtimePerYear,
+ *              services, timing, alone, target, includes, recommendation, sideEffects},
  *              steps [failure, at_us], faults (values of --fault), until, until_us,
  *              replication (for --replication, unless it is 0), replay,
  *              recommendations (as `run` has them; missing if none was looked for)]

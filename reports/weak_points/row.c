@@ -7,7 +7,7 @@
 #include "reports/language/shell.h"
 #include "reports/weak_points/summary.h"
 
-enum { MOST_NAMES = 12, MOST_FAILURES = 8 };
+enum { MOST_NAMES = 12, MOST_FAILURES = 8, FEW = 3 };
 
 const char *cs_weak_span(const struct cs_weak_words *words, cs_time span)
 {
@@ -62,32 +62,59 @@ static const char *say_downtime(const struct cs_weak_words *words,
                : CS_WEAK_SAY(words, CS_T_WEAK_IN_TOTAL, {"span", span}, {"longest", longest});
 }
 
+/* Many recording servers are counted, so that they leave room for the other services. */
+static const char *say_services(const struct cs_weak_words *words,
+                                const struct cs_weak_service *const *services, size_t count)
+{
+    const char **names = CS_NEW_ARRAY(words->arena, const char *, count);
+    size_t recorders = 0, named = 0;
+    for (size_t i = 0; i < count; i++) {
+        recorders += services[i]->rank == CS_SERVICE_RECORDING;
+    }
+    if (recorders > FEW) {
+        names[named++] = CS_WEAK_SAY(words, CS_T_WEAK_RECORDERS,
+                                     {"count", cs_say_whole(words->arena, recorders)});
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (recorders <= FEW || services[i]->rank != CS_SERVICE_RECORDING) {
+            names[named++] = services[i]->name;
+        }
+    }
+    return cs_weak_join(words, names, named, MOST_NAMES, ", ");
+}
+
 /* Services with the same outage share a line. */
 static void add_services(const struct cs_weak_words *words, struct cs_weak_row *row)
 {
     const struct cs_weak_finding *finding = row->finding;
     size_t count = finding->n_outages;
     const char **downtimes = CS_NEW_ARRAY(words->arena, const char *, count);
-    const char **names = CS_NEW_ARRAY(words->arena, const char *, count);
+    const struct cs_weak_service **alike = CS_NEW_ARRAY(words->arena,
+                                                        const struct cs_weak_service *, count);
     row->services = CS_NEW_ARRAY(words->arena, const char *, count);
     for (size_t i = 0; i < count; i++) {
         downtimes[i] = say_downtime(words, &finding->outages[i]);
     }
     for (size_t i = 0; i < count; i++) {
         const char *downtime = downtimes[i];
-        size_t alike = 0;
+        size_t n_alike = 0;
         for (size_t k = i; downtime != NULL && k < count; k++) {
             if (cs_same_text(downtimes[k], downtime)) {
-                names[alike++] = finding->outages[k].service->name;
+                alike[n_alike++] = finding->outages[k].service;
                 downtimes[k] = NULL;
             }
         }
-        if (alike > 0) {
+        if (n_alike > 0) {
             row->services[row->n_services++] = CS_WEAK_SAY(
-                words, CS_T_WEAK_OF_SERVICE,
-                {"service", cs_weak_join(words, names, alike, MOST_NAMES, ", ")},
+                words, CS_T_WEAK_OF_SERVICE, {"service", say_services(words, alike, n_alike)},
                 {"outage", downtime});
         }
+    }
+    if (row->n_services > MOST_NAMES + 1) { /* each recording server has its own downtime */
+        row->services[MOST_NAMES] = CS_WEAK_SAY(
+            words, CS_T_WEAK_MORE_OUTAGES,
+            {"count", cs_say_whole(words->arena, row->n_services - MOST_NAMES)});
+        row->n_services = MOST_NAMES + 1;
     }
 }
 
@@ -129,7 +156,7 @@ static const char *say_target(const struct cs_weak_words *words,
         }
     }
     return CS_WEAK_SAY(words, count > 0 ? CS_T_WEAK_MISSES : CS_T_WEAK_MISSES_OTHER,
-                       {"list", cs_weak_join(words, missed, count, MOST_NAMES, "; ")});
+                       {"list", cs_weak_join(words, missed, count, FEW, ", ")});
 }
 
 /* ---- Frequency ---- */
@@ -194,13 +221,30 @@ static void add_pair(const struct cs_weak_words *words, struct cs_weak_row *row)
                              {"span", cs_weak_span(words, finding->alone)});
 }
 
+const char *cs_weak_label(const struct cs_weak_words *words, const char *title, size_t count)
+{
+    return count < 2 ? title
+                     : CS_WEAK_SAY(words, CS_T_WEAK_SIMILAR, {"title", title},
+                                   {"count", cs_say_whole(words->arena, count - 1)});
+}
+
+static size_t count_members(const struct cs_weak_finding *finding)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < finding->n_failures; i++) {
+        count += finding->failures[i]->stands_for;
+    }
+    return finding->kind == CS_WEAK_PAIR ? finding->n_pairs : count;
+}
+
 static const char *say_included(const struct cs_weak_words *words,
                                 const struct cs_weak_finding *finding)
 {
     if (finding->n_failures > 1) {
         const char **titles = CS_NEW_ARRAY(words->arena, const char *, finding->n_failures);
         for (size_t i = 0; i < finding->n_failures; i++) {
-            titles[i] = finding->failures[i]->title;
+            titles[i] = cs_weak_label(words, finding->failures[i]->title,
+                                      finding->failures[i]->stands_for);
         }
         return cs_weak_join(words, titles, finding->n_failures, MOST_FAILURES, "; ");
     }
@@ -284,6 +328,7 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
     const struct cs_weak_step *steps = finding->steps;
     struct cs_weak_row row = {.finding = finding,
                               .number = cs_arena_printf(arena, "%zu", finding->number),
+                              .label = cs_weak_label(words, finding->title, count_members(finding)),
                               .target = finding->missed ? say_target(words, finding) : NULL,
                               .includes = say_included(words, finding),
                               .faults = {steps[0].failure->name},

@@ -52,7 +52,7 @@ static void list_end(const struct cs_weak_summary *summary, struct cs_weak_list 
 
 static size_t lines_of(const struct cs_weak_row *row)
 {
-    size_t title = (cs_paper_columns(row->finding->title) + TITLE_COLUMNS - 1) / TITLE_COLUMNS;
+    size_t title = (cs_paper_columns(row->label) + TITLE_COLUMNS - 1) / TITLE_COLUMNS;
     size_t outage = (cs_paper_columns(row->brief) + OUTAGE_COLUMNS - 1) / OUTAGE_COLUMNS;
     return title > outage ? title : outage;
 }
@@ -265,7 +265,10 @@ static void select_basis(struct cs_weak_summary *summary)
 {
     const struct cs_weak_words *words = &summary->words;
     const struct cs_weak_points *points = summary->points;
-    summary->basis = CS_WEAK_SAY(words, CS_T_WEAK_SIMULATED,
+    size_t represented = points->simulated.represented;
+    enum cs_fixed_text text = represented > 0 ? CS_T_WEAK_SIMULATED_CLASS : CS_T_WEAK_SIMULATED;
+    summary->basis = CS_WEAK_SAY(words, points->is_single_only ? CS_T_WEAK_SIMULATED_SINGLE : text,
+                                 {"all", whole(summary, points->simulated.failures + represented)},
                                  {"failures", whole(summary, points->simulated.failures)},
                                  {"pairs", whole(summary, points->simulated.pairs)});
     if (points->n_left_out > 0) {

@@ -19,6 +19,8 @@ struct cs_weak_words {
 struct cs_weak_row {
     const struct cs_weak_finding *finding;
     const char *number;
+    const char
+        *label; /* its title beside figures of the whole row: "REC1 loses power (+99 similar)" */
     const char *service;   /* the most important one that is affected: "Log in" */
     const char *outage;    /* of that: "2 min 3 s", "until repair" */
     const char *brief;     /* both for a table: "Log in: until repair" */
@@ -98,6 +100,9 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
 /* The command that simulates one failure in all the runs in which targets must be met. */
 const char *cs_weak_failure_replay(const struct cs_weak_summary *summary,
                                    const struct cs_weak_failure *failure);
+
+/* The title of what stands for `count` failures or pairs, itself included. */
+const char *cs_weak_label(const struct cs_weak_words *words, const char *title, size_t count);
 
 /* Rounded as `run` prints it. */
 const char *cs_weak_span(const struct cs_weak_words *words, cs_time span);

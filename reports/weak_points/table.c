@@ -33,7 +33,7 @@ static void add_row(const struct cs_weak_layout *layout, const struct cs_weak_ro
 {
     bool missed = row->finding->missed;
     const char *const cells[COLUMNS] = {
-        row->number, row->finding->title,
+        row->number, row->label,
         missed && layout->paper == NULL
             ? CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_MARK_MISSED, {"outage", row->brief})
             : row->brief,

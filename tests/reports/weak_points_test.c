@@ -31,8 +31,10 @@ static const struct cs_advice_list advice = {ideas, CS_LEN(ideas)};
 static void make_failures(void)
 {
     static char names[FAILURES][3][32];
-    services[0] = (struct cs_weak_service){.id = "client/Log in", .name = "Log in"};
-    services[1] = (struct cs_weak_service){.id = "client/Alarms", .name = "Alarms"};
+    services[0] = (struct cs_weak_service){
+        .id = "client/Log in", .name = "Log in", .rank = CS_SERVICE_LOG_IN};
+    services[1] = (struct cs_weak_service){
+        .id = "client/Alarms", .name = "Alarms", .rank = CS_SERVICE_ALARMS};
     for (size_t i = 0; i < 2; i++) {
         lasting[i] = (struct cs_weak_outage){
             .service = &services[i], .downtime = CS_HOUR, .longest = CS_HOUR, .lasts = true};
@@ -261,6 +263,7 @@ Test(weak_report, nothing_is_claimed_about_pairs_that_were_not_simulated)
     points.is_single_only = true;
     points.n_findings = SINGLES;
     has(screen(), "Pairs of failures (not simulated)");
+    has(screen(), "40 single failures, no pairs");
     points.n_findings = 0;
     lacks(screen(), "No pair");
     points.is_single_only = false;
@@ -321,6 +324,27 @@ Test(weak_report, a_short_report_has_the_summary_and_the_heat_map_but_no_lists)
     has(file("a.html"), "Heat map of the pairs");
     has(file("a.html"), "Method and limitations");
     lacks(file("a.html"), "clustersim run");
+}
+
+Test(weak_report, a_row_of_identical_recording_servers_says_how_many_it_has)
+{
+    const struct cs_weak_failure *const members[] = {&failures[0], &failures[1]};
+    const struct cs_weak_service recording = {
+        .id = "client/Recording", .name = "Recording on R", .rank = CS_SERVICE_RECORDING};
+    struct cs_weak_outage outages[30];
+    for (size_t i = 0; i < CS_LEN(outages); i++) {
+        outages[i] = lasting[0];
+        outages[i].service = i + 1 < CS_LEN(outages) ? &recording : services;
+    }
+    failures[1].stands_for = 99;
+    points.simulated.represented = 98;
+    findings[0].failures = members;
+    findings[0].n_failures = CS_LEN(members);
+    findings[0].outages = outages;
+    findings[0].n_outages = CS_LEN(outages);
+    has(screen(), "1  N0 loses power (+99 similar)");
+    has(screen(), "40 failures, which stand for 138");
+    has(details(), "Recording on 29 servers, Log in: 1 h, ongoing");
 }
 
 Test(weak_report, a_recording_server_is_named_once)
