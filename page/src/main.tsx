@@ -1,4 +1,5 @@
 import { render } from 'preact';
+import { useEffect } from 'preact/hooks';
 import { Availability } from './availability/availability';
 import { Design } from './design/design';
 import { OpenFile } from './design/open-file';
@@ -12,15 +13,20 @@ import { Share } from './share/share';
 import { useScenario } from './state/use-scenario';
 import './style/tokens.css';
 import './style/page.css';
+import { stopOtherSearches } from './weak-points/search';
+import { WeakPoints } from './weak-points/weak-points';
 
-const TABS = { Failures, Design, Availability };
-const NAMES = ['Failures', 'Design', 'Availability'] as const;
+const TABS = { Failures, Design, Availability, 'Weak points': WeakPoints };
+const NAMES = ['Failures', 'Design', 'Availability', 'Weak points'] as const;
 const program = new Program();
 
 function Page() {
     const tab = useTab(NAMES);
     const { scenario, past, change, undo, redo } = useScenario();
     const isNarrow = useMedia('(max-width: 1000px)');
+    useEffect(() => {
+        stopOtherSearches(scenario.design);
+    }, [scenario.design]);
     const Tab = TABS[tab];
     const view = { program, scenario, past, change };
     return (

@@ -20,13 +20,20 @@ const withoutRanges = table => table.map(({ 'Typical (90 %)': range, ...row }) =
 const PLANNED = 'Planned work';
 const ONCE = ['--json', '--runs', '1'];
 
+// The catalogue's failures of several steps, with their component; one of the whole site has none.
+const severalStepsOf = ({ components, failures }) => failures.filter(({ steps }) => steps.length > 1)
+    .map(({ title, kind, steps, component }) => ({
+        component: components.find(({ id }) => id === component),
+        fault: { title: component === null ? title : kind, action: steps[0].action, steps },
+    }));
+
 // The failure that an item of a menu names: one of the menu's component, of the role that has the same
 // name, of a part of the component, or of a process on it.
 function failureOf({ id, group, title }, components, failures) {
     const withId = wanted => components.find(one => one.id === wanted);
     const owner = withId(id);
     const isInside = one => one !== undefined && (one === owner || isInside(withId(one.parent)));
-    const found = failures.filter(({ component, fault }) =>
+    const found = failures.filter(({ component, fault }) => !component ? fault.title === title :
         (group === PLANNED ? component.operations.includes(fault) : component.name === group) &&
         fault.title === title && (isInside(component) ||
             component.id === owner.parent ||
@@ -39,7 +46,7 @@ function failureOf({ id, group, title }, components, failures) {
 // The first item of each type that no template has had yet.
 const types = new Set();
 const newTypes = offers => offers.filter(({ failure: { component, fault } }) => {
-    const type = `${component.type} ${fault.action.do} ${Object.keys(fault.action)}`;
+    const type = `${component?.type} ${fault.action.do} ${Object.keys(fault.action)} ${!fault.steps}`;
     const isNew = !types.has(type);
     types.add(type);
     return isNew;
@@ -48,8 +55,9 @@ const newTypes = offers => offers.filter(({ failure: { component, fault } }) => 
 // The scenario that the page makes for a failure, from one that it saved for another.
 function scenarioFor({ component, fault }, saved) {
     const [{ id, at }] = saved.actions;
-    const actions = [{ id, ...fault.action, mayHaveNoEffect: true, at }];
-    return { ...saved, title: `${component.name}: ${fault.title}`, actions };
+    const actions = (fault.steps ?? [fault]).map(({ action }, index) =>
+        ({ id: index ? `${id}-${index + 1}` : id, ...action, mayHaveNoEffect: true, at }));
+    return { ...saved, title: component ? `${component.name}: ${fault.title}` : fault.title, actions };
 }
 
 async function compareInBrowser(page, chosen, saved) {
@@ -87,10 +95,12 @@ describe('each failure has the result of the command line', () => {
                 await choose(page, name);
                 await tab(page, 'Failures');
                 const [{ scenario: saved }] = await walked(page, [{ component: 0, item: 0 }]);
-                const { components } = await told('faults', saved);
+                const catalogue = await told('faults', saved);
+                const { components } = catalogue;
                 const listed = components.flatMap(component =>
-                    [...component.faults, ...component.operations].map(fault => ({ component, fault })));
-                const failures = listed.filter(({ component, fault }) => component.faults.includes(fault));
+                    [...component.faults, ...component.operations].map(fault => ({ component, fault })))
+                    .concat(severalStepsOf(catalogue));
+                const failures = listed.filter(({ component, fault }) => !component?.operations.includes(fault));
                 const offers = (await offersOf(page))
                     .map(offer => ({ ...offer, failure: failureOf(offer, components, listed) }));
                 const missing = failures.filter(one => !offers.some(({ failure }) => failure === one));

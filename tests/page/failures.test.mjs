@@ -136,3 +136,18 @@ test('what failed can be repaired, and the marker shows the cluster at any momen
         await marker.press('End');
         await component(page, 'Cluster1').filter({ hasNotText: 'No power' }).waitFor();
     }));
+
+test('a failure of several steps is one event: it is repaired, moved and removed as a whole', () =>
+    opening(async page => {
+        await fail(page, 'REC1', 'Site power failure');
+        await page.getByText('Not repaired in this run: Site power failure.').waitFor();
+        await button(page, 'Repair it after 30 min').click();
+        await button(page, 'Remove: Site power failure: Repair').waitFor();
+        assert.deepEqual(await eventsIn(page), ['Site power failure', 'Site power failure: Repair']);
+        await timeline(page).getByRole('button', { name: /^Site power failure: Repair, at / }).press('ArrowLeft');
+        await timeline(page).getByRole('button', { name: /Repair, at 29:50/ }).waitFor();
+        assert.deepEqual(await timesOf(page), [...Array(6).fill('10m'), ...Array(6).fill('39m50s')]);
+        await button(page, 'Remove: Site power failure: Repair').click();
+        await button(page, 'Repair it after 30 min').waitFor();
+        assert.deepEqual(await timesOf(page), Array(6).fill('10m'));
+    }));

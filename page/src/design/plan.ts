@@ -1,6 +1,6 @@
 /** Makes designs with the program, and puts them into the scenario. */
 import { eventsOf, removeEvent } from '../failures/events';
-import type { Cluster } from '../program/cluster';
+import { type Cluster, clusterOf } from '../program/cluster';
 import { Cancelled } from '../program/lane';
 import type { Files } from '../program/messages';
 import type { Program } from '../program/program';
@@ -49,14 +49,14 @@ export async function read(
     files: Files,
 ): Promise<{ cluster: Cluster } | Refusal> {
     const { status, out, err } = await program.run(['faults', name, '--json'], files, KIND);
-    return status === 0 ? { cluster: JSON.parse(out) as Cluster } : { error: err };
+    return status === 0 ? { cluster: clusterOf(out) } : { error: err };
 }
 
 /** Without the failures of components that the cluster doesn't have. */
 function withKnownEvents(scenario: Scenario, cluster: Cluster): Scenario {
     return eventsOf(scenario, cluster)
         .filter(({ component }) => !component)
-        .reduceRight((rest, { index }) => removeEvent(rest, index, cluster), scenario);
+        .reduceRight((rest, event) => removeEvent(rest, event, cluster), scenario);
 }
 
 /** Gives the scenario another design, and leaves out what doesn't fit it. */

@@ -40,6 +40,6 @@ function onNode(cluster: Cluster, node: Component): readonly Choices[] {
         .filter((one) => !isShown(one) && one.parent === null)
         .map(({ name, faults }) => ({
             title: name,
-            faults: faults.filter(({ action }) => action.node === node.name),
+            faults: faults.filter(({ steps }) => steps[0]?.action.node === node.name),
         }));
 }

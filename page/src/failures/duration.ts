@@ -1,18 +1,24 @@
 /** Times of a scenario, such as "1h30m" or "90s", in seconds. */
-const UNITS = { d: 86400, h: 3600, m: 60, s: 1, ms: 0.001 } as const;
+const UNITS = { d: 86400, h: 3600, m: 60, s: 1, ms: 0.001, us: 0.000001 } as const;
 
 export function seconds(text: string): number {
     let sum = 0;
-    for (const [, value, unit] of text.matchAll(/([\d.]+) ?(ms|d|h|m|s)/g)) {
+    for (const [, value, unit] of text.matchAll(/([\d.]+) ?(ms|us|d|h|m|s)/g)) {
         sum += Number(value) * UNITS[unit as keyof typeof UNITS];
     }
     return sum;
 }
 
+/** Exact to the microsecond: a replayed failure can follow another within a second. */
 export function duration(value: number): string {
-    const [hours, minutes, rest] = [value / 3600, (value % 3600) / 60, value % 60].map(Math.floor);
-    const parts = [hours && `${hours}h`, minutes && `${minutes}m`, rest && `${rest}s`];
-    return parts.filter(Boolean).join('') || '0s';
+    let rest_us = Math.round(value * 1e6);
+    const parts = (['h', 'm', 's', 'ms', 'us'] as const).map((unit) => {
+        const size_us = Math.round(UNITS[unit] * 1e6);
+        const count = Math.floor(rest_us / size_us);
+        rest_us -= count * size_us;
+        return count ? `${count}${unit}` : '';
+    });
+    return parts.join('') || '0s';
 }
 
 /** For the timeline: "2:05", "1:00:00", "-1:00". */

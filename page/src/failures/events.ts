@@ -1,5 +1,5 @@
 /** Failures, repairs and planned work on the timeline: the actions of the scenario. */
-import type { Cluster, Component, Fault } from '../program/cluster';
+import type { Cluster, Component, Fault, Step } from '../program/cluster';
 import type { Result } from '../program/result';
 import { type Action, isEqual, type JsonObject, type Scenario } from '../state/scenario';
 import { duration, seconds } from './duration';
@@ -26,11 +26,21 @@ interface Described {
     readonly fault: Fault | undefined;
 }
 
-export interface Event extends Described, Timed {
+/** One action, or all steps of a failure such as that of the site's power. */
+export interface Event extends Described {
+    /** Among the events. */
     readonly index: number;
+    /** Its actions follow each other in the scenario, from the one with the index `first`. */
+    readonly first: number;
+    readonly actions: readonly Action[];
+    /** Of the first action, as in `Timed`. */
+    readonly time: number | undefined;
     /** Seconds on the clock of the result. */
     readonly at: number;
 }
+
+/** The id of an action that the user has added by itself. */
+const OWN_ID = /^event\d+$/;
 
 function timeOf(actions: readonly Action[], action: Action): number | undefined {
     const before = actions.find(({ id }) => id !== undefined && id === action.after);
@@ -50,8 +60,8 @@ function timesOf(all: readonly Timed[]): readonly number[] {
 }
 
 /** True if the scenario's action is this one of the program's list. */
-function isSame(action: Action, listed: JsonObject | null | undefined): boolean {
-    const members = Object.entries(listed ?? {});
+function isSame(action: Action, listed: JsonObject): boolean {
+    const members = Object.entries(listed);
     return members.length > 0 && members.every(([name, value]) => isEqual(action[name], value));
 }
 
@@ -61,49 +71,93 @@ function spelling({ id, at, after, delay, ...action }: Action): string {
     return [verb, ...Object.values(operands).filter((one) => typeof one === 'string')].join(' ');
 }
 
-function describe(action: Action, all: readonly Timed[], cluster: Cluster): Described {
+/** True if these steps begin at the action `first`. What was added separately stays separate. */
+function beginsAt(all: readonly Timed[], first: number, steps: readonly Step[] = []): boolean {
+    const start = (all[first]?.time ?? NaN) - (steps[0]?.delay_us ?? 0) / 1e6;
+    const isNext = ({ action, time = NaN }: Timed, { delay_us }: Step) =>
+        !OWN_ID.test(action.id ?? '') && Math.round((time - start) * 1e6) === delay_us;
+    return (
+        steps.length > 0 &&
+        steps.every((step, offset) => {
+            const one = all[first + offset];
+            return one && isSame(one.action, step.action) && (!offset || isNext(one, step));
+        })
+    );
+}
+
+/** The event that begins at the action `first`: the one with the most steps. */
+function describe(all: readonly Timed[], first: number, cluster: Cluster) {
     const listed = cluster.components.flatMap((component) => [
         ...component.operations.map((fault) => ({ component, fault, kind: 'work' as const })),
         ...component.faults.map((fault) => ({ component, fault, kind: 'failure' as const })),
     ]);
-    const own = listed.find(({ fault }) => isSame(action, fault.action));
-    if (own) {
-        return { ...own, title: `${own.component.name}: ${own.fault.title}` };
+    const begun = listed
+        .filter(({ fault }) => beginsAt(all, first, fault.steps))
+        .map(({ component, fault, kind }) => {
+            const title = fault.isShared ? fault.title : `${component.name}: ${fault.title}`;
+            return { component, fault, kind, title, count: fault.steps.length };
+        });
+    const ended = listed
+        .filter(({ fault }) => beginsAt(all, first, fault.repair))
+        .map(({ component, fault }) => {
+            const subject = fault.isShared ? fault.title : component.name;
+            const title = `${subject}: ${fault.repairTitle ?? 'Repair'}`;
+            const count = fault.repair?.length ?? 1;
+            return { component, fault, kind: 'repair' as const, title, count };
+        });
+    const happened = ended.filter(({ fault }) =>
+        all.some((_, other) => beginsAt(all, other, fault.steps)),
+    );
+    const candidates = [...begun, ...happened, ...ended.filter(({ count }) => count === 1)];
+    return candidates.sort((one, other) => other.count - one.count)[0];
+}
+
+function grouped(all: readonly Timed[], cluster: Cluster): readonly Omit<Event, 'at'>[] {
+    const events: Omit<Event, 'at'>[] = [];
+    let next = 0;
+    for (const [first, { action, time }] of all.entries()) {
+        if (first === next) {
+            const { count, ...described } = describe(all, first, cluster) ?? {
+                component: undefined,
+                fault: undefined,
+                kind: 'work' as const,
+                title: spelling(action),
+                count: 1,
+            };
+            next += count;
+            const actions = all.slice(first, next).map((one) => one.action);
+            events.push({ ...described, index: events.length, first, actions, time });
+        }
     }
-    const ended = listed.filter(({ fault }) => isSame(action, fault.repair));
-    const { component, fault } =
-        ended.find((one) => all.some((other) => isSame(other.action, one.fault.action))) ??
-        ended[0] ??
-        {};
-    const title = component && `${component.name}: ${fault?.repairTitle ?? 'Repair'}`;
-    return { component, fault, kind: fault ? 'repair' : 'work', title: title ?? spelling(action) };
+    return events;
 }
 
 /** With a result, the events are on its clock, and those with a condition have their time. */
 export function eventsOf(scenario: Scenario, cluster: Cluster, result?: Result): readonly Event[] {
-    const all = timed(scenario);
     const zero = (result?.fault_us ?? 0) / 1e6;
-    return all.map(({ action, time }, index) => {
-        const done = result?.timeline.find(({ who }) => who === `action ${action.id ?? ''}`);
-        const at = (time ?? (done ? done.t_us / 1e6 : zero)) - zero;
-        return { index, action, time, at, ...describe(action, all, cluster) };
+    return grouped(timed(scenario), cluster).map((event) => {
+        const who = `action ${event.actions[0]?.id ?? ''}`;
+        const done = result?.timeline.find((one) => one.who === who);
+        return { ...event, at: (event.time ?? (done ? done.t_us / 1e6 : zero)) - zero };
     });
 }
 
-/** The failures and planned work that could be ended, but that no later event ends. */
+/** The failures and planned work that could be ended, but that later events don't end. */
 export function openEvents(events: readonly Event[]): readonly Event[] {
-    const isEnded = ({ fault, at, index }: Event) =>
-        events.some(
-            (one) => one.index !== index && one.at >= at && isSame(one.action, fault?.repair),
+    const isOpen = ({ fault, at, index }: Event) => {
+        const later = events.flatMap((one) =>
+            one.index !== index && one.at >= at ? one.actions : [],
         );
-    return events.filter((one) => one.kind !== 'repair' && one.fault?.repair && !isEnded(one));
+        return fault?.repair?.some(({ action }) => !later.some((one) => isSame(one, action)));
+    };
+    return events.filter((one) => one.kind !== 'repair' && isOpen(one));
 }
 
 /** "Cluster1: Power loss, then SQL Server: Process ends (3 times)" */
 function titleOf(all: readonly Timed[], cluster: Cluster): string {
-    const titles = all
-        .map(({ action }) => describe(action, all, cluster))
-        .flatMap(({ kind, title }) => (kind === 'repair' ? [] : [title]));
+    const titles = grouped(all, cluster).flatMap(({ kind, title }) =>
+        kind === 'repair' ? [] : [title],
+    );
     const counted = [...new Set(titles)].map((title) => {
         const count = titles.filter((one) => one === title).length;
         return count > 1 ? `${title} (${count} times)` : title;
@@ -129,30 +183,42 @@ function withEvents(scenario: Scenario, all: readonly Timed[], cluster: Cluster)
     };
 }
 
-/** Adds one of the program's actions: `time` seconds into the run, or after the last event. */
+/** A step as `run --fault` has it: that it changes nothing is an answer, not an error. */
+export function actionOf({ action }: Step, id: string): Action {
+    return { id, do: '', ...action, mayHaveNoEffect: true };
+}
+
+/** Adds the steps of an event: `time` seconds into the run, or after the last event. */
 export function addEvent(
     scenario: Scenario,
-    listed: JsonObject,
+    steps: readonly Step[],
     cluster: Cluster,
     time?: number,
 ): Scenario {
     const all = timed(scenario);
-    const last = Math.max(START - GAP, ...timesOf(all));
-    const numbers = all.map(({ action }) => Number(/^event(\d+)$/.exec(action.id ?? '')?.[1] ?? 0));
+    const start = time ?? Math.max(START - GAP, ...timesOf(all)) + GAP;
+    const numbers = all.map(({ action }) => Number(/^event(\d+)/.exec(action.id ?? '')?.[1] ?? 0));
     const id = `event${Math.max(0, ...numbers) + 1}`;
-    // As with `run --fault`: that an event changes nothing is an answer, not an error.
-    const action = { id, do: '', ...listed, mayHaveNoEffect: true };
-    return withEvents(scenario, [...all, { action, time: time ?? last + GAP }], cluster);
+    const added = steps.map((step, index) => ({
+        action: actionOf(step, index ? `${id}-${index + 1}` : id),
+        time: start + step.delay_us / 1e6,
+    }));
+    return withEvents(scenario, [...all, ...added], cluster);
 }
 
-export function removeEvent(scenario: Scenario, index: number, cluster: Cluster): Scenario {
-    const rest = timed(scenario).filter((_, other) => other !== index);
+function isPartOf({ first, actions }: Event, index: number): boolean {
+    return index >= first && index < first + actions.length;
+}
+
+export function removeEvent(scenario: Scenario, event: Event, cluster: Cluster): Scenario {
+    const rest = timed(scenario).filter((_, index) => !isPartOf(event, index));
     return withEvents(scenario, rest, cluster);
 }
 
 /** Moves an event to `at` seconds on the clock of the result. */
 export function moveEvent(scenario: Scenario, event: Event, at: number, cluster: Cluster) {
-    const time = (event.time ?? 0) + at - event.at;
-    const moved = timed(scenario).map((one, at) => (at === event.index ? { ...one, time } : one));
+    const moved = timed(scenario).map((one, index) =>
+        isPartOf(event, index) ? { ...one, time: (one.time ?? 0) + at - event.at } : one,
+    );
     return withEvents(scenario, moved, cluster);
 }

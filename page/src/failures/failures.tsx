@@ -12,6 +12,7 @@ import { Examples } from './examples';
 import './failures.css';
 import { FaultMenu } from './fault-menu';
 import { Headline } from './headline';
+import { ReplicationNotice } from './replication-notice';
 import { Results, rowsOf } from './results';
 import { outagesOf, statusesAt } from './statuses';
 import { Notices, Story } from './story';
@@ -91,11 +92,12 @@ function Broken({ program, scenario, change, cluster, shown }: Props) {
             <Headline summary={result?.summary} isPicking={isPicking} />
             {!scenario.actions.length && <Examples change={change} />}
             {result && <Notices summary={result.summary} />}
+            {shown && <ReplicationNotice scenario={shown.scenario} />}
             {unrepaired && (
                 <Unrepaired
                     event={unrepaired}
-                    repair={(action, at) => {
-                        apply(addEvent(scenario, action, cluster, at));
+                    repair={(steps, at) => {
+                        apply(addEvent(scenario, steps, cluster, at));
                     }}
                 />
             )}
@@ -122,7 +124,7 @@ function Broken({ program, scenario, change, cluster, shown }: Props) {
                         apply(moveEvent(scenario, event, at, cluster));
                     }}
                     onRemove={(event) => {
-                        apply(removeEvent(scenario, event.index, cluster));
+                        apply(removeEvent(scenario, event, cluster));
                     }}
                     onAdd={() => {
                         setIsPicking(true);
@@ -137,12 +139,12 @@ function Broken({ program, scenario, change, cluster, shown }: Props) {
                     {...{ cluster, events }}
                     component={opened.component}
                     owner={opened.button}
-                    onAdd={(action) => {
-                        apply(addEvent(scenario, action, cluster));
+                    onAdd={(steps) => {
+                        apply(addEvent(scenario, steps, cluster));
                         scrollTo({ top: 0 });
                     }}
                     onRemove={(event) => {
-                        apply(removeEvent(scenario, event.index, cluster));
+                        apply(removeEvent(scenario, event, cluster));
                     }}
                     onClose={() => {
                         setOpened(undefined);

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { Item, Menu } from '../parts/menu';
-import type { Cluster, Component } from '../program/cluster';
-import { type JsonObject, textOf } from '../state/scenario';
+import type { Cluster, Component, Step } from '../program/cluster';
+import { textOf } from '../state/scenario';
 import { type Choices, choicesOf, operationsOf } from './choices';
 import { clock } from './duration';
 import { type Event, openEvents } from './events';
@@ -14,14 +14,14 @@ interface Props {
     readonly component: Component;
     readonly owner: HTMLElement;
     readonly events: readonly Event[];
-    readonly onAdd: (action: JsonObject) => void;
+    readonly onAdd: (steps: readonly Step[]) => void;
     readonly onRemove: (event: Event) => void;
     readonly onClose: () => void;
 }
 
 interface Offer {
     readonly title: string;
-    readonly action: JsonObject;
+    readonly steps: readonly Step[];
 }
 
 export function FaultMenu(props: Props) {
@@ -37,11 +37,11 @@ export function FaultMenu(props: Props) {
     const unended = openEvents(events).filter(isOwn);
     // A role or service can stay Failed after a failure of anything else.
     const starts = operations.filter(
-        ({ repair }) => events.length && textOf(repair?.do).startsWith('Start-Cluster'),
+        ({ repair }) => events.length && textOf(repair?.[0]?.action.do).startsWith('Start-Cluster'),
     );
     const ends = [...new Set([...unended.map(({ fault }) => fault), ...starts])].flatMap((fault) =>
         fault?.repair
-            ? [{ title: fault.repairTitle ?? `Repair: ${fault.title}`, action: fault.repair }]
+            ? [{ title: fault.repairTitle ?? `Repair: ${fault.title}`, steps: fault.repair }]
             : [],
     );
     const group = (label: string, title: string | undefined, offers: readonly Offer[]) =>
@@ -52,7 +52,7 @@ export function FaultMenu(props: Props) {
                     <Item
                         key={offer.title}
                         onClick={() => {
-                            onAdd(offer.action);
+                            onAdd(offer.steps);
                         }}
                     >
                         {offer.title}

@@ -1,6 +1,6 @@
 /** Says which event keeps services down until the end, and offers to end it. */
+import type { Step } from '../program/cluster';
 import type { Result } from '../program/result';
-import type { JsonObject } from '../state/scenario';
 import { type Event, openEvents } from './events';
 
 /** Seconds after the failure. */
@@ -14,7 +14,7 @@ export function unrepairedOf(result: Result, events: readonly Event[]): Event | 
 
 interface Props {
     readonly event: Event;
-    readonly repair: (action: JsonObject, time: number) => void;
+    readonly repair: (steps: readonly Step[], time: number) => void;
 }
 
 export function Unrepaired({ event: { title, fault, time = 0 }, repair }: Props) {
@@ -27,7 +27,7 @@ export function Unrepaired({ event: { title, fault, time = 0 }, repair }: Props)
                 type="button"
                 class="button"
                 onClick={() => {
-                    repair(fault?.repair ?? {}, time + LATER);
+                    repair(fault?.repair ?? [], time + LATER);
                 }}
             >
                 {fault?.repairTitle ?? 'Repair it'} after 30 min

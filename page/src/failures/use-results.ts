@@ -1,11 +1,12 @@
 /** Everything that the program says about the scenario. */
 import { useEffect, useMemo } from 'preact/hooks';
 import { useLast } from '../parts/use-last';
-import type { Cluster } from '../program/cluster';
+import { type Cluster, clusterOf } from '../program/cluster';
 import type { Files, Output } from '../program/messages';
 import type { Program } from '../program/program';
 import type { Result } from '../program/result';
 import { useCommand } from '../program/use-command';
+import { replicationArgs } from '../state/replication';
 import { type Design, fileOf, type Scenario } from '../state/scenario';
 import { duration } from './duration';
 import { addEvent } from './events';
@@ -32,10 +33,7 @@ export function useCluster(program: Program, design: Design): ClusterAnswer {
     const files = useMemo(() => ({ [DESIGN]: fileOf(design) }), [design]);
     const { output } = useCommand(program, 'faults', ['faults', DESIGN, '--json'], files);
     const json = jsonOf(output);
-    const cluster = useMemo(
-        () => (json === undefined ? undefined : (JSON.parse(json) as Cluster)),
-        [json],
-    );
+    const cluster = useMemo(() => (json === undefined ? undefined : clusterOf(json)), [json]);
     return { cluster: useLast(cluster), error: errorOf(output) };
 }
 
@@ -71,9 +69,9 @@ const ONCE = ['run', SCENARIO, '--json', '--runs', '1'];
  */
 export function useWarmUp(program: Program, scenario: Scenario, cluster?: Cluster): void {
     useEffect(() => {
-        const action = cluster?.components[0]?.faults[0]?.action;
-        if (cluster && action && !scenario.actions.length) {
-            const files = { [SCENARIO]: fileOf(addEvent(scenario, action, cluster)) };
+        const steps = cluster?.components[0]?.faults[0]?.steps;
+        if (cluster && steps && !scenario.actions.length) {
+            const files = { [SCENARIO]: fileOf(addEvent(scenario, steps, cluster)) };
             program.run(ONCE, files).catch(() => undefined);
         }
     }, [program, cluster]);
@@ -84,8 +82,9 @@ export function useResult(program: Program, scenario: Scenario): ResultAnswer {
     const files = useMemo(() => ({ [SCENARIO]: fileOf(scenario) }), [scenario]);
     sources.set(files, scenario);
     const isBroken = scenario.actions.length > 0;
-    const single = useCommand(program, 'run', isBroken ? ONCE : undefined, files);
-    const args = isBroken && !single.running ? ['run', SCENARIO, '--json'] : undefined;
+    const chosen = replicationArgs(scenario);
+    const single = useCommand(program, 'run', isBroken ? [...ONCE, ...chosen] : undefined, files);
+    const args = isBroken && !single.running ? ['run', SCENARIO, '--json', ...chosen] : undefined;
     const repeated = useCommand(program, 'repeat', args, files);
     const isComplete = repeated.input !== undefined && repeated.input === single.input;
     const { output, input } = isComplete ? repeated : single;

@@ -18,7 +18,7 @@ export function useTab<Name extends string>(names: readonly [Name, ...Name[]]): 
 }
 
 export function slug(name: string): string {
-    return name.toLowerCase();
+    return name.toLowerCase().replaceAll(' ', '-');
 }
 
 export function Tabs({ names, now }: { readonly names: readonly string[]; readonly now: string }) {

@@ -1,14 +1,22 @@
-/** What `clustersim faults DESIGN --json` prints: the parts of a cluster and how each can fail. */
+/** The parts of a cluster and how each can fail, from `clustersim faults DESIGN --json`. */
 import type { JsonObject } from '../state/scenario';
+
+export interface Step {
+    /** Since the first step. */
+    readonly delay_us: number;
+    /** It goes into a scenario as it is, with an `id` and a time. */
+    readonly action: JsonObject;
+}
 
 export interface Fault {
     readonly title: string;
-    readonly meaning: string;
-    /** Both go into a scenario as they are, with an `id` and a time. */
-    readonly action: JsonObject;
-    readonly repair: JsonObject | null;
+    readonly steps: readonly Step[];
+    /** Undefined if none is needed or possible. */
+    readonly repair: readonly Step[] | undefined;
     /** What the end of planned work is called: "Resume". */
-    readonly repairTitle?: string;
+    readonly repairTitle?: string | undefined;
+    /** Several components have it, as a power failure of the site. */
+    readonly isShared?: boolean;
 }
 
 export type ComponentType =
@@ -54,4 +62,66 @@ export interface Cluster {
     readonly consequencesUntil_us?: number;
     readonly components: readonly Component[];
     readonly services: readonly Service[];
+    /** The catalogue: all failures and planned work. */
+    readonly failures: readonly Failure[];
+}
+
+interface Failure {
+    /** As `--fault` takes it. */
+    readonly name: string;
+    /** With and without what it affects. */
+    readonly title: string;
+    readonly kind: string;
+    readonly steps: readonly Step[];
+    readonly repair: { readonly steps: readonly Step[] } | null;
+    readonly component: string | null;
+    readonly planned: boolean;
+}
+
+/** The program lists only faults of one step with their components. */
+interface ListedFault extends Pick<Fault, 'title' | 'repairTitle'> {
+    readonly action: JsonObject;
+    readonly repair: JsonObject | null;
+}
+
+interface ListedComponent extends Omit<Component, 'faults' | 'operations'> {
+    readonly faults: readonly ListedFault[];
+    readonly operations: readonly ListedFault[];
+}
+
+function faultOf({ title, repairTitle, action, repair }: ListedFault): Fault {
+    const once = (one: JsonObject) => [{ delay_us: 0, action: one }];
+    return { title, repairTitle, steps: once(action), repair: repair ? once(repair) : undefined };
+}
+
+/** Reads the program's JSON. The catalogue's other failures go to the components they affect. */
+export function clusterOf(json: string): Cluster {
+    const listed = JSON.parse(json) as Omit<Cluster, 'components'> & {
+        readonly components: readonly ListedComponent[];
+    };
+    const components = listed.components.map((one) => ({
+        ...one,
+        faults: one.faults.map(faultOf),
+        operations: one.operations.map(faultOf),
+    }));
+    const keyOf = (step: Step | undefined) => JSON.stringify(step?.action);
+    const owners = new Map(
+        components.flatMap((one) =>
+            [...one.faults, ...one.operations].map(({ steps }) => [keyOf(steps[0]), one] as const),
+        ),
+    );
+    for (const { title, kind, steps, repair, component, planned } of listed.failures) {
+        if (steps.length === 1 && owners.has(keyOf(steps[0]))) {
+            continue;
+        }
+        const isShared = component === null;
+        const fault = { title: isShared ? title : kind, steps, repair: repair?.steps, isShared };
+        const affected = isShared
+            ? steps.flatMap((step) => owners.get(keyOf(step)) ?? [])
+            : components.filter(({ id }) => id === component);
+        for (const one of new Set(affected.length ? affected : components.slice(0, 1))) {
+            (planned ? one.operations : one.faults).push(fault);
+        }
+    }
+    return { ...listed, components };
 }

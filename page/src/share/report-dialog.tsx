@@ -1,7 +1,11 @@
 import { useState } from 'preact/hooks';
 import { withoutEvents, YEARS } from '../availability/years';
+import type { Command } from '../program/messages';
+import { replicationArgs } from '../state/replication';
 import { fileOf, type Scenario, SCENARIO_FILE } from '../state/scenario';
 import type { View } from '../view';
+import type { Search } from '../weak-points/search';
+import { useSearch } from '../weak-points/use-search';
 import { commandOf, type Cover, CoverFields } from './cover';
 import { Dialog } from './dialog';
 import { download } from './download';
@@ -12,20 +16,26 @@ const KIND = { kind: 'report' };
 /** It is still there for the next report. */
 let lastCover: Cover = { texts: {} };
 
-interface Report {
-    readonly scenario: Scenario;
-    readonly args: readonly string[];
+interface Report extends Command {
+    /** For the name of the file. */
+    readonly title: string;
+}
+
+function about(scenario: Scenario, name: string, ...options: readonly string[]): Report {
+    const files = { [SCENARIO_FILE]: fileOf(scenario) };
+    return { title: scenario.title, args: [name, SCENARIO_FILE, ...options], files };
 }
 
 function aboutFailures(scenario: Scenario): Report {
-    return { scenario, args: ['run', SCENARIO_FILE] };
+    return about(scenario, 'run', ...replicationArgs(scenario));
 }
 
 function aboutYears({ design }: Scenario): Report {
-    return {
-        scenario: withoutEvents(design),
-        args: ['campaign', SCENARIO_FILE, '--years', String(YEARS)],
-    };
+    return about(withoutEvents(design), 'campaign', '--years', String(YEARS));
+}
+
+function aboutWeakPoints({ result, command }: Search): Report {
+    return { ...command, title: `Weak points ${result?.title ?? ''}` };
 }
 
 /** Reports of the program, and the page itself on paper. */
@@ -33,22 +43,20 @@ export function ReportDialog({ program, scenario, onClose }: View & { onClose: (
     const [isBusy, setIsBusy] = useState(false);
     const [error, setError] = useState<string>();
     const [cover, setCover] = useState(lastCover);
-    const save = async ({ scenario: subject, args }: Report) => {
+    const search = useSearch(program, scenario.design);
+    const searched = search.stage === 'done' ? 'weak points' : 'single failures';
+    const save = async ({ title, args, files: input }: Report) => {
         setIsBusy(true);
         setError(undefined);
         lastCover = cover;
         const front = await commandOf(cover);
         const command = [...args, ...front.args, '--report', REPORT_FILE];
-        const { files, err } = await program.run(
-            command,
-            { ...front.files, [SCENARIO_FILE]: fileOf(subject) },
-            KIND,
-        );
+        const { files, err } = await program.run(command, { ...front.files, ...input }, KIND);
         const report = files[REPORT_FILE];
         if (report === undefined) {
             setError(err);
         } else {
-            download(subject.title, 'html', report);
+            download(title, 'html', report);
         }
         setIsBusy(false);
     };
@@ -75,6 +83,7 @@ export function ReportDialog({ program, scenario, onClose }: View & { onClose: (
                 {scenario.actions.length > 0 &&
                     button('Save report on the failures', aboutFailures(scenario))}
                 {button('Save report on availability', aboutYears(scenario))}
+                {search.result && button(`Save report on ${searched}`, aboutWeakPoints(search))}
             </p>
             <p role="status">{isBusy && 'Creating the report …'}</p>
             {error && <pre role="alert">{error}</pre>}

@@ -2,6 +2,7 @@
  * Changes of a scenario or its design, as `--set` takes them. The page makes them in place, so that
  * the diagram, the form and all results are about the same design.
  */
+import { replicationOf } from './replication';
 import { isList, isObject, type Json, type JsonObject, type Scenario } from './scenario';
 
 /** A member, and which element of it: "Groups[SQL]". */
@@ -98,10 +99,11 @@ export function appliedTo(scenario: Scenario): readonly Applied[] {
 export function applyChanges(before: Scenario, title: string, texts: readonly string[]): Scenario {
     // What was expected of the scenario is not expected of the changed one.
     const { expect, description, ...plain } = before;
+    const kept = replicationOf(before) ? { ...plain, description: description ?? '' } : plain;
     const after = texts.reduce<Scenario>((scenario, text) => {
         const [, path = '', value = ''] = /^((?:[^=[]|\[[^\]]*\])*)=(.*)$/s.exec(text) ?? [];
         return withChange(scenario, path, valueOf(value));
-    }, plain);
+    }, kept);
     origins.set(after, { title, before });
     return after;
 }

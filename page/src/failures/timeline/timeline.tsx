@@ -26,7 +26,8 @@ interface Props {
 export function Timeline(props: Props) {
     const { result, rows, events, unrepaired, axis, moment, setMoment, onAdd } = props;
     const isSole = unrepaired?.kind === 'failure' && events.length === 1;
-    const until = isSole ? `until ${unrepaired.component?.name ?? 'it'} is repaired` : undefined;
+    const broken = unrepaired?.fault?.isShared ? undefined : unrepaired?.component;
+    const until = isSole ? `until ${broken?.name ?? 'it'} is repaired` : undefined;
     const affected = rows.filter((row) => row.affected);
     const { notAffected } = result.summary;
     const now = Math.min(moment, axis.end);

@@ -1,0 +1,23 @@
+/**
+ * The replay of a weak point can be another run than the first: `--replication N`. A scenario has
+ * no member for that, so its description says it. It is then saved and shared with the scenario,
+ * tells the reader of the file what to do, and goes when the events change.
+ */
+import type { Scenario } from './scenario';
+
+const START = 'The replay of a weak point. Run it with --replication ';
+
+export function withReplication(scenario: Scenario, replication: number): Scenario {
+    return replication ? { ...scenario, description: `${START}${replication}` } : scenario;
+}
+
+export function replicationOf({ description }: Scenario): number {
+    const isReplay = typeof description === 'string' && description.startsWith(START);
+    return isReplay ? Number(/^\d{1,9}$/.exec(description.slice(START.length))?.[0] ?? 0) : 0;
+}
+
+/** The options of `run`. */
+export function replicationArgs(scenario: Scenario): readonly string[] {
+    const replication = replicationOf(scenario);
+    return replication ? ['--replication', String(replication)] : [];
+}
