@@ -296,7 +296,9 @@ bool cs_told_witness_works(const struct cs_observed *world)
         return false;
     }
     const struct cs_ow_resource *witness = &world->resources[world->witness];
-    if (!is_share_there(world, witness->stored_on)) {
+    struct cs_faults unplugged = {.thing = witness->stored_on, .what = "PullCable"};
+    if (!is_share_there(world, witness->stored_on) ||
+        (witness->stored_on.type == CS_OW_COMPUTER && cs_told_fault(world, unplugged) != NULL)) {
         return false;
     }
     uint64_t live = cs_told_live(world);

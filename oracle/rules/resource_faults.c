@@ -104,11 +104,26 @@ static bool will_hang(const struct cs_observed *world, const struct cs_record *r
            !cs_told_unlimited(world, world->subject.index, CS_OWP_DeadlockTimeout);
 }
 
+/* A resource that leaves Online before its deadlock is due is terminated by other means. */
+static void leaves_in_time(struct cs_case *of, int who)
+{
+    struct cs_duty *duty = cs_duty_find(of, who, DEADLOCKS);
+    if (duty != NULL && of->world->now > duty->since &&
+        of->world->now <
+            duty->due - CS_MS * cs_told_poll(of->world, who, CS_OWP_LooksAlivePollInterval)) {
+        cs_duty_drop(of, duty);
+    }
+}
+
 static void see_o63(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
     int who = world->subject.index;
-    if (record->kind != CS_KIND_EVENT) {
+    if (record->kind == CS_KIND_STATE) {
+        if (world->subject.type == CS_OW_RESOURCE) {
+            leaves_in_time(of, who);
+        }
+    } else if (record->kind != CS_KIND_EVENT) {
         bool call = record->kind == CS_KIND_CALL && cs_ow_has(record->what, "Alive") &&
                     record->has_value && record->value < 0;
         if (world->subject.type == CS_OW_RESOURCE && world->resources[who].group >= 0 &&
@@ -131,12 +146,9 @@ static void due_o63(struct cs_case *of, const struct cs_duty *duty)
 {
     const struct cs_ow_resource *it = &of->world->resources[duty->who];
     if (duty->whom == DEADLOCKS) {
-        cs_time poll = CS_MS * cs_told_poll(of->world, duty->who, CS_OWP_LooksAlivePollInterval);
-        if (it->state_since <= duty->since || it->state_since >= duty->due - poll) {
-            cs_case_broken(of, duty->seq, duty->due,
-                           "calls to %s hang since %s, but by %s event 1230 had not been logged",
-                           it->name, cs_case_clock(of, duty->since), cs_case_clock(of, duty->due));
-        }
+        cs_case_broken(of, duty->seq, duty->due,
+                       "calls to %s hang since %s, but by %s event 1230 had not been logged",
+                       it->name, cs_case_clock(of, duty->since), cs_case_clock(of, duty->due));
     } else if (duty->number == 0) {
         return; /* the process would not die: WSFC-O64 */
     } else if (it->state == CS_OWS_ONLINE && it->state_since < duty->since) {
@@ -527,13 +539,14 @@ const struct cs_rule_code cs_rules_resource_faults[] = {
       "facts O63, 5.6.a, 5.6.d, N23, RHSB, EVT, J18 (D/O)",
       "the RHS process of an Online resource begins to hang with its next health check, or event "
       "1230 is logged",
-      "event 1230 is logged within LooksAlivePollInterval and DeadlockTimeout. After event 1146, "
+      "event 1230 is logged within LooksAlivePollInterval and DeadlockTimeout, unless the resource "
+      "leaves Online before. After event 1146, "
       "all resources of the process are no longer Online (those on the same node without "
       "SeparateMonitor: applications, disks and the core cluster group each share one), and the "
       "one that hung has SeparateMonitor 1",
       "event 1230 is missing, a resource of the process is still Online, or the one that hung has "
       "no separate monitor"},
-     .kinds = CS_SEES(CALL) | CS_SEES(EVENT) | CS_SEES(FAULT),
+     .kinds = CS_SEES(CALL) | CS_SEES(EVENT) | CS_SEES(FAULT) | CS_SEES(STATE),
      .see = see_o63,
      .due = due_o63},
     {{"WSFC-O64", "An RHS process that does not end causes a bugcheck of its node",
