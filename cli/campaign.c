@@ -1,5 +1,4 @@
 /* clustersim campaign: the availability of one design over thousands of years. */
-#include "cli/advice/advice.h"
 #include "cli/campaign/parts.h"
 #include "cli/campaign/ranks.h"
 #include "cli/campaign/result.h"
@@ -7,6 +6,7 @@
 #include "cli/report.h"
 #include "cli/require_targets.h"
 #include "cli/warnings.h"
+#include "study/advice/advice.h"
 
 /* Runs what is wanted and prints its result, or writes it as a part. */
 static int carry_out(const struct cs_args *args, const struct cs_ranks *ranks,
@@ -89,7 +89,7 @@ static int command(const struct cs_args *args)
     }
     if (status == CS_EXIT_HELD) {
         bool is_part = p.plan.part != NULL || p.plan.checkpoint != NULL || ranks.mpi != NULL;
-        p.plan.followed = !is_part && cs_years_wants_advice(args) ? CS_ADVICE_FOLLOWED : 0;
+        p.plan.followed = !is_part && cs_years_wants_advice(args) ? CS_ADVICE_YEARS : 0;
         cs_years_begin(&years, args->arena, p.scenario, &p.plan);
         if (is_part) {
             cs_parts_identify(&years, args, p.source);

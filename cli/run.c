@@ -1,7 +1,6 @@
 /* clustersim run: simulates a scenario, or a design with faults, and prints the result. */
 #include <string.h>
 
-#include "cli/advice/advice.h"
 #include "cli/check/review.h"
 #include "cli/options.h"
 #include "cli/outputs.h"
@@ -13,6 +12,7 @@
 #include "cli/workers.h"
 #include "reports/document/spread.h"
 #include "reports/document/targets.h"
+#include "study/advice/advice.h"
 #include "study/repeat.h"
 
 /* ---- Repetitions ---- */
@@ -60,6 +60,20 @@ static bool repeat(const struct cs_args *args, const struct cs_first_run *run,
         *result = spread;
     }
     return !end.interrupted;
+}
+
+/* False after a message when Ctrl-C came. */
+static bool advise(const struct cs_first_run *run, const struct cs_judgement *judgement,
+                   const struct cs_advice_list **advice)
+{
+    const struct cs_workers workers = cs_pool_workers((unsigned)run->threads);
+    const struct cs_advised_run advised = {run->source, run->scenario, run->options, run->trace,
+                                           judgement};
+    bool whole = cs_advise_run(&advised, &workers, advice);
+    if (!whole) {
+        cs_say("interrupted: the recommendations are missing");
+    }
+    return whole;
 }
 
 /* ---- The command ---- */
@@ -115,8 +129,9 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     const char *file = cs_args_value(args, "trace");
     const struct cs_spread *spread = NULL;
     bool whole = repeat(args, &run, judgement, &spread);
-    if (whole && run.runs != 1 && (prints_range(args) || cs_args_has(args, "report"))) {
-        whole = cs_advise(args, path, &run, trace, judgement, &options.advice);
+    if (whole && run.runs != 1 && (prints_range(args) || cs_args_has(args, "report")) &&
+        strcmp(path, "-") != 0) {
+        whole = advise(&run, judgement, &options.advice);
     }
     bool requires = cs_args_has(args, "require-targets");
     if (requires) {

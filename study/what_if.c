@@ -238,9 +238,8 @@ const struct cs_source *cs_source_with_faults(struct cs_arena *arena,
     bool is_scenario = cs_source_kind(source) == CS_FILE_SCENARIO;
     struct completion *kept = CS_NEW(arena, struct completion);
     *kept = (struct completion){*faults, is_scenario ? what_if.until : 0};
-    if (!is_scenario && changes_need_actions(source)) {
-        what_if.actions = actions_json(arena, faults);
-    } else {
+    what_if.actions = is_scenario ? NULL : actions_json(arena, faults);
+    if (is_scenario || !changes_need_actions(source)) {
         what_if.complete = add_faults;
         what_if.context = kept;
     }

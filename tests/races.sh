@@ -12,7 +12,7 @@ bad=0
 # A file that starts the pool needs a command below.
 users=$(grep -rl 'cs_pool_run(' --include='*.c' sim models scenarios campaign oracle reports study cli |
     grep -v /system/ | LC_ALL=C sort | xargs)
-known="cli/advice/advice.c cli/test.c cli/test/random/random.c cli/workers.c"
+known="cli/test.c cli/test/random/random.c cli/workers.c"
 [ "$users" = "$known" ] || { echo "the users of the pool have changed: $users"; bad=1; }
 
 in_parallel() {

@@ -3,13 +3,13 @@
 
 #include <inttypes.h>
 
-#include "cli/advice/advice.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/report.h"
 #include "cli/require_targets.h"
 #include "cli/warnings.h"
 #include "reports/campaigns/sizing_report.h"
+#include "study/advice/advice.h"
 
 static const char *trace_of(const struct cs_args *args, uint64_t rank)
 {
@@ -107,7 +107,7 @@ int cs_years_report(const struct cs_args *args, const struct cs_args *asked,
     status = cs_worse(status, write_worst(args, years, sizing));
     const struct cs_advice_list *advice = NULL;
     if (cs_years_wants_advice(args) && !years->interrupted && years->followed.room > 0 &&
-        cs_source_is_regular(source) && !cs_advise_years(args, years, sizing, &advice)) {
+        cs_source_is_regular(source) && !cs_advise_years(source, years, sizing, &advice)) {
         status = CS_EXIT_INTERRUPTED;
     }
     if (cs_args_has(args, "json")) {

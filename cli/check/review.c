@@ -3,6 +3,7 @@
 
 #include "models/run.h"
 #include "reports/story/folders.h"
+#include "study/advice/advice.h"
 
 /* The higher, the earlier. Errors must be corrected whatever their impact; of the rest, a loss of
  * recording comes first among its equals. */
@@ -88,6 +89,25 @@ struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struc
                                                       value->source};
     }
     return result;
+}
+
+void cs_review_add_costs(struct cs_arena *arena, const struct cs_source *source,
+                         struct cs_design_review *review)
+{
+    enum { MOST_REMEDIES = 8 }; /* that are simulated, so that a review stays fast */
+    const struct cs_design *design = cs_source_is_regular(source)
+                                         ? cs_source_design(arena, source, CS_NO_CHANGES, NULL)
+                                         : NULL;
+    size_t tried = 0;
+    for (size_t i = 0; design != NULL && i < review->n_findings && tried < MOST_REMEDIES; i++) {
+        struct cs_design_finding *finding = &review->findings[i];
+        tried += cs_remedy_cost_find(arena, source, design, finding->check->id, finding->path,
+                                     &finding->cost);
+        if (finding->cost != NULL) {
+            finding->what_to_do = cs_arena_printf(arena, "%s. %s", finding->what_to_do,
+                                                  finding->cost->text);
+        }
+    }
 }
 
 const struct cs_design_review *cs_review_for_run(struct cs_arena *arena,

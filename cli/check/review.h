@@ -12,7 +12,7 @@ struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struc
                                              const bool *chosen);
 
 /* Simulates the remedies that are a change of settings, and notes in their findings which outage
- * they lengthen (cost.c). Does nothing if the design cannot be simulated, or came from a pipe. */
+ * they lengthen. Does nothing if the design cannot be simulated, or came from a pipe. */
 void cs_review_add_costs(struct cs_arena *arena, const struct cs_source *source,
                          struct cs_design_review *review);
 

@@ -8,6 +8,7 @@
 #include "cli/warnings.h"
 #include "cli/workers.h"
 #include "reports/story/folders.h"
+#include "study/advice/advice.h"
 
 int cs_weak_output_read(struct cs_weak_output *output, const struct cs_args *args)
 {
@@ -129,7 +130,10 @@ int cs_weak_output_write(const struct cs_weak_output *output, const struct cs_an
     } else if (earlier != NULL) {
         cs_say("interrupted: the result is not compared with %s", earlier->scenario->file);
     }
-    if (status == CS_EXIT_HELD && cs_workers_were_interrupted()) {
+    if (status == CS_EXIT_HELD &&
+        (!cs_advise_weak_points(analysis->asked->arena, analysis->source, analysis->search, points,
+                                &analysis->workers) ||
+         cs_workers_were_interrupted())) {
         cs_say("interrupted: the findings are complete, but recommendations may be missing");
         status = CS_EXIT_INTERRUPTED;
     }

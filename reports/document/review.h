@@ -5,6 +5,7 @@
 #define CS_DESIGN_REVIEW_H
 
 #include "reports/document/document.h"
+#include "reports/story/advice.h"
 
 enum cs_priority { CS_PRIORITY_ERROR, CS_PRIORITY_WARNING, CS_PRIORITY_ADVICE, CS_PRIORITIES };
 
@@ -16,13 +17,6 @@ struct cs_design_check {
     const char *title, *source, *what_to_do;
     bool applies;      /* the design has what the check is about */
     size_t n_findings; /* 0: passed, if it applies */
-};
-
-/* How much longer a simulated outage is when the remedy of a finding is followed. */
-struct cs_remedy_cost {
-    const char *service;   /* "client/Log in" */
-    cs_time before, after; /* its downtime without and with the remedy: medians, microseconds */
-    const char *text;      /* the same as a sentence, with the change and the failure */
 };
 
 struct cs_design_finding {

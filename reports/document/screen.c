@@ -97,7 +97,8 @@ static const struct cs_advice *to_measure(const struct cs_advice_list *advice)
     return NULL;
 }
 
-/* The recommendation that saves most, and whether it is enough; and what to measure. */
+/* The recommendation that saves most, whether it is enough and what it makes worse; and what to
+ * measure. */
 static void say_advice(struct cs_document *document, const struct cs_summary *summary)
 {
     const struct cs_advice_list *advice = document->report->advice;
@@ -112,8 +113,15 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
         }
         best.effect = FILLED(document, CS_T_ADVICE_FIRST, {"title", best.title}, {"span", span});
         const char *text = cs_doc_advice_effect(document, &best, missed);
+        text = missed > 0 ? text : FILLED(document, CS_T_SENTENCE, {"text", text});
         cs_doc_text(document, CS_INK_PLAIN,
-                    missed > 0 ? text : FILLED(document, CS_T_SENTENCE, {"text", text}));
+                    best.side_effects == NULL
+                        ? text
+                        : cs_arena_printf(document->arena, "%s %s", text, best.side_effects->text));
+    } else if (advice != NULL && advice->count > 0 &&
+               advice->list[0].kind == CS_ADVICE_NOT_SIMULATED) {
+        cs_doc_text(document, CS_INK_PLAIN,
+                    FILLED(document, CS_T_ADVICE_FIRST_UNTRIED, {"title", advice->list[0].title}));
     }
     if (measure != NULL) {
         cs_doc_text(document, CS_INK_PLAIN,

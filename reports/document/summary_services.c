@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/document/summary.h"
+#include "reports/story/importance.h"
 
 #define FILLED(report, text, ...)                                                                  \
     CS_FILLED((report)->story->arena, (report)->story->language, (text), __VA_ARGS__)
@@ -81,24 +82,14 @@ static bool misses(const struct cs_summary_service *service)
     return service->target != NULL && service->target->overall == CS_VERDICT_FAIL;
 }
 
+static struct cs_importance importance_of(const struct cs_summary_service *service)
+{
+    return (struct cs_importance){service->served, service->target != NULL, misses(service)};
+}
+
 static int by_importance(const void *a, const void *b)
 {
-    const struct cs_summary_service *left = a;
-    const struct cs_summary_service *right = b;
-    const cs_time ahead[] = {(left->served->n_outages > 0) - (right->served->n_outages > 0),
-                             misses(left) - misses(right),
-                             (int)right->rank - (int)left->rank,
-                             cs_doc_is_still_out(left->served) - cs_doc_is_still_out(right->served),
-                             (left->target != NULL) - (right->target != NULL),
-                             left->served->total - right->served->total,
-                             right->served -
-                                 left->served}; /* as in the trace: both are of one array */
-    for (size_t i = 0; i < CS_LEN(ahead); i++) {
-        if (ahead[i] != 0) {
-            return ahead[i] > 0 ? -1 : 1;
-        }
-    }
-    return 0;
+    return cs_importance_compare(importance_of(a), importance_of(b));
 }
 
 static void list_services(const struct cs_report *report, struct cs_summary_services *services)

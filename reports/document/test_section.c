@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/document/summary.h"
+#include "reports/story/importance.h"
 
 /* ---- What was tested ---- */
 
@@ -120,7 +121,7 @@ const char *cs_doc_most_of(const struct cs_report *report, const struct cs_serve
 
 bool cs_doc_is_still_out(const struct cs_served *served)
 {
-    return served->n_outages > 0 && served->outages[served->n_outages - 1].lasts;
+    return cs_served_is_down(served);
 }
 
 static const char *notices_of(const struct cs_report *report, enum cs_notice_kind kind)

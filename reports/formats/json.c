@@ -342,6 +342,30 @@ static void targets_of(struct cs_text *out, const struct cs_report *report)
     cs_text_puts(out, "]");
 }
 
+static void put_side_effects(struct cs_text *out, const struct cs_side_effects *effects)
+{
+    if (effects == NULL) {
+        return;
+    }
+    cs_json_begin(out, "sideEffects", "{");
+    cs_json_text(out, "text", effects->text);
+    cs_json_integer(out, "tested", (int64_t)effects->tested);
+    cs_json_integer(out, "watch_us", effects->watch);
+    cs_json_begin(out, "worse", "[");
+    for (size_t i = 0; i < effects->count; i++) {
+        const struct cs_side_effect *effect = &effects->list[i];
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "fault", effect->fault);
+        cs_json_text(out, "title", effect->title);
+        cs_json_text(out, "service", effect->service);
+        cs_json_integer(out, "before_us", effect->before);
+        cs_json_integer(out, "after_us", effect->after);
+        cs_json_flag(out, "lasts", effect->lasts);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]}");
+}
+
 void cs_advice_json(struct cs_text *out, const struct cs_advice_list *advice)
 {
     if (advice == NULL) {
@@ -365,6 +389,8 @@ void cs_advice_json(struct cs_text *out, const struct cs_advice_list *advice)
             cs_json_text(out, NULL, one->changes[k]);
         }
         cs_text_puts(out, "]");
+        cs_json_flag(out, "simulated", one->kind != CS_ADVICE_NOT_SIMULATED);
+        put_side_effects(out, one->side_effects);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");

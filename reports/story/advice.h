@@ -60,4 +60,11 @@ struct cs_advice_list {
     size_t count;           /* 0: nothing that was tried helps */
 };
 
+/* How much longer a simulated outage is when the remedy of a finding is followed. */
+struct cs_remedy_cost {
+    const char *service;   /* "client/Log in" */
+    cs_time before, after; /* its downtime without and with the remedy: medians, microseconds */
+    const char *text;      /* the same as a sentence, with the change and the failure */
+};
+
 #endif

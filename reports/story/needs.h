@@ -1,5 +1,5 @@
 /* reports/story/needs.h: what a service depends on, by the links of a trace. For reports/story
- * only. */
+ * and for recommendations. */
 #ifndef CS_STORY_NEEDS_H
 #define CS_STORY_NEEDS_H
 

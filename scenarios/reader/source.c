@@ -147,16 +147,31 @@ static struct cs_loaded load(struct cs_arena *arena, const struct cs_load_reques
     return cs_load(arena, request, diags == NULL ? &unread : diags);
 }
 
+static bool edits_actions(struct cs_changes changes)
+{
+    bool edits = false;
+    for (size_t i = 0; i < changes.count; i++) {
+        edits = edits || strncmp(changes.list[i].path, "actions[", strlen("actions[")) == 0;
+    }
+    return edits;
+}
+
 const struct cs_scenario *cs_source_scenario(struct cs_arena *arena, const struct cs_source *source,
                                              struct cs_changes changes, struct cs_diags *diags)
 {
     struct cs_load_request request = request_of(source, changes);
-    request.what_if = &source->what_if;
+    struct cs_what_if what_if = source->what_if;
+    if (what_if.complete != NULL && what_if.actions != NULL && edits_actions(changes)) {
+        what_if.complete = NULL;
+    } else if (what_if.complete != NULL) {
+        what_if.actions = NULL;
+    }
+    request.what_if = &what_if;
     request.design_changes_only = false;
     const struct cs_scenario *scenario = load(arena, &request, diags).scenario;
-    return scenario == NULL || source->what_if.complete == NULL
+    return scenario == NULL || what_if.complete == NULL
                ? scenario
-               : source->what_if.complete(source->what_if.context, arena, scenario);
+               : what_if.complete(what_if.context, arena, scenario);
 }
 
 const struct cs_design *cs_source_design(struct cs_arena *arena, const struct cs_source *source,

@@ -99,7 +99,8 @@ struct cs_what_if {
     cs_time until;       /* microseconds */
     const char *actions; /* a JSON list, which changes can refer to; NULL: none */
     /* Completes each scenario, on any thread, for example with faults. It returns NULL when the
-     * changed design doesn't allow that. May be NULL. */
+     * changed design doesn't allow that. May be NULL. If there are `actions`, too, they take its
+     * place in the variants whose own changes edit them. */
     const struct cs_scenario *(*complete)(const void *context, struct cs_arena *arena,
                                           const struct cs_scenario *scenario);
     const void *context;

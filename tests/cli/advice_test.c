@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "cli/advice/advice.h"
+#include "study/advice/advice.h"
 #include "tests/cli/support.h"
 
 #define LIBRARY CS_SOURCE_DIR "/scenarios/"
@@ -261,7 +261,9 @@ Test(advice, fits_no_limit_to_the_scripted_crashes)
 
 Test(advice, a_new_witness_fails_in_place_of_the_old_one)
 {
-    expect_titles(GUIDE "--fault 'FailDisk Quorum' --fault 'PowerLoss Cluster1 after 5m'", "");
+    const char *alert =
+        "Alert when the witness fails (events 1558 and 1562), and repair it at once\n";
+    expect_titles(GUIDE "--fault 'FailDisk Quorum' --fault 'PowerLoss Cluster1 after 5m'", alert);
     expect_titles(GUIDE "--fault 'CorruptVolume Quorum' --fault 'PowerLoss Cluster1 after 5m'", "");
     expect_titles(LIBRARY "quorum/witness-share-on-a-node.json",
                   "Move the witness share from N1 to a computer outside the cluster\n");
@@ -290,6 +292,77 @@ Test(advice, names_a_single_point_of_failure)
                   "Start SQL Server (SQLCLUSTER) manually right after the repair\n"
                   "Replicate the shared storage, a single point of failure, and keep backups "
                   "elsewhere\n");
+}
+
+/* A remedy that is not simulated says so wherever it is shown. */
+Test(advice, names_the_remedy_for_a_cause_that_no_setting_removes)
+{
+    static const char *const cases[][2] = {
+        {"hung-service", "Monitor Management Server with real requests"},
+        {"xp-password-expired", "Give TESTDOMAIN\\xprotect a password that does not expire"},
+        {"last-network-lost", "Build network Public from two switches"},
+        {"xp-certificate-expires", "Renew the Identity Provider's certificate"},
+        {"xp-upgrade-not-stopped", "Take the role offline before you uninstall"},
+        {"xp-upgrade-no-backup", "Back up database Surveillance"},
+        {"xp-standalone-power-loss", "Add a second node"},
+        {"xp-external-sql", "Run SQL Server as a failover cluster instance"},
+        {"node-then-quorum-disk", "Add a third node"},
+        {"duplicate-address", "Reserve the address of Milestone IP Address"},
+    };
+    for (size_t i = 0; i < CS_LEN(cases); i++) {
+        char command[1000];
+        (void)snprintf(command, sizeof command, "@ run " LIBRARY "*/%s.json --runs 2 --json",
+                       cases[i][0]);
+        cJSON *run = json_of(command);
+        const cJSON *advice = cJSON_GetArrayItem(cJSON_GetObjectItem(run, "recommendations"), 0);
+        cr_assert_not_null(advice, "%s", cases[i][0]);
+        cr_expect_eq(strncmp(text_of(advice, "title"), cases[i][1], strlen(cases[i][1])), 0, "%s",
+                     text_of(advice, "title"));
+        cr_expect(cJSON_IsFalse(cJSON_GetObjectItem(advice, "simulated")));
+        cr_expect_not_null(strstr(text_of(advice, "effect"), "not simulated"));
+        cr_expect_str_empty(text_of(advice, "option"));
+        cJSON_Delete(run);
+    }
+    struct outcome *outcome = shell("@ run " LIBRARY "*/node-then-quorum-disk.json --runs 2");
+    cr_expect_not_null(strstr(outcome->out, "Recommendation: Add a third node (not simulated).\n"),
+                       "%s", outcome->out);
+    free(outcome);
+}
+
+/* A cluster that tolerates a pause detects a power loss later. The figures are those of `run`. */
+Test(advice, says_which_single_failures_a_change_makes_worse)
+{
+#define IMPATIENT                                                                                  \
+    "@ run " LIBRARY "designs/quorum-2-witness.json --set Cluster.SameSubnetThreshold=3 "
+#define PAUSE IMPATIENT "--fault 'Freeze N1' --fault 'Thaw N1 after 12s' --runs 2 --target App=15s "
+    cJSON *run = json_of(PAUSE "--json; true");
+    const cJSON *advice = cJSON_GetArrayItem(cJSON_GetObjectItem(run, "recommendations"), 0);
+    cr_assert_not_null(advice);
+    cr_expect_str_eq(text_of(advice, "title"), "Raise SameSubnetThreshold from 3 to 20");
+    const cJSON *effects = cJSON_GetObjectItem(advice, "sideEffects");
+    const cJSON *effect = NULL;
+    bool has_power_loss = false;
+    cJSON_ArrayForEach(effect, cJSON_GetObjectItem(effects, "worse"))
+    {
+        has_power_loss = has_power_loss || strcmp(text_of(effect, "fault"), "PowerLoss N1") == 0;
+        for (int changed = 0; changed < 2; changed++) {
+            char command[1000];
+            (void)snprintf(command, sizeof command,
+                           IMPATIENT "--fault '%s' --until 40m --runs 1 --json %s",
+                           text_of(effect, "fault"), changed ? text_of(advice, "option") : "");
+            cJSON *replay = json_of(command);
+            cr_expect_eq(service_has(replay, text_of(effect, "service"), "total_us"),
+                         number_of(effect, changed ? "after_us" : "before_us"), "%s", command);
+            cJSON_Delete(replay);
+        }
+    }
+    cr_expect(has_power_loss);
+    cJSON_Delete(run);
+    struct outcome *outcome = shell(PAUSE
+                                    "--report r.md | tr -s ' \n' ' ' >t; "
+                                    "grep -c 'It makes [0-9]* of [0-9]* single failures' t r.md");
+    cr_expect_str_eq(outcome->out, "t:1\nr.md:2\n", "%s%s", outcome->out, outcome->err);
+    free(outcome);
 }
 
 Test(advice, is_measured_on_the_most_important_service)
@@ -363,9 +436,9 @@ Test(advice, has_the_cost_of_a_saved_minute_if_the_design_says_what_a_change_cos
 #define CRASHES "@ run " LIBRARY "storage/iscsi-lost-both.json --runs 5 --report r.md "
     struct outcome *outcome = shell(
         CRASHES "--set 'Costs={\"Networks\":\"EUR 1,200\"}' >t; "
-                "grep -o 'Costs EUR 1,200: EUR [0-9.]* per minute saved[.]$' r.md; " CRASHES
+                "grep -o 'Costs EUR 1,200: EUR [0-9.]* per minute saved[.]' r.md | uniq; " CRASHES
                 "--set 'Costs.Networks=80,50 CHF' >t; "
-                "grep -o 'Costs 80,50 CHF: [0-9.]* CHF per minute saved[.]$' r.md; " CRASHES
+                "grep -o 'Costs 80,50 CHF: [0-9.]* CHF per minute saved[.]' r.md | uniq; " CRASHES
                 ">t; grep -c 'per minute saved' r.md");
     cr_expect_str_eq(outcome->out, "Costs EUR 1,200: EUR 30.00 per minute saved.\n"
                                    "Costs 80,50 CHF: 2.01 CHF per minute saved.\n0\n");

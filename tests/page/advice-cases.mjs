@@ -1,4 +1,4 @@
-// For each kind of recommendation in cli/advice/advice.def, a scenario that gets it.
+// For each kind of recommendation in study/advice/advice.def, a scenario that gets it.
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
@@ -18,6 +18,7 @@ const small = (...rest) => made('quorum-2-witness', ...rest);
 const APP = 'Groups[App].Resources[App Service].';
 const SQL_ROLE = 'Groups[SQL Server (SQLCLUSTER)].';
 const SQL = `${SQL_ROLE}Resources[SQL Server].`;
+const XPROTECT = 'Groups[Milestone XProtect Management Server].Resources[Milestone XProtect ';
 const on = (at, verb, operands) => ({ id: `${verb} at ${at}`, at, do: verb, ...operands });
 const app = (at, verb, more) => on(at, verb, { resource: 'App Service', ...more });
 const LOSE_N1 = on('10m', 'PowerLoss', { node: 'N1' });
@@ -63,10 +64,28 @@ export const CASES = {
     PATH: made('two-node', {}, ...network('iSCSI', '30m')),
     HEARTBEAT_NETWORK: made('two-node', { 'Networks[Heartbeat]': null, [`${SQL_ROLE}OwnerNode`]: 'Cluster2' },
         on('10m', 'SplitNetwork', { network: 'Public', sides: [['Cluster1'], ['Cluster2']] })),
+    DEPENDENCY: made('xprotect', {
+        [`${XPROTECT}Data Collector Server].RestartAction`]: 1,
+        [`${XPROTECT}Management Server].DependencyExpression`]:
+            '([MILESTONE] and [Milestone XProtect Data Collector Server])',
+    }, on('10m', 'KillService', { resource: 'Milestone XProtect Data Collector Server' })),
+    OWNERS: small({ [`${APP}PossibleOwners`]: ['N1'] }, LOSE_N1),
+    STANDBY_APART: made('xprotect', { 'XProtect.Components[Failover Recording Server FOREC1].Computer': 'REC1' },
+        on('10m', 'PowerLoss', { computer: 'REC1' })),
+    MAJORITY: library('quorum/disk-only-disk-lost'),
+    MPIO: library('storage/controller-lost-without-mpio'),
+    SHARED_DISK: library('xprotect-sql/xp-database-on-own-disk'),
+    ROLE_NAME: library('xprotect-configuration/xp-registered-node-name'),
+    PROTECTION: library('xprotect-certificates/xp-dpapi-failover'),
+    CERTIFICATE: library('xprotect-certificates/xp-certificate-missing'),
+    DOMAIN: library('names/controller-down'),
+    MONITOR: library('services/monitor-deadlock'),
+    RECORD_TTL: library('names/old-address'),
+    STRETCHED: made('two-subnets', {}, on('10m', 'PullCable', { node: 'N2', network: 'Public B' })),
 };
 
 // Those of campaigns (YEARS) are only in reports.
-export const KINDS = [...new Set([...readFileSync('cli/advice/advice.def', 'utf8')
+export const KINDS = [...new Set([...readFileSync('study/advice/advice.def', 'utf8')
     .matchAll(/^(?!YEARS)[A-Z]+\((\w+),/gm)].map(([, name]) => name))];
 
 // What the titles of a kind look like.

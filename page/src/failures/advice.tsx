@@ -59,6 +59,7 @@ export function Advice({ result, isComplete, scenario, isCurrent, change }: Prop
                         <div>
                             <b>{one.title}</b>
                             <span>{[one.effect, one.drawback].filter(Boolean).join('. ')}</span>
+                            {one.sideEffects && <span>{one.sideEffects.text}</span>}
                         </div>
                         {one.changes.length > 0 && (
                             <button

@@ -45,6 +45,7 @@ export interface Recommendation {
     readonly title: string;
     readonly effect: string;
     readonly drawback: string | null;
+    readonly sideEffects?: { readonly text: string };
     /** PATH=VALUE, as `--set` takes them; none if people must carry it out. */
     readonly changes: readonly string[];
 }

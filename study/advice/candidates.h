@@ -1,0 +1,83 @@
+/* study/advice/candidates.h: which changes are worth a simulation, and how they are worded. */
+#ifndef CS_ADVICE_CANDIDATES_H
+#define CS_ADVICE_CANDIDATES_H
+
+#include "campaign/sizing.h"
+#include "reports/language/language.h"
+#include "reports/story/advice.h"
+#include "reports/story/story.h"
+#include "scenarios/check/check.h"
+#include "scenarios/reader/source.h"
+
+/* What is known about the downtime that is to be reduced. */
+struct cs_evidence {
+    struct cs_arena *arena; /* for all that is found */
+    const struct cs_scenario *scenario;
+    const struct cs_story *story;     /* of its run; NULL: there was none, but a campaign */
+    const struct cs_outages *outages; /* of that story */
+    const struct cs_review *review;   /* of its design; NULL: it has none */
+    const struct cs_sizing *sizing;   /* of the campaign; NULL: there was none */
+};
+
+/* Fills the placeholders of a recommendation's texts. Names are bare, not "group/…". */
+struct cs_advice_words {
+    const char *role, *resource, *name, *other;
+    const char *now, *value; /* of the setting: before and after */
+};
+
+/* A change that may help. */
+struct cs_candidate {
+    enum cs_fixed_text title, drawback;
+    struct cs_advice_words words;
+    struct cs_changes changes;
+};
+
+struct cs_candidates {
+    struct cs_candidate *list;
+    size_t count;
+};
+
+/* At most `room` of them, in the order of advice.def. */
+struct cs_candidates cs_candidates_find(const struct cs_evidence *evidence, size_t room);
+
+/* The setting that removes a finding of this check ("CHK-…") at this path; NULL: there is none. */
+const struct cs_candidate *cs_candidate_for_finding(const struct cs_evidence *evidence,
+                                                    const char *check, const char *path);
+
+/* Adds a change; `path` is a format. The texts are copied. */
+void cs_candidate_set(struct cs_arena *arena, struct cs_candidate *candidate, const char *value,
+                      const char *path, ...) CS_PRINTF(4, 5);
+
+bool cs_same_changes(struct cs_changes a, struct cs_changes b);
+
+/* Those of the changes that concern the design, and not what a scenario does with it. */
+struct cs_changes cs_design_changes(struct cs_arena *arena, struct cs_changes changes);
+
+/* ---- Wording (wording.c); the texts are English ---- */
+
+const struct cs_language *cs_advice_language(void);
+
+/* A text with its placeholders filled. */
+const char *cs_advice_text(struct cs_arena *arena, enum cs_fixed_text text,
+                           const struct cs_advice_words *words);
+
+/* A recommendation with the candidate's title, drawback, option and changes, and no figures. */
+struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_candidate *candidate);
+
+/* "3 min 12 s" */
+const char *cs_advice_span(const struct cs_story *story, cs_time span);
+
+/* The same for a downtime: "no outage"; "1 h or more" if it `lasts` when the run ends. */
+const char *cs_advice_downtime(const struct cs_story *story, cs_time span, bool lasts);
+
+/* "Log in: 3 min 12 s instead of 33 min 9 s", or what else `text` makes of it. */
+const char *cs_advice_effect(struct cs_arena *arena, enum cs_fixed_text text, const char *name,
+                             const char *before, const char *after);
+
+/* If the design says what the change costs, adds that and the cost of each saved minute to the
+ * drawback. `text` is CS_T_ADVICE_COST or CS_T_ADVICE_COST_YEAR. */
+void cs_advice_add_price(struct cs_arena *arena, const struct cs_design *design,
+                         struct cs_changes changes, enum cs_fixed_text text,
+                         struct cs_advice *advice);
+
+#endif

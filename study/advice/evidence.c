@@ -1,0 +1,73 @@
+/* Questions to a trace, a review or a design that several finders ask. */
+#include <string.h>
+
+#include "study/advice/finders.h"
+
+bool cs_record_is(const struct cs_record *record, enum cs_kind kind, const char *what)
+{
+    return record->kind == kind && record->what != NULL && strcmp(record->what, what) == 0;
+}
+
+bool cs_record_is_refusal(const struct cs_record *record, const char *limit)
+{
+    return cs_record_is(record, CS_KIND_COUNT, limit) && cs_same_text(record->to, "refused");
+}
+
+const struct cs_record *cs_action_behind(const struct cs_story *story,
+                                         const struct cs_record *record)
+{
+    const struct cs_record *at = cs_story_root(story, record);
+    at = at->kind == CS_KIND_ACTION ? at : cs_story_cause(story, at);
+    return at != NULL && at->kind == CS_KIND_ACTION ? at : NULL;
+}
+
+bool cs_name_resource(const struct cs_evidence *e, const char *subject,
+                      struct cs_advice_words *words)
+{
+    const char *role = cs_story_is(subject, "resource") ? cs_story_container(e->story, subject)
+                                                        : NULL;
+    if (role == NULL || !cs_story_is(role, "group")) {
+        return false;
+    }
+    words->role = cs_story_name(role);
+    words->resource = cs_story_name(subject);
+    return true;
+}
+
+bool cs_review_has(const struct cs_review *review, enum cs_check_id check)
+{
+    for (size_t i = 0; review != NULL && i < review->n_findings; i++) {
+        if (review->sorted[i]->check == check) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_used(const struct cs_design *design, const char *name)
+{
+    bool used = false;
+    for (int i = 0; i < design->n_computers; i++) {
+        used = used || cs_same_name(name, design->computers[i].name);
+    }
+    for (int i = 0; i < design->n_networks; i++) {
+        used = used || cs_same_name(name, design->networks[i].name);
+    }
+    return used;
+}
+
+const char *cs_unused_name(const struct cs_evidence *e, const char *prefix, int first)
+{
+    const char *name = NULL;
+    do {
+        name = cs_arena_printf(e->arena, "%s%d", prefix, first++);
+    } while (is_used(e->scenario->design, name));
+    return name;
+}
+
+const char *cs_as_json(struct cs_arena *arena, const char *text)
+{
+    struct cs_text json = {0};
+    cs_text_json(&json, text);
+    return cs_text_keep(arena, &json);
+}

@@ -1,0 +1,605 @@
+/* Looks among the causes of an outage for one that guidance.def has a remedy for. */
+#include "study/advice/guidance.h"
+
+#include <string.h>
+
+#include "reports/story/needs.h"
+#include "study/advice/finders.h"
+
+/* An action that was performed. */
+struct performed {
+    const struct cs_action_spec *action; /* NULL: there is none */
+    cs_time at;
+};
+
+/* An outage and its causes. */
+struct incident {
+    const struct cs_evidence *evidence;
+    const struct cs_design *design;
+    const struct cs_served *served;
+    const struct cs_outage *outage;
+    const struct cs_obstacles *obstacles;
+    struct performed root;     /* began it */
+    struct performed *history; /* all actions before it ended */
+    size_t n_history;
+    bool needs_help; /* it lasts, or it ended only by another action */
+    struct cs_advice_words words;
+};
+
+/* ---- Causes ---- */
+
+static struct performed performed_by(const struct cs_evidence *e, const struct cs_record *record)
+{
+    const struct cs_record *done = record == NULL || record->kind == CS_KIND_ACTION
+                                       ? record
+                                       : cs_action_behind(e->story, record);
+    for (int i = 0; done != NULL && i < e->scenario->n_actions; i++) {
+        const struct cs_action_spec *action = &e->scenario->actions[i];
+        if (strcmp(cs_verbs[action->verb].name, done->what) == 0 &&
+            strcmp(action->id, cs_story_name(done->subject)) == 0) {
+            return (struct performed){action, done->t_us};
+        }
+    }
+    return (struct performed){0};
+}
+
+static const struct cs_obstacle *obstacle(const struct incident *it, enum cs_obstacle_kind kind)
+{
+    for (size_t i = 0; i < it->obstacles->count; i++) {
+        if (it->obstacles->list[i].kind == kind) {
+            return &it->obstacles->list[i];
+        }
+    }
+    return NULL;
+}
+
+/* Whether there is such an obstacle; `name` is then that of its subject. */
+static bool name_obstacle(struct incident *it, enum cs_obstacle_kind kind)
+{
+    const struct cs_obstacle *found = obstacle(it, kind);
+    it->words.name = found == NULL ? NULL : cs_story_name(found->subject);
+    return found != NULL;
+}
+
+/* Whether it was more than an ordinary restart or failover. */
+static bool is_obstructed(const struct incident *it)
+{
+    return it->needs_help || it->obstacles->count > 0;
+}
+
+/* Whether it needed help although the cluster saw nothing in the way. */
+static bool is_unexplained(const struct incident *it)
+{
+    return it->needs_help && it->obstacles->count == 0;
+}
+
+static bool began_with(const struct incident *it, enum cs_verb_id verb)
+{
+    return it->root.action != NULL && it->root.action->verb == verb;
+}
+
+/* The action with this verb that is an obstacle, or that began an obstructed outage; NULL. */
+static const struct cs_action_spec *cause(const struct incident *it, enum cs_verb_id verb)
+{
+    for (size_t i = 0; i < it->obstacles->count; i++) {
+        const struct cs_record *record = it->obstacles->list[i].record;
+        const struct cs_action_spec *action = record->kind == CS_KIND_FAULT
+                                                  ? performed_by(it->evidence, record).action
+                                                  : NULL;
+        if (action != NULL && action->verb == verb) {
+            return action;
+        }
+    }
+    return began_with(it, verb) && is_obstructed(it) ? it->root.action : NULL;
+}
+
+/* The last action with this verb before the outage ended; NULL. */
+static const struct cs_action_spec *earlier(const struct incident *it, enum cs_verb_id verb)
+{
+    for (size_t i = it->n_history; i > 0; i--) {
+        if (it->history[i - 1].action->verb == verb) {
+            return it->history[i - 1].action;
+        }
+    }
+    return NULL;
+}
+
+static bool is_fault(const struct cs_action_spec *action)
+{
+    return action != NULL && cs_verbs[action->verb].class == CS_VERB_FAULT;
+}
+
+/* Whether it is a failure, or somebody stops a computer or service. */
+static bool stops(const struct cs_action_spec *action)
+{
+    return is_fault(action) || action->verb == CS_V_STOP_COMPUTER ||
+           action->verb == CS_V_STOP_SERVICE;
+}
+
+static bool needs(const struct incident *it, const struct cs_component *component)
+{
+    const struct cs_story *story = it->evidence->story;
+    const struct cs_needs all = cs_needs_find(story, it->served);
+    return cs_is_needed(&all, cs_arena_printf(story->arena, "component/%s", component->name));
+}
+
+static bool needs_type(const struct incident *it, enum cs_component_id type)
+{
+    for (int i = 0; i < it->design->n_components; i++) {
+        if (it->design->components[i].type == type) {
+            return needs(it, &it->design->components[i]);
+        }
+    }
+    return false;
+}
+
+/* ---- Single points of failure ---- */
+
+/* Whether a role keeps data on shared storage. If not, the storage only holds the witness. */
+static bool shares_data(const struct cs_design *design)
+{
+    for (int i = 0; design->n_nodes > 1 && i < design->n_resources; i++) {
+        if (design->resources[i].disk != CS_NONE && i != design->witness) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool lost_data_disk(struct incident *it)
+{
+    const struct cs_action_spec *fault = cause(it, CS_V_FAIL_DISK);
+    if (fault == NULL || fault->disk == cs_disk_of_witness(it->design) ||
+        !shares_data(it->design)) {
+        return false;
+    }
+    it->words.name = it->design->disks[fault->disk].name;
+    return true;
+}
+
+static bool lost_storage(struct incident *it)
+{
+    return shares_data(it->design) && cause(it, CS_V_FAIL_STORAGE) != NULL;
+}
+
+static bool password_expired(struct incident *it)
+{
+    return name_obstacle(it, CS_OBSTACLE_PASSWORD_EXPIRED);
+}
+
+static bool database_damaged(struct incident *it)
+{
+    return name_obstacle(it, CS_OBSTACLE_DATABASE_DAMAGED);
+}
+
+static bool has_no_backup(struct incident *it)
+{
+    const struct cs_sql *sql = &it->design->sql;
+    for (int i = 0; database_damaged(it) && i < sql->n_databases; i++) {
+        if (strcmp(sql->databases[i].name, it->words.name) == 0) {
+            return sql->databases[i].props[CS_P_BACKUP_INTERVAL].value == 0 &&
+                   earlier(it, CS_V_BACKUP_SQLDATABASE) == NULL;
+        }
+    }
+    return false;
+}
+
+static bool runs(const struct cs_design *design, int computer, enum cs_component_id type)
+{
+    for (int i = 0; computer != CS_NONE && i < design->n_components; i++) {
+        if (design->components[i].type == type && design->components[i].computer == computer) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The only node, or the computer of a Management Server without a cluster. */
+static bool lost_only_server(struct incident *it)
+{
+    const struct cs_action_spec *root = it->root.action;
+    return it->needs_help && is_fault(root) && root->component == CS_NONE &&
+           ((it->design->n_nodes == 1 && root->node != CS_NONE) ||
+            runs(it->design, root->computer, CS_C_MANAGEMENT_SERVER));
+}
+
+static bool lost_network(struct incident *it)
+{
+    const struct cs_action_spec *fault = cause(it, CS_V_FAIL_NETWORK);
+    if (fault == NULL) {
+        return false;
+    }
+    it->words.name = it->design->networks[fault->network].name;
+    return true;
+}
+
+static bool hang_unseen(struct incident *it)
+{
+    return name_obstacle(it, CS_OBSTACLE_UNSEEN_HANG);
+}
+
+static bool monitoring_paused(struct incident *it)
+{
+    const struct cs_obstacle *unmonitored = obstacle(it, CS_OBSTACLE_UNMONITORED);
+    const struct cs_action_spec *pause = earlier(it, CS_V_SUSPEND_MONITORING);
+    if (pause == NULL) {
+        return false;
+    }
+    it->words.name = it->design->groups[pause->group].name;
+    return unmonitored != NULL ? cs_story_is(unmonitored->subject, "monitoring")
+                               : is_unexplained(it) && is_fault(it->root.action) &&
+                                     earlier(it, CS_V_RESUME_MONITORING) == NULL;
+}
+
+/* The computer outside the cluster whose loss or restart began the outage; CS_NONE. */
+static int lost_computer(struct incident *it)
+{
+    const struct cs_action_spec *root = it->root.action;
+    if (root == NULL || root->computer == CS_NONE || root->component != CS_NONE ||
+        root->verb == CS_V_CONFIGURE_SERVER ||
+        runs(it->design, root->computer, CS_C_MANAGEMENT_SERVER)) {
+        return CS_NONE;
+    }
+    it->words.name = it->design->computers[root->computer].name;
+    return root->computer;
+}
+
+static bool lost_sql_computer(struct incident *it)
+{
+    int computer = lost_computer(it);
+    return computer != CS_NONE && it->design->sql.present && it->design->sql.computer == computer;
+}
+
+static bool lost_file_server(struct incident *it)
+{
+    int computer = lost_computer(it);
+    for (int i = 0; computer != CS_NONE && i < it->design->sql.n_databases; i++) {
+        if (it->design->sql.databases[i].share_on == computer) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool is_recording(const struct incident *it)
+{
+    return cs_service_class_of(it->served->told->id) == CS_SERVICE_RECORDING;
+}
+
+static bool lost_other_computer(struct incident *it)
+{
+    int computer = lost_computer(it);
+    return it->needs_help && computer != CS_NONE && is_fault(it->root.action) &&
+           !runs(it->design, computer, CS_C_RECORDING_SERVER) &&
+           !runs(it->design, computer, CS_C_FAILOVER_RECORDING_SERVER);
+}
+
+/* A failover recording server had failed before it was needed. */
+static bool standby_failed(struct incident *it)
+{
+    for (size_t i = 0; it->needs_help && is_recording(it) && i < it->n_history; i++) {
+        const struct cs_action_spec *action = it->history[i].action;
+        if (stops(action) && it->history[i].at < it->root.at &&
+            runs(it->design, action->computer, CS_C_FAILOVER_RECORDING_SERVER) &&
+            action->computer != it->root.action->computer) {
+            it->words.name = it->design->computers[action->computer].name;
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- Quorum ---- */
+
+static bool lost_quorum(const struct incident *it)
+{
+    return obstacle(it, CS_OBSTACLE_QUORUM_LOST) != NULL;
+}
+
+static bool lost_power_together(struct incident *it)
+{
+    size_t machines = 0;
+    for (size_t i = 0; began_with(it, CS_V_POWER_LOSS) && i < it->n_history; i++) {
+        machines += it->history[i].action->verb == CS_V_POWER_LOSS &&
+                    it->history[i].at == it->root.at;
+    }
+    return machines > 1 && is_obstructed(it);
+}
+
+static bool hits_witness(const struct cs_design *design, const struct cs_action_spec *action)
+{
+    return is_fault(action) &&
+           (action->verb == CS_V_FAIL_WITNESS ||
+            (action->disk != CS_NONE && action->disk == cs_disk_of_witness(design)) ||
+            (action->computer != CS_NONE && action->component == CS_NONE &&
+             design->witness_host == design->n_nodes + action->computer + 1));
+}
+
+/* So long before that somebody could have reacted. */
+static bool witness_failed_first(struct incident *it)
+{
+    for (size_t i = 0; lost_quorum(it) && i < it->n_history; i++) {
+        if (hits_witness(it->design, it->history[i].action) &&
+            it->history[i].at + CS_MINUTE <= it->root.at) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool networks_failed_together(struct incident *it)
+{
+    uint32_t networks = 0;
+    for (size_t i = 0; lost_quorum(it) && i < it->n_history; i++) {
+        const struct cs_action_spec *action = it->history[i].action;
+        if (action->verb == CS_V_SPLIT_NETWORK && it->history[i].at == it->root.at) {
+            networks |= UINT32_C(1) << action->network;
+        }
+    }
+    return (networks & (networks - 1)) != 0;
+}
+
+/* One of two nodes was away, and then the other one or the witness failed. */
+static bool ran_out_of_nodes(struct incident *it)
+{
+    if (it->design->n_nodes != 2 || it->design->quorum_type == CS_QUORUM_DISK_ONLY ||
+        !it->needs_help || !is_fault(it->root.action) ||
+        (!lost_quorum(it) && obstacle(it, CS_OBSTACLE_NO_OTHER_NODE) == NULL)) {
+        return false;
+    }
+    for (size_t i = 0; i < it->n_history; i++) {
+        const struct cs_action_spec *action = it->history[i].action;
+        for (size_t j = 0; action->node != CS_NONE && j < it->n_history; j++) {
+            const struct cs_action_spec *other = it->history[j].action;
+            if (cs_verbs[action->verb].class != CS_VERB_REPAIR && is_fault(other) &&
+                other->node != action->node &&
+                (other->node != CS_NONE || hits_witness(it->design, other))) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* ---- Failures that nobody noticed ---- */
+
+static bool name_resource(struct incident *it, enum cs_verb_id verb)
+{
+    const struct cs_action_spec *fault = cause(it, verb);
+    it->words.name = fault == NULL ? NULL : it->design->resources[fault->resource].name;
+    return fault != NULL;
+}
+
+static bool start_was_broken(struct incident *it)
+{
+    return name_resource(it, CS_V_BREAK_SERVICE) || name_resource(it, CS_V_STALL_SERVICE);
+}
+
+static bool computer_object_deleted(struct incident *it)
+{
+    return name_resource(it, CS_V_DELETE_COMPUTER_OBJECT);
+}
+
+static bool address_taken(struct incident *it)
+{
+    return name_resource(it, CS_V_DUPLICATE_ADDRESS);
+}
+
+/* The network on which a node's link was a cause; NULL. */
+static const struct cs_network *lost_link(struct incident *it)
+{
+    const struct cs_action_spec *fault = cause(it, CS_V_PULL_CABLE);
+    fault = fault == NULL ? cause(it, CS_V_BLOCK_INTERFACE) : fault;
+    if (fault == NULL || fault->node == CS_NONE) {
+        return NULL;
+    }
+    it->words.name = it->design->networks[fault->network].name;
+    return &it->design->networks[fault->network];
+}
+
+/* Adapters for iSCSI are not teamed: they have MPIO. */
+static bool client_link_was_down(struct incident *it)
+{
+    enum { CLIENTS = 3 };
+    const struct cs_network *network = lost_link(it);
+    return network != NULL && network->props[CS_P_ROLE].value == CLIENTS;
+}
+
+static bool other_link_was_down(struct incident *it)
+{
+    return lost_link(it) != NULL && it->obstacles->count > 0;
+}
+
+static bool path_was_lost(struct incident *it)
+{
+    const struct cs_action_spec *fault = cause(it, CS_V_FAIL_PATH);
+    it->words.name = fault == NULL ? NULL : it->design->disks[fault->disk].name;
+    return fault != NULL;
+}
+
+static bool disk_was_checked(struct incident *it)
+{
+    const struct cs_obstacle *check = obstacle(it, CS_OBSTACLE_DISK_CHECK);
+    it->words.name = check == NULL ? NULL : cs_story_name(check->record->object);
+    return check != NULL;
+}
+
+/* One that the cluster doesn't monitor. Of what somebody stops where it is in use, only IIS has
+ * consequences that they may not expect. */
+static bool component_stopped(struct incident *it)
+{
+    for (size_t i = 0; it->needs_help && i < it->n_history; i++) {
+        const struct cs_action_spec *action = it->history[i].action;
+        if (action->component == CS_NONE || !stops(action)) {
+            continue;
+        }
+        const struct cs_component *component = &it->design->components[action->component];
+        bool matters = action == it->root.action
+                           ? is_fault(action) || component->type == CS_C_IIS
+                           : is_unexplained(it) && earlier(it, CS_V_START_SERVICE) == NULL &&
+                                 needs(it, component);
+        if (matters && component->resource == CS_NONE) {
+            it->words.name = component->name;
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool certificate_expired(struct incident *it)
+{
+    const struct cs_scenario *scenario = it->evidence->scenario;
+    const struct cs_xprotect *xprotect = &it->design->xprotect;
+    if (!is_unexplained(it) || !xprotect->present ||
+        xprotect->protection != CS_PROTECTION_CERTIFICATE) {
+        return false;
+    }
+    for (int i = 0; i < it->design->n_nodes; i++) {
+        if (xprotect->certificates[i].installed &&
+            xprotect->certificates[i].expires <=
+                scenario->starts_on + scenario->starts_at + it->outage->from) {
+            return needs_type(it, CS_C_IDENTITY_PROVIDER);
+        }
+    }
+    return false;
+}
+
+static bool certificate_unusable(struct incident *it)
+{
+    return is_unexplained(it) &&
+           (earlier(it, CS_V_REMOVE_CERTIFICATE) != NULL ||
+            earlier(it, CS_V_DISTRUST_CERTIFICATE) != NULL ||
+            earlier(it, CS_V_DENY_PRIVATE_KEY) != NULL) &&
+           needs_type(it, CS_C_IDENTITY_PROVIDER);
+}
+
+static bool runs_as_network_service(struct incident *it)
+{
+    return is_unexplained(it) && it->design->n_nodes > 1 && it->design->xprotect.present &&
+           cs_review_has(it->evidence->review, CS_K_ACCOUNT_NETWORK_SERVICE) &&
+           it->root.action != NULL &&
+           (it->root.action->node != CS_NONE || began_with(it, CS_V_MOVE_CLUSTER_GROUP)) &&
+           needs_type(it, CS_C_MANAGEMENT_SERVER);
+}
+
+/* ---- The guide's procedures ---- */
+
+static bool configured_while_monitored(struct incident *it)
+{
+    return began_with(it, CS_V_CONFIGURE_SERVER) && it->root.action->node != CS_NONE &&
+           it->design->n_nodes > 1 && earlier(it, CS_V_SUSPEND_MONITORING) == NULL &&
+           earlier(it, CS_V_STOP_CLUSTER_RESOURCE) == NULL &&
+           earlier(it, CS_V_STOP_CLUSTER_GROUP) == NULL;
+}
+
+static bool uninstalled_while_online(struct incident *it)
+{
+    return began_with(it, CS_V_UNINSTALL_MANAGEMENT_SERVER) && it->obstacles->count > 0;
+}
+
+static bool installed_with_new_database(struct incident *it)
+{
+    for (size_t i = 0; it->root.action != NULL && is_unexplained(it) && i < it->n_history; i++) {
+        if (it->history[i].action->verb == CS_V_INSTALL_MANAGEMENT_SERVER &&
+            (it->history[i].action->flags & CS_A_NEW_DATABASE) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool upgraded_in_part(struct incident *it)
+{
+    int upgraded = 0;
+    for (size_t i = 0; i < it->n_history; i++) {
+        upgraded += (it->history[i].action->flags & CS_A_UPGRADE) != 0;
+    }
+    return is_unexplained(it) && is_fault(it->root.action) && upgraded > 0 &&
+           upgraded < it->design->n_nodes;
+}
+
+static bool node_was_paused(struct incident *it)
+{
+    return name_obstacle(it, CS_OBSTACLE_NODE_PAUSED);
+}
+
+/* Starting the role only helps if nothing else is in its way. */
+static bool reached_failover_limit(struct incident *it)
+{
+    return name_obstacle(it, CS_OBSTACLE_FAILOVER_LIMIT) &&
+           it->obstacles->list[0].kind == CS_OBSTACLE_FAILOVER_LIMIT &&
+           obstacle(it, CS_OBSTACLE_START_FAILED) == NULL;
+}
+
+/* ---- The table ---- */
+
+static const struct remedy {
+    enum cs_fixed_text title, drawback, effect;
+    bool is_fallback;
+    bool (*applies)(struct incident *it);
+} remedies[] = {
+#define ROW(name, effect, is_fallback, applies)                                                    \
+    {CS_T_ADVICE_##name, CS_T_ADVICE_##name##_BUT, CS_T_ADVICE_##effect, is_fallback, applies},
+#define REMEDY(name, effect, applies)   ROW(name, effect, false, applies)
+#define FALLBACK(name, effect, applies) ROW(name, effect, true, applies)
+#include "study/advice/guidance.def"
+#undef FALLBACK
+#undef REMEDY
+#undef ROW
+};
+
+static struct incident incident_of(const struct cs_evidence *e, const struct cs_served *served)
+{
+    const struct cs_story *story = e->story;
+    const struct cs_outage *outage = served->outages;
+    for (size_t i = 1; i < served->n_outages; i++) {
+        const struct cs_outage *next = &served->outages[i];
+        outage = next->lasts || next->to - next->from > outage->to - outage->from ? next : outage;
+    }
+    struct incident it = {.evidence = e,
+                          .design = e->scenario->design,
+                          .served = served,
+                          .outage = outage,
+                          .obstacles = cs_obstacles_find(story, served, outage),
+                          .root = performed_by(e, outage->root)};
+    it.needs_help = outage->lasts || performed_by(e, outage->ended).action != it.root.action;
+    size_t actions = 0;
+    for (const struct cs_record *at = story->begin; at < story->end; at++) {
+        actions += at->kind == CS_KIND_ACTION;
+    }
+    it.history = CS_NEW_ARRAY(story->arena, struct performed, actions + 1);
+    for (const struct cs_record *at = story->begin; at < story->end && at->t_us < outage->to;
+         at++) {
+        if (at->kind == CS_KIND_ACTION) {
+            it.history[it.n_history] = performed_by(e, at);
+            it.n_history += it.history[it.n_history].action != NULL;
+        }
+    }
+    return it;
+}
+
+bool cs_guidance_find(const struct cs_evidence *evidence, const struct cs_served *served,
+                      bool is_first, struct cs_advice *advice)
+{
+    if (served->n_outages == 0) {
+        return false;
+    }
+    struct cs_arena *arena = evidence->arena;
+    struct incident it = incident_of(evidence, served);
+    for (const struct remedy *remedy = remedies; remedy < remedies + CS_LEN(remedies); remedy++) {
+        if ((is_first || !remedy->is_fallback) && remedy->applies(&it)) {
+            *advice = (struct cs_advice){
+                .kind = CS_ADVICE_NOT_SIMULATED,
+                .title = cs_advice_text(arena, remedy->title, &it.words),
+                .service = served->told->id,
+                .before = served->total,
+                .after = served->total,
+                .effect = CS_FILLED(arena, cs_advice_language(), remedy->effect,
+                                    {"name", served->told->name}),
+                .drawback = cs_advice_text(arena, remedy->drawback, &it.words),
+                .option = ""};
+            return true;
+        }
+    }
+    return false;
+}

@@ -1,0 +1,224 @@
+/* Candidates about what people do: manual starts, the order of maintenance, and repairs. */
+#include <inttypes.h>
+#include <string.h>
+
+#include "reports/language/numbers.h"
+#include "study/advice/finders.h"
+
+/* ---- Manual actions ---- */
+
+/* Whether somebody did this to the object after the record; NULL: to anything. */
+static bool is_done_after(const struct cs_evidence *e, const struct cs_record *record,
+                          const char *what, const char *object)
+{
+    for (const struct cs_record *later = record + 1; later <= e->story->end; later++) {
+        if (cs_record_is(later, CS_KIND_ACTION, what) &&
+            (object == NULL || cs_same_text(later->object, object))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Lets an operator do something to the target, `delay` after the action of the record. */
+static void add_action(const struct cs_evidence *e, const struct cs_record *action,
+                       const char *delay, enum cs_verb_id verb, const char *target,
+                       struct cs_candidate *c)
+{
+    const char *member = (cs_verbs[verb].needs & CS_A_GROUP) != 0 ? "group" : "node";
+    cs_candidate_set(e->arena, c,
+                     cs_arena_printf(e->arena,
+                                     "{\"after\":%s,\"delay\":\"%s\",\"do\":\"%s\",\"%s\":%s}",
+                                     cs_as_json(e->arena, cs_story_name(action->subject)), delay,
+                                     cs_verbs[verb].name, member, cs_as_json(e->arena, target)),
+                     "actions[+]");
+}
+
+/* Whether it is the cluster's own role, "Cluster Group", which no user misses, or part of it. */
+static bool is_core(const struct cs_evidence *e, const char *subject)
+{
+    const struct cs_told *entity = cs_story_entity(e->story, subject);
+    const struct cs_told *role = entity == NULL || entity->container == NULL
+                                     ? NULL
+                                     : cs_story_entity(e->story, entity->container);
+    return entity != NULL && (entity->is_core_group || (role != NULL && role->is_core_group));
+}
+
+/* The last role before the record that the cluster left Failed; NULL: none, or somebody starts a
+ * role later anyway. */
+static const char *role_left_failed(const struct cs_evidence *e, const struct cs_record *record)
+{
+    if (is_done_after(e, record, "Start-ClusterGroup", NULL)) {
+        return NULL;
+    }
+    for (const struct cs_record *earlier = record - 1; earlier > e->story->begin; earlier--) {
+        struct cs_advice_words words = {0};
+        if (cs_record_is_refusal(earlier, "FailoverThreshold")) {
+            words.role = cs_story_name(earlier->subject);
+        } else if (cs_story_is_retry(earlier)) {
+            (void)cs_name_resource(e, earlier->subject, &words);
+        }
+        if (words.role != NULL && !is_core(e, earlier->subject)) {
+            return words.role;
+        }
+    }
+    return NULL;
+}
+
+bool cs_propose_start_after_repair(const struct cs_evidence *e, const struct cs_record *record,
+                                   struct cs_candidate *c)
+{
+    const struct cs_record *action = record->kind == CS_KIND_REPAIR
+                                         ? cs_story_cause(e->story, record)
+                                         : NULL;
+    c->words.role = action != NULL && action->kind == CS_KIND_ACTION ? role_left_failed(e, record)
+                                                                     : NULL;
+    if (c->words.role == NULL) {
+        return false;
+    }
+    add_action(e, action, "1m", CS_V_START_CLUSTER_GROUP, c->words.role, c);
+    return true;
+}
+
+static bool is_repair_ahead(const struct cs_evidence *e, const struct cs_record *record)
+{
+    while (record < e->story->end && record->kind != CS_KIND_REPAIR) {
+        record++;
+    }
+    return record->kind == CS_KIND_REPAIR;
+}
+
+/* What stays Failed although nothing is broken any more needs somebody, not a repair. The cluster
+ * logs event 1254 whenever it refuses a failover. */
+bool cs_propose_start_after_alert(const struct cs_evidence *e, const struct cs_record *record,
+                                  struct cs_candidate *c)
+{
+    enum { RESPONSE = 5 }; /* minutes, as ADVICE_START_FAILED_BUT says */
+    if (!cs_record_is_refusal(record, "FailoverThreshold") || is_core(e, record->subject) ||
+        is_done_after(e, record, "Start-ClusterGroup", record->subject) ||
+        is_repair_ahead(e, record)) {
+        return false;
+    }
+    const struct cs_record *action = cs_action_behind(e->story, record);
+    if (action == NULL) {
+        return false;
+    }
+    c->words.role = cs_story_name(record->subject);
+    int64_t minutes = RESPONSE + (record->t_us - action->t_us) / CS_MINUTE;
+    add_action(e, action, cs_arena_printf(e->arena, "%" PRId64 "m", minutes),
+               CS_V_START_CLUSTER_GROUP, c->words.role, c);
+    return true;
+}
+
+bool cs_propose_resume(const struct cs_evidence *e, const struct cs_record *record,
+                       struct cs_candidate *c)
+{
+    if (!cs_record_is(record, CS_KIND_ACTION, "Suspend-ClusterNode") || record->object == NULL ||
+        is_done_after(e, record, "Resume-ClusterNode", record->object)) {
+        return false;
+    }
+    c->words.other = cs_story_name(record->object);
+    add_action(e, record, "5m", CS_V_RESUME_CLUSTER_NODE, c->words.other, c);
+    return true;
+}
+
+/* ---- The order of planned work ---- */
+
+static bool is_work(const struct cs_action_spec *action)
+{
+    return !action->of_hazard && action->node != CS_NONE &&
+           cs_verbs[action->verb].class == CS_VERB_OPERATOR;
+}
+
+/* The scenario's first action of this kind on another node, if it follows `first`; else NULL. */
+static const struct cs_action_spec *same_elsewhere(const struct cs_scenario *scenario,
+                                                   const struct cs_action_spec *first)
+{
+    for (int i = 0; i < scenario->n_actions; i++) {
+        const struct cs_action_spec *action = &scenario->actions[i];
+        if (is_work(action) && action->verb == first->verb && action->node != first->node) {
+            return action > first ? action : NULL;
+        }
+    }
+    return NULL;
+}
+
+/* Exchanges the two nodes in all that operators do to them. */
+static void exchange(const struct cs_evidence *e, int one, int other, struct cs_candidate *c)
+{
+    const struct cs_scenario *scenario = e->scenario;
+    const struct cs_node *nodes = scenario->design->nodes;
+    c->words.name = nodes[one].name;
+    c->words.other = nodes[other].name;
+    for (int i = 0; i < scenario->n_actions; i++) {
+        const struct cs_action_spec *action = &scenario->actions[i];
+        if (is_work(action) && (action->node == one || action->node == other)) {
+            cs_candidate_set(e->arena, c, nodes[action->node == one ? other : one].name,
+                             "actions[%d].node", i);
+        }
+    }
+}
+
+/* Whether it makes the roles leave the node. */
+static bool vacates_node(const struct cs_action_spec *action)
+{
+    return is_work(action) &&
+           (action->verb == CS_V_RESTART_COMPUTER || action->verb == CS_V_STOP_COMPUTER ||
+            action->verb == CS_V_INSTALL_UPDATES || action->verb == CS_V_STOP_CLUSTER_NODE ||
+            (action->verb == CS_V_SUSPEND_CLUSTER_NODE && (action->flags & CS_A_DRAIN) != 0));
+}
+
+/* Another order would merely keep the roles away from a node that is scripted to fail. */
+static bool has_fault_on_node(const struct cs_scenario *scenario)
+{
+    for (int i = 0; i < scenario->n_actions; i++) {
+        const struct cs_action_spec *action = &scenario->actions[i];
+        if (!action->of_hazard && action->node != CS_NONE &&
+            cs_verbs[action->verb].class == CS_VERB_FAULT) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The roles leave a node for one that is worked on later, and so have to move again. */
+bool cs_propose_other_order(const struct cs_evidence *e, const struct cs_record *record,
+                            struct cs_candidate *c)
+{
+    const struct cs_scenario *scenario = e->scenario;
+    for (int i = 0; record->kind == CS_KIND_ACTION && i < scenario->n_actions; i++) {
+        const struct cs_action_spec *first = &scenario->actions[i];
+        if (!vacates_node(first) || strcmp(first->id, cs_story_name(record->subject)) != 0 ||
+            has_fault_on_node(scenario)) {
+            continue;
+        }
+        const struct cs_action_spec *next = same_elsewhere(scenario, first);
+        if (next != NULL) {
+            exchange(e, first->node, next->node, c);
+        }
+        return next != NULL;
+    }
+    return false;
+}
+
+/* ---- Repairs ---- */
+
+bool cs_propose_faster_repair(const struct cs_evidence *e, const struct cs_sizing_influence *cause,
+                              struct cs_candidate *c)
+{
+    const struct cs_hazard *hazard = &e->scenario->design->hazards[cause->hazard];
+    struct cs_dist half = hazard->repair.dist;
+    if (hazard->n_repairs == 0 || half.count > 0) { /* a list of times has no parameter to halve */
+        return false;
+    }
+    half.a /= 2;
+    half.b /= 2;
+    half.c /= 2;
+    struct cs_text text = {0};
+    cs_text_dist(&text, &half);
+    c->words.other = cause->title;
+    c->words.now = cs_say_span(e->arena, (double)cs_dist_mean(&hazard->repair.dist));
+    cs_candidate_set(e->arena, c, cs_text_keep(e->arena, &text), "Failures[%s].Repair",
+                     hazard->name);
+    return true;
+}

@@ -1,0 +1,262 @@
+/* Candidates about the settings of the cluster, its roles and their resources. */
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "study/advice/finders.h"
+
+static const char *decimal(const struct cs_evidence *e, int64_t value)
+{
+    return cs_arena_printf(e->arena, "%" PRId64, value);
+}
+
+/* Of the resource that the candidate's words name. */
+static void set_resource(const struct cs_evidence *e, const char *property, const char *value,
+                         struct cs_candidate *c)
+{
+    cs_candidate_set(e->arena, c, value, "Groups[%s].Resources[%s].%s", c->words.role,
+                     c->words.resource, property);
+}
+
+/* ---- Reasons in a trace ---- */
+
+/* The property of the record's subject at that time; -1: it has none. */
+static int64_t value_at(const struct cs_evidence *e, const struct cs_record *record,
+                        const char *property)
+{
+    const struct cs_record *set = cs_story_set(e->story, record->subject, property, record->t_us);
+    return set == NULL || !set->has_value ? -1 : set->value;
+}
+
+/* Proposes `value` for a property of the record's resource, if that is `now`. */
+static bool replace(const struct cs_evidence *e, const struct cs_record *record,
+                    const char *property, int64_t now, int64_t value, struct cs_candidate *c)
+{
+    if (!cs_name_resource(e, record->subject, &c->words) || value_at(e, record, property) != now) {
+        return false;
+    }
+    c->words.now = decimal(e, now);
+    c->words.value = decimal(e, value);
+    set_resource(e, property, c->words.value, c);
+    return true;
+}
+
+bool cs_propose_restart(const struct cs_evidence *e, const struct cs_record *record,
+                        struct cs_candidate *c)
+{
+    return record->kind == CS_KIND_STATE && strcmp(record->to, "Failed") == 0 &&
+           replace(e, record, "RestartAction", 0, 1, c);
+}
+
+bool cs_propose_failover(const struct cs_evidence *e, const struct cs_record *record,
+                         struct cs_candidate *c)
+{
+    return cs_record_is_refusal(record, "RestartThreshold") &&
+           replace(e, record, "RestartAction", 1, 2, c);
+}
+
+bool cs_propose_no_failover(const struct cs_evidence *e, const struct cs_record *record,
+                            struct cs_candidate *c)
+{
+    return cs_record_is_refusal(record, "RestartThreshold") &&
+           replace(e, record, "RestartAction", 2, 1, c);
+}
+
+bool cs_propose_no_failback(const struct cs_evidence *e, const struct cs_record *record,
+                            struct cs_candidate *c)
+{
+    if (!cs_record_is(record, CS_KIND_OWNER, "Failback")) {
+        return false;
+    }
+    c->words.role = cs_story_name(record->subject);
+    cs_candidate_set(e->arena, c, "0", "Groups[%s].AutoFailbackType", c->words.role);
+    return true;
+}
+
+/* A monitor that hangs is ended with all resources in it. */
+bool cs_propose_separate_monitor(const struct cs_evidence *e, const struct cs_record *record,
+                                 struct cs_candidate *c)
+{
+    return cs_record_is(record, CS_KIND_FAULT, "HangMonitor") &&
+           replace(e, record, "SeparateMonitor", 0, 1, c);
+}
+
+bool cs_propose_short_ttl(const struct cs_evidence *e, const struct cs_record *record,
+                          struct cs_candidate *c)
+{
+    enum { RECOMMENDED = 300 }; /* seconds; facts 1.6.g */
+    int64_t now = cs_record_is(record, CS_KIND_WAIT, "HostRecordTTL")
+                      ? value_at(e, record, "HostRecordTTL")
+                      : 0;
+    return now > RECOMMENDED && replace(e, record, "HostRecordTTL", now, RECOMMENDED, c);
+}
+
+/* ---- Dependencies and owners ---- */
+
+/* Whether the resource runs a service that nothing else of XProtect or SQL Server needs. */
+static bool is_auxiliary(const struct cs_design *design, int resource)
+{
+    for (int i = 0; i < design->n_components; i++) {
+        const struct cs_component *it = &design->components[i];
+        if (it->resource == resource) {
+            return it->type == CS_C_LOG_SERVER || it->type == CS_C_DATA_COLLECTOR;
+        }
+    }
+    return design->resources[resource].type == CS_TYPE_SQL_SERVER_AGENT;
+}
+
+/* The resource's dependency expression without a provider; NULL: nothing is left. */
+static const char *expression_without(const struct cs_evidence *e,
+                                      const struct cs_resource *resource, int provider)
+{
+    const char **stack = CS_NEW_ARRAY(e->arena, const char *, (size_t)resource->postfix_length + 1);
+    size_t depth = 0;
+    for (int i = 0; i < resource->postfix_length; i++) {
+        int item = resource->postfix[i];
+        if (item >= 0) {
+            const char *name = e->scenario->design->resources[item].name;
+            stack[depth++] = item == provider ? NULL : cs_arena_printf(e->arena, "[%s]", name);
+            continue;
+        }
+        const char *right = stack[--depth];
+        const char **left = &stack[depth - 1];
+        if (*left != NULL && right != NULL) {
+            *left = cs_arena_printf(e->arena, "(%s %s %s)", *left,
+                                    item == CS_EXPR_AND ? "and" : "or", right);
+        } else if (right != NULL) {
+            *left = right;
+        }
+    }
+    return stack[0] != NULL && stack[0][0] == '[' ? cs_arena_printf(e->arena, "(%s)", stack[0])
+                                                  : stack[0];
+}
+
+/* `place`: of the resource that depends on an auxiliary one. */
+bool cs_propose_independence(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    if (place >= design->n_resources || is_auxiliary(design, place)) {
+        return false;
+    }
+    const struct cs_resource *resource = &design->resources[place];
+    for (int i = 0; i < resource->n_providers; i++) {
+        if (is_auxiliary(design, resource->providers[i])) {
+            const char *rest = expression_without(e, resource, resource->providers[i]);
+            c->words.role = design->groups[resource->group].name;
+            c->words.resource = resource->name;
+            c->words.other = design->resources[resource->providers[i]].name;
+            set_resource(e, "DependencyExpression", rest == NULL ? "null" : rest, c);
+            return true;
+        }
+    }
+    return false;
+}
+
+/* `place`: of a role with one possible owner. */
+bool cs_propose_all_owners(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    if (place >= design->n_groups) {
+        return false;
+    }
+    const struct cs_group *role = &design->groups[place];
+    const cs_nodes all = ~(cs_nodes)0 >> (CS_NODES_MAX - design->n_nodes);
+    cs_nodes owners = all;
+    c->words.role = role->name;
+    for (int i = 0; i < role->n_resources; i++) {
+        const struct cs_resource *resource = &design->resources[role->resources[i]];
+        owners &= resource->possible_owners;
+        if ((resource->possible_owners & all) != all) {
+            c->words.resource = resource->name;
+            set_resource(e, "PossibleOwners", "null", c);
+        }
+    }
+    return c->changes.count > 0 && (owners & (owners - 1)) == 0;
+}
+
+/* ---- Settings that a review objects to ---- */
+
+/* The number in "Groups[3]" at the beginning of *path, which is moved behind it; CS_NONE. */
+static int place_in(const char **path, const char *list)
+{
+    size_t length = strlen(list);
+    if (strncmp(*path, list, length) != 0 || (*path)[length] != '[') {
+        return CS_NONE;
+    }
+    char *end = NULL;
+    long place = strtol(*path + length + 1, &end, 10);
+    *path = *end == ']' ? end + 1 : end;
+    *path += **path == '.';
+    return (int)place;
+}
+
+/* Whether settings of the scope have the property, and `value` is a step in the direction of the
+ * candidate's title. */
+static bool differs(const struct cs_evidence *e, enum cs_scope scope,
+                    const struct cs_setting *settings, const char *property, int64_t value,
+                    struct cs_candidate *c)
+{
+    for (int p = 0; p < CS_PROPS; p++) {
+        if (cs_props[p].scope == scope && strcmp(cs_props[p].name, property) == 0) {
+            c->words.now = decimal(e, settings[p].value);
+            c->words.value = decimal(e, value);
+            if (c->title == CS_T_ADVICE_HEARTBEATS) {
+                return settings[p].value > value;
+            }
+            return c->title == CS_T_ADVICE_TOLERANCE ? settings[p].value < value
+                                                     : settings[p].value != value;
+        }
+    }
+    return false;
+}
+
+static bool set_cluster(const struct cs_evidence *e, const char *property, int64_t value,
+                        struct cs_candidate *c)
+{
+    const struct cs_setting *settings = e->scenario->design->props;
+    if (!differs(e, CS_SCOPE_CLUSTER, settings, property, value, c)) {
+        return false;
+    }
+    cs_candidate_set(e->arena, c, c->words.value, "Cluster.%s", property);
+    /* Windows refuses a SameSubnetThreshold above CrossSubnetThreshold. */
+    if (c->title == CS_T_ADVICE_TOLERANCE && settings[CS_P_CROSS_SUBNET_THRESHOLD].value < value) {
+        cs_candidate_set(e->arena, c, c->words.value, "Cluster.CrossSubnetThreshold");
+    }
+    return true;
+}
+
+bool cs_propose_setting(const struct cs_evidence *e, const char *path, const char *property,
+                        int64_t value, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    path += strspn(path, "$.");
+    if (strncmp(path, "design.", strlen("design.")) == 0) { /* the scenario contains it */
+        path += strlen("design.");
+    }
+    int group = place_in(&path, "Groups");
+    int resource = place_in(&path, "Resources");
+    if (*path != '\0' && strcmp(path, property) != 0 &&
+        strncmp(path, "Cluster", strlen("Cluster")) != 0) {
+        return false;
+    }
+    if (group == CS_NONE) {
+        return set_cluster(e, property, value, c);
+    }
+    if (group >= design->n_groups || resource >= design->groups[group].n_resources) {
+        return false;
+    }
+    const struct cs_group *role = &design->groups[group];
+    c->words.role = role->name;
+    if (resource == CS_NONE) {
+        if (differs(e, CS_SCOPE_GROUP, role->props, property, value, c)) {
+            cs_candidate_set(e->arena, c, c->words.value, "Groups[%s].%s", role->name, property);
+        }
+    } else {
+        const struct cs_resource *own = &design->resources[role->resources[resource]];
+        c->words.resource = own->name;
+        if (differs(e, CS_SCOPE_RESOURCE, own->props, property, value, c)) {
+            set_resource(e, property, c->words.value, c);
+        }
+    }
+    return c->changes.count > 0;
+}

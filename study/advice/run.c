@@ -1,0 +1,342 @@
+/* Recommendations for a run: each candidate is simulated with the run's failures and seed. */
+#include "study/advice/run.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "models/actions/hazards.h"
+#include "oracle/oracle.h"
+#include "study/advice/guidance.h"
+#include "study/side_effects.h"
+
+struct advisor {
+    const struct cs_advised_run *run;
+    const struct cs_workers *workers;
+    struct cs_arena *arena;
+    struct cs_evidence evidence;
+    struct cs_ranked_services services;
+    cs_time total; /* downtime of all services in the run */
+    struct cs_trials trials;
+    size_t measured; /* the service that the trials are ranked by, once there is a result */
+    /* Of the repetitions: the scenario, its saving in the run itself, and the total downtimes. */
+    const struct cs_scenario *repeated;
+    cs_time saved, totals[CS_ADVICE_RUNS];
+    struct cs_advice_list *result;
+    bool is_solved; /* a recommended change of the design at least halves the downtime */
+};
+
+/* ---- Simulations ---- */
+
+const struct cs_scenario *cs_changed_run(struct cs_arena *arena, const struct cs_advised_run *run,
+                                         struct cs_changes changes)
+{
+    const struct cs_scenario *scenario = cs_source_scenario(arena, run->source, changes, NULL);
+    return scenario != NULL && run->scenario->hazard_steps != NULL
+               ? cs_scenario_with_hazards(arena, scenario)
+               : scenario;
+}
+
+/* Returns the downtime of all services in another run; `each` takes it by service, or is NULL. */
+static cs_time add_up(const struct advisor *advisor, const struct cs_story *story,
+                      struct cs_downtime *each)
+{
+    const struct cs_outages *outages = cs_outages_find(story);
+    cs_time sum = 0;
+    for (size_t i = 0; i < advisor->services.count; i++) {
+        const struct cs_served *served = cs_served_find(outages,
+                                                        advisor->services.list[i].served->told->id);
+        sum += served == NULL ? 0 : served->total;
+        if (served != NULL && each != NULL) {
+            each[i] = (struct cs_downtime){.total = served->total,
+                                           .longest = served->longest,
+                                           .lasts = cs_served_is_down(served)};
+        }
+    }
+    return sum;
+}
+
+/* Whether it limits downtime or data loss. Other expectations describe the design as it is: that a
+ * role stays Failed is no reason against a change that prevents it. */
+static bool is_limit(const struct cs_expect_verdict *verdict)
+{
+    return verdict->expect != NULL &&
+           (strncmp(verdict->expect->what, "target-", strlen("target-")) == 0 ||
+            strcmp(verdict->expect->what, "outage-at-most") == 0);
+}
+
+static void compare_verdicts(const struct cs_judgement *before, const struct cs_judgement *after,
+                             struct cs_trial *trial)
+{
+    bool worse = after->no_effect_count > before->no_effect_count ||
+                 after->expectation_count != before->expectation_count;
+    for (size_t i = 0; !worse && i < after->expectation_count; i++) {
+        const struct cs_expect_verdict *was = &before->expectations[i];
+        bool passes = after->expectations[i].verdict == CS_VERDICT_PASS;
+        worse = was->verdict == CS_VERDICT_PASS && !passes && is_limit(was);
+        trial->fixes += was->verdict == CS_VERDICT_FAIL && passes && cs_is_outage_target(was);
+    }
+    for (size_t i = 0; !worse && i < after->rule_count; i++) {
+        worse = after->rules[i].verdict == CS_VERDICT_FAIL && !after->rules[i].fail_expected &&
+                before->rules[i].verdict != CS_VERDICT_FAIL;
+    }
+    trial->spoils = worse;
+}
+
+/* A job writes only to its own trial. One that saves nothing needs no verdicts. */
+static const void *run_trial(void *context, size_t job, struct cs_arena *arena)
+{
+    const struct advisor *advisor = context;
+    const struct cs_run_options options = advisor->run->options;
+    struct cs_trial *trial = &advisor->trials.list[job];
+    const struct cs_story *story = cs_trial_story(arena, trial->scenario, options,
+                                                  options.replication);
+    trial->saved = advisor->total - add_up(advisor, story, trial->downtime);
+    if (trial->saved > 0) {
+        compare_verdicts(advisor->run->judgement, cs_oracle_judge(arena, story->trace), trial);
+    }
+    return NULL;
+}
+
+static bool run_trials(struct advisor *advisor, size_t room)
+{
+    struct cs_arena *arena = advisor->arena;
+    const struct cs_candidates candidates = cs_candidates_find(&advisor->evidence, room);
+    struct cs_trials *trials = &advisor->trials;
+    trials->list = CS_NEW_ARRAY(arena, struct cs_trial, candidates.count + 1);
+    for (size_t i = 0; i < candidates.count; i++) {
+        trials->list[trials->count] = (struct cs_trial){
+            .candidate = &candidates.list[i],
+            .scenario = cs_changed_run(arena, advisor->run, candidates.list[i].changes),
+            .downtime = CS_NEW_ARRAY(arena, struct cs_downtime, advisor->services.count)};
+        trials->count += trials->list[trials->count].scenario != NULL;
+    }
+    const struct cs_batch batch = {.count = trials->count, .run = run_trial, .context = advisor};
+    return !cs_batch_run(advisor->workers, &batch).interrupted;
+}
+
+/* A job writes only its own total. That of the run itself is known. */
+static const void *run_replication(void *context, size_t job, struct cs_arena *arena)
+{
+    struct advisor *advisor = context;
+    const struct cs_run_options options = advisor->run->options;
+    advisor->totals[job] = job == options.replication
+                               ? advisor->total - advisor->saved
+                               : add_up(advisor,
+                                        cs_trial_story(arena, advisor->repeated, options,
+                                                       (uint32_t)job),
+                                        NULL);
+    return NULL;
+}
+
+static int by_time(const void *a, const void *b)
+{
+    cs_time left = *(const cs_time *)a;
+    cs_time right = *(const cs_time *)b;
+    return (left > right) - (left < right);
+}
+
+/* The median downtime of all services, with the trial's change or (NULL) without any. */
+static bool find_median(struct advisor *advisor, const struct cs_trial *trial, cs_time *median)
+{
+    const struct cs_batch batch = {
+        .count = CS_ADVICE_RUNS, .run = run_replication, .context = advisor};
+    advisor->repeated = trial == NULL ? advisor->run->scenario : trial->scenario;
+    advisor->saved = trial == NULL ? 0 : trial->saved;
+    if (cs_batch_run(advisor->workers, &batch).interrupted) {
+        return false;
+    }
+    qsort(advisor->totals, CS_ADVICE_RUNS, sizeof *advisor->totals, by_time);
+    *median = advisor->totals[CS_ADVICE_RUNS / 2];
+    return true;
+}
+
+/* ---- Which ones help ---- */
+
+/* Whether it helps the service at this place, without harm to a more important one, to one that was
+ * not interrupted, or to the sum. */
+static bool helps(const struct advisor *advisor, const struct cs_trial *trial, size_t place)
+{
+    const struct cs_importance *services = advisor->services.list;
+    for (size_t i = 0; i < advisor->services.count; i++) {
+        cs_time own = services[i].served->total;
+        if ((i < place || own == 0) && cs_is_notable(trial->downtime[i].total - own, own)) {
+            return false;
+        }
+    }
+    cs_time gain = services[place].served->total - trial->downtime[place].total;
+    return !trial->spoils && trial->saved > 0 &&
+           (cs_is_notable(gain, services[place].served->total) ||
+            (gain > 0 && services[place].misses_target && trial->fixes > 0));
+}
+
+/* Whether one of those has the same effect, or is the same advice at another time. */
+static bool has_alternative(struct cs_trials kept, const struct cs_trial *trial)
+{
+    const struct cs_advice_words *words = &trial->candidate->words;
+    for (size_t i = 0; i < kept.count; i++) {
+        const struct cs_trial *other = &kept.list[i];
+        if ((other->saved == trial->saved && other->fixes == trial->fixes) ||
+            (other->candidate->title == trial->candidate->title && words->role != NULL &&
+             cs_same_text(words->role, other->candidate->words.role) && words->resource == NULL)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Keeps the trials that help the most important service that any of them helps, the best first.
+ * Returns the place of that service. */
+static size_t keep_useful(struct advisor *advisor)
+{
+    struct cs_trials *trials = &advisor->trials;
+    struct cs_trials useful = {trials->list, 0};
+    size_t place = 0;
+    for (; place < advisor->services.count; place++) {
+        for (size_t i = 0; i < trials->count; i++) {
+            struct cs_trial trial = trials->list[i];
+            if (helps(advisor, &trial, place)) {
+                trial.gain = advisor->services.list[place].served->total -
+                             trial.downtime[place].total;
+                useful.list[useful.count++] = trial;
+            }
+        }
+        if (useful.count > 0) {
+            break;
+        }
+    }
+    cs_trials_rank(useful);
+    trials->count = 0;
+    for (size_t i = 0; i < useful.count; i++) {
+        if (!has_alternative(*trials, &useful.list[i])) {
+            trials->list[trials->count++] = useful.list[i];
+        }
+    }
+    return place;
+}
+
+/* ---- The answer ---- */
+
+/* What the service gains: by its longest outage where that misses a target, else in total. */
+static const char *effect_on(const struct advisor *advisor, struct cs_importance service,
+                             struct cs_downtime after)
+{
+    const struct cs_story *story = advisor->evidence.story;
+    const struct cs_served *served = service.served;
+    bool is_often = served->n_outages > 1;
+    bool is_longest = is_often && service.misses_target && after.longest < served->longest;
+    enum cs_fixed_text text = is_often ? CS_T_ADVICE_FROM_TO_TOTAL : CS_T_ADVICE_FROM_TO;
+    return cs_advice_effect(
+        advisor->arena, is_longest ? CS_T_ADVICE_FROM_TO_LONGEST : text, served->told->name,
+        cs_advice_downtime(story, is_longest ? served->longest : served->total,
+                           cs_served_is_down(served)),
+        cs_advice_downtime(story, is_longest ? after.longest : after.total, after.lasts));
+}
+
+static void recommend(struct advisor *advisor, const struct cs_trial *trial, size_t place,
+                      struct cs_side_effect_tests *tests)
+{
+    const struct cs_importance service = advisor->services.list[place];
+    const struct cs_changes changes = trial->candidate->changes;
+    struct cs_advice advice = cs_advice_of(advisor->arena, trial->candidate);
+    advice.fixes = trial->fixes;
+    advice.service = service.served->told->id;
+    advice.before = service.served->total;
+    advice.after = trial->downtime[place].total;
+    advice.saved = trial->saved;
+    advice.effect = effect_on(advisor, service, trial->downtime[place]);
+    cs_advice_add_price(advisor->arena, advisor->run->scenario->design, changes, CS_T_ADVICE_COST,
+                        &advice);
+    if (cs_design_changes(advisor->arena, changes).count > 0) {
+        advice.side_effects = cs_side_effects_ask(tests, trial->scenario->design);
+        advisor->is_solved = advisor->is_solved || advice.after <= advice.before / 2;
+    }
+    advisor->result->list[advisor->result->count++] = advice;
+    advisor->measured = place;
+}
+
+/* Adds the best trials, as far as there is room, whose design reviews and repetitions agree. */
+static bool confirm(struct advisor *advisor)
+{
+    const struct cs_advised_run *run = advisor->run;
+    size_t place = keep_useful(advisor);
+    cs_time own = 0;
+    if (advisor->trials.count > 0 && !find_median(advisor, NULL, &own)) {
+        return false;
+    }
+    struct cs_scenario seeded = *run->scenario;
+    seeded.seed = run->options.seed;
+    struct cs_side_effect_tests *tests = cs_side_effect_tests_new(advisor->arena, &seeded);
+    for (size_t i = 0; i < advisor->trials.count && advisor->result->count < CS_ADVICE_SHOWN; i++) {
+        const struct cs_trial *trial = &advisor->trials.list[i];
+        cs_time median = 0;
+        if (!cs_review_accepts(run->source, advisor->evidence.review, trial->candidate->changes)) {
+            continue;
+        }
+        if (!find_median(advisor, trial, &median)) {
+            return false;
+        }
+        if (median <= own) {
+            recommend(advisor, trial, place, tests);
+        }
+    }
+    return cs_side_effects_find(tests, advisor->workers);
+}
+
+/* For the measured service; if there is none, for the most important one that has such a remedy. */
+static void add_guidance(struct advisor *advisor)
+{
+    struct cs_advice_list *result = advisor->result;
+    bool is_first = result->count == 0;
+    for (size_t i = 0; !advisor->is_solved && i < advisor->services.count; i++) {
+        const struct cs_served *served = advisor->services.list[i].served;
+        if ((is_first || i == advisor->measured) &&
+            cs_guidance_find(&advisor->evidence, served, is_first, &result->list[result->count])) {
+            result->count++;
+            advisor->measured = i;
+            return;
+        }
+    }
+}
+
+size_t cs_advice_candidates(uint64_t records)
+{
+    /* A repetition is not judged, and so costs half. */
+    enum { REPETITIONS = (CS_ADVICE_SHOWN + 1) * CS_ADVICE_RUNS / 2 };
+    uint64_t runs = records == 0 ? 0 : CS_ADVICE_BUDGET / records;
+    uint64_t count = runs <= REPETITIONS ? 0 : runs - REPETITIONS;
+    return count < CS_ADVICE_TRIED ? (size_t)count : CS_ADVICE_TRIED;
+}
+
+bool cs_advise_run(const struct cs_advised_run *run, const struct cs_workers *workers,
+                   const struct cs_advice_list **advice)
+{
+    struct cs_arena *arena = run->trace->arena;
+    size_t room = cs_advice_candidates(run->trace->count);
+    *advice = NULL;
+    if (room == 0) {
+        return true;
+    }
+    const struct cs_story *story = cs_story_new(arena, run->trace);
+    struct advisor advisor = {.run = run,
+                              .workers = workers,
+                              .arena = arena,
+                              .evidence = {arena, run->scenario, story, cs_outages_find(story)},
+                              .result = CS_NEW(arena, struct cs_advice_list)};
+    struct cs_advice_list *result = advisor.result;
+    result->list = CS_NEW_ARRAY(arena, struct cs_advice, CS_ADVICE_SHOWN + 2);
+    advisor.services = cs_services_rank(arena, advisor.evidence.outages, run->judgement);
+    for (size_t i = 0; i < advisor.services.count; i++) {
+        advisor.total += advisor.services.list[i].served->total;
+    }
+    if (advisor.total > 0) {
+        advisor.evidence.review = cs_source_review(arena, run->source, CS_NO_CHANGES, NULL);
+        if (!run_trials(&advisor, room) || !confirm(&advisor)) {
+            return false;
+        }
+        add_guidance(&advisor);
+        const char *service = result->count == 0 ? NULL : result->list[0].service;
+        result->count += cs_advise_measuring(run, story, service, &result->list[result->count]);
+    }
+    *advice = result;
+    return true;
+}

@@ -1,0 +1,57 @@
+/* study/advice/trials.h: a trial is a candidate with what came of its simulation. Runs, campaigns
+ * and weak points simulate it in their own way, and share how trials are admitted and ranked. */
+#ifndef CS_ADVICE_TRIALS_H
+#define CS_ADVICE_TRIALS_H
+
+#include "models/run.h"
+#include "oracle/verdict.h"
+#include "reports/story/importance.h"
+#include "study/advice/candidates.h"
+#include "study/simulator.h"
+
+struct cs_trial {
+    const struct cs_candidate *candidate;
+    const struct cs_scenario *scenario; /* with the change */
+    bool spoils;                        /* something fails that did not */
+    size_t fixes;                   /* missed targets that are met; 1 for a removed weak point */
+    cs_time gain, saved;            /* less downtime of the measured service; of all */
+    struct cs_downtime *downtime;   /* of a run, by service */
+    const struct cs_sizing *sizing; /* of a campaign of full length */
+};
+
+struct cs_trials {
+    struct cs_trial *list;
+    size_t count;
+};
+
+/* What fixes most comes first, then the largest gain; else as in advice.def. */
+void cs_trials_rank(struct cs_trials trials);
+
+/* Whether a difference to a downtime is worth a change, or speaks against one. */
+bool cs_is_notable(cs_time difference, cs_time downtime);
+
+/* Whether a review of the changed design has no more findings that are likely to cause outages than
+ * `own`, that of the source's design. */
+bool cs_review_accepts(const struct cs_source *source, const struct cs_review *own,
+                       struct cs_changes changes);
+
+/* ---- Runs with a trace ---- */
+
+/* Simulates the scenario as `options` say, but for the replication. The story is the arena's. */
+const struct cs_story *cs_trial_story(struct cs_arena *arena, const struct cs_scenario *scenario,
+                                      struct cs_run_options options, uint32_t replication);
+
+/* Whether it is a target for the longest outage. */
+bool cs_is_outage_target(const struct cs_expect_verdict *verdict);
+
+/* What people use or, in a cluster without such services, its roles. */
+struct cs_ranked_services {
+    struct cs_importance *list; /* the most important first */
+    size_t count;
+};
+
+/* The list is the arena's. `judgement` may be NULL. */
+struct cs_ranked_services cs_services_rank(struct cs_arena *arena, const struct cs_outages *outages,
+                                           const struct cs_judgement *judgement);
+
+#endif

@@ -1,0 +1,314 @@
+/* Recommendations for the rows of a search for weak points. The trace of a row's replay gives the
+ * candidates. Each changed design is made once, and replays the rows without a trace. */
+#include <string.h>
+
+#include "study/advice/advice.h"
+#include "study/advice/guidance.h"
+#include "study/advice/trials.h"
+#include "study/side_effects.h"
+
+enum {
+    CANDIDATES = 24,
+    REPLICATIONS = 3 /* in each of which a change must help: it may only have shifted the timing */
+};
+
+/* The design with a change, or without any. */
+struct design {
+    struct cs_changes changes;
+    struct cs_scenario scenario;          /* its design is NULL if the change can't be made */
+    const struct cs_catalogue *catalogue; /* NULL for the design as it is */
+    struct cs_simulator *simulator;
+    enum { NOT_REVIEWED, ACCEPTED, REJECTED } review;
+    struct design *next;
+};
+
+struct advisor {
+    struct cs_arena *arena;   /* of the result */
+    struct cs_arena *scratch; /* of the designs */
+    const struct cs_source *source;
+    const struct cs_weak_search *search;
+    const struct cs_weak_points *points;
+    const struct cs_review *review;
+    struct design own, *changed;
+    struct cs_side_effect_tests *tests;
+    struct cs_advice_list *lists; /* by finding */
+};
+
+/* A row and its replay with a trace. */
+struct row {
+    const struct cs_weak_finding *finding;
+    const struct cs_weak_outage *outage; /* that is to be removed */
+    struct cs_variant variant;
+    const struct cs_scenario *scenario;
+    const struct cs_story *story;
+    const struct cs_outages *outages;
+};
+
+/* ---- Changed designs ---- */
+
+static struct design *design_with(struct advisor *advisor, struct cs_changes changes)
+{
+    struct design **place = &advisor->changed;
+    while (*place != NULL && !cs_same_changes((*place)->changes, changes)) {
+        place = &(*place)->next;
+    }
+    if (*place == NULL) {
+        struct design *design = *place = CS_NEW(advisor->scratch, struct design);
+        design->changes = changes;
+        design->scenario = advisor->own.scenario;
+        design->scenario.design = cs_source_design(advisor->scratch, advisor->source, changes,
+                                                   NULL);
+        if (design->scenario.design != NULL) {
+            design->catalogue = cs_catalogue_of(advisor->scratch, design->scenario.design);
+            design->simulator = cs_simulator_new(advisor->scratch, &design->scenario,
+                                                 2 * design->catalogue->most_steps);
+        }
+    }
+    return *place;
+}
+
+static bool is_accepted(const struct advisor *advisor, struct design *design)
+{
+    if (design->review == NOT_REVIEWED) {
+        bool accepts = cs_review_accepts(advisor->source, advisor->review, design->changes);
+        design->review = accepts ? ACCEPTED : REJECTED;
+    }
+    return design->review == ACCEPTED;
+}
+
+/* ---- Replays without a trace ---- */
+
+/* False if the design lacks one of the row's failures. */
+static bool replay(const struct advisor *advisor, const struct design *design,
+                   const struct row *row, uint32_t replication)
+{
+    cs_simulator_begin(design->simulator, row->variant.replication + replication);
+    for (size_t i = 0; i < row->variant.n_faults; i++) {
+        struct cs_injection fault = row->variant.faults[i];
+        if (design->catalogue != NULL) {
+            fault.operation = cs_same_fault(design->catalogue, advisor->own.scenario.design,
+                                            fault.operation);
+        }
+        if (fault.operation == NULL) {
+            return false;
+        }
+        cs_simulator_inject(design->simulator, fault);
+    }
+    return cs_simulator_advance(design->simulator, row->variant.until);
+}
+
+static struct cs_downtime downtime_of(const struct design *design,
+                                      const struct cs_weak_service *service)
+{
+    int place = cs_measures_find(cs_simulator_measures(design->simulator), service->id);
+    return place == CS_NONE ? (struct cs_downtime){0}
+                            : cs_simulator_downtime(design->simulator, place);
+}
+
+/* Whether, after a replay, a service is notably worse off that is at least as important as the
+ * row's. */
+static bool harms_others(const struct advisor *advisor, const struct design *design,
+                         const struct row *row)
+{
+    const struct cs_weak_finding *finding = row->finding;
+    for (size_t i = 0; i < advisor->points->n_services; i++) {
+        const struct cs_weak_service *service = &advisor->points->services[i];
+        cs_time before = 0;
+        for (size_t j = 0; j < finding->n_outages; j++) {
+            before += finding->outages[j].service == service ? finding->outages[j].downtime : 0;
+        }
+        if (service->rank <= row->outage->service->rank &&
+            cs_is_notable(downtime_of(design, service).total - before, before)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the service recovers by itself and did not before, or suffers no more than from one of
+ * the failures alone, or not at all. */
+static bool is_removed(const struct row *row, struct cs_downtime after)
+{
+    cs_time alone = row->finding->alone;
+    return !after.lasts && (row->outage->lasts || !cs_is_notable(after.total - alone, alone));
+}
+
+/* With other random durations the row may not occur at all; where it does, the change must help. */
+static bool helps_again(const struct advisor *advisor, const struct design *design,
+                        const struct row *row, cs_time gain)
+{
+    const struct cs_weak_outage *outage = row->outage;
+    for (uint32_t i = 1; i < REPLICATIONS; i++) {
+        if (!replay(advisor, &advisor->own, row, i) || !replay(advisor, design, row, i)) {
+            return false;
+        }
+        cs_time before = downtime_of(&advisor->own, outage->service).total;
+        cs_time after = downtime_of(design, outage->service).total;
+        cs_time enough = outage->downtime - gain / 2;
+        if (after > enough && before - after < gain / 2) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Whether the trial's change helps the row; sets its figures. */
+static bool try_change(struct advisor *advisor, const struct row *row, struct cs_trial *trial)
+{
+    const struct cs_weak_outage *outage = row->outage;
+    struct design *design = design_with(advisor, trial->candidate->changes);
+    if (design->simulator == NULL || !replay(advisor, design, row, 0)) {
+        return false;
+    }
+    trial->scenario = &design->scenario;
+    *trial->downtime = downtime_of(design, outage->service);
+    trial->gain = outage->downtime - trial->downtime->total;
+    trial->fixes = is_removed(row, *trial->downtime);
+    for (size_t i = 0; i < row->finding->n_outages; i++) {
+        const struct cs_weak_outage *each = &row->finding->outages[i];
+        trial->saved += each->downtime - downtime_of(design, each->service).total;
+    }
+    return (cs_is_notable(trial->gain, outage->downtime) || trial->downtime->total == 0) &&
+           !harms_others(advisor, design, row) && helps_again(advisor, design, row, trial->gain) &&
+           is_accepted(advisor, design);
+}
+
+/* ---- Rows ---- */
+
+/* The changes of the design that help, the best first. */
+static struct cs_trials find_trials(struct advisor *advisor, const struct row *row,
+                                    const struct cs_evidence *evidence)
+{
+    struct cs_arena *arena = row->story->arena;
+    const struct cs_candidates candidates = cs_candidates_find(evidence, CANDIDATES);
+    struct cs_trials trials = {CS_NEW_ARRAY(arena, struct cs_trial, candidates.count + 1), 0};
+    for (size_t i = 0; i < candidates.count; i++) {
+        struct cs_candidate *candidate = &candidates.list[i];
+        struct cs_trial *trial = &trials.list[trials.count];
+        candidate->changes = cs_design_changes(advisor->scratch, candidate->changes);
+        *trial = (struct cs_trial){.candidate = candidate,
+                                   .downtime = CS_NEW(arena, struct cs_downtime)};
+        trials.count += candidate->changes.count > 0 && try_change(advisor, row, trial);
+    }
+    cs_trials_rank(trials);
+    return trials;
+}
+
+static struct cs_advice advice_of(const struct advisor *advisor, const struct row *row,
+                                  const struct cs_trial *trial)
+{
+    const struct cs_weak_outage *outage = row->outage;
+    struct cs_advice advice = cs_advice_of(advisor->arena, trial->candidate);
+    advice.service = outage->service->id;
+    advice.before = outage->downtime;
+    advice.after = trial->downtime->total;
+    advice.saved = trial->saved;
+    advice.effect = cs_advice_effect(
+        advisor->arena, CS_T_ADVICE_FROM_TO, outage->service->name,
+        cs_advice_downtime(row->story, advice.before, outage->lasts),
+        cs_advice_downtime(row->story, advice.after, trial->downtime->lasts));
+    advice.side_effects = cs_side_effects_ask(advisor->tests, trial->scenario->design);
+    return advice;
+}
+
+static const void *trace_row(void *context, size_t job, struct cs_arena *arena)
+{
+    const struct advisor *advisor = context;
+    struct row *row = CS_NEW(arena, struct row);
+    row->finding = &advisor->points->findings[job];
+    row->variant = cs_weak_replay(arena, advisor->search, row->finding);
+    row->scenario = cs_variant_scenario(arena, &row->variant);
+    row->story = cs_variant_story(arena, &row->variant);
+    row->outages = cs_outages_find(row->story);
+    return row;
+}
+
+/* The changes that help; unless one of them removes the row, also a remedy that isn't simulated. */
+static void advise(struct advisor *advisor, const struct row *row, struct cs_advice_list *advice)
+{
+    const struct cs_weak_service *service = row->outage->service;
+    const struct cs_served *served = cs_served_find(row->outages, service->id);
+    struct cs_evidence evidence = {advisor->scratch, row->scenario,   row->story,
+                                   row->outages,     advisor->review, NULL};
+    const struct cs_trials trials = find_trials(advisor, row, &evidence);
+    for (size_t i = 0; i < trials.count && advice->count < CS_ADVICE_SHOWN; i++) {
+        if (i == 0 || trials.list[i].saved != trials.list[i - 1].saved) {
+            advice->list[advice->count++] = advice_of(advisor, row, &trials.list[i]);
+        }
+    }
+    evidence.arena = advisor->arena;
+    if ((trials.count == 0 || trials.list[0].fixes == 0) && served != NULL &&
+        cs_guidance_find(&evidence, served, trials.count == 0, &advice->list[advice->count])) {
+        advice->list[advice->count++].service = service->id;
+    }
+}
+
+/* For the row's service. If that recovers as fast as it can, for the first one that stays down. */
+static bool advise_row(void *context, size_t job, const void *result)
+{
+    struct advisor *advisor = context;
+    struct row row = *(const struct row *)result;
+    const struct cs_weak_outage *outages = row.finding->outages;
+    struct cs_advice_list *advice = &advisor->lists[job];
+    advice->list = CS_NEW_ARRAY(advisor->arena, struct cs_advice, CS_ADVICE_SHOWN + 1);
+    row.outage = outages;
+    advise(advisor, &row, advice);
+    while (row.outage < outages + row.finding->n_outages - 1 && !row.outage->lasts) {
+        row.outage++;
+    }
+    if (advice->count == 0 && row.outage != outages && row.outage->lasts) {
+        advise(advisor, &row, advice);
+    }
+    return true;
+}
+
+static size_t most_steps(struct advisor *advisor)
+{
+    size_t most = 0;
+    for (size_t i = 0; i < advisor->points->n_findings; i++) {
+        const struct cs_variant variant = cs_weak_replay(advisor->scratch, advisor->search,
+                                                         &advisor->points->findings[i]);
+        size_t steps = 0;
+        for (size_t j = 0; j < variant.n_faults; j++) {
+            steps += variant.faults[j].operation->n_steps;
+        }
+        most = steps > most ? steps : most;
+    }
+    return most;
+}
+
+bool cs_advise_weak_points(struct cs_arena *arena, const struct cs_source *source,
+                           const struct cs_weak_search *search, struct cs_weak_points *points,
+                           const struct cs_workers *workers)
+{
+    if (points->n_findings == 0) {
+        return true;
+    }
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    struct advisor advisor = {
+        .arena = arena,
+        .scratch = scratch,
+        .source = source,
+        .search = search,
+        .points = points,
+        .review = cs_source_review(scratch, source, CS_NO_CHANGES, NULL),
+        .own = {.scenario = *cs_weak_replay(scratch, search, points->findings).scenario},
+        .lists = CS_NEW_ARRAY(arena, struct cs_advice_list, points->n_findings)};
+    advisor.own.simulator = cs_simulator_new(scratch, &advisor.own.scenario, most_steps(&advisor));
+    advisor.tests = cs_side_effect_tests_new(arena, &advisor.own.scenario);
+    const struct cs_batch batch = {
+        .count = points->n_findings, .run = trace_row, .take = advise_row, .context = &advisor};
+    bool whole = !cs_batch_run(workers, &batch).interrupted &&
+                 cs_side_effects_find(advisor.tests, workers);
+    for (size_t i = 0; whole && i < points->n_findings; i++) {
+        points->findings[i].advice = &advisor.lists[i];
+    }
+    advisor.own.next = advisor.changed;
+    for (const struct design *design = &advisor.own; design != NULL; design = design->next) {
+        if (design->simulator != NULL) {
+            cs_simulator_free(design->simulator);
+        }
+    }
+    cs_arena_free(scratch);
+    return whole;
+}
