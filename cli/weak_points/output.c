@@ -64,6 +64,26 @@ static struct cs_weak_points *findings_of(const struct cs_analysis *analysis)
     return points;
 }
 
+/* Adds recommendations to the rows that are shown. False when the user interrupted it. */
+static bool advise(const struct cs_weak_output *output, const struct cs_analysis *analysis,
+                   const struct cs_weak_points *points)
+{
+    const struct cs_args *args = output->args;
+    struct cs_weak_points shown = *points;
+    bool is_json = cs_args_has(args, "json"), is_quiet = cs_args_has(args, "quiet");
+    if (output->row > 0) {
+        if (output->row > points->n_findings || is_json || is_quiet) {
+            return true;
+        }
+        shown.findings += output->row - 1;
+        shown.n_findings = 1;
+    } else if (is_quiet && !is_json && output->reports.n_files == 0) {
+        return true;
+    }
+    return cs_advise_weak_points(args->arena, analysis->source, analysis->search, &shown,
+                                 &analysis->workers);
+}
+
 static int verdict(const struct cs_args *args, const struct cs_weak_points *points)
 {
     bool fails = points->n_missed > 0;
@@ -131,10 +151,8 @@ int cs_weak_output_write(const struct cs_weak_output *output, const struct cs_an
         cs_say("interrupted: the result is not compared with %s", earlier->scenario->file);
     }
     if (status == CS_EXIT_HELD &&
-        (!cs_advise_weak_points(analysis->asked->arena, analysis->source, analysis->search, points,
-                                &analysis->workers) ||
-         cs_workers_were_interrupted())) {
-        cs_say("interrupted: the findings are complete, but recommendations may be missing");
+        (cs_workers_were_interrupted() || !advise(output, analysis, points))) {
+        cs_say("interrupted: the findings are complete, but they have no recommendations");
         status = CS_EXIT_INTERRUPTED;
     }
     const struct cs_weak_report report = {

@@ -13,6 +13,13 @@ Test(weak_points, the_first_screen_has_the_three_lists)
            0, "3\n");
 }
 
+Test(weak_points, a_row_has_the_same_recommendation_with_show)
+{
+    expect(DESIGN QUICK " --json | jq -er '.findings[0].text.recommendation' >advice &&\n"
+                        "@ weak-points d.json --show 1 --width 1000 | grep -cFf advice",
+           0, "1\n");
+}
+
 Test(weak_points, quiet_prints_only_the_answer)
 {
     expect(DESIGN QUICK " >all; " QUICK " --quiet >o 2>e; head -n $(wc -l <o) all | cmp - o &&\n"
