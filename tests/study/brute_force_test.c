@@ -214,14 +214,32 @@ static void check_pair(struct loop *loop, size_t first, size_t second)
     loop->timed += phases != 0 && (phases & 1U << CS_PHASE_AFTERWARDS) == 0;
 }
 
-static struct loop check_design(const char *path)
+/* The catalogue without the failures of a workstation, which may be NULL. */
+static const struct cs_catalogue *
+failures_of(struct cs_arena *arena, const struct cs_design *design, const char *workstation)
+{
+    const struct cs_catalogue *all = cs_catalogue_of(arena, design);
+    struct cs_catalogue *kept = CS_NEW(arena, struct cs_catalogue);
+    kept->list = CS_NEW_ARRAY(arena, struct cs_failure, all->count);
+    for (size_t i = 0; i < all->count; i++) {
+        const struct cs_failure *failure = &all->list[i];
+        int computer = failure->part == NULL ? CS_NONE : failure->fault.steps->computer;
+        if (computer == CS_NONE || !cs_same_text(design->computers[computer].name, workstation)) {
+            kept->list[kept->count++] = *failure;
+        }
+    }
+    return kept;
+}
+
+static struct loop check_design(const char *path, const char *const *changes,
+                                const char *workstation)
 {
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    struct loop loop = {.scenario = cs_test_calm(arena, path, NULL)};
+    struct loop loop = {.scenario = cs_test_calm(arena, path, changes)};
     struct cs_weak_search *search = cs_weak_search_new(arena, loop.scenario, &cs_serial_workers);
     cr_assert(cs_weak_search_pairs(search, 0, 1, &cs_serial_workers));
     loop.points = cs_weak_search_result(search, &cs_serial_workers);
-    loop.catalogue = cs_catalogue_of(arena, loop.scenario->design);
+    loop.catalogue = failures_of(arena, loop.scenario->design, workstation);
     size_t count = loop.catalogue->count;
     cr_assert(loop.points->n_services <= SERVICES && loop.points->n_failures == count);
     loop.alone = CS_NEW_ARRAY(arena, struct alone, count);
@@ -241,7 +259,7 @@ static struct loop check_design(const char *path)
 
 Test(brute_force, finds_the_same_in_a_cluster)
 {
-    const struct loop found = check_design("scenarios/designs/quorum-2-witness.json");
+    const struct loop found = check_design("scenarios/designs/quorum-2-witness.json", NULL, NULL);
     cr_expect(found.singles > 5 && found.pairs > 100 && found.timed > 0,
               "%zu single failures, %zu pairs, %zu only during the first failure", found.singles,
               found.pairs, found.timed);
@@ -249,6 +267,11 @@ Test(brute_force, finds_the_same_in_a_cluster)
 
 Test(brute_force, finds_the_same_in_xprotect)
 {
-    const struct loop found = check_design("scenarios/designs/standalone.json");
-    cr_expect(found.singles > 5, "%zu single failures", found.singles);
+    static const char component[] =
+        "XProtect.Components[+]={Component:\"Failover Recording Server\","
+        "Computer:FOREC1,StandsInFor:\"Recording Server\",ManagementServer:\"http://Server\"}";
+    const char *const standby[] = {"Computers[+]={Name:FOREC1}", component, NULL};
+    const struct loop found = check_design("scenarios/designs/standalone.json", standby, "OPS1");
+    cr_expect(found.singles > 5 && found.pairs > 0, "%zu single failures, %zu pairs", found.singles,
+              found.pairs);
 }
