@@ -263,7 +263,7 @@ struct cs_endpoint {
 struct cs_computer_run {
     uint8_t state; /* enum cs_computer_states */
     bool boot_again;
-    bool unplugged;          /* its network cable */
+    bool unplugged;           /* its network cable */
     bool sql_ended, sql_hung; /* the process of SQL Server on it, until it boots */
     struct cs_stream boot, down;
 };
@@ -436,6 +436,7 @@ struct cs_attention {
 struct cs_client {
     enum cs_client_id type;
     int component;
+    int next; /* the next client of the same component; n_clients: there is none */
 };
 
 /* Names as the trace has them. */
@@ -481,6 +482,7 @@ struct cs_world {
     const int *first_after, *next_after; /* by action: those that follow it (cs_actions_index) */
     struct cs_copy *copies;              /* those of a component follow one another */
     int *first_copy;                     /* by component; one more at the end */
+    int *first_client;                   /* by component; n_clients: it has none */
     int *copy_on;                        /* by component and machine; CS_NONE */
     struct cs_attention *attention;      /* by resource */
     int of_type[CS_COMPONENT_TYPES];     /* the first component of each type; CS_NONE */

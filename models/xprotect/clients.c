@@ -282,7 +282,10 @@ void cs_clients_look(struct cs_world *w, unsigned news, int component)
 {
     uint64_t cause = w->kernel.state->cause;
     bool all = (news & (CS_NEWS_MACHINES | CS_NEWS_PEOPLE)) != 0;
-    for (int i = 0; i < w->n_clients; i++) {
+    /* Each of many recording servers changes by itself: that must not cost a look at all. */
+    bool own = news == 0 && component != CS_NONE;
+    for (int i = own ? w->first_client[component] : 0; i < w->n_clients;
+         i = own ? w->clients[i].next : i + 1) {
         if (!all && (looks[w->clients[i].type].heeds & news) == 0 &&
             component != w->clients[i].component) {
             continue;

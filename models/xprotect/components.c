@@ -84,9 +84,16 @@ static int index_clients(struct cs_world *w)
         for (int i = 0; i < design->n_components; i++) {
             bool sees = design->components[i].type == cs_client_types[type].seen_by;
             if (sees && (!external || design->xprotect.external_entered_on != CS_NONE)) {
-                w->clients[clients++] = (struct cs_client){(enum cs_client_id)type, i};
+                w->clients[clients++] = (struct cs_client){(enum cs_client_id)type, i, 0};
             }
         }
+    }
+    for (int i = 0; i < design->n_components; i++) {
+        w->first_client[i] = clients;
+    }
+    for (int i = clients - 1; i >= 0; i--) {
+        w->clients[i].next = w->first_client[w->clients[i].component];
+        w->first_client[w->clients[i].component] = i;
     }
     return clients;
 }
@@ -122,6 +129,7 @@ void cs_components_index(struct cs_world *w, struct cs_arena *arena)
     size_t machines = (size_t)design->n_nodes + (size_t)design->n_computers;
     w->copy_on = CS_NEW_ARRAY(arena, int, (size_t)design->n_components * machines + 1);
     w->first_copy = CS_NEW_ARRAY(arena, int, (size_t)design->n_components + 1);
+    w->first_client = CS_NEW_ARRAY(arena, int, (size_t)design->n_components + 1);
     w->clients = CS_NEW_ARRAY(arena, struct cs_client, clients);
     for (int type = 0; type < CS_COMPONENT_TYPES; type++) {
         w->of_type[type] = CS_NONE;
