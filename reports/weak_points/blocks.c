@@ -225,7 +225,7 @@ void cs_weak_add_method(const struct cs_weak_layout *layout)
         CS_WEAK_SAY(words, CS_T_WEAK_METHOD_SEED,
                     {"seed", cs_arena_printf(arena, "%" PRIu64, points->seed)}),
         points->n_targets == 0 ? NULL : cs_doc_fixed(document, CS_T_WEAK_METHOD_TARGETS),
-        summary->left_out};
+        layout->paper != NULL ? summary->left_out : NULL}; /* a report has it on page one */
     cs_doc_section(document, "method", CS_T_WEAK_METHOD);
     cs_doc_list(document);
     for (size_t i = 0; i < CS_LEN(items); i++) {

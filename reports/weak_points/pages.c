@@ -15,10 +15,13 @@ static void add_changes(const struct cs_weak_layout *layout)
     cs_doc_recommendations(document);
     for (size_t i = 0; i < summary->n_changes; i++) {
         const struct cs_advice *advice = summary->changes[i].advice;
-        const char *worse = cs_weak_side_effects(advice);
-        cs_doc_add(document, summary->changes[i].title, CS_INK_BOLD, 0);
+
+        cs_doc_add(document,
+                   CS_WEAK_SAY(&summary->words, CS_T_WEAK_CHANGE_OF, {"title", advice->title},
+                               {"numbers", summary->changes[i].numbers}),
+                   CS_INK_BOLD, 0);
         cs_doc_add(document, advice->effect, CS_INK_PLAIN, 0);
-        cs_doc_add(document, worse != NULL ? worse : advice->drawback, CS_INK_FAINT, 0);
+        cs_doc_add(document, cs_advice_drawbacks(document->arena, advice), CS_INK_FAINT, 0);
     }
 }
 

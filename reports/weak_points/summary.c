@@ -169,17 +169,20 @@ static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row
             numbers[count++] = summary->rows[i].number;
         }
     }
+    const char *list = cs_weak_join(words, numbers, count, MOST_NAMED, ", ");
     summary->changes[summary->n_changes++] = (struct cs_weak_change){
-        row->advice, row,
-        CS_WEAK_SAY(words, CS_T_WEAK_CHANGE_FOR,
-                    {"numbers", cs_weak_join(words, numbers, count, MOST_NAMED, ", ")},
-                    {"title", row->advice->title})};
+        row->advice, row, list,
+        CS_WEAK_SAY(words, CS_T_WEAK_CHANGE_FOR, {"numbers", list}, {"title", row->advice->title})};
 }
 
-/* Those for the first row of each list come first. */
+/* Single failures are far more frequent than pairs, so they get all places but the last. */
 static void select_changes(struct cs_weak_summary *summary)
 {
+    const struct cs_weak_list *singles = &summary->lists[CS_WEAK_SINGLE];
     bool were_tried = false;
+    for (size_t i = 0; i < singles->n_shown && summary->n_changes + 1 < CS_WEAK_MOST_CHANGES; i++) {
+        add_change(summary, singles->rows[i]);
+    }
     for (size_t place = 0; place < TABLE_LINES; place++) {
         for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
             const struct cs_weak_list *list = &summary->lists[kind];

@@ -53,10 +53,11 @@ struct cs_weak_list {
 struct cs_weak_change {
     const struct cs_advice *advice; /* as it is for the first row that it helps */
     const struct cs_weak_row *row;  /* that one */
+    const char *numbers;            /* of all that it helps: "1, 4" */
     const char *title;              /* "Recommended for no. 1, 4: Add a second controller" */
 };
 
-enum { CS_WEAK_MOST_CHANGES = 2 };
+enum { CS_WEAK_MOST_CHANGES = 3 };
 
 enum cs_weak_verdict { CS_WEAK_NO_TARGETS, CS_WEAK_TARGETS_MET, CS_WEAK_TARGETS_MISSED };
 

@@ -215,6 +215,23 @@ Test(weak_report, the_first_screen_leaves_out_rows_and_kinds_but_cuts_no_text)
     has(details(), "fire; theft; flood; war; mice.");
 }
 
+Test(weak_report, two_changes_are_for_single_failures_and_one_is_for_the_worst_pair)
+{
+    struct cs_advice own[FINDINGS];
+    struct cs_advice_list lists[FINDINGS];
+    for (size_t i = 0; i < FINDINGS; i++) {
+        own[i] = ideas[1];
+        own[i].title = failures[i].group;
+        lists[i] = (struct cs_advice_list){&own[i], 1};
+        findings[i].advice = &lists[i];
+    }
+    cr_expect_eq(count_of(screen(), "Recommended"), 3);
+    has(screen(), "for no. 1: N0.");
+    has(screen(), "for no. 2: N1.");
+    has(screen(), "for no. 7: N6.");
+    has(file("a.md"), "It costs money. It makes 2 of 40 single failures worse.");
+}
+
 Test(weak_report, a_replay_is_exact_and_reports_name_no_folder)
 {
     findings[1].replication = 17;
