@@ -152,7 +152,8 @@ static const char *object_of(const struct cs_world *w, const struct cs_action_sp
         return names->registered[action->service];
     }
     if (action->computer != CS_NONE) {
-        return cs_is_about_sql_outside(action) ? names->instance : names->computer[action->computer];
+        return cs_is_about_sql_outside(action) ? names->instance
+                                               : names->computer[action->computer];
     }
     if (action->resource != CS_NONE) {
         return names->resource[action->resource];

@@ -361,11 +361,11 @@ static bool lacks_needs(const void *v, uint32_t c)
 static bool is_wanted(const struct cs_world *w, int copy)
 {
     int for_whom = component_of(w, copy)->stands_in_for;
-    for (int i = 0; i < w->n_copies; i++) {
+    int end = for_whom == CS_NONE ? w->n_copies : w->first_copy[for_whom + 1];
+    for (int i = for_whom == CS_NONE ? 0 : w->first_copy[for_whom]; i < end; i++) {
         bool of_type = w->copies[i].type == CS_C_RECORDING_SERVER;
-        bool mine = for_whom == CS_NONE || for_whom == w->copies[i].component;
         bool there = w->copy_runs[i].state == CS_COPY_ABSENT || cs_copy_runs(w, i);
-        if (of_type && mine && !there) {
+        if (of_type && !there) {
             return true;
         }
     }

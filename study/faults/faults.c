@@ -69,7 +69,7 @@ static bool can_repair(const struct cs_design *design, int repair,
            design->sql.databases[action->database].props[CS_P_BACKUP_INTERVAL].value > 0;
 }
 
-/* The action with only those members of `about` that the verb takes, as the reader would make it. */
+/* The action with only those members of `about` that the verb takes, as if it were read. */
 static struct cs_action_spec action_of(enum cs_verb_id verb, const struct cs_action_spec *about)
 {
     unsigned takes = cs_verbs[verb].needs | cs_verbs[verb].may;
