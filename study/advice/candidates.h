@@ -40,7 +40,7 @@ struct cs_candidates {
 /* At most `room` of them, in the order of advice.def. */
 struct cs_candidates cs_candidates_find(const struct cs_evidence *evidence, size_t room);
 
-/* The setting that removes a finding of this check ("CHK-…") at this path; NULL: there is none. */
+/* The setting that removes a finding of this check ("CHK-…") at this path; NULL: none. */
 const struct cs_candidate *cs_candidate_for_finding(const struct cs_evidence *evidence,
                                                     const char *check, const char *path);
 

@@ -282,14 +282,28 @@ static bool confirm(struct advisor *advisor)
     return cs_side_effects_find(tests, advisor->workers);
 }
 
-/* For the measured service; if there is none, for the most important one that has such a remedy. */
+static bool recovers_by_itself(const struct cs_story *story, const struct cs_served *served)
+{
+    for (size_t i = 0; i < served->n_outages; i++) {
+        const struct cs_outage *outage = &served->outages[i];
+        if (outage->lasts || cs_story_root(story, outage->ended) != outage->root) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* For the measured service. If there is none: for the most important service, or else for one that
+ * needs help. */
 static void add_guidance(struct advisor *advisor)
 {
     struct cs_advice_list *result = advisor->result;
     bool is_first = result->count == 0;
     for (size_t i = 0; !advisor->is_solved && i < advisor->services.count; i++) {
         const struct cs_served *served = advisor->services.list[i].served;
-        if ((is_first || i == advisor->measured) &&
+        bool is_due = is_first ? i == 0 || !recovers_by_itself(advisor->evidence.story, served)
+                               : i == advisor->measured;
+        if (is_due &&
             cs_guidance_find(&advisor->evidence, served, is_first, &result->list[result->count])) {
             result->count++;
             advisor->measured = i;
@@ -320,7 +334,10 @@ bool cs_advise_run(const struct cs_advised_run *run, const struct cs_workers *wo
     struct advisor advisor = {.run = run,
                               .workers = workers,
                               .arena = arena,
-                              .evidence = {arena, run->scenario, story, cs_outages_find(story)},
+                              .evidence = {.arena = arena,
+                                           .scenario = run->scenario,
+                                           .story = story,
+                                           .outages = cs_outages_find(story)},
                               .result = CS_NEW(arena, struct cs_advice_list)};
     struct cs_advice_list *result = advisor.result;
     result->list = CS_NEW_ARRAY(arena, struct cs_advice, CS_ADVICE_SHOWN + 2);
