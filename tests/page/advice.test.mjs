@@ -25,13 +25,17 @@ test('each kind of recommendation can be applied, and taken back', context => op
         await context.test(kind, async () => {
             const scenario = { ...file, title: kind };
             const before = await told('run', scenario, '--runs', '2');
-            const { title, changes } = before.recommendations.find(one => titleOf(kind).test(one.title));
+            const { title, changes, sideEffects } =
+                before.recommendations.find(one => titleOf(kind).test(one.title));
             const sets = changes.flatMap(change => ['--set', change]);
             const after = await told('run', scenario, '--runs', '1', ...sets);
 
             await drop(page, { 'case.json': JSON.stringify(scenario) });
             await stateIs(page, now => now.title === kind);
-            await page.getByRole('button', { name: `Apply: ${title}`, disabled: false }).click();
+            const apply = page.getByRole('button', { name: `Apply: ${title}`, disabled: false });
+            const text = await advice.getByRole('listitem').filter({ has: apply }).textContent();
+            assert.ok(text.includes(sideEffects?.text ?? title), text);
+            await apply.click();
             await advice.getByText('Applied').waitFor();
             await headline(page).filter({ hasText: after.summary.headline }).waitFor();
             assert.equal(await page.getByRole('alert').count(), 0);

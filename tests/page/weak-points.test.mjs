@@ -139,3 +139,28 @@ test('single failures come first, then the pairs', context => opening(async page
         assert.equal(await page.getByRole('button').count(), 0);
     });
 }));
+
+test('after a recommendation is applied, the result before is marked until there is a new one', () =>
+    opening(async page => {
+        const row = singles.findings.find(({ text, recommendations }) =>
+            recommendations?.find(({ title }) => title === text.recommendation)?.changes.length);
+        const { changes } = row.recommendations.find(({ title }) => title === row.text.recommendation);
+        const sets = changes.flatMap(change => ['--set', change]);
+        const marked = page.getByText('This result is of the design before.');
+        await hold(page, '--shard');
+        await search(page);
+        await hold(page, '--single-only');
+        await button(page, /^Show all/).click();
+        await rows(page).nth(row.number - 1).getByText('Details').click();
+        await rows(page).nth(row.number - 1).getByRole('button', { name: /^Apply: / }).click();
+        await marked.waitFor();
+        assert.ok(await show(page, row).isDisabled());
+        await button(page, 'Cancel').click();
+        await hold(page, '--shard');
+        await button(page, 'Continue').click();
+        await marked.waitFor({ state: 'detached' });
+        await shows(page, await told('weak-points', DESIGN, '--single-only', ...sets));
+        await button(page, 'Take back').click();
+        await button(page, 'Take back').waitFor({ state: 'detached' });
+        await shows(page, singles);
+    }));

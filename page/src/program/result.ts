@@ -45,7 +45,8 @@ export interface Recommendation {
     readonly title: string;
     readonly effect: string;
     readonly drawback: string | null;
-    readonly sideEffects?: { readonly text: string };
+    /** What a change of the design does to all single failures. */
+    readonly sideEffects?: Statement;
     /** PATH=VALUE, as `--set` takes them; none if people must carry it out. */
     readonly changes: readonly string[];
 }
