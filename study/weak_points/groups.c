@@ -13,6 +13,7 @@ struct grouping {
     /* By failure: what fails; and the first failure that differs only in its node. */
     const char **parts;
     size_t *mirror;
+    bool *latent;
 };
 
 int cs_family_length(const struct cs_weak_service *service)
@@ -32,9 +33,12 @@ bool cs_shows_better(const struct cs_weak_group *a, const struct cs_weak_group *
     if (both_last && a->worst_per_year != b->worst_per_year) {
         return a->worst_per_year > b->worst_per_year;
     }
-    return both_last && a->worst.service->rank != b->worst.service->rank
-               ? a->worst.service->rank < b->worst.service->rank
-               : order > 0;
+    if (both_last && a->worst.service->rank != b->worst.service->rank) {
+        return a->worst.service->rank < b->worst.service->rank;
+    }
+    bool are_alike = !a->worst.lasts && !b->worst.lasts &&
+                     cs_weak_is_main(a->worst.service) == cs_weak_is_main(b->worst.service);
+    return are_alike ? a->worst.downtime > b->worst.downtime + b->worst.downtime / 4 : order > 0;
 }
 
 /* The place of the group with the member's key, which is made if there is none. */
@@ -227,6 +231,18 @@ static struct cs_weak_group member_of(const struct cs_weak_search *search, size_
     return member;
 }
 
+/* Operators see at once that its cameras are missing, although that is no outage of live video. */
+static bool affects_recorder(const struct cs_design *design, const struct cs_single *single)
+{
+    for (int c = 0; single->member != NULL && c < design->n_components; c++) {
+        if (design->components[c].computer == single->failure->fault.steps->computer &&
+            design->components[c].type == CS_C_RECORDING_SERVER) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool is_latent(const struct cs_weak_search *search, size_t failure)
 {
     const struct cs_single *single = &search->singles[failure];
@@ -235,7 +251,7 @@ static bool is_latent(const struct cs_weak_search *search, size_t failure)
     for (size_t s = 0; harmless && s < search->n_services; s++) {
         harmless = single->watched[s].total == 0 || search->services[s].is_always_out;
     }
-    return harmless;
+    return harmless && !affects_recorder(search->scenario->design, single);
 }
 
 /* Latent failures are alike if the same kind of repair ends them. */
@@ -281,18 +297,19 @@ static size_t add_pair(struct grouping *g, const struct cs_weak_pair *pair,
     const struct cs_weak_search *search = g->search;
     size_t first = (size_t)(pair->first - search->failures);
     size_t second = (size_t)(pair->second - search->failures);
-    if (is_latent(search, first)) {
+    if (g->latent[first]) {
         size_t place = latent_group(g, first);
         member->key = g->groups.list[place].key;
         return add(g, member);
     }
-    size_t known = is_latent(search, second) ? latent_group(g, second) : repeated_single(g, pair);
+    size_t known = g->latent[second] ? latent_group(g, second) : repeated_single(g, pair);
     if (known != SIZE_MAX) {
         return known;
     }
-    bool swaps = strcmp(g->parts[first], g->parts[second]) > 0;
-    member->parts = cs_arena_printf(g->arena, "%s|%s", g->parts[swaps ? second : first],
-                                    g->parts[swaps ? first : second]);
+    const char *one = cs_story_is(g->parts[first], "resource") ? "resource" : g->parts[first];
+    const char *other = cs_story_is(g->parts[second], "resource") ? "resource" : g->parts[second];
+    bool swaps = strcmp(one, other) > 0;
+    member->parts = cs_arena_printf(g->arena, "%s|%s", swaps ? other : one, swaps ? one : other);
     member->key = cs_arena_printf(g->arena, "pair %s|%.*s|%d|%u|%d", member->parts,
                                   cs_family_length(pair->outage.service), pair->outage.service->id,
                                   pair->outage.lasts, signs,
@@ -312,6 +329,10 @@ struct cs_weak_groups cs_weak_groups_find(const struct cs_weak_search *search)
     g.groups.of_latent = CS_NEW_ARRAY(g.arena, size_t, search->count + 1);
     describe_failures(&g);
     add_singles(&g);
+    g.latent = CS_NEW_ARRAY(g.arena, bool, search->count + 1);
+    for (size_t i = 0; i < search->count; i++) {
+        g.latent[i] = is_latent(search, i);
+    }
     for (size_t first = 0; first < search->count; first++) {
         for (size_t next = 0; next < search->pairs[first].count;) {
             struct cs_weak_pair *pair = &g.groups.pairs[g.groups.n_pairs++];

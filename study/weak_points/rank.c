@@ -16,10 +16,18 @@ int cs_outage_gravity(const struct cs_weak_outage *a, const struct cs_weak_outag
     return order != 0 ? order : compare(a->downtime, b->downtime);
 }
 
+/* The usual repair doesn't end it, so it has no downtime a year even where it has a rate. */
+static bool outlasts_repair(const struct cs_weak_finding *finding)
+{
+    return finding->recovery == CS_RECOVERY_NONE ||
+           (finding->outages->lasts && finding->per_year > 0.0 &&
+            finding->downtime_per_year <= 0.0);
+}
+
 /* Above 0 when `a` has the graver outage. The lengths of those that last mean nothing. */
 static int by_outage(const struct cs_weak_finding *a, const struct cs_weak_finding *b)
 {
-    int order = (a->recovery == CS_RECOVERY_NONE) - (b->recovery == CS_RECOVERY_NONE);
+    int order = outlasts_repair(a) - outlasts_repair(b);
     order = order != 0 ? order : a->outages->lasts - b->outages->lasts;
     return order != 0 || a->outages->lasts ? order
                                            : compare(a->outages->downtime, b->outages->downtime);

@@ -80,6 +80,23 @@ static void restart_machine(struct cs_arena *arena, struct cs_simulator *simulat
     }
 }
 
+/* The node that took over may lack something that the repaired one has. */
+static void move_roles_back(struct cs_arena *arena, struct cs_simulator *simulator, int node)
+{
+    const struct cs_design *design = cs_simulator_world(simulator)->design;
+    struct cs_action_spec *steps = CS_NEW_ARRAY(arena, struct cs_action_spec,
+                                                (size_t)design->n_groups + 1);
+    for (int g = 0; g < design->n_groups; g++) {
+        steps[g] = cs_no_action();
+        steps[g].verb = CS_V_MOVE_CLUSTER_GROUP;
+        steps[g].group = g;
+        steps[g].to = node;
+    }
+    perform(simulator,
+            &(const struct cs_operation){.steps = steps, .n_steps = (size_t)design->n_groups});
+    wait(simulator, SETTLING);
+}
+
 enum cs_recovery cs_recovery_of(struct cs_arena *arena, struct cs_simulator *simulator,
                                 const struct cs_failure *const *failures, size_t count, int service)
 {
@@ -98,6 +115,9 @@ enum cs_recovery cs_recovery_of(struct cs_arena *arena, struct cs_simulator *sim
         wait(simulator, SETTLING);
         start_roles(arena, simulator, false);
         wait(simulator, way == CS_RECOVERY_REPAIR ? RESTORING : SETTLING);
+        if (cs_simulator_downtime(simulator, service).lasts) {
+            move_roles_back(arena, simulator, failures[0]->fault.steps->node);
+        }
         if (!cs_simulator_downtime(simulator, service).lasts) {
             return way;
         }

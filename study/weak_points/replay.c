@@ -59,10 +59,21 @@ static void find_pair_outages(struct cs_arena *arena, const struct cs_weak_searc
 
 /* ---- Words ---- */
 
+static bool is_bad_update(const struct cs_failure *failure)
+{
+    return failure->fault.n_steps > 1 && failure->fault.steps->verb == CS_V_BREAK_SERVICE &&
+           failure->part != NULL;
+}
+
 /* What happens in a step, as the timeline says it; the catalogue's title if that takes several. */
 static const char *deed_of(const struct cs_story *story, const struct cs_failure *failure,
                            size_t action, bool begins_sentence)
 {
+    if (is_bad_update(failure)) {
+        return CS_FILLED(story->arena, story->language,
+                         begins_sentence ? CS_T_FINDING_UPDATE : CS_T_FINDING_THEN_UPDATE,
+                         {"name", failure->part->name});
+    }
     const char *id = cs_arena_printf(story->arena, "action/%s",
                                      cs_injected_id(story->arena, action));
     for (size_t i = 0; failure->fault.n_steps == 1 && i < story->trace->count; i++) {
@@ -186,6 +197,32 @@ static void explain(const struct cs_weak_search *search, const struct cs_story *
     }
 }
 
+/* Failures of several steps are their own reason; the trace has one step as the obstacle to
+ * another. */
+static void explain_common_cause(const struct cs_story *story, const struct cs_failure *failure,
+                                 struct cs_weak_finding *finding)
+{
+    if (is_bad_update(failure) && finding->outages->lasts) {
+        finding->cause = "faulty-update";
+        finding->reason = story->language->texts[CS_T_FINDING_SAME_VERSION];
+    } else if (cs_weak_failure_type(failure) == CS_AFTER_SITE) {
+        finding->cause = "site-power";
+        finding->reason = story->language->texts[CS_T_FINDING_SITE];
+    }
+}
+
+/* A failover that leaves a lesser service behind is a weak point of the whole cluster. */
+static bool is_minor(const struct cs_weak_finding *finding, const struct cs_failure *first)
+{
+    bool is_of_node = finding->n_steps == 1 && first->fault.steps->node != CS_NONE;
+    for (size_t i = 0; i < (is_of_node ? finding->n_outages : 1); i++) {
+        if (cs_weak_is_main(finding->outages[i].service)) {
+            return false;
+        }
+    }
+    return true;
+}
+
 /* What the latent failure puts at risk, as a run with it alone says. */
 static void explain_risk(struct cs_arena *arena, struct cs_variant variant,
                          struct cs_weak_finding *finding)
@@ -218,9 +255,12 @@ void cs_finding_replay(struct cs_arena *arena, const struct cs_weak_search *sear
     const struct cs_variant variant = cs_weak_replay(arena, search, finding);
     const struct cs_story *story = cs_variant_story(arena, &variant);
     finding->title = title_of(search, story, finding);
-    finding->is_minor = !cs_weak_is_main(finding->outages[0].service);
+    const struct cs_failure *first = single_of(search, &finding->steps[0])->failure;
+    finding->is_minor = is_minor(finding, first);
     explain(search, story, finding);
-    if (finding->kind == CS_WEAK_LATENT) {
+    if (finding->kind == CS_WEAK_SINGLE) {
+        explain_common_cause(story, first, finding);
+    } else if (finding->kind == CS_WEAK_LATENT) {
         explain_risk(arena, variant, finding);
     }
 }

@@ -16,7 +16,7 @@ const char *const cs_failure_phase_names[CS_FAILURE_PHASES] = {"detection", "arb
 struct cs_simulator *cs_weak_simulator(struct cs_arena *arena, const struct cs_weak_search *search)
 {
     size_t roles = (size_t)search->scenario->design->n_groups;
-    return cs_simulator_new(arena, search->scenario, 4 * search->catalogue->most_steps + 2 * roles);
+    return cs_simulator_new(arena, search->scenario, 4 * search->catalogue->most_steps + 3 * roles);
 }
 
 /* ---- Services ---- */
@@ -89,6 +89,7 @@ static int by_downtime(const void *left, const void *right)
     const struct cs_weak_outage *a = left;
     const struct cs_weak_outage *b = right;
     int order = b->missed - a->missed;
+    order = order != 0 ? order : b->lasts - a->lasts;
     order = order != 0 ? order : cs_outage_gravity(b, a);
     return order != 0 ? order : (a->service > b->service) - (a->service < b->service);
 }

@@ -21,7 +21,7 @@ struct cs_single {
     struct cs_downtime *watched;
     cs_time until;        /* of its replay */
     uint32_t replication; /* of its replay */
-    cs_time mean_outage;  /* of its most important service, with repair times; 0: it has no rate */
+    cs_time mean_outage;  /* of its most important service, with repair times; 0: unknown */
 };
 
 /* What a simulation shows of a pair's cause without a trace. */
@@ -80,6 +80,9 @@ struct cs_weak_outage *cs_weak_outages(struct cs_arena *arena, const struct cs_w
 
 /* False when the user interrupted it. */
 bool cs_singles_simulate(struct cs_weak_search *search, const struct cs_workers *workers);
+
+/* Which of a target's limits applies after the failure. */
+enum cs_failure_type cs_weak_failure_type(const struct cs_failure *failure);
 
 /* ---- pairs.c ---- */
 

@@ -33,7 +33,7 @@ static struct cs_downtime downtime_of(const struct alone *alone, size_t service)
 
 /* ---- Targets ---- */
 
-static enum cs_failure_type type_of(const struct cs_failure *failure)
+enum cs_failure_type cs_weak_failure_type(const struct cs_failure *failure)
 {
     enum cs_verb_id verb = failure->fault.steps[0].verb;
     bool is_site = failure->hazard != NULL ? failure->hazard->kind == CS_HZ_SITE_POWER
@@ -50,7 +50,7 @@ static cs_time limit_of(const struct alone *alone, size_t service)
     }
     const struct cs_service_target *target =
         cs_simulator_measures(alone->simulator)->targets[search->measured[service]];
-    cs_time limit = target->after[type_of(alone->single.failure)];
+    cs_time limit = target->after[cs_weak_failure_type(alone->single.failure)];
     return limit > 0 ? limit : target->longest_outage;
 }
 
@@ -143,7 +143,7 @@ static void find_outages(struct alone *alone)
         size_t lead = (size_t)(alone->outages[0].service - search->services);
         failure->recovery = cs_recovery_of(alone->arena, alone->simulator, &alone->single.failure,
                                            1, search->measured[lead]);
-        bool is_known = alone->mean != NULL && failure->recovery != CS_RECOVERY_NONE;
+        bool is_known = alone->mean != NULL && alone->longest[lead] != CS_TIME_MAX;
         alone->single.mean_outage = is_known ? alone->mean[lead] : 0;
     }
 }
