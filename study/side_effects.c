@@ -297,9 +297,8 @@ static const char *span_text(struct cs_arena *arena, cs_time span, bool lasts)
 static const char *summary_of(struct cs_arena *arena, const struct cs_side_effects *effects)
 {
     const struct cs_language *language = cs_language_find("en");
-    const char *tested = cs_arena_printf(arena, "%zu", effects->tested);
     if (effects->count == 0) {
-        return CS_FILLED(arena, language, CS_T_ADVICE_NOTHING_WORSE, {"total", tested});
+        return language->texts[CS_T_ADVICE_NOTHING_WORSE];
     }
     const struct cs_side_effect *worst = effects->list;
     const char *effect = CS_FILLED(
@@ -308,7 +307,7 @@ static const char *summary_of(struct cs_arena *arena, const struct cs_side_effec
         {"after", span_text(arena, worst->after, worst->lasts)});
     return CS_FILLED(arena, language,
                      effects->count == 1 ? CS_T_ADVICE_ONE_WORSE : CS_T_ADVICE_WORSE,
-                     {"count", cs_arena_printf(arena, "%zu", effects->count)}, {"total", tested},
+                     {"count", cs_arena_printf(arena, "%zu", effects->count)},
                      {"failure", worst->title}, {"effect", effect});
 }
 

@@ -20,7 +20,7 @@ struct cs_side_effects {
     size_t count;                      /* 0: nothing gets worse */
     size_t tested;                     /* failures */
     cs_time watch;                     /* how long the time after each was observed */
-    const char *text; /* a sentence: "It makes none of 117 single failures worse." */
+    const char *text;                  /* a sentence: "It makes no single failure worse." */
 };
 
 enum cs_advice_kind {

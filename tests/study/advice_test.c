@@ -212,9 +212,7 @@ Test(side_effects, are_not_the_noise_of_random_durations)
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_side_effects *effects = effects_of(arena, "Networks[+]={Name:Second,Role:1}");
     cr_expect_eq(effects->count, 0, "%s", effects->text);
-    cr_expect_str_eq(
-        effects->text,
-        cs_arena_printf(arena, "It makes none of %zu single failures worse.", effects->tested));
+    cr_expect_str_eq(effects->text, "It makes no single failure worse.");
     cr_expect_gt(effects->tested, 40);
     cs_arena_free(arena);
 }
