@@ -223,6 +223,8 @@ static const struct wrong {
      SET(MANAGEMENT_ROLE ".Resources[Milestone XProtect Event "
                          "Server].DependencyExpression=([Milestone XProtect Management Server])")},
     {"xp-external-sql", "e1", SET("actions[restart].computer=REC1")},
+    {"xp-external-sql-cable", "e4", SET("actions[plug].computer=REC1")},
+    {"xp-external-sql-process", "e2", SET("actions[start].at=12m")},
     {"xp-file-share-lost", "e1", SET("SqlServer.Databases[Surveillance].FileShareOn=REC1")},
     {"xp-idp-failover-test", "e9", SET("actions[two].node=Cluster1")},
     {"xp-iis-stopped", "e2", SET("actions[start].at=15m")},
@@ -238,6 +240,7 @@ static const struct wrong {
     {"xp-operators-logged-in", "e9", SET("XProtect.TokenLifetime=30m")},
     {"xp-owner-power-loss", "e2", SET(SQL_SERVER ".PossibleOwners=[\"Cluster1\"]")},
     {"xp-password-expired", "e3", SET("actions[expire].at=25m")},
+    {"xp-recorder-crash", "e3", SET("Computers[REC2].Boot=20m")},
     {"xp-recorder-failover", "e2",
      SET(COMPONENT("Failover Recording Server FOREC1") ".StandsInFor=Recording Server REC2")},
     {"xp-recorder-lost", "e2", SET("actions[on].at=15m")},
