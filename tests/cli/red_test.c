@@ -311,7 +311,7 @@ static struct outcome *run(const struct wrong *row)
     char command[2048];
     int length = snprintf(
         command, sizeof command,
-        "@ run --json --runs 1 %s/scenarios/%s.json%s >red.json; [ $? = 1 ] && jq -e "
+        "@ run --json --runs 1 %s/scenarios/[!adr]*/%s.json%s >red.json; [ $? = 1 ] && jq -e "
         "'[.expectations[] | "
         "select(.id == \"%s\")] | length == 1 and (.[0] | .verdict == \"fail\" and "
         "(.expected | startswith(\"rule/\") | not))' red.json || { jq -c '[.exit, "
