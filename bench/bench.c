@@ -450,15 +450,18 @@ int main(int argc, char **argv)
     if (argc == 2 + tiny && strcmp(argv[1], "--weak-points") == 0) {
         return cs_bench_weak_points(tiny) ? 0 : 1;
     }
+    if (argc == 2 + tiny && strcmp(argv[1], "--estimators") == 0) {
+        return cs_bench_estimators(tiny) ? 0 : 1;
+    }
     if (argc > 1 + tiny) {
-        (void)fprintf(stderr, "usage: clustersim-bench [--weak-points] [--tiny]\n");
+        (void)fprintf(stderr, "usage: clustersim-bench [--estimators] [--weak-points] [--tiny]\n");
         return 2;
     }
     draw_increments();
     bench_hold(tiny ? 10000 : 3000000);
     bench_queue(tiny ? 10000 : 1000000);
     bool good = cs_bench_models(tiny ? 3 : 50) && cs_bench_reports(tiny) &&
-                cs_bench_first_screen() && cs_bench_campaigns(tiny) && cs_bench_parallel(tiny) &&
-                cs_bench_weak_points(tiny);
+                cs_bench_first_screen() && cs_bench_campaigns(tiny) && cs_bench_estimators(tiny) &&
+                cs_bench_parallel(tiny) && cs_bench_weak_points(tiny);
     return good ? 0 : 1;
 }

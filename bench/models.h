@@ -27,6 +27,10 @@ double cs_bench_kernel(uint32_t timers, uint64_t events);
  * failed. */
 bool cs_bench_campaigns(bool tiny);
 
+/* Prints, for each design of scenarios/availability, the work of plain replication and of the
+ * chosen method for the same precision. False when a campaign failed. */
+bool cs_bench_estimators(bool tiny);
+
 /* Runs so many short replications and prints the memory, in KB, that this process then has. */
 bool cs_bench_memory(uint32_t replications);
 

@@ -17,10 +17,11 @@
 
 /* How outages are met. */
 enum cs_method {
-    CS_METHOD_PLAIN,     /* by waiting for them */
-    CS_METHOD_BIASED,    /* splitting, as commands and parts for an older method call it */
-    CS_METHOD_SPLITTING, /* futures in which something fails are tried apart: campaign/splitting.c
-                          */
+    CS_METHOD_PLAIN,      /* by waiting for them */
+    CS_METHOD_BIASED,     /* splitting, as commands and parts for an older method call it */
+    CS_METHOD_SPLITTING,  /* futures in which something fails are tried apart: campaign/splitting.c
+                           */
+    CS_METHOD_CONTROLLED, /* plain, and corrected by control variates: campaign/controls.h */
     CS_METHODS
 };
 
@@ -38,6 +39,7 @@ struct cs_campaign {
     const struct cs_scenario *scenario; /* with hazards */
     struct cs_campaign_options options;
     const struct cs_measures *measures;
+    const struct cs_single_costs *costs; /* of the control variates; NULL: another method */
 };
 
 /* How long a replication of the design has to run until it is like any time of the long run: a
@@ -53,7 +55,8 @@ struct cs_campaign *cs_campaign_new(struct cs_arena *arena, const struct cs_scen
 /* Whether its outages stand for more or fewer than one. */
 static inline bool cs_campaign_is_weighted(const struct cs_campaign *campaign)
 {
-    return campaign->options.method != CS_METHOD_PLAIN;
+    return campaign->options.method == CS_METHOD_BIASED ||
+           campaign->options.method == CS_METHOD_SPLITTING;
 }
 
 /* What makes replications, one after another, in the same memory. One thread at a time. */
@@ -77,6 +80,10 @@ int cs_campaign_find(const struct cs_campaign *campaign, const char *name);
  * with the strictest target for its availability, else the first that people depend on, else the
  * first role. */
 int cs_campaign_headline(const struct cs_campaign *campaign);
+
+/* Whether the figures of the service are corrected by control variates. */
+bool cs_campaign_corrects(const struct cs_campaign *campaign, const struct cs_tally *tally,
+                          int service);
 
 /* The downtime of the service in a year, in microseconds. */
 struct cs_estimate cs_campaign_downtime(const struct cs_campaign *campaign,

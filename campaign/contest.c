@@ -1,6 +1,7 @@
 /* campaign/contest.c: see contest.h. */
 #include "campaign/contest.h"
 
+#include "campaign/controls.h"
 #include "campaign/engine.h"
 #include "campaign/estimate.h"
 #include "sim/base/interval.h"
@@ -94,6 +95,17 @@ static void add_pair(struct cs_contest_pair *pair, cs_wide here, cs_wide there)
     }
 }
 
+static void add_corrected(struct cs_contest_pair *pair, cs_wide here, cs_wide there)
+{
+    pair->corrected += here - there;
+    cs_exact_add(&pair->corrected2, cs_time_value(here - there) * cs_time_value(here - there));
+}
+
+static cs_wide corrected_downtime(const struct cs_sample *sample, int service)
+{
+    return sample->services[service].downtime + sample->corrections[service].downtime;
+}
+
 /* What the engines have just run is one replication of each design. */
 static void add_pairs(const struct cs_contest_engine *engine, struct cs_contest_tally *tally)
 {
@@ -104,6 +116,9 @@ static void add_pairs(const struct cs_contest_engine *engine, struct cs_contest_
         cs_wide here = engine->engines[i % n]->sample->services[contest->services[i]].downtime;
         cs_wide there = engine->engines[0]->sample->services[contest->services[first]].downtime;
         add_pair(&tally->pairs[i], here, there);
+        add_corrected(&tally->pairs[i],
+                      corrected_downtime(engine->engines[i % n]->sample, contest->services[i]),
+                      corrected_downtime(engine->engines[0]->sample, contest->services[first]));
     }
 }
 
@@ -165,6 +180,8 @@ void cs_contest_merge(const struct cs_contest *contest, struct cs_contest_tally 
     for (size_t i = 0; i < pairs_of(contest); i++) {
         merge_side(&tally->pairs[i].more, &other->pairs[i].more);
         merge_side(&tally->pairs[i].less, &other->pairs[i].less);
+        tally->pairs[i].corrected += other->pairs[i].corrected;
+        cs_exact_merge(&tally->pairs[i].corrected2, &other->pairs[i].corrected2);
     }
 }
 
@@ -240,11 +257,9 @@ static struct reach reach_of_few(const struct cs_contest_pair *pair, double year
                     (struct reach){sides[1].high - sides[1].value, sides[1].value - sides[1].low});
 }
 
-static struct reach reach_of_many(const struct cs_contest_pair *pair, uint64_t n, double years,
+static struct reach reach_of_many(double sum, double squares, uint64_t n, double years,
                                   uint32_t level_ppm)
 {
-    double sum = cs_time_value(pair->more.downtime - pair->less.downtime);
-    double squares = cs_exact_value(&pair->more.squares) + cs_exact_value(&pair->less.squares);
     double around = squares - sum / (double)n * sum;
     struct cs_interval i = cs_interval_mean(level_ppm, n, 0.0,
                                             around > 0.0 ? around / (double)(n - 1) : 0.0);
@@ -268,10 +283,40 @@ static double unmet(const struct side *one, const struct side *two, double years
                 cs_campaign_unmet_year(two->campaign, years));
 }
 
+static bool is_corrected(const struct side *side)
+{
+    return cs_campaign_corrects(side->campaign, side->tally, side->service);
+}
+
+/* With control variates on both sides, Student's interval for the corrected pairs, and room for
+ * what either has not seen. With them on one side, the pairs no longer share their luck. */
+static struct cs_estimate estimate_corrected(const struct cs_contest_pair *pair, uint64_t n,
+                                             const struct side *first, const struct side *other)
+{
+    const struct cs_campaign_options *options = &first->campaign->options;
+    double years = (double)n * (double)options->replication / (double)CS_YEAR;
+    double value = downtime_of(other).value - downtime_of(first).value;
+    struct reach reach = reach_apart(first, other);
+    if (is_corrected(first) && is_corrected(other) && n >= 2) {
+        double rare = most(cs_controls_unseen(first->campaign, first->service, years).downtime,
+                           cs_controls_unseen(other->campaign, other->service, years).downtime);
+        value = cs_time_value(pair->corrected) / years;
+        reach = together(reach_of_many(cs_time_value(pair->corrected),
+                                       cs_exact_value(&pair->corrected2), n, years,
+                                       options->level_ppm),
+                         (struct reach){rare, rare});
+    }
+    return n < 2 ? (struct cs_estimate){.value = value, .high = value}
+                 : (struct cs_estimate){value, value - reach.down, value + reach.up, true};
+}
+
 /* See contest.h. `n`: the replications that were compared. */
 static struct cs_estimate estimate(const struct cs_contest_pair *pair, uint64_t n,
                                    const struct side *first, const struct side *other)
 {
+    if (is_corrected(first) || is_corrected(other)) {
+        return estimate_corrected(pair, n, first, other);
+    }
     const struct cs_campaign_options *options = &first->campaign->options;
     double years = (double)n * (double)options->replication / (double)CS_YEAR;
     double value = cs_time_value(pair->more.downtime - pair->less.downtime) / years;
@@ -280,8 +325,11 @@ static struct cs_estimate estimate(const struct cs_contest_pair *pair, uint64_t 
     }
     bool many = do_many_differ(pair, cs_campaign_is_weighted(first->campaign) ||
                                          cs_campaign_is_weighted(other->campaign));
-    struct reach met = many ? reach_of_many(pair, n, years, options->level_ppm)
-                            : reach_of_few(pair, years, options->level_ppm);
+    double squares = cs_exact_value(&pair->more.squares) + cs_exact_value(&pair->less.squares);
+    struct reach met = many
+                           ? reach_of_many(cs_time_value(pair->more.downtime - pair->less.downtime),
+                                           squares, n, years, options->level_ppm)
+                           : reach_of_few(pair, years, options->level_ppm);
     double rare = unmet(first, other, years);
     struct reach reach = together(met, (struct reach){rare, rare});
     if (first->tally->replications == n && other->tally->replications == n) {
@@ -370,23 +418,28 @@ void cs_followed_run(struct cs_engine *engine, uint32_t first, uint32_t count,
     for (uint32_t r = first; r < first + count; r++) {
         cs_engine_run(engine, r, 1, tally);
         if (r < followed->room) {
-            followed->each[r] = engine->sample->services[followed->service].downtime;
+            followed->each[r] = corrected_downtime(engine->sample, followed->service);
         }
     }
 }
 
-/* A hexadecimal number for each replication, with a blank before it. */
+/* A hexadecimal number for each replication, with a blank before it, and a minus if it is negative.
+ */
 void cs_followed_write(const struct cs_followed *followed, uint64_t count, struct cs_text *out)
 {
     static const char digits[] = "0123456789abcdef";
     for (uint64_t r = 0; r < count && r < followed->room; r++) {
-        char number[34];
+        char number[35];
         size_t at = sizeof number;
-        cs_uwide rest = (cs_uwide)followed->each[r];
+        bool minus = followed->each[r] < 0;
+        cs_uwide rest = (cs_uwide)(minus ? -followed->each[r] : followed->each[r]);
         do {
             number[--at] = digits[(unsigned)(rest & 15u)];
             rest >>= 4;
         } while (rest > 0);
+        if (minus) {
+            number[--at] = '-';
+        }
         number[--at] = ' ';
         cs_text_add(out, number + at, sizeof number - at);
     }
@@ -402,7 +455,8 @@ bool cs_followed_read(const struct cs_followed *followed, uint64_t count, const 
         if (begin >= length || bytes[begin - 1] != ' ') {
             return false;
         }
-        for (; at < length && bytes[at] != ' '; at++) {
+        bool minus = bytes[at] == '-';
+        for (at += minus; at < length && bytes[at] != ' '; at++) {
             char c = bytes[at];
             unsigned digit = c >= '0' && c <= '9'   ? (unsigned)(c - '0')
                              : c >= 'a' && c <= 'f' ? (unsigned)(c - 'a') + 10
@@ -412,7 +466,7 @@ bool cs_followed_read(const struct cs_followed *followed, uint64_t count, const 
             }
             number = number << 4 | digit;
         }
-        followed->each[r] = (cs_wide)number;
+        followed->each[r] = minus ? -(cs_wide)number : (cs_wide)number;
     }
     return at == length;
 }
@@ -432,6 +486,7 @@ struct cs_estimate cs_contest_between(const struct cs_contestant *first,
     }
     for (uint64_t r = 0; r < n; r++) {
         add_pair(&pair, other->followed->each[r], first->followed->each[r]);
+        add_corrected(&pair, other->followed->each[r], first->followed->each[r]);
     }
     return estimate(&pair, n, &one, &two);
 }

@@ -31,6 +31,8 @@ struct cs_contest_tally {
     struct cs_tally **tallies; /* by campaign */
     struct cs_contest_pair {
         struct cs_contest_side more, less;
+        cs_wide corrected; /* the sum of the differences with control variates */
+        struct cs_exact corrected2;
     } * pairs; /* subject * n_campaigns + campaign; those of the first stay empty */
 };
 
@@ -77,7 +79,7 @@ struct cs_sizing_difference *cs_contest_differences(struct cs_arena *arena,
 /* What a service lost in each replication of a campaign, as far as there is room to remember it. */
 struct cs_followed {
     int service;
-    cs_wide *each; /* by replication: downtime, in the units of campaign/tally.h */
+    cs_wide *each; /* by replication: corrected downtime, in the units of campaign/tally.h */
     uint64_t room;
 };
 

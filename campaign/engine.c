@@ -1,5 +1,6 @@
 /* campaign/engine.c: runs replications. */
 #include "campaign/engine.h"
+#include "campaign/controls.h"
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
 #include "models/actions/strikes.h"
@@ -66,6 +67,9 @@ struct cs_campaign *cs_campaign_new(struct cs_arena *arena, const struct cs_scen
     campaign->scenario = cs_scenario_with_hazards(arena, quiet);
     campaign->options = *options;
     campaign->measures = cs_measures_new(arena, cs_world_new(arena, campaign->scenario));
+    if (options->method == CS_METHOD_CONTROLLED) {
+        campaign->costs = cs_single_costs_find(arena, campaign);
+    }
     return campaign;
 }
 
@@ -96,6 +100,8 @@ struct cs_engine *cs_engine_new(struct cs_arena *arena, const struct cs_campaign
     if (cs_campaign_is_weighted(campaign)) {
         engine->trouble = cs_trouble_new(arena, engine);
         engine->splitting = cs_splitting_new(arena, engine);
+    } else if (campaign->options.method == CS_METHOD_CONTROLLED) {
+        engine->controls = cs_controls_new(arena, campaign, engine->w);
     }
     return engine;
 }
@@ -153,6 +159,9 @@ static void run_one(struct cs_engine *engine, uint32_t replication, struct cs_ta
     cs_sample_begin(engine->sample, tally);
     cs_observer_begin(engine->observer, engine->sample, options->warm_up, replication);
     cs_actions_place(w);
+    if (engine->controls != NULL) {
+        cs_controls_begin(engine->controls);
+    }
     cs_hazards_place(w);
     struct cs_due_event event;
     if (engine->trouble != NULL) {
@@ -167,6 +176,9 @@ static void run_one(struct cs_engine *engine, uint32_t replication, struct cs_ta
         engine->sample->rates[CS_COUNTED_STRIKES] += w->hazards[h].strikes;
     }
     tally->events += w->kernel.state->events;
+    if (engine->controls != NULL) {
+        cs_controls_end(engine->controls, engine->sample);
+    }
     cs_sample_end(engine->sample);
 }
 

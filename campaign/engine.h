@@ -13,6 +13,7 @@ struct cs_engine {
     struct cs_sample *sample;
     struct cs_trouble *trouble;     /* NULL: plain replication */
     struct cs_splitting *splitting; /* the same */
+    struct cs_controls *controls;   /* NULL: no control variates */
     struct cs_replay *replay;       /* NULL: nobody looks on */
 };
 

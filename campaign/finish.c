@@ -1,5 +1,6 @@
 /* campaign/finish.c: from a tally to what is told. */
 #include "campaign/campaign.h"
+#include "campaign/controls.h"
 #include "campaign/estimate.h"
 #include "campaign/measure.h"
 #include "models/actions/hazards.h"
@@ -72,6 +73,29 @@ static void sort_causes(struct cs_sizing_cause *causes, size_t count)
     }
 }
 
+/* The causes with their corrections. A cause can come out below 0, where its failures happened
+ * during other outages: it then gets nothing, and the others share the total in proportion. */
+static const struct cs_amount *corrected_causes(const struct finish *f,
+                                                const struct cs_tally_service *from, cs_wide *total)
+{
+    int n = f->tally->n_causes;
+    struct cs_amount *causes = CS_COPY_ARRAY(f->arena, from->causes, (size_t)n);
+    cs_wide sum = 0;
+    *total = from->all.downtime + from->correction.downtime;
+    *total = *total > 0 ? *total : 0;
+    for (int c = 0; c < n; c++) {
+        causes[c].outages += from->corrections[c].outages;
+        causes[c].downtime += from->corrections[c].downtime;
+        causes[c].downtime = causes[c].downtime > 0 ? causes[c].downtime : 0;
+        causes[c].outages = causes[c].outages > 0 ? causes[c].outages : causes[c].downtime > 0;
+        sum += causes[c].downtime;
+    }
+    for (int c = 0; c < n && sum != *total; c++) {
+        causes[c].downtime = (cs_wide)((double)causes[c].downtime * ((double)*total / (double)sum));
+    }
+    return causes;
+}
+
 /* The parts are rounded so that they add up to the whole, which is rounded too: who lost most by
  * rounding down gets a microsecond back first. */
 static void add_budget(const struct finish *f, const struct cs_tally_service *from,
@@ -81,18 +105,20 @@ static void add_budget(const struct finish *f, const struct cs_tally_service *fr
     double *left = CS_NEW_ARRAY(f->arena, double, (size_t)n + 1);
     service->causes = CS_NEW_ARRAY(f->arena, struct cs_sizing_cause, (size_t)n + 1);
     double ignored = 0.0;
-    service->budget_us = in_a_year(f, from->all.downtime, &ignored);
+    cs_wide total = 0;
+    const struct cs_amount *causes = corrected_causes(f, from, &total);
+    service->budget_us = in_a_year(f, total, &ignored);
     int64_t missing = service->budget_us;
     for (int c = 0; c < n; c++) {
-        if (from->causes[c].outages == 0) {
+        if (causes[c].outages == 0) {
             continue;
         }
         struct cs_sizing_cause *cause = &service->causes[service->n_causes];
         cause->name = cause_name(f, c);
         cause->title = cause_title(f, c);
         cause->planned = is_planned(f, c);
-        cause->outages = cs_weight_value(from->causes[c].outages) / f->sizing->years;
-        cause->downtime_us = in_a_year(f, from->causes[c].downtime, &left[service->n_causes]);
+        cause->outages = cs_weight_value(causes[c].outages) / f->sizing->years;
+        cause->downtime_us = in_a_year(f, causes[c].downtime, &left[service->n_causes]);
         missing -= cause->downtime_us;
         service->n_causes++;
     }
@@ -285,6 +311,28 @@ static double unmet_meetings(const struct cs_campaign *campaign, double years)
     return meetings.often * years < (double)MANY_EQUAL ? meetings.time : 0.0;
 }
 
+bool cs_campaign_corrects(const struct cs_campaign *campaign, const struct cs_tally *tally,
+                          int service)
+{
+    return campaign->costs != NULL && tally->is_corrected &&
+           (campaign->costs->covers[service] || tally->services[service].correction.downtime != 0);
+}
+
+/* Student's interval for the corrected replications, widened by what they need not have shown. */
+static struct cs_estimate estimate_corrected(const struct cs_campaign *campaign, uint64_t n,
+                                             double sum, const struct cs_exact *squares,
+                                             double unseen)
+{
+    double each = (double)campaign->options.replication / (double)CS_YEAR;
+    struct cs_estimate e = cs_estimate_mean(n, sum, cs_exact_value(squares), each,
+                                            campaign->options.level_ppm);
+    double half = cs_sqrt((e.high - e.value) * (e.high - e.value) + unseen * unseen);
+    e.value = e.value > 0.0 ? e.value : 0.0;
+    e.low = e.known && e.value > half ? e.value - half : 0.0;
+    e.high = e.known ? e.value + half : e.value;
+    return e;
+}
+
 /* Fills downtime, outages and availability. */
 static void estimate(const struct cs_campaign *campaign, const struct cs_tally *tally,
                      const struct cs_tally_service *from, struct cs_sizing_service *service)
@@ -296,7 +344,16 @@ static void estimate(const struct cs_campaign *campaign, const struct cs_tally *
     double outages = cs_weight_value(from->all.outages);
     double downtime = cs_time_value(from->all.downtime);
     int many = cs_campaign_is_weighted(campaign) ? MANY_WEIGHTED : MANY_EQUAL;
-    if (count_equal(from) >= (double)many && n >= FEW_REPLICATIONS) {
+    int place = (int)(from - tally->services);
+    if (cs_campaign_corrects(campaign, tally, place)) {
+        struct cs_unseen unseen = cs_controls_unseen(campaign, place, years);
+        service->downtime_us = estimate_corrected(
+            campaign, n, cs_time_value(from->all.downtime + from->correction.downtime),
+            &from->corrected_downtime2, unseen.downtime);
+        service->outages = estimate_corrected(
+            campaign, n, cs_weight_value(from->all.outages + from->correction.outages),
+            &from->corrected_outages2, unseen.outages);
+    } else if (count_equal(from) >= (double)many && n >= FEW_REPLICATIONS) {
         service->downtime_us = cs_estimate_mean(n, downtime, cs_exact_value(&from->downtime_each2),
                                                 each, level);
         service->outages = cs_estimate_mean(n, outages, cs_exact_value(&from->outages_each2), each,
@@ -532,7 +589,8 @@ static void add_worst(const struct finish *f)
 struct cs_sizing *cs_campaign_size(struct cs_arena *arena, const struct cs_campaign *campaign,
                                    const struct cs_tally *tally, bool partial)
 {
-    static const char *const methods[CS_METHODS] = {"plain replication", "splitting", "splitting"};
+    static const char *const methods[CS_METHODS] = {"plain replication", "splitting", "splitting",
+                                                    "control variates"};
     const struct cs_scenario *scenario = campaign->scenario;
     struct cs_sizing *sizing = CS_NEW(arena, struct cs_sizing);
     CS_ASSERT(tally->replications > 0);
@@ -547,7 +605,7 @@ struct cs_sizing *cs_campaign_size(struct cs_arena *arena, const struct cs_campa
         .replication_us = campaign->options.replication,
         .warm_up_us = campaign->options.warm_up,
         .years = (double)tally->replications * f.years_each,
-        .events = tally->events,
+        .events = tally->events + (campaign->costs == NULL ? 0 : campaign->costs->events),
         .level_ppm = campaign->options.level_ppm,
         .method = methods[campaign->options.method],
         .is_weighted = cs_campaign_is_weighted(campaign),

@@ -13,6 +13,7 @@ struct cs_tally *cs_tally_new(struct cs_arena *arena, int services, int causes)
     tally->services = CS_NEW_ARRAY(arena, struct cs_tally_service, (size_t)services + 1);
     for (int s = 0; s < services; s++) {
         tally->services[s].causes = CS_NEW_ARRAY(arena, struct cs_amount, (size_t)causes + 1);
+        tally->services[s].corrections = CS_NEW_ARRAY(arena, struct cs_amount, (size_t)causes + 1);
     }
     cs_tally_clear(tally);
     return tally;
@@ -22,12 +23,16 @@ void cs_tally_clear(struct cs_tally *tally)
 {
     tally->replications = tally->events = 0;
     tally->n_worst = 0;
+    tally->is_corrected = false;
     memset(tally->strikes, 0, (size_t)tally->n_causes * sizeof *tally->strikes);
     for (int s = 0; s < tally->n_services; s++) {
         struct cs_amount *causes = tally->services[s].causes;
         memset(causes, 0, (size_t)tally->n_causes * sizeof *causes);
+        struct cs_amount *corrections = tally->services[s].corrections;
+        memset(corrections, 0, (size_t)tally->n_causes * sizeof *corrections);
         memset(&tally->services[s], 0, sizeof tally->services[s]);
         tally->services[s].causes = causes;
+        tally->services[s].corrections = corrections;
         cs_histogram_init(&tally->services[s].lengths);
         cs_histogram_init(&tally->services[s].lengths2);
     }
@@ -42,6 +47,7 @@ struct cs_sample *cs_sample_new(struct cs_arena *arena, int services, int causes
     sample->n_services = services;
     sample->n_causes = causes;
     sample->services = CS_NEW_ARRAY(arena, struct cs_amount, (size_t)services + 1);
+    sample->corrections = CS_NEW_ARRAY(arena, struct cs_amount, (size_t)services + 1);
     sample->event = CS_NEW_ARRAY(arena, struct cs_amount, (size_t)services + 1);
     return sample;
 }
@@ -50,6 +56,7 @@ void cs_sample_begin(struct cs_sample *sample, struct cs_tally *tally)
 {
     sample->tally = tally;
     memset(sample->services, 0, (size_t)sample->n_services * sizeof *sample->services);
+    memset(sample->corrections, 0, (size_t)sample->n_services * sizeof *sample->corrections);
     memset(sample->event, 0, (size_t)sample->n_services * sizeof *sample->event);
     memset(sample->rates, 0, sizeof sample->rates);
 }
@@ -156,6 +163,18 @@ void cs_sample_outage(struct cs_sample *sample, const struct cs_outage_met *o)
     }
 }
 
+void cs_sample_correct(struct cs_sample *sample, int service, int cause, double outages,
+                       double downtime)
+{
+    CS_ASSERT(service < sample->n_services && cause < sample->n_causes);
+    struct cs_tally_service *total = &sample->tally->services[service];
+    const struct cs_amount amount = {(cs_wide)(outages * power(CS_WEIGHT_BITS)),
+                                     (cs_wide)(downtime * power(CS_TIME_BITS))};
+    add_amount(&sample->corrections[service], &amount);
+    add_amount(&total->correction, &amount);
+    add_amount(&total->corrections[cause], &amount);
+}
+
 void cs_sample_loss(struct cs_sample *sample, int service, double weight)
 {
     CS_ASSERT(service < sample->n_services && weight >= 0.0);
@@ -173,6 +192,12 @@ void cs_sample_end(struct cs_sample *sample)
         if (outages > 0.0) {
             cs_exact_add(&tally->services[s].outages_each2, outages * outages);
             cs_exact_add(&tally->services[s].downtime_each2, downtime * downtime);
+        }
+        if (tally->is_corrected) {
+            outages += cs_weight_value(sample->corrections[s].outages);
+            downtime += cs_time_value(sample->corrections[s].downtime);
+            cs_exact_add(&tally->services[s].corrected_outages2, outages * outages);
+            cs_exact_add(&tally->services[s].corrected_downtime2, downtime * downtime);
         }
     }
     for (int r = 0; r < CS_COUNTED; r++) {
@@ -195,7 +220,11 @@ static void merge_service(struct cs_tally_service *into, const struct cs_tally_s
     add_amount(&into->all, &from->all);
     for (int c = 0; c < causes; c++) {
         add_amount(&into->causes[c], &from->causes[c]);
+        add_amount(&into->corrections[c], &from->corrections[c]);
     }
+    add_amount(&into->correction, &from->correction);
+    cs_exact_merge(&into->corrected_outages2, &from->corrected_outages2);
+    cs_exact_merge(&into->corrected_downtime2, &from->corrected_downtime2);
     cs_exact_merge(&into->weights2, &from->weights2);
     cs_exact_merge(&into->downtimes2, &from->downtimes2);
     cs_exact_merge(&into->outages_each2, &from->outages_each2);
@@ -211,6 +240,7 @@ void cs_tally_merge(struct cs_tally *tally, const struct cs_tally *other)
     CS_ASSERT(tally->n_services == other->n_services && tally->n_causes == other->n_causes);
     tally->replications += other->replications;
     tally->events += other->events;
+    tally->is_corrected = tally->is_corrected || other->is_corrected;
     for (int c = 0; c < tally->n_causes; c++) {
         tally->strikes[c] += other->strikes[c];
     }
@@ -395,6 +425,24 @@ static void worst_io(struct member_io *io, struct cs_tally *tally)
     }
 }
 
+/* These come last, and only with control variates: other tallies are as they always were. */
+static void corrections_io(struct member_io *io, struct cs_tally *tally)
+{
+    if (io->in != NULL) {
+        tally->is_corrected = !io->without_targets && io->in->at != NULL &&
+                              io->in->at != io->in->end;
+    }
+    for (int s = 0; tally->is_corrected && s < tally->n_services; s++) {
+        struct cs_tally_service *service = &tally->services[s];
+        amount_io(io, &service->correction);
+        for (int c = 0; c < tally->n_causes; c++) {
+            amount_io(io, &service->corrections[c]);
+        }
+        exact_io(io, &service->corrected_outages2);
+        exact_io(io, &service->corrected_downtime2);
+    }
+}
+
 static void tally_io(struct member_io *io, struct cs_tally *tally)
 {
     int services = tally->n_services, causes = tally->n_causes;
@@ -416,6 +464,7 @@ static void tally_io(struct member_io *io, struct cs_tally *tally)
         stats_io(io, &tally->rates[r]);
     }
     worst_io(io, tally);
+    corrections_io(io, tally);
 }
 
 void cs_tally_write(const struct cs_tally *tally, struct cs_text *out)

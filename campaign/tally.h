@@ -44,6 +44,7 @@ struct cs_amount {
 struct cs_sample {
     int n_services, n_causes;
     struct cs_amount *services;
+    struct cs_amount *corrections; /* by control variates; may be negative */
     struct cs_amount *event; /* with weights: what belongs to one event, see cs_sample_event */
     int64_t rates[CS_COUNTED];
     struct cs_tally *tally;
@@ -65,12 +66,17 @@ struct cs_tally_service {
     struct cs_exact outages_each2, downtime_each2;
     struct cs_histogram lengths;  /* each with its weight */
     struct cs_histogram lengths2; /* each with its squared weight, where they have weights */
+    /* With control variates: what they add to `all` and to `causes`, and the squares of the
+     * corrected totals of the replications. */
+    struct cs_amount correction, *corrections;
+    struct cs_exact corrected_outages2, corrected_downtime2;
 };
 
 struct cs_tally {
     int n_services, n_causes;
-    int listed;       /* the service whose worst outages are listed */
-    bool is_weighted; /* outages have weights */
+    int listed;        /* the service whose worst outages are listed */
+    bool is_weighted;  /* outages have weights */
+    bool is_corrected; /* its replications have control variates */
     uint64_t replications;
     uint64_t events;
     uint64_t *strikes; /* by cause */
@@ -96,6 +102,10 @@ struct cs_outage_met {
     bool too_long; /* for its target */
 };
 void cs_sample_outage(struct cs_sample *sample, const struct cs_outage_met *outage);
+
+/* Control variates add so many outages and microseconds to the service, for this cause. */
+void cs_sample_correct(struct cs_sample *sample, int service, int cause, double outages,
+                       double downtime);
 
 /* More data of the service was lost at once than is acceptable. */
 void cs_sample_loss(struct cs_sample *sample, int service, double weight);

@@ -495,7 +495,11 @@ struct cs_world {
     struct cs_vote_policy policy; /* without lower_priority, which can be set while it runs */
     cs_time horizon;
     cs_time counted_from; /* earlier failures are not counted */
-    bool looking;         /* at the software: nothing physical changes, and `reach` is asked */
+    /* NULL, or what is told each time to the next failure, and each repair time, when it is drawn.
+     */
+    void (*sees_draw)(void *argument, uint32_t hazard, bool is_repair, cs_time span);
+    void *draw_argument;
+    bool looking; /* at the software: nothing physical changes, and `reach` is asked */
 
     void *block; /* everything below, and the kernel's state */
     size_t bytes;

@@ -29,7 +29,7 @@ endfunction()
 
 # --- The Criterion tests: FOLDER/SUITE, and sanitized/FOLDER/SUITE -----------------------------------
 file(STRINGS "${SOURCE}/tests/slow.txt" SLOW REGEX "^[^#]")
-set(NOT_SANITIZED campaign/closed_forms)  # thousands of seeds for each; other suites run the same code
+set(NOT_SANITIZED campaign/closed_forms campaign/coverage)  # many seeds for each; other suites run the same code
 
 function(suite folder suite)
   set(name ${folder}/${suite})

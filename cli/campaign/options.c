@@ -29,7 +29,7 @@ static bool read_share(const struct cs_args *args, const char *text, uint32_t *p
 
 static bool read_method(const struct cs_args *args, struct cs_plan_of_years *plan)
 {
-    static const char *const names[] = {"plain", "biased", "splitting", "auto"};
+    static const char *const names[] = {"plain", "biased", "splitting", "control-variates", "auto"};
     const char *text = cs_args_value(args, "method");
     for (size_t i = 0; text != NULL && i < CS_LEN(names); i++) {
         if (strcmp(text, names[i]) == 0) {
@@ -39,8 +39,9 @@ static bool read_method(const struct cs_args *args, struct cs_plan_of_years *pla
         }
     }
     if (text != NULL) {
-        (void)cs_usage_error(args, "--method \"%s\": expected auto, plain, biased or splitting",
-                             text);
+        (void)cs_usage_error(
+            args, "--method \"%s\": expected auto, control-variates, plain, biased or splitting",
+            text);
     }
     return text == NULL;
 }
@@ -57,6 +58,8 @@ bool cs_plan_of_years_read(const struct cs_args *args, struct cs_plan_of_years *
         !cs_args_duration(args, "warm-up", 0, spans, &plan->options.warm_up)) {
         return false;
     }
+    plan->is_open_ended = precision != NULL && !cs_args_has(args, "years");
+    years = plan->is_open_ended ? CS_YEARS_FOR_PRECISION : years;
     /* Ten years each, so that the first instants cost little, but always enough to compare. */
     uint64_t each = years >= 10 * CS_REPLICATIONS_LEAST ? 10 : 1;
     plan->options.replication = (cs_time)each * CS_YEAR;
@@ -93,7 +96,8 @@ bool cs_service_is_known(const struct cs_args *args, const struct cs_plan_of_yea
     if (about == NULL) {
         return true;
     }
-    const struct cs_campaign *campaign = cs_campaign_new(args->arena, scenario, &plan->options);
+    const struct cs_campaign *campaign = cs_campaign_new(args->arena, scenario,
+                                                         &(const struct cs_campaign_options){0});
     struct cs_text names = {0};
     bool known = cs_campaign_find(campaign, about) != CS_NONE;
     for (int s = 0; !known && s < campaign->measures->n_services; s++) {

@@ -5,19 +5,19 @@
 #include "cli/input.h"
 #include "study/years/years.h"
 
-enum { CS_YEARS_USUAL = 10000, CS_YEARS_MOST = 1000000000, CS_REPLICATIONS_LEAST = 100 };
+enum { CS_YEARS_MOST = 1000000000, CS_REPLICATIONS_LEAST = 100 };
 
 /* The options that they share. */
 #define CS_YEARS_OPTIONS                                                                           \
     {"", NULL, "Simulation"}, {"years", "N", "simulated years in total (default: 10000)"},         \
-        {"precision", "P%", "stop when the downtime is known to within P percent"},                \
+        {"precision", "P%", "run until the downtime is known to within P percent"},                \
         {"service", "NAME", "service in the headline: \"Log in\", cluster, node/N1 ..."},          \
         {"set", "PATH=VALUE", "change a design value (PATH[+]: add); may be repeated"},            \
         {"target", "SERVICE=TARGET",                                                               \
          "a target, such as \"Log in=99.9%\" or \"Log in=5m\"; may be repeated"},                  \
         {"seed", "N", "random seed (default: 1)"},                                                 \
         {"jobs", "N", "threads (default: one per processor)"},                                     \
-        {"method", "NAME", "auto, plain, splitting or biased (default: auto)"},                    \
+        {"method", "NAME", "auto (default), control-variates, plain, splitting or biased"},        \
         {"replication", "DURATION",                                                                \
          "length of a replication (default: 10y; 1y if --years < 1000); in run, this is a "        \
          "number"},                                                                                \

@@ -106,7 +106,7 @@ int cs_years_report(const struct cs_args *args, const struct cs_args *asked,
     sizing->details = cs_command_with(args, args->arena, "--details");
     status = cs_worse(status, write_worst(args, years, sizing));
     const struct cs_advice_list *advice = NULL;
-    if (cs_years_wants_advice(args) && !years->interrupted && years->followed.room > 0 &&
+    if (cs_years_wants_advice(args) && !years->interrupted && !years->is_foreign &&
         cs_source_is_regular(source) && !cs_advise_years(source, years, sizing, &advice)) {
         status = CS_EXIT_INTERRUPTED;
     }

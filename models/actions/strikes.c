@@ -45,12 +45,16 @@ static cs_time next_shift(const struct cs_crew *crew, cs_time moment)
     return moment;
 }
 
+cs_time cs_crew_wait(const struct cs_crew *crew, cs_time moment)
+{
+    return next_shift(crew, moment) - moment;
+}
+
 cs_time cs_hazard_repair(const struct cs_design *design, const struct cs_hazard *hazard)
 {
     cs_time waits = 0;
     for (int hour = 0; hazard->crew != CS_NONE && hour < DAYS * 24; hour++) {
-        cs_time moment = hour * CS_HOUR + CS_HOUR / 2;
-        waits += next_shift(&design->crews[hazard->crew], moment) - moment;
+        waits += cs_crew_wait(&design->crews[hazard->crew], hour * CS_HOUR + CS_HOUR / 2);
     }
     return cs_dist_mean(&hazard->repair.dist) + waits / (DAYS * 24);
 }
@@ -91,9 +95,18 @@ cs_time cs_hazard_strikes(const struct cs_world *w, uint32_t h, cs_time ready)
     return next_on(w, ready, hazard->weekday, hazard->time_of_day);
 }
 
+static cs_time drawn(const struct cs_world *w, uint32_t h, bool is_repair, cs_time span)
+{
+    if (w->sees_draw != NULL) {
+        w->sees_draw(w->draw_argument, h, is_repair, span);
+    }
+    return span;
+}
+
 static void post_strike(struct cs_world *w, uint32_t h, cs_time after)
 {
-    post(w, h, CS_HAZARD_ON_STRIKE, cs_hazard_strikes(w, h, cs_world_now(w) + after));
+    post(w, h, CS_HAZARD_ON_STRIKE,
+         cs_hazard_strikes(w, h, cs_world_now(w) + drawn(w, h, false, after)));
 }
 
 static void arm(struct cs_world *w, uint32_t h)
@@ -295,7 +308,7 @@ static void begin_repair(struct cs_world *w, uint32_t h)
     }
     w->hazards[h].waiting = false;
     post(w, h, CS_HAZARD_ON_MENDED,
-         begins + cs_dist_sample(&hazard->repair.dist, &w->hazards[h].repair));
+         begins + drawn(w, h, true, cs_dist_sample(&hazard->repair.dist, &w->hazards[h].repair)));
 }
 
 /* A crew has become free: who has waited longest is next. */
@@ -403,6 +416,15 @@ void cs_hazard_set(struct cs_world *w, uint32_t h, bool struck)
         do_failures(w, h, 0, hazard->n_strikes);
     } else {
         do_repairs(w, h);
+    }
+}
+
+void cs_hazard_end(struct cs_world *w, uint32_t h)
+{
+    if (w->design->hazards[h].n_repairs > 0) {
+        cs_hazard_set(w, h, false);
+    } else {
+        will_notice(w, h);
     }
 }
 

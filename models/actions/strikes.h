@@ -14,6 +14,12 @@ cs_time cs_hazard_strikes(const struct cs_world *w, uint32_t hazard, cs_time rea
 /* It strikes, or is mended, now; what comes after that is the caller's. */
 void cs_hazard_set(struct cs_world *w, uint32_t hazard, bool struck);
 
+/* After cs_hazard_set: it is repaired if it can be, and an operator will look at the roles. */
+void cs_hazard_end(struct cs_world *w, uint32_t hazard);
+
+/* How long a repair waits at this moment of the calendar for the crew's hours. */
+cs_time cs_crew_wait(const struct cs_crew *crew, cs_time moment);
+
 /* A step of a hazard had no effect: what people would not leave so is tried again. */
 void cs_hazard_refused(struct cs_world *w, uint32_t action);
 

@@ -79,8 +79,9 @@ static bool sample(struct baseline own, struct cs_trial *trial)
 {
     struct cs_plan_of_years plan = *own.years->plan;
     struct cs_years years;
-    uint64_t least = plan.replications > LEAST ? LEAST : plan.replications;
-    plan.replications = plan.replications / SAMPLE > least ? plan.replications / SAMPLE : least;
+    uint64_t all = own.years->tally->replications;
+    uint64_t least = all > LEAST ? LEAST : all;
+    plan.replications = all / SAMPLE > least ? all / SAMPLE : least;
     plan.options.method = own.years->campaign->options.method;
     plan.is_method_given = true; /* no pilot for so few */
     plan.precision_ppm = 0;
@@ -171,15 +172,34 @@ static struct cs_advice advice_of(struct baseline own, const struct cs_trial *tr
     return advice;
 }
 
+/* Shards, checkpoints and ranks don't remember each replication, so these are simulated again. */
+static const struct cs_years *with_replications(const struct cs_years *years)
+{
+    if (years->followed.room > 0) {
+        return years;
+    }
+    struct cs_plan_of_years *plan = CS_NEW(years->arena, struct cs_plan_of_years);
+    struct cs_years *again = CS_NEW(years->arena, struct cs_years);
+    *plan = *years->plan;
+    plan->shard = plan->shards = 0;
+    plan->followed = CS_ADVICE_YEARS;
+    cs_years_begin(again, years->arena, years->scenario, plan);
+    cs_years_run(again);
+    return again;
+}
+
 bool cs_advise_years(const struct cs_source *source, const struct cs_years *years,
                      const struct cs_sizing *sizing, const struct cs_advice_list **advice)
 {
-    const struct baseline own = {years, sizing};
-    double length = (double)years->plan->replications * (double)years->plan->options.replication;
+    double length = (double)years->tally->replications * (double)years->plan->options.replication;
     *advice = NULL;
     if (length > (double)CS_ADVICE_YEARS * (double)CS_YEAR ||
         sizing->headline >= sizing->n_services) {
         return true;
+    }
+    const struct baseline own = {with_replications(years), sizing};
+    if (own.years->interrupted) {
+        return false;
     }
     struct cs_trials trials = find_trials(source, own);
     for (size_t i = 0; i < trials.count; i++) {

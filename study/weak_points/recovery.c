@@ -1,6 +1,4 @@
 /* Finds out how an outage ends by trying it: first what an operator can do, then the repair. */
-#include <stdlib.h>
-
 #include "campaign/sizing.h"
 #include "models/actions/hazards.h"
 #include "models/actions/strikes.h"
@@ -123,37 +121,6 @@ enum cs_recovery cs_recovery_of(struct cs_arena *arena, struct cs_simulator *sim
         }
     }
     return CS_RECOVERY_NONE;
-}
-
-static int by_time(const void *left, const void *right)
-{
-    cs_time a = *(const cs_time *)left;
-    cs_time b = *(const cs_time *)right;
-    return (a > b) - (a < b);
-}
-
-/* The means of equal shares of a sorted sample, scaled so that they have the true mean. */
-void cs_repair_times(const struct cs_design *design, const struct cs_hazard *hazard,
-                     cs_time times[CS_REPAIR_TIMES])
-{
-    enum { SHARE = 32, DRAWS = SHARE * CS_REPAIR_TIMES };
-    const double longest = (double)(10 * CS_YEAR);
-    struct cs_stream stream = cs_stream_named(0, 0, "repair times");
-    cs_time drawn[DRAWS];
-    double sum = 1.0;
-    for (size_t i = 0; i < DRAWS; i++) {
-        drawn[i] = cs_dist_sample(&hazard->repair.dist, &stream);
-        sum += (double)drawn[i];
-    }
-    qsort(drawn, DRAWS, sizeof *drawn, by_time);
-    for (size_t k = 0; k < CS_REPAIR_TIMES; k++) {
-        double share = 0.0;
-        for (size_t i = 0; i < SHARE; i++) {
-            share += (double)drawn[k * SHARE + i];
-        }
-        double time = share / sum * CS_REPAIR_TIMES * (double)cs_hazard_repair(design, hazard);
-        times[k] = (cs_time)(time < longest ? time : longest);
-    }
 }
 
 void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,

@@ -101,11 +101,6 @@ enum cs_recovery cs_recovery_of(struct cs_arena *arena, struct cs_simulator *sim
                                 const struct cs_failure *const *failures, size_t count,
                                 int service);
 
-/* Repair times that together stand for the distribution of a failure's, rising. */
-enum { CS_REPAIR_TIMES = 8 };
-void cs_repair_times(const struct cs_design *design, const struct cs_hazard *hazard,
-                     cs_time times[CS_REPAIR_TIMES]);
-
 /* Makes a new run in which the failure is repaired after `repair`, and an operator then starts the
  * roles that have failed, as in a campaign. */
 void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,

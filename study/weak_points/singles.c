@@ -1,12 +1,13 @@
 /* Simulates each failure alone: its phases, its outages, its targets and its cost a year. */
 #include <string.h>
 
+#include "campaign/single_costs.h"
 #include "models/actions/hazards.h"
 #include "study/faults/duration.h"
 #include "study/weak_points/search.h"
 
 /* Runs in which a target must be met; `run` makes as many. */
-enum { TARGET_RUNS = 100 };
+enum { TARGET_RUNS = 100, REPAIR_TIMES = 8 };
 
 struct alone {
     struct cs_arena *arena;
@@ -94,10 +95,10 @@ static void find_costs(struct alone *alone)
 {
     const struct cs_weak_search *search = alone->search;
     const struct cs_failure *failure = alone->single.failure;
-    cs_time times[CS_REPAIR_TIMES] = {0};
-    size_t count = failure->hazard->n_repairs > 0 ? CS_REPAIR_TIMES : 1;
+    cs_time times[REPAIR_TIMES] = {0};
+    size_t count = failure->hazard->n_repairs > 0 ? REPAIR_TIMES : 1;
     if (count > 1) {
-        cs_repair_times(search->scenario->design, failure->hazard, times);
+        cs_repair_times(search->scenario->design, failure->hazard, times, count);
     }
     alone->mean = CS_NEW_ARRAY(alone->arena, cs_time, search->n_services + 1);
     alone->longest = CS_NEW_ARRAY(alone->arena, cs_time, search->n_services + 1);

@@ -22,10 +22,10 @@ struct comparing {
 /* Whether the differences have the plan's precision; checked as in cs_years_is_enough. */
 static bool is_enough(const struct comparing *all)
 {
-    uint64_t n = all->tally->tallies[0]->replications;
-    uint32_t ppm = all->plan->precision_ppm;
-    return ppm > 0 && cs_years_next_look(n - 1) == n &&
-           cs_contest_missed(all->contest, all->tally, ppm).ppm == 0;
+    const struct cs_tally *first = all->tally->tallies[0];
+    return cs_is_look(all->plan, first) &&
+           cs_plan_is_done(all->plan, first->replications,
+                           cs_contest_missed(all->contest, all->tally, all->plan->precision_ppm));
 }
 
 static bool goes_on(void *context)
@@ -97,7 +97,7 @@ struct cs_compared cs_years_compare(struct cs_arena *arena, const struct cs_plan
         .plan = plan, .designs = CS_NEW_ARRAY(arena, struct alternative, count), .count = count};
     struct cs_compared result = {.agree = true};
     for (size_t i = 0; i < count; i++) {
-        all.designs[i] = (struct alternative){scenarios[i], plan->options.method, 0};
+        all.designs[i] = (struct alternative){scenarios[i], cs_first_method(plan), 0};
     }
     do {
         result.interrupted = !run(arena, &all);

@@ -13,7 +13,9 @@
 enum {
     PILOT = 100,     /* replications that choose the method */
     FEW_OUTAGES = 3, /* in them: too rare for plain replication */
-    OPINION_DRAWS = 32
+    OPINION_DRAWS = 32,
+    /* Fewer years cost less than finding what each failure costs alone. */
+    CONTROLLED_YEARS = 100
 };
 
 /* The campaign by a method. The services and causes are those of any other. */
@@ -25,6 +27,18 @@ static void set_method(struct cs_years *years, enum cs_method method)
         years->campaign = cs_campaign_new(years->arena, years->scenario, &options);
     }
     years->part.method = method;
+}
+
+static double years_of(const struct cs_plan_of_years *plan, uint64_t replications)
+{
+    return (double)replications * (double)plan->options.replication / (double)CS_YEAR;
+}
+
+enum cs_method cs_first_method(const struct cs_plan_of_years *plan)
+{
+    return plan->is_method_given || years_of(plan, plan->replications) < CONTROLLED_YEARS
+               ? plan->options.method
+               : CS_METHOD_CONTROLLED;
 }
 
 void cs_plan_of_years_fit(struct cs_plan_of_years *plan, const struct cs_scenario *scenario)
@@ -44,7 +58,7 @@ void cs_years_begin(struct cs_years *years, struct cs_arena *arena,
     years->part.replications = plan->replications;
     years->part.shard = plan->shards == 0 ? 1 : plan->shard;
     years->part.shards = plan->shards == 0 ? 1 : plan->shards;
-    set_method(years, plan->options.method);
+    set_method(years, cs_first_method(plan));
     years->headline = cs_campaign_headline(years->campaign);
     years->tally = cs_campaign_tally(arena, years->campaign);
     uint64_t room = plan->followed < plan->replications ? plan->followed : plan->replications;
@@ -67,7 +81,9 @@ void cs_years_identify(struct cs_years *years, const struct cs_years_origin *ori
     years->part.scenario = origin->path;
     years->part.options = origin->options;
     years->part.n_options = origin->n_options;
-    years->part.input = cs_campaign_fingerprint(years->campaign, salt);
+    struct cs_campaign asked = *years->campaign; /* whichever method is chosen for it */
+    asked.options.method = plan->options.method;
+    years->part.input = cs_campaign_fingerprint(&asked, salt);
     years->part.design = origin->design;
 }
 
@@ -77,6 +93,7 @@ bool cs_years_take(struct cs_years *years, const struct cs_campaign_part *part)
     struct cs_tally *tally = cs_campaign_tally(arena, years->campaign);
     bool good = cs_tally_read(tally, part->counts, part->n_counts) &&
                 tally->replications == part->done &&
+                tally->is_corrected == (part->method == CS_METHOD_CONTROLLED && part->done > 0) &&
                 cs_followed_read(&years->followed, part->done, part->followed, part->n_followed);
     if (good) {
         cs_tally_merge(years->tally, tally);
@@ -92,6 +109,9 @@ bool cs_years_take(struct cs_years *years, const struct cs_campaign_part *part)
 bool cs_years_take_foreign(struct cs_years *years, const struct cs_campaign_part *part)
 {
     struct cs_campaign_part *own = &years->part;
+    if (years->plan->is_open_ended && part->replications < own->replications) {
+        own->replications = part->replications; /* earlier versions stopped sooner */
+    }
     bool is_same = part->replications == own->replications &&
                    (part->design == own->design || part->design == 0);
     if (!is_same || !cs_years_take(years, part)) {
@@ -131,7 +151,7 @@ void cs_years_write(const struct cs_years *years, struct cs_text *out)
 
 uint64_t cs_years_next_look(uint64_t replications)
 {
-    uint64_t look = PILOT;
+    uint64_t look = CS_REPLICATIONS_PER_BATCH;
     while (look <= replications) {
         uint64_t step = look / 10 / CS_REPLICATIONS_PER_BATCH * CS_REPLICATIONS_PER_BATCH;
         look += step == 0 ? CS_REPLICATIONS_PER_BATCH : step;
@@ -139,13 +159,34 @@ uint64_t cs_years_next_look(uint64_t replications)
     return look;
 }
 
+bool cs_plan_is_done(const struct cs_plan_of_years *plan, uint64_t replications,
+                     struct cs_sizing_missed missed)
+{
+    double years = years_of(plan, replications);
+    double most = years_of(plan, plan->replications);
+    return missed.ppm == 0 || (plan->is_open_ended && years >= CS_YEARS_USUAL &&
+                               (missed.years <= 0.0 || missed.years > 2.0 * most));
+}
+
+bool cs_is_look(const struct cs_plan_of_years *plan, const struct cs_tally *tally)
+{
+    uint64_t n = tally->replications;
+    return plan->precision_ppm != 0 && n >= (tally->is_corrected ? 1 : PILOT) &&
+           cs_years_next_look(n - 1) == n;
+}
+
 bool cs_years_is_enough(const struct cs_years *years)
 {
-    uint64_t n = years->tally->replications;
-    return years->plan->precision_ppm != 0 && n > 0 && cs_years_next_look(n - 1) == n &&
-           cs_campaign_missed(years->campaign, years->tally, years->headline,
-                              years->plan->precision_ppm)
-                   .ppm == 0;
+    return cs_is_look(years->plan, years->tally) &&
+           cs_plan_is_done(years->plan, years->tally->replications,
+                           cs_campaign_missed(years->campaign, years->tally, years->headline,
+                                              years->plan->precision_ppm));
+}
+
+static bool pilot_goes_on(void *context)
+{
+    const struct cs_years *years = context;
+    return years->tally->replications >= PILOT || !cs_years_is_enough(years);
 }
 
 static bool goes_on(void *context)
@@ -162,7 +203,7 @@ bool cs_pilot_is_rare(const struct cs_plan_of_years *plan, const struct cs_campa
                       const struct cs_tally *tally)
 {
     int headline = cs_campaign_headline(campaign);
-    double years = (double)plan->replications * (double)plan->options.replication / (double)CS_YEAR;
+    double years = plan->is_open_ended ? CS_YEARS_USUAL : years_of(plan, plan->replications);
     return !plan->is_method_given && !cs_campaign_is_weighted(campaign) &&
            tally->replications >= PILOT &&
            (tally->services[headline].seen < FEW_OUTAGES ||
@@ -191,7 +232,9 @@ void cs_years_choose(struct cs_years *years)
     if (years->plan->is_method_given || years->plan->replications < PILOT) {
         return;
     }
-    const struct cs_replications pilot = replications_of(years, 0, PILOT, "pilot");
+    struct cs_replications pilot = replications_of(years, 0, PILOT, "pilot");
+    pilot.goes_on = pilot_goes_on;
+    pilot.context = years;
     years->interrupted = !cs_replications_run(&years->plan->workers, &pilot);
     years->is_chosen = !years->interrupted;
     years->part.seen = years->tally->services[years->headline].seen;
@@ -254,6 +297,12 @@ const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_
                                "for direct simulation: coincident failures were simulated "
                                "separately and weighted with their probability",
                                PILOT, seen, subject);
+    }
+    if (cs_campaign_corrects(campaign, tally, headline)) {
+        return cs_arena_printf(arena,
+                               "%" PRIu64 " outages of %s were simulated directly, and corrected "
+                               "for failures and repairs that differed from their expected values",
+                               tally->services[headline].seen, subject);
     }
     if (tally->replications < PILOT) {
         return cs_arena_printf(arena,

@@ -7,6 +7,9 @@
 #include "campaign/part.h"
 #include "study/batch.h"
 
+/* Years of a campaign unless its user says how many; and at most, if it has a precision instead. */
+enum { CS_YEARS_USUAL = 10000, CS_YEARS_FOR_PRECISION = 1000000 };
+
 /* How many years are simulated, and how. */
 struct cs_plan_of_years {
     struct cs_campaign_options options;
@@ -15,6 +18,7 @@ struct cs_plan_of_years {
     bool is_method_given;   /* else a pilot decides it */
     bool is_warm_up_given;  /* else it is as long as the designs need */
     uint32_t precision_ppm; /* 0: none is asked for */
+    bool is_open_ended;     /* the precision alone says how long it is: `replications` is a limit */
     uint64_t shard, shards; /* the shard that is wanted: 1 ... shards; 0: all */
     const char *checkpoint; /* for the caller: the file to save it in, and to resume from; NULL */
     const char *part;       /* for the caller: the file to write the shard to; NULL */
@@ -96,6 +100,16 @@ bool cs_years_is_incomplete(const struct cs_years *years);
 void cs_years_write(const struct cs_years *years, struct cs_text *out);
 
 /* ---- Shared with comparisons ---- */
+
+/* The method that a campaign begins with; the pilot may change it. */
+enum cs_method cs_first_method(const struct cs_plan_of_years *plan);
+
+/* Whether the plan has a precision, and it is checked after so many replications. */
+bool cs_is_look(const struct cs_plan_of_years *plan, const struct cs_tally *tally);
+
+/* Whether the precision is reached or, in an open-ended plan, is clearly out of reach. */
+bool cs_plan_is_done(const struct cs_plan_of_years *plan, uint64_t replications,
+                     struct cs_sizing_missed missed);
 
 /* Whether the pilot met so few outages of the headline that the rest had better use splitting;
  * never before the pilot is complete. */

@@ -186,6 +186,48 @@ Test(closed_forms, a_standby_and_imperfect_switching)
                           0.2 * broken);
 }
 
+/* Control variates may be more cautious than 95 %, but the mean of all seeds must be exact. */
+static void expect_controlled(const char *failures, double out)
+{
+    struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
+    const struct cs_scenario *scenario = read(arena, recorders, failures);
+    int held = 0;
+    double sum = 0.0;
+    for (uint64_t seed = 1; seed <= SEEDS; seed++) {
+        struct cs_arena *one = cs_arena_new((size_t)1 << 28);
+        const struct cs_campaign_options options = {.seed = seed,
+                                                    .replication = 100 * CS_DAY,
+                                                    .warm_up = 20 * CS_DAY,
+                                                    .level_ppm = 950000,
+                                                    .method = CS_METHOD_CONTROLLED};
+        const struct cs_campaign *campaign = cs_campaign_new(one, scenario, &options);
+        const struct cs_tally *tally = cs_test_run(one, campaign, 0, REPLICATIONS);
+        int service = cs_campaign_find(campaign, "client/Recording");
+        struct cs_estimate downtime = cs_campaign_downtime(campaign, tally, service);
+        cr_assert(cs_campaign_corrects(campaign, tally, service));
+        held += downtime.low <= out * (double)CS_YEAR && out * (double)CS_YEAR <= downtime.high;
+        sum += downtime.value / (double)CS_YEAR;
+        cs_arena_free(one);
+    }
+    cr_expect_geq(held, SEEDS * 93 / 100, "%d intervals hold: %s", held, failures);
+    cr_expect_float_eq(sum / SEEDS / out, 1.0, 0.005, "%g, not %g: %s", sum / SEEDS, out, failures);
+    cs_arena_free(arena);
+}
+
+#define BOTH(times)                                                                                \
+    "\"Failures\": {\"Defaults\": false, \"Both\": {\"Do\": ["                                     \
+    "{\"do\": \"PowerLoss\", \"computer\": \"REC\"}, "                                             \
+    "{\"do\": \"PowerLoss\", \"computer\": \"STANDBY\"}], \"Undo\": ["                             \
+    "{\"do\": \"PowerOn\", \"computer\": \"REC\"}, "                                               \
+    "{\"do\": \"PowerOn\", \"computer\": \"STANDBY\"}], " times "}}"
+
+Test(closed_forms, a_common_cause_and_control_variates)
+{
+    expect_controlled(BOTH(TIMES), broken);
+    expect_controlled(
+        BOTH("\"Every\": \"weibull(2, 11.2837917d)\", \"Repair\": \"uniform(0s, 2d)\""), broken);
+}
+
 #define BROKEN(what, every)                                                                        \
     "\"" what "\": {\"Do\": [{\"do\": \"PowerLoss\", \"computer\": \"" what "\"}], "               \
     "\"Undo\": [{\"do\": \"PowerOn\", \"computer\": \"" what "\"}], "                              \

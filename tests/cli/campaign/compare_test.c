@@ -173,7 +173,8 @@ Test(compare, precision_is_about_the_difference)
 
 Test(campaign, a_precision_that_was_not_reached_is_said)
 {
-    struct outcome *outcome = shell("@ campaign " GUIDE " --years 200 --precision 1% --quiet "
+    struct outcome *outcome = shell("@ campaign " GUIDE
+                                    " --method plain --years 200 --precision 1% --quiet "
                                     "--width 999 >a; test $? = 4 && tail -1 a; @ campaign " GUIDE
                                     " --years 200 --precision 90% --quiet >a && wc -l <a");
     cr_expect_eq(strncmp(outcome->out,

@@ -13,7 +13,7 @@
 Test(parts, any_number_of_threads_tells_the_same)
 {
     expect(DESIGN "for j in 1 2 8; do @" USUAL " --json --jobs $j >j$j || exit; done\n"
-                  "cmp j1 j2 && cmp j1 j8 && grep -c '\"plain replication\"' j1",
+                  "cmp j1 j2 && cmp j1 j8 && grep -c '\"control variates\"' j1",
            0, "1");
 }
 
@@ -115,7 +115,7 @@ Test(parts, an_interrupted_campaign_goes_on_where_it_was)
 }
 
 /* It ends long before all years are simulated, and at the same replication everywhere. */
-#define PRECISE " campaign d.json --years 2000 --replication 365d --precision 25% --json"
+#define PRECISE " campaign d.json --years 2000 --replication 365d --precision 1% --json"
 
 Test(parts, a_search_for_precision_ends_at_the_same_replication)
 {
@@ -180,4 +180,15 @@ Test(parts, what_ranks_cannot_do_is_said_once)
     expect("cp @ alone && " MPIRUN "2 ./alone" USUAL
            " 2>err; echo $?; grep -c 'without Open MPI' err",
            0, "3\n1\n");
+}
+
+Test(parts, a_precision_without_years_goes_on_as_long_as_it_can_be_reached)
+{
+    expect(DESIGN
+           "@ campaign d.json --precision 5% --method plain --replication 285d --warm-up 0s "
+           "--set 'Failures={Defaults:false,StorageFailure:{Every:exponential(20y)}}' --json "
+           ">a && jq '.years > 10000 and .missedPrecision == null' a\n"
+           "@ campaign d.json --precision 0.001% --set 'Failures={Defaults:false,DiskFailure:{}}' "
+           "--json >b; echo $? && jq '.years < 12000' b",
+           0, "true\n4\ntrue");
 }
