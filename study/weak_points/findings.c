@@ -85,7 +85,10 @@ static bool belong_together(const struct cs_weak_group *one, const struct cs_wea
         return is_general(a) || is_general(b) ? same_cause : same_parts;
     }
     int length = cs_family_length(a->outages->service);
-    return same_cause && (same_parts || is_general(a)) && a->missed == b->missed &&
+    bool alike = a->outages->lasts ||
+                 (a->outages->downtime <= 2 * b->outages->downtime + CS_MINUTE &&
+                  b->outages->downtime <= 2 * a->outages->downtime + CS_MINUTE);
+    return alike && same_cause && (same_parts || is_general(a)) && a->missed == b->missed &&
            a->recovery == b->recovery && length == cs_family_length(b->outages->service) &&
            strncmp(a->outages->service->id, b->outages->service->id, (size_t)length) == 0;
 }

@@ -38,6 +38,9 @@ bool cs_shows_better(const struct cs_weak_group *a, const struct cs_weak_group *
     }
     bool are_alike = !a->worst.lasts && !b->worst.lasts &&
                      cs_weak_is_main(a->worst.service) == cs_weak_is_main(b->worst.service);
+    if (are_alike && a->finding.kind == CS_WEAK_SINGLE && a->worst_per_year != b->worst_per_year) {
+        return a->worst_per_year > b->worst_per_year;
+    }
     return are_alike ? a->worst.downtime > b->worst.downtime + b->worst.downtime / 4 : order > 0;
 }
 
@@ -136,7 +139,7 @@ static void add_singles(struct grouping *g)
             continue;
         }
         double per_year = failure->per_year * (double)failure->stands_for;
-        double downtime = per_year * (double)search->singles[i].mean_outage;
+        double downtime = failure->downtime_per_year * (double)failure->stands_for;
         g->groups.of_single[i] = add(
             g, &(struct cs_weak_group){.key = cs_arena_printf(g->arena, "single %zu", i),
                                        .parts = g->parts[i],

@@ -28,8 +28,8 @@ struct cs_weak_groups {
 struct cs_weak_groups cs_weak_groups_find(const struct cs_weak_search *search);
 
 /* Whether `a` shows a group or finding better than `b`: it has a clearly graver outage, or of two
- * that last the larger downtime a year. Otherwise the earlier one stays: the catalogue lists the
- * most common failure of a part first. */
+ * single failures, or two that last, the larger downtime a year. Otherwise the earlier one stays:
+ * the catalogue lists the most common failure of a part first. */
 bool cs_shows_better(const struct cs_weak_group *a, const struct cs_weak_group *b);
 
 /* The length of "client/Recording" in the id "client/Recording, REC1". */

@@ -256,7 +256,7 @@ void cs_finding_replay(struct cs_arena *arena, const struct cs_weak_search *sear
     const struct cs_story *story = cs_variant_story(arena, &variant);
     finding->title = title_of(search, story, finding);
     const struct cs_failure *first = single_of(search, &finding->steps[0])->failure;
-    finding->is_minor = is_minor(finding, first);
+    finding->is_minor = !finding->missed && is_minor(finding, first);
     explain(search, story, finding);
     if (finding->kind == CS_WEAK_SINGLE) {
         explain_common_cause(story, first, finding);

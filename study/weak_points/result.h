@@ -64,6 +64,7 @@ struct cs_weak_failure {
     bool planned;
     size_t stands_for; /* 1, or more for identical recording servers; 0: another stands for it */
     double per_year;   /* of one of them; 0: no rate is known */
+    double downtime_per_year; /* of one of them, for outages[0].service; 0: unknown */
     /* Alone, the most important first. Planned maintenance is neither a finding nor judged. */
     const struct cs_weak_outage *outages;
     size_t n_outages;
@@ -114,6 +115,9 @@ struct cs_weak_finding {
     size_t n_failures;
     size_t n_pairs; /* that it has; of a single failure those that only repeat it on another node */
     bool is_new, is_gone; /* after cs_weak_points_compare */
+    /* The same, of a row that is not new: compared with its failures in the earlier design, its
+     * outage or downtime a year has changed by half or more, or a verdict on a target has. */
+    bool is_worse, is_better;
     /* NULL: none was looked for. The first that has an option removes the row, if any does. */
     const struct cs_advice_list *advice;
 };

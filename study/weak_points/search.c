@@ -27,11 +27,12 @@ bool cs_weak_is_main(const struct cs_weak_service *service)
            !cs_story_is(service->id, "client");
 }
 
+/* After a failure: planned maintenance is not judged. */
 static bool limits_outages(const struct cs_service_target *target)
 {
     bool any = target != NULL && target->longest_outage > 0;
     for (int type = 0; target != NULL && type < CS_AFTER_TYPES; type++) {
-        any = any || target->after[type] > 0;
+        any = any || (target->after[type] > 0 && type != CS_AFTER_MAINTENANCE);
     }
     return any;
 }
@@ -88,8 +89,8 @@ static int by_downtime(const void *left, const void *right)
 {
     const struct cs_weak_outage *a = left;
     const struct cs_weak_outage *b = right;
-    int order = b->missed - a->missed;
-    order = order != 0 ? order : b->lasts - a->lasts;
+    int order = b->lasts - a->lasts;
+    order = order != 0 ? order : b->missed - a->missed;
     order = order != 0 ? order : cs_outage_gravity(b, a);
     return order != 0 ? order : (a->service > b->service) - (a->service < b->service);
 }

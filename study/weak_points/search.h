@@ -21,7 +21,6 @@ struct cs_single {
     struct cs_downtime *watched;
     cs_time until;        /* of its replay */
     uint32_t replication; /* of its replay */
-    cs_time mean_outage;  /* of its most important service, with repair times; 0: unknown */
 };
 
 /* What a simulation shows of a pair's cause without a trace. */

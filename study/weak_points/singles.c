@@ -55,7 +55,7 @@ static cs_time limit_of(const struct alone *alone, size_t service)
     return limit > 0 ? limit : target->longest_outage;
 }
 
-/* An outage that lasts misses its target unless all known repair times are short enough. */
+/* An outage that lasts, and is still within its limit, is judged by its known repair times. */
 static bool misses(const struct alone *alone, size_t service)
 {
     const struct cs_downtime downtime = downtime_of(alone, service);
@@ -63,8 +63,8 @@ static bool misses(const struct alone *alone, size_t service)
     if (limit == 0 || alone->search->services[service].is_always_out) {
         return false;
     }
-    return downtime.lasts ? alone->longest == NULL || alone->longest[service] > limit
-                          : downtime.longest > limit;
+    return downtime.longest > limit ||
+           (downtime.lasts && (alone->longest == NULL || alone->longest[service] > limit));
 }
 
 /* The first replication that misses a target; 0 if none does. The present run is number 0. */
@@ -145,7 +145,7 @@ static void find_outages(struct alone *alone)
         failure->recovery = cs_recovery_of(alone->arena, alone->simulator, &alone->single.failure,
                                            1, search->measured[lead]);
         bool is_known = alone->mean != NULL && alone->longest[lead] != CS_TIME_MAX;
-        alone->single.mean_outage = is_known ? alone->mean[lead] : 0;
+        failure->downtime_per_year = is_known ? failure->per_year * (double)alone->mean[lead] : 0.0;
     }
 }
 

@@ -187,3 +187,29 @@ Test(weak_search, a_comparison_names_what_is_new_and_what_is_gone)
     cr_expect(row_of(flawed, CS_WEAK_SINGLE, "KillService SQL Server")->is_gone);
     cr_expect_not(row_of(flawed, CS_WEAK_SINGLE, "FailStorage")->is_gone);
 }
+
+Test(weak_search, a_comparison_names_what_has_become_worse_or_better)
+{
+    struct cs_weak_points *before = points_of(GUIDE, NULL, false);
+    struct cs_weak_points *slow = points_of(
+        GUIDE, CHANGES("Failures={StorageFailure:{Repair:30d}}", "Targets={\"Log in\":\"1m\"}"),
+        false);
+    struct cs_weak_points *same = points_of(GUIDE, NULL, false);
+    cs_weak_points_compare(slow, before);
+    for (size_t i = 0; i < slow->n_findings; i++) {
+        cr_expect_not(slow->findings[i].is_new, "%s", slow->findings[i].title);
+    }
+    cr_expect(row_of(slow, CS_WEAK_SINGLE, "FailStorage")->is_worse);
+    cr_expect_not(row_of(slow, CS_WEAK_SINGLE, "PowerLoss REC2")->is_worse);
+    cs_weak_points_compare(same, slow);
+    cr_expect(row_of(same, CS_WEAK_SINGLE, "FailStorage")->is_better);
+}
+
+Test(weak_search, a_verdict_is_that_of_the_replay_and_maintenance_has_none)
+{
+    const struct cs_weak_points *points = points_of(GUIDE, CHANGES("Targets={\"Log in\":\"30m\"}"),
+                                                    false);
+    cr_expect(row_of(points, CS_WEAK_SINGLE, "KillComponent Cluster1 IIS")->missed);
+    points = points_of(GUIDE, CHANGES("Targets={\"Log in\":{\"Maintenance\":\"1s\"}}"), false);
+    cr_expect_eq(points->n_targets, 0);
+}
