@@ -5,6 +5,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "bench/inputs.h"
 #include "bench/models.h"
 #include "sim/base/dist.h"
 #include "sim/kernel/kernel.h"
@@ -444,8 +445,13 @@ int main(int argc, char **argv)
     if (argc == 3 && strcmp(argv[1], "--memory") == 0) { /* asked for by bench/campaigns.c */
         return cs_bench_memory((uint32_t)strtoul(argv[2], NULL, 10)) ? 0 : 1;
     }
-    if (argc >= 3 && strcmp(argv[1], "--recording-servers") == 0) { /* by bench/weak_points.c */
-        return cs_bench_recording_servers((unsigned)strtoul(argv[2], NULL, 10), tiny) ? 0 : 1;
+    if (argc > 4 && strcmp(argv[1], "--measure") == 0) { /* by bench/inputs.c */
+        const char *const *arguments = (const char *const *)argv + 4;
+        return cs_bench_print_cost(argv[2], (unsigned)strtoul(argv[3], NULL, 10), arguments) ? 0
+                                                                                             : 1;
+    }
+    if (argc == 4 && strcmp(argv[1], "--input") == 0) {
+        return cs_bench_print_input(argv[2], (unsigned)strtoul(argv[3], NULL, 10)) ? 0 : 1;
     }
     if (argc == 2 + tiny && strcmp(argv[1], "--weak-points") == 0) {
         return cs_bench_weak_points(tiny) ? 0 : 1;
@@ -454,7 +460,8 @@ int main(int argc, char **argv)
         return cs_bench_estimators(tiny) ? 0 : 1;
     }
     if (argc > 1 + tiny) {
-        (void)fprintf(stderr, "usage: clustersim-bench [--estimators] [--weak-points] [--tiny]\n");
+        (void)fprintf(stderr, "usage: clustersim-bench [--estimators] [--weak-points] [--tiny]\n"
+                              "       clustersim-bench --input servers|nodes|moves SIZE\n");
         return 2;
     }
     draw_increments();

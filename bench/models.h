@@ -44,8 +44,4 @@ bool cs_bench_parallel(bool tiny);
  * servers. False when it failed. */
 bool cs_bench_weak_points(bool tiny);
 
-/* Runs weak-points with so many recording servers; prints milliseconds and its peak memory in KB.
- */
-bool cs_bench_recording_servers(unsigned servers, bool single_only);
-
 #endif

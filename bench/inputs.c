@@ -1,0 +1,172 @@
+/* bench/inputs.c: designs and scenarios of any size, and the time and memory that the program needs
+ * for them. */
+#include "bench/inputs.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/resource.h>
+#include <uv.h>
+
+#include "cli/system/os.h"
+
+enum { LIMIT_MINUTES = 30, ARGUMENTS_MOST = 32, MINUTES_BETWEEN_MOVES = 5 };
+
+double cs_bench_process(const char *const *argv, const struct cs_text *input,
+                        struct cs_text *output)
+{
+    const struct cs_text nothing = {0};
+    struct cs_text dropped = {0}, why = {0};
+    uint64_t begin = uv_hrtime();
+    bool good = cs_os_start_within(LIMIT_MINUTES * CS_MINUTE, argv,
+                                   input == NULL ? &nothing : input,
+                                   output == NULL ? &dropped : output, &why);
+    double took = (double)(uv_hrtime() - begin) / 1e6;
+    if (!good) {
+        (void)fprintf(stderr, "%s\n", why.bytes);
+    }
+    cs_text_free(&dropped);
+    cs_text_free(&why);
+    return good ? took : -1.0;
+}
+
+/* ---- Inputs ---- */
+
+/* Copies the text up to and including `mark`. Returns the rest; NULL without the mark. */
+static const char *copy_through(const char *text, const char *mark, struct cs_text *out)
+{
+    const char *at = text == NULL ? NULL : strstr(text, mark);
+    if (at == NULL) {
+        return NULL;
+    }
+    at += strlen(mark);
+    cs_text_add(out, text, (size_t)(at - text));
+    return at;
+}
+
+/* init makes at most 100, so they are added to its design. */
+static bool add_servers(unsigned servers, struct cs_text *out)
+{
+    const char *const init[] = {
+        CS_BINARY, "init", "design", "--template", "xprotect", "--recording-servers", "0", NULL};
+    struct cs_text design = {0};
+    const char *rest = cs_bench_process(init, NULL, &design) < 0.0 ? NULL : design.bytes;
+    rest = copy_through(rest, "\"Computers\": [", out);
+    for (unsigned i = 1; i <= servers; i++) {
+        cs_text_printf(out, "\n    { \"Name\": \"REC%u\", \"Network\": \"Public\" },", i);
+    }
+    rest = copy_through(rest, "\"Components\": [", out);
+    for (unsigned i = 1; i <= servers; i++) {
+        cs_text_printf(out,
+                       "\n      { \"Component\": \"Recording Server\", "
+                       "\"Name\": \"Recording Server REC%u\", \"Computer\": \"REC%u\", "
+                       "\"ManagementServer\": \"http://VMS\" },",
+                       i, i);
+    }
+    bool good = rest != NULL;
+    cs_text_puts(out, good ? rest : "");
+    cs_text_free(&design);
+    return good;
+}
+
+static bool add_nodes(unsigned nodes, struct cs_text *out)
+{
+    struct cs_text names = {0};
+    cs_text_puts(&names, "N1");
+    for (unsigned i = 2; i <= nodes; i++) {
+        cs_text_printf(&names, ",N%u", i);
+    }
+    const char *const init[] = {CS_BINARY, "init", "design", "--nodes", names.bytes, NULL};
+    bool good = cs_bench_process(init, NULL, out) >= 0.0;
+    cs_text_free(&names);
+    return good;
+}
+
+static bool add_moves(unsigned moves, struct cs_text *out)
+{
+    cs_text_printf(out, "{\"title\": \"moves\", \"until\": \"%um\", \"actions\": [",
+                   MINUTES_BETWEEN_MOVES * moves + 60);
+    for (unsigned i = 1; i <= moves; i++) {
+        cs_text_printf(out,
+                       "%s\n  {\"at\": \"%um\", \"do\": \"Move-ClusterGroup\", \"group\": \"App\"}",
+                       i > 1 ? "," : "", MINUTES_BETWEEN_MOVES * i);
+    }
+    cs_text_puts(out, "],\n\"design\": ");
+    bool good = add_nodes(2, out);
+    cs_text_puts(out, "}\n");
+    return good;
+}
+
+static bool add_input(const char *kind, unsigned size, struct cs_text *out)
+{
+    static const struct {
+        const char *kind;
+        bool (*add)(unsigned size, struct cs_text *out);
+    } inputs[] = {{"servers", add_servers}, {"nodes", add_nodes}, {"moves", add_moves}};
+    for (size_t i = 0; i < sizeof inputs / sizeof inputs[0]; i++) {
+        if (strcmp(kind, inputs[i].kind) == 0 && inputs[i].add(size, out)) {
+            return true;
+        }
+    }
+    (void)fprintf(stderr,
+                  "cannot make the input \"%s %u\"; the kinds are servers, nodes and moves\n", kind,
+                  size);
+    return false;
+}
+
+bool cs_bench_print_input(const char *kind, unsigned size)
+{
+    struct cs_text input = {0};
+    bool good = add_input(kind, size, &input) && fputs(input.bytes, stdout) >= 0;
+    cs_text_free(&input);
+    return good;
+}
+
+/* ---- Time and memory ---- */
+
+/* Puts the arguments after the first `count` of `argv`. */
+static void append(const char *argv[ARGUMENTS_MOST], size_t count, const char *const *arguments)
+{
+    while (*arguments != NULL && count + 1 < ARGUMENTS_MOST) {
+        argv[count++] = *arguments++;
+    }
+    argv[count] = NULL;
+}
+
+bool cs_bench_print_cost(const char *kind, unsigned size, const char *const *arguments)
+{
+    const char *argv[ARGUMENTS_MOST] = {CS_BINARY};
+    struct cs_text input = {0}, output = {0};
+    struct rusage usage;
+    append(argv, 1, arguments);
+    double took = add_input(kind, size, &input) ? cs_bench_process(argv, &input, &output) : -1.0;
+    bool good = took >= 0.0 && getrusage(RUSAGE_CHILDREN, &usage) == 0;
+    if (good) {
+        (void)printf("%f %ld\n%s", took, usage.ru_maxrss, output.length == 0 ? "" : output.bytes);
+    }
+    cs_text_free(&input);
+    cs_text_free(&output);
+    return good;
+}
+
+bool cs_bench_measure(const char *kind, unsigned size, const char *const *arguments,
+                      struct cs_bench_cost *cost, struct cs_text *output)
+{
+    char self[4096], number[16];
+    size_t length = sizeof self;
+    const char *argv[ARGUMENTS_MOST] = {self, "--measure", kind, number};
+    struct cs_text printed = {0};
+    (void)snprintf(number, sizeof number, "%u", size);
+    append(argv, 4, arguments);
+    bool good = uv_exepath(self, &length) == 0 && cs_bench_process(argv, NULL, &printed) >= 0.0;
+    if (good) {
+        char *rest = NULL;
+        cost->milliseconds = strtod(printed.bytes, &rest);
+        cost->megabytes = strtod(rest, &rest) / 1024.0;
+        if (output != NULL) {
+            cs_text_puts(output, rest + 1);
+        }
+    }
+    cs_text_free(&printed);
+    return good;
+}

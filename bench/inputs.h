@@ -1,0 +1,36 @@
+/* bench/inputs.h: designs and scenarios of any size, and what the program needs for them. */
+#ifndef CS_BENCH_INPUTS_H
+#define CS_BENCH_INPUTS_H
+
+#include <stdbool.h>
+
+#include "sim/base/text.h"
+
+/* Prints an input, for `clustersim-bench --input KIND SIZE`. The kinds:
+ *   servers  a design of the template xprotect with so many recording servers
+ *   nodes    a design of the template generic with so many nodes
+ *   moves    a scenario that moves a role so many times
+ * False, after a message, when there is no such input. */
+bool cs_bench_print_input(const char *kind, unsigned size);
+
+/* What one process of clustersim took. */
+struct cs_bench_cost {
+    double milliseconds;
+    double megabytes; /* at the peak */
+};
+
+/* Runs clustersim with `arguments`, which end with NULL; the input is its standard input. What it
+ * prints is added to `output`, which may be NULL. False, after a message, when it failed. */
+bool cs_bench_measure(const char *kind, unsigned size, const char *const *arguments,
+                      struct cs_bench_cost *cost, struct cs_text *output);
+
+/* The other half of cs_bench_measure, `clustersim-bench --measure KIND SIZE ARGUMENTS`. It is a
+ * process of its own, because the system knows only the largest memory of all children. */
+bool cs_bench_print_cost(const char *kind, unsigned size, const char *const *arguments);
+
+/* Milliseconds of one process; negative, after a message, when it failed. `input` and `output` may
+ * be NULL. */
+double cs_bench_process(const char *const *argv, const struct cs_text *input,
+                        struct cs_text *output);
+
+#endif
