@@ -11,22 +11,26 @@
 
 /* What the downtime of a year is made of, in microseconds, by state of the chain. */
 struct cs_state_parts {
-    double *time;   /* the share of all time that is spent in it */
     double *lasts;  /* what it costs to be in it */
-    double *struck; /* by state * n + failure: what the failure costs when it strikes there … */
+    double *struck; /* as in struct cs_states: what a failure costs when it strikes there … */
     double *mended; /* … and when it is mended */
 };
 
-/* Adds to `sizing` which numbers are in doubt and what each means for its headline, and the range
- * in which the downtime of a year lies with all of them. `besides`: what it is out in a year that
- * is not in the parts. */
-void cs_doubt_carry(struct cs_arena *arena, const struct cs_campaign *campaign,
-                    const struct cs_states *states, const struct cs_state_parts *parts,
-                    double besides, struct cs_sizing *sizing);
+/* The guesses of a design. `time` is the share of all time that is spent in each state. */
+struct cs_doubt *cs_doubt_new(struct cs_arena *arena, const struct cs_campaign *campaign,
+                              const struct cs_states *states, const double *time);
 
-/* That range for the service that the parts are of; both 0 when nothing is in doubt. */
-void cs_doubt_range(struct cs_arena *arena, const struct cs_campaign *campaign,
-                    const struct cs_states *states, const struct cs_state_parts *parts,
-                    double besides, double *low_us, double *high_us);
+/* Adds to `sizing` which numbers are in doubt, and what each means for the service that the parts
+ * are of. `besides`: what it is out in a year that is not in the parts. */
+void cs_doubt_weigh(struct cs_doubt *doubt, const struct cs_state_parts *parts, double besides,
+                    struct cs_sizing *sizing);
+
+/* Asks for the range in which that downtime lies with all of them, at most once more than there are
+ * services. The parts may be used again at once. */
+void cs_doubt_ask(struct cs_doubt *doubt, const struct cs_state_parts *parts, double besides,
+                  double *low_us, double *high_us);
+
+/* Sets all ranges that were asked for, from the same draws; both ends are 0 without any doubt. */
+void cs_doubt_answer(struct cs_doubt *doubt);
 
 #endif

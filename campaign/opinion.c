@@ -4,21 +4,14 @@
 #include "campaign/doubt.h"
 #include "campaign/measure.h"
 #include "models/actions/hazards.h"
-#include "sim/base/chain.h"
 #include "sim/base/real.h"
-
-#include <string.h>
-
-/* What a rate is multiplied with that is to be none: every state must be reached. */
-#define ALMOST_NEVER 1e-12
 
 struct opinion {
     struct cs_arena *arena;
     const struct cs_campaign *campaign;
     const struct cs_states *states;
-    double *rates; /* of the chain, states * states; used up by each solution */
-    double *pi;    /* the part of all time that is spent in each state */
-    double late;   /* the part of a state in which the service is as it is much later */
+    double *pi;  /* the part of all time that is spent in each state */
+    double late; /* the part of a state in which the service is as it is much later */
 };
 
 static const struct cs_hazard *hazard_of(const struct opinion *o, int failure)
@@ -33,34 +26,14 @@ static double share(const double *sums, const struct cs_state_costs *costs, int 
     return costs->tries == 0.0 ? 0.0 : sums[service] / costs->tries;
 }
 
-/* The rates of the chain, with those of one failure multiplied. */
-struct change {
-    int failure; /* place in the states' list; CS_NONE: none */
-    double strike, repair;
-};
-
-static double strike_rate(const struct opinion *o, int i, const struct change *change)
-{
-    return o->states->strikes[i] * (change->failure == i ? change->strike : 1.0);
-}
-
-static double repair_rate(const struct opinion *o, int i, const struct change *change)
-{
-    return o->states->repairs[i] * (change->failure == i ? change->repair : 1.0);
-}
-
 static const struct cs_state_costs *struck(const struct opinion *o, int state, int failure)
 {
     return &o->states->struck[state * o->states->n + failure];
 }
 
-static int without(const struct cs_states *states, int state, int failure)
+static const struct cs_state_costs *mended(const struct opinion *o, int state, int place)
 {
-    int from = 0;
-    while (states->with[from * states->n_lasting + failure] != state) {
-        from++;
-    }
-    return from;
+    return &o->states->mended[state * CS_STATE_DEPTH + place];
 }
 
 /* The share of tries in which the service is out in a state. The quicker a failure is mended, the
@@ -71,28 +44,30 @@ static double out_in(const struct opinion *o, int state, int service, bool later
     double out = 0.0, sum = 0.0;
     for (int i = 0; i < now->size; i++) {
         int last = now->failures[i];
-        const struct cs_state_costs *c = struck(o, without(o->states, state, last), last);
+        const struct cs_state_costs *c = struck(o, now->without[i], last);
         out += o->states->repairs[last] * share(later ? c->later : c->out, c, service);
         sum += o->states->repairs[last];
     }
     return now->size == 0 ? 0.0 : out / sum;
 }
 
-static bool solve(struct opinion *o, const struct change *change)
+/* Each failure comes and goes by itself, so the chain is reversible, also without the states that
+ * have too many: between two states as much flows one way as the other (Kelly's product form). */
+static void solve(struct opinion *o)
 {
     const struct cs_states *states = o->states;
-    size_t n = (size_t)states->count;
-    memset(o->rates, 0, n * n * sizeof *o->rates);
-    for (size_t s = 0; s < n; s++) {
-        for (int i = 0; i < states->n_lasting; i++) {
-            int with = states->with[(int)s * states->n_lasting + i];
-            if (with != CS_NONE) {
-                o->rates[s * n + (size_t)with] = strike_rate(o, i, change);
-                o->rates[(size_t)with * n + s] = repair_rate(o, i, change);
-            }
-        }
+    double sum = 1.0;
+    o->pi = CS_NEW_ARRAY(o->arena, double, (size_t)states->count);
+    o->pi[0] = 1.0;
+    for (int s = 1; s < states->count; s++) {
+        int failure = states->all[s].failures[0];
+        o->pi[s] = o->pi[states->all[s].without[0]] * states->strikes[failure] /
+                   states->repairs[failure];
+        sum += o->pi[s];
     }
-    return cs_chain_steady(o->rates, n, o->pi);
+    for (int s = 0; s < states->count; s++) {
+        o->pi[s] /= sum;
+    }
 }
 
 /* What a year has of a service: its downtime, and how much that varies from one year to another, as
@@ -108,41 +83,30 @@ static double add_loss(struct expected *year, double often, double loss)
     return often * (double)CS_YEAR * loss;
 }
 
-/* `parts`, if any, gets what the downtime is made of. */
-static struct expected expect(const struct opinion *o, int service, const struct change *change,
+/* `parts` gets what the downtime is made of. */
+static struct expected expect(const struct opinion *o, int service,
                               const struct cs_state_parts *parts)
 {
     const struct cs_states *states = o->states;
     struct expected year = {0.0, 0.0};
     for (int s = 0; s < states->count; s++) {
-        double left = 0.0;  /* the rate at which the state is left */
-        double lasts = 0.0; /* what it costs to be in it */
         const struct cs_state *now = &states->all[s];
-        bool is_full = now->size == states->depth; /* then only repairs were tried */
-        for (int k = 0; k < (is_full ? now->size : states->n); k++) {
-            int i = is_full ? now->failures[k] : k;
-            int place = s * states->n + i;
-            const struct cs_state_costs *mended = &states->mended[place];
-            const struct cs_state_costs *strike = struck(o, s, i);
-            left += cs_state_has(now, i) ? repair_rate(o, i, change) : 0.0;
-            double strikes = add_loss(&year, o->pi[s] * strike_rate(o, i, change),
-                                      share(strike->extra, strike, service));
-            double repairs = add_loss(&year, o->pi[s] * repair_rate(o, i, change),
-                                      share(mended->extra, mended, service));
-            if (parts != NULL) {
-                parts->struck[place] = strikes;
-                parts->mended[place] = repairs;
-            }
+        for (int i = 0; s < states->n_open && i < states->n; i++) {
+            const struct cs_state_costs *c = struck(o, s, i);
+            parts->struck[s * states->n + i] = add_loss(&year, o->pi[s] * states->strikes[i],
+                                                        share(c->extra, c, service));
         }
-        if (left > 0.0) {
-            double out = (1.0 - o->late) * out_in(o, s, service, false) +
-                         (o->late > 0.0 ? o->late * out_in(o, s, service, true) : 0.0);
-            lasts = add_loss(&year, o->pi[s] * left * out, 1.0 / left);
+        double left = 0.0; /* the rate at which the state is left */
+        for (int i = 0; i < now->size; i++) {
+            const struct cs_state_costs *c = mended(o, s, i);
+            double rate = states->repairs[now->failures[i]];
+            parts->mended[s * CS_STATE_DEPTH + i] = add_loss(&year, o->pi[s] * rate,
+                                                             share(c->extra, c, service));
+            left += rate;
         }
-        if (parts != NULL) {
-            parts->lasts[s] = lasts;
-            parts->time[s] = o->pi[s];
-        }
+        double out = (1.0 - o->late) * out_in(o, s, service, false) +
+                     (o->late > 0.0 ? o->late * out_in(o, s, service, true) : 0.0);
+        parts->lasts[s] = left > 0.0 ? add_loss(&year, o->pi[s] * left * out, 1.0 / left) : 0.0;
     }
     return year;
 }
@@ -186,7 +150,6 @@ static double unknown(const struct opinion *o, int service)
 static double unknown_of_ages(const struct opinion *o, int service)
 {
     const struct cs_measures *m = o->campaign->measures;
-    const struct change none = {.failure = CS_NONE};
     double time = 0.0;
     if (service >= m->n_clients + m->n_roles - 1) { /* the cluster and its nodes never move */
         return 0.0;
@@ -197,7 +160,7 @@ static double unknown_of_ages(const struct opinion *o, int service)
             continue;
         }
         const struct cs_state_costs *strike = struck(o, 0, i);
-        double cost = o->pi[0] * strike_rate(o, i, &none) * share(strike->extra, strike, service);
+        double cost = o->pi[0] * o->states->strikes[i] * share(strike->extra, strike, service);
         int with = i < o->states->n_lasting ? o->states->with[i] : CS_NONE;
         time += cost < 0.0 ? -cost : cost;
         time += with == CS_NONE ? 0.0 : o->pi[with] * out_in(o, with, service, false);
@@ -219,43 +182,96 @@ static double out_of_step(const struct opinion *o)
     return time;
 }
 
-static void add_exact(struct opinion *o, struct cs_sizing *sizing)
+/* The short times of a failure that was tried in a sample of the draws are known only roughly. */
+static double sampled(const struct opinion *o, const struct cs_state_parts *parts)
+{
+    double time = 0.0;
+    for (int i = 0; i < o->states->n; i++) {
+        if (struck(o, 0, i)->is_sample) { /* then each state has one failure */
+            int with = i < o->states->n_lasting ? o->states->with[i] : CS_NONE;
+            double repair = with == CS_NONE ? 0.0 : parts->mended[with * CS_STATE_DEPTH];
+            time += (parts->struck[i] < 0.0 ? -parts->struck[i] : parts->struck[i]) +
+                    (repair < 0.0 ? -repair : repair);
+        }
+    }
+    return time;
+}
+
+static void add_exact(struct opinion *o, const struct cs_state_parts *parts,
+                      struct cs_sizing *sizing)
 {
     enum { MOST = 5 }; /* the unknown is at most this part of the whole */
-    struct change none = {.failure = CS_NONE};
     for (int s = 0; s < o->states->n_services; s++) {
         struct cs_sizing_service *service = &sizing->services[s];
-        struct expected year = expect(o, s, &none, NULL);
+        struct expected year = expect(o, s, parts);
         service->exact_room_us = unknown(o, s) + unknown_of_ages(o, s);
         service->has_exact = service->exact_room_us * MOST <= year.downtime;
         service->exact_downtime_us = service->has_exact ? year.downtime : 0.0;
-        service->exact_room_us += out_of_step(o);
+        service->exact_room_us += out_of_step(o) + sampled(o, parts);
         service->exact_spread_us = cs_sqrt(year.variance / sizing->years);
     }
 }
 
-static void add_influences(struct opinion *o, struct cs_sizing *sizing, double now)
+/* What depends on the two rates of one failure, of the parts of a year. */
+struct stake {
+    double time;     /* the share of all time in which it lasts */
+    double changes;  /* what it costs to strike and to be mended */
+    double meantime; /* what all else costs while it lasts */
+};
+
+/* Sets `stakes`, by failure; returns the whole downtime. */
+static double find_stakes(const struct opinion *o, const struct cs_state_parts *parts,
+                          struct stake *stakes)
 {
-    int headline = (int)sizing->headline;
-    sizing->influences = CS_NEW_ARRAY(o->arena, struct cs_sizing_influence,
-                                      (size_t)o->states->n + 1);
+    const struct cs_states *states = o->states;
+    double whole = 0.0;
+    for (int s = 0; s < states->count; s++) {
+        const struct cs_state *now = &states->all[s];
+        const double *repairs = &parts->mended[s * CS_STATE_DEPTH];
+        double here = parts->lasts[s];
+        for (int i = 0; s < states->n_open && i < states->n; i++) {
+            stakes[i].changes += parts->struck[s * states->n + i];
+            here += parts->struck[s * states->n + i];
+        }
+        for (int i = 0; i < now->size; i++) {
+            here += repairs[i];
+        }
+        for (int i = 0; i < now->size; i++) {
+            struct stake *stake = &stakes[now->failures[i]];
+            stake->time += o->pi[s];
+            stake->changes += repairs[i];
+            stake->meantime += here - repairs[i];
+        }
+        whole += here;
+    }
+    return whole;
+}
+
+/* What is added to the downtime when the failure is so many times as frequent, and as long. */
+static double added(const struct stake *stake, double whole, double often, double lasts)
+{
+    double more = often * lasts - 1.0; /* of each state that has it */
+    return ((often - 1.0) * stake->changes + more * (stake->meantime - whole * stake->time)) /
+           (1.0 + more * stake->time);
+}
+
+static void add_influences(const struct opinion *o, const struct cs_state_parts *parts,
+                           struct cs_sizing *sizing)
+{
+    size_t n = (size_t)o->states->n;
+    struct stake *stakes = CS_NEW_ARRAY(o->arena, struct stake, n);
+    double whole = find_stakes(o, parts, stakes);
+    sizing->influences = CS_NEW_ARRAY(o->arena, struct cs_sizing_influence, n + 1);
     for (int i = 0; i < o->states->n; i++) {
         const struct cs_hazard *hazard = hazard_of(o, i);
-        static const double factors[3][2] = {{ALMOST_NEVER, 1.0}, {2.0, 1.0}, {1.0, 0.5}};
-        double changed[3] = {0.0, 0.0, 0.0};
-        for (int c = 0; c < 3; c++) {
-            struct change change = {i, factors[c][0], factors[c][1]};
-            changed[c] = solve(o, &change) ? expect(o, headline, &change, NULL).downtime - now
-                                           : 0.0;
-        }
         struct cs_sizing_influence one = {
             .name = hazard->name,
             .title = cs_hazard_title(o->arena, hazard),
             .hazard = o->states->hazards[i],
             .provenance = cs_provenance_name(hazard->every.provenance),
-            .without_us = -changed[0],
-            .twice_often_us = changed[1],
-            .twice_slow_us = hazard->n_repairs > 0 ? changed[2] : 0.0,
+            .without_us = -added(&stakes[i], whole, 0.0, 1.0),
+            .twice_often_us = added(&stakes[i], whole, 2.0, 1.0),
+            .twice_slow_us = hazard->n_repairs > 0 ? added(&stakes[i], whole, 1.0, 2.0) : 0.0,
         };
         size_t at = sizing->n_influences++;
         while (at > 0 && sizing->influences[at - 1].without_us < one.without_us) {
@@ -348,35 +364,39 @@ static bool is_uneven(const struct cs_design *design)
 static double split(struct opinion *o, const struct cs_sizing *sizing, int s, bool exact,
                     const struct cs_state_parts *parts)
 {
-    const struct change none = {.failure = CS_NONE};
     const struct cs_sizing_service *service = &sizing->services[s];
     double found = service->downtime_us.value;
     o->late = 0.0;
     if (exact && !service->has_exact) {
-        double soon = expect(o, s, &none, NULL).downtime;
+        double soon = expect(o, s, parts).downtime;
         o->late = 1.0;
-        double late = expect(o, s, &none, NULL).downtime;
+        double late = expect(o, s, parts).downtime;
         double part = late > soon ? (found - soon) / (late - soon) : 0.0;
         o->late = part < 0.0 ? 0.0 : part > 1.0 ? 1.0 : part;
     }
-    double now = expect(o, s, &none, parts).downtime;
+    double now = expect(o, s, parts).downtime;
     return (exact && service->has_exact) || found < now ? 0.0 : found - now;
 }
 
-/* What assumed failure rates mean for the services that have a target. */
-static void add_target_ranges(struct opinion *o, const struct cs_state_parts *parts, bool exact,
-                              struct cs_sizing *sizing)
+/* What the failures, and the numbers that are in doubt, mean for the headline; the latter also for
+ * the services that have a target. */
+static void add_doubts(struct opinion *o, const struct cs_state_parts *parts, bool exact,
+                       struct cs_sizing *sizing)
 {
-    const struct change none = {.failure = CS_NONE};
-    bool solved = solve(o, &none); /* anew: others were in between */
-    for (int s = 0; solved && s < o->states->n_services; s++) {
+    struct cs_doubt *doubt = cs_doubt_new(o->arena, o->campaign, o->states, o->pi);
+    double besides = split(o, sizing, (int)sizing->headline, exact, parts);
+    add_influences(o, parts, sizing);
+    cs_doubt_weigh(doubt, parts, besides, sizing);
+    cs_doubt_ask(doubt, parts, besides, &sizing->doubt_low_us, &sizing->doubt_high_us);
+    for (int s = 0; s < o->states->n_services; s++) {
         struct cs_sizing_service *service = &sizing->services[s];
         if (service->target.availability > 0.0) {
-            double besides = split(o, sizing, s, exact, parts);
-            cs_doubt_range(o->arena, o->campaign, o->states, parts, besides,
-                           &service->target.doubt_low_us, &service->target.doubt_high_us);
+            besides = split(o, sizing, s, exact, parts);
+            cs_doubt_ask(doubt, parts, besides, &service->target.doubt_low_us,
+                         &service->target.doubt_high_us);
         }
     }
+    cs_doubt_answer(doubt);
 }
 
 bool cs_campaign_judge(struct cs_arena *arena, const struct cs_campaign *campaign,
@@ -394,28 +414,19 @@ bool cs_campaign_judge(struct cs_arena *arena, const struct cs_campaign *campaig
         .campaign = campaign,
         .states = cs_states_ask(arena, campaign, options->depth, options->draws),
     };
-    struct change none = {.failure = CS_NONE};
     if (o.states == NULL) {
         return true;
     }
     size_t count = (size_t)o.states->count;
-    o.rates = CS_NEW_ARRAY(arena, double, count *count);
-    o.pi = CS_NEW_ARRAY(arena, double, count);
-    if (!solve(&o, &none)) {
-        return true;
-    }
+    size_t strikes = (size_t)o.states->n_open * (size_t)o.states->n;
+    struct cs_state_parts parts = {.lasts = CS_NEW_ARRAY(arena, double, count),
+                                   .struck = CS_NEW_ARRAY(arena, double, strikes),
+                                   .mended = CS_NEW_ARRAY(arena, double, count *CS_STATE_DEPTH)};
+    solve(&o);
     if (exact) {
-        add_exact(&o, sizing);
+        add_exact(&o, &parts, sizing);
     }
-    size_t changes = count * (size_t)o.states->n;
-    struct cs_state_parts parts = {.time = CS_NEW_ARRAY(arena, double, count),
-                                   .lasts = CS_NEW_ARRAY(arena, double, count),
-                                   .struck = CS_NEW_ARRAY(arena, double, changes),
-                                   .mended = CS_NEW_ARRAY(arena, double, changes)};
-    double besides = split(&o, sizing, (int)sizing->headline, exact, &parts);
-    add_influences(&o, sizing, expect(&o, (int)sizing->headline, &none, NULL).downtime);
-    cs_doubt_carry(arena, campaign, o.states, &parts, besides, sizing);
-    add_target_ranges(&o, &parts, exact, sizing);
+    add_doubts(&o, &parts, exact, sizing);
     sizing->is_uneven = is_uneven(campaign->scenario->design);
     return cs_campaign_agrees(sizing);
 }

@@ -1,7 +1,7 @@
 /* campaign/opinion.h: a second opinion on a campaign: the long run computed, not simulated.
  *
  * If failures and repairs are independent of one another, which of them are under way at a moment
- * is a continuous-time Markov chain whose steady state can be computed exactly. Its states are sets
+ * is a continuous-time Markov chain whose steady state has a closed form. Its states are sets
  * of failures, at most `depth` at a time. What each state and each transition costs the services is
  * asked of the model itself: it is put into the state, given time to settle, and looked at. So no
  * random number decides how often what is met; all that is left to chance are the short times of

@@ -17,6 +17,8 @@ enum {
     DEEP_MOST = 150,   /* … and with several, which take longer */
     DEEP_DRAWS = 4,    /* those are tried so many times less often */
     TRIES = 1024,      /* of the failures together, at least */
+    MANY = 8,          /* of more nodes, or recording servers, each has only … */
+    SAMPLE = 2,        /* … so many of the draws in which it has no role */
     AGEING = 8         /* failures that each installation has behind it */
 };
 
@@ -25,9 +27,11 @@ struct asker {
     struct cs_states *states;
     struct cs_engine *engine;
     struct cs_tally *scrap;
-    struct cs_state_costs ignored;
     struct cs_snapshot *sound; /* by draw: an installation as years leave it */
     struct cs_snapshot begin;  /* the state that is asked about */
+    cs_nodes *owners;          /* by draw: the nodes that have a role */
+    bool *records;             /* by computer: it is there for recording alone */
+    int n_recorders;
     uint32_t draws;
 };
 
@@ -67,14 +71,15 @@ static double count_states(int lasting, int depth)
     return count;
 }
 
-bool cs_state_has(const struct cs_state *state, int failure)
+/* The place of the failure in the state; CS_NONE: it is not under way. */
+static int place_in(const struct cs_state *state, int failure)
 {
     for (int i = 0; i < state->size; i++) {
         if (state->failures[i] == failure) {
-            return true;
+            return i;
         }
     }
-    return false;
+    return CS_NONE;
 }
 
 static struct cs_state add_failure(const struct cs_state *state, int failure)
@@ -91,7 +96,7 @@ static struct cs_state add_failure(const struct cs_state *state, int failure)
 /* The state, which is made when it is new. */
 static int find_state(struct cs_states *states, const struct cs_state *wanted)
 {
-    for (int s = 0; s < states->count; s++) {
+    for (int s = 0; wanted->size > 1 && s < states->count; s++) { /* a single failure is new */
         const struct cs_state *state = &states->all[s];
         bool same = state->size == wanted->size;
         for (int i = 0; same && i < state->size; i++) {
@@ -110,13 +115,18 @@ static void list_states(struct cs_arena *arena, struct cs_states *states)
     int lasting = states->n_lasting;
     size_t most = (size_t)count_states(lasting, states->depth);
     states->all = CS_NEW_ARRAY(arena, struct cs_state, most);
-    states->with = CS_NEW_ARRAY(arena, int, most *(size_t)(lasting + 1));
+    states->n_open = (int)count_states(lasting, states->depth - 1);
+    states->with = CS_NEW_ARRAY(arena, int, (size_t)(states->n_open * lasting) + 1);
     states->count = 1;
-    for (int s = 0; s < states->count; s++) {
+    for (int s = 0; s < states->n_open; s++) {
         for (int i = 0; i < lasting; i++) {
-            bool more = states->all[s].size < states->depth && !cs_state_has(&states->all[s], i);
-            struct cs_state with = more ? add_failure(&states->all[s], i) : states->all[s];
-            states->with[s * lasting + i] = more ? find_state(states, &with) : CS_NONE;
+            int with = CS_NONE;
+            if (place_in(&states->all[s], i) == CS_NONE) {
+                struct cs_state more = add_failure(&states->all[s], i);
+                with = find_state(states, &more);
+                states->all[with].without[place_in(&more, i)] = s;
+            }
+            states->with[s * lasting + i] = with;
         }
     }
     CS_ASSERT((size_t)states->count == most);
@@ -132,6 +142,21 @@ static struct cs_state_costs costs_new(struct cs_arena *arena, const struct cs_s
                                    .later = CS_NEW_ARRAY(arena, double, n)};
 }
 
+static void make_costs(struct cs_arena *arena, struct cs_states *states)
+{
+    int strikes = states->n_open * states->n, repairs = states->count * CS_STATE_DEPTH;
+    states->struck = CS_NEW_ARRAY(arena, struct cs_state_costs, (size_t)strikes);
+    states->mended = CS_NEW_ARRAY(arena, struct cs_state_costs, (size_t)repairs);
+    for (int i = 0; i < strikes; i++) {
+        states->struck[i] = costs_new(arena, states);
+    }
+    for (int s = 0; s < states->count; s++) {
+        for (int i = 0; i < states->all[s].size; i++) {
+            states->mended[s * CS_STATE_DEPTH + i] = costs_new(arena, states);
+        }
+    }
+}
+
 static void run_until(struct asker *a, cs_time until)
 {
     struct cs_due_event event;
@@ -141,8 +166,8 @@ static void run_until(struct asker *a, cs_time until)
     a->engine->w->kernel.state->now_us = until;
 }
 
-/* The failure strikes, or is mended; `costs` takes what follows. */
-static void change(struct asker *a, int failure, bool strikes, struct cs_state_costs *costs)
+/* The failure strikes, or is mended, and everything settles. */
+static void change(struct asker *a, int failure, bool strikes)
 {
     struct cs_engine *e = a->engine;
     cs_time begin = cs_world_now(e->w);
@@ -151,15 +176,23 @@ static void change(struct asker *a, int failure, bool strikes, struct cs_state_c
     cs_because(&e->w->kernel, 0);
     cs_hazard_set(e->w, (uint32_t)a->states->hazards[failure], strikes);
     run_until(a, begin + SETTLES);
+}
+
+/* Adds what has followed from the last change, for so many tries. */
+static void add_costs(const struct asker *a, double tries, struct cs_state_costs *costs)
+{
+    const struct cs_engine *e = a->engine;
     const struct cs_outage_run *now = e->observer->services;
+    cs_time begin = e->observer->from;
     for (int s = 0; s < a->states->n_services; s++) {
         cs_time since = now[s].since > begin ? now[s].since : begin;
         double lost = cs_time_value(e->sample->services[s].downtime) +
                       (now[s].out ? (double)(begin + SETTLES - since) : 0.0);
-        costs->extra[s] += lost - (now[s].out ? (double)SETTLES : 0.0);
-        costs->out[s] += now[s].out;
+        costs->extra[s] += tries * (lost - (now[s].out ? (double)SETTLES : 0.0));
+        costs->out[s] += tries * now[s].out;
     }
-    costs->tries += 1.0;
+    costs->tries += tries;
+    costs->is_sample = costs->is_sample || tries > 1.0;
 }
 
 static int services_out(const struct asker *a)
@@ -188,9 +221,9 @@ static void age(struct asker *a, struct cs_stream *chance)
     }
     int before = services_out(a);
     cs_snapshot_save(e, &a->begin);
-    change(a, failure, true, &a->ignored);
+    change(a, failure, true);
     if (failure < states->n_lasting) {
-        change(a, failure, false, &a->ignored);
+        change(a, failure, false);
     }
     run_until(a, cs_world_now(e->w) + CS_DAY); /* failovers are forgotten */
     if (services_out(a) > before) {
@@ -202,6 +235,7 @@ static void make_sound(struct asker *a, uint64_t seed)
 {
     struct cs_engine *e = a->engine;
     a->sound = CS_NEW_ARRAY(a->arena, struct cs_snapshot, a->draws);
+    a->owners = CS_NEW_ARRAY(a->arena, cs_nodes, a->draws);
     for (uint32_t draw = 0; draw < a->draws; draw++) {
         struct cs_stream chance = cs_stream_named(seed, draw, "age");
         cs_world_reset(e->w, seed, draw);
@@ -215,28 +249,87 @@ static void make_sound(struct asker *a, uint64_t seed)
         }
         a->sound[draw] = cs_snapshot_new(a->arena, e);
         cs_snapshot_save(e, &a->sound[draw]);
+        for (int g = 0; g < e->w->design->n_groups; g++) {
+            a->owners[draw] |= e->w->groups[g].owner == CS_NONE ? 0 : cs_one(e->w->groups[g].owner);
+        }
     }
 }
 
+/* ---- Which draws are tried ---- */
+
+static void find_recorders(struct asker *a)
+{
+    const struct cs_design *design = a->engine->w->design;
+    bool *does_more = CS_NEW_ARRAY(a->arena, bool, (size_t)design->n_computers + 1);
+    a->records = CS_NEW_ARRAY(a->arena, bool, (size_t)design->n_computers + 1);
+    for (int i = 0; i < design->n_components; i++) {
+        const struct cs_component *it = &design->components[i];
+        bool records = it->type == CS_C_RECORDING_SERVER ||
+                       it->type == CS_C_FAILOVER_RECORDING_SERVER;
+        if (it->computer != CS_NONE) {
+            (records ? a->records : does_more)[it->computer] = true;
+        }
+    }
+    for (int i = 0; i < design->n_computers; i++) {
+        a->records[i] = a->records[i] && !does_more[i];
+        a->n_recorders += a->records[i];
+    }
+}
+
+/* Among how many machines the one is that the failure strikes: nodes, or recording servers. */
+static int count_alike(const struct asker *a, const struct cs_hazard *hazard)
+{
+    if (cs_hazard_of_node(hazard) != CS_NONE) {
+        return a->engine->w->design->n_nodes;
+    }
+    int computer = hazard->n_strikes == 1 ? hazard->steps[0].computer : CS_NONE;
+    return computer != CS_NONE && a->records[computer] ? a->n_recorders : 1;
+}
+
+/* For how many draws a try of the failure in this one stands; 0: it is left out. Where its node
+ * has a role, it is always tried. The other draws differ little for it, and in a large design an
+ * evenly spread sample stands for them: each try takes longer, the more machines there are. */
+static double stands_for(const struct asker *a, int failure, uint32_t draw)
+{
+    const struct cs_hazard *hazard = &a->engine->w->design->hazards[a->states->hazards[failure]];
+    int node = cs_hazard_of_node(hazard);
+    cs_nodes struck = node == CS_NONE ? 0 : cs_one(node);
+    if (a->states->depth > 1 || count_alike(a, hazard) <= MANY || (a->owners[draw] & struck) != 0) {
+        return 1.0;
+    }
+    uint32_t others = 1, turn = (uint32_t)failure; /* draws like this one, and its place in them */
+    for (uint32_t i = 0; i < a->draws; i++) {
+        bool is_like = i != draw && (a->owners[i] & struck) == 0;
+        others += is_like;
+        turn += is_like && i < draw;
+    }
+    uint32_t sample = others < SAMPLE ? others : SAMPLE;
+    return turn * sample % others < sample ? (double)others / (double)sample : 0.0;
+}
+
+/* ---- Asking ---- */
+
 /* One more failure in the state, and a repair: that of whichever's turn it is. What is tried again
  * every hour is met by the repair at any moment of that hour: the draws are spread. */
-static void try_failure(struct asker *a, int state, int failure, uint32_t draw)
+static void try_failure(struct asker *a, int state, int failure, uint32_t draw, double tries)
 {
     struct cs_states *states = a->states;
     struct cs_state_costs *struck = &states->struck[state * states->n + failure];
-    change(a, failure, true, struck);
+    change(a, failure, true);
+    add_costs(a, tries, struck);
     if (failure >= states->n_lasting) {
         return;
     }
     run_until(a, cs_world_now(a->engine->w) + LATER);
     for (int s = 0; s < states->n_services; s++) {
-        struck->later[s] += a->engine->observer->services[s].out;
+        struck->later[s] += tries * a->engine->observer->services[s].out;
     }
     run_until(a, cs_world_now(a->engine->w) + SETTLES * draw / a->draws);
     int with = states->with[state * states->n_lasting + failure];
     const struct cs_state *now = &states->all[with];
-    int mended = now->failures[draw % (uint32_t)now->size];
-    change(a, mended, false, &states->mended[with * states->n + mended]);
+    int place = (int)(draw % (uint32_t)now->size);
+    change(a, now->failures[place], false);
+    add_costs(a, tries, &states->mended[with * CS_STATE_DEPTH + place]);
 }
 
 static void ask(struct asker *a, int state)
@@ -247,13 +340,14 @@ static void ask(struct asker *a, int state)
         cs_snapshot_restore(a->engine, &a->sound[draw]);
         for (int i = 0; i < now->size; i++) { /* who was first takes turns, too */
             int next = (i + (int)draw) % now->size;
-            change(a, now->failures[next], true, &a->ignored);
+            change(a, now->failures[next], true);
         }
         cs_snapshot_save(a->engine, &a->begin);
         for (int i = 0; i < a->states->n; i++) {
-            if (!cs_state_has(now, i)) {
+            double tries = place_in(now, i) == CS_NONE ? stands_for(a, i, draw) : 0.0;
+            if (tries > 0.0) {
                 cs_snapshot_restore(a->engine, &a->begin);
-                try_failure(a, state, i, draw);
+                try_failure(a, state, i, draw, tries);
             }
         }
     }
@@ -277,25 +371,17 @@ struct cs_states *cs_states_ask(struct cs_arena *arena, const struct cs_campaign
     }
     list_states(arena, states);
     uint32_t enough = TRIES / (uint32_t)states->n;
-    size_t changes = (size_t)states->count * (size_t)states->n;
-    states->struck = CS_NEW_ARRAY(arena, struct cs_state_costs, changes);
-    states->mended = CS_NEW_ARRAY(arena, struct cs_state_costs, changes);
-    for (size_t i = 0; i < changes; i++) {
-        states->struck[i] = costs_new(arena, states);
-        states->mended[i] = costs_new(arena, states);
-    }
+    make_costs(arena, states);
     struct asker a = {.arena = arena,
                       .states = states,
                       .engine = cs_engine_new(arena, &plain),
                       .scrap = cs_campaign_tally(arena, campaign),
-                      .ignored = costs_new(arena, states),
                       .draws = draws > enough ? draws : enough};
     a.begin = cs_snapshot_new(arena, a.engine);
     make_sound(&a, campaign->options.seed);
-    for (int s = 0; s < states->count; s++) {
-        if (states->all[s].size < states->depth) {
-            ask(&a, s);
-        }
+    find_recorders(&a);
+    for (int s = 0; s < states->n_open; s++) {
+        ask(&a, s);
     }
     cs_engine_free(a.engine);
     return states;

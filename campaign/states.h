@@ -12,11 +12,12 @@ enum { CS_STATE_DEPTH = 3 }; /* failures at a time, at most */
 
 /* What follows from a failure that strikes or is mended, summed up over all tries. By service. */
 struct cs_state_costs {
-    double tries;
-    double *extra; /* microseconds without it while all settles, beyond what the new state costs
-                      anyway */
-    double *out;   /* tries in which it is out in the new state … */
-    double *later; /* … and still, or only then, much later */
+    double tries;   /* one that stands for several counts, in all sums, for as many */
+    bool is_sample; /* not every draw was tried: the times in `extra` are less precise */
+    double *extra;  /* microseconds without it while all settles, beyond what the new state costs
+                       anyway */
+    double *out;    /* tries in which it is out in the new state … */
+    double *later;  /* … and still, or only then, much later */
 };
 
 struct cs_states {
@@ -29,20 +30,22 @@ struct cs_states {
 
     int depth; /* so many at a time */
     int count;
+    int n_open; /* the first so many have room for another failure */
     struct cs_state {
         int size;
         int failures[CS_STATE_DEPTH]; /* ascending */
+        int without[CS_STATE_DEPTH];  /* the states that lack each of them */
     } * all;                          /* the first is soundness */
-    int *with; /* state * n_lasting + failure: the state that has it as well; CS_NONE: none */
-    /* By state * n + failure, from the state in which it strikes or is mended. */
-    struct cs_state_costs *struck, *mended;
+    /* By open state * n_lasting + failure: the state that has it as well; CS_NONE: none. */
+    int *with;
+    struct cs_state_costs *struck; /* by open state * n + the failure that strikes in it */
+    struct cs_state_costs *mended; /* by state * CS_STATE_DEPTH + the failure's place in it */
 };
 
 /* All states of at most `depth` failures, or fewer when that would be too many, with each change
- * tried `draws` times or more. NULL when nothing fails. */
+ * tried `draws` times or more. Of many nodes without a role and of many recording servers, each
+ * has only a sample of the draws. NULL when nothing fails. */
 struct cs_states *cs_states_ask(struct cs_arena *arena, const struct cs_campaign *campaign,
                                 int depth, uint32_t draws);
-
-bool cs_state_has(const struct cs_state *state, int failure);
 
 #endif

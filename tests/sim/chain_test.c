@@ -3,9 +3,9 @@
 #include <math.h>
 #include <string.h>
 
-#include "sim/base/chain.h"
 #include "sim/base/random.h"
 #include "sim/base/real.h"
+#include "tests/sim/chain.h"
 
 enum { STATES_MOST = 40 };
 

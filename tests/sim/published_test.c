@@ -7,12 +7,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/chain.h"
 #include "sim/base/dist.h"
 #include "sim/base/interval.h"
 #include "sim/base/random.h"
 #include "sim/base/stats.h"
 #include "sim/kernel/kernel.h"
+#include "tests/sim/chain.h"
 
 enum { STATES_MOST = 300, MOVES_MOST = 16 };
 

@@ -1,4 +1,4 @@
-/* sim/base/chain.h: exact answers for continuous-time Markov chains.
+/* tests/sim/chain.h: exact answers for continuous-time Markov chains.
  *
  * Solved by the elimination of Grassmann, Taksar and Heyman, which adds, multiplies and divides
  * numbers above 0 and never subtracts: every probability is right to its own last digits, however

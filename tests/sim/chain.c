@@ -1,5 +1,5 @@
-/* sim/base/chain.c: see chain.h. */
-#include "sim/base/chain.h"
+/* tests/sim/chain.c: see chain.h. */
+#include "tests/sim/chain.h"
 
 /* Takes the states from the last to the second out of the chain: who would enter one goes where it
  * leads. False when one leads nowhere. */
