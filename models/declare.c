@@ -498,7 +498,7 @@ static void physical_states(struct cs_world *w)
     }
 }
 
-void cs_declare(struct cs_world *w, uint64_t seed, const char *changes)
+void cs_declare_scenario(struct cs_world *w, uint64_t seed, const char *changes)
 {
     char text[32];
     (void)snprintf(text, sizeof text, "seed/0x%" PRIx64, seed);
@@ -521,6 +521,10 @@ void cs_declare(struct cs_world *w, uint64_t seed, const char *changes)
     cs_link_software(w);
     cs_link_sql(w);
     expect_all(w);
+}
+
+void cs_declare_states(struct cs_world *w)
+{
     cs_starts(w, w->names.cluster, w->g->up ? "Up" : "Down");
     node_states(w);
     network_states(w);
@@ -530,4 +534,10 @@ void cs_declare(struct cs_world *w, uint64_t seed, const char *changes)
     cs_software_states(w);
     cs_sql_states(w);
     cs_because(&w->kernel, 0);
+}
+
+void cs_declare(struct cs_world *w, uint64_t seed, const char *changes)
+{
+    cs_declare_scenario(w, seed, changes);
+    cs_declare_states(w);
 }

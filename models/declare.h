@@ -7,6 +7,10 @@
 /* Emits run.begin, the declarations, and the states at time 0. */
 void cs_declare(struct cs_world *w, uint64_t seed, const char *changes);
 
+/* Its two halves: all before the states, which is the same in every replication; and the states. */
+void cs_declare_scenario(struct cs_world *w, uint64_t seed, const char *changes);
+void cs_declare_states(struct cs_world *w);
+
 /* ---- What its parts have in common, for declare*.c alone ---- */
 
 /* One record each, caused by nothing but the design and the scenario. A NULL text is not told. */

@@ -86,10 +86,10 @@ enum cs_run_end cs_run_advance(struct cs_world *w, cs_time until, uint64_t event
     return CS_RUN_HORIZON;
 }
 
-enum cs_run_end cs_run(struct cs_arena *arena, const struct cs_scenario *scenario,
-                       const struct cs_run_options *options, struct cs_run_summary *summary)
+/* A world at time 0 whose scenario is declared. */
+static struct cs_world *begin(struct cs_arena *arena, const struct cs_scenario *scenario,
+                              const struct cs_run_options *options)
 {
-    static const char *const names[] = {"horizon", "limit"};
     cs_models_prepare();
     struct cs_world *w = cs_world_new(arena, scenario);
     w->eager = options->eager;
@@ -99,7 +99,29 @@ enum cs_run_end cs_run(struct cs_arena *arena, const struct cs_scenario *scenari
     w->kernel.row_uses = options->row_uses;
     w->kernel.permute = options->permute;
     cs_world_reset(w, options->seed, options->replication);
-    cs_declare(w, options->seed, options->changes);
+    if (options->declared == 0) {
+        cs_declare_scenario(w, options->seed, options->changes);
+    } else {
+        w->kernel.state->seq = options->declared;
+    }
+    return w;
+}
+
+uint64_t cs_run_declare(struct cs_arena *arena, const struct cs_scenario *scenario,
+                        const struct cs_run_options *options)
+{
+    struct cs_world *w = begin(arena, scenario, options);
+    uint64_t declared = w->kernel.state->seq;
+    cs_declare_states(w);
+    return declared;
+}
+
+enum cs_run_end cs_run(struct cs_arena *arena, const struct cs_scenario *scenario,
+                       const struct cs_run_options *options, struct cs_run_summary *summary)
+{
+    static const char *const names[] = {"horizon", "limit"};
+    struct cs_world *w = begin(arena, scenario, options);
+    cs_declare_states(w);
     cs_actions_place(w);
     cs_hazards_place(w);
     enum cs_run_end end = cs_run_advance(w, w->horizon, options->event_limit);

@@ -22,6 +22,8 @@ struct cs_run_options {
     const char *changes;
     uint64_t *row_uses;    /* NULL, or the kernel's counters of the tables' rows (cs_kernel) */
     bool notes_left_out; /* the trace names the actions that an early `until` leaves out */
+    /* What cs_run_declare returned, if the sink has those records already; else 0. */
+    uint64_t declared;
 };
 
 enum cs_run_end {
@@ -41,6 +43,11 @@ struct cs_run_summary {
  * needs is the arena's. `summary` may be NULL. Returns how the run ended. */
 enum cs_run_end cs_run(struct cs_arena *arena, const struct cs_scenario *scenario,
                        const struct cs_run_options *options, struct cs_run_summary *summary);
+
+/* Gives the sink only the head of the trace. Returns how many of its records are the same in every
+ * replication: all before the initial states, of which votes are a matter of chance. */
+uint64_t cs_run_declare(struct cs_arena *arena, const struct cs_scenario *scenario,
+                        const struct cs_run_options *options);
 
 /* Executes the events of a world (models/world.h) up to and including `until`, which is not before
  * its present, and moves the clock there. With CS_RUN_LIMIT the clock stays at the last event;

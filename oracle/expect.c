@@ -1,7 +1,7 @@
 /* oracle/expect.c: each form of expectation, decided as early as it can be. */
 #include "oracle/expect_private.h"
 
-#include "oracle/observed/map.h"
+#include "sim/base/map.h"
 #include "oracle/observed/software.h"
 
 #include <stdlib.h>
@@ -31,9 +31,9 @@ static void add(struct cs_expects *expects, const struct cs_record *record)
     it->verdict->expect = record;
     it->verdict->id = record->rule == NULL ? "" : record->rule;
     it->verdict->verdict = CS_VERDICT_UNDECIDED;
-    it->next = (int)cs_ow_map_get(expects->by_subject, record->subject, strlen(record->subject),
+    it->next = (int)cs_map_get(expects->by_subject, record->subject, strlen(record->subject),
                                   -1);
-    cs_ow_map_put(expects->by_subject, record->subject, (int64_t)expects->count);
+    cs_map_put(expects->by_subject, record->subject, (int64_t)expects->count);
     expects->count++;
 }
 
@@ -41,7 +41,7 @@ struct cs_expects *cs_expects_new(struct cs_observed *world)
 {
     struct cs_expects *expects = CS_NEW(world->arena, struct cs_expects);
     expects->world = world;
-    expects->by_subject = cs_ow_map_new(world->arena);
+    expects->by_subject = cs_map_new(world->arena, 32);
     size_t room = 0;
     for (size_t i = 0; i < world->trace->count; i++) {
         room += world->trace->records[i].kind == CS_KIND_EXPECT;
@@ -138,7 +138,7 @@ bool cs_expect_has_own_target(const struct cs_expects *expects, const struct cs_
                               enum cs_failure_type type)
 {
     const char *subject = it->record->subject;
-    int64_t at = cs_ow_map_get(expects->by_subject, subject, strlen(subject), -1);
+    int64_t at = cs_map_get(expects->by_subject, subject, strlen(subject), -1);
     for (; at >= 0; at = expects->all[at].next) {
         const struct cs_expect *other = &expects->all[at];
         if (other->form == TARGET_OUTAGE && other->record->to != NULL &&
@@ -244,7 +244,7 @@ void cs_expects_settle(struct cs_expects *expects, cs_time next)
 static void see_state(struct cs_expects *expects, const struct cs_record *record,
                       const char *subject)
 {
-    int64_t at = cs_ow_map_get(expects->by_subject, subject, strlen(subject), -1);
+    int64_t at = cs_map_get(expects->by_subject, subject, strlen(subject), -1);
     while (at >= 0) {
         struct cs_expect *it = &expects->all[at];
         it->state = record->to;

@@ -63,7 +63,7 @@ struct cs_expects {
     struct cs_expect *all;
     struct cs_expect_verdict *verdicts;
     size_t count;
-    struct cs_ow_map *by_subject, *by_action;
+    struct cs_map *by_subject, *by_action;
     bool *meant;   /* resources that are meant to be online */
     bool *stopped; /* by resource: somebody took it offline, and it has not been Online since */
     bool meant_ready;

@@ -128,8 +128,26 @@ void *cs_case_cell(const struct cs_case *of, struct cs_cells *cells, int index, 
     return (char *)cells->cells + (size_t)index * size;
 }
 
+/* Hundreds of recording servers may have a duty each: the usual ones are found by `who`. */
+static bool is_indexed(int who, int whom)
+{
+    return whom == 0 && who >= 0;
+}
+
+static void index_duty(struct cs_case *of, const struct cs_duty *duty, bool is_open)
+{
+    if (is_indexed(duty->who, duty->whom)) {
+        int *place = cs_case_cell(of, &of->places, duty->who, sizeof *place);
+        *place = is_open ? 1 + (int)(duty - of->duties) : 0;
+    }
+}
+
 struct cs_duty *cs_duty_find(struct cs_case *of, int who, int whom)
 {
+    if (is_indexed(who, whom)) {
+        int place = who < of->places.room ? ((const int *)of->places.cells)[who] : 0;
+        return place == 0 ? NULL : &of->duties[place - 1];
+    }
     for (int i = 0; i < of->duty_count; i++) {
         if (of->duties[i].who == who && of->duties[i].whom == whom) {
             return &of->duties[i];
@@ -160,13 +178,19 @@ void cs_duty_open(struct cs_case *of, struct cs_duty duty)
         of->duties = bigger;
         of->duty_room = room;
     }
-    of->duties[of->duty_count++] = duty;
+    of->duties[of->duty_count] = duty;
+    index_duty(of, &of->duties[of->duty_count++], true);
 }
 
 void cs_duty_drop(struct cs_case *of, struct cs_duty *duty)
 {
-    if (duty != NULL) {
-        *duty = of->duties[--of->duty_count];
+    if (duty == NULL) {
+        return;
+    }
+    index_duty(of, duty, false);
+    if (duty != &of->duties[--of->duty_count]) {
+        *duty = of->duties[of->duty_count];
+        index_duty(of, duty, true);
     }
 }
 
@@ -214,15 +238,17 @@ static void open_cases(struct judge *judge, struct cs_arena *arena)
         of->verdict->rule = &of->code->text;
         of->memory = of->code->memory > 0 ? cs_arena_take(arena, of->code->memory) : NULL;
     }
+    struct cs_case **list = CS_NEW_ARRAY(arena, struct cs_case *, judge->count + 1);
     for (int kind = 0; kind <= CS_KINDS; kind++) {
         const uint32_t wanted = kind == CS_KINDS ? CS_SEES_ALL : UINT32_C(1) << kind;
-        struct cs_case **next = CS_NEW_ARRAY(arena, struct cs_case *, judge->count + 1);
-        judge->by_kind[kind] = next;
+        size_t used = 0;
         for (size_t i = 0; i < judge->count; i++) {
             if ((judge->cases[i].code->kinds & wanted) == wanted) {
-                *next++ = &judge->cases[i];
+                list[used++] = &judge->cases[i];
             }
         }
+        list[used] = NULL;
+        judge->by_kind[kind] = cs_arena_copy(arena, list, used + 1, sizeof(struct cs_case *));
     }
     judge->settling = CS_NEW_ARRAY(arena, struct cs_case *, judge->count + 1);
     for (size_t i = 0, used = 0; i < judge->count; i++) {
@@ -375,25 +401,91 @@ static void conclude(struct judge *judge)
     result->exit_status = failed ? 1 : undecided ? 4 : 0;
 }
 
-struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_trace *trace)
+static void begin(struct judge *judge, struct cs_arena *arena, const struct cs_trace *trace)
 {
-    struct judge judge = {.world = cs_told_new(arena, trace),
-                          .count = cs_oracle_rule_count(),
-                          .result = CS_NEW(arena, struct cs_judgement)};
-    judge.cases = CS_NEW_ARRAY(arena, struct cs_case, judge.count);
-    judge.result->rules = CS_NEW_ARRAY(arena, struct cs_rule_verdict, judge.count);
-    judge.result->rule_count = judge.count;
-    open_cases(&judge, arena);
-    judge.expects = cs_expects_new(judge.world);
-    for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
-        if (record->kind != CS_KIND_EAGER) {
-            take(&judge, record);
+    *judge = (struct judge){.world = cs_told_new(arena, trace),
+                            .count = cs_oracle_rule_count(),
+                            .result = CS_NEW(arena, struct cs_judgement)};
+    judge->cases = CS_NEW_ARRAY(arena, struct cs_case, judge->count);
+    judge->result->rules = CS_NEW_ARRAY(arena, struct cs_rule_verdict, judge->count);
+    judge->result->rule_count = judge->count;
+    open_cases(judge, arena);
+    judge->expects = cs_expects_new(judge->world);
+}
+
+static void take_from(struct judge *judge, size_t first)
+{
+    const struct cs_trace *trace = judge->world->trace;
+    for (size_t i = first; i < trace->count; i++) {
+        if (trace->records[i].kind != CS_KIND_EAGER) {
+            take(judge, &trace->records[i]);
         }
     }
-    end_instant(&judge, judge.world->now + 1);
-    conclude(&judge);
-    return judge.result;
+}
+
+static struct cs_judgement *finish(struct judge *judge, size_t first)
+{
+    take_from(judge, first);
+    end_instant(judge, judge->world->now + 1);
+    conclude(judge);
+    return judge->result;
+}
+
+struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_trace *trace)
+{
+    struct judge judge;
+    begin(&judge, arena, trace);
+    return finish(&judge, 0);
+}
+
+/* It lies in its own arena with all that the rules remember, so restoring that resets it. No rule
+ * looks ahead from a record of the head. */
+struct cs_oracle {
+    struct cs_arena *arena;
+    struct judge judge;
+    const struct cs_trace *head;
+};
+
+struct cs_oracle *cs_oracle_new(const struct cs_trace *head)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_oracle *oracle = CS_NEW(arena, struct cs_oracle);
+    oracle->arena = arena;
+    oracle->head = head;
+    begin(&oracle->judge, arena, head);
+    take_from(&oracle->judge, 0);
+    cs_arena_save(arena);
+    return oracle;
+}
+
+void cs_oracle_free(struct cs_oracle *oracle)
+{
+    cs_arena_free(oracle == NULL ? NULL : oracle->arena);
+}
+
+/* Texts are compared by their addresses: a trace shares those of the head that it continues. */
+static bool begins_with(const struct cs_trace *trace, const struct cs_trace *head)
+{
+    bool same = trace->count >= head->count;
+    for (size_t i = 0; same && i < head->count; i++) {
+        const struct cs_record *a = &trace->records[i], *b = &head->records[i];
+        same = a->seq == b->seq && a->t_us == b->t_us && a->kind == b->kind &&
+               a->cause == b->cause && a->subject == b->subject && a->object == b->object &&
+               a->from == b->from && a->to == b->to && a->what == b->what && a->rule == b->rule &&
+               a->has_value == b->has_value && a->value == b->value;
+    }
+    return same;
+}
+
+const struct cs_judgement *cs_oracle_judge_rest(struct cs_oracle *oracle,
+                                                const struct cs_trace *trace)
+{
+    cs_arena_restore(oracle->arena);
+    if (!begins_with(trace, oracle->head)) {
+        return cs_oracle_judge(oracle->arena, trace);
+    }
+    cs_told_attach(oracle->judge.world, trace);
+    return finish(&oracle->judge, oracle->head->count);
 }
 
 void cs_oracle_require_targets(struct cs_judgement *judgement)

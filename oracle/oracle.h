@@ -11,6 +11,17 @@
  * nothing. A cluster has at most 64 nodes; what concerns further ones is not judged. */
 struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_trace *trace);
 
+/* An oracle that has judged the head that many traces share: records at time 0, among them all
+ * expectations and none of an action or fault. `head` must outlive it. For one thread at a time. */
+struct cs_oracle;
+struct cs_oracle *cs_oracle_new(const struct cs_trace *head);
+void cs_oracle_free(struct cs_oracle *oracle); /* NULL is allowed */
+
+/* The same as cs_oracle_judge, and quicker if the trace begins with that head and has no further
+ * expectations, as cs_trace_continue makes it. The result lives until the oracle is used again. */
+const struct cs_judgement *cs_oracle_judge_rest(struct cs_oracle *oracle,
+                                                const struct cs_trace *trace);
+
 /* The number of rules, and the rule `index` of them (0 …), NULL past the end; static. */
 size_t cs_oracle_rule_count(void);
 const struct cs_rule *cs_oracle_rule(size_t index);

@@ -1,26 +1,35 @@
 /* Runs and judges the replications of one scenario as a batch. */
 #include "study/repeat.h"
 
+#include "study/replications.h"
+
 uint64_t cs_runs_default(uint64_t records)
 {
     uint64_t runs = records == 0 ? 0 : CS_RUNS_BUDGET / records;
     return runs < CS_RUNS_FEW ? 0 : runs > CS_RUNS_DEFAULT ? CS_RUNS_DEFAULT : runs;
 }
 
+struct repeater {
+    const struct cs_repetition *repetition;
+    struct cs_replications replications;
+    /* Made when first used. Jobs that run at the same time are less than `window` apart, so a job
+     * has the one at its number modulo that to itself. */
+    struct cs_oracle **oracles;
+    size_t window;
+};
+
 /* The trace is freed at once: in the job's arena it would stay until its turn to be taken. */
 static const void *run_one(void *context, size_t job, struct cs_arena *results)
 {
     (void)results;
-    const struct cs_repetition *repetition = context;
+    const struct repeater *repeater = context;
+    const struct cs_repetition *repetition = repeater->repetition;
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    struct cs_trace *trace = cs_trace_new(arena);
-    struct cs_run_options options = repetition->options;
-    trace->without_digests = true;
-    options.replication = (uint32_t)job;
-    options.sink = cs_trace_add;
-    options.sink_argument = trace;
-    (void)cs_run(arena, repetition->scenario, &options, NULL);
-    const struct cs_judgement *judgement = cs_oracle_judge(arena, trace);
+    const struct cs_trace *trace = cs_replication_trace(arena, &repeater->replications,
+                                                        (uint32_t)job);
+    struct cs_oracle **oracle = &repeater->oracles[job % repeater->window];
+    *oracle = *oracle == NULL ? cs_oracle_new(repeater->replications.head) : *oracle;
+    const struct cs_judgement *judgement = cs_oracle_judge_rest(*oracle, trace);
     repetition->take(repetition->context, job, cs_story_new(arena, trace), judgement);
     cs_arena_free(arena);
     return NULL;
@@ -29,8 +38,18 @@ static const void *run_one(void *context, size_t job, struct cs_arena *results)
 struct cs_batch_end cs_repeat(const struct cs_workers *workers,
                               const struct cs_repetition *repetition)
 {
-    struct cs_repetition own = *repetition;
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    struct repeater repeater = {
+        .repetition = repetition,
+        .replications = cs_replications_of(arena, repetition->scenario, repetition->options),
+        .window = workers->window(workers, repetition->count)};
+    repeater.oracles = CS_NEW_ARRAY(arena, struct cs_oracle *, repeater.window);
     const struct cs_batch batch = {
-        .count = own.count, .unit = "runs", .run = run_one, .context = &own};
-    return cs_batch_run(workers, &batch);
+        .count = repetition->count, .unit = "runs", .run = run_one, .context = &repeater};
+    const struct cs_batch_end end = cs_batch_run(workers, &batch);
+    for (size_t i = 0; i < repeater.window; i++) {
+        cs_oracle_free(repeater.oracles[i]);
+    }
+    cs_arena_free(arena);
+    return end;
 }

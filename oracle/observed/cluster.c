@@ -2,8 +2,8 @@
 #include "oracle/observed/cluster.h"
 
 #include "oracle/observed/declare.h"
-#include "oracle/observed/map.h"
 #include "oracle/observed/software.h"
+#include "sim/base/map.h"
 
 #include <string.h>
 
@@ -53,26 +53,31 @@ const char *cs_ow_prop_text(enum cs_ow_prop prop)
     return prop < CS_OWP_COUNT ? prop_texts[prop] : "?";
 }
 
+void cs_told_attach(struct cs_observed *world, const struct cs_trace *trace)
+{
+    world->trace = trace;
+    for (size_t i = 0; i < trace->count; i++) {
+        world->told[trace->records[i].kind] |= trace->records[i].t_us > 0;
+    }
+}
+
 struct cs_observed *cs_told_new(struct cs_arena *arena, const struct cs_trace *trace)
 {
     struct cs_observed *world = CS_NEW(arena, struct cs_observed);
     world->arena = arena;
-    world->trace = trace;
+    cs_told_attach(world, trace);
     world->addresses = cs_software_addresses(arena);
     world->revision = 1;
-    world->entities = cs_ow_map_new(arena);
-    world->states = cs_ow_map_new(arena);
-    world->props = cs_ow_map_new(arena);
+    world->entities = cs_map_new(arena, 256);
+    world->states = cs_map_new(arena, CS_OWS_COUNT);
+    world->props = cs_map_new(arena, CS_OWP_COUNT);
     world->witness = -1;
     world->cluster_state = CS_OWS_UNKNOWN;
     for (int i = 0; i < CS_OWS_COUNT; i++) {
-        cs_ow_map_put(world->states, state_texts[i], i);
+        cs_map_put(world->states, state_texts[i], i);
     }
     for (int i = 0; i < CS_OWP_COUNT; i++) {
-        cs_ow_map_put(world->props, prop_texts[i], i);
-    }
-    for (size_t i = 0; i < trace->count; i++) {
-        world->told[trace->records[i].kind] |= trace->records[i].t_us > 0;
+        cs_map_put(world->props, prop_texts[i], i);
     }
     for (size_t i = 0; i < trace->count && world->version == 0; i++) {
         const struct cs_record *record = &trace->records[i];
@@ -88,7 +93,7 @@ struct cs_ow_ref cs_told_find(const struct cs_observed *world, const char *name)
     if (name == NULL) {
         return CS_OW_NOBODY;
     }
-    int64_t number = cs_ow_map_get(world->entities, name, strlen(name), -1);
+    int64_t number = cs_map_get(world->entities, name, strlen(name), -1);
     if (number < 0) {
         return CS_OW_NOBODY;
     }
@@ -106,12 +111,12 @@ enum cs_ow_state cs_told_state(const struct cs_observed *world, const char *text
     if (text == NULL) {
         return CS_OWS_COUNT;
     }
-    return (enum cs_ow_state)cs_ow_map_get(world->states, text, strlen(text), CS_OWS_COUNT);
+    return (enum cs_ow_state)cs_map_get(world->states, text, strlen(text), CS_OWS_COUNT);
 }
 
 enum cs_ow_prop cs_told_prop_named(const struct cs_observed *world, const char *name)
 {
-    return (enum cs_ow_prop)cs_ow_map_get(world->props, name, strlen(name), CS_OWP_COUNT);
+    return (enum cs_ow_prop)cs_map_get(world->props, name, strlen(name), CS_OWP_COUNT);
 }
 
 const char *cs_told_node_name(const struct cs_observed *world, int node)
@@ -236,13 +241,12 @@ static void count_record(struct cs_observed *world, const struct cs_record *reco
 
 bool cs_told_by_action(const struct cs_observed *world, const struct cs_record *record)
 {
-    for (int i = 0; i < world->counts[CS_OW_ACTION]; i++) {
-        const struct cs_record *action = world->actions[i].record;
-        if (action != NULL && action->seq == record->cause) {
-            return true;
-        }
+    const struct cs_record *cause = cs_trace_find(world->trace, record->cause);
+    if (cause == NULL || cause->kind != CS_KIND_ACTION) {
+        return false;
     }
-    return false;
+    struct cs_ow_ref action = cs_told_find(world, cause->subject);
+    return action.type == CS_OW_ACTION && world->actions[action.index].record == cause;
 }
 
 /* Online again on the same node, by itself, before the long retry: a restart in place. */
@@ -442,7 +446,7 @@ uint64_t cs_told_nodes(const struct cs_observed *world, const char *list)
     while (list != NULL && *list != '\0') {
         const char *comma = strchr(list, ',');
         size_t length = comma == NULL ? strlen(list) : (size_t)(comma - list);
-        int64_t number = cs_ow_map_get(world->entities, list, length, -1);
+        int64_t number = cs_map_get(world->entities, list, length, -1);
         if (number >= 0 && (number >> 32) == CS_OW_NODE) {
             nodes |= UINT64_C(1) << (number & 63);
         }

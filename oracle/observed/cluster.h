@@ -341,7 +341,7 @@ struct cs_ow_copy {
     cs_time address_since;
 };
 
-struct cs_ow_map;
+struct cs_map;
 
 struct cs_ow_addresses;
 
@@ -352,7 +352,7 @@ struct cs_observed {
     const struct cs_trace *trace;
     bool told[CS_KINDS]; /* kinds that are told after the beginning: others are not missing */
     cs_time now;
-    struct cs_ow_map *entities, *states, *props;
+    struct cs_map *entities, *states, *props;
     struct cs_ow_node *nodes;
     struct cs_ow_group *groups;
     struct cs_ow_resource *resources;
@@ -406,7 +406,11 @@ struct cs_observed {
 };
 
 void cs_ow_set_add(struct cs_arena *arena, struct cs_ow_set *set, int index);
-bool cs_ow_set_has(const struct cs_ow_set *set, int index);
+static inline bool cs_ow_set_has(const struct cs_ow_set *set, int index)
+{
+    return index >= 0 && index / 64 < set->room &&
+           (set->words[index / 64] >> index % 64 & 1) != 0;
+}
 
 /* Room for one more element of an array that has `used`; the array, or a bigger copy. */
 void *cs_told_grown(struct cs_observed *world, void *array, int used, int *room, size_t size);
@@ -416,6 +420,9 @@ void cs_told_mended(struct cs_observed *world, struct cs_ow_ref who, enum cs_ow_
 
 /* A world without anything, for a trace. */
 struct cs_observed *cs_told_new(struct cs_arena *arena, const struct cs_trace *trace);
+
+/* Goes on with another trace, which begins with the records that were taken in so far. */
+void cs_told_attach(struct cs_observed *world, const struct cs_trace *trace);
 
 /* Takes one record in. */
 void cs_told_update(struct cs_observed *world, const struct cs_record *record);

@@ -2,8 +2,8 @@
  * what. */
 #include "oracle/observed/declare.h"
 
-#include "oracle/observed/map.h"
 #include "oracle/observed/software.h"
+#include "sim/base/map.h"
 
 #include <string.h>
 
@@ -56,7 +56,7 @@ int cs_ow_version(const char *text)
 
 static void put(struct cs_observed *world, const char *name, enum cs_ow_type type, int index)
 {
-    cs_ow_map_put(world->entities, name, ((int64_t)type << 32) | index);
+    cs_map_put(world->entities, name, ((int64_t)type << 32) | index);
 }
 
 static void add_node(struct cs_observed *world, const char *name, int64_t id)

@@ -205,12 +205,6 @@ void cs_ow_set_add(struct cs_arena *arena, struct cs_ow_set *set, int index)
     set->words[index / 64] |= UINT64_C(1) << index % 64;
 }
 
-bool cs_ow_set_has(const struct cs_ow_set *set, int index)
-{
-    return index >= 0 && index / 64 < set->room &&
-           (set->words[index / 64] >> index % 64 & 1) != 0;
-}
-
 static void link_component(struct cs_observed *world, struct cs_ow_component *it, const char *how)
 {
     struct cs_ow_ref b = world->object;
@@ -774,6 +768,29 @@ bool cs_told_needs_ok(const struct cs_observed *world, int copy)
         }
     }
     return true;
+}
+
+/* Whether what a copy needs depends on nothing but its address and the text of its needs. */
+static bool has_plain_needs(const struct cs_observed *world, const struct cs_ow_copy *copy)
+{
+    if (copy->component < 0 || world->components[copy->component].databases.room > 0 ||
+        cs_told_is_a(world, copy->component, CS_OWT_IDENTITY_PROVIDER)) {
+        return false;
+    }
+    const struct cs_ow_needs *needs = needs_of(world, copy->component);
+    for (size_t i = 0; i < needs->count; i++) {
+        if (needs->list[i].iis) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool cs_told_same_needs(const struct cs_observed *world, int copy, int other)
+{
+    const struct cs_ow_copy *a = &world->copies[copy], *b = &world->copies[other];
+    return a->address == b->address && has_plain_needs(world, a) && has_plain_needs(world, b) &&
+           world->components[a->component].needs == world->components[b->component].needs;
 }
 
 bool cs_told_software_works(const struct cs_observed *world, struct cs_ow_ref who)

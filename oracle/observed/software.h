@@ -83,6 +83,8 @@ bool cs_told_account_ok(const struct cs_observed *world);
 /* Whether all that a copy needs is there: its databases, and a running copy of each component that
  * it names among its needs, an account that is sure to reach them, and nothing broken between. */
 bool cs_told_needs_ok(const struct cs_observed *world, int copy);
+/* True when that is sure to be the same for both, as for most of hundreds of recording servers. */
+bool cs_told_same_needs(const struct cs_observed *world, int copy, int other);
 
 /* Whether a thing does what it is there for: a client works, a database is ONLINE, a copy (or any
  * copy of a component) runs, an instance or a computer runs. */

@@ -117,8 +117,8 @@ static bool same_thing(const char *one, const char *other)
 static bool demands(const struct pair *pair, const struct cs_record *record)
 {
     return pair->kind == record->kind &&
-           (pair->type == NULL || strncmp(record->subject, pair->type, strlen(pair->type)) == 0) &&
            (pair->word == NULL || cs_same_text(word_of(record), pair->word)) &&
+           (pair->type == NULL || strncmp(record->subject, pair->type, strlen(pair->type)) == 0) &&
            (pair->number == 0 || (record->has_value && record->value == pair->number));
 }
 

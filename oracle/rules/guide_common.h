@@ -51,8 +51,13 @@ static inline bool cs_guide_client(const struct cs_observed *world, int client,
  * the computer of a share was shut down: the next cluster may put a role anywhere. */
 void cs_guide_excuse_witness(struct cs_case *of);
 
-/* The duty of a copy that waits or starts, with all that it needs and `ready` (what else the rule
- * asks for): it is Running in twice the time that it takes and two minutes (ours). */
+static inline bool cs_guide_on_its_way(const struct cs_ow_copy *copy)
+{
+    return copy->state == CS_OWS_WAITING || copy->state == CS_OWS_STARTING;
+}
+
+/* The duty of a copy that is on its way and `ready` (it has all that it needs, and what else the
+ * rule asks for): it is Running in twice the time that it takes and two minutes (ours). */
 void cs_guide_reconnects(struct cs_case *of, int copy, bool ready);
 
 #endif

@@ -148,6 +148,14 @@ static int behind_name(const struct cs_observed *world, enum cs_ow_component_typ
     return node >= 0 && cs_guide_running(world, service, node) >= 0 ? node : -1;
 }
 
+/* What every promise presumes. False without a look for a client that has worked since an earlier
+ * instant: nothing is promised to it. */
+static bool is_promised(const struct cs_observed *world, const struct cs_ow_thing *client)
+{
+    return (client->state != CS_OWS_WORKING || client->since == world->now) &&
+           people_log_in(world) && cs_guide_followed(world, CS_GUIDE_ANY_NODE);
+}
+
 /* A client that is served well (`ready`) works at once, or within five minutes. */
 static void settle_promise(struct cs_case *of, int client, bool ready)
 {
@@ -170,7 +178,6 @@ static void settle_promise(struct cs_case *of, int client, bool ready)
 static void settle_registered(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
-    const bool sound = people_log_in(world) && cs_guide_followed(world, CS_GUIDE_ANY_NODE);
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
         const struct registered_service *service = service_for(world, i);
@@ -192,7 +199,7 @@ static void settle_registered(struct cs_case *of)
             }
         }
         bool trusted = service->component == CS_OWT_MANAGEMENT_SERVER;
-        bool ready = sound && behind_name(world, service->component) >= 0 &&
+        bool ready = is_promised(world, it) && behind_name(world, service->component) >= 0 &&
                      (!trusted || cs_guide_running(world, CS_OWT_TRUSTED_SERVER, -1) >= 0);
         settle_promise(of, i, ready);
     }
@@ -239,8 +246,7 @@ static void settle_served(struct cs_case *of)
             continue;
         }
         bool any = false, works = it->state == CS_OWS_WORKING;
-        bool ready = served(world, i, &any) && people_log_in(world) &&
-                     cs_guide_followed(world, CS_GUIDE_ANY_NODE);
+        bool ready = served(world, i, &any) && is_promised(world, it);
         if (works && !any) {
             cs_case_broken(of, it->seq, world->now,
                            "%s works at %s although no server for it is running", it->name,
@@ -316,12 +322,20 @@ static bool uses_manager(const struct cs_observed *world, const struct cs_ow_cop
 static void settle_register(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
+    int asked = -1; /* the copy that `ready` was found for */
+    bool ready = false;
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
         const struct cs_ow_copy *it = &world->copies[i];
-        if (uses_manager(world, it)) {
-            cs_guide_reconnects(of, i, cs_told_names_role(world, it->address) &&
-                                           cs_guide_configured(world));
+        bool on_its_way = cs_guide_on_its_way(it);
+        if ((!on_its_way && of->duty_count == 0) || !uses_manager(world, it)) {
+            continue;
         }
+        if (on_its_way && (asked < 0 || !cs_told_same_needs(world, asked, i))) {
+            asked = i;
+            ready = cs_told_names_role(world, it->address) && cs_guide_configured(world) &&
+                    cs_told_needs_ok(world, i);
+        }
+        cs_guide_reconnects(of, i, ready);
     }
 }
 

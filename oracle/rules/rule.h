@@ -33,6 +33,13 @@ struct cs_rule_code {
 #define CS_SEES(kind) (UINT32_C(1) << CS_KIND_##kind)
 #define CS_SEES_ALL   (~UINT32_C(0))
 
+/* A rule's memory about entities of which there may be any number: a cell for each index, zeroed
+ * at first. */
+struct cs_cells {
+    void *cells;
+    int room;
+};
+
 /* One rule on one trace. */
 struct cs_case {
     const struct cs_rule_code *code;
@@ -41,13 +48,7 @@ struct cs_case {
     struct cs_rule_verdict *verdict;
     struct cs_duty *duties;
     int duty_count, duty_room;
-};
-
-/* A rule's memory about entities of which there may be any number: a cell for each index, zeroed
- * at first. */
-struct cs_cells {
-    void *cells;
-    int room;
+    struct cs_cells places; /* an int for each `who`: 1 + the place of its duty with whom 0 */
 };
 
 /* The cell of an index; valid until another one is asked for. */

@@ -523,7 +523,8 @@ static void settle_back(struct cs_case *of)
         if (!uses(world, i)) {
             continue;
         }
-        cs_guide_reconnects(of, i, true);
+        cs_guide_reconnects(of, i,
+                            cs_guide_on_its_way(&world->copies[i]) && cs_told_needs_ok(world, i));
     }
 }
 

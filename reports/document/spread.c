@@ -71,12 +71,10 @@ struct cs_spread *cs_spread_new(struct cs_arena *arena, const struct cs_report *
 void cs_spread_take(struct cs_spread *spread, size_t number, const struct cs_report *run)
 {
     CS_ASSERT(number < spread->count);
-    for (size_t i = 0; i < run->outages->count; i++) {
-        const struct cs_served *served = &run->outages->served[i];
-        for (size_t j = 0; j < spread->n_services; j++) {
-            if (strcmp(served->told->id, spread->services[j].id) == 0) {
-                spread->services[j].times[number] = time_of(served);
-            }
+    for (size_t i = 0; i < spread->n_services; i++) {
+        const struct cs_served *served = cs_served_find(run->outages, spread->services[i].id);
+        if (served != NULL) {
+            spread->services[i].times[number] = time_of(served);
         }
     }
     spread->ends[number] = end_of(run);

@@ -1,3 +1,4 @@
+/* Finds when each role and service was unavailable, in one pass through the trace. */
 #include <string.h>
 
 #include "reports/language/language.h"
@@ -17,22 +18,61 @@ struct piece {
     bool spare;   /* so it was when the cluster called its role Online: another took its place */
 };
 
+/* What is known of a place in `served` while the trace is read. */
+struct watch {
+    size_t first, end; /* all of its pieces are among these */
+    bool out;          /* an outage is open */
+    bool touched;      /* something of this instant concerns it */
+    bool hosted;       /* the copy beside the Management Server is the one that counts */
+    const struct cs_record *change; /* the first record of this instant that stopped it */
+    const struct cs_record *mend;   /* the last one that brought it nearer */
+};
+
+/* Of an entity of the story. */
+struct entity {
+    const struct cs_told *first, *next; /* the first that it contains; the next beside it. NULL */
+    struct piece *piece;                /* NULL: it is none */
+};
+
 struct tally {
     const struct cs_story *story;
     struct cs_outages *result;
+    struct entity *entities; /* by place in `told` */
     struct piece *pieces;
     size_t n_pieces;
-    bool *out;     /* by place in `served`: an outage is open */
-    bool *touched; /* by place: something of this instant concerns it */
-    const struct cs_record *
-        *change;                   /* by place: the first record of this instant that stopped it */
-    const struct cs_record **mend; /* by place: the last one that brought it nearer */
-    bool by_state;                 /* the trace has no `work` */
+    struct watch *watches;    /* by place in `served` */
+    size_t *touched, *hosted; /* the places whose watches say so */
+    size_t n_touched, n_hosted;
+    bool by_state; /* the trace has no `work` */
     const struct cs_serving *serving;
     const char *serving_on; /* the machine that the Management Server is on; NULL: unknown */
-    bool *hosted;           /* by place: the copy on that machine is the one that counts */
     size_t database_role; /* the place of the role without which no database is of use; SIZE_MAX */
 };
+
+static struct entity *entity_of(const struct tally *tally, const struct cs_told *told)
+{
+    return &tally->entities[told - tally->story->told];
+}
+
+static void list_contents(struct tally *tally)
+{
+    const struct cs_story *story = tally->story;
+    for (size_t i = story->n_told; i-- > 0;) {
+        const struct cs_told *container = cs_story_entity(story, story->told[i].container);
+        if (container != NULL) {
+            tally->entities[i].next = entity_of(tally, container)->first;
+            entity_of(tally, container)->first = &story->told[i];
+        }
+    }
+}
+
+static void touch(struct tally *tally, size_t place)
+{
+    if (!tally->watches[place].touched) {
+        tally->watches[place].touched = true;
+        tally->touched[tally->n_touched++] = place;
+    }
+}
 
 static bool meant(const struct cs_story *story, const char *id, cs_time at)
 {
@@ -45,14 +85,19 @@ static size_t add_served(struct tally *tally, const struct cs_told *told, enum c
     struct cs_served *served = &tally->result->served[tally->result->count];
     served->told = told;
     served->kind = kind;
+    served->next_client = SIZE_MAX;
     served->is_auxiliary = told->is_resource && cs_is_auxiliary(told->type);
     served->known = kind == CS_SERVED_ROLE || kind == CS_SERVED_SERVICE;
+    tally->result->by_entity[told - tally->story->told] = served;
+    tally->watches[tally->result->count].first = tally->n_pieces;
+    touch(tally, tally->result->count);
     return tally->result->count++;
 }
 
 static void add_piece(struct tally *tally, const struct cs_told *told, size_t whole, size_t place)
 {
     bool is_client = cs_story_is(told->id, "client");
+    entity_of(tally, told)->piece = &tally->pieces[tally->n_pieces];
     tally->pieces[tally->n_pieces++] = (struct piece){
         .told = told,
         .on = cs_serving_machine(tally->serving, told->id),
@@ -60,11 +105,12 @@ static void add_piece(struct tally *tally, const struct cs_told *told, size_t wh
         .place = place,
         .by_state = told->is_resource ? tally->by_state : !is_client,
         .meant = meant(tally->story, told->id, 0)};
-}
-
-static bool is_in(const struct cs_told *told, const struct cs_told *whole)
-{
-    return told->container != NULL && strcmp(told->container, whole->id) == 0;
+    if (whole != SIZE_MAX) {
+        tally->watches[whole].end = tally->n_pieces;
+    }
+    if (place != SIZE_MAX) {
+        tally->watches[place].end = tally->n_pieces;
+    }
 }
 
 /* By place in the story's entities: those whose state was ever Failed. */
@@ -94,10 +140,10 @@ static void list_roles(struct tally *tally)
             continue;
         }
         size_t role = add_served(tally, group, CS_SERVED_ROLE);
-        for (size_t j = 0; j < story->n_told; j++) {
-            const struct cs_told *told = &story->told[j];
-            if (told->is_resource && is_in(told, group)) {
-                bool shown = cs_story_is_service(told) || failed[j];
+        for (const struct cs_told *told = tally->entities[i].first; told != NULL;
+             told = entity_of(tally, told)->next) {
+            if (told->is_resource) {
+                bool shown = cs_story_is_service(told) || failed[told - story->told];
                 size_t place = shown ? add_served(tally, told, CS_SERVED_SERVICE) : SIZE_MAX;
                 add_piece(tally, told, cs_is_auxiliary(told->type) ? SIZE_MAX : role, place);
             }
@@ -124,10 +170,18 @@ static void list_components(struct tally *tally)
             continue;
         }
         size_t whole = add_served(tally, component, CS_SERVED_COMPONENT);
-        tally->hosted[whole] = cs_serving_hosted(tally->serving, component->id);
-        for (size_t j = 0; j < story->n_told; j++) {
-            const struct cs_told *told = &story->told[j];
-            if (strcmp(told->type, "copy") == 0 && is_in(told, component)) {
+        if (cs_serving_hosted(tally->serving, component->id)) {
+            tally->watches[whole].hosted = true;
+            tally->hosted[tally->n_hosted++] = whole;
+        }
+        struct cs_served *last = &tally->result->served[whole];
+        for (const struct cs_told *told = tally->entities[i].first; told != NULL;
+             told = entity_of(tally, told)->next) {
+            struct cs_served *served = tally->result->by_entity[told - story->told];
+            if (served != NULL && served->kind == CS_SERVED_CLIENT) {
+                last->next_client = (size_t)(served - tally->result->served);
+                last = served;
+            } else if (served == NULL && strcmp(told->type, "copy") == 0) {
                 add_piece(tally, told, whole, SIZE_MAX);
             }
         }
@@ -161,7 +215,8 @@ static bool is_there(const struct tally *tally, const struct piece *piece)
 /* Whether only the copy beside the Management Server counts: there may be none. */
 static bool is_bound(const struct tally *tally, size_t place)
 {
-    for (size_t i = 0; tally->hosted[place] && i < tally->n_pieces; i++) {
+    const struct watch *watch = &tally->watches[place];
+    for (size_t i = watch->first; watch->hosted && i < watch->end; i++) {
         if (tally->pieces[i].whole == place && is_there(tally, &tally->pieces[i])) {
             return true;
         }
@@ -184,7 +239,8 @@ static bool is_named(const char *expression, const struct cs_told *told)
  * one works. */
 static bool is_replaced(const struct tally *tally, const struct piece *lost)
 {
-    for (size_t i = 0; i < tally->n_pieces; i++) {
+    const struct watch *whole = &tally->watches[lost->whole];
+    for (size_t i = whole->first; i < whole->end; i++) {
         const struct piece *needs = &tally->pieces[i];
         const struct cs_record *set = needs->whole != lost->whole || !needs->works
                                           ? NULL
@@ -213,14 +269,14 @@ static bool serves(const struct tally *tally, size_t place)
     if (!served->known) {
         return true;
     }
-    /* Roles come first, so that theirs is settled. */
+    /* The role of the databases is settled first. */
     if (served->kind == CS_SERVED_DATABASE && tally->database_role != SIZE_MAX &&
-        tally->out[tally->database_role]) {
+        tally->watches[tally->database_role].out) {
         return false;
     }
     bool any = served->kind == CS_SERVED_COMPONENT;
     bool bound = is_bound(tally, place);
-    for (size_t i = 0; i < tally->n_pieces; i++) {
+    for (size_t i = tally->watches[place].first; i < tally->watches[place].end; i++) {
         const struct piece *piece = &tally->pieces[i];
         if (bound && !is_there(tally, piece)) {
             continue;
@@ -246,11 +302,11 @@ static void open_outage(struct tally *tally, size_t place, cs_time at)
         served->outages = more;
     }
     struct cs_outage *outage = &served->outages[served->n_outages++];
-    *outage = (struct cs_outage){.from = at, .lasts = true, .began = tally->change[place]};
+    *outage = (struct cs_outage){.from = at, .lasts = true, .began = tally->watches[place].change};
     if (outage->began != NULL) {
         outage->root = cs_story_root(tally->story, outage->began);
     }
-    tally->out[place] = true;
+    tally->watches[place].out = true;
 }
 
 static void close_outage(struct tally *tally, size_t place, cs_time at)
@@ -258,51 +314,54 @@ static void close_outage(struct tally *tally, size_t place, cs_time at)
     struct cs_served *served = &tally->result->served[place];
     struct cs_outage *outage = &served->outages[served->n_outages - 1];
     outage->to = at;
-    outage->lasts = tally->mend[place] == NULL;
-    outage->ended = tally->mend[place];
+    outage->lasts = tally->watches[place].mend == NULL;
+    outage->ended = tally->watches[place].mend;
     cs_time span = outage->to - outage->from;
     served->total += span;
     served->longest = span > served->longest ? span : served->longest;
-    tally->out[place] = false;
+    tally->watches[place].out = false;
 }
 
-/* Looks at all services once everything of an instant has happened. */
+static void settle_one(struct tally *tally, size_t place, cs_time at)
+{
+    struct watch *watch = &tally->watches[place];
+    if (!watch->touched) {
+        return;
+    }
+    bool out = !serves(tally, place);
+    if (out && !watch->out) {
+        open_outage(tally, place, at);
+    } else if (!out && watch->out) {
+        close_outage(tally, place, at);
+    }
+    watch->touched = false;
+    watch->change = NULL;
+    watch->mend = NULL;
+}
+
+/* Looks at the services that an instant concerned, once everything of it has happened. */
 static void settle(struct tally *tally, cs_time at)
 {
-    for (size_t place = 0; place < tally->result->count; place++) {
-        bool out = tally->touched[place] ? !serves(tally, place) : tally->out[place];
-        tally->touched[place] = false;
-        if (out && !tally->out[place]) {
-            open_outage(tally, place, at);
-        } else if (!out && tally->out[place]) {
-            close_outage(tally, place, at);
-        }
-        tally->change[place] = NULL;
-        tally->mend[place] = NULL;
+    if (tally->database_role != SIZE_MAX) {
+        settle_one(tally, tally->database_role, at);
     }
-}
-
-static struct piece *piece_of(struct tally *tally, const char *id)
-{
-    for (size_t i = 0; i < tally->n_pieces; i++) {
-        if (strcmp(tally->pieces[i].told->id, id) == 0) {
-            return &tally->pieces[i];
-        }
+    for (size_t i = 0; i < tally->n_touched; i++) {
+        settle_one(tally, tally->touched[i], at);
     }
-    return NULL;
+    tally->n_touched = 0;
 }
 
 static void note_one(struct tally *tally, size_t place, const struct cs_record *record, bool good)
 {
-    tally->touched[place] = true;
+    touch(tally, place);
     tally->result->served[place].known = true;
     if (cs_story_is_setup(tally->story, record)) {
         return;
     }
     if (good) {
-        tally->mend[place] = record;
-    } else if (tally->change[place] == NULL) {
-        tally->change[place] = record;
+        tally->watches[place].mend = record;
+    } else if (tally->watches[place].change == NULL) {
+        tally->watches[place].change = record;
     }
 }
 
@@ -332,76 +391,84 @@ static bool works_in(const char *state)
 
 /* What the cluster says tells which resources a role does without: of two addresses of which its
  * name depends on either, one is Offline while the role is Online. */
-static bool find_spare(struct tally *tally, const struct cs_record *record)
+static void find_spare(struct tally *tally, const struct entity *entity,
+                       const struct cs_record *record)
 {
-    struct piece *piece = record->kind == CS_KIND_STATE ? piece_of(tally, record->subject) : NULL;
+    struct piece *piece = entity->piece;
     if (piece != NULL) {
         piece->offline = strcmp(record->to, "Offline") == 0;
-        bool wanted = piece->spare && !piece->offline;
-        if (wanted) {
+        if (piece->spare && !piece->offline) {
             piece->spare = false;
             note(tally, piece->whole, record, false);
         }
-        return wanted;
+        return;
     }
-    bool found = false;
-    for (size_t i = 0; record->kind == CS_KIND_STATE && i < tally->n_pieces; i++) {
-        piece = &tally->pieces[i];
-        if (piece->offline && !piece->spare && piece->told->container != NULL &&
-            strcmp(piece->told->container, record->subject) == 0 &&
-            strcmp(record->to, "Online") == 0) {
+    if (strcmp(record->to, "Online") != 0) {
+        return;
+    }
+    for (const struct cs_told *told = entity->first; told != NULL;
+         told = entity_of(tally, told)->next) {
+        piece = entity_of(tally, told)->piece;
+        if (piece != NULL && piece->offline && !piece->spare) {
             piece->spare = true;
             note(tally, piece->whole, record, true);
-            found = true;
         }
     }
-    return found;
 }
 
-/* True when the record may have changed who serves. */
-static bool apply(struct tally *tally, const struct cs_record *record)
+/* A record of the kind STATE or WORK, or one that sets PersistentState. */
+static void apply(struct tally *tally, struct piece *piece, const struct cs_record *record)
 {
-    bool persistent = record->kind == CS_KIND_SET && record->t_us > 0 &&
-                      strcmp(record->what, "PersistentState") == 0;
-    if (!persistent && record->kind != CS_KIND_STATE && record->kind != CS_KIND_WORK) {
-        return false;
-    }
-    struct piece *piece = piece_of(tally, record->subject);
-    if (piece == NULL || (!persistent && piece->by_state != (record->kind == CS_KIND_STATE))) {
-        return false;
-    }
     bool good = false;
-    if (persistent) {
+    if (record->kind == CS_KIND_SET) {
         piece->meant = record->value != 0;
         good = !piece->meant;
-    } else {
+    } else if (piece->by_state == (record->kind == CS_KIND_STATE)) {
         piece->works = works_in(record->to);
         good = piece->works;
+    } else {
+        return;
     }
     note(tally, piece->place, record, good);
     note(tally, piece->whole, record, good);
-    return true;
 }
 
 /* The Management Server is on another machine: other copies of what IIS hosts count. */
-static bool moves(struct tally *tally, const struct cs_record *record)
+static void move(struct tally *tally, const struct cs_record *record)
 {
-    if (record->kind != CS_KIND_STATE || !cs_serving_changes(tally->serving, record)) {
-        return false;
-    }
     tally->serving_on = cs_serving_on(tally->serving, record->seq);
     bool setup = cs_story_is_setup(tally->story, record);
-    for (size_t place = 0; place < tally->result->count; place++) {
-        if (!tally->hosted[place]) {
-            continue;
-        }
-        tally->touched[place] = true;
+    for (size_t i = 0; i < tally->n_hosted; i++) {
+        struct watch *watch = &tally->watches[tally->hosted[i]];
+        touch(tally, tally->hosted[i]);
         if (!setup) {
-            tally->change[place] = tally->change[place] == NULL ? record : tally->change[place];
-            tally->mend[place] = record;
+            watch->change = watch->change == NULL ? record : watch->change;
+            watch->mend = record;
         }
     }
-    return true;
+}
+
+static void take(struct tally *tally, const struct cs_record *record)
+{
+    bool is_state = record->kind == CS_KIND_STATE;
+    bool persistent = record->kind == CS_KIND_SET && record->t_us > 0 &&
+                      strcmp(record->what, "PersistentState") == 0;
+    const struct cs_told *told = is_state || persistent || record->kind == CS_KIND_WORK
+                                     ? cs_story_entity(tally->story, record->subject)
+                                     : NULL;
+    if (told == NULL) {
+        return;
+    }
+    const struct entity *entity = entity_of(tally, told);
+    if (is_state) {
+        find_spare(tally, entity, record);
+    }
+    if (entity->piece != NULL) {
+        apply(tally, entity->piece, record);
+    }
+    if (is_state && cs_serving_changes(tally->serving, record)) {
+        move(tally, record);
+    }
 }
 
 static bool has_work(const struct cs_trace *trace)
@@ -422,35 +489,29 @@ struct cs_outages *cs_outages_find(const struct cs_story *story)
     struct tally tally = {.story = story, .result = CS_NEW(arena, struct cs_outages)};
     tally.result->served = CS_NEW_ARRAY(arena, struct cs_served, story->n_told + 1);
     tally.pieces = CS_NEW_ARRAY(arena, struct piece, story->n_told + 1);
-    tally.out = CS_NEW_ARRAY(arena, bool, story->n_told + 1);
-    tally.touched = CS_NEW_ARRAY(arena, bool, story->n_told + 1);
-    tally.change = CS_NEW_ARRAY(arena, const struct cs_record *, story->n_told + 1);
-    tally.mend = CS_NEW_ARRAY(arena, const struct cs_record *, story->n_told + 1);
-    tally.hosted = CS_NEW_ARRAY(arena, bool, story->n_told + 1);
+    tally.result->story = story;
+    tally.result->by_entity = CS_NEW_ARRAY(arena, struct cs_served *, story->n_told + 1);
+    tally.entities = CS_NEW_ARRAY(arena, struct entity, story->n_told + 1);
+    tally.watches = CS_NEW_ARRAY(arena, struct watch, story->n_told + 1);
+    tally.touched = CS_NEW_ARRAY(arena, size_t, story->n_told + 1);
+    tally.hosted = CS_NEW_ARRAY(arena, size_t, story->n_told + 1);
     tally.serving = cs_serving_find(story);
     tally.by_state = !has_work(trace);
+    list_contents(&tally);
     list_roles(&tally);
     list_alone(&tally, "client", CS_SERVED_CLIENT);
     list_alone(&tally, "database", CS_SERVED_DATABASE);
     list_components(&tally);
     tally.database_role = find_database_role(&tally);
-    for (size_t place = 0; place < tally.result->count; place++) {
-        tally.touched[place] = true;
-    }
-    bool dirty = true;
     for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
-        if (i > 0 && record->t_us > trace->records[i - 1].t_us && dirty) {
+        if (i > 0 && trace->records[i].t_us > trace->records[i - 1].t_us) {
             settle(&tally, trace->records[i - 1].t_us);
-            dirty = false;
         }
-        dirty = find_spare(&tally, record) || dirty;
-        dirty = apply(&tally, record) || dirty;
-        dirty = moves(&tally, record) || dirty;
+        take(&tally, &trace->records[i]);
     }
     settle(&tally, story->horizon);
     for (size_t place = 0; place < tally.result->count; place++) {
-        if (tally.out[place]) {
+        if (tally.watches[place].out) {
             close_outage(&tally, place, story->horizon);
         }
     }
@@ -465,29 +526,42 @@ static bool is_target(const struct cs_record *root, const struct cs_record *reco
     return target != NULL && strcmp(cs_story_name(target), cs_story_name(record->subject)) == 0;
 }
 
+static size_t node_states_before(const struct cs_story *story, uint64_t seq)
+{
+    size_t low = 0;
+    size_t high = story->n_node_states;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (story->node_states[middle]->seq < seq) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
 /* A node that could not take over when the outage began, for another reason than what caused the
  * outage. */
 static const struct cs_record *absent_node(const struct cs_story *story,
                                            const struct cs_outage *outage)
 {
-    const struct cs_record *found = NULL;
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *record = &story->trace->records[i];
-        if (outage->began == NULL || record->seq >= outage->began->seq) {
-            break;
-        }
-        if (record->kind != CS_KIND_STATE || !cs_story_is(record->subject, "node")) {
+    const size_t end = outage->began == NULL ? 0 : node_states_before(story, outage->began->seq);
+    for (size_t i = end; i-- > 0;) {
+        const struct cs_record *record = story->node_states[i];
+        if (strcmp(record->to, "Up") == 0 || cs_story_is_setup(story, record) ||
+            is_target(outage->root, record) || cs_story_root(story, record) == outage->root) {
             continue;
         }
-        bool is_up = strcmp(record->to, "Up") == 0;
-        if (!is_up && !cs_story_is_setup(story, record) && !is_target(outage->root, record) &&
-            cs_story_root(story, record) != outage->root) {
-            found = record;
-        } else if (is_up && found != NULL && strcmp(found->subject, record->subject) == 0) {
-            found = NULL;
+        for (size_t k = i + 1; k < end; k++) {
+            const struct cs_record *later = story->node_states[k];
+            if (strcmp(later->to, "Up") == 0 && strcmp(later->subject, record->subject) == 0) {
+                return NULL;
+            }
         }
+        return record;
     }
-    return found;
+    return NULL;
 }
 
 void cs_outage_cause(const struct cs_story *story, const struct cs_outage *outage,
@@ -510,12 +584,8 @@ void cs_outage_cause(const struct cs_story *story, const struct cs_outage *outag
 
 static bool is_out_in(const struct cs_served *served, cs_time from, cs_time to)
 {
-    for (size_t i = 0; i < served->n_outages; i++) {
-        if (served->outages[i].from < to && served->outages[i].to > from) {
-            return true;
-        }
-    }
-    return false;
+    size_t next = cs_outages_ended(served, from);
+    return next < served->n_outages && served->outages[next].from < to;
 }
 
 /* Live video goes on for who is logged in, as long as his token lasts (docs/xprotect-facts.md, X23,
@@ -525,12 +595,9 @@ const char *cs_served_unhurt(const struct cs_story *story, const struct cs_outag
 {
     const struct cs_record *token = cs_story_set(story, story->cluster, "TokenLifetime",
                                                  story->horizon);
-    bool no_log_in = false;
-    for (size_t i = 0; i < outages->count; i++) {
-        no_log_in = no_log_in || (outages->served[i].n_outages > 0 &&
-                                  strcmp(outages->served[i].told->id, "client/Log in") == 0);
-    }
-    if (!no_log_in || token == NULL || strcmp(served->told->id, "client/Live and playback") != 0) {
+    const struct cs_served *log_in = cs_served_find(outages, "client/Log in");
+    if (log_in == NULL || log_in->n_outages == 0 || token == NULL ||
+        strcmp(served->told->id, "client/Live and playback") != 0) {
         return served->told->name;
     }
     struct cs_text span = {0};
@@ -552,10 +619,10 @@ static struct given given_in(const struct cs_outages *outages, const struct cs_s
                              const struct cs_outage *outage)
 {
     struct given given = {0, 0};
-    for (size_t i = 0; served->kind == CS_SERVED_COMPONENT && i < outages->count; i++) {
+    size_t first = served->kind == CS_SERVED_COMPONENT ? served->next_client : SIZE_MAX;
+    for (size_t i = first; i != SIZE_MAX; i = outages->served[i].next_client) {
         const struct cs_served *client = &outages->served[i];
-        if (client->kind == CS_SERVED_CLIENT && client->known &&
-            is_in(client->told, served->told)) {
+        if (client->known) {
             bool out = is_out_in(client, outage->from, outage->to);
             given.missed += out;
             given.worked += !out;
@@ -580,12 +647,8 @@ bool cs_outage_is_partial(const struct cs_outages *outages, const struct cs_serv
 
 const struct cs_served *cs_served_find(const struct cs_outages *outages, const char *id)
 {
-    for (size_t i = 0; id != NULL && i < outages->count; i++) {
-        if (strcmp(outages->served[i].told->id, id) == 0) {
-            return &outages->served[i];
-        }
-    }
-    return NULL;
+    const struct cs_told *told = outages->count == 0 ? NULL : cs_story_entity(outages->story, id);
+    return told == NULL ? NULL : outages->by_entity[told - outages->story->told];
 }
 
 bool cs_served_works_on(const struct cs_outages *outages, const struct cs_served *served)

@@ -4,10 +4,26 @@
 
 #include "reports/story/lookup.h"
 
+size_t cs_outages_ended(const struct cs_served *served, cs_time at)
+{
+    size_t low = 0;
+    size_t high = served->n_outages;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (served->outages[middle].to <= at) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
 cs_time cs_time_available(const struct cs_served *served, cs_time from, cs_time to)
 {
     cs_time time = to - from;
-    for (size_t i = 0; i < served->n_outages && served->outages[i].from < to; i++) {
+    for (size_t i = cs_outages_ended(served, from);
+         i < served->n_outages && served->outages[i].from < to; i++) {
         const struct cs_outage *outage = &served->outages[i];
         cs_time begin = outage->from > from ? outage->from : from;
         cs_time end = outage->to < to ? outage->to : to;

@@ -10,4 +10,7 @@ void cs_partial_losses_find(const struct cs_story *story, struct cs_outages *out
 /* How long the service was available between two times. */
 cs_time cs_time_available(const struct cs_served *served, cs_time from, cs_time to);
 
+/* How many outages of `served` end at `at` or earlier: the place of the next one. */
+size_t cs_outages_ended(const struct cs_served *served, cs_time at);
+
 #endif

@@ -5,9 +5,11 @@
 /* Made once for a story: where each copy is, and which components have a resource of their own. */
 struct cs_serving {
     const struct cs_story *story;
-    const char **on;                  /* by place in `told`: the machine of a copy; NULL */
-    bool *hosted;                     /* by place in `told`, of components */
-    bool *manages;                    /* by place in `told`: a copy of the Management Server */
+    const char **on;  /* by place in `told`: the machine of a copy; NULL */
+    bool *hosted;     /* by place in `told`, of components */
+    bool *manages;    /* by place in `told`: a copy of the Management Server */
+    size_t *managers; /* the places of those */
+    size_t n_managers;
     const struct cs_record **changes; /* after these another machine serves … */
     const char **machines;            /* … this one */
     size_t count;
@@ -33,7 +35,7 @@ bool cs_serving_runs(const char *state)
 
 static bool is_manager(const struct cs_story *story, const struct cs_told *copy)
 {
-    const struct cs_record *set = copy->container == NULL
+    const struct cs_record *set = !cs_story_is(copy->container, "component")
                                       ? NULL
                                       : cs_story_set(story, copy->container, "ComponentType", 0);
     return set != NULL && set->to != NULL && strcmp(set->to, "Management Server") == 0;
@@ -66,14 +68,14 @@ static void see_links(struct cs_serving *serving)
 
 /* The copy that serves: the one that did, while it runs; else one that runs; else the one that
  * did. */
-static size_t choose(const bool *runs, size_t count, size_t current)
+static size_t choose(const struct cs_serving *serving, const bool *runs, size_t current)
 {
     if (current != SIZE_MAX && runs[current]) {
         return current;
     }
-    for (size_t i = 0; i < count; i++) {
-        if (runs[i]) {
-            return i;
+    for (size_t i = 0; i < serving->n_managers; i++) {
+        if (runs[serving->managers[i]]) {
+            return serving->managers[i];
         }
     }
     return current;
@@ -87,11 +89,16 @@ struct cs_serving *cs_serving_find(const struct cs_story *story)
     serving->story = story;
     serving->on = CS_NEW_ARRAY(arena, const char *, story->n_told + 1);
     serving->hosted = CS_NEW_ARRAY(arena, bool, story->n_told + 1);
-    serving->changes = CS_NEW_ARRAY(arena, const struct cs_record *, trace->count + 1);
-    serving->machines = CS_NEW_ARRAY(arena, const char *, trace->count + 1);
+    serving->changes = cs_arena_grow(arena, NULL, 0, trace->count,
+                                     sizeof(const struct cs_record *));
+    serving->machines = cs_arena_grow(arena, NULL, 0, trace->count, sizeof(const char *));
     serving->manages = CS_NEW_ARRAY(arena, bool, story->n_told + 1);
+    serving->managers = CS_NEW_ARRAY(arena, size_t, story->n_told + 1);
     for (size_t i = 0; i < story->n_told; i++) {
         serving->manages[i] = is_manager(story, &story->told[i]);
+        if (serving->manages[i]) {
+            serving->managers[serving->n_managers++] = i;
+        }
     }
     see_links(serving);
     bool *runs = CS_NEW_ARRAY(arena, bool, story->n_told + 1);
@@ -103,7 +110,7 @@ struct cs_serving *cs_serving_find(const struct cs_story *story)
             continue;
         }
         runs[place_of(story, record->subject)] = cs_serving_runs(record->to);
-        size_t next = choose(runs, story->n_told, current);
+        size_t next = choose(serving, runs, current);
         if (next != current) {
             serving->changes[serving->count] = record;
             serving->machines[serving->count++] = serving->on[next];
@@ -113,23 +120,32 @@ struct cs_serving *cs_serving_find(const struct cs_story *story)
     return serving;
 }
 
+/* How many changes there are up to and including the record `seq`. */
+static size_t changes_until(const struct cs_serving *serving, uint64_t seq)
+{
+    size_t low = 0;
+    size_t high = serving->count;
+    while (low < high) {
+        size_t middle = low + (high - low) / 2;
+        if (serving->changes[middle]->seq <= seq) {
+            low = middle + 1;
+        } else {
+            high = middle;
+        }
+    }
+    return low;
+}
+
 const char *cs_serving_on(const struct cs_serving *serving, uint64_t seq)
 {
-    const char *machine = NULL;
-    for (size_t i = 0; i < serving->count && serving->changes[i]->seq <= seq; i++) {
-        machine = serving->machines[i];
-    }
-    return machine;
+    size_t count = changes_until(serving, seq);
+    return count == 0 ? NULL : serving->machines[count - 1];
 }
 
 bool cs_serving_changes(const struct cs_serving *serving, const struct cs_record *record)
 {
-    for (size_t i = 0; i < serving->count; i++) {
-        if (serving->changes[i] == record) {
-            return true;
-        }
-    }
-    return false;
+    size_t count = changes_until(serving, record->seq);
+    return count > 0 && serving->changes[count - 1] == record;
 }
 
 const char *cs_serving_machine(const struct cs_serving *serving, const char *copy)

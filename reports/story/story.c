@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/language/language.h"
+#include "sim/base/map.h"
 
 const char *cs_story_name(const char *subject)
 {
@@ -15,8 +16,11 @@ bool cs_story_is(const char *text, const char *type)
     if (text == NULL) {
         return false;
     }
-    size_t length = strlen(type);
-    return strncmp(text, type, length) == 0 && text[length] == '/';
+    while (*type != '\0' && *text == *type) {
+        text++;
+        type++;
+    }
+    return *type == '\0' && *text == '/';
 }
 
 /* Declarations and initial states come first, all at time 0: something that happens ends them. */
@@ -44,6 +48,9 @@ bool cs_story_is_setup(const struct cs_story *story, const struct cs_record *rec
 
 static void add_told(struct cs_story *story, const struct cs_record *record)
 {
+    if (cs_story_entity(story, record->subject) == NULL) {
+        cs_map_put(story->entities, record->subject, (int64_t)story->n_told);
+    }
     struct cs_told *told = &story->told[story->n_told++];
     told->id = record->subject;
     told->name = cs_story_name(record->subject);
@@ -62,41 +69,49 @@ static void add_told(struct cs_story *story, const struct cs_record *record)
     }
 }
 
-enum { SET_LISTS = 256 };
-#define NO_SET UINT32_MAX
-
-/* FNV-1a of both texts: most of the records that are not meant differ in it. */
-static uint32_t key_of(const char *subject, const char *property)
+static size_t first_set(const struct cs_story *story, const char *subject)
 {
-    const char *const texts[] = {subject, property};
-    uint32_t key = 2166136261U;
-    for (size_t i = 0; i < CS_LEN(texts); i++) {
-        for (const char *c = texts[i]; *c != '\0'; c++) {
-            key = (key ^ (unsigned char)*c) * 16777619U;
-        }
-    }
-    return key;
+    return (size_t)cs_map_get(story->first_sets, subject, strlen(subject), (int64_t)story->n_sets);
 }
 
-/* Lists the records that set something by their keys, each list in the order of the trace. */
-static void list_sets(struct cs_story *story)
+/* Chains the settings of each subject in the order of the trace. They come in stretches. */
+static void chain_sets(struct cs_story *story)
 {
-    uint32_t last[SET_LISTS];
-    story->set_first = CS_NEW_ARRAY(story->arena, uint32_t, SET_LISTS);
-    story->set_next = CS_NEW_ARRAY(story->arena, uint32_t, story->n_sets + 1);
-    for (size_t i = 0; i < SET_LISTS; i++) {
-        story->set_first[i] = NO_SET;
-    }
-    for (uint32_t i = 0; i < story->n_sets; i++) {
-        uint32_t list = story->set_keys[i] % SET_LISTS;
-        if (story->set_first[list] == NO_SET) {
-            story->set_first[list] = i;
-        } else {
-            story->set_next[last[list]] = i;
+    story->next_sets = CS_NEW_ARRAY(story->arena, size_t, story->n_sets + 1);
+    for (size_t end = story->n_sets; end > 0;) {
+        const char *subject = story->sets[--end]->subject;
+        story->next_sets[end] = first_set(story, subject);
+        for (; end > 0 && story->sets[end - 1]->subject == subject; end--) {
+            story->next_sets[end - 1] = end;
         }
-        story->set_next[i] = NO_SET;
-        last[list] = i;
+        cs_map_put(story->first_sets, subject, (int64_t)end);
     }
+}
+
+static void list_records(struct cs_story *story)
+{
+    struct cs_arena *arena = story->arena;
+    const struct cs_trace *trace = story->trace;
+    size_t counts[CS_KINDS] = {0};
+    for (size_t i = 0; i < trace->count; i++) {
+        counts[trace->records[i].kind]++;
+    }
+    story->told = CS_NEW_ARRAY(arena, struct cs_told, counts[CS_KIND_DECLARE] + 1);
+    story->sets = CS_NEW_ARRAY(arena, const struct cs_record *, counts[CS_KIND_SET] + 1);
+    story->node_states = CS_NEW_ARRAY(arena, const struct cs_record *, counts[CS_KIND_STATE] + 1);
+    story->entities = cs_map_new(arena, counts[CS_KIND_DECLARE]);
+    story->first_sets = cs_map_new(arena, counts[CS_KIND_DECLARE]);
+    for (size_t i = 0; i < trace->count; i++) {
+        const struct cs_record *record = &trace->records[i];
+        if (record->kind == CS_KIND_DECLARE) {
+            add_told(story, record);
+        } else if (record->kind == CS_KIND_SET) {
+            story->sets[story->n_sets++] = record;
+        } else if (record->kind == CS_KIND_STATE && cs_story_is(record->subject, "node")) {
+            story->node_states[story->n_node_states++] = record;
+        }
+    }
+    chain_sets(story);
 }
 
 struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *trace)
@@ -114,25 +129,7 @@ struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *tra
         first++;
     }
     story->first = trace->records[first].seq;
-    size_t told = 0;
-    size_t sets = 0;
-    for (size_t i = 0; i < trace->count; i++) {
-        told += trace->records[i].kind == CS_KIND_DECLARE;
-        sets += trace->records[i].kind == CS_KIND_SET;
-    }
-    story->told = CS_NEW_ARRAY(arena, struct cs_told, told + 1);
-    story->sets = CS_NEW_ARRAY(arena, const struct cs_record *, sets + 1);
-    story->set_keys = CS_NEW_ARRAY(arena, uint32_t, sets + 1);
-    for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
-        if (record->kind == CS_KIND_DECLARE) {
-            add_told(story, record);
-        } else if (record->kind == CS_KIND_SET) {
-            story->set_keys[story->n_sets] = key_of(record->subject, record->what);
-            story->sets[story->n_sets++] = record;
-        }
-    }
-    list_sets(story);
+    list_records(story);
     story->cluster = story->cluster == NULL ? story->begin->subject : story->cluster;
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_record *core = cs_story_set(story, story->told[i].id, "IsCoreGroup", 0);
@@ -145,17 +142,13 @@ const struct cs_record *cs_story_set(const struct cs_story *story, const char *s
                                      const char *property, cs_time at)
 {
     const struct cs_record *found = NULL;
-    const uint32_t key = key_of(subject, property);
-    for (uint32_t i = story->set_first[key % SET_LISTS]; i != NO_SET; i = story->set_next[i]) {
-        if (story->set_keys[i] != key) {
-            continue;
-        }
-        if (story->sets[i]->t_us > at) {
+    for (size_t i = first_set(story, subject); i < story->n_sets; i = story->next_sets[i]) {
+        const struct cs_record *set = story->sets[i];
+        if (set->t_us > at) {
             break;
         }
-        if (strcmp(story->sets[i]->what, property) == 0 &&
-            strcmp(story->sets[i]->subject, subject) == 0) {
-            found = story->sets[i];
+        if (set->what[0] == property[0] && strcmp(set->what, property) == 0) {
+            found = set;
         }
     }
     return found;
@@ -178,12 +171,8 @@ size_t cs_story_place(const struct cs_story *story, cs_time at)
 
 const struct cs_told *cs_story_entity(const struct cs_story *story, const char *id)
 {
-    for (size_t i = 0; id != NULL && i < story->n_told; i++) {
-        if (strcmp(story->told[i].id, id) == 0) {
-            return &story->told[i];
-        }
-    }
-    return NULL;
+    int64_t place = id == NULL ? -1 : cs_map_get(story->entities, id, strlen(id), -1);
+    return place < 0 ? NULL : &story->told[place];
 }
 
 const char *cs_story_container(const struct cs_story *story, const char *id)

@@ -18,6 +18,7 @@ struct cs_told {
 };
 
 struct cs_language;
+struct cs_map;
 
 struct cs_story {
     const struct cs_trace *trace;
@@ -28,8 +29,12 @@ struct cs_story {
     size_t n_told;
     const struct cs_record **sets; /* the records of the kind SET */
     size_t n_sets;
-    /* For cs_story_set: the key of each, from its subject and property, and lists by key. */
-    uint32_t *set_keys, *set_first, *set_next;
+    const struct cs_record **node_states; /* the records of the kind STATE that are about nodes */
+    size_t n_node_states;
+    struct cs_map *entities; /* for cs_story_entity: places in `told` by id */
+    struct cs_map
+        *first_sets;   /* for cs_story_set: by subject, the place of its first in `sets` … */
+    size_t *next_sets; /* … and by that place, of its next one; `n_sets`: none */
     const struct cs_record *begin, *end; /* first and last record */
     cs_time horizon;                     /* when the run ended */
     const char *cluster;                 /* "cluster/…" */
@@ -244,6 +249,8 @@ struct cs_served {
      * role, and a summary does not list it as a service: cs_caveats_find has its notice. */
     bool is_auxiliary;
     const struct cs_partial_loss *partial; /* NULL: none. With one, it is never "not affected" */
+    /* Of a component, the place of its first client; of a client, of the next. SIZE_MAX: none. */
+    size_t next_client;
 };
 
 struct cs_outages {
@@ -251,6 +258,8 @@ struct cs_outages {
      * order of the trace. */
     struct cs_served *served;
     size_t count;
+    const struct cs_story *story;
+    struct cs_served **by_entity; /* for cs_served_find: by place in the story's `told`; NULL */
 };
 
 /* A role serves while all its resources that are meant to be online work, except auxiliary ones; a

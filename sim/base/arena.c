@@ -14,7 +14,7 @@ struct block {
     struct block *before;
     size_t size;
     size_t used;
-    size_t pad; /* keeps what follows aligned to 16 */
+    size_t is_zeroed; /* a size_t, to keep what follows aligned to 16 */
 };
 
 struct cs_arena {
@@ -22,6 +22,13 @@ struct cs_arena {
     size_t limit;
     size_t used;
     size_t next_size;
+    struct saved *saved; /* NULL: nothing */
+};
+
+struct saved {
+    struct cs_arena arena;
+    size_t last_used;
+    char bytes[]; /* what was used of its blocks, from the last to the first */
 };
 
 struct cs_arena *cs_arena_new(size_t limit_bytes)
@@ -35,29 +42,35 @@ struct cs_arena *cs_arena_new(size_t limit_bytes)
     return arena;
 }
 
+static void free_blocks_after(struct cs_arena *arena, const struct block *kept)
+{
+    while (arena->last != kept) {
+        struct block *before = arena->last->before;
+        free(arena->last);
+        arena->last = before;
+    }
+}
+
 void cs_arena_free(struct cs_arena *arena)
 {
     if (arena == NULL) {
         return;
     }
-    struct block *block = arena->last;
-    while (block != NULL) {
-        struct block *before = block->before;
-        free(block);
-        block = before;
-    }
+    free_blocks_after(arena, NULL);
+    free(arena->saved);
     free(arena);
 }
 
 static struct block *add_block(struct cs_arena *arena, size_t at_least)
 {
     size_t size = arena->next_size > at_least ? arena->next_size : at_least;
-    struct block *block = calloc(1, sizeof *block + size);
+    /* The system zeroes a large block for free. Of a small one, only what is taken is zeroed. */
+    bool is_zeroed = size >= LARGEST_BLOCK;
+    struct block *block = is_zeroed ? calloc(1, sizeof *block + size) : malloc(sizeof *block + size);
     if (block == NULL) {
         cs_die("not enough memory: the system refused another %zu bytes", size);
     }
-    block->before = arena->last;
-    block->size = size;
+    *block = (struct block){.before = arena->last, .size = size, .is_zeroed = is_zeroed};
     arena->last = block;
     if (arena->next_size < LARGEST_BLOCK) {
         arena->next_size *= 2;
@@ -65,7 +78,8 @@ static struct block *add_block(struct cs_arena *arena, size_t at_least)
     return block;
 }
 
-void *cs_arena_take(struct cs_arena *arena, size_t bytes)
+/* Memory with any content, from the last block. */
+static inline void *reserve(struct cs_arena *arena, size_t bytes)
 {
     if (bytes > arena->limit || arena->used > arena->limit - bytes) {
         cs_die("this requires more than the %zu MiB of memory allowed for it", arena->limit >> 20);
@@ -81,6 +95,51 @@ void *cs_arena_take(struct cs_arena *arena, size_t bytes)
     return memory;
 }
 
+void *cs_arena_take(struct cs_arena *arena, size_t bytes)
+{
+    void *memory = reserve(arena, bytes);
+    return arena->last->is_zeroed ? memory : memset(memory, 0, bytes);
+}
+
+void *cs_arena_grow(struct cs_arena *arena, const void *array, size_t count, size_t room,
+                    size_t size)
+{
+    CS_ASSERT(count <= room);
+    void *memory = reserve(arena, cs_array_bytes(room, size));
+    return count == 0 ? memory : memcpy(memory, array, count * size);
+}
+
+void cs_arena_save(struct cs_arena *arena)
+{
+    CS_ASSERT(arena->saved == NULL && arena->last != NULL);
+    arena->saved = malloc(sizeof *arena->saved + arena->used);
+    if (arena->saved == NULL) {
+        cs_die("not enough memory: the system refused another %zu bytes", arena->used);
+    }
+    arena->saved->arena = *arena;
+    arena->saved->last_used = arena->last->used;
+    char *bytes = arena->saved->bytes;
+    for (const struct block *block = arena->last; block != NULL; block = block->before) {
+        memcpy(bytes, block + 1, block->used);
+        bytes += block->used;
+    }
+}
+
+void cs_arena_restore(struct cs_arena *arena)
+{
+    const struct saved *saved = arena->saved;
+    CS_ASSERT(saved != NULL);
+    free_blocks_after(arena, saved->arena.last);
+    *arena = saved->arena;
+    arena->last->used = saved->last_used;
+    arena->last->is_zeroed = false;
+    const char *bytes = saved->bytes;
+    for (struct block *block = arena->last; block != NULL; block = block->before) {
+        memcpy(block + 1, bytes, block->used);
+        bytes += block->used;
+    }
+}
+
 size_t cs_arena_used(const struct cs_arena *arena)
 {
     return arena->used;
@@ -88,21 +147,59 @@ size_t cs_arena_used(const struct cs_arena *arena)
 
 char *cs_arena_text(struct cs_arena *arena, const char *text, size_t length)
 {
-    char *copy = cs_arena_take(arena, length + 1);
+    char *copy = reserve(arena, length + 1);
     memcpy(copy, text, length);
+    copy[length] = '\0';
     return copy;
+}
+
+/* Most formats only join short texts, which the C library does at ten times the cost. Returns the
+ * length in `buffer`; SIZE_MAX for another conversion than %s, or when it does not fit. */
+static size_t join(char *buffer, size_t room, const char *format, va_list arguments)
+{
+    size_t used = 0;
+    while (*format != '\0') {
+        const char *piece = format;
+        size_t length = 0;
+        if (format[0] != '%') {
+            length = strcspn(format, "%");
+            format += length;
+        } else if (format[1] == 's') {
+            piece = va_arg(arguments, const char *);
+            length = piece == NULL ? SIZE_MAX : strlen(piece);
+            format += 2;
+        } else {
+            return SIZE_MAX;
+        }
+        if (length > room - used) {
+            return SIZE_MAX;
+        }
+        memcpy(buffer + used, piece, length);
+        used += length;
+    }
+    return used;
 }
 
 char *cs_arena_printf(struct cs_arena *arena, const char *format, ...)
 {
+    char buffer[256];
     va_list arguments;
     va_start(arguments, format);
-    int length = vsnprintf(NULL, 0, format, arguments);
+    size_t length = join(buffer, sizeof buffer - 1, format, arguments);
     va_end(arguments);
-    CS_ASSERT(length >= 0);
-    char *text = cs_arena_take(arena, (size_t)length + 1);
+    if (length == SIZE_MAX) {
+        va_start(arguments, format);
+        int printed = vsnprintf(buffer, sizeof buffer, format, arguments);
+        va_end(arguments);
+        CS_ASSERT(printed >= 0);
+        length = (size_t)printed;
+    }
+    if (length < sizeof buffer) {
+        return cs_arena_text(arena, buffer, length);
+    }
+    char *text = reserve(arena, length + 1);
     va_start(arguments, format);
-    (void)vsnprintf(text, (size_t)length + 1, format, arguments);
+    (void)vsnprintf(text, length + 1, format, arguments);
     va_end(arguments);
     return text;
 }

@@ -38,6 +38,18 @@ void *cs_arena_copy(struct cs_arena *arena, const void *array, size_t count, siz
 #define CS_COPY_ARRAY(arena, array, count) \
     cs_arena_copy((arena), (array), (count), sizeof *(array))
 
+/* Room for `room` elements that begins with a copy of `count` elements of an array, which may be
+ * NULL when `count` is 0. The others are not zeroed: each must be written before it is read. */
+void *cs_arena_grow(struct cs_arena *arena, const void *array, size_t count, size_t room,
+                    size_t size);
+
+/* Remembers all that the arena holds now. Only once, and not for an empty arena. */
+void cs_arena_save(struct cs_arena *arena);
+
+/* Gives back what was taken since cs_arena_save, and sets all that was taken before to its content
+ * of then, at the same addresses: so a structure with pointers can be used again and again. */
+void cs_arena_restore(struct cs_arena *arena);
+
 /* count * size; cs_die when that does not fit a size_t. */
 size_t cs_array_bytes(size_t count, size_t size);
 

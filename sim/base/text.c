@@ -260,7 +260,7 @@ static bool differs_in_case_alone(const char *a, const char *b)
 
 bool cs_same_text(const char *a, const char *b)
 {
-    return a == b || (a != NULL && b != NULL && strcmp(a, b) == 0);
+    return a == b || (a != NULL && b != NULL && a[0] == b[0] && strcmp(a, b) == 0);
 }
 
 bool cs_is_slip(const char *found, const char *name)

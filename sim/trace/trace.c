@@ -18,18 +18,21 @@ struct cs_trace *cs_trace_new(struct cs_arena *arena)
 
 static void grow(struct cs_trace *trace)
 {
-    size_t room = trace->room == 0 ? FIRST_ROOM : trace->room * 2;
-    struct cs_record *records = CS_NEW_ARRAY(trace->arena, struct cs_record, room);
-    size_t *places = CS_NEW_ARRAY(trace->arena, size_t, room);
-    if (trace->count > 0) {
-        memcpy(records, trace->records, trace->count * sizeof *records);
-    }
-    if (trace->numbered > 0) {
-        memcpy(places, trace->places, trace->numbered * sizeof *places);
-    }
-    trace->records = records;
-    trace->places = places;
-    trace->room = room;
+    trace->room = trace->count < FIRST_ROOM / 2 ? FIRST_ROOM : trace->count * 2;
+    trace->records = cs_arena_grow(trace->arena, trace->records, trace->count, trace->room,
+                                   sizeof *trace->records);
+    trace->places = cs_arena_grow(trace->arena, trace->places, trace->numbered, trace->room,
+                                  sizeof *trace->places);
+}
+
+struct cs_trace *cs_trace_continue(struct cs_arena *arena, const struct cs_trace *head)
+{
+    struct cs_trace *trace = CS_NEW(arena, struct cs_trace);
+    *trace = *head;
+    trace->arena = arena;
+    trace->names = cs_names_extend(arena, head->names);
+    grow(trace);
+    return trace;
 }
 
 static const char *keep(struct cs_trace *trace, const char *text)

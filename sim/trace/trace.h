@@ -43,6 +43,10 @@ struct cs_trace {
 /* An empty trace whose memory is `arena`'s. */
 struct cs_trace *cs_trace_new(struct cs_arena *arena);
 
+/* A trace that begins with the records of `head`, and shares their texts. `head` must outlive it
+ * and must not grow any more; it is only read, so several threads may continue it. */
+struct cs_trace *cs_trace_continue(struct cs_arena *arena, const struct cs_trace *head);
+
 /* A sink (argument: struct cs_trace *) that keeps a copy of each record. */
 void cs_trace_add(void *trace, const struct cs_record *record);
 

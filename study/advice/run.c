@@ -7,6 +7,7 @@
 #include "models/actions/hazards.h"
 #include "oracle/oracle.h"
 #include "study/advice/guidance.h"
+#include "study/replications.h"
 #include "study/side_effects.h"
 
 struct advisor {
@@ -19,7 +20,7 @@ struct advisor {
     struct cs_trials trials;
     size_t measured; /* the service that the trials are ranked by, once there is a result */
     /* Of the repetitions: the scenario, its saving in the run itself, and the total downtimes. */
-    const struct cs_scenario *repeated;
+    struct cs_replications repeated;
     cs_time saved, totals[CS_ADVICE_RUNS];
     struct cs_advice_list *result;
     bool is_solved; /* a recommended change of the design at least halves the downtime */
@@ -118,13 +119,13 @@ static bool run_trials(struct advisor *advisor, size_t room)
 static const void *run_replication(void *context, size_t job, struct cs_arena *arena)
 {
     struct advisor *advisor = context;
-    const struct cs_run_options options = advisor->run->options;
-    advisor->totals[job] = job == options.replication
-                               ? advisor->total - advisor->saved
-                               : add_up(advisor,
-                                        cs_trial_story(arena, advisor->repeated, options,
-                                                       (uint32_t)job),
-                                        NULL);
+    if (job == advisor->run->options.replication) {
+        advisor->totals[job] = advisor->total - advisor->saved;
+    } else {
+        const struct cs_trace *trace = cs_replication_trace(arena, &advisor->repeated,
+                                                            (uint32_t)job);
+        advisor->totals[job] = add_up(advisor, cs_story_new(arena, trace), NULL);
+    }
     return NULL;
 }
 
@@ -140,7 +141,9 @@ static bool find_median(struct advisor *advisor, const struct cs_trial *trial, c
 {
     const struct cs_batch batch = {
         .count = CS_ADVICE_RUNS, .run = run_replication, .context = advisor};
-    advisor->repeated = trial == NULL ? advisor->run->scenario : trial->scenario;
+    advisor->repeated = cs_replications_of(advisor->arena,
+                                           trial == NULL ? advisor->run->scenario : trial->scenario,
+                                           advisor->run->options);
     advisor->saved = trial == NULL ? 0 : trial->saved;
     if (cs_batch_run(advisor->workers, &batch).interrupted) {
         return false;

@@ -57,3 +57,43 @@ Test(arena, texts_are_copied_and_ended)
     cr_assert_str_eq(cs_arena_printf(arena, "%s-%d", "node", 7), "node-7");
     cs_arena_free(arena);
 }
+
+Test(arena, restores_what_was_saved_and_zeroes_what_is_taken_again)
+{
+    static const size_t sizes[] = {100, 100000, (size_t)5 << 20};
+    for (size_t i = 0; i < CS_LEN(sizes); i++) {
+        struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
+        char *first = cs_arena_text(arena, "first", 5);
+        char *last = cs_arena_take(arena, sizes[i]);
+        last[sizes[i] - 1] = 'x';
+        size_t used = cs_arena_used(arena);
+        cs_arena_save(arena);
+        for (int round = 0; round < 3; round++) {
+            first[0] = last[0] = last[sizes[i] - 1] = '!';
+            for (size_t size = 10; size <= 1000000; size *= 100) {
+                char *piece = cs_arena_take(arena, size);
+                cr_assert(piece[0] == 0 && piece[size - 1] == 0);
+                memset(piece, '!', size);
+            }
+            cs_arena_restore(arena);
+            cr_assert_str_eq(first, "first");
+            cr_assert(last[0] == 0 && last[sizes[i] - 1] == 'x');
+            cr_assert_eq(cs_arena_used(arena), used);
+        }
+        cs_arena_free(arena);
+    }
+}
+
+Test(arena, formats_texts_of_every_length)
+{
+    struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
+    char word[600] = "";
+    for (size_t length = 0; length + 1 < sizeof word; word[length++] = 'w') {
+        const char *joined = cs_arena_printf(arena, "%s/%s.", "a", word);
+        cr_assert_eq(strlen(joined), length + 3);
+        cr_assert_eq(joined[length + 2], '.');
+        cr_assert_str_eq(cs_arena_printf(arena, "%c/%s.", 'a', word), joined);
+        cr_assert_str_eq(cs_arena_printf(arena, "%s%%", word) + length, "%");
+    }
+    cs_arena_free(arena);
+}
