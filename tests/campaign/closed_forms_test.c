@@ -210,7 +210,7 @@ static void expect_controlled(const char *failures, double out)
         cs_arena_free(one);
     }
     cr_expect_geq(held, SEEDS * 93 / 100, "%d intervals hold: %s", held, failures);
-    cr_expect_float_eq(sum / SEEDS / out, 1.0, 0.005, "%g, not %g: %s", sum / SEEDS, out, failures);
+    cr_expect_float_eq(sum / SEEDS / out, 1.0, 0.002, "%g, not %g: %s", sum / SEEDS, out, failures);
     cs_arena_free(arena);
 }
 
@@ -225,7 +225,8 @@ Test(closed_forms, a_common_cause_and_control_variates)
 {
     expect_controlled(BOTH(TIMES), broken);
     expect_controlled(
-        BOTH("\"Every\": \"weibull(2, 11.2837917d)\", \"Repair\": \"uniform(0s, 2d)\""), broken);
+        BOTH("\"Every\": \"weibull(2, 11.2837917d)\", \"Repair\": \"triangular(0s, 12h, 60h)\""),
+        broken);
 }
 
 #define BROKEN(what, every)                                                                        \
