@@ -46,8 +46,9 @@
 #define OFTEN(time, reason) \
     "'Every':{'value':'exponential(" time ")','provenance':'assumed'," \
     "'source':'our estimate: " reason "'}"
-#define OFF_FOR(time, reason) \
-    "'Do':[{'do':'PowerLoss','computer':'SQL1'}],'Undo':[{'do':'PowerOn','computer':'SQL1'}]," \
+#define OFF_FOR(time, reason) UNTIL_REPAIR("PowerLoss", "PowerOn", time, reason)
+#define UNTIL_REPAIR(fault, repair, time, reason) \
+    "'Do':[{'do':'" fault "','computer':'SQL1'}],'Undo':[{'do':'" repair "','computer':'SQL1'}]," \
     "'Repair':{'value':'triangular(" time ")','provenance':'assumed'," \
     "'source':'our estimate: " reason "'},"
 
@@ -83,13 +84,14 @@ static const char sql_services[] =
     "{'Usage':'Backup Directory','Path':'\\\\\\\\BACKUP1\\\\SQL'}]"
 static const char sql_directories[] = DIRECTORIES("T"), guide_directories[] = DIRECTORIES("S");
 static const char sql_failures[] =
-    "'SystemCrash of SQL1':{'Do':[{'do':'Restart-Computer','computer':'SQL1'}],"
+    "'SystemCrash of SQL1':{'Do':[{'do':'Crash','computer':'SQL1'}],"
         OFTEN("730d", "as SystemCrash") "},"
     "'Volume of SQL1':{" OFF_FOR("2h, 8h, 1d", "as DiskFailure")
         OFTEN("18250d", "as DiskFailure") "},"
     "'BadUpdate of SQL Server':{" OFF_FOR("30m, 2h, 8h", "as BadUpdate")
         OFTEN("3650d", "as BadUpdate") "},"
-    "'SQL Server hangs':{" OFF_FOR("10m, 30m, 4h", "as ServiceHang")
+    "'SQL Server hangs':{"
+        UNTIL_REPAIR("HangService", "RepairService", "10m, 30m, 4h", "as ServiceHang")
         OFTEN("1095d", "as ServiceHang; a person has to notice it") "}";
 
 static const char xprotect_components[] =

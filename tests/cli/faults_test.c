@@ -280,7 +280,7 @@ Test(faults, and_their_repairs_are_all_accepted_by_name)
     struct outcome *outcome = shell(
         "@ init design d.json --template xprotect --sql outside && @ faults d.json --json | "
         "jq -r '.failures[] | .name, (.repair.name // empty) | \"--fault\", .' >names && "
-        "grep -c -x -e SitePower -e 'Undo SQL Server hangs' -e 'EndPacketLoss Public' names && "
+        "grep -c -x -e SitePower -e 'Undo Volume of SQL1' -e 'EndPacketLoss Public' names && "
         "tr '\\n' '\\0' <names | xargs -0 -n 100 @ run d.json --runs 1 --until 11m --quiet "
         "2>&1 >/dev/null");
     cr_expect_str_eq(outcome->out, "3\n");
