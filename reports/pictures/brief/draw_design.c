@@ -307,6 +307,19 @@ static void draw_disk_cables(struct diagram *diagram, int from, int to)
     }
 }
 
+/* From each network of the disks to the storage. The last network is at `y`. */
+static void draw_storage_cables(struct diagram *diagram, int y, int top)
+{
+    int x = diagram->nodes_width * 3 / 4;
+    for (size_t i = diagram->networks.count; i > diagram->n_above; i--) {
+        if (diagram->networks.list[i - 1].has_disks) {
+            draw_cable(diagram, false, x, y, top);
+            x += 8 * CS_POINT;
+        }
+        y -= NETWORK_HEIGHT;
+    }
+}
+
 /* The networks of the nodes alone and those of the disks; returns where the picture ends. */
 static int draw_below(struct diagram *diagram, int nodes)
 {
@@ -322,7 +335,7 @@ static int draw_below(struct diagram *diagram, int nodes)
     const struct cs_brief_box box = {EDGE, top, diagram->nodes_width - 2 * EDGE, 0};
     int storage = cs_brief_storage_draw(&diagram->brief, &diagram->marks, &box);
     if (storage > 0 && reached) {
-        draw_cable(diagram, false, diagram->nodes_width * 3 / 4, y, top);
+        draw_storage_cables(diagram, y, top);
     } else if (storage > 0) {
         draw_disk_cables(diagram, nodes, top);
     }
@@ -386,7 +399,8 @@ static void lay_out(struct diagram *diagram)
     bool reached = diagram->networks.count > 0 &&
                    diagram->networks.list[diagram->networks.count - 1].has_disks;
     diagram->n_below = diagram->networks.count - diagram->n_above + !reached;
-    size_t most = (diagram->networks.count + 1) * diagram->nodes.count + diagram->servers.count + 2;
+    size_t most = (diagram->networks.count + 1) * (diagram->nodes.count + 1) +
+                  diagram->servers.count + 2;
     diagram->cables = CS_NEW_ARRAY(diagram->brief.arena, struct cable, most);
 }
 
