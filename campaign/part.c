@@ -194,7 +194,7 @@ const char *cs_part_read(struct cs_arena *arena, const char *bytes, size_t lengt
     const size_t head = sizeof HEAD - 1;
     *part = (struct cs_campaign_part){0};
     if (length < head + 2 || memcmp(bytes, HEAD, head) != 0) {
-        return "is not part of a campaign";
+        return "is not a part for merge";
     }
     part->format = bytes[head + 1] == '\n' ? bytes[head] - '0' : CS_PART_OF_COMMAND + 1;
     if (part->format < CS_PART_OLDEST || part->format > CS_PART_OF_COMMAND) {

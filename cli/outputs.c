@@ -102,7 +102,7 @@ static const char *at_stake(enum cs_output_kind kind, const char *path)
                                          : begins_with(&bytes, golden_head)) {
             loss = "a golden file";
         } else if (begins_with(&bytes, "clustersim-part ")) {
-            loss = kind == CS_OUTPUT_PART ? NULL : "a part of a campaign";
+            loss = kind == CS_OUTPUT_PART ? NULL : "a part for merge";
         } else {
             loss = cs_file_authored(bytes.bytes, bytes.length, cs_format_fits(path, ".json"));
         }

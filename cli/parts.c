@@ -72,7 +72,7 @@ int cs_parts_read(struct cs_arena *arena, const char *path, struct cs_campaign_p
         status = wrong == NULL ? CS_EXIT_HELD : CS_EXIT_USAGE;
         const char *what = wrong == NULL
                                ? NULL
-                               : cs_file_told(arena, kept, bytes.length, "part of a campaign");
+                               : cs_file_told(arena, kept, bytes.length, "a part for merge");
         if (what != NULL) {
             cs_say("%s: %s", path, what);
         } else if (wrong != NULL) {

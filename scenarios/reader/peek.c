@@ -125,7 +125,7 @@ struct sort {
 
 static const struct sort trace = {
     "a trace", "Use `clustersim judge` to evaluate it, or `clustersim report` for a report"};
-static const struct sort part = {"part of a campaign",
+static const struct sort part = {"a part for merge",
                                  "Use `clustersim merge` to combine it with the other parts"};
 static const struct sort cover = {"a cover for reports", "Use it with --cover"};
 static const struct sort text = {"plain text", "To create a file, use `clustersim init`"};

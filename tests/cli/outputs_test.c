@@ -76,7 +76,7 @@ Test(outputs, no_result_replaces_what_people_maintain)
         {"@ run all/good.json --report draft.json", "would overwrite a design"},
         {"@ test --junit bare.json all", "would overwrite a scenario"},
         {"@ test --tap fenced.json all", "would overwrite a design"},
-        {"@ run all/good.json --trace part", "would overwrite a part of a campaign"},
+        {"@ run all/good.json --trace part", "would overwrite a part for merge"},
         {"@ run all/good.json --report wide.json", "would overwrite a design"},
         {"@ run all/good.json --trace link", "would overwrite a design"},
         {"@ check designs/d.json --report suite.json", "would overwrite a test suite"},

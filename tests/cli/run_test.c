@@ -125,7 +125,7 @@ Test(run, a_trace_and_a_scenario_are_not_taken_for_one_another)
          "of a "
          "scenario.\n"},
         {"cp " TRACE " t.jsonl; @ merge t.jsonl",
-         "t.jsonl: This is a trace, not part of a campaign. Use `clustersim judge` to evaluate it, "
+         "t.jsonl: This is a trace, not a part for merge. Use `clustersim judge` to evaluate it, "
          "or "
          "`clustersim report` for a report.\n"},
     };

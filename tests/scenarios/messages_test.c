@@ -64,7 +64,7 @@ static const struct mistake in_designs[] = {
     {"a cover", NULL, "{\"customer\": \"X\"}", NULL, NULL,
      "d.json:1:1: This is a cover for reports, not a design. Use it with --cover.\n"},
     {"a part", NULL, "clustersim-part 2\nscenario a.json\n", NULL, NULL,
-     "d.json:1:1: This is part of a campaign, not a design. Use `clustersim merge` to combine it "
+     "d.json:1:1: This is a part for merge, not a design. Use `clustersim merge` to combine it "
      "with "
      "the other parts.\n"},
     {"a duration of months", "\"2019\"", "\"2019\", \"ServiceRestartDelay\": \"3 months\"", NULL,

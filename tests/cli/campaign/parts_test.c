@@ -51,8 +51,8 @@ Test(parts, what_does_not_belong_together_is_refused)
         {"@ merge p1 cut p3", "cut was cut off or changed after it was written"},
         {"@ merge p1 edited p3", "edited was cut off or changed after it was written"},
         {"@ merge p1 more p3", "more was cut off or changed after it was written"},
-        {"@ merge p1 empty p3", "empty is not part of a campaign"},
-        {"@ merge d.json", "d.json: This is a design, not part of a campaign."},
+        {"@ merge p1 empty p3", "empty is not a part for merge"},
+        {"@ merge d.json", "d.json: This is a design, not a part for merge."},
         {"sed -i 's/\"Cluster1\"/\"ClusterA\"/g' d.json; @ merge p1 p2 p3",
          "p1 was written before the scenario d.json, its design or clustersim changed"},
     };
