@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/campaigns/standing.h"
+#include "study/weak_points/weak_points.h"
 
 bool cs_require_run_targets(const struct cs_args *args, const struct cs_scenario *scenario)
 {
@@ -44,16 +45,12 @@ bool cs_require_outage_targets(const struct cs_args *args, const struct cs_scena
 {
     bool any = !cs_args_has(args, "require-targets");
     for (int i = 0; i < scenario->design->n_targets; i++) {
-        const struct cs_service_target *target = &scenario->design->targets[i];
-        any = any || target->longest_outage > 0;
-        for (int type = 0; type < CS_AFTER_TYPES; type++) {
-            any = any || target->after[type] > 0;
-        }
+        any = any || cs_weak_judges(&scenario->design->targets[i]);
     }
     if (!any) {
         (void)cs_usage_error(args,
-                             "--require-targets: %s has no target for an outage. Add one, such as "
-                             "--target \"SERVICE=5m\"",
+                             "--require-targets: %s has no target for an outage after a failure. "
+                             "Add one, such as --target \"SERVICE=5m\"",
                              scenario->file);
     }
     return any;

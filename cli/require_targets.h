@@ -18,7 +18,7 @@ CS_MUST_USE bool cs_require_run_targets(const struct cs_args *args,
 CS_MUST_USE bool cs_require_campaign_targets(const struct cs_args *args,
                                              const struct cs_scenario *scenario);
 
-/* The same for weak points, which are judged by the length of outages. */
+/* The same for weak points, which are judged by the length of outages after a failure. */
 CS_MUST_USE bool cs_require_outage_targets(const struct cs_args *args,
                                            const struct cs_scenario *scenario);
 

@@ -13,7 +13,7 @@
 
 /* The failures of a design that can't be built as it is say little about the real cluster. Without
  * a role there is no cluster to be reviewed. */
-static void warn_of_errors(const struct cs_analysis *analysis)
+static void warn_of_errors(struct cs_analysis *analysis)
 {
     const struct cs_args *asked = analysis->asked;
     if (analysis->scenario->design->n_resources == 0) {
@@ -25,12 +25,14 @@ static void warn_of_errors(const struct cs_analysis *analysis)
     if (errors == 0) {
         return;
     }
+    analysis->n_errors = errors;
+    analysis->first_error = review->sorted[0]->found;
     struct cs_text text = {0};
     cs_text_printf(&text, "%s fails clustersim check", analysis->scenario->file);
     if (errors > 1) {
         cs_text_printf(&text, " with %zu errors. The first", errors);
     }
-    cs_text_printf(&text, ": %s.", review->sorted[0]->found);
+    cs_text_printf(&text, ": %s.", analysis->first_error);
     cs_warnings_add(cs_text_keep(asked->arena, &text));
 }
 

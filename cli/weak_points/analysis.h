@@ -13,6 +13,8 @@ struct cs_analysis {
     const struct cs_source *source;
     const struct cs_scenario *scenario; /* with that seed */
     uint64_t design;                    /* a fingerprint of the design with its changes */
+    size_t n_errors;                    /* that `check` finds in it */
+    const char *first_error;
     struct cs_workers workers;
     uint64_t shard, shards;        /* the pairs that this process simulates: 1 … shards */
     bool is_single_only;           /* no pair is wanted */

@@ -88,7 +88,7 @@ static int verdict(const struct cs_args *args, const struct cs_weak_points *poin
 {
     bool fails = points->n_missed > 0;
     for (size_t i = 0; cs_args_has(args, "fail-on-new") && i < points->n_findings; i++) {
-        fails = fails || points->findings[i].is_new;
+        fails = fails || points->findings[i].is_new || points->findings[i].is_worse;
     }
     if (cs_args_has(args, "strict") && cs_warnings_count() > 0) {
         cs_say("--strict: there are warnings");
@@ -161,7 +161,9 @@ int cs_weak_output_write(const struct cs_weak_output *output, const struct cs_an
         .command = command_of(analysis->asked),
         .options = replay_options(analysis),
         .against_options = earlier == NULL ? NULL : replay_options(earlier),
-        .fails_on_new = cs_args_has(output->args, "fail-on-new")};
+        .fails_on_new = cs_args_has(output->args, "fail-on-new"),
+        .n_errors = analysis->n_errors,
+        .first_error = analysis->first_error};
     if (output->row > 0) {
         return status == CS_EXIT_HELD ? cs_weak_show(output, analysis, &report) : status;
     }

@@ -224,21 +224,45 @@ static bool is_for_needed(const struct finder *finder, const struct cs_record *r
     return is_needed(finder, by_resource ? cause->subject : record->subject);
 }
 
-/* `record`: the role found no node. A paused node is named first: resuming it is all it takes. */
+/* A resource of the role that the node is no possible owner of; NULL: it may own all of them, as
+ * far as the design says. */
+static const char *barred_from(const struct cs_story *story, const struct cs_record *record,
+                               const char *node)
+{
+    for (size_t i = 0; i < story->n_told; i++) {
+        const char *id = story->told[i].id;
+        if (story->told[i].is_resource &&
+            cs_same_text(cs_story_container(story, id), record->subject) &&
+            !is_linked(story, id, "possible-owner", node) &&
+            cs_story_set(story, id, "PossibleOwners", record->t_us) == NULL) {
+            return id;
+        }
+    }
+    return NULL;
+}
+
+/* `record`: the role found no node. A paused node is named first: resuming it is all it takes. Then
+ * one that is up but no possible owner, then one that is down. */
 static void see_no_node(struct finder *finder, const struct cs_record *record)
 {
     const struct cs_story *story = finder->story;
     const char *role = cs_story_name(record->subject);
     const struct cs_record *root = finder->outage->root;
     const char *target = root == NULL ? NULL : cs_story_target(root);
-    const struct cs_record *down = NULL;
+    const struct cs_record *down = NULL, *barred = NULL;
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *node = &story->told[i];
         const struct cs_record *state = cs_story_is(node->id, "node")
                                             ? cs_last_record(story, CS_KIND_STATE, node->id,
                                                              record->t_us)
                                             : NULL;
-        if (state == NULL || strcmp(state->to, "Up") == 0) {
+        if (state == NULL) {
+            continue;
+        }
+        bool is_up = strcmp(state->to, "Up") == 0;
+        bool is_barred = barred_from(story, record, node->id) != NULL;
+        if (is_up || is_barred) {
+            barred = barred == NULL && is_up && is_barred ? state : barred;
             continue;
         }
         if (strcmp(state->to, "Paused") == 0) {
@@ -250,7 +274,10 @@ static void see_no_node(struct finder *finder, const struct cs_record *record)
             down = state;
         }
     }
-    if (down != NULL) {
+    if (barred != NULL) {
+        note(finder, CS_OBSTACLE_NO_OTHER_NODE, barred, CS_T_OBSTACLE_NOT_POSSIBLE,
+             cs_story_name(barred_from(story, record, barred->subject)));
+    } else if (down != NULL) {
         note(finder, CS_OBSTACLE_NO_OTHER_NODE, down, CS_T_OBSTACLE_NODE_DOWN, role);
     } else {
         note(finder, CS_OBSTACLE_NO_OTHER_NODE, record, CS_T_OBSTACLE_NO_OWNER, NULL);

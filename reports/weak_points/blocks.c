@@ -32,6 +32,8 @@ void cs_weak_add_verdict(const struct cs_weak_layout *layout)
     static const enum cs_ink inks[] = {[CS_WEAK_NO_TARGETS] = CS_INK_PLAIN,
                                        [CS_WEAK_TARGETS_MET] = CS_INK_GOOD,
                                        [CS_WEAK_TARGETS_MISSED] = CS_INK_BAD};
+    cs_weak_add_text(layout, CS_INK_BAD,
+                     layout->paper == NULL ? layout->summary->fails_check : NULL);
     cs_weak_add_text(layout, CS_INK_BAD, layout->summary->always_out);
     cs_doc_text(layout->document, inks[layout->summary->verdict], layout->summary->targets);
 }
@@ -87,6 +89,8 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
     const struct cs_weak_words *words = &layout->summary->words;
     const char *outages = cs_weak_join(words, row->services, row->n_services, row->n_services,
                                        ". ");
+    enum cs_fixed_text yearly = row->finding->n_steps == 2 ? CS_T_WEAK_YEARLY_BOTH
+                                                           : CS_T_WEAK_YEARLY;
     const struct fact facts[] = {
         {CS_T_WEAK_UNAVAILABLE, layout->paper == NULL ? outages : NULL},
         {CS_T_WEAK_COMPARED, row->alone},
@@ -94,7 +98,7 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
         {CS_T_WEAK_ENDS, row->ending},
         {CS_T_TARGET, row->target},
         {CS_T_WEAK_FREQUENCY,
-         CS_WEAK_SAY(words, row->frequency == NULL ? CS_T_WEAK_YEARLY_UNKNOWN : CS_T_WEAK_YEARLY,
+         CS_WEAK_SAY(words, row->frequency == NULL ? CS_T_WEAK_YEARLY_UNKNOWN : yearly,
                      {"frequency", row->frequency}, {"span", row->downtime})},
         {CS_T_WEAK_INCLUDES, row->includes}};
 
@@ -119,7 +123,8 @@ static void add_advice(const struct cs_weak_layout *layout, const struct cs_weak
     const struct cs_advice *advice = row->advice != NULL ? row->advice : &none;
     const struct fact facts[] = {{CS_T_ADVICE_EFFECT, advice->effect},
                                  {CS_T_WEAK_SIDE_EFFECTS, cs_weak_side_effects(advice)},
-                                 {CS_T_ADVICE_DRAWBACK, advice->drawback}};
+                                 {CS_T_ADVICE_DRAWBACK, advice->drawback},
+                                 {CS_T_WEAK_ALSO, row->alert == NULL ? NULL : row->alert->title}};
     if (layout->paper != NULL) {
         cs_doc_facts(document);
         cs_doc_fact(document, CS_T_WEAK_CHANGE, advice->title);
@@ -142,7 +147,11 @@ void cs_weak_add_finding(const struct cs_weak_layout *layout, const struct cs_we
                                  ? row->label
                                  : CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_HEADING,
                                                {"number", row->number}, {"title", row->label}));
-    cs_doc_set_more(document, finding->is_new ? cs_doc_fixed(document, CS_T_WEAK_IS_NEW) : NULL);
+    if (finding->is_new || finding->is_worse || finding->is_better) {
+        enum cs_fixed_text change = finding->is_worse ? CS_T_WEAK_IS_WORSE : CS_T_WEAK_IS_BETTER;
+        cs_doc_set_more(document,
+                        cs_doc_fixed(document, finding->is_new ? CS_T_WEAK_IS_NEW : change));
+    }
     add_effects(layout, row);
     add_command(layout, row->replay);
     if (finding->advice != NULL) {

@@ -88,13 +88,20 @@ static void put_only_partial(struct cs_text *out, const struct cs_weak_summary *
     cs_csv_end(out);
 }
 
+static const char *change_of(const struct cs_weak_finding *finding)
+{
+    if (finding->is_worse || finding->is_better) {
+        return finding->is_worse ? "worse" : "better";
+    }
+    return finding->is_new ? "new" : "unchanged";
+}
+
 void cs_weak_csv(const struct cs_weak_summary *summary, struct cs_text *out)
 {
     cs_csv_header(out, names, CS_LEN(names));
     for (size_t i = 0; i < summary->points->n_findings; i++) {
         const struct cs_weak_row *row = &summary->rows[i];
-        const char *change = row->finding->is_new ? "new" : "unchanged";
-        put_row(out, summary, row, summary->against == NULL ? NULL : change);
+        put_row(out, summary, row, summary->against == NULL ? NULL : change_of(row->finding));
     }
     for (size_t i = 0; i < summary->gone.count; i++) {
         put_row(out, summary, summary->gone.rows[i], "gone");

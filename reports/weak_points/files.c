@@ -3,7 +3,7 @@
 
 static struct cs_document *tell(const struct cs_result *result, struct cs_arena *arena)
 {
-    return cs_weak_document(cs_weak_summary_make(arena, result->of));
+    return cs_weak_document(cs_weak_summary_for_page(arena, result->of));
 }
 
 static bool draw(const struct cs_result *result, enum cs_file_content content,

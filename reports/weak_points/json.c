@@ -115,6 +115,8 @@ static void put_finding(struct cs_text *out, const struct cs_weak_row *row)
     cs_json_flag(out, "missed", finding->missed);
     cs_json_flag(out, "minor", finding->is_minor);
     cs_json_flag(out, "new", finding->is_new);
+    cs_json_flag(out, "worse", finding->is_worse);
+    cs_json_flag(out, "better", finding->is_better);
     put_real(out, "perYear", finding->per_year, finding->per_year > 0);
     put_real(out, "downtimePerYear_us", round(finding->downtime_per_year), finding->per_year > 0);
     put_outages(out, finding->outages, finding->n_outages);
@@ -158,6 +160,7 @@ static void put_summary(struct cs_text *out, const struct cs_weak_summary *summa
                                            [CS_WEAK_TARGETS_MISSED] = "missed"};
     cs_json_begin(out, "summary", "{");
     cs_json_text(out, "partial", summary->partial);
+    cs_json_text(out, "failsCheck", summary->fails_check);
     cs_json_text(out, "alwaysOut", summary->always_out);
     cs_json_text(out, "against", summary->against);
     cs_json_text(out, "headline", summary->headline);
@@ -197,7 +200,10 @@ static void put_against(struct cs_text *out, const struct cs_weak_summary *summa
     for (size_t i = 0; i < summary->gone.count; i++) {
         put_finding(out, summary->gone.rows[i]);
     }
-    cs_text_puts(out, "]}");
+    cs_text_puts(out, "]");
+    put_numbers(out, "worse", &summary->worse, summary->worse.count);
+    put_numbers(out, "better", &summary->better, summary->better.count);
+    cs_text_puts(out, "}");
 }
 
 /* ---- What was simulated ---- */
@@ -278,6 +284,7 @@ static void put_counts(struct cs_text *out, const struct cs_weak_points *points)
     cs_json_begin(out, "targets", "{");
     cs_json_count(out, "services", points->n_targets);
     cs_json_count(out, "missedBy", points->n_missed);
+    put_texts(out, "notChecked", points->unchecked, points->n_unchecked);
     cs_text_puts(out, "}");
     put_texts(out, "leftOut", points->left_out, points->n_left_out);
 }

@@ -1,5 +1,5 @@
 /* Weak points as JUnit XML: a test case for each single failure, judged against the targets, and
- * one for each finding that an earlier design does not have. */
+ * one for each finding that is new, worse or better than in an earlier design. */
 #include "reports/formats/junit.h"
 
 #include "reports/language/markup.h"
@@ -57,7 +57,7 @@ static void add_failure(struct cs_junit *junit, const struct cs_weak_summary *su
         tell_miss(summary, failure, &test);
     } else if (summary->verdict == CS_WEAK_NO_TARGETS) {
         test.outcome = CS_JUNIT_SKIPPED;
-        test.message = "the design has no outage target";
+        test.message = "the design has no outage target for failures";
     } else if (is_exempt(failure)) {
         test.outcome = CS_JUNIT_SKIPPED;
         test.message = "no outage target applies to this failure";
@@ -65,27 +65,67 @@ static void add_failure(struct cs_junit *junit, const struct cs_weak_summary *su
     cs_junit_add_case(junit, &test);
 }
 
-static void add_new(struct cs_junit *junit, const struct cs_weak_summary *summary)
+/* A case for each row, named "New: " and its title. */
+static void add_changed(struct cs_junit *junit, const struct cs_weak_summary *summary,
+                        const struct cs_weak_list *list, enum cs_junit_outcome outcome)
 {
-    const char *file = summary->points->file;
-    bool fails = summary->report->fails_on_new;
-    for (size_t i = 0; i < summary->added.count; i++) {
-        const struct cs_weak_row *row = summary->added.rows[i];
+    struct cs_arena *arena = summary->words.arena;
+    for (size_t i = 0; i < list->count; i++) {
+        const struct cs_weak_row *row = list->rows[i];
         const char *const lines[] = {row->impact, row->finding->reason, row->replay};
-        const struct cs_junit_case test = {
-            .classname = file,
-            .name = cs_arena_printf(summary->words.arena, "New: %s", row->finding->title),
-            .outcome = fails ? CS_JUNIT_FAILURE : CS_JUNIT_SKIPPED,
-            .type = fails ? "new" : NULL,
-            .message = row->impact,
-            .text = escaped(summary->words.arena, lines, CS_LEN(lines))};
+        struct cs_junit_case test = {
+            .classname = summary->points->file,
+            .name = cs_arena_printf(arena, "%s: %s", list->title, row->finding->title),
+            .outcome = outcome};
+        if (outcome != CS_JUNIT_PASSED) {
+            test.type = outcome == CS_JUNIT_FAILURE ? list->id : NULL;
+            test.message = row->impact;
+            test.text = escaped(arena, lines, CS_LEN(lines));
+        }
         cs_junit_add_case(junit, &test);
     }
-    if (summary->added.count == 0) {
-        cs_junit_add_case(junit,
-                          &(struct cs_junit_case){.classname = file, .name = "No new weak point"});
+}
+
+static void add_comparison(struct cs_junit *junit, const struct cs_weak_summary *summary)
+{
+    enum cs_junit_outcome bad = summary->report->fails_on_new ? CS_JUNIT_FAILURE : CS_JUNIT_SKIPPED;
+    add_changed(junit, summary, &summary->added, bad);
+    add_changed(junit, summary, &summary->worse, bad);
+    add_changed(junit, summary, &summary->better, CS_JUNIT_PASSED);
+    if (summary->added.count + summary->worse.count == 0) {
+        cs_junit_add_case(junit, &(struct cs_junit_case){.classname = summary->points->file,
+                                                         .name = "No new weak point"});
     }
     cs_junit_end_suite(junit, "New weak points", NULL);
+}
+
+static void add_skipped(struct cs_junit *junit, const struct cs_weak_summary *summary,
+                        const char *name, const char *why)
+{
+    cs_junit_add_case(junit, &(struct cs_junit_case){.classname = summary->points->file,
+                                                     .name = name,
+                                                     .outcome = CS_JUNIT_SKIPPED,
+                                                     .message = why});
+}
+
+/* Build servers show cases, but seldom properties. */
+static void add_limitations(struct cs_junit *junit, const struct cs_weak_summary *summary)
+{
+    const struct cs_weak_points *points = summary->points;
+    for (size_t i = 0; i < points->n_unchecked; i++) {
+        add_skipped(junit, summary, points->unchecked[i], "weak-points does not check this target");
+    }
+    if (points->n_unchecked > 0) {
+        cs_junit_end_suite(junit, "Targets not checked", NULL);
+    }
+    if (summary->fails_check != NULL) {
+        add_skipped(junit, summary, "clustersim check", summary->fails_check);
+        cs_junit_end_suite(junit, "Design review", NULL);
+    }
+    if (summary->partial != NULL) {
+        add_skipped(junit, summary, "All pairs of failures", summary->partial);
+        cs_junit_end_suite(junit, "Partial result", NULL);
+    }
 }
 
 void cs_weak_junit(const struct cs_weak_summary *summary, struct cs_text *out)
@@ -104,14 +144,8 @@ void cs_weak_junit(const struct cs_weak_summary *summary, struct cs_text *out)
     }
     cs_junit_end_suite(&junit, "Single failures", NULL);
     if (summary->against != NULL) {
-        add_new(&junit, summary);
+        add_comparison(&junit, summary);
     }
-    if (summary->partial != NULL) {
-        cs_junit_add_case(&junit, &(struct cs_junit_case){.classname = points->file,
-                                                          .name = "All pairs of failures",
-                                                          .outcome = CS_JUNIT_SKIPPED,
-                                                          .message = summary->partial});
-        cs_junit_end_suite(&junit, "Partial result", NULL);
-    }
+    add_limitations(&junit, summary);
     cs_junit_end(&junit, summary->title, out);
 }

@@ -21,7 +21,7 @@ struct cs_weak_layout cs_weak_layout_new(const struct cs_weak_summary *summary,
 /* A paragraph, unless the text is NULL or empty. */
 void cs_weak_add_text(const struct cs_weak_layout *layout, enum cs_ink ink, const char *text);
 
-/* Services that never work, and the verdict on the targets. */
+/* Errors of the design, services that never work, and the verdict on the targets. */
 void cs_weak_add_verdict(const struct cs_weak_layout *layout);
 
 /* All about a finding, with its replay. */
@@ -33,7 +33,7 @@ void cs_weak_add_method(const struct cs_weak_layout *layout);
 
 /* ---- table.c ---- */
 
-/* The rows of the summary: those of the three lists; those that are new or gone, if any are. */
+/* The rows of the summary: those of the three lists; those that have changed, if any have. */
 void cs_weak_add_first_rows(const struct cs_weak_layout *layout);
 void cs_weak_add_differences(const struct cs_weak_layout *layout);
 

@@ -39,7 +39,8 @@ static void add_summary(const struct cs_weak_layout *layout)
     cs_doc_headline(layout->document, CS_INK_BOLD, headline, sentence[0] == '\0' ? NULL : sentence);
     cs_weak_add_text(layout, CS_INK_DOUBT, summary->partial);
     cs_weak_add_verdict(layout);
-    if (summary->added.count + summary->gone.count > 0) {
+    if (summary->added.count + summary->worse.count + summary->gone.count + summary->better.count >
+        0) {
         cs_doc_section(layout->document, "differences", CS_T_WEAK_DIFFERENCES);
         cs_weak_add_differences(layout);
     }
@@ -130,7 +131,9 @@ struct cs_document *cs_weak_document(const struct cs_weak_summary *summary)
     add_heat_map(&layout);
     if (!is_short) {
         add_differences(&layout, &summary->added);
+        add_differences(&layout, &summary->worse);
         add_differences(&layout, &summary->gone);
+        add_differences(&layout, &summary->better);
         cs_weak_add_missed(&layout);
         add_list(&layout, CS_WEAK_SINGLE);
         add_list(&layout, CS_WEAK_PAIR);

@@ -17,7 +17,10 @@ struct cs_weak_report {
     const char *options;
     /* The same for the earlier design, whose findings may be gone. */
     const char *against_options;
-    bool fails_on_new; /* in JUnit a new finding is a failure, and not skipped */
+    bool fails_on_new; /* in JUnit a new or worse finding is a failure, and not skipped */
+    /* What `clustersim check` calls errors in the design. A terminal has a warning instead. */
+    size_t n_errors;
+    const char *first_error;
 };
 
 /* The first lines of the summary, for --quiet: the worst failure and the verdict on the targets. */
@@ -35,19 +38,20 @@ void cs_weak_print_finding(struct cs_paper *paper, const struct cs_weak_report *
 
 /* One JSON object and a newline; the order of the keys never changes. What is unknown is null.
  *   file, replay (the command), title, seed (a text), partial, singleOnly
- *   summary    partial, alwaysOut, against, headline, sentence,
+ *   summary    partial, failsCheck, alwaysOut, against, headline, sentence,
  *              verdict ("met", "missed", "no targets"),
  *              targets, lists [kind, title, meaning, extent, count, shown (numbers of findings)],
  *              changes [finding, title, effect, sideEffects, drawback, option, changes], noChanges,
  *              basis, leftOut
  *   simulated  failures, planned, represented, pairs, allPairs, runs, watch_us
- *   targets    services, missedBy
+ *   targets    services, missedBy, notChecked [texts]
  *   leftOut    [texts]
- *   against    file, title, new (numbers), gone [findings of the earlier design]
+ *   against    file, title, new (numbers), gone [findings of the earlier design],
+ *              worse, better (numbers)
  *   services   [id, name, hasTarget, alwaysOut]
  *   findings   [number, kind, title, reason, cause, recovery, phase, alone_us, missed, minor, new,
- *              perYear, downtimePerYear_us, outages, failures (names), pairs (a count),
- *              text {label, service, outage, brief, impact, ending, frequency, downtimePerYear,
+ *              worse, better, perYear, downtimePerYear_us, outages, failures (names), pairs (a
+ * count), text {label, service, outage, brief, impact, ending, frequency, downtimePerYear,
  *              services, timing, alone, target, includes, recommendation, sideEffects},
  *              steps [failure, at_us], faults (values of --fault), until, until_us,
  *              replication (for --replication, unless it is 0), replay,

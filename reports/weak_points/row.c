@@ -237,6 +237,40 @@ static size_t count_members(const struct cs_weak_finding *finding)
     return finding->kind == CS_WEAK_PAIR ? finding->n_pairs : count;
 }
 
+/* How many recording servers a row of single failures is about, one at a time. */
+static size_t count_recorders(const struct cs_weak_finding *finding)
+{
+    size_t count = 0;
+    for (size_t i = 0; finding->kind == CS_WEAK_SINGLE && i < finding->n_failures; i++) {
+        const struct cs_weak_service *service = finding->failures[i]->outages->service;
+        size_t first = 0;
+        while (finding->failures[first]->outages->service != service) {
+            first++;
+        }
+        if (first == i && service->rank == CS_SERVICE_RECORDING) {
+            count += finding->failures[i]->stands_for;
+        }
+    }
+    return count;
+}
+
+/* The figures of such a row are sums, and must not seem to be those of the server in its title. */
+static void add_recorders(const struct cs_weak_words *words, struct cs_weak_row *row)
+{
+    size_t servers = count_recorders(row->finding), members = count_members(row->finding);
+    if (servers < 2) {
+        return;
+    }
+    const char *count = cs_say_whole(words->arena, servers);
+    row->label = CS_WEAK_SAY(words, members == servers ? CS_T_WEAK_SUM : CS_T_WEAK_SIMILAR_SUM,
+                             {"title", row->finding->title}, {"servers", count},
+                             {"count", cs_say_whole(words->arena, members - 1)});
+    row->brief = CS_WEAK_SAY(
+        words, CS_T_WEAK_OF_SERVICE,
+        {"service", CS_WEAK_SAY(words, CS_T_WEAK_ONE_RECORDER, {"count", count})},
+        {"outage", row->outage});
+}
+
 static const char *say_included(const struct cs_weak_words *words,
                                 const struct cs_weak_finding *finding)
 {
@@ -336,6 +370,11 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
                               .advice = best_advice(finding->advice)};
     add_outage(words, &row);
     add_services(words, &row);
+    add_recorders(words, &row);
+    if (finding->kind == CS_WEAK_LATENT && row.advice != NULL) {
+        const struct cs_advice *last = &finding->advice->list[finding->advice->count - 1];
+        row.alert = last == row.advice ? NULL : last;
+    }
     if (finding->per_year > 0) {
         row.frequency = say_frequency(words, finding->per_year);
         row.period = say_period(words, finding->per_year);

@@ -6,9 +6,9 @@
 #include "reports/language/numbers.h"
 #include "reports/story/folders.h"
 
-/* The summary has the first row of each list, and more while their table stays within so many
- * lines at 80 columns. A comparison needs that room for its own rows. */
-enum { TABLE_LINES = 9, TITLE_COLUMNS = 36, OUTAGE_COLUMNS = 24 };
+/* The summary has three single failures and the first row of the other lists, and more while their
+ * table stays within so many lines at 80 columns. A comparison needs that room for its own rows. */
+enum { SCREEN_LINES = 9, PAGE_LINES = 13, TITLE_COLUMNS = 36, OUTAGE_COLUMNS = 24 };
 enum { MOST_DIFFERENCES = 3, MOST_NAMED = 4, MOST_LEFT_OUT = 3 };
 
 static const char *fixed(const struct cs_weak_summary *summary, enum cs_fixed_text text)
@@ -57,23 +57,48 @@ static size_t lines_of(const struct cs_weak_row *row)
     return title > outage ? title : outage;
 }
 
-static void choose_shown(const struct cs_weak_summary *summary, size_t shown[CS_WEAK_KINDS])
+static void choose_shown(const struct cs_weak_summary *summary, size_t room,
+                         size_t shown[CS_WEAK_KINDS])
 {
     static const enum cs_weak_kind turns[] = {
-        CS_WEAK_SINGLE, CS_WEAK_PAIR,   CS_WEAK_LATENT, CS_WEAK_SINGLE, CS_WEAK_SINGLE,
-        CS_WEAK_PAIR,   CS_WEAK_LATENT, CS_WEAK_SINGLE, CS_WEAK_SINGLE, CS_WEAK_PAIR};
-    size_t room = summary->points->against == NULL ? TABLE_LINES : 0;
+        CS_WEAK_SINGLE, CS_WEAK_SINGLE, CS_WEAK_SINGLE, CS_WEAK_PAIR,   CS_WEAK_LATENT,
+        CS_WEAK_SINGLE, CS_WEAK_PAIR,   CS_WEAK_SINGLE, CS_WEAK_LATENT, CS_WEAK_PAIR};
+    enum { ALWAYS = 5 }; /* the first turns */
     size_t lines = 0;
     for (size_t i = 0; i < CS_LEN(turns); i++) {
-        const struct cs_weak_list *list = &summary->lists[turns[i]];
-        size_t *count = &shown[turns[i]];
-        if (*count < list->count && (*count == 0 || lines + lines_of(list->rows[*count]) <= room)) {
+        enum cs_weak_kind kind = turns[i];
+        const struct cs_weak_list *list = &summary->lists[kind];
+        size_t *count = &shown[kind];
+        if (*count < list->count && (i < ALWAYS || lines + lines_of(list->rows[*count]) <= room)) {
             lines += lines_of(list->rows[(*count)++]);
         }
     }
 }
 
-static void select_lists(struct cs_weak_summary *summary)
+/* The numbers of rows: "1, 3 and 14 other rows". Those that the summary lacks are only counted,
+ * unless it lacks all. */
+static const char *say_numbers(const struct cs_weak_summary *summary,
+                               const struct cs_weak_row *const *rows, size_t count)
+{
+    const struct cs_weak_words *words = &summary->words;
+    const char **numbers = CS_NEW_ARRAY(words->arena, const char *, count + 1);
+    size_t named = 0;
+    for (size_t i = 0; i < count && named < MOST_NAMED; i++) {
+        if (rows[i]->is_shown) {
+            numbers[named++] = rows[i]->number;
+        }
+    }
+    if (named == 0 && count > 0) {
+        numbers[named++] = rows[0]->number;
+    }
+    const char *list = cs_weak_join(words, numbers, named, named, ", ");
+    return named == count
+               ? list
+               : CS_WEAK_SAY(words, count - named == 1 ? CS_T_WEAK_OTHER_ROW : CS_T_WEAK_OTHER_ROWS,
+                             {"list", list}, {"count", whole(summary, count - named)});
+}
+
+static void select_lists(struct cs_weak_summary *summary, size_t room)
 {
     static const enum cs_fixed_text texts[CS_WEAK_KINDS][2] = {
         {CS_T_WEAK_SINGLES, CS_T_WEAK_SINGLES_ARE},
@@ -93,10 +118,13 @@ static void select_lists(struct cs_weak_summary *summary)
             }
         }
     }
-    choose_shown(summary, shown);
+    choose_shown(summary, points->against == NULL ? room : 0, shown);
     for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
         list_end(summary, &summary->lists[kind], shown[kind],
                  kind == CS_WEAK_SINGLE ? CS_T_WEAK_NONE : no_pairs);
+        for (size_t i = 0; i < shown[kind]; i++) {
+            summary->rows[summary->lists[kind].rows[i] - summary->rows].is_shown = true;
+        }
     }
 }
 
@@ -109,19 +137,43 @@ static const char *say_count(const struct cs_weak_summary *summary, size_t count
                        {"count", whole(summary, count)});
 }
 
+static const char *say_differences(const struct cs_weak_summary *summary)
+{
+    static const enum cs_fixed_text are[][3] = {
+        {CS_T_WEAK_ARE_GONE_NONE, CS_T_WEAK_ARE_GONE_ONE, CS_T_WEAK_ARE_GONE},
+        {CS_T_WEAK_ARE_NEW_NONE, CS_T_WEAK_ARE_NEW_ONE, CS_T_WEAK_ARE_NEW},
+        {CS_T_WEAK_NONE, CS_T_WEAK_ARE_WORSE_ONE, CS_T_WEAK_ARE_WORSE},
+        {CS_T_WEAK_NONE, CS_T_WEAK_ARE_BETTER_ONE, CS_T_WEAK_ARE_BETTER}};
+    const size_t counts[] = {summary->gone.count, summary->added.count, summary->worse.count,
+                             summary->better.count};
+    const char *parts[CS_LEN(counts)];
+    size_t n_parts = 0, all = 0;
+    for (size_t i = 0; i < CS_LEN(counts); i++) {
+        all += counts[i];
+        if (counts[i] > 0 || are[i][0] != CS_T_WEAK_NONE) {
+            parts[n_parts++] = say_count(summary, counts[i], are[i]);
+        }
+    }
+    return CS_WEAK_SAY(&summary->words, all > 0 ? CS_T_WEAK_AGAINST : CS_T_WEAK_AGAINST_SAME,
+                       {"design", cs_file_name(summary->points->against->file)},
+                       {"list", cs_weak_join(&summary->words, parts, n_parts, n_parts, ", ")});
+}
+
 static void select_differences(struct cs_weak_summary *summary)
 {
-    static const enum cs_fixed_text are_gone[] = {CS_T_WEAK_ARE_GONE_NONE, CS_T_WEAK_ARE_GONE_ONE,
-                                                  CS_T_WEAK_ARE_GONE};
-    static const enum cs_fixed_text are_new[] = {CS_T_WEAK_ARE_NEW_NONE, CS_T_WEAK_ARE_NEW_ONE,
-                                                 CS_T_WEAK_ARE_NEW};
     const struct cs_weak_points *points = summary->points, *earlier = points->against;
-    struct cs_weak_list *added = &summary->added, *gone = &summary->gone;
-    *added = list_new(summary, "new", CS_T_WEAK_NEW, points->n_findings);
+    struct cs_weak_list *gone = &summary->gone;
+    summary->added = list_new(summary, "new", CS_T_WEAK_NEW, points->n_findings);
+    summary->worse = list_new(summary, "worse", CS_T_WEAK_WORSE, points->n_findings);
+    summary->better = list_new(summary, "better", CS_T_WEAK_BETTER, points->n_findings);
     *gone = list_new(summary, "gone", CS_T_WEAK_GONE, earlier->n_findings);
     for (size_t i = 0; i < points->n_findings; i++) {
-        if (points->findings[i].is_new) {
-            added->rows[added->count++] = &summary->rows[i];
+        const struct cs_weak_finding *finding = &points->findings[i];
+        struct cs_weak_list *list = finding->is_worse ? &summary->worse : &summary->better;
+        list = finding->is_new ? &summary->added : list;
+        if (finding->is_new || finding->is_worse || finding->is_better) {
+            summary->rows[i].is_shown |= list->count < MOST_DIFFERENCES;
+            list->rows[list->count++] = &summary->rows[i];
         }
     }
     for (size_t i = 0; i < earlier->n_findings; i++) {
@@ -133,14 +185,11 @@ static void select_differences(struct cs_weak_summary *summary)
             gone->rows[gone->count++] = row;
         }
     }
-    list_end(summary, added, MOST_DIFFERENCES, CS_T_WEAK_NONE);
+    list_end(summary, &summary->added, MOST_DIFFERENCES, CS_T_WEAK_NONE);
+    list_end(summary, &summary->worse, MOST_DIFFERENCES, CS_T_WEAK_NONE);
+    list_end(summary, &summary->better, MOST_DIFFERENCES, CS_T_WEAK_NONE);
     list_end(summary, gone, MOST_DIFFERENCES, CS_T_WEAK_NONE);
-    summary->against = CS_WEAK_SAY(&summary->words,
-                                   added->count + gone->count > 0 ? CS_T_WEAK_AGAINST
-                                                                  : CS_T_WEAK_AGAINST_SAME,
-                                   {"design", cs_file_name(earlier->file)},
-                                   {"gone", say_count(summary, gone->count, are_gone)},
-                                   {"new", say_count(summary, added->count, are_new)});
+    summary->against = say_differences(summary);
 }
 
 /* ---- What to change ---- */
@@ -161,15 +210,16 @@ static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row
         }
     }
     const struct cs_weak_words *words = &summary->words;
-    const char **numbers = CS_NEW_ARRAY(words->arena, const char *, summary->points->n_findings);
+    const struct cs_weak_row **rows = CS_NEW_ARRAY(words->arena, const struct cs_weak_row *,
+                                                   summary->points->n_findings);
     size_t count = 0;
-    numbers[count++] = row->number; /* the effect is that on the first */
+    rows[count++] = row; /* the effect is that on the first */
     for (size_t i = 0; i < summary->points->n_findings; i++) {
         if (&summary->rows[i] != row && is_same_change(summary->rows[i].advice, row->advice)) {
-            numbers[count++] = summary->rows[i].number;
+            rows[count++] = &summary->rows[i];
         }
     }
-    const char *list = cs_weak_join(words, numbers, count, MOST_NAMED, ", ");
+    const char *list = say_numbers(summary, rows, count);
     summary->changes[summary->n_changes++] = (struct cs_weak_change){
         row->advice, row, list,
         CS_WEAK_SAY(words, CS_T_WEAK_CHANGE_FOR, {"numbers", list}, {"title", row->advice->title})};
@@ -183,7 +233,7 @@ static void select_changes(struct cs_weak_summary *summary)
     for (size_t i = 0; i < singles->n_shown && summary->n_changes + 1 < CS_WEAK_MOST_CHANGES; i++) {
         add_change(summary, singles->rows[i]);
     }
-    for (size_t place = 0; place < TABLE_LINES; place++) {
+    for (size_t place = 0; place < PAGE_LINES; place++) {
         for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
             const struct cs_weak_list *list = &summary->lists[kind];
             if (place < list->n_shown) {
@@ -225,25 +275,42 @@ static void select_targets(struct cs_weak_summary *summary)
 {
     const struct cs_weak_points *points = summary->points;
     size_t judged = points->simulated.failures + points->simulated.represented;
-    const char **numbers = CS_NEW_ARRAY(summary->words.arena, const char *, points->n_findings + 1);
+    const struct cs_weak_row **rows = CS_NEW_ARRAY(summary->words.arena, const struct cs_weak_row *,
+                                                   points->n_findings + 1);
     size_t count = 0;
     for (size_t i = 0; i < points->n_findings; i++) {
         if (points->findings[i].missed) {
-            numbers[count++] = summary->rows[i].number;
+            rows[count++] = &summary->rows[i];
         }
     }
-    enum cs_fixed_text text = CS_T_WEAK_NO_TARGETS;
+    size_t unchecked = points->n_unchecked;
+    enum cs_fixed_text text = unchecked > 0 ? CS_T_WEAK_NO_TARGETS_BUT : CS_T_WEAK_NO_TARGETS;
     if (points->n_missed > 0) {
         summary->verdict = CS_WEAK_TARGETS_MISSED;
         text = CS_T_WEAK_TARGETS_MISSED;
     } else if (points->n_targets > 0) {
         summary->verdict = CS_WEAK_TARGETS_MET;
-        text = CS_T_WEAK_TARGETS_MET;
+        text = unchecked > 0 ? CS_T_WEAK_TARGETS_MET_BUT : CS_T_WEAK_TARGETS_MET;
     }
     summary->targets = CS_WEAK_SAY(
         &summary->words, text, {"count", whole(summary, points->n_missed)},
-        {"all", whole(summary, judged)},
-        {"numbers", cs_weak_join(&summary->words, numbers, count, MOST_NAMED, ", ")});
+        {"all", whole(summary, judged)}, {"numbers", say_numbers(summary, rows, count)});
+    if (unchecked > 0) {
+        summary->targets = CS_WEAK_SAY(&summary->words, CS_T_WEAK_UNCHECKED,
+                                       {"verdict", summary->targets},
+                                       {"list", cs_weak_join(&summary->words, points->unchecked,
+                                                             unchecked, MOST_NAMED, "; ")});
+    }
+}
+
+static void select_errors(struct cs_weak_summary *summary)
+{
+    size_t count = summary->report->n_errors;
+    if (count > 0) {
+        summary->fails_check = CS_WEAK_SAY(
+            &summary->words, count == 1 ? CS_T_WEAK_FAILS_CHECK : CS_T_WEAK_FAILS_CHECKS,
+            {"count", whole(summary, count)}, {"error", summary->report->first_error});
+    }
 }
 
 static void select_always_out(struct cs_weak_summary *summary)
@@ -307,8 +374,8 @@ static const char *title_of(const struct cs_weak_summary *summary)
                : title;
 }
 
-const struct cs_weak_summary *cs_weak_summary_make(struct cs_arena *arena,
-                                                   const struct cs_weak_report *report)
+static const struct cs_weak_summary *make(struct cs_arena *arena,
+                                          const struct cs_weak_report *report, size_t room)
 {
     const struct cs_weak_points *points = report->points;
     struct cs_weak_summary *summary = CS_NEW(arena, struct cs_weak_summary);
@@ -322,7 +389,7 @@ const struct cs_weak_summary *cs_weak_summary_make(struct cs_arena *arena,
         summary->rows[i] = cs_weak_row_make(&summary->words, points, report->options,
                                             &points->findings[i]);
     }
-    select_lists(summary);
+    select_lists(summary, room);
     if (points->against != NULL) {
         select_differences(summary);
     }
@@ -330,6 +397,20 @@ const struct cs_weak_summary *cs_weak_summary_make(struct cs_arena *arena,
     select_basis(summary);
     select_targets(summary);
     select_always_out(summary);
+    select_errors(summary);
     select_headline(summary);
     return summary;
+}
+
+const struct cs_weak_summary *cs_weak_summary_make(struct cs_arena *arena,
+                                                   const struct cs_weak_report *report)
+{
+    return make(arena, report, SCREEN_LINES);
+}
+
+const struct cs_weak_summary *cs_weak_summary_for_page(struct cs_arena *arena,
+                                                       const struct cs_weak_report *report)
+{
+    size_t remarks = (size_t)(report->n_errors > 0) + (report->points->n_unchecked > 0);
+    return make(arena, report, PAGE_LINES - 2 * remarks);
 }

@@ -38,12 +38,14 @@ struct cs_weak_row {
     const char *until;          /* the value of --until */
     const char *replay;         /* the whole command */
     const struct cs_advice *advice; /* the best recommendation; NULL: none */
+    const struct cs_advice *alert;  /* of a latent failure, unless it is `advice`; else NULL */
+    bool is_shown;                  /* in the summary */
 };
 
 /* Rows under one title. The summary has the first `n_shown`. */
 struct cs_weak_list {
     const char *id, *title; /* "single", "Single failures" */
-    const char *meaning;    /* a sentence; NULL for new and gone rows */
+    const char *meaning;    /* a sentence; NULL in a comparison */
     const char *extent;     /* of the summary: "4 of 18", "3", "none" */
     const struct cs_weak_row **rows;
     size_t count, n_shown;
@@ -65,17 +67,18 @@ struct cs_weak_summary {
     struct cs_weak_words words;
     const struct cs_weak_report *report;
     const struct cs_weak_points *points;
-    const char *title;      /* of a report */
-    const char *headline;   /* no full stop */
-    const char *sentence;   /* below it; may be "" */
-    const char *partial;    /* what is missing; NULL: nothing */
-    const char *always_out; /* services that never work, and are in no list; NULL: none */
+    const char *title;       /* of a report */
+    const char *headline;    /* no full stop */
+    const char *sentence;    /* below it; may be "" */
+    const char *partial;     /* what is missing; NULL: nothing */
+    const char *always_out;  /* services that never work, and are in no list; NULL: none */
+    const char *fails_check; /* NULL: the design has no errors */
     enum cs_weak_verdict verdict;
-    const char *targets;      /* the same as a sentence */
+    const char *targets;      /* the same in words, with the targets that were not checked */
     struct cs_weak_row *rows; /* one for each finding */
     struct cs_weak_list lists[CS_WEAK_KINDS];
-    const char *against; /* a sentence; NULL: there is no earlier design, and two empty lists */
-    struct cs_weak_list added, gone;
+    const char *against; /* a sentence; NULL: there is no earlier design, and four empty lists */
+    struct cs_weak_list added, worse, gone, better;
     struct cs_weak_change changes[CS_WEAK_MOST_CHANGES];
     size_t n_changes;
     const char *no_changes;     /* that some were tried in vain; else NULL */
@@ -87,6 +90,10 @@ struct cs_weak_summary {
 /* `report` must outlive the summary. */
 const struct cs_weak_summary *cs_weak_summary_make(struct cs_arena *arena,
                                                    const struct cs_weak_report *report);
+
+/* The same with as many rows as page one of a report has room for. */
+const struct cs_weak_summary *cs_weak_summary_for_page(struct cs_arena *arena,
+                                                       const struct cs_weak_report *report);
 
 /* Whether targets apply to it: it was simulated, and is no planned maintenance. */
 bool cs_weak_is_judged(const struct cs_weak_failure *failure);

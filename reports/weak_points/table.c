@@ -85,9 +85,17 @@ void cs_weak_add_first_rows(const struct cs_weak_layout *layout)
 
 void cs_weak_add_differences(const struct cs_weak_layout *layout)
 {
-    const struct cs_weak_list *const lists[] = {&layout->summary->added, &layout->summary->gone};
-    if (lists[0]->count + lists[1]->count > 0) {
-        add_lists(layout, lists, CS_LEN(lists));
+    const struct cs_weak_summary *summary = layout->summary;
+    const struct cs_weak_list *lists[] = {&summary->added, &summary->worse, &summary->gone,
+                                          &summary->better};
+    size_t count = 0;
+    for (size_t i = 0; i < CS_LEN(lists); i++) {
+        if (lists[i]->count > 0) {
+            lists[count++] = lists[i];
+        }
+    }
+    if (count > 0) {
+        add_lists(layout, lists, count);
     }
 }
 

@@ -17,6 +17,7 @@ struct cs_evidence {
     const struct cs_outages *outages; /* of that story */
     const struct cs_review *review;   /* of its design; NULL: it has none */
     const struct cs_sizing *sizing;   /* of the campaign; NULL: there was none */
+    bool is_example; /* the run stands for the same failure of other recording servers, too */
 };
 
 /* Fills the placeholders of a recommendation's texts. Names are bare, not "group/…". */

@@ -26,7 +26,8 @@ bool cs_spares_witness(const struct cs_design *design, const struct cs_design *c
 
 /* policies.c */
 cs_record_finder cs_propose_restart, cs_propose_failover, cs_propose_no_failover,
-    cs_propose_no_failback, cs_propose_separate_monitor, cs_propose_short_ttl;
+    cs_propose_no_failback, cs_propose_separate_monitor, cs_propose_short_ttl,
+    cs_propose_more_owners;
 cs_design_finder cs_propose_independence, cs_propose_all_owners;
 
 /* Proposes the value for the property of what a finding at `path` is about. */

@@ -84,11 +84,13 @@ bool cs_propose_separate_monitor(const struct cs_evidence *e, const struct cs_re
 bool cs_propose_short_ttl(const struct cs_evidence *e, const struct cs_record *record,
                           struct cs_candidate *c)
 {
-    enum { RECOMMENDED = 300 }; /* seconds; facts 1.6.g */
+    /* Seconds. The first is Microsoft's (facts 1.6.g), the second ours for a design that has it. */
+    enum { RECOMMENDED = 300, SHORT = 60 };
     int64_t now = cs_record_is(record, CS_KIND_WAIT, "HostRecordTTL")
                       ? value_at(e, record, "HostRecordTTL")
                       : 0;
-    return now > RECOMMENDED && replace(e, record, "HostRecordTTL", now, RECOMMENDED, c);
+    return now > SHORT &&
+           replace(e, record, "HostRecordTTL", now, now > RECOMMENDED ? RECOMMENDED : SHORT, c);
 }
 
 /* ---- Dependencies and owners ---- */
@@ -152,14 +154,11 @@ bool cs_propose_independence(const struct cs_evidence *e, int place, struct cs_c
     return false;
 }
 
-/* `place`: of a role with one possible owner. */
-bool cs_propose_all_owners(const struct cs_evidence *e, int place, struct cs_candidate *c)
+/* Proposes all nodes for the role's resources. Returns the nodes that can own it now. */
+static cs_nodes allow_all_owners(const struct cs_evidence *e, const struct cs_group *role,
+                                 struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    if (place >= design->n_groups) {
-        return false;
-    }
-    const struct cs_group *role = &design->groups[place];
     const cs_nodes all = ~(cs_nodes)0 >> (CS_NODES_MAX - design->n_nodes);
     cs_nodes owners = all;
     c->words.role = role->name;
@@ -171,7 +170,35 @@ bool cs_propose_all_owners(const struct cs_evidence *e, int place, struct cs_can
             set_resource(e, "PossibleOwners", "null", c);
         }
     }
+    return owners;
+}
+
+/* `place`: of a role with one possible owner. */
+bool cs_propose_all_owners(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    if (place >= design->n_groups) {
+        return false;
+    }
+    cs_nodes owners = allow_all_owners(e, &design->groups[place], c);
     return c->changes.count > 0 && (owners & (owners - 1)) == 0;
+}
+
+/* A role has run out of possible owners. */
+bool cs_propose_more_owners(const struct cs_evidence *e, const struct cs_record *record,
+                            struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    if (!cs_record_is(record, CS_KIND_WAIT, "candidates") &&
+        !cs_record_is(record, CS_KIND_NOTE, "not failed over: no other node may own it")) {
+        return false;
+    }
+    for (int i = 0; i < design->n_groups; i++) {
+        if (strcmp(design->groups[i].name, cs_story_name(record->subject)) == 0) {
+            (void)allow_all_owners(e, &design->groups[i], c);
+        }
+    }
+    return c->changes.count > 0;
 }
 
 /* ---- Settings that a review objects to ---- */

@@ -6,6 +6,7 @@
 #include "study/advice/guidance.h"
 #include "study/advice/trials.h"
 #include "study/side_effects.h"
+#include "study/weak_points/search.h"
 
 enum {
     CANDIDATES = 24,
@@ -133,6 +134,15 @@ static bool is_removed(const struct row *row, struct cs_downtime after)
     return !after.lasts && (row->outage->lasts || !cs_is_notable(after.total - alone, alone));
 }
 
+/* Whether the last replay of the design as it is lost quorum, where the row only ran out of nodes:
+ * which of two nodes keeps its vote is a matter of chance. */
+static bool has_other_cause(const struct advisor *advisor, const struct row *row)
+{
+    int cluster = advisor->search->cluster;
+    return cluster != CS_NONE && strcmp(row->finding->cause, "no-other-node") == 0 &&
+           cs_simulator_downtime(advisor->own.simulator, cluster).lasts;
+}
+
 /* With other random durations the row may not occur at all; where it does, the change must help. */
 static bool helps_again(const struct advisor *advisor, const struct design *design,
                         const struct row *row, cs_time gain)
@@ -145,11 +155,16 @@ static bool helps_again(const struct advisor *advisor, const struct design *desi
         cs_time before = downtime_of(&advisor->own, outage->service).total;
         cs_time after = downtime_of(design, outage->service).total;
         cs_time enough = outage->downtime - gain / 2;
-        if (after > enough && before - after < gain / 2) {
+        if (after > enough && before - after < gain / 2 && !has_other_cause(advisor, row)) {
             return false;
         }
     }
     return true;
+}
+
+static bool meets_target(const struct cs_weak_outage *outage, struct cs_downtime after)
+{
+    return outage->missed && !after.lasts && after.longest <= outage->limit;
 }
 
 /* Whether the trial's change helps the row; sets its figures. */
@@ -168,7 +183,8 @@ static bool try_change(struct advisor *advisor, const struct row *row, struct cs
         const struct cs_weak_outage *each = &row->finding->outages[i];
         trial->saved += each->downtime - downtime_of(design, each->service).total;
     }
-    return (cs_is_notable(trial->gain, outage->downtime) || trial->downtime->total == 0) &&
+    return (cs_is_notable(trial->gain, outage->downtime) || trial->downtime->total == 0 ||
+            meets_target(outage, *trial->downtime)) &&
            !harms_others(advisor, design, row) && helps_again(advisor, design, row, trial->gain) &&
            is_accepted(advisor, design);
 }
@@ -228,8 +244,8 @@ static void advise(struct advisor *advisor, const struct row *row, struct cs_adv
 {
     const struct cs_weak_service *service = row->outage->service;
     const struct cs_served *served = cs_served_find(row->outages, service->id);
-    struct cs_evidence evidence = {advisor->scratch, row->scenario,   row->story,
-                                   row->outages,     advisor->review, NULL};
+    struct cs_evidence evidence = {advisor->scratch, row->scenario, row->story, row->outages,
+                                   advisor->review,  NULL,          true};
     const struct cs_trials trials = find_trials(advisor, row, &evidence);
     for (size_t i = 0; i < trials.count && advice->count < CS_ADVICE_SHOWN; i++) {
         if (i == 0 || trials.list[i].saved != trials.list[i - 1].saved) {
@@ -243,6 +259,22 @@ static void advise(struct advisor *advisor, const struct row *row, struct cs_adv
     }
 }
 
+/* Whatever else helps, a latent failure does no harm if it is repaired in time. */
+static struct cs_advice alert_on(struct cs_arena *arena, const struct cs_weak_finding *finding)
+{
+    const struct cs_weak_outage *outage = finding->outages;
+    const struct cs_advice_words words = {.name = finding->steps[0].failure->title};
+    return (struct cs_advice){.kind = CS_ADVICE_NOT_SIMULATED,
+                              .title = cs_advice_text(arena, CS_T_ADVICE_LATENT, &words),
+                              .service = outage->service->id,
+                              .before = outage->downtime,
+                              .after = outage->downtime,
+                              .effect = CS_FILLED(arena, cs_advice_language(), CS_T_ADVICE_SHORTENS,
+                                                  {"name", outage->service->name}),
+                              .drawback = cs_advice_text(arena, CS_T_ADVICE_LATENT_BUT, &words),
+                              .option = ""};
+}
+
 /* For the row's service. If that recovers as fast as it can, for the first one that stays down. */
 static bool advise_row(void *context, size_t job, const void *result)
 {
@@ -250,7 +282,7 @@ static bool advise_row(void *context, size_t job, const void *result)
     struct row row = *(const struct row *)result;
     const struct cs_weak_outage *outages = row.finding->outages;
     struct cs_advice_list *advice = &advisor->lists[job];
-    advice->list = CS_NEW_ARRAY(advisor->arena, struct cs_advice, CS_ADVICE_SHOWN + 1);
+    advice->list = CS_NEW_ARRAY(advisor->arena, struct cs_advice, CS_ADVICE_SHOWN + 2);
     row.outage = outages;
     advise(advisor, &row, advice);
     while (row.outage < outages + row.finding->n_outages - 1 && !row.outage->lasts) {
@@ -258,6 +290,9 @@ static bool advise_row(void *context, size_t job, const void *result)
     }
     if (advice->count == 0 && row.outage != outages && row.outage->lasts) {
         advise(advisor, &row, advice);
+    }
+    if (row.finding->kind == CS_WEAK_LATENT) {
+        advice->list[advice->count++] = alert_on(advisor->arena, row.finding);
     }
     return true;
 }

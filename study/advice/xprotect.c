@@ -46,27 +46,44 @@ static const struct cs_component *lost_recorder(const struct cs_evidence *e, int
                : NULL;
 }
 
-/* `place`: of the recording server. */
+static bool lacks_standby(const struct cs_design *design, int place)
+{
+    bool lacks = design->components[place].type == CS_C_RECORDING_SERVER;
+    for (int i = 0; lacks && i < design->n_components; i++) {
+        lacks = !protects(&design->components[i], place);
+    }
+    return lacks;
+}
+
+/* `place`: of the recording server. Where it is one example of several, a cold standby serves all.
+ */
 bool cs_propose_standby(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
     const struct cs_component *recorder = lost_recorder(e, place);
-    if (recorder == NULL || recorder->manager.text == NULL) {
+    if (recorder == NULL || recorder->manager.text == NULL || !lacks_standby(design, place)) {
         return false;
     }
-    for (int i = 0; i < design->n_components; i++) {
-        if (protects(&design->components[i], place)) {
-            return false;
-        }
+    int exposed = 0;
+    for (int i = 0; e->is_example && i < design->n_components; i++) {
+        exposed += lacks_standby(design, i);
     }
-    c->words.name = recorder->name;
+    const char *only = "";
+    if (exposed > 1) {
+        c->title = CS_T_ADVICE_COLD_STANDBY;
+        c->drawback = CS_T_ADVICE_COLD_STANDBY_BUT;
+        c->words.value = cs_arena_printf(e->arena, "%d", exposed);
+    } else {
+        c->words.name = recorder->name;
+        only = cs_arena_printf(e->arena, "\"StandsInFor\":%s,",
+                               cs_as_json(e->arena, recorder->name));
+    }
     const char *computer = add_standby_computer(e, c);
     cs_candidate_set(e->arena, c,
                      cs_arena_printf(e->arena,
                                      "{\"Component\":\"Failover Recording Server\",\"Computer\":"
-                                     "\"%s\",\"StandsInFor\":%s,\"ManagementServer\":%s}",
-                                     computer, cs_as_json(e->arena, recorder->name),
-                                     cs_as_json(e->arena, recorder->manager.text)),
+                                     "\"%s\",%s\"ManagementServer\":%s}",
+                                     computer, only, cs_as_json(e->arena, recorder->manager.text)),
                      "XProtect.Components[+]");
     return true;
 }

@@ -1,6 +1,7 @@
 /* Makes the result: replays each group, merges those with the same cause, and ranks them. */
 #include <string.h>
 
+#include "reports/language/language.h"
 #include "study/weak_points/groups.h"
 
 struct merging {
@@ -180,6 +181,29 @@ static void count_work(const struct cs_weak_search *search, struct cs_weak_point
     points->is_partial = points->simulated.pairs < points->simulated.all_pairs;
 }
 
+static void list_unchecked(const struct cs_weak_search *search, struct cs_weak_points *points)
+{
+    static const enum cs_fixed_text texts[] = {CS_T_FINDING_AVAILABILITY, CS_T_FINDING_DATA_LOSS,
+                                               CS_T_FINDING_MAINTENANCE};
+    struct cs_arena *arena = search->arena;
+    const struct cs_design *design = search->scenario->design;
+    const char **list = CS_NEW_ARRAY(arena, const char *,
+                                     CS_LEN(texts) * (size_t)design->n_targets + 1);
+    for (int i = 0; i < design->n_targets; i++) {
+        const struct cs_service_target *target = &design->targets[i];
+        const int64_t limits[] = {target->availability, target->data_loss,
+                                  target->after[CS_AFTER_MAINTENANCE]};
+        for (size_t k = 0; k < CS_LEN(limits); k++) {
+            if (limits[k] > 0) {
+                list[points->n_unchecked++] = CS_FILLED(
+                    arena, cs_languages[0], texts[k],
+                    {"name", cs_service_name(arena, cs_languages[0], target->subject)});
+            }
+        }
+    }
+    points->unchecked = list;
+}
+
 struct cs_weak_points *cs_weak_search_result(const struct cs_weak_search *search,
                                              const struct cs_workers *workers)
 {
@@ -214,5 +238,6 @@ struct cs_weak_points *cs_weak_search_result(const struct cs_weak_search *search
         points->pairs[i].finding = merging.number[merging.leader[points->pairs[i].finding]];
     }
     count_work(search, points);
+    list_unchecked(search, points);
     return points;
 }

@@ -57,6 +57,13 @@ static int by_section(const void *left, const void *right)
     return orders[i];
 }
 
+/* Two failures without a rate may be far rarer than all others, however grave their outage. */
+static bool goes_before(const struct cs_weak_finding *unrated, const struct cs_weak_finding *rated)
+{
+    bool is_doubtful = unrated->kind == CS_WEAK_PAIR && unrated->per_year <= 0.0;
+    return by_outage(unrated, rated) > 0 && !(is_doubtful && rated->outages->lasts);
+}
+
 /* Merges two sorted lists. A finding without a rate stands before the rest of those with one as
  * soon as all of them have a milder outage. */
 static void interleave(const struct cs_weak_finding *sorted, size_t rated, size_t count,
@@ -65,7 +72,7 @@ static void interleave(const struct cs_weak_finding *sorted, size_t rated, size_
     size_t next = 0;
     for (size_t unrated = rated; unrated < count; unrated++) {
         size_t end = rated;
-        while (end > next && by_outage(&sorted[unrated], &sorted[end - 1]) > 0) {
+        while (end > next && goes_before(&sorted[unrated], &sorted[end - 1])) {
             end--;
         }
         while (next < end) {

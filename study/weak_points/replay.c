@@ -65,7 +65,8 @@ static bool is_bad_update(const struct cs_failure *failure)
            failure->part != NULL;
 }
 
-/* What happens in a step, as the timeline says it; the catalogue's title if that takes several. */
+/* What happens in a step, as the timeline says it; the catalogue's title if that takes several, or
+ * if the design has named it: its action may only imitate the failure. */
 static const char *deed_of(const struct cs_story *story, const struct cs_failure *failure,
                            size_t action, bool begins_sentence)
 {
@@ -73,6 +74,9 @@ static const char *deed_of(const struct cs_story *story, const struct cs_failure
         return CS_FILLED(story->arena, story->language,
                          begins_sentence ? CS_T_FINDING_UPDATE : CS_T_FINDING_THEN_UPDATE,
                          {"name", failure->part->name});
+    }
+    if (failure->type == NULL && failure->hazard != NULL && failure->hazard->kind == CS_NONE) {
+        return failure->title;
     }
     const char *id = cs_arena_printf(story->arena, "action/%s",
                                      cs_injected_id(story->arena, action));
@@ -92,11 +96,13 @@ static const char *title_of(const struct cs_weak_search *search, const struct cs
 {
     const struct cs_failure *first = single_of(search, &finding->steps[0])->failure;
     const char *title = deed_of(story, first, 0, true);
-    if (finding->kind != CS_WEAK_PAIR) {
+    if (finding->kind == CS_WEAK_SINGLE) {
         return title;
     }
     const struct cs_failure *second = single_of(search, &finding->steps[1])->failure;
-    return CS_FILLED(story->arena, story->language, CS_T_FINDING_THEN, {"first", title},
+    return CS_FILLED(story->arena, story->language,
+                     finding->kind == CS_WEAK_PAIR ? CS_T_FINDING_THEN : CS_T_FINDING_UNNOTICED,
+                     {"first", title},
                      {"second", deed_of(story, second, first->fault.n_steps, false)});
 }
 

@@ -118,7 +118,8 @@ struct cs_weak_finding {
     /* The same, of a row that is not new: compared with its failures in the earlier design, its
      * outage or downtime a year has changed by half or more, or a verdict on a target has. */
     bool is_worse, is_better;
-    /* NULL: none was looked for. The first that has an option removes the row, if any does. */
+    /* NULL: none was looked for. The first that has an option removes the row, if any does.
+     * The last of a latent failure is to alert on it. */
     const struct cs_advice_list *advice;
 };
 
@@ -141,10 +142,12 @@ struct cs_weak_points {
         uint64_t pairs, runs;     /* ordered pairs, and their runs in all phases */
         uint64_t all_pairs;       /* more than `pairs` in a partial result */
     } simulated;
-    cs_time watch;               /* observation time of a pair, from its first failure */
-    bool is_partial;             /* interrupted: pairs are missing */
-    bool is_single_only;         /* no pair was asked for: not partial, and two lists are empty */
-    size_t n_targets, n_missed;  /* services with an outage target; single failures that miss one */
+    cs_time watch;              /* observation time of a pair, from its first failure */
+    bool is_partial;            /* interrupted: pairs are missing */
+    bool is_single_only;        /* no pair was asked for: not partial, and two lists are empty */
+    size_t n_targets, n_missed; /* services with an outage target; single failures that miss one */
+    const char *const *unchecked; /* the other targets, as noun phrases */
+    size_t n_unchecked;
     const char *const *left_out; /* failures that were not simulated, as noun phrases */
     size_t n_left_out;
     /* After cs_weak_points_compare the earlier design, whose findings may be gone; else NULL. */

@@ -27,8 +27,7 @@ bool cs_weak_is_main(const struct cs_weak_service *service)
            !cs_story_is(service->id, "client");
 }
 
-/* After a failure: planned maintenance is not judged. */
-static bool limits_outages(const struct cs_service_target *target)
+bool cs_weak_judges(const struct cs_service_target *target)
 {
     bool any = target != NULL && target->longest_outage > 0;
     for (int type = 0; target != NULL && type < CS_AFTER_TYPES; type++) {
@@ -64,7 +63,7 @@ static void list_services(struct cs_weak_search *search)
     (void)cs_simulator_advance(simulator, CS_FIRST_FAULT + CS_PAIR_WATCH);
     for (int s = 0; s < measures->n_services; s++) {
         const char *id = measures->subjects[s];
-        bool has_target = limits_outages(measures->targets[s]);
+        bool has_target = cs_weak_judges(measures->targets[s]);
         if (!has_target && !is_used(search->scenario->design, measures, s)) {
             continue;
         }
@@ -137,18 +136,32 @@ struct cs_weak_outage *cs_weak_outages(struct cs_arena *arena, const struct cs_w
 
 /* ---- Failures ---- */
 
-static const char *heat_map_group(const struct cs_design *design, const struct cs_failure *failure,
+static const char *heat_map_group(struct cs_arena *arena, const struct cs_design *design,
+                                  const struct cs_failure *failure,
                                   const struct cs_class_member *member)
 {
+    static const struct {
+        const char *type;
+        enum cs_fixed_text text;
+    } kinds[] = {{"database", CS_T_FINDING_DATABASES},
+                 {"controller", CS_T_FINDING_CONTROLLER},
+                 {"disk", CS_T_FINDING_DISK},
+                 {"network", CS_T_FINDING_NETWORK},
+                 {"node", CS_T_FINDING_NODE}};
     if (member != NULL) {
         return design->computers[failure->fault.steps[0].computer].name;
     }
     if (failure->part == NULL) {
         return failure->kind;
     }
-    return cs_story_is(failure->part->id, "database")
-               ? cs_languages[0]->texts[CS_T_FINDING_DATABASES]
-               : failure->part->name;
+    for (size_t i = 0; i < CS_LEN(kinds); i++) {
+        /* The name of a node says what it is, unless it looks like the letter of a column. */
+        if (cs_story_is(failure->part->id, kinds[i].type) &&
+            (kinds[i].text != CS_T_FINDING_NODE || strlen(failure->part->name) == 1)) {
+            return CS_FILLED(arena, cs_languages[0], kinds[i].text, {"name", failure->part->name});
+        }
+    }
+    return failure->part->name;
 }
 
 static double rate_of(const struct cs_design *design, const struct cs_failure *failure)
@@ -182,7 +195,7 @@ static void list_failures(struct cs_weak_search *search)
             .name = failure->fault.name,
             .title = failure->title,
             .part = failure->part == NULL ? NULL : failure->part->name,
-            .group = heat_map_group(design, failure, member),
+            .group = heat_map_group(arena, design, failure, member),
             .planned = failure->planned,
             .stands_for = member == NULL ? 1 : member->stands_for,
             .per_year = rate_of(design, failure)};

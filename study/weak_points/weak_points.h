@@ -39,4 +39,7 @@ void cs_weak_points_compare(struct cs_weak_points *points, struct cs_weak_points
 struct cs_variant cs_weak_replay(struct cs_arena *arena, const struct cs_weak_search *search,
                                  const struct cs_weak_finding *finding);
 
+/* Whether the target, which may be NULL, limits outages after a failure. No other is judged. */
+bool cs_weak_judges(const struct cs_service_target *target);
+
 #endif

@@ -209,8 +209,8 @@ Test(weak_report, the_first_screen_leaves_out_rows_and_kinds_but_cuts_no_text)
         findings[i].title =
             "The cable of interface Cluster1 - Heartbeat is unplugged, then that of Cluster2";
     }
-    cr_expect_eq(count_of(screen(), findings[0].title), 1 + CS_WEAK_KINDS);
-    has(screen(), "Single failures (1 of 6)");
+    cr_expect_eq(count_of(screen(), findings[0].title), 3 + CS_WEAK_KINDS);
+    has(screen(), "Single failures (3 of 6)");
     has(screen(), "fire; theft; flood; and 2 more kinds (see --details)");
     has(details(), "fire; theft; flood; war; mice.");
 }
@@ -324,6 +324,28 @@ Test(weak_report, what_is_gone_and_new_comes_first)
         "name=\"New weak points\" tests=\"1\" failures=\"0\" errors=\"0\" skipped=\"1\"");
     report.fails_on_new = true;
     has(file("a.xml"), "name=\"New weak points\" tests=\"1\" failures=\"1\"");
+}
+
+Test(weak_report, what_is_worse_or_better_is_in_every_format)
+{
+    struct cs_weak_points earlier = points;
+    earlier.n_findings = 0;
+    points.against = &earlier;
+    findings[4].is_worse = findings[5].is_better = report.fails_on_new = true;
+    has(screen(), "no weak point is gone, none is new, 1 is worse, 1 is better.");
+    has(screen(), "5  N4 loses power");
+    has(file("a.md"), "Better (1)");
+    has(file("a.csv"), "\"worse\",false");
+    has(file("a.csv"), "\"better\",false");
+    has(file("a.json"), "\"worse\":[5],\"better\":[6]");
+    has(file("a.xml"), "name=\"New weak points\" tests=\"2\" failures=\"1\"");
+}
+
+Test(weak_report, rows_that_are_not_shown_are_counted_but_not_named)
+{
+    miss_target();
+    findings[5].missed = true;
+    has(screen(), "see no. 1 and 1 other row.");
 }
 
 Test(weak_report, the_heat_map_keeps_the_groups_with_pairs_and_shades_by_the_worst)

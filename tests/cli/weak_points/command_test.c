@@ -56,6 +56,74 @@ Test(weak_points, errors_of_the_review_are_a_warning_that_strict_counts)
            0, "");
 }
 
+Test(weak_points, errors_of_the_review_are_in_every_report)
+{
+    expect(DESIGN QUICK " --report w.md --report w.html --report w.json --report w.xml >o\n"
+                        "grep -l 'The design fails clustersim check' w.* | wc -l",
+           0, "4\n");
+}
+
+Test(weak_points, targets_that_are_not_judged_are_named)
+{
+    expect(DESIGN QUICK " --target 'App=maintenance 1s' --require-targets", 2,
+           "no target for an outage after a failure");
+    expect(QUICK " --target App=1000d --target App=99% --quiet --width 200 --report w.xml", 0,
+           "Not checked: availability of App.");
+    expect("cat w.xml", 0, "name=\"Targets not checked\" tests=\"1\"");
+}
+
+Test(weak_points, fail_on_new_also_fails_on_a_longer_outage)
+{
+    expect(
+        DESIGN QUICK
+        " --against d.json --fail-on-new --set 'Groups[App].Resources[App Service].OnlineTime=2m'",
+        1, "Worse (");
+}
+
+Test(weak_points, a_node_that_is_no_possible_owner_is_named_and_recommended)
+{
+    expect("@ init design d.json --nodes N1,N2,N3 --witness none >o\n"
+           "@ weak-points d.json --set 'Groups[App].Resources[App Service].PossibleOwners=[N1,N2]' "
+           "--json >j\n"
+           "jq -r '.findings[] | select(.title == \"N1 loses power, then N2 loses power\") | "
+           ".reason, .text.recommendation' j",
+           0,
+           "N3 was up, but could not take over: it is not a possible owner of App Service.\n"
+           "Make every node a possible owner of App\n");
+}
+
+Test(weak_points, a_latent_row_names_the_second_failure_and_recommends_an_alert)
+{
+    expect(
+        "@ init design d.json --storage mpio --controllers 2 >o; @ weak-points d.json --json >j\n"
+        "jq -c '[.findings[] | select(.kind == \"latent\") | (.title | test(\", unnoticed until "
+        "\")) and "
+        "(.recommendations[-1].title | test(\"^Alert on\"))] | unique' j",
+        0, "[true]");
+    expect("jq -r '.failures[].group' j", 0, "\nController A\n");
+}
+
+Test(weak_points, a_class_of_recorders_a_short_ttl_and_sql_server_outside)
+{
+    expect("@ init design d.json --template xprotect --sites 2 --sql outside --witness cloud "
+           "--recording-servers 4 >o\n" QUICK " --target 'Log in=5m' --json >j\n"
+           "jq -r '.findings[0].text | .label, .recommendation' j",
+           0,
+           "REC1 loses power (sum of 4 recording servers)\n"
+           "Add a failover recording server as a cold standby for all 4 ");
+    expect("jq -r '.findings[].text.recommendation' j", 0, "HostRecordTTL of VMS from 300 to 60 s");
+    expect("jq -c '[.failures[] | select(.title | test(\"SQL Server hangs|SQL1.*crash\")) | "
+           ".perYear > 0]' j",
+           0, "[true,true]");
+}
+
+Test(weak_points, a_process_of_the_design_has_its_own_name)
+{
+    expect(DESIGN QUICK
+           " --set 'Failures={Flood:{Do:[{do:FailNetwork,network:Public}],Every:10d}}' --details",
+           0, ". Flood");
+}
+
 Test(weak_points, set_changes_only_the_new_design)
 {
     expect(DESIGN "@ weak-points d.json --against d.json --fail-on-new --json >j &&\n"
