@@ -347,7 +347,7 @@ static const struct cs_option options[] = {
     {"controllers", "N", "controllers of the shared storage: 1, or 2 (default: not described)"},
     CS_HEADING("SQL Server and XProtect"),
     {"sql", "PLACE", "SQL Server in the cluster, outside, or none (default: as the template)"},
-    {"recording-servers", "N", "0 to 100 recording servers (default: 1)"},
+    {"recording-servers", "N", "0 to 250 recording servers (default: 1)"},
     {"failover-recording-servers", "N",
      "failover recording servers, each for one recording server (default: 0)"},
     {"mobile-server", NULL, "add a mobile server"},

@@ -184,7 +184,7 @@ static const char *take_recorders(struct cs_arena *arena, struct cs_first *first
 static const char *take_failover_recorders(struct cs_arena *arena, struct cs_first *first,
                                            const char *answer)
 {
-    return count(arena, 0, CS_FIRST_RECORDERS, answer, &first->failover_recorders);
+    return count(arena, 0, CS_FIRST_FAILOVER_RECORDERS, answer, &first->failover_recorders);
 }
 
 static const char *take_mobile(struct cs_arena *arena, struct cs_first *first, const char *answer)
@@ -218,6 +218,9 @@ static const char *misfit(const struct cs_first *first)
                : first->failover_recorders > first->recorders
                    ? "each failover recording server replaces one recording server: increase "
                      "--recording-servers"
+               : first->recorders + first->failover_recorders > CS_FIRST_RECORDERS
+                   ? "a design has room for 250 recording servers and failover recording servers "
+                     "together: choose fewer"
                    : NULL;
     }
 }

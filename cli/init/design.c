@@ -149,6 +149,14 @@ static int address_of_node(int node)
     return node < CLUSTER - NODES ? NODES + node : MORE_NODES + node - (CLUSTER - NODES);
 }
 
+/* From 1 on. Those that have no room before the failover recording servers come after them. */
+static int address_of_recorder(int number)
+{
+    int last = RECORDERS + number;
+    return number == 1 ? REC1
+                       : last + (last > FAILOVER_RECORDERS ? CS_FIRST_FAILOVER_RECORDERS : 0);
+}
+
 const char *cs_first_public(const struct cs_first *first, int site)
 {
     return first->sites == 1 ? "Public" : site == 0 ? "Public A" : "Public B";
@@ -166,7 +174,7 @@ struct computer {
     int address;
 };
 
-enum { COMPUTERS = 2 * CS_FIRST_RECORDERS + 6 };
+enum { COMPUTERS = CS_FIRST_RECORDERS + CS_FIRST_FAILOVER_RECORDERS + 6 };
 
 /* Sets the computers; returns how many. */
 static int list_computers(const struct cs_first *first, struct computer list[COMPUTERS])
@@ -187,7 +195,7 @@ static int list_computers(const struct cs_first *first, struct computer list[COM
     }
     for (int i = 1; i <= first->recorders; i++) {
         struct computer *it = &list[n++];
-        *it = (struct computer){"", "Recording server", i == 1 ? REC1 : RECORDERS + i};
+        *it = (struct computer){"", "Recording server", address_of_recorder(i)};
         (void)snprintf(it->name, sizeof it->name, "REC%d", i);
     }
     for (int i = 1; i <= first->failover_recorders; i++) {
@@ -305,7 +313,9 @@ static void put_network(const struct cs_first *first, const char *name, int role
 {
     char text[32];
     bool public = role == 3;
-    bool wide = public && site == 0 && first->failover_recorders > LAST - FAILOVER_RECORDERS;
+    bool many = first->failover_recorders > LAST - FAILOVER_RECORDERS ||
+                address_of_recorder(first->recorders) > LAST;
+    bool wide = public && site == 0 && many;
     cs_json_begin(out, NULL, "{");
     cs_json_text(out, "Name", name);
     cs_json_integer(out, "Role", role);

@@ -10,7 +10,8 @@ enum {
     CS_FIRST_NAME = 15, /* letters, as NetBIOS has it */
     CS_FIRST_SITES = 2,
     CS_FIRST_CONTROLLERS = 2,
-    CS_FIRST_RECORDERS = 100,
+    CS_FIRST_RECORDERS = 250, /* with failover recording servers; a design has 256 computers */
+    CS_FIRST_FAILOVER_RECORDERS = 100,
     CS_FIRST_UNSAID = -1 /* what the roles need */
 };
 

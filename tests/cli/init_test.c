@@ -100,6 +100,16 @@ Test(init, each_computer_has_a_place_in_the_largest_design)
            0);
 }
 
+Test(init, makes_as_many_recording_servers_as_a_design_has_room_for)
+{
+    expect("for f in 0 100; do @ init design d.json --force --template xprotect --sql outside "
+           "--witness file-share --mobile-server --recording-servers $((250 - f)) "
+           "--failover-recording-servers $f && "
+           "@ check d.json --json | jq -e '.errors == 0 and .warnings == 0' && "
+           "jq -e '([.Computers[].Address] | unique | length) == 256' d.json || exit 1; done",
+           0);
+}
+
 Test(init, describes_the_controllers_of_the_storage)
 {
     expect("@ init design --controllers 2 --storage mpio | jq -e '.Storage | [.Controllers, .MPIO] "
@@ -166,7 +176,9 @@ Test(init, what_does_not_fit_together_is_refused_with_the_remedy)
         {"--template xprotect --sql none", "xprotect requires SQL Server"},
         {"--recording-servers 2", "generic has no recording and mobile servers: choose xprotect"},
         {"--template sql --mobile-server", "sql has no recording and mobile servers"},
-        {"--template xprotect --recording-servers 101", "found \"101\", expected a number from 0"},
+        {"--template xprotect --recording-servers 251", "found \"251\", expected a number from 0"},
+        {"--template xprotect --recording-servers 200 --failover-recording-servers 51",
+         "room for 250 recording servers"},
         {"--template xprotect --failover-recording-servers 2", "increase --recording-servers"},
         {"--template xprotect --recording-servers 3 --nodes A,rec3", "computer or role REC3"},
         {"--witness none --storage mpio", "mpio requires shared storage"},
