@@ -86,6 +86,16 @@ struct cs_observer *cs_observer_new(struct cs_arena *arena, const struct cs_worl
     o->w = w;
     o->measures = measures;
     o->services = CS_NEW_ARRAY(arena, struct cs_outage_run, (size_t)measures->n_services + 1);
+    o->service_places = cs_places_new(arena, measures->subjects, measures->n_services);
+    o->resource_places = cs_places_new(arena, w->names.resource, w->design->n_resources);
+    o->action_places = cs_places_new(arena, w->names.action, w->scenario->n_actions);
+    o->hazard_of = CS_NEW_ARRAY(arena, uint16_t, (size_t)w->scenario->n_actions + 1);
+    for (int h = 0; h < cs_world_hazards(w); h++) {
+        const struct cs_hazard *hazard = &w->design->hazards[h];
+        for (int i = 0; i < hazard->n_strikes + hazard->n_repairs; i++) {
+            o->hazard_of[w->scenario->hazard_steps[h] + i] = (uint16_t)h;
+        }
+    }
     return o;
 }
 
@@ -181,9 +191,10 @@ void cs_observer_begin(struct cs_observer *o, struct cs_sample *sample, cs_time 
     o->weight = 1.0;
     o->nodes_up = 0;
     for (int s = 0; s < o->measures->n_services; s++) {
+        bool out = is_out(o, s);
         o->services[s] = (struct cs_outage_run){
-            .out = is_out(o, s),
-            .offline = is_out(o, s),
+            .out = out,
+            .offline = out,
             .cause = (uint16_t)(cs_world_hazards(o->w) + CS_CAUSE_NONE)};
         o->nodes_up += s >= o->measures->n_services - o->measures->n_nodes && !o->services[s].out;
     }
@@ -259,14 +270,10 @@ static void count_nodes(struct cs_observer *o, int by, cs_time at)
 }
 
 /* The service of this name among `count` from `first` on; CS_NONE. Names are the world's own. */
-static int find(const struct cs_measures *m, const char *subject, int first, int count)
+static int find(const struct cs_observer *o, const char *subject, int first, int count)
 {
-    for (int s = first; s < first + count; s++) {
-        if (m->subjects[s] == subject) {
-            return s;
-        }
-    }
-    return CS_NONE;
+    int service = cs_places_find(&o->service_places, subject);
+    return service >= first && service < first + count ? service : CS_NONE;
 }
 
 /* The databases can be used when they are ONLINE and all works in the role of their instance. */
@@ -285,11 +292,8 @@ static void see_databases(struct cs_observer *o, const struct cs_record *r)
 static void see_resource(struct cs_observer *o, const struct cs_record *r, bool works)
 {
     const struct cs_world *w = o->w;
-    int resource = 0;
-    while (resource < w->design->n_resources && w->names.resource[resource] != r->subject) {
-        resource++;
-    }
-    if (resource == w->design->n_resources || is_unnoticed(w, resource)) {
+    int resource = cs_places_find(&o->resource_places, r->subject);
+    if (resource == CS_NONE || is_unnoticed(w, resource)) {
         return;
     }
     int role = o->measures->services[w->design->resources[resource].group];
@@ -313,8 +317,9 @@ static void see_state(struct cs_observer *o, const struct cs_record *r)
     const struct cs_measures *m = o->measures;
     int roles = m->n_clients;
     int nodes = roles + m->n_roles;
-    int role = find(m, r->subject, roles, m->n_roles);
-    if (role != CS_NONE) {
+    int service = cs_places_find(&o->service_places, r->subject);
+    if (service >= roles && service < nodes) {
+        int role = service;
         struct cs_outage_run *run = &o->services[role];
         run->given_up = run->given_up && strcmp(r->to, cs_group_state_name(CS_GROUP_ONLINE)) != 0;
         run->offline = role == nodes - 1 ? strcmp(r->to, "Up") != 0
@@ -323,12 +328,12 @@ static void see_state(struct cs_observer *o, const struct cs_record *r)
         see_databases(o, r);
         return;
     }
-    if (m->are_databases && find(m, r->subject, 0, m->n_clients) != CS_NONE) {
+    if (m->are_databases && service != CS_NONE && service < roles) {
         see_databases(o, r);
         return;
     }
-    int node = find(m, r->subject, nodes, m->n_nodes);
-    if (node != CS_NONE) {
+    if (service >= nodes) {
+        int node = service;
         bool was = o->services[node].out;
         bool there = strcmp(r->to, cs_node_state_name(CS_NODE_UP)) == 0 ||
                      strcmp(r->to, cs_node_state_name(CS_NODE_PAUSED)) == 0;
@@ -344,11 +349,8 @@ static uint16_t cause_of_action(const struct cs_observer *o, const struct cs_rec
 {
     const struct cs_world *w = o->w;
     int hazards = cs_world_hazards(w);
-    int action = 0;
-    while (w->names.action[action] != r->subject) {
-        action++;
-        CS_ASSERT(action < w->scenario->n_actions);
-    }
+    int action = cs_places_find(&o->action_places, r->subject);
+    CS_ASSERT(action != CS_NONE);
     if (!w->scenario->actions[action].of_hazard) {
         return (uint16_t)(hazards + CS_CAUSE_TIMELINE);
     }
@@ -356,11 +358,7 @@ static uint16_t cause_of_action(const struct cs_observer *o, const struct cs_rec
         bool known = r->cause != 0 && r->cause < r->seq;
         return known ? o->causes[r->cause] : (uint16_t)(hazards + CS_CAUSE_NONE);
     }
-    int hazard = hazards - 1;
-    while (w->scenario->hazard_steps[hazard] > action) {
-        hazard--;
-    }
-    return (uint16_t)hazard;
+    return o->hazard_of[action];
 }
 
 static void note_cause(struct cs_observer *o, const struct cs_record *r)
@@ -383,7 +381,7 @@ static void note_cause(struct cs_observer *o, const struct cs_record *r)
  * refused anew each time, and counts once. */
 static void see_refusal(struct cs_observer *o, const struct cs_record *r)
 {
-    int role = find(o->measures, r->subject, o->measures->n_clients, o->measures->n_roles);
+    int role = find(o, r->subject, o->measures->n_clients, o->measures->n_roles);
     if (role != CS_NONE && !o->services[role].given_up) {
         o->services[role].given_up = true;
         o->sample->rates[CS_COUNTED_REFUSED]++;
@@ -432,7 +430,7 @@ void cs_observer_see(void *observer, const struct cs_record *r)
     if (r->kind == CS_KIND_STATE) {
         see_state(o, r);
     } else if (r->kind == CS_KIND_WORK) {
-        int client = find(o->measures, r->subject, 0, o->measures->n_clients);
+        int client = find(o, r->subject, 0, o->measures->n_clients);
         bool works = strcmp(r->to, "working") == 0;
         if (client != CS_NONE) {
             change(o, client, !works, r);

@@ -6,6 +6,7 @@
 #ifndef CS_MEASURE_H
 #define CS_MEASURE_H
 
+#include "campaign/places.h"
 #include "campaign/tally.h"
 #include "models/state.h"
 
@@ -43,6 +44,8 @@ cs_time cs_measures_limit(const struct cs_measures *measures, int service, int c
 struct cs_observer {
     const struct cs_world *w;
     const struct cs_measures *measures;
+    struct cs_places service_places, resource_places, action_places; /* of subjects */
+    uint16_t *hazard_of; /* by action: the hazard whose step it is, if it is one */
     struct cs_outage_run {
         bool out;
         bool offline;  /* of a role: it is not Online … */

@@ -30,8 +30,7 @@ struct asker {
     struct cs_snapshot *sound; /* by draw: an installation as years leave it */
     struct cs_snapshot begin;  /* the state that is asked about */
     cs_nodes *owners;          /* by draw: the nodes that have a role */
-    bool *records;             /* by computer: it is there for recording alone */
-    int n_recorders;
+    int n_recorders;           /* computers that are there for recording alone */
     uint32_t draws;
 };
 
@@ -257,23 +256,13 @@ static void make_sound(struct asker *a, uint64_t seed)
 
 /* ---- Which draws are tried ---- */
 
-static void find_recorders(struct asker *a)
+static int count_recorders(const struct cs_world *w)
 {
-    const struct cs_design *design = a->engine->w->design;
-    bool *does_more = CS_NEW_ARRAY(a->arena, bool, (size_t)design->n_computers + 1);
-    a->records = CS_NEW_ARRAY(a->arena, bool, (size_t)design->n_computers + 1);
-    for (int i = 0; i < design->n_components; i++) {
-        const struct cs_component *it = &design->components[i];
-        bool records = it->type == CS_C_RECORDING_SERVER ||
-                       it->type == CS_C_FAILOVER_RECORDING_SERVER;
-        if (it->computer != CS_NONE) {
-            (records ? a->records : does_more)[it->computer] = true;
-        }
+    int count = 0;
+    for (int i = 0; i < w->design->n_computers; i++) {
+        count += w->only_recorder[i] != CS_NONE;
     }
-    for (int i = 0; i < design->n_computers; i++) {
-        a->records[i] = a->records[i] && !does_more[i];
-        a->n_recorders += a->records[i];
-    }
+    return count;
 }
 
 /* Among how many machines the one is that the failure strikes: nodes, or recording servers. */
@@ -283,7 +272,8 @@ static int count_alike(const struct asker *a, const struct cs_hazard *hazard)
         return a->engine->w->design->n_nodes;
     }
     int computer = hazard->n_strikes == 1 ? hazard->steps[0].computer : CS_NONE;
-    return computer != CS_NONE && a->records[computer] ? a->n_recorders : 1;
+    return computer != CS_NONE && a->engine->w->only_recorder[computer] != CS_NONE ? a->n_recorders
+                                                                                   : 1;
 }
 
 /* For how many draws a try of the failure in this one stands; 0: it is left out. Where its node
@@ -379,7 +369,7 @@ struct cs_states *cs_states_ask(struct cs_arena *arena, const struct cs_campaign
                       .draws = draws > enough ? draws : enough};
     a.begin = cs_snapshot_new(arena, a.engine);
     make_sound(&a, campaign->options.seed);
-    find_recorders(&a);
+    a.n_recorders = count_recorders(a.engine->w);
     for (int s = 0; s < states->n_open; s++) {
         ask(&a, s);
     }

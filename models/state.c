@@ -125,10 +125,8 @@ static void name_software(struct cs_world *w, struct cs_arena *arena)
     for (int i = 0; i < w->n_clients; i++) {
         const struct cs_client *client = &w->clients[i];
         const char *what = cs_client_types[client->type].name;
-        bool alone = true;
-        for (int k = 0; k < w->n_clients; k++) {
-            alone = alone && (k == i || w->clients[k].type != client->type);
-        }
+        bool alone = (i == 0 || client[-1].type != client->type) && /* they are sorted by type */
+                     (i + 1 == w->n_clients || client[1].type != client->type);
         s->client[i] = alone ? cs_arena_printf(arena, "client/%s", what)
                              : cs_arena_printf(arena, "client/%s, %s", what,
                                                d->components[client->component].name);

@@ -350,9 +350,10 @@ enum cs_news {
     CS_NEWS_IIS = 128,       /* a copy of it runs, or works, or no longer; and the same of … */
     CS_NEWS_MANAGER = 256,   /* … the Management Server */
     CS_NEWS_RECORDING = 512, /* … recording servers, and who stands in for them */
+    CS_NEWS_STANDBY = 4096,  /* … the latter alone */
     CS_NEWS_SERVICES = 1024, /* … what else clients of other components use */
     CS_NEWS_OF_SQL = CS_NEWS_MACHINES | CS_NEWS_PEOPLE | CS_NEWS_INSTANCE,
-    CS_NEWS_OF_SOFTWARE = 4095 & ~CS_NEWS_OF_CLUSTER
+    CS_NEWS_OF_SOFTWARE = 8191 & ~CS_NEWS_OF_CLUSTER
 };
 
 enum { CS_REACH_MOST = 32 }; /* machines; what a larger design has is found out each time */
@@ -484,8 +485,9 @@ struct cs_world {
     int *first_copy;                     /* by component; one more at the end */
     int *first_client;                   /* by component; n_clients: it has none */
     int *copy_on;                        /* by component and machine; CS_NONE */
-    struct cs_attention *attention;      /* by resource */
-    int of_type[CS_COMPONENT_TYPES];     /* the first component of each type; CS_NONE */
+    int *only_recorder; /* by computer: the copy that records, if it does nothing else; CS_NONE */
+    struct cs_attention *attention;  /* by resource */
+    int of_type[CS_COMPONENT_TYPES]; /* the first component of each type; CS_NONE */
     struct cs_client *clients;
     int n_copies, n_clients;
     int16_t *lookups_of; /* by resource: a number for each name with several addresses; CS_NONE */

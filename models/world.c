@@ -457,7 +457,7 @@ static void tell_row(struct cs_world *w, uint32_t cast, uint32_t actor, uint8_t 
         }
         break;
     case CS_CAST_COMPUTER:
-        cs_tell_news(w, CS_NEWS_MACHINES);
+        cs_computer_noticed(w, (int)actor);
         if (w->design->n_nodes + (int)actor + 1 == w->design->witness_host) {
             cs_physical_change(w);
         }

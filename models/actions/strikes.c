@@ -171,13 +171,23 @@ static bool is_spared(const struct cs_world *w, uint32_t h, const struct cs_acti
     return spared;
 }
 
-/* Whether another process that has struck will do the step when it is mended: what has two reasons
- * to be away comes back with the last of them. */
-static bool is_kept_back(const struct cs_world *w, uint32_t h, const struct cs_action_spec *step)
+/* The first process from this one on that has struck and is not mended; their number: none. */
+static uint32_t next_active(const struct cs_world *w, uint32_t h)
 {
-    for (uint32_t k = 0; k < (uint32_t)cs_world_hazards(w); k++) {
+    while (h < (uint32_t)cs_world_hazards(w) && !w->hazards[h].active) {
+        h++;
+    }
+    return h;
+}
+
+/* Whether a process that has struck, from the `first` on, will do the step when it is mended: what
+ * has two reasons to be away comes back with the last of them. */
+static bool is_kept_back(const struct cs_world *w, uint32_t first,
+                         const struct cs_action_spec *step)
+{
+    for (uint32_t k = first; k < (uint32_t)cs_world_hazards(w); k = next_active(w, k + 1)) {
         const struct cs_hazard *other = &w->design->hazards[k];
-        for (int i = 0; k != h && w->hazards[k].active && i < other->n_repairs; i++) {
+        for (int i = 0; i < other->n_repairs; i++) {
             const struct cs_action_spec *its = &other->steps[other->n_strikes + i];
             if (its->verb == step->verb && is_same_thing(its, step) && !is_spared(w, k, its)) {
                 return true;
@@ -272,12 +282,16 @@ static void do_repairs(struct cs_world *w, uint32_t h)
     const struct cs_hazard *hazard = &w->design->hazards[h];
     uint32_t first = (uint32_t)w->scenario->hazard_steps[h];
     uint64_t failure = last_failure(w, h);
+    uint32_t other = next_active(w, 0); /* this one is not, any more */
+    bool any_spared = false;
     for (uint32_t i = 0; i < (uint32_t)hazard->n_strikes; i++) {
         cs_unpost(&w->kernel, CS_CAST_ACTION, first + i, CS_ACTION_ON_DUE);
+        any_spared = any_spared || w->actions[first + i].spared;
     }
     for (int i = hazard->n_strikes; i < hazard->n_strikes + hazard->n_repairs; i++) {
         const struct cs_action_spec *step = &hazard->steps[i];
-        if (!is_spared(w, h, step) && !is_kept_back(w, h, step) && !is_done(w, step)) {
+        bool spared = any_spared && is_spared(w, h, step);
+        if (!spared && !is_kept_back(w, other, step) && !is_done(w, step)) {
             cs_because(&w->kernel, failure);
             cs_action_again(w, first + (uint32_t)i);
         }

@@ -261,7 +261,7 @@ static const struct {
     [CS_CLIENT_REPORTS] = {beside_manager, CS_NEWS_NAMES | CS_NEWS_MANAGER},
     [CS_CLIENT_API] = {beside_manager, CS_NEWS_NAMES | CS_NEWS_MANAGER},
     [CS_CLIENT_MOBILE] = {any_works, 0},
-    [CS_CLIENT_RECORDING] = {recording, CS_NEWS_RECORDING},
+    [CS_CLIENT_RECORDING] = {recording, CS_NEWS_STANDBY},
     [CS_CLIENT_TRUSTED] = {trusted, CS_NEWS_NAMES | CS_NEWS_MANAGER},
 };
 

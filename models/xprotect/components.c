@@ -117,6 +117,27 @@ static struct cs_attention attention_to(const struct cs_design *design, int r)
     return who;
 }
 
+/* A recording server's computer matters to nobody else, unless it has another job as well. */
+static void index_recorders(struct cs_world *w, struct cs_arena *arena)
+{
+    const struct cs_design *design = w->design;
+    int *jobs = CS_NEW_ARRAY(arena, int, (size_t)design->n_computers + 1);
+    w->only_recorder = CS_NEW_ARRAY(arena, int, (size_t)design->n_computers + 1);
+    for (int i = 0; i < design->n_computers; i++) {
+        const struct cs_computer *computer = &design->computers[i];
+        jobs[i] = computer->dns_server + computer->domain_controller + (design->sql.computer == i);
+        w->only_recorder[i] = CS_NONE;
+    }
+    for (int i = 0; i < w->n_copies; i++) {
+        const struct cs_copy *copy = &w->copies[i];
+        bool records = copy->type == CS_C_RECORDING_SERVER ||
+                       copy->type == CS_C_FAILOVER_RECORDING_SERVER;
+        if (copy->computer != CS_NONE) {
+            w->only_recorder[copy->computer] = jobs[copy->computer]++ == 0 && records ? i : CS_NONE;
+        }
+    }
+}
+
 void cs_components_index(struct cs_world *w, struct cs_arena *arena)
 {
     const struct cs_design *design = w->design;
@@ -143,6 +164,7 @@ void cs_components_index(struct cs_world *w, struct cs_arena *arena)
     }
     w->n_copies = index_copies(w);
     w->n_clients = index_clients(w);
+    index_recorders(w, arena);
 }
 
 /* Something has changed about a component; when it is not the only one, all are looked at. */
@@ -584,13 +606,32 @@ static int aspect(const struct cs_world *w, int copy, uint8_t state)
     return records && aspects[state] == WORKS ? UP : aspects[state];
 }
 
+/* What others can tell of the copy has changed. */
+static void tell_others(struct cs_world *w, int copy)
+{
+    enum cs_component_id type = w->copies[copy].type;
+    cs_tell_news(w, news_of(type) | (type == CS_C_FAILOVER_RECORDING_SERVER ? CS_NEWS_STANDBY : 0));
+}
+
+void cs_computer_noticed(struct cs_world *w, int computer)
+{
+    int copy = w->only_recorder[computer];
+    if (copy == CS_NONE || w->g->under_way > 0) { /* a procedure may end with it */
+        cs_tell_news(w, CS_NEWS_MACHINES);
+        return;
+    }
+    cs_machines_forget(w);
+    tell_others(w, copy);
+    tell_component(w, w->copies[copy].component);
+}
+
 void cs_copy_noticed(struct cs_world *w, int copy, uint8_t before)
 {
     if (before == w->copy_runs[copy].state) {
         return;
     }
     if (aspect(w, copy, before) != aspect(w, copy, w->copy_runs[copy].state)) {
-        cs_tell_news(w, news_of(w->copies[copy].type));
+        tell_others(w, copy);
     }
     tell_component(w, w->copies[copy].component);
 }

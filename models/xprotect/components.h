@@ -10,6 +10,9 @@
 void cs_resource_noticed(struct cs_world *w, int resource);
 void cs_copy_noticed(struct cs_world *w, int copy, uint8_t before);
 
+/* A computer has taken a row. Of one that only records, nobody else's software takes notice. */
+void cs_computer_noticed(struct cs_world *w, int computer);
+
 void cs_components_index(struct cs_world *w, struct cs_arena *arena); /* copies and clients */
 void cs_components_reset(struct cs_world *w, uint64_t seed, uint32_t replication);
 /* Looks at the copies that may notice something new, and at their clients: posts what has changed

@@ -90,11 +90,16 @@ static void look_at_names(struct cs_world *w)
     }
 }
 
+void cs_machines_forget(struct cs_world *w)
+{
+    memset(w->g->reach.known, 0, sizeof w->g->reach.known);
+}
+
 void cs_machines_look(struct cs_world *w)
 {
     w->looking = w->design->n_nodes + w->design->n_computers <= CS_REACH_MOST;
     if (w->eager || (w->g->news & CS_NEWS_MACHINES) != 0) {
-        memset(w->g->reach.known, 0, sizeof w->g->reach.known);
+        cs_machines_forget(w);
     }
     if (w->eager || (w->g->news & CS_NEWS_NAMES) != 0) {
         look_at_names(w);

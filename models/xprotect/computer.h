@@ -24,6 +24,9 @@ bool cs_dns_reached(const struct cs_world *w, int machine);
  * addresses answer. */
 void cs_machines_look(struct cs_world *w);
 void cs_machines_looked(struct cs_world *w);
+
+/* Who reaches whom may have changed. */
+void cs_machines_forget(struct cs_world *w);
 /* The machine that an address leads to, seen from machine `from`; CS_NONE: nowhere. */
 int cs_endpoint_machine(const struct cs_world *w, struct cs_endpoint target, int from);
 struct cs_endpoint cs_endpoint_of(const struct cs_address *address);
