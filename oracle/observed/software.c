@@ -87,6 +87,7 @@ struct cs_ow_needs {
         struct cs_ow_set components; /* that answer it */
     } *list;
     size_t count;
+    bool iis; /* one of them is */
 };
 
 int cs_software_add(struct cs_observed *world, enum cs_ow_type type, const struct cs_record *record)
@@ -141,6 +142,12 @@ static void set_needs(struct cs_observed *world, struct cs_ow_component *it, con
     }
     it->needs = text;
     it->needs_manager = cs_ow_has(text, "Management Server");
+    for (const struct cs_ow_component *other = it; other != world->components;) {
+        if ((--other)->needs == text) { /* what answers a need is found once for all who have it */
+            it->parsed = other->parsed;
+            return;
+        }
+    }
     it->parsed = CS_NEW(world->arena, struct cs_ow_needs);
     it->parsed->list = CS_NEW_ARRAY(world->arena, struct need, most);
 }
@@ -675,12 +682,14 @@ static const struct cs_ow_needs *needs_of(const struct cs_observed *world, int c
     }
     needs->revision = world->revision;
     needs->count = 0;
+    needs->iis = false;
     while (*text != '\0') {
         char name[80] = "";
         size_t length = strcspn(text, ",");
         memcpy(name, text, length < sizeof name ? length : sizeof name - 1);
         if (!cs_ow_alike(name, "database")) {
-            find_need(world, &needs->list[needs->count++], name);
+            find_need(world, &needs->list[needs->count], name);
+            needs->iis |= needs->list[needs->count++].iis;
         }
         text += length;
         text += strspn(text, ", ");
@@ -770,27 +779,19 @@ bool cs_told_needs_ok(const struct cs_observed *world, int copy)
     return true;
 }
 
-/* Whether what a copy needs depends on nothing but its address and the text of its needs. */
+/* Whether its component adds nothing to what the text of its needs says. */
 static bool has_plain_needs(const struct cs_observed *world, const struct cs_ow_copy *copy)
 {
-    if (copy->component < 0 || world->components[copy->component].databases.room > 0 ||
-        cs_told_is_a(world, copy->component, CS_OWT_IDENTITY_PROVIDER)) {
-        return false;
-    }
-    const struct cs_ow_needs *needs = needs_of(world, copy->component);
-    for (size_t i = 0; i < needs->count; i++) {
-        if (needs->list[i].iis) {
-            return false;
-        }
-    }
-    return true;
+    return copy->component >= 0 && world->components[copy->component].databases.room == 0 &&
+           !cs_told_is_a(world, copy->component, CS_OWT_IDENTITY_PROVIDER);
 }
 
 bool cs_told_same_needs(const struct cs_observed *world, int copy, int other)
 {
     const struct cs_ow_copy *a = &world->copies[copy], *b = &world->copies[other];
     return a->address == b->address && has_plain_needs(world, a) && has_plain_needs(world, b) &&
-           world->components[a->component].needs == world->components[b->component].needs;
+           world->components[a->component].needs == world->components[b->component].needs &&
+           !needs_of(world, a->component)->iis; /* IIS is that of each one's own machine */
 }
 
 bool cs_told_software_works(const struct cs_observed *world, struct cs_ow_ref who)

@@ -115,12 +115,17 @@ static bool addresses_good(const struct cs_observed *world, int client)
     static const struct cs_ow_set nobody = {NULL, 0};
     const struct cs_ow_set *seen_by =
         client < 0 ? &nobody : &world->things[CS_OW_CLIENT][client].seen_by;
+    const char *good = NULL; /* most have the same address, or none */
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
         const struct cs_ow_copy *it = &world->copies[i];
-        bool counts = seen_by->room == 0 || cs_ow_set_has(seen_by, it->component);
-        if (counts && !cs_told_names_role(world, it->address)) {
+        if (it->address == NULL || it->address == good ||
+            (seen_by->room > 0 && !cs_ow_set_has(seen_by, it->component))) {
+            continue;
+        }
+        if (!cs_told_names_role(world, it->address)) {
             return false;
         }
+        good = it->address;
     }
     return true;
 }
