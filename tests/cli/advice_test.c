@@ -139,7 +139,9 @@ Test(advice, campaigns_with_printed_options_have_the_printed_downtimes)
     for (char *file = next_line(&rest); file != NULL; file = next_line(&rest)) {
         char command[2000];
         (void)snprintf(command, sizeof command,
-                       "@ campaign %s --years 200 --quiet --report r.json >t; cat r.json", file);
+                       "rm -f r.json; @ campaign %s --years 200 --quiet --report r.json >t; "
+                       "cat r.json || echo {}", /* one design is invalid on purpose */
+                       file);
         cJSON *campaign = json_of(command);
         (void)snprintf(command, sizeof command, "@ campaign %s --years 200 --json", file);
         count += check_each(command, campaign, "budgetYear_us");
@@ -358,9 +360,9 @@ Test(advice, says_which_single_failures_a_change_makes_worse)
     }
     cr_expect(has_power_loss);
     cJSON_Delete(run);
-    struct outcome *outcome = shell(PAUSE
-                                    "--report r.md | tr -s ' \n' ' ' >t; "
-                                    "grep -c 'It makes [0-9][0-9]* single failures\\|It makes one single' t r.md");
+    struct outcome *outcome = shell(
+        PAUSE "--report r.md | tr -s ' \n' ' ' >t; "
+              "grep -c 'It makes [0-9][0-9]* single failures\\|It makes one single' t r.md");
     cr_expect_str_eq(outcome->out, "t:1\nr.md:2\n", "%s%s", outcome->out, outcome->err);
     free(outcome);
 }
