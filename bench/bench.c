@@ -459,9 +459,13 @@ int main(int argc, char **argv)
     if (argc == 2 + tiny && strcmp(argv[1], "--estimators") == 0) {
         return cs_bench_estimators(tiny) ? 0 : 1;
     }
+    if (argc == 2 + tiny && strcmp(argv[1], "--growth") == 0) {
+        return cs_bench_growth(tiny) ? 0 : 1;
+    }
     if (argc > 1 + tiny) {
-        (void)fprintf(stderr, "usage: clustersim-bench [--estimators] [--weak-points] [--tiny]\n"
-                              "       clustersim-bench --input servers|nodes|moves SIZE\n");
+        (void)fprintf(stderr,
+                      "usage: clustersim-bench [--estimators|--growth|--weak-points] [--tiny]\n"
+                      "       clustersim-bench --input servers|nodes|moves SIZE\n");
         return 2;
     }
     draw_increments();
@@ -469,6 +473,6 @@ int main(int argc, char **argv)
     bench_queue(tiny ? 10000 : 1000000);
     bool good = cs_bench_models(tiny ? 3 : 50) && cs_bench_reports(tiny) &&
                 cs_bench_first_screen() && cs_bench_campaigns(tiny) && cs_bench_estimators(tiny) &&
-                cs_bench_parallel(tiny) && cs_bench_weak_points(tiny);
+                cs_bench_parallel(tiny) && cs_bench_growth(tiny) && cs_bench_weak_points(tiny);
     return good ? 0 : 1;
 }

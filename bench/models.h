@@ -44,4 +44,7 @@ bool cs_bench_parallel(bool tiny);
  * servers. False when it failed. */
 bool cs_bench_weak_points(bool tiny);
 
+/* Prints how the time and memory of commands grow with their input. False when it failed. */
+bool cs_bench_growth(bool tiny);
+
 #endif
