@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "reports/document/summary.h"
+#include "reports/story/index.h"
+#include "sim/base/map.h"
 
 #define FILLED(teller, text, ...)                                                                  \
     CS_FILLED((teller)->arena, (teller)->story->language, (text), __VA_ARGS__)
@@ -389,11 +391,10 @@ static void group_companions(struct teller *teller)
 /* A resource with the disk that it stands for: "Cluster Disk 2 (disk Data)". */
 static const char *name_of(const struct teller *teller, const char *subject)
 {
-    const struct cs_trace *trace = teller->story->trace;
-    for (size_t i = 0; i < trace->count && trace->records[i].t_us == 0; i++) {
-        const struct cs_record *link = &trace->records[i];
-        if (link->kind == CS_KIND_LINK && strcmp(link->what, "holds") == 0 &&
-            strcmp(link->subject, subject) == 0 &&
+    const struct cs_records links = cs_records_about(teller->story, CS_KIND_LINK, subject);
+    for (size_t i = 0; i < links.count && links.list[i]->t_us == 0; i++) {
+        const struct cs_record *link = links.list[i];
+        if (strcmp(link->what, "holds") == 0 &&
             strstr(cs_story_name(subject), cs_story_name(link->object)) == NULL) {
             return FILLED(teller, CS_T_STEP_DISK, {"name", cs_story_name(subject)},
                           {"disk", cs_story_name(link->object)});
@@ -442,19 +443,16 @@ static const char *names_in(const struct teller *teller, const struct cs_key_eve
                             size_t from)
 {
     struct cs_name_list names = {0};
-    const char **seen = CS_NEW_ARRAY(teller->arena, const char *, event->count);
+    struct cs_map *seen = cs_map_new(teller->arena, 0);
     size_t n_seen = 0;
     for (size_t i = 0; i < event->count; i++) {
         const char *subject = subject_in(event->kind, event->records[i]);
-        size_t place = 0;
-        while (place < n_seen && strcmp(seen[place], subject) != 0) {
-            place++;
+        if (cs_map_text(seen, subject, strlen(subject)) != NULL) {
+            continue;
         }
-        if (place == n_seen && place >= from) {
+        cs_map_put(seen, subject, 0);
+        if (n_seen++ >= from) {
             cs_name_list_add(&names, name_of(teller, subject));
-        }
-        if (place == n_seen) {
-            seen[n_seen++] = subject;
         }
     }
     return cs_name_list_and(teller->report, &names);

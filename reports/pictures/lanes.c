@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/pictures/lanes_out.h"
+#include "sim/base/map.h"
 
 /* Which subjects have a lane. */
 static const struct {
@@ -95,6 +96,7 @@ static enum cs_tone tone_of(const char *state)
 struct maker {
     const struct cs_story *story;
     struct cs_lanes *lanes;
+    struct cs_map *places; /* of the lanes, by id */
     size_t room, mark_room;
 };
 
@@ -110,13 +112,8 @@ static size_t type_of(const char *subject)
 
 static size_t find_lane(const struct maker *maker, const char *subject)
 {
-    const struct cs_lanes *lanes = maker->lanes;
-    for (size_t i = 0; subject != NULL && i < lanes->count; i++) {
-        if (lanes->list[i].id == subject || strcmp(lanes->list[i].id, subject) == 0) {
-            return i;
-        }
-    }
-    return SIZE_MAX;
+    int64_t place = subject == NULL ? -1 : cs_map_get(maker->places, subject, strlen(subject), -1);
+    return place < 0 ? SIZE_MAX : (size_t)place;
 }
 
 /* The lane of a subject, a new one the first time. */
@@ -137,6 +134,7 @@ static struct cs_lane *lane_of(struct maker *maker, const char *subject, size_t 
     }
     struct cs_text label = {0};
     cs_story_who(maker->story, subject, &label);
+    cs_map_put(maker->places, subject, (int64_t)lanes->count);
     struct cs_lane *lane = &lanes->list[lanes->count++];
     *lane = (struct cs_lane){.id = subject, .kind = types[type].kind};
     lane->label = cs_arena_text(maker->story->arena, label.bytes, label.length);
@@ -284,9 +282,11 @@ static void sort_lanes(struct maker *maker)
     struct cs_lanes *lanes = maker->lanes;
     struct cs_lane *sorted = CS_NEW_ARRAY(maker->story->arena, struct cs_lane, lanes->count + 1);
     size_t count = 0;
+    maker->places = cs_map_new(maker->story->arena, lanes->count);
     for (int kind = 0; kind < CS_LANES; kind++) {
         for (size_t i = 0; i < lanes->count; i++) {
             if ((int)lanes->list[i].kind == kind && lanes->list[i].count > 0) {
+                cs_map_put(maker->places, lanes->list[i].id, (int64_t)count);
                 sorted[count++] = lanes->list[i];
             }
         }
@@ -297,7 +297,9 @@ static void sort_lanes(struct maker *maker)
 
 struct cs_lanes *cs_lanes_make(const struct cs_story *story, const struct cs_outages *outages)
 {
-    struct maker maker = {.story = story, .lanes = CS_NEW(story->arena, struct cs_lanes)};
+    struct maker maker = {.story = story,
+                          .lanes = CS_NEW(story->arena, struct cs_lanes),
+                          .places = cs_map_new(story->arena, 0)};
     const struct cs_trace *trace = story->trace;
     maker.lanes->horizon = story->horizon;
     maker.lanes->deeds = cs_deeds_find(story);

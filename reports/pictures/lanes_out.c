@@ -1,4 +1,5 @@
 #include "reports/pictures/lanes_out.h"
+#include "reports/story/index.h"
 
 #include <string.h>
 
@@ -135,28 +136,17 @@ static struct stretches outages_of(const struct cs_story *story, const struct cs
 /* When the cluster did not monitor the role: nobody would have noticed what its services did. */
 static struct stretches pauses_of(const struct cs_story *story, const char *role)
 {
-    struct stretches found = {NULL, 0};
-    size_t room = 0;
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *record = &story->trace->records[i];
-        if (record->kind != CS_KIND_STATE || !cs_story_is(record->subject, "monitoring") ||
-            strcmp(cs_story_name(record->subject), cs_story_name(role)) != 0) {
-            continue;
-        }
+    const struct cs_records states = cs_records_about(
+        story, CS_KIND_STATE, cs_arena_printf(story->arena, "monitoring/%s", cs_story_name(role)));
+    struct stretches found = {CS_NEW_ARRAY(story->arena, struct stretch, states.count + 1), 0};
+    for (size_t i = 0; i < states.count; i++) {
+        const struct cs_record *record = states.list[i];
         if (found.count > 0 && found.list[found.count - 1].ended == 0) {
             found.list[found.count - 1].to = record->t_us;
             found.list[found.count - 1].ended = record->seq;
         }
         if (strcmp(record->to, "Paused") != 0) {
             continue;
-        }
-        if (found.count == room) {
-            struct stretch *list = CS_NEW_ARRAY(story->arena, struct stretch, 2 * room + 1);
-            if (room > 0) {
-                memcpy(list, found.list, room * sizeof *list);
-            }
-            found.list = list;
-            room = 2 * room + 1;
         }
         found.list[found.count++] = (struct stretch){
             .from = record->t_us,
@@ -172,14 +162,27 @@ static struct stretches pauses_of(const struct cs_story *story, const char *role
 /* The resource that the cluster has for a disk; NULL: none. */
 static const char *resource_of(const struct cs_story *story, const char *disk)
 {
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *record = &story->trace->records[i];
-        if (record->kind == CS_KIND_LINK && record->object != NULL &&
-            strcmp(record->what, "holds") == 0 && strcmp(record->object, disk) == 0) {
+    const struct cs_records links = cs_records_of(story, CS_KIND_LINK);
+    for (size_t i = 0; i < links.count; i++) {
+        const struct cs_record *record = links.list[i];
+        if (record->object != NULL && strcmp(record->what, "holds") == 0 &&
+            strcmp(record->object, disk) == 0) {
             return record->subject;
         }
     }
     return NULL;
+}
+
+/* The first new reservation among `reserves`, or the next word on the resource's work if that comes
+ * sooner; NULL: neither. */
+static const struct cs_record *end_of_loss(struct cs_records reserves, const struct cs_record *work)
+{
+    for (size_t i = 0; i < reserves.count && (work == NULL || reserves.list[i] < work); i++) {
+        if (strcmp(reserves.list[i]->what, "defend") != 0) {
+            return reserves.list[i];
+        }
+    }
+    return work;
 }
 
 /* When a disk, an address or a name did not work, whatever the cluster said. A `disk` is of use
@@ -187,36 +190,25 @@ static const char *resource_of(const struct cs_story *story, const char *disk)
 static struct stretches losses_of(const struct cs_story *story, const char *resource,
                                   const char *disk)
 {
-    struct stretches found = {NULL, 0};
-    const struct cs_trace *trace = story->trace;
-    size_t most = 1;
-    for (size_t i = 0; resource != NULL && i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
-        most += record->kind == CS_KIND_WORK && strcmp(record->subject, resource) == 0;
-    }
-    found.list = CS_NEW_ARRAY(story->arena, struct stretch, most);
+    const struct cs_records works = cs_records_about(story, CS_KIND_WORK, resource);
+    const struct cs_records reserves = cs_records_about(story, CS_KIND_RESERVE, disk);
+    struct stretches found = {CS_NEW_ARRAY(story->arena, struct stretch, works.count + 1), 0};
     const char *const *texts = story->language->texts;
     enum cs_fixed_text state = disk == NULL ? CS_T_LANE_UNDETECTED : CS_T_LANE_NOT_WORKING;
-    bool is_lost = false;
-    for (size_t i = 0; resource != NULL && i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
-        bool work = record->kind == CS_KIND_WORK && strcmp(record->subject, resource) == 0;
-        bool reserved = disk != NULL && record->kind == CS_KIND_RESERVE &&
-                        strcmp(record->what, "defend") != 0 && strcmp(record->subject, disk) == 0;
-        if (is_lost && (work || reserved)) {
-            found.list[found.count - 1].to = record->t_us;
-            found.list[found.count - 1].ended = record->seq;
-            is_lost = false;
+    for (size_t i = 0; i < works.count; i++) {
+        const struct cs_record *work = works.list[i];
+        if (strcmp(work->to, "working") == 0) {
+            continue;
         }
-        if (work && strcmp(record->to, "working") != 0) {
-            found.list[found.count++] = (struct stretch){.from = record->t_us,
-                                                         .to = story->horizon,
-                                                         .began = record->seq,
-                                                         .state = texts[state],
-                                                         .tone = CS_TONE_BAD,
-                                                         .own = true};
-            is_lost = true;
-        }
+        const struct cs_record *end = end_of_loss(cs_records_after(reserves, work),
+                                                  i + 1 < works.count ? works.list[i + 1] : NULL);
+        found.list[found.count++] = (struct stretch){.from = work->t_us,
+                                                     .to = end == NULL ? story->horizon : end->t_us,
+                                                     .began = work->seq,
+                                                     .ended = end == NULL ? 0 : end->seq,
+                                                     .state = texts[state],
+                                                     .tone = CS_TONE_BAD,
+                                                     .own = true};
     }
     return found;
 }

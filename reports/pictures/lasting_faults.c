@@ -66,7 +66,7 @@ static bool ends(const struct cs_record *record, const struct cs_lasting_fault *
     static const char *const states[] = {"Running", "Online", "ONLINE", "Up"};
     bool boots = record->kind == CS_KIND_STATE && cs_story_is(fault->source, "instance") &&
                  strcmp(fault->id, record->subject) == 0;
-    if (fault->to != CS_TIME_MAX || (strcmp(fault->source, record->subject) != 0 && !boots)) {
+    if (strcmp(fault->source, record->subject) != 0 && !boots) {
         return false;
     }
     /* A computer's cable and its power have nothing to do with each other. */
@@ -83,6 +83,25 @@ static bool ends(const struct cs_record *record, const struct cs_lasting_fault *
         is_well = is_well || strcmp(record->to, states[i]) == 0;
     }
     return is_well && !cs_story_is(record->subject, "network");
+}
+
+/* Those that have not ended so far. */
+struct open_faults {
+    struct cs_lasting_fault **list;
+    size_t count;
+};
+
+static void end_faults(struct open_faults *open, const struct cs_record *record)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < open->count; i++) {
+        if (ends(record, open->list[i])) {
+            open->list[i]->to = record->t_us;
+        } else {
+            open->list[kept++] = open->list[i];
+        }
+    }
+    open->count = kept;
 }
 
 static bool is_quorum_lost(const struct cs_record *record)
@@ -127,13 +146,14 @@ void cs_lasting_faults_find(const struct cs_story *story, struct cs_diagram_stat
         most += record->kind == CS_KIND_FAULT ? 2 : 0; /* its part, and a share on it */
     }
     states->faults = CS_NEW_ARRAY(story->arena, struct cs_lasting_fault, most);
+    struct open_faults open = {CS_NEW_ARRAY(story->arena, struct cs_lasting_fault *, most), 0};
     for (size_t i = 0; i < story->trace->count; i++) {
         const struct cs_record *record = &story->trace->records[i];
         bool may_end = record->kind == CS_KIND_REPAIR || record->kind == CS_KIND_STATE;
-        for (size_t k = 0; may_end && k < states->n_faults; k++) {
-            struct cs_lasting_fault *fault = &states->faults[k];
-            fault->to = ends(record, fault) ? record->t_us : fault->to;
+        if (may_end) {
+            end_faults(&open, record);
         }
+        size_t known = states->n_faults;
         const char *part = record->kind == CS_KIND_FAULT ? part_of(story, record) : NULL;
         if (part != NULL) {
             const struct fault *fault = fault_of(record);
@@ -142,6 +162,9 @@ void cs_lasting_faults_find(const struct cs_story *story, struct cs_diagram_stat
             add_share(story, states, record);
         } else if (is_quorum_lost(record)) {
             add_lost_quorum(story, states, record);
+        }
+        while (known < states->n_faults) {
+            open.list[open.count++] = &states->faults[known++];
         }
     }
 }

@@ -1,7 +1,9 @@
 #include <string.h>
 
 #include "reports/language/language.h"
+#include "reports/story/index.h"
 #include "reports/story/story.h"
+#include "sim/base/map.h"
 
 /* What shows that an assumed number took part: a record of this kind and type of subject whose
  * field says this. A property that is not in the table always counts: better one line too many. */
@@ -46,17 +48,6 @@ static const struct evidence table[] = {
     {"BackupInterval", CS_KIND_LOSS, "database", NULL, false},
 };
 
-/* Whether the record is about the subject of the property, or about a copy of that component. */
-static bool is_of(const struct cs_story *story, const struct cs_record *record,
-                  const struct cs_record *set)
-{
-    const char *component = cs_story_is(record->subject, "component")
-                                ? cs_story_container(story, record->subject)
-                                : NULL;
-    return strcmp(cs_story_name(record->subject), cs_story_name(set->subject)) == 0 ||
-           (component != NULL && strcmp(component, set->subject) == 0);
-}
-
 /* A token matters to what a person is logged in with. */
 static bool has_token(const struct cs_story *story, const struct cs_record *record)
 {
@@ -68,13 +59,9 @@ static bool has_token(const struct cs_story *story, const struct cs_record *reco
 }
 
 static bool shows(const struct cs_story *story, const struct evidence *evidence,
-                  const struct cs_record *record, const struct cs_record *set)
+                  const struct cs_record *record)
 {
-    if (record->kind != evidence->kind || !cs_story_is(record->subject, evidence->type) ||
-        cs_story_is_setup(story, record)) {
-        return false;
-    }
-    if (!evidence->anywhere && !is_of(story, record, set)) {
+    if (!cs_story_is(record->subject, evidence->type) || cs_story_is_setup(story, record)) {
         return false;
     }
     if (strcmp(evidence->property, "TokenLifetime") == 0 && !has_token(story, record)) {
@@ -90,7 +77,41 @@ static bool shows(const struct cs_story *story, const struct evidence *evidence,
     return shown;
 }
 
-static bool took_part(const struct cs_story *story, const struct cs_record *set)
+/* The subjects of the records that show one line of the table. */
+struct shown {
+    bool any;
+    struct cs_map *names;      /* NULL until a property asks */
+    struct cs_map *components; /* the ids of those that they are copies of */
+};
+
+static struct shown find_shown(const struct cs_story *story, const struct evidence *evidence)
+{
+    struct shown shown = {false, cs_map_new(story->arena, 0), cs_map_new(story->arena, 0)};
+    const struct cs_records records = cs_records_of(story, evidence->kind);
+    for (size_t i = 0; i < records.count; i++) {
+        const char *subject = records.list[i]->subject;
+        if (!shows(story, evidence, records.list[i])) {
+            continue;
+        }
+        shown.any = true;
+        cs_map_put(shown.names, cs_story_name(subject), 1);
+        const char *component = cs_story_is(subject, "component")
+                                    ? cs_story_container(story, subject)
+                                    : NULL;
+        if (component != NULL) {
+            cs_map_put(shown.components, component, 1);
+        }
+    }
+    return shown;
+}
+
+static bool has(const struct cs_map *map, const char *text)
+{
+    return cs_map_text(map, text, strlen(text)) != NULL;
+}
+
+static bool took_part(const struct cs_story *story, struct shown shown[CS_LEN(table)],
+                      const struct cs_record *set)
 {
     bool known = false;
     for (size_t i = 0; i < CS_LEN(table); i++) {
@@ -98,10 +119,13 @@ static bool took_part(const struct cs_story *story, const struct cs_record *set)
             continue;
         }
         known = true;
-        for (size_t j = 0; j < story->trace->count; j++) {
-            if (shows(story, &table[i], &story->trace->records[j], set)) {
-                return true;
-            }
+        if (shown[i].names == NULL) {
+            shown[i] = find_shown(story, &table[i]);
+        }
+        if (table[i].anywhere ? shown[i].any
+                              : has(shown[i].names, cs_story_name(set->subject)) ||
+                                    has(shown[i].components, set->subject)) {
+            return true;
         }
     }
     return !known;
@@ -119,40 +143,46 @@ static bool is_number(const struct cs_record *set)
     return true;
 }
 
-static bool same_type(const char *a, const char *b)
+/* What records of one line have in common: type of subject, name, value and source. */
+static const char *key_of(struct cs_arena *arena, const struct cs_record *set)
 {
-    return strncmp(a, b, (size_t)(cs_story_name(a) - a)) == 0;
+    const char *const texts[] = {set->what, set->to, set->from};
+    struct cs_text key = {0};
+    cs_text_printf(&key, "%.*s %d %lld", (int)(cs_story_name(set->subject) - set->subject),
+                   set->subject, set->has_value, (long long)set->value);
+    for (size_t i = 0; i < CS_LEN(texts); i++) {
+        cs_text_puts(&key, " ");
+        if (texts[i] != NULL) {
+            cs_text_json(&key, texts[i]);
+        }
+    }
+    return cs_text_keep(arena, &key);
 }
 
-static bool alike(const struct cs_record *a, const struct cs_record *b)
+/* Makes one line of the records that are alike. */
+static void make_lines(struct cs_arena *arena, const struct cs_record *const *sets, size_t count,
+                       struct cs_assumptions *found)
 {
-    return cs_same_text(a->what, b->what) && cs_same_text(a->to, b->to) &&
-           cs_same_text(a->from, b->from) && a->has_value == b->has_value && a->value == b->value &&
-           same_type(a->subject, b->subject);
-}
-
-static void add(struct cs_assumptions *found, const struct cs_story *story, size_t room,
-                const struct cs_record *set)
-{
-    struct cs_assumption *line = NULL;
-    for (size_t i = 0; i < found->count && line == NULL; i++) {
-        line = alike(found->list[i].set, set) ? &found->list[i] : NULL;
+    struct cs_map *places = cs_map_new(arena, 0);
+    struct cs_assumption **lines = CS_NEW_ARRAY(arena, struct cs_assumption *, count + 1);
+    found->list = CS_NEW_ARRAY(arena, struct cs_assumption, count + 1);
+    for (size_t i = 0; i < count; i++) {
+        const char *key = key_of(arena, sets[i]);
+        int64_t place = cs_map_get(places, key, strlen(key), (int64_t)found->count);
+        if (place == (int64_t)found->count) {
+            cs_map_put(places, key, place);
+            found->list[found->count++].set = sets[i];
+        }
+        lines[i] = &found->list[place];
+        lines[i]->n_subjects++;
     }
-    if (line == NULL) {
-        line = &found->list[found->count++];
-        line->set = set;
-        line->subjects = CS_NEW_ARRAY(story->arena, const char *, room);
+    for (size_t i = 0; i < count; i++) {
+        if (lines[i]->subjects == NULL) {
+            lines[i]->subjects = CS_NEW_ARRAY(arena, const char *, lines[i]->n_subjects);
+            lines[i]->n_subjects = 0;
+        }
+        lines[i]->subjects[lines[i]->n_subjects++] = sets[i]->subject;
     }
-    line->subjects[line->n_subjects++] = set->subject;
-}
-
-static size_t count_steps(const struct cs_story *story)
-{
-    size_t steps = 0;
-    for (size_t i = 0; i < story->trace->count; i++) {
-        steps += story->trace->records[i].kind == CS_KIND_STEP;
-    }
-    return steps;
 }
 
 /* A step that takes as long as a property of the database says, which is listed itself. */
@@ -162,15 +192,9 @@ static bool has_property(const struct cs_record *step)
 }
 
 /* How long a person takes for a step is nobody's to document. */
-static void add_steps(struct cs_assumptions *found, const struct cs_story *story, size_t room)
+static bool is_assumed_step(const struct cs_record *step)
 {
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *step = &story->trace->records[i];
-        if (step->kind == CS_KIND_STEP && step->has_value && step->value > 0 &&
-            !has_property(step)) {
-            add(found, story, room, step);
-        }
-    }
+    return step->has_value && step->value > 0 && !has_property(step);
 }
 
 void cs_assumption_text(const struct cs_story *story, const struct cs_assumption *line,
@@ -197,19 +221,27 @@ const char *cs_assumption_name(const struct cs_story *story, const struct cs_ass
 struct cs_assumptions *cs_assumptions_find(const struct cs_story *story)
 {
     struct cs_assumptions *found = CS_NEW(story->arena, struct cs_assumptions);
-    size_t room = story->n_sets + count_steps(story) + 1;
-    found->list = CS_NEW_ARRAY(story->arena, struct cs_assumption, room);
+    const struct cs_records steps = cs_records_of(story, CS_KIND_STEP);
+    const struct cs_record **used = CS_NEW_ARRAY(story->arena, const struct cs_record *,
+                                                 story->n_sets + steps.count + 1);
+    struct shown shown[CS_LEN(table)] = {{0}};
+    size_t count = 0;
     for (size_t i = 0; i < story->n_sets; i++) {
         if (story->sets[i]->rule == NULL || strcmp(story->sets[i]->rule, "assumed") != 0 ||
             !is_number(story->sets[i])) {
             continue;
         }
-        if (took_part(story, story->sets[i])) {
-            add(found, story, room, story->sets[i]);
+        if (took_part(story, shown, story->sets[i])) {
+            used[count++] = story->sets[i];
         } else {
             found->unused++;
         }
     }
-    add_steps(found, story, room);
+    for (size_t i = 0; i < steps.count; i++) {
+        if (is_assumed_step(steps.list[i])) {
+            used[count++] = steps.list[i];
+        }
+    }
+    make_lines(story->arena, used, count, found);
     return found;
 }

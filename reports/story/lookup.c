@@ -3,18 +3,13 @@
 #include <string.h>
 
 #include "reports/language/language.h"
+#include "reports/story/index.h"
 
 const struct cs_record *cs_last_record(const struct cs_story *story, enum cs_kind kind,
                                        const char *subject, cs_time at)
 {
-    size_t end = at >= story->horizon ? story->trace->count : cs_story_place(story, at + 1);
-    for (size_t i = end; i > 0; i--) {
-        const struct cs_record *record = &story->trace->records[i - 1];
-        if (record->kind == kind && cs_same_text(record->subject, subject)) {
-            return record;
-        }
-    }
-    return NULL;
+    const struct cs_records records = cs_records_until(cs_records_about(story, kind, subject), at);
+    return records.count == 0 ? NULL : records.list[records.count - 1];
 }
 
 bool cs_is_in_state(const struct cs_story *story, const char *subject, const char *state,
@@ -32,11 +27,12 @@ static bool matches(const char *wanted, const char *text)
 const struct cs_record *cs_next_link(const struct cs_story *story, const struct cs_record *after,
                                      const char *subject, const char *what, const char *object)
 {
-    const struct cs_record *record = after == NULL ? story->begin : after + 1;
-    for (; record < story->end && record->t_us == 0; record++) {
-        if (record->kind == CS_KIND_LINK && matches(what, record->what) &&
-            matches(subject, record->subject) && matches(object, record->object)) {
-            return record;
+    const struct cs_records all = subject == NULL ? cs_records_of(story, CS_KIND_LINK)
+                                                  : cs_records_about(story, CS_KIND_LINK, subject);
+    const struct cs_records links = after == NULL ? all : cs_records_after(all, after);
+    for (size_t i = 0; i < links.count && links.list[i]->t_us == 0; i++) {
+        if (matches(what, links.list[i]->what) && matches(object, links.list[i]->object)) {
+            return links.list[i];
         }
     }
     return NULL;
@@ -105,9 +101,11 @@ bool cs_fault_stands(const struct cs_story *story, const struct cs_record *fault
     if (type == CS_LEN(repairs) || fault->t_us > at) {
         return false;
     }
-    for (const struct cs_record *next = fault; next < story->end && next->t_us <= at; next++) {
-        if (next->kind == CS_KIND_REPAIR && strcmp(next->what, repairs[type].repair) == 0 &&
-            strcmp(next->subject, fault->subject) == 0 &&
+    const struct cs_records since = cs_records_after(
+        cs_records_about(story, CS_KIND_REPAIR, fault->subject), fault);
+    for (size_t i = 0; i < since.count && since.list[i]->t_us <= at; i++) {
+        const struct cs_record *next = since.list[i];
+        if (strcmp(next->what, repairs[type].repair) == 0 &&
             (!repairs[type].per_node || cs_same_text(next->object, fault->object))) {
             return false;
         }

@@ -2,16 +2,17 @@
 #include <string.h>
 
 #include "reports/language/language.h"
+#include "reports/story/index.h"
 #include "reports/story/story.h"
 
 const char *cs_story_program(const struct cs_story *story, const char *resource)
 {
     const char *program = NULL;
     size_t instances = 0;
-    for (size_t i = 0; i < story->trace->count && story->trace->records[i].seq < story->first;
-         i++) {
-        const struct cs_record *record = &story->trace->records[i];
-        if (record->kind == CS_KIND_LINK && strcmp(record->what, "runs-as") == 0) {
+    const struct cs_records links = cs_records_of(story, CS_KIND_LINK);
+    for (size_t i = 0; i < links.count && cs_story_is_setup(story, links.list[i]); i++) {
+        const struct cs_record *record = links.list[i];
+        if (strcmp(record->what, "runs-as") == 0) {
             instances += cs_story_is(record->subject, "instance");
             program = strcmp(record->object, resource) == 0 ? record->subject : program;
         }

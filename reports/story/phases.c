@@ -2,6 +2,8 @@
 #include <string.h>
 
 #include "reports/language/language.h"
+#include "reports/story/index.h"
+#include "reports/story/lookup.h"
 #include "reports/story/story.h"
 
 /* What a piece of the path is made of: the record that it starts from, and the one that ends it. */
@@ -394,14 +396,11 @@ static bool says_why(const struct cs_record *reason)
 const struct cs_record *cs_outage_reason(const struct cs_story *story,
                                          const struct cs_served *served, cs_time at)
 {
-    const struct cs_trace *trace = story->trace;
+    const struct cs_records works = cs_records_until(
+        cs_records_about(story, CS_KIND_WORK, served->told->id), at);
     const struct cs_record *found = NULL;
-    for (size_t i = 0; served->kind == CS_SERVED_CLIENT && i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
-        if (record->t_us > at) {
-            break;
-        }
-        found = is_reason(record, served) ? record : found;
+    for (size_t i = works.count; served->kind == CS_SERVED_CLIENT && found == NULL && i > 0; i--) {
+        found = is_reason(works.list[i - 1], served) ? works.list[i - 1] : NULL;
     }
     return says_why(found) ? found : NULL;
 }
@@ -607,13 +606,8 @@ static void tell_reasons(struct cs_phases *phases, const struct cs_story *story,
 static const struct cs_record *last_state(const struct cs_story *story, const char *subject,
                                           cs_time from)
 {
-    const struct cs_record *found = NULL;
-    for (size_t i = cs_story_place(story, from); i < story->trace->count; i++) {
-        const struct cs_record *record = &story->trace->records[i];
-        bool ours = record->kind == CS_KIND_STATE && strcmp(record->subject, subject) == 0;
-        found = ours ? record : found;
-    }
-    return found;
+    const struct cs_record *last = cs_last_record(story, CS_KIND_STATE, subject, story->horizon);
+    return last != NULL && last->t_us >= from ? last : NULL;
 }
 
 /* An outage that lasts to the end of the run: nothing ended it, so there is no path back to follow.

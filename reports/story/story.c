@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/language/language.h"
+#include "reports/story/index.h"
 #include "sim/base/map.h"
 
 const char *cs_story_name(const char *subject)
@@ -118,6 +119,7 @@ struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *tra
 {
     struct cs_story *story = CS_NEW(arena, struct cs_story);
     story->trace = trace;
+    story->index = cs_story_index_new(arena);
     story->arena = arena;
     story->language = cs_languages[0];
     CS_ASSERT(trace->count > 0);

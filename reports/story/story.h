@@ -39,6 +39,7 @@ struct cs_story {
     cs_time horizon;                     /* when the run ended */
     const char *cluster;                 /* "cluster/…" */
     uint64_t first;                      /* seq of the first record that is no setting up */
+    struct cs_story_index *index;        /* reports/story/index.h */
 };
 
 /* Reads `trace` through once. Everything is `arena`'s; the trace must outlive it. */

@@ -1,0 +1,31 @@
+/* reports/story/index.h: the records of a story by kind and subject, so that a question about one
+ * entity does not read the whole trace. A kind is indexed when it is first asked for: a story
+ * belongs to one thread. Results are the story's arena's. */
+#ifndef CS_STORY_INDEX_H
+#define CS_STORY_INDEX_H
+
+#include "reports/story/story.h"
+
+/* Records in the order of the trace. */
+struct cs_records {
+    const struct cs_record *const *list;
+    size_t count;
+};
+
+/* An empty index, for cs_story_new. */
+struct cs_story_index *cs_story_index_new(struct cs_arena *arena);
+
+/* All records of a kind. */
+struct cs_records cs_records_of(const struct cs_story *story, enum cs_kind kind);
+
+/* Those of them with this subject; none for NULL. */
+struct cs_records cs_records_about(const struct cs_story *story, enum cs_kind kind,
+                                   const char *subject);
+
+/* Those that come after `record`, which is any of the same trace. */
+struct cs_records cs_records_after(struct cs_records records, const struct cs_record *record);
+
+/* Those that are not later than `at`. */
+struct cs_records cs_records_until(struct cs_records records, cs_time at);
+
+#endif
