@@ -12,6 +12,8 @@
 /* Pixels of a picture to a point of paper: letters 11 pixels high are then 7.3 points. */
 #define PIXELS 1.5
 
+enum { MOST_PARTS = 40 }; /* of a picture */
+
 /* A picture in its parts, from page to page. */
 struct picture {
     struct cs_text *parts;
@@ -146,54 +148,73 @@ static void free_picture(struct picture *picture)
     *picture = (struct picture){0};
 }
 
-/* Has the picture drawn, in parts of `height` at most. */
-static struct picture draw_parts(const struct telling *telling, const struct cs_block *block,
-                                 int height, const struct cs_report_tools *tools,
-                                 struct cs_text *reason)
+static bool needs_gnuplot(const struct cs_block *block)
 {
-    enum { MOST_PARTS = 40 };
-    struct picture picture = {0};
-    struct cs_picture_wish wish = {
+    return block->kind == CS_BLOCK_PICTURE && !is_svg(block) && block->picture != CS_PICTURE_OWN;
+}
+
+/* Makes the plots of a picture, in parts that fit on a page; one that is hardly too high is made a
+ * little smaller there. Returns their number. */
+static size_t make_plots(const struct telling *telling, const struct cs_block *block,
+                         struct cs_plot plots[MOST_PARTS])
+{
+    const struct cs_document *document = telling->document;
+    bool compares = document->report != NULL && document->report->n_others > 0;
+    const struct cs_picture_wish wish = {
         .picture = block->picture,
         .type = CS_PICTURE_SVG,
-        .width = (int)(telling->paper->picture_width(telling->document->cover->is_letter) * PIXELS),
+        .width = (int)(telling->paper->picture_width(document->cover->is_letter) * PIXELS),
         .bare = true,
-        .most_height = height,
-        .beside = telling->document->report != NULL && telling->document->report->n_others > 0
-                      ? telling->document->report
-                      : NULL,
+        .most_height = (int)(telling->paper->picture_height(document->cover->is_letter) * PIXELS),
+        .beside = compares ? document->report : NULL,
     };
-    size_t parts = 1;
-    picture.parts = CS_NEW_ARRAY(telling->document->arena, struct cs_text, MOST_PARTS);
-    while (wish.part < parts && wish.part < MOST_PARTS) {
-        if (!cs_picture_draw(block->of, &wish, tools, &parts, &picture.parts[picture.count++],
-                             reason)) {
-            free_picture(&picture);
-            break;
-        }
-        wish.part++;
+    return cs_picture_plots(block->of, wish, wish.most_height / 10, plots, MOST_PARTS);
+}
+
+/* The picture that the plots are parts of, which are freed; none if a part is missing. */
+static struct picture take_plots(const struct telling *telling, struct cs_plot *plots, size_t count)
+{
+    struct picture picture = {CS_NEW_ARRAY(telling->document->arena, struct cs_text, count), count};
+    bool whole = true;
+    for (size_t i = 0; i < count; i++) {
+        whole = whole && plots[i].file.length > 0;
+        picture.parts[i] = plots[i].file;
+        plots[i].file = (struct cs_text){0};
+        cs_plot_free(&plots[i]);
+    }
+    if (!whole) {
+        free_picture(&picture);
     }
     return picture;
 }
 
-/* Has the picture drawn, in parts that fit on a page; one that is hardly too high is made a little
- * smaller there. Without one the report says so in its place; `why` gets the first reason. */
-static struct picture draw(const struct telling *telling, const struct cs_block *block,
-                           const struct cs_report_tools *tools, struct cs_text *why)
+/* Has one gnuplot draw all that needs it. Without a picture the report says so in its place; `why`
+ * gets the first reason. */
+static void draw_plots(struct telling *telling, const struct cs_report_tools *tools,
+                       struct cs_text *why)
 {
-    int height = (int)(telling->paper->picture_height(telling->document->cover->is_letter) *
-                       PIXELS);
-    struct cs_text reason = {0};
-    struct picture picture = draw_parts(telling, block, height + height / 10, tools, &reason);
-    if (picture.count > 1) {
-        free_picture(&picture);
-        picture = draw_parts(telling, block, height, tools, &reason);
+    const struct cs_document *document = telling->document;
+    size_t room = 1, count = 0;
+    for (size_t i = 0; i < document->count; i++) {
+        room += needs_gnuplot(&document->blocks[i]) ? MOST_PARTS : 0;
     }
-    if (why->length == 0 && reason.length > 0) {
+    struct cs_plot *plots = CS_NEW_ARRAY(document->arena, struct cs_plot, room);
+    size_t *parts = CS_NEW_ARRAY(document->arena, size_t, document->count + 1);
+    for (size_t i = 0; i < document->count; i++) {
+        const struct cs_block *block = &document->blocks[i];
+        parts[i] = needs_gnuplot(block) ? make_plots(telling, block, plots + count) : 0;
+        count += parts[i];
+    }
+    struct cs_text reason = {0};
+    if (!cs_plots_draw(plots, count, tools, &reason)) {
         cs_text_printf(why, "without pictures: %s", reason.bytes);
     }
     cs_text_free(&reason);
-    return picture;
+    for (size_t i = 0; i < document->count; plots += parts[i++]) {
+        if (parts[i] > 0) {
+            telling->pictures[i] = take_plots(telling, plots, parts[i]);
+        }
+    }
 }
 
 static void draw_all(struct telling *telling, const struct cs_report_tools *tools,
@@ -207,10 +228,9 @@ static void draw_all(struct telling *telling, const struct cs_report_tools *tool
             telling->pictures[i] = draw_svg(telling, block);
         } else if (block->kind == CS_BLOCK_PICTURE && block->picture == CS_PICTURE_OWN) {
             telling->pictures[i] = draw_own(telling, block);
-        } else if (block->kind == CS_BLOCK_PICTURE && why->length == 0) {
-            telling->pictures[i] = draw(telling, block, tools, why);
         }
     }
+    draw_plots(telling, tools, why);
 }
 
 /* Every logo is an SVG to who draws it: one that shows the picture. False when it cannot be shown.

@@ -688,9 +688,9 @@ void cs_draw_lanes(struct cs_drawing *drawing, const struct cs_lanes *lanes,
     size_t first = 0;
     struct cs_lanes clocked = *lanes;
     clocked.zero = &drawing->summary->zero;
-    scene.axis = drawing->wish->beside != NULL ? cs_axis_make_for_all(drawing->wish->beside)
-                 : figures == NULL             ? cs_axis_make(drawing->arena, &clocked)
-                                               : cs_axis_make_sparing(drawing->arena, &clocked);
+    scene.axis = drawing->common_axis != NULL ? drawing->common_axis
+                 : figures == NULL            ? cs_axis_make(drawing->arena, &clocked)
+                                              : cs_axis_make_sparing(drawing->arena, &clocked);
     make_rows(&scene);
     cs_drawing_place(drawing, scene.rows, scene.n_rows, figures == NULL ? 0 : CS_FIGURE_ROOM);
     scene.flags = cs_flags_place(

@@ -90,8 +90,7 @@ static const char *both(const struct cs_drawing *drawing, const char *a, const c
 void cs_draw_outages(struct cs_drawing *drawing)
 {
     const struct cs_outages *outages = drawing->report->outages;
-    struct cs_lanes lanes = *cs_lanes_make(drawing->report->story,
-                                           drawing->report->outages); /* for its marks */
+    struct cs_lanes lanes = *drawing->lanes; /* for its marks */
     const char **figures = CS_NEW_ARRAY(drawing->arena, const char *, outages->count + 1);
     lanes.list = CS_NEW_ARRAY(drawing->arena, struct cs_lane, outages->count + 1);
     lanes.count = 0;
@@ -116,8 +115,7 @@ void cs_draw_slide(struct cs_drawing *drawing)
 {
     const struct cs_summary *summary = drawing->summary;
     const struct cs_summary_services *services = &summary->services;
-    struct cs_lanes lanes = *cs_lanes_make(drawing->report->story,
-                                           drawing->report->outages); /* for its marks */
+    struct cs_lanes lanes = *drawing->lanes; /* for its marks */
     const char **figures = CS_NEW_ARRAY(drawing->arena, const char *, services->n_main + 1);
     lanes.list = CS_NEW_ARRAY(drawing->arena, struct cs_lane, services->n_main + 1);
     lanes.count = 0;

@@ -41,7 +41,7 @@ static const char *name_calm_ones(const struct cs_drawing *drawing, const struct
 
 void cs_draw_timeline(struct cs_drawing *drawing)
 {
-    const struct cs_lanes *all = cs_lanes_make(drawing->report->story, drawing->report->outages);
+    const struct cs_lanes *all = drawing->lanes;
     struct cs_lanes shown = *all;
     shown.list = CS_NEW_ARRAY(drawing->arena, struct cs_lane, all->count + 1);
     shown.count = 0;

@@ -18,8 +18,10 @@ enum {
 };
 
 struct cs_drawing {
-    const struct cs_report *report;   /* NULL: it is not of a run */
-    const struct cs_summary *summary; /* of that */
+    const struct cs_report *report;    /* NULL: it is not of a run */
+    const struct cs_summary *summary;  /* of that */
+    const struct cs_lanes *lanes;      /* of that; NULL where the picture shows none */
+    const struct cs_axis *common_axis; /* of the runs of a comparison; NULL: there is none */
     const struct cs_cover *cover;
     const struct cs_language *language;
     struct cs_arena *arena;

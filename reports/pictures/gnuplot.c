@@ -377,10 +377,16 @@ enum { MAJOR = 5, MINOR = 4 };
 #define READ_INPUT "/dev/stdin", NULL
 #endif
 
-static bool is_new_enough(const struct cs_text *version)
+/* gnuplot prints its version before each picture. That saves a start with --version, and separates
+ * the pictures: no line of an SVG begins like it. */
+#define VERSION_WORD "gnuplot "
+#define PRINT_VERSION                                                                              \
+    "set print \"-\"\n"                                                                            \
+    "print sprintf(\"" VERSION_WORD "%.1f patchlevel %s\", GPVAL_VERSION, GPVAL_PATCHLEVEL)\n"
+
+static bool is_new_enough(const char *bytes)
 {
-    static const char word[] = "gnuplot ";
-    const char *bytes = version->bytes == NULL ? "" : version->bytes;
+    static const char word[] = VERSION_WORD;
     if (strncmp(bytes, word, strlen(word)) != 0) {
         return false;
     }
@@ -390,22 +396,21 @@ static bool is_new_enough(const struct cs_text *version)
     return major > MAJOR || (major == MAJOR && minor >= MINOR);
 }
 
-static bool check_gnuplot(const struct cs_report_tools *tools, struct cs_text *why)
+/* Whether what was printed comes from a gnuplot that can draw the pictures. `failure` is why it
+ * failed, if it did. */
+static bool check_gnuplot(const char *printed, const struct cs_text *failure, struct cs_text *why)
 {
-    static const char *const argv[] = {"gnuplot", "--version", NULL};
-    struct cs_text nothing = {0};
-    struct cs_text version = {0};
-    bool good = tools->start(argv, &nothing, &version, why);
-    if (!good) {
-        cs_text_puts(why, "; " PACKAGE);
-    } else if (!is_new_enough(&version)) {
-        good = false;
-        size_t line = version.bytes == NULL ? 0 : strcspn(version.bytes, "\n");
-        cs_text_printf(why, "the gnuplot that is found calls itself \"%.*s\"; " PACKAGE,
-                       line > 80 ? 80 : (int)line, version.bytes == NULL ? "" : version.bytes);
+    if (is_new_enough(printed)) {
+        return true;
     }
-    cs_text_free(&version);
-    return good;
+    size_t line = strcspn(printed, "\r\n");
+    if (line == 0 && failure->length > 0) {
+        cs_text_printf(why, "%s; " PACKAGE, failure->bytes);
+    } else {
+        cs_text_printf(why, "the gnuplot that is found calls itself \"%.*s\"; " PACKAGE,
+                       line > 80 ? 80 : (int)line, printed);
+    }
+    return false;
 }
 
 static bool is_whole(enum cs_picture_type type, const struct cs_text *drawn)
@@ -423,9 +428,7 @@ static bool is_whole(enum cs_picture_type type, const struct cs_text *drawn)
 }
 
 /* The file that draws the picture again. */
-static bool keep(const struct cs_text *script, const struct cs_text *terminal,
-                 const struct cs_picture_words *words, enum cs_picture_type type,
-                 const struct cs_report_tools *tools, struct cs_text *why)
+static bool keep(const struct cs_plot *plot, const struct cs_report_tools *tools, struct cs_text *why)
 {
     static const char *const endings[] = {
         [CS_PICTURE_SVG] = "svg", [CS_PICTURE_PNG] = "png", [CS_PICTURE_PDF] = "pdf"};
@@ -438,11 +441,11 @@ static bool keep(const struct cs_text *script, const struct cs_text *terminal,
                    "# are pixels from the left and upper edge.\n"
                    "reset\n%s"
                    "set output ARG0[1:strlen(ARG0)-3]\n",
-                   terminal->bytes);
-    cs_text_add(&bytes, script->bytes, script->length);
+                   plot->terminal.bytes);
+    cs_text_add(&bytes, plot->script.bytes, plot->script.length);
     cs_text_puts(&bytes, "unset output\n");
     struct cs_text file = {0};
-    cs_text_printf(&file, "%s.%s.gp", words->file, endings[type]);
+    cs_text_printf(&file, "%s.%s.gp", plot->words.file, endings[plot->type]);
     bool kept = tools->keep(tools->keep_argument, file.bytes, &bytes, why);
     cs_text_free(&file);
     cs_text_free(&bytes);
@@ -461,25 +464,108 @@ static void remove_returns(struct cs_text *text)
     cs_text_puts(text, "");
 }
 
-static bool draw(const struct cs_text *script, const struct cs_text *terminal,
-                 enum cs_picture_type type, const struct cs_report_tools *tools,
-                 struct cs_text *drawn, struct cs_text *why)
+/* Makes the plot's file of what gnuplot printed for it: its version, then the picture. */
+static void take_picture(struct cs_plot *plot, const char *from, const char *end)
+{
+    const char *newline = memchr(from, '\n', (size_t)(end - from));
+    from = newline == NULL ? end : newline + 1;
+    struct cs_text drawn = {0};
+    cs_text_add(&drawn, from, (size_t)(end - from));
+    if (plot->type == CS_PICTURE_SVG) {
+        remove_returns(&drawn);
+    }
+    bool whole = is_whole(plot->type, &drawn);
+    if (whole && plot->type == CS_PICTURE_SVG) {
+        put_svg(&plot->file, &drawn, &plot->words);
+    } else if (whole && plot->type == CS_PICTURE_PDF) {
+        put_pdf(&plot->file, &drawn);
+    } else if (whole) {
+        cs_text_add(&plot->file, drawn.bytes, drawn.length);
+    }
+    cs_text_free(&drawn);
+}
+
+/* Returns how many plots are drawn, from the first on. A gnuplot that failed completes the picture
+ * that it was drawing, whatever is missing in it: so that one doesn't count. */
+static size_t take_pictures(struct cs_plot *plots, size_t count, const struct cs_text *printed,
+                            bool failed)
+{
+    const char *from = printed->bytes;
+    for (size_t i = 0; i < count; i++) {
+        const char *next = i + 1 < count ? strstr(from, "\n" VERSION_WORD) : NULL;
+        if (next != NULL || !failed) {
+            take_picture(&plots[i], from, next == NULL ? printed->bytes + printed->length : next + 1);
+        }
+        if (plots[i].file.length == 0 || next == NULL) {
+            return i + (plots[i].file.length > 0);
+        }
+        from = next + 1;
+    }
+    return count;
+}
+
+/* Starts gnuplot for the plots. False when there is none that could draw them; else *drawn is how
+ * many it drew before one failed. Either failure is a sentence in `why`. */
+static bool start_gnuplot(struct cs_plot *plots, size_t count, const struct cs_report_tools *tools,
+                          size_t *drawn, struct cs_text *why)
 {
     /* Without this variable, Cairo 1.18 compresses the date, and put_pdf can't find it. */
     static const char *const argv[] = {"CAIRO_DEBUG_PDF=1", "gnuplot", "--default-settings",
                                        READ_INPUT};
-    struct cs_text whole = {0};
-    cs_text_add(&whole, terminal->bytes, terminal->length);
-    cs_text_add(&whole, script->bytes, script->length);
-    bool good = tools->start(type == CS_PICTURE_PDF ? argv : argv + 1, &whole, drawn, why);
-    cs_text_free(&whole);
-    if (type == CS_PICTURE_SVG) {
-        remove_returns(drawn);
+    struct cs_text input = {0}, printed = {0}, failure = {0};
+    for (size_t i = 0; i < count; i++) {
+        CS_ASSERT(count == 1 || plots[i].type == CS_PICTURE_SVG);
+        cs_text_puts(&input, i == 0 ? "" : "unset output\nreset\n");
+        cs_text_puts(&input, PRINT_VERSION);
+        cs_text_add(&input, plots[i].terminal.bytes, plots[i].terminal.length);
+        cs_text_add(&input, plots[i].script.bytes, plots[i].script.length);
     }
-    if (good && !is_whole(type, drawn)) {
-        cs_text_puts(why, "gnuplot did not complete the picture");
-        return false;
+    bool failed = !tools->start(plots->type == CS_PICTURE_PDF ? argv : argv + 1, &input, &printed, &failure);
+    bool usable = check_gnuplot(printed.length == 0 ? "" : printed.bytes, &failure, why);
+    *drawn = usable ? take_pictures(plots, count, &printed, failed) : 0;
+    if (usable && *drawn < count) {
+        cs_text_puts(why, failed ? failure.bytes : "gnuplot did not complete the picture");
     }
+    cs_text_free(&input);
+    cs_text_free(&printed);
+    cs_text_free(&failure);
+    return usable;
+}
+
+struct cs_plot cs_plot_make(const struct cs_sheet *sheet, enum cs_picture_type type,
+                            const struct cs_picture_words *words)
+{
+    struct cs_plot plot = {.type = type, .words = *words};
+    put_terminal(sheet, type, &plot.terminal);
+    put_script(sheet, &plot.script);
+    return plot;
+}
+
+void cs_plot_free(struct cs_plot *plot)
+{
+    cs_text_free(&plot->terminal);
+    cs_text_free(&plot->script);
+    cs_text_free(&plot->file);
+}
+
+bool cs_plots_draw(struct cs_plot *plots, size_t count, const struct cs_report_tools *tools,
+                   struct cs_text *why)
+{
+    enum { MOST_FRUITLESS = 2 }; /* starts in a row; each may last until its time limit */
+    struct cs_text later = {0};  /* reasons after the first */
+    bool good = true, usable = true;
+    int fruitless = 0;
+    for (size_t next = 0; next < count && usable && fruitless < MOST_FRUITLESS; next++) {
+        size_t drawn = 0;
+        usable = start_gnuplot(plots + next, count - next, tools, &drawn, good ? why : &later);
+        fruitless = drawn == 0 ? fruitless + 1 : 0;
+        next += drawn;
+        good = good && next == count;
+    }
+    for (size_t i = 0; i < count && usable; i++) {
+        good = keep(&plots[i], tools, good ? why : &later) && good;
+    }
+    cs_text_free(&later);
     return good;
 }
 
@@ -487,32 +573,21 @@ bool cs_sheet_draw(const struct cs_sheet *sheet, enum cs_picture_type type,
                    const struct cs_picture_words *words, const struct cs_report_tools *tools,
                    struct cs_text *out, struct cs_text *why)
 {
-    struct cs_text terminal = {0};
-    struct cs_text script = {0};
-    struct cs_text drawn = {0};
+    struct cs_plot plot = cs_plot_make(sheet, type, words);
     struct cs_text boxes = {0};
-    put_terminal(sheet, type, &terminal);
-    put_script(sheet, &script);
-    bool good = check_gnuplot(tools, why);
+    bool good = true;
     if (type != CS_PICTURE_SVG) { /* which is drawn with the fonts of who looks at it */
-        good = good && cs_glyphs_any(tools, why);
-        cs_glyphs_box(&script, tools, &boxes);
+        good = cs_glyphs_any(tools, why);
+        cs_glyphs_box(&plot.script, tools, &boxes);
     }
-    good = good && keep(&script, &terminal, words, type, tools, why) &&
-           draw(&script, &terminal, type, tools, &drawn, why);
-    if (good && type == CS_PICTURE_SVG) {
-        put_svg(out, &drawn, words);
-    } else if (good && type == CS_PICTURE_PDF) {
-        put_pdf(out, &drawn);
-    } else if (good) {
-        cs_text_add(out, drawn.bytes, drawn.length);
+    good = good && cs_plots_draw(&plot, 1, tools, why);
+    if (good) {
+        cs_text_add(out, plot.file.bytes, plot.file.length);
     }
     if (good && boxes.length > 0) {
         cs_text_puts(why, boxes.bytes);
     }
     cs_text_free(&boxes);
-    cs_text_free(&terminal);
-    cs_text_free(&script);
-    cs_text_free(&drawn);
+    cs_plot_free(&plot);
     return good;
 }

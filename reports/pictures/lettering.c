@@ -21,16 +21,26 @@ static const unsigned char widths[2][LAST - FIRST + 1] = {
 
 static const char ellipsis[] = "\xe2\x80\xa6";
 
+/* The bytes of the first code point. It looks no further: the text may be long. */
+static size_t bytes_of(const char *text)
+{
+    enum { LONGEST = 4 };
+    size_t length = 0;
+    while (length < LONGEST && text[length] != '\0') {
+        length++;
+    }
+    return cs_utf8_length(text, length);
+}
+
 /* The bytes of the first character and what combines with it. */
 static size_t next_character(const char *text)
 {
-    size_t length = strlen(text);
-    size_t used = cs_utf8_length(text, length);
+    size_t used = bytes_of(text);
     CS_ASSERT(used > 0); /* the text is clean */
     for (;;) {
         char character[8] = {0};
-        size_t next = cs_utf8_length(text + used, length - used);
-        if (next == 0 || (unsigned char)text[used] < 0x80U) {
+        size_t next = (unsigned char)text[used] < 0x80U ? 0 : bytes_of(text + used);
+        if (next == 0) {
             return used;
         }
         memcpy(character, text + used, next);
@@ -48,7 +58,7 @@ static int width_of(const struct cs_lettering *lettering, const char *text)
         return widths[lettering->bold][text[0] - FIRST];
     }
     char character[8] = {0};
-    memcpy(character, text, cs_utf8_length(text, strlen(text)));
+    memcpy(character, text, bytes_of(text));
     unsigned columns = cs_paper_columns(character);
     return columns == 0 ? 0 : columns == 1 ? MIDDLING : WIDE;
 }
@@ -98,10 +108,17 @@ static size_t bytes_in(const struct cs_lettering *lettering, const char *text, i
     return at;
 }
 
+/* Whether the whole text has at most `width`; it is measured no further. */
+static bool is_within(const struct cs_lettering *lettering, const char *text, int width)
+{
+    return width >= 0 && text[bytes_in(lettering, text, width * 10 / lettering->size)] == '\0';
+}
+
 /* The shortest end of `text` that begins with a character and has at most `room` hundredths. */
 static const char *end_in(const struct cs_lettering *lettering, const char *text, int room)
 {
-    while (hundredths(lettering, text, strlen(text)) > room) {
+    for (int width = hundredths(lettering, text, strlen(text)); width > room;) {
+        width -= width_of(lettering, text);
         text += next_character(text);
     }
     return text;
@@ -137,8 +154,7 @@ static const char *shorten(struct cs_arena *arena, const struct cs_lettering *le
 static const char *fit_clean(struct cs_arena *arena, const struct cs_lettering *lettering,
                              const char *text, int width)
 {
-    return cs_letters_width(lettering, text) <= width ? text
-                                                      : shorten(arena, lettering, text, width);
+    return is_within(lettering, text, width) ? text : shorten(arena, lettering, text, width);
 }
 
 const char *cs_letters_fit(struct cs_arena *arena, const struct cs_lettering *lettering,
@@ -153,7 +169,7 @@ size_t cs_letters_wrap(struct cs_arena *arena, const struct cs_lettering *letter
     const char *rest = clean(arena, text);
     size_t count = 0;
     for (rest += strspn(rest, " "); *rest != '\0'; rest += strspn(rest, " ")) {
-        if (count + 1 == most || cs_letters_width(lettering, rest) <= width) {
+        if (count + 1 == most || is_within(lettering, rest, width)) {
             lines[count++] = fit_clean(arena, lettering, rest, width);
             break;
         }

@@ -29,56 +29,69 @@ static void lay_out(struct cs_drawing *drawing)
     }
 }
 
-static struct cs_drawing begin(const struct cs_report *report, const struct cs_picture_wish *wish,
-                               struct cs_sheet *sheet, int width)
+/* What all parts and attempts of a picture share. */
+static struct cs_drawing prepare(const struct cs_report *report, const struct cs_picture_wish *wish)
 {
     const char *title = cs_doc_title(report);
-    CS_ASSERT(width >= NARROWEST && width <= WIDEST);
-    *sheet = (struct cs_sheet){.arena = report->story->arena, .width = width};
+    bool has_lanes = wish->picture != CS_PICTURE_PHASES;
     return (struct cs_drawing){
         .report = report,
         .summary = cs_summary_make(report),
+        .lanes = has_lanes ? cs_lanes_make(report->story, report->outages) : NULL,
+        .common_axis = has_lanes && wish->beside != NULL ? cs_axis_make_for_all(wish->beside)
+                                                         : NULL,
         .cover = report->cover,
         .language = report->cover->language,
         .arena = report->story->arena,
         .wish = wish,
-        .sheet = sheet,
-        .width = width * CS_PIXEL,
         .margin = wish->bare ? CS_BARE_MARGIN : CS_MARGIN,
         .parts = 1,
         .words = {.title = title != NULL ? title : report->story->begin->what, .shows = ""},
     };
 }
 
+static struct cs_drawing lay_out_on(const struct cs_drawing *prepared, struct cs_sheet *sheet,
+                                    int width)
+{
+    CS_ASSERT(width >= NARROWEST && width <= WIDEST);
+    struct cs_drawing drawing = *prepared;
+    *sheet = (struct cs_sheet){.arena = drawing.arena, .width = width};
+    drawing.sheet = sheet;
+    drawing.width = width * CS_PIXEL;
+    lay_out(&drawing);
+    return drawing;
+}
+
 /* As wide as it has to be for its height: 16 to 9. */
-static void lay_out_slide(struct cs_drawing *drawing)
+static struct cs_drawing lay_out_slide(const struct cs_drawing *prepared, struct cs_sheet *sheet,
+                                       int least_width)
 {
     enum { TRIES = 24 };
-    struct cs_sheet *sheet = drawing->sheet;
-    lay_out(drawing);
+    struct cs_drawing drawing = lay_out_on(prepared, sheet, least_width);
     for (int i = 0; i < TRIES && sheet->height * 16 > sheet->width * 9; i++) {
         int width = (sheet->height * 16 / 9 + 16) / 16 * 16;
         int step = (sheet->width * 9 / 8 + 15) / 16 * 16; /* wider, its texts take fewer lines */
         width = width < step ? width : step;
         cs_sheet_free(sheet);
-        *drawing = begin(drawing->report, drawing->wish, sheet, width < WIDEST ? width : WIDEST);
-        lay_out(drawing);
+        drawing = lay_out_on(prepared, sheet, width < WIDEST ? width : WIDEST);
     }
     int height = sheet->width * 9 / 16;
     sheet->height = height > sheet->height ? height : sheet->height;
+    return drawing;
 }
 
-/* Lays the picture out on the sheet, which is to be freed. */
-static struct cs_drawing make(const struct cs_report *report, const struct cs_picture_wish *wish,
-                              struct cs_sheet *sheet)
+/* Lays the wanted part out on the sheet, which is to be freed. */
+static struct cs_drawing make(const struct cs_drawing *prepared, struct cs_sheet *sheet)
 {
-    bool slide = wish->picture == CS_PICTURE_SLIDE;
-    int usual = slide ? CS_SLIDE_WIDTH : CS_PICTURE_WIDTH;
-    struct cs_drawing drawing = begin(report, wish, sheet, wish->width == 0 ? usual : wish->width);
-    if (slide) {
-        lay_out_slide(&drawing);
-    } else {
-        lay_out(&drawing);
+    const struct cs_picture_wish *wish = prepared->wish;
+    struct cs_drawing drawing = wish->picture == CS_PICTURE_SLIDE
+                                    ? lay_out_slide(prepared, sheet,
+                                                    wish->width == 0 ? CS_SLIDE_WIDTH : wish->width)
+                                    : lay_out_on(prepared, sheet,
+                                                 wish->width == 0 ? CS_PICTURE_WIDTH : wish->width);
+    if (wish->bare) { /* not to be mixed up with the file that shows the same */
+        drawing.words.file = cs_arena_printf(drawing.arena, "page-%s-%zu", drawing.words.file,
+                                             wish->part + 1);
     }
     return drawing;
 }
@@ -88,23 +101,41 @@ bool cs_picture_draw(const struct cs_report *report, const struct cs_picture_wis
                      struct cs_text *why)
 {
     struct cs_sheet sheet;
-    struct cs_drawing drawing = make(report, wish, &sheet);
-    if (wish->bare) { /* not to be mixed up with the file that shows the same */
-        drawing.words.file = cs_arena_printf(drawing.arena, "page-%s-%zu", drawing.words.file,
-                                             wish->part + 1);
-    }
+    const struct cs_drawing prepared = prepare(report, wish);
+    const struct cs_drawing drawing = make(&prepared, &sheet);
     *parts = drawing.parts;
     bool good = cs_sheet_draw(&sheet, wish->type, &drawing.words, tools, out, why);
     cs_sheet_free(&sheet);
     return good;
 }
 
-size_t cs_picture_svg(const struct cs_report *report, const struct cs_picture_wish *wish,
-                      struct cs_text *out)
+size_t cs_picture_plots(const struct cs_report *report, struct cs_picture_wish wish, int spare,
+                        struct cs_plot *plots, size_t most)
 {
     struct cs_sheet sheet;
-    const struct cs_drawing drawing = make(report, wish, &sheet);
-    cs_sheet_svg(&sheet, drawing.words.shows, false, out);
+    const struct cs_drawing prepared = prepare(report, &wish);
+    wish.most_height += spare;
+    size_t parts = make(&prepared, &sheet).parts;
     cs_sheet_free(&sheet);
-    return drawing.parts;
+    wish.most_height -= parts > 1 ? spare : 0;
+    for (; wish.part < parts && wish.part < most; wish.part++) {
+        const struct cs_drawing drawing = make(&prepared, &sheet);
+        plots[wish.part] = cs_plot_make(&sheet, wish.type, &drawing.words);
+        parts = drawing.parts;
+        cs_sheet_free(&sheet);
+    }
+    return wish.part;
+}
+
+void cs_picture_svg(const struct cs_report *report, struct cs_picture_wish wish,
+                    struct cs_text *out)
+{
+    const struct cs_drawing prepared = prepare(report, &wish);
+    for (size_t parts = 1; wish.part < parts; wish.part++) {
+        struct cs_sheet sheet;
+        const struct cs_drawing drawing = make(&prepared, &sheet);
+        cs_sheet_svg(&sheet, drawing.words.shows, false, out);
+        parts = drawing.parts;
+        cs_sheet_free(&sheet);
+    }
 }

@@ -25,8 +25,13 @@ CS_MUST_USE bool cs_picture_draw(const struct cs_report *report, const struct cs
                                  const struct cs_report_tools *tools, size_t *parts,
                                  struct cs_text *out, struct cs_text *why);
 
-/* Adds the picture as an SVG inside a page, without gnuplot. Returns how many parts there are. */
-size_t cs_picture_svg(const struct cs_report *report, const struct cs_picture_wish *wish,
-                      struct cs_text *out);
+/* Makes a plot of each part, `most` at most, and returns their number; `wish.part` is 0. A picture
+ * that is no more than `spare` pixels too tall stays in one part. */
+size_t cs_picture_plots(const struct cs_report *report, struct cs_picture_wish wish, int spare,
+                        struct cs_plot *plots, size_t most);
+
+/* Adds each part as an SVG inside a page, without gnuplot; `wish.part` is 0. */
+void cs_picture_svg(const struct cs_report *report, struct cs_picture_wish wish,
+                    struct cs_text *out);
 
 #endif

@@ -16,7 +16,7 @@
 #define FAKE(script)                                                                               \
     "mkdir -p bin && printf '#!/bin/sh\\n" script "\\n' >bin/gnuplot && chmod +x bin/gnuplot && "  \
     "PATH=$PWD/bin:$PATH "
-#define SAYS "case $1 in --version) echo gnuplot 5.4 patchlevel 4; exit;; esac; "
+#define SAYS "echo gnuplot 5.4 patchlevel 4; "
 
 Test(pictures, each_is_what_its_name_says_and_the_same_every_time)
 {
@@ -148,6 +148,38 @@ Test(pictures, a_gnuplot_that_fails_is_one_sentence_and_no_file)
         expect(command, 3, rows[i].sentence);
         expect("ls a.svg*", 2, "");
     }
+}
+
+/* The real gnuplot behind `filter`; each start is a line in the file "starts". */
+#define COUNTED(filter)                                                                            \
+    "export REAL=$(command -v gnuplot); " FAKE("echo >>starts; " filter " | $REAL \"$@\"")
+
+Test(pictures, gnuplot_is_started_once_for_a_report)
+{
+    static const char *const commands[] = {
+        "report " TRACE " -o a.pdf",
+        "report " TRACE " " TRACE " -o b.pdf",
+        "report " TRACE " -o a.svg -o a.html -o a.md",
+        "campaign " CS_SOURCE_DIR "/scenarios/designs/two-node.json --years 10 --report c.png",
+    };
+    for (size_t i = 0; i < CS_LEN(commands); i++) {
+        char command[1024];
+        (void)snprintf(command, sizeof command,
+                       "rm -f starts; %s @ %s 2>&1 | grep gnuplot; echo starts $(wc -l <starts).",
+                       COUNTED("cat"), commands[i]);
+        expect(command, 0, "starts 1.\n");
+    }
+}
+
+/* The comparison has two timelines or more; the first plot of all is made to fail. */
+Test(pictures, one_that_fails_leaves_the_others_in_a_report)
+{
+    expect(COUNTED("sed \"$(test $(wc -l <starts) = 1 && echo 0,/^plot/s/^plot/wrong/)\"")
+           "@ report " TRACE " " TRACE " -o a.pdf",
+           0, "a.pdf was written without pictures: gnuplot failed with exit status 1");
+    expect("echo $(wc -l <starts) starts, $(pdftotext a.pdf - | tr '\\n' ' ' | "
+           "grep -o 'could not be drawn' | wc -l) missing",
+           0, "2 starts, 1 missing\n");
 }
 
 Test(pictures, a_full_disk_leaves_no_picture)

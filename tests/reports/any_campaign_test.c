@@ -203,10 +203,7 @@ static bool draw_nothing(const char *const *argv, const struct cs_text *input,
     }
     argv += strchr(argv[0], '=') != NULL; /* a variable of its environment */
     cr_expect_str_eq(argv[0], "gnuplot");
-    if (strcmp(argv[1], "--version") == 0) {
-        cs_text_puts(output, "gnuplot 5.4 patchlevel 4\n");
-        return true;
-    }
+    cs_text_puts(output, "gnuplot 5.4 patchlevel 4\n");
     const char *bytes = input->bytes;
     cs_text_puts(output, strstr(bytes, "terminal svg") != NULL   ? "<?xml version=\"1.0\"?>\n"
                          : strstr(bytes, "terminal png") != NULL ? "\x89PNG and much more "

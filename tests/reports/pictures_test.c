@@ -45,10 +45,7 @@ static bool fake(const char *const *argv, const struct cs_text *input, struct cs
 {
     (void)why;
     cr_expect_str_eq(argv[0], "gnuplot");
-    if (strcmp(argv[1], "--version") == 0) {
-        cs_text_puts(output, version);
-        return true;
-    }
+    cs_text_puts(output, version);
     script.length = 0;
     cs_text_add(&script, input->bytes, input->length);
     cs_text_puts(output, "<?xml version=\"1.0\"?>\n<svg \n>\n<title>x</title>\n"

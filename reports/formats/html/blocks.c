@@ -126,17 +126,14 @@ static void write_advice(struct cs_text *out, const struct cs_block *block, bool
 static void write_sheets(struct cs_text *out, const struct cs_document *document,
                          const struct cs_block *block)
 {
-    struct cs_picture_wish wish = {
+    const struct cs_picture_wish wish = {
         .picture = block->picture,
         .width = 680,
         .most_height = 800,
         .bare = true,
         .beside = document->report->n_others > 0 ? document->report : NULL,
     };
-    size_t parts = 1;
-    for (; wish.part < parts; wish.part++) {
-        parts = cs_picture_svg(block->of, &wish, out);
-    }
+    cs_picture_svg(block->of, wish, out);
 }
 
 /* The timeline's script fills timeline-live and then hides what stands there without it; a
