@@ -30,24 +30,43 @@ struct finder {
     const struct cs_lanes *lanes;
     const struct cs_lasting_fault *faults;
     size_t n_faults;
+    /* The faults of the part at hand. Of those before `begun`, the first `lasting` have not ended.
+     */
+    const struct cs_lasting_fault **own;
+    size_t n_own, begun, lasting;
     cs_time *moments; /* at which the part at hand may change */
     size_t n_moments, room;
 };
 
 /* ---- Faults ---- */
 
-/* The fault of the part at the time: one of all of it before others; NULL: none. */
-static const struct cs_lasting_fault *fault_at(const struct finder *finder, const char *id,
-                                               cs_time at)
+static void find_own_faults(struct finder *finder, const char *id)
 {
-    const struct cs_lasting_fault *found = NULL;
+    finder->n_own = finder->begun = finder->lasting = 0;
     for (size_t i = 0; i < finder->n_faults; i++) {
-        const struct cs_lasting_fault *fault = &finder->faults[i];
-        if (cs_fault_lasts_at(fault, at) && strcmp(fault->id, id) == 0 &&
-            (found == NULL || !found->whole)) {
-            found = fault;
+        if (strcmp(finder->faults[i].id, id) == 0) {
+            finder->own[finder->n_own++] = &finder->faults[i];
         }
     }
+}
+
+/* The fault of the part at the time, which never goes back: one of all of it before others; NULL:
+ * none. */
+static const struct cs_lasting_fault *fault_at(struct finder *finder, cs_time at)
+{
+    while (finder->begun < finder->n_own && finder->own[finder->begun]->record->t_us <= at) {
+        finder->own[finder->lasting++] = finder->own[finder->begun++];
+    }
+    const struct cs_lasting_fault *found = NULL;
+    size_t kept = 0;
+    for (size_t i = 0; i < finder->lasting; i++) {
+        const struct cs_lasting_fault *fault = finder->own[i];
+        if (cs_fault_lasts_at(fault, at)) {
+            finder->own[kept++] = fault;
+            found = found == NULL || !found->whole ? fault : found;
+        }
+    }
+    finder->lasting = kept;
     return found;
 }
 
@@ -183,15 +202,14 @@ static struct cs_state_change state_of_bar(const struct finder *finder, const st
     return state;
 }
 
-static struct cs_state_change state_at(const struct finder *finder, const struct part *part,
-                                       cs_time at)
+static struct cs_state_change state_at(struct finder *finder, const struct part *part, cs_time at)
 {
     const struct cs_told *told = part->told;
     const struct cs_bar *bar = bar_at(part->lane, at);
     const struct cs_bar *windows = bar_at(part->host, at);
     bar = windows != NULL && windows->tone != CS_TONE_GOOD ? windows : bar;
     struct cs_state_change state = state_of_bar(finder, part->lane, bar);
-    const struct cs_lasting_fault *lasting = fault_at(finder, told->id, at);
+    const struct cs_lasting_fault *lasting = fault_at(finder, at);
     /* A service can have a fault that matters only when it starts next. */
     bool waits = lasting != NULL && lasting->text == CS_T_BRIEF_NO_QUORUM && bar != windows;
     bool shows = lasting != NULL && (state.tone != CS_STATE_STARTING || waits) &&
@@ -214,14 +232,21 @@ static struct cs_state_change component_at(const struct finder *finder,
 {
     struct cs_state_change state = {
         .at = at, .tone = CS_STATE_GOOD, .text = text_of(finder, CS_T_BRIEF_AVAILABLE)};
-    for (size_t i = 0; i < served->n_outages; i++) {
-        const struct cs_outage *outage = &served->outages[i];
-        if (outage->from <= at && (at < outage->to || outage->lasts) &&
-            !cs_outage_works_on(finder->outages, served, outage) &&
-            !cs_outage_is_partial(finder->outages, served, outage)) {
-            state.tone = CS_STATE_UNAVAILABLE;
-            state.text = text_of(finder, CS_T_BRIEF_UNAVAILABLE);
+    size_t begun = 0; /* outages follow each other */
+    for (size_t end = served->n_outages; begun < end;) {
+        size_t middle = begun + (end - begun) / 2;
+        if (served->outages[middle].from <= at) {
+            begun = middle + 1;
+        } else {
+            end = middle;
         }
+    }
+    const struct cs_outage *outage = begun == 0 ? NULL : &served->outages[begun - 1];
+    if (outage != NULL && (at < outage->to || outage->lasts) &&
+        !cs_outage_works_on(finder->outages, served, outage) &&
+        !cs_outage_is_partial(finder->outages, served, outage)) {
+        state.tone = CS_STATE_UNAVAILABLE;
+        state.text = text_of(finder, CS_T_BRIEF_UNAVAILABLE);
     }
     return state;
 }
@@ -275,11 +300,9 @@ static void find_moments(struct finder *finder, const struct part *part)
         add_moment(finder, part->component->outages[i].from);
         add_moment(finder, part->component->outages[i].to);
     }
-    for (size_t i = 0; i < finder->n_faults; i++) {
-        if (strcmp(finder->faults[i].id, part->told->id) == 0) {
-            add_moment(finder, finder->faults[i].record->t_us);
-            add_moment(finder, finder->faults[i].to);
-        }
+    for (size_t i = 0; i < finder->n_own; i++) {
+        add_moment(finder, finder->own[i]->record->t_us);
+        add_moment(finder, finder->own[i]->to);
     }
     qsort(finder->moments, finder->n_moments, sizeof *finder->moments, by_time);
 }
@@ -325,20 +348,17 @@ static bool is_shown(const struct cs_story *story, const struct cs_told *told)
 /* A component outside the cluster's control; NULL: it is none. */
 static const struct cs_served *component_of(const struct finder *finder, const struct cs_told *told)
 {
-    for (size_t i = 0; i < finder->outages->count; i++) {
-        const struct cs_served *served = &finder->outages->served[i];
-        if (served->told == told && served->kind == CS_SERVED_COMPONENT &&
-            cs_brief_linked(finder->story, told->id, "runs-as") == NULL) {
-            return served;
-        }
-    }
-    return NULL;
+    const struct cs_served *served = cs_served_find(finder->outages, told->id);
+    bool is_component = served != NULL && served->kind == CS_SERVED_COMPONENT;
+    return is_component && cs_brief_linked(finder->story, told->id, "runs-as") == NULL ? served
+                                                                                       : NULL;
 }
 
 /* Adds the changes of the part, if it has any. */
 static void add_part(struct finder *finder, struct cs_diagram_states *states,
                      const struct part *part)
 {
+    find_own_faults(finder, part->told->id);
     find_moments(finder, part);
     struct cs_state_change *changes = CS_NEW_ARRAY(finder->story->arena, struct cs_state_change,
                                                    finder->n_moments + 1);
@@ -368,6 +388,7 @@ struct cs_diagram_states cs_states_find(const struct cs_story *story,
     cs_lasting_faults_find(story, &states);
     finder.faults = states.faults;
     finder.n_faults = states.n_faults;
+    finder.own = CS_NEW_ARRAY(story->arena, const struct cs_lasting_fault *, states.n_faults + 1);
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
         struct part part = {.told = told, .component = component_of(&finder, told)};

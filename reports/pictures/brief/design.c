@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "reports/story/index.h"
+
 /* Keeps the `most` that matter most, in their order. */
 static void keep(struct cs_brief_machines *machines, size_t most)
 {
@@ -102,14 +104,15 @@ static const struct cs_told *runs_on_computer(const struct cs_story *story,
 static void find_parts(const struct cs_brief_marks *marks, struct cs_brief_machine *computer)
 {
     const struct cs_story *story = marks->story;
+    const struct cs_records links = cs_records_of(story, CS_KIND_LINK);
     for (int pass = 0; pass < 2; pass++) {
-        for (size_t i = 0; i < story->trace->count && story->trace->records[i].seq < story->first;
-             i++) {
-            const struct cs_record *record = &story->trace->records[i];
-            const struct cs_told *told = runs_on_computer(story, record);
+        for (size_t i = 0; i < links.count && cs_story_is_setup(story, links.list[i]); i++) {
+            const struct cs_record *record = links.list[i];
+            const struct cs_told *told = cs_same_text(record->object, computer->told->id)
+                                             ? runs_on_computer(story, record)
+                                             : NULL;
             bool instance = told != NULL && cs_brief_is(told, "instance");
-            if (told != NULL && strcmp(record->object, computer->told->id) == 0 &&
-                instance == (pass == 0)) {
+            if (told != NULL && instance == (pass == 0)) {
                 const char *name = instance ? story->language->texts[CS_T_BRIEF_SQL]
                                             : cs_story_name(told->container);
                 const struct cs_brief_role part = {

@@ -2,16 +2,14 @@
 
 #include <string.h>
 
+#include "reports/story/index.h"
+
 const char *cs_brief_linked(const struct cs_story *story, const char *subject, const char *what)
 {
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *record = &story->trace->records[i];
-        if (record->seq >= story->first) {
-            break;
-        }
-        if (record->kind == CS_KIND_LINK && strcmp(record->what, what) == 0 &&
-            strcmp(record->subject, subject) == 0) {
-            return record->object;
+    const struct cs_records links = cs_records_about(story, CS_KIND_LINK, subject);
+    for (size_t i = 0; i < links.count && cs_story_is_setup(story, links.list[i]); i++) {
+        if (strcmp(links.list[i]->what, what) == 0) {
+            return links.list[i]->object;
         }
     }
     return NULL;
@@ -20,11 +18,9 @@ const char *cs_brief_linked(const struct cs_story *story, const char *subject, c
 bool cs_brief_is_linked(const struct cs_story *story, const char *subject, const char *what,
                         const char *object)
 {
-    for (size_t i = 0; i < story->trace->count && story->trace->records[i].seq < story->first;
-         i++) {
-        const struct cs_record *record = &story->trace->records[i];
-        if (record->kind == CS_KIND_LINK && strcmp(record->what, what) == 0 &&
-            strcmp(record->subject, subject) == 0 && strcmp(record->object, object) == 0) {
+    const struct cs_records links = cs_records_about(story, CS_KIND_LINK, subject);
+    for (size_t i = 0; i < links.count && cs_story_is_setup(story, links.list[i]); i++) {
+        if (strcmp(links.list[i]->what, what) == 0 && strcmp(links.list[i]->object, object) == 0) {
             return true;
         }
     }
@@ -55,16 +51,15 @@ const struct cs_brief_mark *cs_brief_mark_of(const struct cs_brief_marks *marks,
 
 const char *cs_brief_owner(const struct cs_brief_marks *marks, const char *role, bool now)
 {
-    const struct cs_trace *trace = marks->story->trace;
+    const struct cs_records owners = cs_records_until(
+        cs_records_about(marks->story, CS_KIND_OWNER, role), marks->at);
     const char *owner = NULL;
-    for (size_t i = 0; i < trace->count && trace->records[i].t_us <= marks->at; i++) {
-        const struct cs_record *record = &trace->records[i];
+    for (size_t i = 0; i < owners.count; i++) {
+        const struct cs_record *record = owners.list[i];
         if (!now && !cs_story_is_setup(marks->story, record) && record->seq >= marks->began) {
             break;
         }
-        if (record->kind == CS_KIND_OWNER && strcmp(record->subject, role) == 0) {
-            owner = record->to;
-        }
+        owner = record->to;
     }
     return owner;
 }
