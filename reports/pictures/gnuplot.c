@@ -428,7 +428,8 @@ static bool is_whole(enum cs_picture_type type, const struct cs_text *drawn)
 }
 
 /* The file that draws the picture again. */
-static bool keep(const struct cs_plot *plot, const struct cs_report_tools *tools, struct cs_text *why)
+static bool keep(const struct cs_plot *plot, const struct cs_report_tools *tools,
+                 struct cs_text *why)
 {
     static const char *const endings[] = {
         [CS_PICTURE_SVG] = "svg", [CS_PICTURE_PNG] = "png", [CS_PICTURE_PDF] = "pdf"};
@@ -494,7 +495,8 @@ static size_t take_pictures(struct cs_plot *plots, size_t count, const struct cs
     for (size_t i = 0; i < count; i++) {
         const char *next = i + 1 < count ? strstr(from, "\n" VERSION_WORD) : NULL;
         if (next != NULL || !failed) {
-            take_picture(&plots[i], from, next == NULL ? printed->bytes + printed->length : next + 1);
+            take_picture(&plots[i], from,
+                         next == NULL ? printed->bytes + printed->length : next + 1);
         }
         if (plots[i].file.length == 0 || next == NULL) {
             return i + (plots[i].file.length > 0);
@@ -520,7 +522,8 @@ static bool start_gnuplot(struct cs_plot *plots, size_t count, const struct cs_r
         cs_text_add(&input, plots[i].terminal.bytes, plots[i].terminal.length);
         cs_text_add(&input, plots[i].script.bytes, plots[i].script.length);
     }
-    bool failed = !tools->start(plots->type == CS_PICTURE_PDF ? argv : argv + 1, &input, &printed, &failure);
+    bool failed = !tools->start(plots->type == CS_PICTURE_PDF ? argv : argv + 1, &input, &printed,
+                                &failure);
     bool usable = check_gnuplot(printed.length == 0 ? "" : printed.bytes, &failure, why);
     *drawn = usable ? take_pictures(plots, count, &printed, failed) : 0;
     if (usable && *drawn < count) {

@@ -152,7 +152,7 @@ Test(pictures, a_gnuplot_that_fails_is_one_sentence_and_no_file)
 
 /* The real gnuplot behind `filter`; each start is a line in the file "starts". */
 #define COUNTED(filter)                                                                            \
-    "export REAL=$(command -v gnuplot); " FAKE("echo >>starts; " filter " | $REAL \"$@\"")
+    "export REAL=$(command -v gnuplot); " FAKE("echo >>starts; " filter " | $REAL $*")
 
 Test(pictures, gnuplot_is_started_once_for_a_report)
 {
@@ -164,9 +164,10 @@ Test(pictures, gnuplot_is_started_once_for_a_report)
     };
     for (size_t i = 0; i < CS_LEN(commands); i++) {
         char command[1024];
-        (void)snprintf(command, sizeof command,
-                       "rm -f starts; %s @ %s 2>&1 | grep gnuplot; echo starts $(wc -l <starts).",
-                       COUNTED("cat"), commands[i]);
+        (void)snprintf(
+            command, sizeof command,
+            "rm -f starts; %s @ %s 2>e && ! grep gnuplot e && echo starts $(wc -l <starts).",
+            COUNTED("cat"), commands[i]);
         expect(command, 0, "starts 1.\n");
     }
 }
@@ -174,9 +175,13 @@ Test(pictures, gnuplot_is_started_once_for_a_report)
 /* The comparison has two timelines or more; the first plot of all is made to fail. */
 Test(pictures, one_that_fails_leaves_the_others_in_a_report)
 {
-    expect(COUNTED("sed \"$(test $(wc -l <starts) = 1 && echo 0,/^plot/s/^plot/wrong/)\"")
-           "@ report " TRACE " " TRACE " -o a.pdf",
-           0, "a.pdf was written without pictures: gnuplot failed with exit status 1");
+    expect(
+        COUNTED(
+            "sed \"$(test $(wc -l <starts) = 1 && echo 0,/^plot/s/^plot/wrong/)\"") "@ "
+                                                                                    "report " TRACE
+                                                                                    " " TRACE
+                                                                                    " -o a.pdf",
+        0, "a.pdf was written without pictures: gnuplot failed with exit status 1");
     expect("echo $(wc -l <starts) starts, $(pdftotext a.pdf - | tr '\\n' ' ' | "
            "grep -o 'could not be drawn' | wc -l) missing",
            0, "2 starts, 1 missing\n");
