@@ -138,10 +138,11 @@ Test(advice, campaigns_with_printed_options_have_the_printed_downtimes)
     char *rest = files->out;
     for (char *file = next_line(&rest); file != NULL; file = next_line(&rest)) {
         char command[2000];
-        (void)snprintf(command, sizeof command,
-                       "rm -f r.json; @ campaign %s --years 200 --quiet --report r.json >t; "
-                       "cat r.json || echo {}", /* one design is invalid on purpose */
-                       file);
+        (void)snprintf(
+            command, sizeof command,
+            "rm -f r.json; @ campaign %s --years 200 --quiet --report r.json >t; "
+            "cat r.json || echo '{\"recommendations\": []}'", /* one design is invalid on purpose */
+            file);
         cJSON *campaign = json_of(command);
         (void)snprintf(command, sizeof command, "@ campaign %s --years 200 --json", file);
         count += check_each(command, campaign, "budgetYear_us");

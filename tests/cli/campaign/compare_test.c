@@ -157,7 +157,7 @@ Test(compare, precision_is_about_the_difference)
     cr_expect_str_eq(outcome->out, "[null,true,true]\n", "%s%s", outcome->out, outcome->err);
     free(outcome);
     outcome = shell("@ compare " GUIDE " " DESIGNS "xprotect-standalone.json"
-                    " --years 300 --precision 30% --quiet --width 999");
+                    " --years 300 --method plain --precision 30% --quiet --width 999");
     cr_expect_eq(outcome->status, 4);
     cr_expect_not_null(strstr(outcome->out,
                               "after 300 simulated years, the difference is not yet "

@@ -32,7 +32,7 @@ Test(years_targets, are_the_headline_of_a_campaign)
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.99%' --target 'API=99.99%'",
            "Log in misses its target of 99.99 % by 3 h ", " per year. Also missed: API.",
            "  Missed by 3 h ");
-    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.95%'",
+    EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.95%' --method plain",
            "Log in is too close to its target of 99.95 % to decide: ",
            " more simulated years would decide.", "  Undecided\n");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.9%'", " only if the failure rates are ",
@@ -126,7 +126,8 @@ Test(years_targets, tell_designs_and_values_apart)
     "'Failures.StorageFailure.Every=exponential(1y),exponential(5y),exponential(25y)' --quiet "    \
     "--width 999 --target 'Log in="
     EXPECT(SWEEP "99.95%'", "Log in meets its target of 99.95 % from exponential(25y) on. ");
-    EXPECT(SWEEP "99.96%'", "No value is certain to meet the target of 99.96 % for Log in.",
+    EXPECT(SWEEP "99.96%' --method plain",
+           "No value is certain to meet the target of 99.96 % for Log in.",
            "Undecided with exponential(25y): more --years decide.\n");
     EXPECT(SWEEP "99%'", "Log in meets its target of 99 % with each value.\n");
     EXPECT(SWEEP "99.999%'", "Log in meets its target of 99.999 % with none of the values.\n");
