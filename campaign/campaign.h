@@ -43,8 +43,8 @@ struct cs_campaign {
 };
 
 /* How long a replication of the design has to run until it is like any time of the long run: a
- * month, unless nodes wear out. Who has a role then depends on which node was lost last, and so on
- * how old they are. */
+ * month, unless repairs take long or nodes wear out. Who has a role then depends on which node was
+ * lost last, and so on how old they are. */
 cs_time cs_campaign_settles(const struct cs_design *design);
 
 /* Prepares a campaign of the scenario; its expectations and the times of its own actions are left
@@ -81,7 +81,8 @@ int cs_campaign_find(const struct cs_campaign *campaign, const char *name);
  * first role. */
 int cs_campaign_headline(const struct cs_campaign *campaign);
 
-/* Whether the figures of the service are corrected by control variates. */
+/* Whether the figures of the service are corrected by control variates. They are not if the
+ * correction would leave no downtime: it has then overshot. */
 bool cs_campaign_corrects(const struct cs_campaign *campaign, const struct cs_tally *tally,
                           int service);
 

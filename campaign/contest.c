@@ -289,7 +289,7 @@ static bool is_corrected(const struct side *side)
 }
 
 /* With control variates on both sides, Student's interval for the corrected pairs, and room for
- * what either has not seen. With them on one side, the pairs no longer share their luck. */
+ * what either has not seen. Otherwise the figures of the pairs no longer share their luck. */
 static struct cs_estimate estimate_corrected(const struct cs_contest_pair *pair, uint64_t n,
                                              const struct side *first, const struct side *other)
 {
@@ -314,7 +314,8 @@ static struct cs_estimate estimate_corrected(const struct cs_contest_pair *pair,
 static struct cs_estimate estimate(const struct cs_contest_pair *pair, uint64_t n,
                                    const struct side *first, const struct side *other)
 {
-    if (is_corrected(first) || is_corrected(other)) {
+    if (first->tally->services[first->service].correction.downtime != 0 ||
+        other->tally->services[other->service].correction.downtime != 0) {
         return estimate_corrected(pair, n, first, other);
     }
     const struct cs_campaign_options *options = &first->campaign->options;

@@ -196,7 +196,8 @@ struct cs_unseen cs_controls_unseen(const struct cs_campaign *campaign, int serv
         double rate = (double)CS_YEAR / ((double)cs_dist_mean(&hazard->every.dist) + 1.0);
         double repair = hazard->n_repairs > 0 ? (double)cs_hazard_repair(design, hazard) : 0.0;
         squares.downtime += costs ? missing(rate, cost->scatter, years) : 0.0;
-        squares.downtime += cs_is_controlled(hazard) ? 0.0 : missing(rate, repair, years);
+        bool is_known = cs_is_controlled(hazard) && !cs_has_chance(hazard);
+        squares.downtime += is_known ? 0.0 : missing(rate, repair, years);
         squares.outages += costs ? missing(rate, 1.0, years) : 0.0;
         rates += rate;
         broken += rate * repair / (double)CS_YEAR;
@@ -210,4 +211,24 @@ struct cs_unseen cs_controls_unseen(const struct cs_campaign *campaign, int serv
                         missing(meetings, (double)RETRY, years);
     squares.outages += missing(meetings, 1.0, years);
     return (struct cs_unseen){cs_sqrt(squares.downtime), cs_sqrt(squares.outages)};
+}
+
+bool cs_single_failures_dominate(const struct cs_campaign *campaign, int service)
+{
+    const double clearly = 10.0;
+    const struct cs_design *design = campaign->scenario->design;
+    double alone = 0.0; /* microseconds a year, at most */
+    for (size_t i = 0; campaign->costs != NULL && i < campaign->costs->count; i++) {
+        const struct cs_single_cost *cost = &campaign->costs->list[i];
+        double every = (double)cs_dist_mean(&design->hazards[cost->hazard].every.dist);
+        alone += cost->service == service ? cost->downtime * (double)CS_YEAR / every : 0.0;
+    }
+    for (int h = 0; h < design->n_hazards; h++) {
+        const struct cs_hazard *hazard = &design->hazards[h];
+        if (!hazard->never && hazard->n_repairs > 0 && cs_has_chance(hazard)) {
+            alone += (double)cs_hazard_repair(design, hazard) * (double)CS_YEAR /
+                     ((double)cs_dist_mean(&hazard->every.dist) + 1.0);
+        }
+    }
+    return alone > clearly * cs_campaign_meetings(campaign).time;
 }

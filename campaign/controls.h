@@ -29,4 +29,9 @@ struct cs_unseen {
 };
 struct cs_unseen cs_controls_unseen(const struct cs_campaign *campaign, int service, double years);
 
+/* Whether failures alone, or common causes, may cost the service far more than coincidences can.
+ * Splitting then doesn't help, however rare its outages are: it only makes coincidences frequent.
+ */
+bool cs_single_failures_dominate(const struct cs_campaign *campaign, int service);
+
 #endif

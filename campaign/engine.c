@@ -33,6 +33,26 @@ static const struct cs_design *without_dates(struct cs_arena *arena, const struc
     return copy;
 }
 
+/* A replication starts with everything working. Where a repair takes long, that is forgotten only
+ * after several repairs; and where the part also wears out, after several of its lives. */
+static cs_time repairs_settle(const struct cs_design *design)
+{
+    const double notable = 0.01; /* share of the time in which a part is broken */
+    double longest = 0.0;
+    for (int h = 0; h < design->n_hazards; h++) {
+        const struct cs_hazard *hazard = &design->hazards[h];
+        if (!hazard->never && hazard->n_repairs > 0) {
+            double repair = (double)cs_dist_mean(&hazard->repair.dist);
+            double cycle = repair + (double)cs_dist_mean(&hazard->every.dist);
+            bool ages = hazard->every.dist.family != CS_DIST_EXPONENTIAL &&
+                        repair > notable * cycle;
+            double settles = 5.0 * (ages ? cycle : repair);
+            longest = settles > longest ? settles : longest;
+        }
+    }
+    return longest < (double)(20 * CS_YEAR) ? (cs_time)longest / CS_DAY * CS_DAY : 20 * CS_YEAR;
+}
+
 /* A role leaves the node that is lost. After twice the time that a node lasts nearly every role has
  * done so, and with it what it has to do with the age of its node is as it stays. */
 cs_time cs_campaign_settles(const struct cs_design *design)
@@ -49,10 +69,12 @@ cs_time cs_campaign_settles(const struct cs_design *design)
         }
     }
     double life = (double)design->n_nodes / (losses > 0.0 ? losses : others);
+    cs_time least = repairs_settle(design);
+    least = least > 30 * CS_DAY ? least : 30 * CS_DAY;
     if (!wears || design->n_nodes == 1) {
-        return 30 * CS_DAY;
+        return least;
     }
-    return 30 * CS_DAY + (life < (double)CS_TIME_MAX / 4.0 ? 2 * (cs_time)life : CS_TIME_MAX / 2);
+    return least + (life < (double)CS_TIME_MAX / 4.0 ? 2 * (cs_time)life : CS_TIME_MAX / 2);
 }
 
 struct cs_campaign *cs_campaign_new(struct cs_arena *arena, const struct cs_scenario *scenario,

@@ -81,8 +81,11 @@ static const struct cs_amount *corrected_causes(const struct finish *f,
     int n = f->tally->n_causes;
     struct cs_amount *causes = CS_COPY_ARRAY(f->arena, from->causes, (size_t)n);
     cs_wide sum = 0;
-    *total = from->all.downtime + from->correction.downtime;
-    *total = *total > 0 ? *total : 0;
+    *total = from->all.downtime;
+    if (!cs_campaign_corrects(f->campaign, f->tally, (int)(from - f->tally->services))) {
+        return causes;
+    }
+    *total += from->correction.downtime;
     for (int c = 0; c < n; c++) {
         causes[c].outages += from->corrections[c].outages;
         causes[c].downtime += from->corrections[c].downtime;
@@ -314,8 +317,10 @@ static double unmet_meetings(const struct cs_campaign *campaign, double years)
 bool cs_campaign_corrects(const struct cs_campaign *campaign, const struct cs_tally *tally,
                           int service)
 {
+    const struct cs_tally_service *from = &tally->services[service];
     return campaign->costs != NULL && tally->is_corrected &&
-           (campaign->costs->covers[service] || tally->services[service].correction.downtime != 0);
+           (campaign->costs->covers[service] || from->correction.downtime != 0) &&
+           from->all.downtime + from->correction.downtime > 0;
 }
 
 /* Student's interval for the corrected replications, widened by what they need not have shown. */

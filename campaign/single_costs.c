@@ -29,6 +29,16 @@ bool cs_is_controlled(const struct cs_hazard *hazard)
             cs_dist_mean(&hazard->repair.dist) < 30 * CS_DAY);
 }
 
+bool cs_has_chance(const struct cs_hazard *hazard)
+{
+    for (int i = 0; i < hazard->n_strikes; i++) {
+        if (hazard->steps[i].chance_ppm < 1000000) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static int by_time(const void *left, const void *right)
 {
     cs_time a = *(const cs_time *)left;
@@ -166,10 +176,7 @@ static void find_costs(struct finding *f, int h)
     const struct cs_design *design = f->engine->w->design;
     const struct cs_hazard *hazard = &design->hazards[h];
     cs_time times[RUNS_BY_CHANCE] = {0};
-    size_t runs = RUNS;
-    for (int i = 0; i < hazard->n_strikes; i++) {
-        runs = hazard->steps[i].chance_ppm < 1000000 ? RUNS_BY_CHANCE : runs;
-    }
+    size_t runs = cs_has_chance(hazard) ? RUNS_BY_CHANCE : RUNS;
     if (hazard->n_repairs > 0) {
         cs_repair_times(design, hazard, times, runs);
     }

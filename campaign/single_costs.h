@@ -32,6 +32,9 @@ const struct cs_single_costs *cs_single_costs_find(struct cs_arena *arena,
  * cluster, and their number hardly varies. */
 bool cs_is_controlled(const struct cs_hazard *hazard);
 
+/* Whether some of its steps happen only by chance. */
+bool cs_has_chance(const struct cs_hazard *hazard);
+
 /* Fills `times` with `count` repair times, at most 16 and rising, that together stand for the
  * failure's distribution. Their mean is cs_hazard_repair; none is above ten years. */
 void cs_repair_times(const struct cs_design *design, const struct cs_hazard *hazard, cs_time *times,

@@ -13,8 +13,9 @@ struct cs_simulator {
     size_t used;
     struct cs_world *world;
     struct cs_observer *observer;
-    struct cs_sample sample;   /* the observer counts failovers in it */
-    struct cs_downtime *ended; /* by service: the outages that are over */
+    struct cs_sample sample;    /* the observer counts failovers in it */
+    struct cs_downtime *ended;  /* by service: the outages that are over */
+    struct cs_saved_run *start; /* of replication 0: restoring it is cheaper than making it */
     cs_sink *sink;
     void *sink_argument;
 };
@@ -78,6 +79,7 @@ struct cs_simulator *cs_simulator_new(struct cs_arena *arena, const struct cs_sc
     w->kernel.sink_argument = simulator;
     w->kernel.brief = true;
     cs_simulator_begin(simulator, 0);
+    simulator->start = cs_simulator_save(arena, simulator);
     return simulator;
 }
 
@@ -89,6 +91,10 @@ void cs_simulator_free(struct cs_simulator *simulator)
 void cs_simulator_begin(struct cs_simulator *simulator, uint32_t replication)
 {
     struct cs_world *w = simulator->world;
+    if (replication == 0 && simulator->start != NULL) {
+        cs_simulator_restore(simulator, simulator->start);
+        return;
+    }
     cs_world_reset(w, simulator->scenario.seed, replication);
     w->kernel.state->seq = 1; /* where run.begin would stand */
     w->g->observing = CS_NONE;

@@ -13,8 +13,8 @@
 #define NEVER_NEVER       true
 
 const struct cs_hazard_kind cs_hazard_kinds[CS_HAZARD_KINDS] = {
-#define FAILURE(id, name, title, of, strike, e_family, e_a, e_b, e_c, r_family, r_a, r_b,          \
-                r_c, source, meaning)                                                              \
+#define FAILURE(id, name, title, of, strike, e_family, e_a, e_b, e_c, r_family, r_a, r_b, r_c,     \
+                source, meaning)                                                                   \
     {name,                                                                                         \
      title,                                                                                        \
      CS_HAZARD_##of,                                                                               \

@@ -48,7 +48,7 @@ enum cs_hazard_id {
 /* Time between failures of a storage whose controllers fail by themselves: of what they share. With
  * one controller, both together are as frequent as StorageFailure alone. */
 extern const struct cs_dist cs_storage_without_controllers;
-enum { CS_UPDATE_STEPS = 3 };     /* of Updates, for each node */
+enum { CS_UPDATE_STEPS = 3 };           /* of Updates, for each node */
 #define CS_UPDATE_TURN (90 * CS_MINUTE) /* from one node of Updates to the next */
 extern const struct cs_hazard_kind cs_hazard_kinds[CS_HAZARD_KINDS];
 

@@ -197,9 +197,7 @@ static enum cs_verb_id mending(enum cs_verb_id verb)
     if (verb == CS_V_LOSE_PACKETS || verb == CS_V_SET_DIAGNOSTICS) {
         return verb;
     }
-    return repair != verb && verb != CS_V_POWER_LOSS && verb != CS_V_FREEZE
-               ? repair
-               : CS_VERBS;
+    return repair != verb && verb != CS_V_POWER_LOSS && verb != CS_V_FREEZE ? repair : CS_VERBS;
 }
 
 static void mend_diagnostics(struct healing *h, const struct objects *o)

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "campaign/controls.h"
 #include "campaign/measure.h"
 #include "campaign/opinion.h"
 #include "campaign/states.h"
@@ -205,7 +206,7 @@ bool cs_pilot_is_rare(const struct cs_plan_of_years *plan, const struct cs_campa
     int headline = cs_campaign_headline(campaign);
     double years = plan->is_open_ended ? CS_YEARS_USUAL : years_of(plan, plan->replications);
     return !plan->is_method_given && !cs_campaign_is_weighted(campaign) &&
-           tally->replications >= PILOT &&
+           tally->replications >= PILOT && !cs_single_failures_dominate(campaign, headline) &&
            (tally->services[headline].seen < FEW_OUTAGES ||
             cs_campaign_hides(campaign, tally, headline, years));
 }
@@ -293,22 +294,27 @@ const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_
     }
     if (cs_campaign_is_weighted(campaign)) {
         return cs_arena_printf(arena,
-                               "the first %d replications had %" PRIu64 " outages of %s, too few "
+                               "the first %d replications had %" PRIu64 " outage%s of %s, too few "
                                "for direct simulation: coincident failures were simulated "
                                "separately and weighted with their probability",
-                               PILOT, seen, subject);
+                               PILOT, seen, seen == 1 ? "" : "s", subject);
     }
     if (cs_campaign_corrects(campaign, tally, headline)) {
         return cs_arena_printf(arena,
-                               "%" PRIu64 " outages of %s were simulated directly, and corrected "
+                               "the outages of %s (%" PRIu64
+                               ") were simulated directly, and corrected "
                                "for failures and repairs that differed from their expected values",
-                               tally->services[headline].seen, subject);
+                               subject, tally->services[headline].seen);
     }
     if (tally->replications < PILOT) {
         return cs_arena_printf(arena,
                                "fewer than %d replications do not show whether outages of %s are "
                                "too rare for direct simulation",
                                PILOT, subject);
+    }
+    if (tally->services[headline].seen < FEW_OUTAGES) {
+        return cs_arena_printf(arena, "outages of %s are rare, but not for lack of coincidences",
+                               subject);
     }
     return cs_arena_printf(arena,
                            "%" PRIu64 " outages of %s, frequent enough for direct simulation",
