@@ -140,7 +140,7 @@ static bool is_in_path(const char *set, const struct cs_diag *diag)
 }
 
 /* Puts the message where the change is written. */
-static void place_mistake(struct planning *planning, const struct cs_variant *variant,
+static void place_mistake(struct planning *planning, const struct cs_suite_variant *variant,
                           const struct cs_diag *diag, const char *where)
 {
     struct cs_arena *arena = planning->plan->arena;
@@ -189,7 +189,7 @@ static void tell_mistakes(struct planning *planning)
 
 /* Loads the scenario with the changes. NULL when that works, else what is wrong. */
 static const struct cs_diags *try_load(struct planning *planning, const struct cs_planned *scenario,
-                                       const struct cs_variant *variant)
+                                       const struct cs_suite_variant *variant)
 {
     struct cs_plan *plan = planning->plan;
     struct cs_load_options options = {.sets = variant->sets,
@@ -215,7 +215,7 @@ static const struct cs_diags *try_load(struct planning *planning, const struct c
 /* ---- Its cases ---- */
 
 static const char *name_of(const struct planning *planning, const struct cs_planned *scenario,
-                           const struct cs_variant *variant)
+                           const struct cs_suite_variant *variant)
 {
     bool named = variant != NULL && variant->name != NULL;
     return cs_arena_printf(planning->plan->arena, "%s:%s%s%s%s", planning->name, scenario->name,
@@ -224,7 +224,7 @@ static const char *name_of(const struct planning *planning, const struct cs_plan
 
 /* The design that a case runs: one of the changes may name another. */
 static const char *design_of(struct cs_arena *arena, const struct cs_planned *scenario,
-                             const struct cs_variant *variant)
+                             const struct cs_suite_variant *variant)
 {
     static const char start[] = "design=\"";
     const char *design = scenario->design;
@@ -241,7 +241,7 @@ static const char *design_of(struct cs_arena *arena, const struct cs_planned *sc
 
 /* One case of a suite: a scenario in a variant. */
 static struct cs_planned *add_case(struct planning *planning, const struct cs_planned *scenario,
-                                   const struct cs_variant *variant)
+                                   const struct cs_suite_variant *variant)
 {
     struct cs_arena *arena = planning->plan->arena;
     const struct cs_suite_file *suite = planning->suite;
@@ -264,7 +264,7 @@ static struct cs_planned *add_case(struct planning *planning, const struct cs_pl
 }
 
 static void add_seeds(struct planning *planning, const struct cs_planned *scenario,
-                      const struct cs_variant *variant)
+                      const struct cs_suite_variant *variant)
 {
     const struct cs_suite_file *suite = planning->suite;
     for (size_t i = 0; i < suite->n_seeds; i++) {
@@ -315,7 +315,7 @@ static bool is_about_changes(const struct cs_diags *wrong)
 }
 
 static void place_mistakes(struct planning *planning, const struct cs_planned *scenario,
-                           const struct cs_variant *variant, const struct cs_diags *wrong)
+                           const struct cs_suite_variant *variant, const struct cs_diags *wrong)
 {
     size_t kept = wrong->count < CS_DIAGS_KEPT ? wrong->count : CS_DIAGS_KEPT;
     for (size_t i = 0; i < kept; i++) {
@@ -341,7 +341,7 @@ static void add_scenario(struct planning *planning, const struct cs_planned *sce
         return;
     }
     for (size_t v = 0; v < suite->n_variants; v++) {
-        const struct cs_variant *variant = &suite->variants[v];
+        const struct cs_suite_variant *variant = &suite->variants[v];
         if (wrong[v] == NULL) {
             add_seeds(planning, scenario, variant);
         } else if (is_about_changes(wrong[v])) {

@@ -125,7 +125,12 @@ static void index_recorders(struct cs_world *w, struct cs_arena *arena)
     w->only_recorder = CS_NEW_ARRAY(arena, int, (size_t)design->n_computers + 1);
     for (int i = 0; i < design->n_computers; i++) {
         const struct cs_computer *computer = &design->computers[i];
-        jobs[i] = computer->dns_server + computer->domain_controller + (design->sql.computer == i);
+        jobs[i] = computer->dns_server + computer->domain_controller + (design->sql.computer == i) +
+                  (design->witness_host == design->n_nodes + i + 1);
+        for (int d = 0; d < design->sql.n_databases; d++) {
+            const struct cs_database *database = &design->sql.databases[d];
+            jobs[i] += (database->share_on == i) + (database->backup.computer == i);
+        }
         w->only_recorder[i] = CS_NONE;
     }
     for (int i = 0; i < w->n_copies; i++) {

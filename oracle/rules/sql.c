@@ -844,8 +844,8 @@ const struct cs_rule_code cs_rules_sql[] = {
      .due = due_undo},
     {{"SQL-7.3.a", "A database needs no redo after its instance was stopped normally",
       "facts O78, 7.3.a, SQL:always-on-failover-cluster-instances-sql-server",
-      "a database comes ONLINE again after its instance was taken offline normally, with disks that "
-      "worked: otherwise it could not write its dirty pages",
+      "a database comes ONLINE again after its instance was taken offline normally, with disks "
+      "that worked: otherwise it could not write its dirty pages",
       "it needs no redo", "it starts redo"},
      .kinds = CS_SEES(STATE) | CS_SEES(CALL) | CS_SEES(WORK) | CS_SEES(WAIT),
      .memory = sizeof(struct stop),

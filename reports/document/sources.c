@@ -85,7 +85,7 @@ static void add_source(struct cs_arena *arena, struct cs_sources *sources, const
         known = strcmp(sources->list[i].key, whole) == 0;
     }
     if (!known) {
-        sources->list[sources->count++] = (struct cs_source){
+        sources->list[sources->count++] = (struct cs_citation){
             whole, title_of(arena, whole),
             cs_arena_printf(arena, "%s%s", sites[site].address, whole + prefix)};
     }
@@ -105,7 +105,8 @@ void cs_sources_find(struct cs_arena *arena, const char *text, struct cs_sources
 
 static int by_key(const void *left, const void *right)
 {
-    return strcmp(((const struct cs_source *)left)->key, ((const struct cs_source *)right)->key);
+    return strcmp(((const struct cs_citation *)left)->key,
+                  ((const struct cs_citation *)right)->key);
 }
 
 const struct cs_sources *cs_sources_of(const struct cs_document *document)

@@ -5,14 +5,14 @@
 
 #include "reports/document/document.h"
 
-struct cs_source {
+struct cs_citation {
     const char *key;
     const char *title; /* the page's own; the key where it is not known */
     const char *address;
 };
 
 struct cs_sources {
-    struct cs_source list[200]; /* in the order of their keys */
+    struct cs_citation list[200]; /* in the order of their keys */
     size_t count;
 };
 

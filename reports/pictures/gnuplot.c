@@ -382,7 +382,7 @@ enum { MAJOR = 5, MINOR = 4 };
 #define VERSION_WORD "gnuplot "
 #define PRINT_VERSION                                                                              \
     "set print \"-\"\n"                                                                            \
-    "print sprintf(\"" VERSION_WORD "%.1f patchlevel %s\", GPVAL_VERSION, GPVAL_PATCHLEVEL)\n"
+    "print sprintf (\"" VERSION_WORD "%.1f patchlevel %s\", GPVAL_VERSION, GPVAL_PATCHLEVEL)\n"
 
 static bool is_new_enough(const char *bytes)
 {

@@ -19,10 +19,10 @@ static struct cs_suite_place place_of(struct cs_reader *reader, const cJSON *cha
 
 /* Reads the changes of an object, {"Cluster.SameSubnetThreshold": 10, …}, behind those of `before`.
  */
-static struct cs_variant read_changes(struct cs_reader *reader, const cJSON *object,
-                                      const struct cs_variant *before, bool has_seeds)
+static struct cs_suite_variant read_changes(struct cs_reader *reader, const cJSON *object,
+                                            const struct cs_suite_variant *before, bool has_seeds)
 {
-    struct cs_variant variant = *before;
+    struct cs_suite_variant variant = *before;
     if (object == NULL || !cs_is_object(reader, object, "changes (path and value)")) {
         return variant;
     }
@@ -65,11 +65,11 @@ static void cross(struct cs_reader *reader, const cJSON *dimension, struct cs_su
                  CS_VARIANTS_MAX);
         return;
     }
-    struct cs_variant *crossed = CS_NEW_ARRAY(reader->arena, struct cs_variant,
-                                              suite->n_variants * count);
+    struct cs_suite_variant *crossed = CS_NEW_ARRAY(reader->arena, struct cs_suite_variant,
+                                                    suite->n_variants * count);
     size_t n = 0;
     for (size_t i = 0; i < suite->n_variants; i++) {
-        const struct cs_variant *before = &suite->variants[i];
+        const struct cs_suite_variant *before = &suite->variants[i];
         for (const cJSON *one = dimension->child; one != NULL; one = one->next) {
             const char *comma = before->name == NULL ? "" : ",";
             if (one->string[0] == '\0' || strpbrk(one->string, ",[]/\n") != NULL) {
@@ -90,8 +90,8 @@ static void cross(struct cs_reader *reader, const cJSON *dimension, struct cs_su
 
 static void read_matrix(struct cs_reader *reader, const cJSON *root, struct cs_suite_file *suite)
 {
-    struct cs_variant *plain = CS_NEW(reader->arena, struct cs_variant);
-    static const struct cs_variant none;
+    struct cs_suite_variant *plain = CS_NEW(reader->arena, struct cs_suite_variant);
+    static const struct cs_suite_variant none;
     *plain = read_changes(reader, cs_json_member(root, "set"), &none, suite->n_seeds > 0);
     suite->variants = plain;
     suite->n_variants = 1;

@@ -11,7 +11,7 @@ struct cs_suite_place {
 };
 
 /* One combination of the suite's matrix. */
-struct cs_variant {
+struct cs_suite_variant {
     const char *name;        /* "guide,2019"; NULL when the suite has no matrix */
     const char *const *sets; /* "PATH=VALUE", the suite's own first */
     const struct cs_suite_place *places; /* of each of them */
@@ -31,7 +31,7 @@ struct cs_suite_file {
     size_t n_tags;
     const uint64_t *seeds; /* none: each scenario's own */
     size_t n_seeds;
-    const struct cs_variant *variants; /* at least one */
+    const struct cs_suite_variant *variants; /* at least one */
     size_t n_variants;
 };
 

@@ -56,12 +56,12 @@ static bool run(struct cs_arena *arena, struct comparing *all)
     all->restarts = false;
     all->contest = cs_contest_new(arena, campaigns, (int)all->count);
     all->tally = cs_contest_tally_new(arena, all->contest);
-    const struct cs_replications replications = {.count = all->plan->replications,
-                                                 .contest = all->contest,
-                                                 .contest_tally = all->tally,
-                                                 .goes_on = goes_on,
-                                                 .context = all,
-                                                 .title = "compare"};
+    const struct cs_years_batch replications = {.count = all->plan->replications,
+                                                .contest = all->contest,
+                                                .contest_tally = all->tally,
+                                                .goes_on = goes_on,
+                                                .context = all,
+                                                .title = "compare"};
     return cs_replications_run(&all->plan->workers, &replications);
 }
 

@@ -13,19 +13,19 @@ struct place {
 };
 
 struct running {
-    const struct cs_replications *wanted;
+    const struct cs_years_batch *wanted;
     struct place *places; /* by job modulo `window` */
     size_t window;
     uint64_t done; /* replications */
 };
 
-static uint32_t batch_size(const struct cs_replications *wanted, size_t job)
+static uint32_t batch_size(const struct cs_years_batch *wanted, size_t job)
 {
     uint64_t left = wanted->count - (uint64_t)job * CS_REPLICATIONS_PER_BATCH;
     return left < CS_REPLICATIONS_PER_BATCH ? (uint32_t)left : CS_REPLICATIONS_PER_BATCH;
 }
 
-static void build_engine(const struct cs_replications *wanted, struct place *place)
+static void build_engine(const struct cs_years_batch *wanted, struct place *place)
 {
     place->arena = cs_arena_new(CS_MEMORY_MOST);
     if (wanted->contest != NULL) {
@@ -50,7 +50,7 @@ static void free_engine(struct place *place)
 static void run_batch(void *context, size_t job)
 {
     const struct running *running = context;
-    const struct cs_replications *wanted = running->wanted;
+    const struct cs_years_batch *wanted = running->wanted;
     struct place *place = &running->places[job % running->window];
     uint32_t first = (uint32_t)(wanted->first + (uint64_t)job * CS_REPLICATIONS_PER_BATCH);
     uint32_t count = batch_size(wanted, job);
@@ -73,7 +73,7 @@ static void run_batch(void *context, size_t job)
 static bool take_batch(void *context, size_t job)
 {
     struct running *running = context;
-    const struct cs_replications *wanted = running->wanted;
+    const struct cs_years_batch *wanted = running->wanted;
     const struct place *place = &running->places[job % running->window];
     if (wanted->contest != NULL) {
         cs_contest_merge(wanted->contest, wanted->contest_tally, place->contest_tally);
@@ -88,7 +88,7 @@ static bool take_batch(void *context, size_t job)
 static void describe(void *context, cs_time elapsed, struct cs_text *line)
 {
     const struct running *running = context;
-    const struct cs_replications *wanted = running->wanted;
+    const struct cs_years_batch *wanted = running->wanted;
     const struct cs_campaign *campaign = wanted->contest != NULL ? wanted->contest->campaigns[0]
                                                                  : wanted->campaign;
     double years = (double)campaign->options.replication / (double)CS_YEAR;
@@ -103,7 +103,7 @@ static void describe(void *context, cs_time elapsed, struct cs_text *line)
 }
 
 bool cs_replications_run(const struct cs_workers *workers,
-                         const struct cs_replications *replications)
+                         const struct cs_years_batch *replications)
 {
     size_t count = (size_t)((replications->count + CS_REPLICATIONS_PER_BATCH - 1) /
                             CS_REPLICATIONS_PER_BATCH);

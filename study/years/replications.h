@@ -9,7 +9,7 @@
 
 enum { CS_REPLICATIONS_PER_BATCH = 20 };
 
-struct cs_replications {
+struct cs_years_batch {
     uint64_t first, count;
     const struct cs_campaign *campaign;
     struct cs_tally *tally;             /* takes their counts; may hold others already */
@@ -25,6 +25,6 @@ struct cs_replications {
 
 /* False when the user interrupted it. */
 CS_MUST_USE bool cs_replications_run(const struct cs_workers *workers,
-                                     const struct cs_replications *replications);
+                                     const struct cs_years_batch *replications);
 
 #endif

@@ -211,15 +211,15 @@ bool cs_pilot_is_rare(const struct cs_plan_of_years *plan, const struct cs_campa
             cs_campaign_hides(campaign, tally, headline, years));
 }
 
-static struct cs_replications replications_of(const struct cs_years *years, uint64_t first,
-                                              uint64_t count, const char *title)
+static struct cs_years_batch replications_of(const struct cs_years *years, uint64_t first,
+                                             uint64_t count, const char *title)
 {
-    return (struct cs_replications){.first = first,
-                                    .count = count,
-                                    .campaign = years->campaign,
-                                    .tally = years->tally,
-                                    .followed = years->followed.room > 0 ? &years->followed : NULL,
-                                    .title = title};
+    return (struct cs_years_batch){.first = first,
+                                   .count = count,
+                                   .campaign = years->campaign,
+                                   .tally = years->tally,
+                                   .followed = years->followed.room > 0 ? &years->followed : NULL,
+                                   .title = title};
 }
 
 void cs_years_choose(struct cs_years *years)
@@ -233,7 +233,7 @@ void cs_years_choose(struct cs_years *years)
     if (years->plan->is_method_given || years->plan->replications < PILOT) {
         return;
     }
-    struct cs_replications pilot = replications_of(years, 0, PILOT, "pilot");
+    struct cs_years_batch pilot = replications_of(years, 0, PILOT, "pilot");
     pilot.goes_on = pilot_goes_on;
     pilot.context = years;
     years->interrupted = !cs_replications_run(&years->plan->workers, &pilot);
@@ -260,7 +260,7 @@ void cs_years_run(struct cs_years *years)
     if (years->interrupted || first == end || cs_years_is_enough(years)) {
         return;
     }
-    struct cs_replications rest = replications_of(years, first, end - first, "campaign");
+    struct cs_years_batch rest = replications_of(years, first, end - first, "campaign");
     rest.goes_on = goes_on;
     rest.context = years;
     years->interrupted = !cs_replications_run(&years->plan->workers, &rest);
@@ -268,7 +268,7 @@ void cs_years_run(struct cs_years *years)
 
 void cs_years_run_range(struct cs_years *years, uint64_t first, uint64_t count)
 {
-    const struct cs_replications range = replications_of(years, first, count, "campaign");
+    const struct cs_years_batch range = replications_of(years, first, count, "campaign");
     years->interrupted = !cs_replications_run(&years->plan->workers, &range);
     years->part.done = years->tally->replications;
 }

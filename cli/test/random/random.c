@@ -17,7 +17,7 @@ enum { TRIES = 4000 }; /* to shrink one scenario */
 
 /* The result of a job, until it is collected. */
 struct place {
-    struct cs_trial trial;
+    struct cs_random_trial trial;
     uint64_t probes[CS_PROBES];
     uint64_t *row_uses;
 };
@@ -71,7 +71,7 @@ static void run_job(void *context, size_t job)
 /* ---- All of them ---- */
 
 static void count_failure(struct cs_random_result *result, uint64_t seed,
-                          const struct cs_failure *failure)
+                          const struct cs_violation *failure)
 {
     for (size_t i = 0; i < result->n_kinds; i++) {
         struct cs_random_kind *kind = &result->kinds[i];
@@ -86,7 +86,7 @@ static void count_failure(struct cs_random_result *result, uint64_t seed,
         .first = *failure, .seed = seed, .count = 1};
 }
 
-static void put_failure(struct session *session, uint64_t seed, const struct cs_failure *failure)
+static void put_failure(struct session *session, uint64_t seed, const struct cs_violation *failure)
 {
     session->out.length = 0;
     if (session->reports.to_stdout) {
@@ -108,7 +108,7 @@ static bool take_result(void *context, size_t job)
     struct session *session = context;
     struct cs_random_result *result = &session->result;
     const struct place *place = &session->ring[job % session->window];
-    const struct cs_trial *trial = &place->trial;
+    const struct cs_random_trial *trial = &place->trial;
     uint64_t seed = result->first_seed + job;
     result->tried++;
     result->failed += cs_trial_failed(trial);
@@ -168,17 +168,17 @@ static void run_all(struct session *session)
 /* ---- --keep ---- */
 
 struct wanted {
-    const struct cs_failure *failure;
+    const struct cs_violation *failure;
     uint64_t permute;
 };
 
-static bool is_expectation(const struct cs_failure *failure)
+static bool is_expectation(const struct cs_violation *failure)
 {
     return strncmp(failure->what, CS_FAILURE_EXPECTATION, strlen(CS_FAILURE_EXPECTATION)) == 0;
 }
 
 /* It must be the same expectation: another one may fail because of what the reduction removed. */
-static bool same_expectation(const struct cs_failure *a, const struct cs_failure *b)
+static bool same_expectation(const struct cs_violation *a, const struct cs_violation *b)
 {
     size_t length = strcspn(b->sentence, ":");
     return !is_expectation(b) || strncmp(a->sentence, b->sentence, length + 1) == 0;
@@ -187,11 +187,11 @@ static bool same_expectation(const struct cs_failure *a, const struct cs_failure
 static bool fails_like(void *context, const char *text, size_t length)
 {
     const struct wanted *wanted = context;
-    struct cs_trial trial;
+    struct cs_random_trial trial;
     struct cs_trial_options options = {.permute = wanted->permute, .only = wanted->failure};
     cs_trial_run(text, length, &options, &trial);
-    const struct cs_failure *found = cs_trial_find(&trial, wanted->failure->what,
-                                                   wanted->failure->permuted);
+    const struct cs_violation *found = cs_trial_find(&trial, wanted->failure->what,
+                                                     wanted->failure->permuted);
     return found != NULL && same_expectation(found, wanted->failure);
 }
 

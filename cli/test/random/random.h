@@ -10,7 +10,7 @@ enum { CS_RANDOM_KINDS = 512, CS_PROBED_FROM = 10000, CS_CUT_FROM = 1000 };
 
 /* All failures of one kind. */
 struct cs_random_kind {
-    struct cs_failure first;
+    struct cs_violation first;
     uint64_t seed;                     /* of the first */
     uint64_t count;                    /* scenarios */
     const char *kept;                  /* the file that shows it; NULL */
@@ -51,7 +51,7 @@ int cs_random_status(const struct cs_random_result *result);
 void cs_random_replay(struct cs_text *out, uint64_t seed, bool strict);
 
 /* Whether only --strict makes it a failure. */
-bool cs_random_is_strict(const struct cs_failure *failure);
+bool cs_random_is_strict(const struct cs_violation *failure);
 
 /* Whether an excepted rule was violated more often than its limit allows. */
 bool cs_random_is_exceeded(const struct cs_random_result *result,
@@ -67,18 +67,18 @@ size_t cs_random_untaken(const struct cs_random_result *result);
 void cs_random_rerun(struct cs_text *out, const struct cs_random_kind *kind);
 
 /* " (simultaneous events in another order)", or "". */
-const char *cs_random_order(const struct cs_failure *failure);
+const char *cs_random_order(const struct cs_violation *failure);
 
 /* The failure as a sentence, with the order of simultaneous events. */
-const char *cs_random_sentence(struct cs_arena *arena, const struct cs_failure *failure);
+const char *cs_random_sentence(struct cs_arena *arena, const struct cs_violation *failure);
 
 /* The verdict: "FAILED: 3 of 300 random scenarios (seeds 1 to 300)". */
 void cs_random_answer(struct cs_text *out, const struct cs_random_result *result);
 
 /* A failure of one scenario. */
 void cs_random_failure_text(struct cs_paper *paper, uint64_t seed,
-                            const struct cs_failure *failure);
-void cs_random_failure_json(struct cs_text *out, uint64_t seed, const struct cs_failure *failure);
+                            const struct cs_violation *failure);
+void cs_random_failure_json(struct cs_text *out, uint64_t seed, const struct cs_violation *failure);
 
 /* The first screen: the verdict, the five most frequent failures and a command. `details` is the
  * command that prints everything. */

@@ -68,24 +68,25 @@ void cs_random_replay(struct cs_text *out, uint64_t seed, bool strict)
                    strict ? " --strict" : "");
 }
 
-bool cs_random_is_strict(const struct cs_failure *failure)
+bool cs_random_is_strict(const struct cs_violation *failure)
 {
     return !failure->excepted && cs_trial_exception(failure->what) != NULL;
 }
 
 /* ---- A failure ---- */
 
-const char *cs_random_order(const struct cs_failure *failure)
+const char *cs_random_order(const struct cs_violation *failure)
 {
     return failure->permuted ? " (simultaneous events in another order)" : "";
 }
 
-const char *cs_random_sentence(struct cs_arena *arena, const struct cs_failure *failure)
+const char *cs_random_sentence(struct cs_arena *arena, const struct cs_violation *failure)
 {
     return cs_arena_printf(arena, "%s%s", failure->sentence, cs_random_order(failure));
 }
 
-void cs_random_failure_text(struct cs_paper *paper, uint64_t seed, const struct cs_failure *failure)
+void cs_random_failure_text(struct cs_paper *paper, uint64_t seed,
+                            const struct cs_violation *failure)
 {
     struct cs_text text = {0};
     cs_text_printf(&text, "FAILED seed %" PRIu64 ": %s%s: %s", seed, failure->what,
@@ -97,14 +98,14 @@ void cs_random_failure_text(struct cs_paper *paper, uint64_t seed, const struct 
     cs_text_free(&text);
 }
 
-static void failure_members(struct cs_text *out, const struct cs_failure *failure)
+static void failure_members(struct cs_text *out, const struct cs_violation *failure)
 {
     cs_json_text(out, "kind", failure->what);
     cs_json_flag(out, "permuted", failure->permuted);
     cs_json_text(out, "sentence", failure->sentence);
 }
 
-void cs_random_failure_json(struct cs_text *out, uint64_t seed, const struct cs_failure *failure)
+void cs_random_failure_json(struct cs_text *out, uint64_t seed, const struct cs_violation *failure)
 {
     struct cs_text replay = {0};
     cs_random_replay(&replay, seed, cs_random_is_strict(failure));
@@ -195,7 +196,7 @@ void cs_random_rerun(struct cs_text *out, const struct cs_random_kind *kind)
 bool cs_random_is_known(const struct cs_random_result *result, const struct cs_random_kind *kind)
 {
     for (size_t i = 0; i < result->n_kinds && kind->first.permuted; i++) {
-        const struct cs_failure *other = &result->kinds[i].first;
+        const struct cs_violation *other = &result->kinds[i].first;
         if (!other->permuted && strcmp(other->what, kind->first.what) == 0) {
             return true;
         }

@@ -21,7 +21,7 @@ static const char *keep(struct cs_arena *arena, const char *text)
 }
 
 void cs_random_reports_add(struct cs_random_reports *reports, uint64_t seed,
-                           const struct cs_trial *trial)
+                           const struct cs_random_trial *trial)
 {
     struct cs_arena *arena = reports->args->arena;
     struct cs_problem *problems = NULL;
@@ -32,7 +32,7 @@ void cs_random_reports_add(struct cs_random_reports *reports, uint64_t seed,
     }
     problems = CS_NEW_ARRAY(arena, struct cs_problem, trial->n_failures);
     for (size_t i = 0; i < trial->n_failures; i++) {
-        const struct cs_failure *failure = &trial->failures[i];
+        const struct cs_violation *failure = &trial->failures[i];
         if (!failure->excepted) {
             strict = strict || cs_random_is_strict(failure);
             problems[count++] = (struct cs_problem){.kind = "random",

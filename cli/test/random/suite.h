@@ -26,7 +26,7 @@ CS_MUST_USE bool cs_random_reports_open(struct cs_random_reports *reports,
 
 /* Takes the failures of a scenario, if it has any that count. */
 void cs_random_reports_add(struct cs_random_reports *reports, uint64_t seed,
-                           const struct cs_trial *trial);
+                           const struct cs_random_trial *trial);
 
 /* Writes the files. Returns `status`, or what is worse. */
 int cs_random_reports_write(const struct cs_random_reports *reports,

@@ -24,7 +24,7 @@ struct work {
     struct cs_arena *arena;
     const struct cs_scenario *scenario;
     const struct cs_trial_options *options;
-    struct cs_trial *trial;
+    struct cs_random_trial *trial;
 };
 
 const char CS_EXCEPTION_REST[] = "each other rule but SAFE-";
@@ -55,7 +55,7 @@ const struct cs_exception *cs_trial_exception(const char *rule)
     return of_one_thing ? &exceptions[CS_LEN(exceptions) - 2] : NULL;
 }
 
-bool cs_trial_failed(const struct cs_trial *trial)
+bool cs_trial_failed(const struct cs_random_trial *trial)
 {
     for (size_t i = 0; i < trial->n_failures; i++) {
         if (!trial->failures[i].excepted) {
@@ -65,11 +65,11 @@ bool cs_trial_failed(const struct cs_trial *trial)
     return trial->dropped > 0; /* they may have no exception */
 }
 
-const struct cs_failure *cs_trial_find(const struct cs_trial *trial, const char *what,
-                                       bool permuted)
+const struct cs_violation *cs_trial_find(const struct cs_random_trial *trial, const char *what,
+                                         bool permuted)
 {
     for (size_t i = 0; i < trial->n_failures; i++) {
-        const struct cs_failure *failure = &trial->failures[i];
+        const struct cs_violation *failure = &trial->failures[i];
         if (strcmp(failure->what, what) == 0 && failure->permuted == permuted) {
             return failure;
         }
@@ -79,7 +79,7 @@ const struct cs_failure *cs_trial_find(const struct cs_trial *trial, const char 
 
 static void fail(const struct work *work, const char *what, bool permuted, const char *sentence)
 {
-    struct cs_trial *trial = work->trial;
+    struct cs_random_trial *trial = work->trial;
     if (cs_trial_find(trial, what, permuted) != NULL) {
         return;
     }
@@ -87,10 +87,10 @@ static void fail(const struct work *work, const char *what, bool permuted, const
         trial->dropped++;
         return;
     }
-    struct cs_failure *failure = &trial->failures[trial->n_failures++];
-    *failure = (struct cs_failure){.permuted = permuted,
-                                   .excepted = !work->options->strict &&
-                                               cs_trial_exception(what) != NULL};
+    struct cs_violation *failure = &trial->failures[trial->n_failures++];
+    *failure = (struct cs_violation){.permuted = permuted,
+                                     .excepted = !work->options->strict &&
+                                                 cs_trial_exception(what) != NULL};
     (void)snprintf(failure->what, sizeof failure->what, "%s", what);
     (void)snprintf(failure->sentence, sizeof failure->sentence, "%s", sentence);
 }
@@ -98,7 +98,7 @@ static void fail(const struct work *work, const char *what, bool permuted, const
 /* Whether something of this kind is looked for. */
 static bool wanted(const struct work *work, bool eager, bool permuted)
 {
-    const struct cs_failure *only = work->options->only;
+    const struct cs_violation *only = work->options->only;
     bool is_eager = only != NULL && strcmp(only->what, CS_FAILURE_EAGER) == 0;
     return only == NULL || (is_eager == eager && only->permuted == permuted);
 }
@@ -254,7 +254,7 @@ static void run_eagerly(const struct work *work, const struct cs_trace *lazy)
 static void run_all(const struct work *work)
 {
     const struct cs_trial_options *options = work->options;
-    const struct cs_failure *only = options->only;
+    const struct cs_violation *only = options->only;
     if (only == NULL || !only->permuted) {
         const struct cs_trace *lazy = run(work, 0, &work->trial->lazy_events);
         if (lazy == NULL) {
@@ -273,7 +273,7 @@ static void run_all(const struct work *work)
 }
 
 void cs_trial_run(const char *text, size_t length, const struct cs_trial_options *options,
-                  struct cs_trial *trial)
+                  struct cs_random_trial *trial)
 {
     static const struct cs_load_options closed = {.closed = true};
     struct work work = {.arena = cs_arena_new(MEMORY), .options = options, .trial = trial};

@@ -12,7 +12,7 @@
 enum { CS_TRIAL_FAILURES = 32, CS_FAILURE_WHAT = 48, CS_FAILURE_SENTENCE = 512 };
 
 /* Two failures are of the same kind when `what` and `permuted` are the same. */
-struct cs_failure {
+struct cs_violation {
     char what[CS_FAILURE_WHAT]; /* a rule, or one of the texts below */
     bool permuted;              /* with simultaneous events in another order */
     bool excepted; /* a rule of cli/test/random/exceptions.def: counted, but not as a failure */
@@ -27,16 +27,16 @@ extern const char CS_FAILURE_EAGER[];       /* the eager run has another trace *
 extern const char CS_FAILURE_CIRCLE[];      /* an endless sequence of events at one instant */
 
 struct cs_trial_options {
-    bool strict;                   /* no exceptions */
-    bool lazily;                   /* without the eager run, which takes most of the time */
-    uint64_t permute;              /* the other order (cs_run_options); 0: none is tried */
-    const struct cs_failure *only; /* NULL: all; else runs and judges only what this kind takes */
-    uint64_t *row_uses;            /* NULL, or counters of the tables' rows */
-    uint64_t *probes;              /* NULL, or CS_PROBES counters (cli/test/random/probes.h) */
+    bool strict;                     /* no exceptions */
+    bool lazily;                     /* without the eager run, which takes most of the time */
+    uint64_t permute;                /* the other order (cs_run_options); 0: none is tried */
+    const struct cs_violation *only; /* NULL: all; else runs and judges only what this kind takes */
+    uint64_t *row_uses;              /* NULL, or counters of the tables' rows */
+    uint64_t *probes;                /* NULL, or CS_PROBES counters (cli/test/random/probes.h) */
 };
 
-struct cs_trial {
-    struct cs_failure failures[CS_TRIAL_FAILURES]; /* the first ones; each kind once */
+struct cs_random_trial {
+    struct cs_violation failures[CS_TRIAL_FAILURES]; /* the first ones; each kind once */
     size_t n_failures;
     size_t dropped; /* failures that did not fit */
     uint64_t lazy_events, eager_events, permuted_events;
@@ -47,7 +47,7 @@ struct cs_trial {
 
 /* Tries the scenario whose JSON text is given; it must hold its design. */
 void cs_trial_run(const char *text, size_t length, const struct cs_trial_options *options,
-                  struct cs_trial *trial);
+                  struct cs_random_trial *trial);
 
 /* A rule whose violation does not fail a random scenario. */
 struct cs_exception {
@@ -66,10 +66,10 @@ extern const char CS_EXCEPTION_REST[];
 const struct cs_exception *cs_trial_exceptions(void);
 
 /* Whether it failed: not merely by what is excepted. */
-bool cs_trial_failed(const struct cs_trial *trial);
+bool cs_trial_failed(const struct cs_random_trial *trial);
 
 /* The failure of this kind; NULL when there is none. */
-const struct cs_failure *cs_trial_find(const struct cs_trial *trial, const char *what,
-                                       bool permuted);
+const struct cs_violation *cs_trial_find(const struct cs_random_trial *trial, const char *what,
+                                         bool permuted);
 
 #endif

@@ -187,7 +187,7 @@ Test(random, every_exception_is_a_rule_with_a_limit_and_a_reason_and_none_is_of_
 
 /* ---- A trial ---- */
 
-static void try_text(const char *text, struct cs_trial *trial)
+static void try_text(const char *text, struct cs_random_trial *trial)
 {
     static const struct cs_trial_options options = {.permute = 3};
     cs_models_prepare();
@@ -202,7 +202,7 @@ static void try_text(const char *text, struct cs_trial *trial)
 
 Test(trial, an_expectation_that_does_not_hold_fails_in_either_order)
 {
-    struct cs_trial trial;
+    struct cs_random_trial trial;
     try_text("{" TWO_NODES ", \"expect\": [{\"node\": \"N1\", \"is\": \"Up\", \"atEnd\": true}]}",
              &trial);
     cr_expect_eq(trial.n_failures, 0);
@@ -215,7 +215,7 @@ Test(trial, an_expectation_that_does_not_hold_fails_in_either_order)
 
 Test(trial, what_is_expected_of_nodes_and_roles_after_healing_are_failures_of_their_own)
 {
-    struct cs_trial trial;
+    struct cs_random_trial trial;
     try_text("{" TWO_NODES ", \"expect\": [{\"id\": \"up-N1\", \"node\": \"N1\", \"is\": \"Down\", "
              "\"atEnd\": true}, {\"id\": \"service-N1\", \"service\": \"N1\", \"is\": \"Stopped\", "
              "\"atEnd\": true}, {\"id\": \"up\", \"cluster\": true, \"is\": \"Down\", \"atEnd\": "
@@ -231,7 +231,7 @@ Test(trial, what_is_expected_of_nodes_and_roles_after_healing_are_failures_of_th
 /* Ten days of a network that loses two heartbeats of three. */
 Test(trial, one_of_too_many_events_to_be_kept_is_cut_and_not_judged)
 {
-    struct cs_trial trial;
+    struct cs_random_trial trial;
     try_text(
         "{\"title\": \"T\", \"design\": {\"Cluster\": {\"Name\": \"C\", \"WindowsServer\": "
         "\"2019\", \"SameSubnetDelay\": 250, \"SameSubnetThreshold\": 3, "
@@ -247,7 +247,7 @@ Test(trial, one_of_too_many_events_to_be_kept_is_cut_and_not_judged)
 
 Test(trial, a_failure_that_there_was_no_room_for_is_one)
 {
-    struct cs_trial trial = {.n_failures = 0};
+    struct cs_random_trial trial = {.n_failures = 0};
     cr_expect_not(cs_trial_failed(&trial));
     trial.dropped = 1;
     cr_expect(cs_trial_failed(&trial));
@@ -255,7 +255,7 @@ Test(trial, a_failure_that_there_was_no_room_for_is_one)
 
 Test(trial, what_cannot_be_loaded_is_a_failure_and_no_other_file_is_opened)
 {
-    struct cs_trial trial;
+    struct cs_random_trial trial;
     try_text("{\"design\": \"designs/two-node.json\", \"until\": \"5m\"}", &trial);
     cr_assert_eq(trial.n_failures, 1);
     cr_expect_str_eq(trial.failures[0].what, CS_FAILURE_LOADER);
@@ -267,7 +267,7 @@ Test(trial, what_cannot_be_loaded_is_a_failure_and_no_other_file_is_opened)
  * the instant at which others form a cluster. */
 Test(trial, a_cluster_that_has_just_formed_is_there)
 {
-    struct cs_trial trial;
+    struct cs_random_trial trial;
     try_text("{\"design\": {\"Cluster\": {\"Name\": \"C\", \"WindowsServer\": \"2019\"}, "
              "\"Nodes\": [{\"Name\": \"N1\"}, {\"Name\": \"N2\"}, {\"Name\": \"N3\"}], "
              "\"Networks\": [{\"Name\": \"Net\", \"Role\": 3}], \"Storage\": {\"Name\": \"A\", "
