@@ -16,7 +16,7 @@ struct cs_listing {
     struct cs_installed {
         const struct cs_component *first; /* NULL: it has no component */
         bool has_configurator;
-    } *on_computer;
+    } * on_computer;
     cs_nodes with_configurator;
 };
 

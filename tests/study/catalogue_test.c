@@ -141,7 +141,7 @@ Test(catalogue, an_own_process_is_the_rate_of_an_equal_fault_or_else_a_failure)
 {
 #define OWN(name, does, undoes)                                                                    \
     "\"" name "\":{\"Every\":\"1y\",\"Repair\":\"1m\",\"Do\":[{" does "}],\"Undo\":[{" undoes "}]" \
-                                                                                              "}"
+    "}"
 #define ON_NODE(verb) "\"do\":\"" verb "\",\"node\":\"Cluster1\""
 #define LOSS(value)   "\"do\":\"LosePackets\",\"network\":\"Public\",\"value\":" value
 #define PAUSE(name)   OWN(name, ON_NODE("Freeze"), ON_NODE("Thaw"))
