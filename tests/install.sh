@@ -121,7 +121,7 @@ complete_with() { # WORD…: the completions of the last word
 
 # --- The manual names every subcommand ---
 for subcommand in $("$here/bin/clustersim" docs completion | sed -n 's/.*"--help --version \(.*\)"/\1/p'); do
-    grep -q "^\.SS \"clustersim ${subcommand}[ \"]" "$here/share/man/man1/clustersim.1" ||
+    grep -q "^\.SS \"clustersim ${subcommand//-/\\\\-}[ \"]" "$here/share/man/man1/clustersim.1" ||
         fail "the manual does not name $subcommand"
 done
 
