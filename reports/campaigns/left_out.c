@@ -16,8 +16,8 @@ struct kind {
 
 static size_t add_kinds(struct kind *kinds, size_t count, const struct cs_sizing *sizing)
 {
-    for (const struct cs_sizing_unrated *it = sizing->unrated;
-         it < sizing->unrated + sizing->n_unrated; it++) {
+    for (size_t i = 0; i < sizing->n_unrated; i++) {
+        const struct cs_sizing_unrated *it = &sizing->unrated[i];
         size_t at = 0;
         while (at < count && strcmp(kinds[at].title, it->kind) != 0) {
             at++;
