@@ -4,11 +4,11 @@
 #include <string.h>
 #include <uv.h>
 
+#include "bench/inputs.h"
 #include "bench/models.h"
 #include "campaign/engine.h"
-#include "cli/system/os.h"
 
-enum { RUNS = 3, LIMIT_MINUTES = 10 };
+enum { RUNS = 3 };
 
 static const char guide[] = CS_SOURCE_DIR "/scenarios/availability/guide.json";
 
@@ -47,21 +47,6 @@ bool cs_bench_memory(uint32_t replications)
     return good;
 }
 
-/* Runs a program; its output is the caller's. Milliseconds, negative after a message. */
-static double start(const char *const *argv, struct cs_text *output)
-{
-    const struct cs_text input = {0};
-    struct cs_text why = {0};
-    uint64_t begin = uv_hrtime();
-    bool good = cs_os_start_within(LIMIT_MINUTES * CS_MINUTE, argv, &input, output, &why);
-    double took = (double)(uv_hrtime() - begin) / 1e6;
-    if (!good) {
-        (void)fprintf(stderr, "%s\n", why.bytes);
-    }
-    cs_text_free(&why);
-    return good ? took : -1.0;
-}
-
 static bool print_memory(const char *replications)
 {
     char self[4096];
@@ -71,7 +56,7 @@ static bool print_memory(const char *replications)
         return false;
     }
     const char *const argv[] = {self, "--memory", replications, NULL};
-    bool good = start(argv, &output) >= 0.0;
+    bool good = cs_bench_process(argv, NULL, &output) >= 0.0;
     if (good) {
         (void)printf("%-12s %-23s %28lu KB\n", replications, "replications: memory",
                      strtoul(output.bytes, NULL, 10));
@@ -119,7 +104,7 @@ static double years_a_second(const char *years)
     double best = -1.0;
     for (int i = 0; i < RUNS; i++) {
         struct cs_text output = {0};
-        double took = start(argv, &output);
+        double took = cs_bench_process(argv, NULL, &output);
         cs_text_free(&output);
         if (took < 0.0) {
             return -1.0;

@@ -5,10 +5,8 @@
 #include <string.h>
 #include <uv.h>
 
+#include "bench/inputs.h"
 #include "bench/models.h"
-#include "cli/system/os.h"
-
-enum { LIMIT_MINUTES = 30 };
 
 struct work {
     double years, events, milliseconds;
@@ -47,14 +45,10 @@ static bool measure(const char *file, const char *method, const char *years, str
                                 years,
                                 NULL};
     struct cs_text output = {0};
-    struct cs_text why = {0};
-    uint64_t begin = uv_hrtime();
-    bool good = cs_os_start_within(LIMIT_MINUTES * CS_MINUTE, argv, &(const struct cs_text){0},
-                                   &output, &why);
-    work->milliseconds = (double)(uv_hrtime() - begin) / 1e6;
-    cJSON *result = good ? cJSON_Parse(output.bytes) : NULL;
+    work->milliseconds = cs_bench_process(argv, NULL, &output);
+    cJSON *result = work->milliseconds < 0.0 ? NULL : cJSON_Parse(output.bytes);
     if (result == NULL) {
-        (void)fprintf(stderr, "%s: %s\n", file, good ? "no result" : why.bytes);
+        (void)fprintf(stderr, "%s: no result\n", file);
     } else {
         double percent = precision_of(result);
         work->is_estimated = percent > 1.0;
@@ -65,10 +59,9 @@ static bool measure(const char *file, const char *method, const char *years, str
         (void)snprintf(work->method, sizeof work->method, "%s",
                        cJSON_GetStringValue(cJSON_GetObjectItem(result, "method")));
     }
-    good = result != NULL;
+    bool good = result != NULL;
     cJSON_Delete(result);
     cs_text_free(&output);
-    cs_text_free(&why);
     return good;
 }
 

@@ -65,18 +65,6 @@ const char *cs_name_list_and(const struct cs_report *report, struct cs_name_list
 
 /* ---- The order ---- */
 
-/* The length of "client/Recording" in "client/Recording, Recording Server REC1". */
-static size_t family_length(const char *id)
-{
-    return cs_story_is(id, "client") ? strcspn(id, ",") : strlen(id);
-}
-
-static bool is_same_family(const char *one, const char *other)
-{
-    size_t length = family_length(one);
-    return length == family_length(other) && strncmp(one, other, length) == 0;
-}
-
 static bool misses(const struct cs_summary_service *service)
 {
     return service->target != NULL && service->target->overall == CS_VERDICT_FAIL;
@@ -118,9 +106,10 @@ const char *cs_summary_name(const struct cs_report *report,
     const char *id = served->told->id;
     size_t total = 0;
     for (size_t i = 0; i < services->count; i++) {
-        total += is_same_family(services->list[i].served->told->id, id);
+        total += cs_is_same_service_family(services->list[i].served->told->id, id);
     }
-    const char *name = cs_story_name(cs_arena_text(report->story->arena, id, family_length(id)));
+    const char *name = cs_story_name(
+        cs_arena_text(report->story->arena, id, cs_service_family_length(id)));
     /* "Recording (1 of 3)" above "Recording (2 of 3)" would read as the first and the second. */
     bool some_servers = count < total &&
                         cs_service_class_of(served->told->id) == CS_SERVICE_RECORDING;
@@ -145,7 +134,7 @@ static bool shares_row(const struct cs_summary_row *row, const struct cs_served 
                        const struct cs_target *target)
 {
     return row->served != NULL && served != NULL &&
-           is_same_family(row->served->told->id, served->told->id) &&
+           cs_is_same_service_family(row->served->told->id, served->told->id) &&
            (row->served->n_outages > 0) == (served->n_outages > 0) &&
            cs_doc_is_still_out(row->served) == cs_doc_is_still_out(served) &&
            is_same_verdict(row->target, target);
@@ -296,7 +285,8 @@ static const char *unaffected_of(const struct cs_report *report,
         }
         size_t count = 0;
         for (size_t j = i; j < services->count; j++) {
-            bool same = is_same_family(services->list[j].served->told->id, served->told->id);
+            bool same = cs_is_same_service_family(services->list[j].served->told->id,
+                                                  served->told->id);
             count += same;
             done[j] = done[j] || same;
         }
@@ -332,7 +322,7 @@ const char *cs_summary_still_out(const struct cs_report *report,
         for (size_t j = i; j < services->interrupted && cs_doc_is_still_out(served); j++) {
             const struct cs_served *other = services->list[j].served;
             bool same = !done[j] && cs_doc_is_still_out(other) &&
-                        is_same_family(other->told->id, served->told->id);
+                        cs_is_same_service_family(other->told->id, served->told->id);
             count += same;
             done[j] = done[j] || same;
         }

@@ -35,15 +35,25 @@ const char *cs_story_role_name(const struct cs_story *story, const struct cs_tol
     return role->name;
 }
 
+size_t cs_service_family_length(const char *id)
+{
+    return cs_story_is(id, "client") ? strcspn(id, ",") : strlen(id);
+}
+
+bool cs_is_same_service_family(const char *one, const char *other)
+{
+    size_t length = cs_service_family_length(one);
+    return length == cs_service_family_length(other) && strncmp(one, other, length) == 0;
+}
+
 enum cs_service_class cs_service_class_of(const char *id)
 {
     static const char *const ids[] = {[CS_SERVICE_RECORDING] = "client/Recording",
                                       [CS_SERVICE_VIDEO] = "client/Live and playback",
                                       [CS_SERVICE_LOG_IN] = "client/Log in",
                                       [CS_SERVICE_ALARMS] = "client/Events and alarms"};
-    size_t length = strcspn(id, ",");
     size_t i = 0;
-    while (i < CS_LEN(ids) && (strlen(ids[i]) != length || strncmp(ids[i], id, length) != 0)) {
+    while (i < CS_LEN(ids) && !cs_is_same_service_family(ids[i], id)) {
         i++;
     }
     return (enum cs_service_class)i;

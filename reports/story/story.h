@@ -96,6 +96,11 @@ enum cs_service_class {
     CS_SERVICE_OTHER /* and every role */
 };
 
+/* Services of one family differ only in who serves them. The family of "client/Recording, REC1" is
+ * "client/Recording", and this is its length; any other id is a family of its own. */
+size_t cs_service_family_length(const char *id);
+bool cs_is_same_service_family(const char *one, const char *other);
+
 /* The class of the service or role with this id: "client/Recording, REC1". */
 enum cs_service_class cs_service_class_of(const char *id);
 

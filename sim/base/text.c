@@ -321,3 +321,12 @@ const char *cs_nearest(const char *found, const char *const *names, size_t count
     }
     return nearest != NULL ? nearest : only_begun(found, names, count);
 }
+
+bool cs_is_one_of(const char *text, const char *const *list, size_t count)
+{
+    size_t i = 0;
+    while (i < count && strcmp(text, list[i]) != 0) {
+        i++;
+    }
+    return i < count;
+}

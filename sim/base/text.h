@@ -47,6 +47,9 @@ const char *cs_nearest(const char *found, const char *const *names, size_t count
 /* Whether two texts are the same, or both missing. */
 bool cs_same_text(const char *a, const char *b);
 
+/* Whether `text` is among the `count` texts of `list`. */
+bool cs_is_one_of(const char *text, const char *const *list, size_t count);
+
 /* Whether `found` is the name but for one slip: one such edit, or another case. */
 bool cs_is_slip(const char *found, const char *name);
 

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "sim/base/text.h"
+
 const struct cs_failure_type_names cs_failure_types[CS_AFTER_TYPES] = {
     [CS_AFTER_NODE] = {"Node", "node", "node failure"},
     [CS_AFTER_STORAGE] = {"Storage", "storage", "storage failure"},
@@ -17,16 +19,6 @@ enum cs_failure_type cs_failure_type_named(const char *wire)
         }
     }
     return CS_AFTER_OTHER;
-}
-
-static bool is_one_of(const char *name, const char *const *names, size_t count)
-{
-    for (size_t i = 0; i < count; i++) {
-        if (strcmp(name, names[i]) == 0) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* Failure processes whose steps are what an administrator does by mistake. */
@@ -68,10 +60,10 @@ enum cs_failure_type cs_failure_type_of(const char *verb, const char *action)
     static const char *const storage[] = {
         "FailDisk",      "RepairDisk",    "FailPath",     "RepairPath",     "FailStorage",
         "RepairStorage", "CorruptVolume", "RepairVolume", "FailController", "RepairController"};
-    if (is_one_of(verb, node, CS_LEN(node))) {
+    if (cs_is_one_of(verb, node, CS_LEN(node))) {
         return CS_AFTER_NODE;
     }
-    if (is_one_of(verb, storage, CS_LEN(storage))) {
+    if (cs_is_one_of(verb, storage, CS_LEN(storage))) {
         return CS_AFTER_STORAGE;
     }
     /* Cmdlets, and what people do at a console, have a hyphen: "Suspend-ClusterNode". */

@@ -48,15 +48,6 @@ static void replay_all(struct merging *merging, const struct cs_workers *workers
 
 /* ---- Merging ---- */
 
-static bool is_one_of(const char *cause, const char *const *causes, size_t count)
-{
-    size_t i = 0;
-    while (i < count && strcmp(cause, causes[i]) != 0) {
-        i++;
-    }
-    return i < count;
-}
-
 /* Whether the cause says all, so that it doesn't matter which parts failed. */
 static bool is_general(const struct cs_weak_finding *finding)
 {
@@ -64,8 +55,8 @@ static bool is_general(const struct cs_weak_finding *finding)
     static const char *const pairs[] = {"failover-limit", "node-paused", "unmonitored",
                                         "standby-without-management-server"};
     return finding->kind == CS_WEAK_SINGLE
-               ? is_one_of(finding->cause, singles, CS_LEN(singles))
-               : !finding->outages->lasts || is_one_of(finding->cause, pairs, CS_LEN(pairs));
+               ? cs_is_one_of(finding->cause, singles, CS_LEN(singles))
+               : !finding->outages->lasts || cs_is_one_of(finding->cause, pairs, CS_LEN(pairs));
 }
 
 /* A row of single failures has one service and one cause. Pairs are many: those that end by
@@ -85,13 +76,12 @@ static bool belong_together(const struct cs_weak_group *one, const struct cs_wea
     if (a->kind == CS_WEAK_PAIR) {
         return is_general(a) || is_general(b) ? same_cause : same_parts;
     }
-    int length = cs_family_length(a->outages->service);
     bool alike = a->outages->lasts ||
                  (a->outages->downtime <= 2 * b->outages->downtime + CS_MINUTE &&
                   b->outages->downtime <= 2 * a->outages->downtime + CS_MINUTE);
     return alike && same_cause && (same_parts || is_general(a)) && a->missed == b->missed &&
-           a->recovery == b->recovery && length == cs_family_length(b->outages->service) &&
-           strncmp(a->outages->service->id, b->outages->service->id, (size_t)length) == 0;
+           a->recovery == b->recovery &&
+           cs_is_same_service_family(a->outages->service->id, b->outages->service->id);
 }
 
 static void merge_into(struct cs_weak_group *leader, const struct cs_weak_group *group)

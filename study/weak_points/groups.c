@@ -16,12 +16,6 @@ struct grouping {
     bool *latent;
 };
 
-int cs_family_length(const struct cs_weak_service *service)
-{
-    return (int)(cs_story_is(service->id, "client") ? strcspn(service->id, ",")
-                                                    : strlen(service->id));
-}
-
 bool cs_shows_better(const struct cs_weak_group *a, const struct cs_weak_group *b)
 {
     if (b->worst.service == NULL) {
@@ -314,8 +308,8 @@ static size_t add_pair(struct grouping *g, const struct cs_weak_pair *pair,
     bool swaps = strcmp(one, other) > 0;
     member->parts = cs_arena_printf(g->arena, "%s|%s", swaps ? other : one, swaps ? one : other);
     member->key = cs_arena_printf(g->arena, "pair %s|%.*s|%d|%u|%d", member->parts,
-                                  cs_family_length(pair->outage.service), pair->outage.service->id,
-                                  pair->outage.lasts, signs,
+                                  (int)cs_service_family_length(pair->outage.service->id),
+                                  pair->outage.service->id, pair->outage.lasts, signs,
                                   pair->first->planned ? (int)first : -1);
     return add(g, member);
 }

@@ -32,7 +32,4 @@ struct cs_weak_groups cs_weak_groups_find(const struct cs_weak_search *search);
  * the catalogue lists the most common failure of a part first. */
 bool cs_shows_better(const struct cs_weak_group *a, const struct cs_weak_group *b);
 
-/* The length of "client/Recording" in the id "client/Recording, REC1". */
-int cs_family_length(const struct cs_weak_service *service);
-
 #endif
