@@ -19,12 +19,20 @@ struct cs_upgrade {
     const char *id;             /* for --forbid and prices: "mirror", "switch:Public" */
     const char *title;          /* "Add a second storage controller, with MPIO" */
     const char *drawback;       /* a sentence; NULL: none is known */
+    const char *removes;        /* the cause, a noun phrase: "storage failure"; may be NULL */
     const char *const *changes; /* PATH=VALUE, as --set takes them for the original design */
     size_t n_changes;
     struct cs_price price;
-    bool is_users; /* the user listed it */
+    bool is_users;      /* the user listed it */
+    bool is_correction; /* it returns a harmful setting to a sound value */
     /* Why it was in no combination: "forbidden"; NULL: it took part. */
     const char *excluded;
+};
+
+/* A remedy that applies to the design, but that the search can't build or simulate. */
+struct cs_not_tried {
+    const char *title;  /* "Add a second node, and cluster the server" */
+    const char *reason; /* a clause, for brackets: "it needs another design" */
 };
 
 enum cs_goal_kind {
@@ -108,6 +116,8 @@ struct cs_assessment {
     size_t n_goals;
     const struct cs_upgrade *upgrades; /* all that were considered */
     size_t n_upgrades;
+    const struct cs_not_tried *not_tried; /* beside the upgrades that are excluded */
+    size_t n_not_tried;
     /* Else the fewest purchases decided. A purchase without a price ranks above any sum. */
     bool by_price;
     bool is_cut_short; /* the search reached its limit: a cheaper combination may exist */
