@@ -53,8 +53,7 @@ cs_time cs_measures_limit(const struct cs_measures *measures, int service, int c
     if (target == NULL) {
         return CS_TIME_MAX;
     }
-    cs_time limit = target->after[measures->types[cause]];
-    limit = limit > 0 ? limit : target->longest_outage;
+    cs_time limit = cs_outage_limit(target, measures->types[cause]);
     return limit > 0 ? limit : CS_TIME_MAX;
 }
 

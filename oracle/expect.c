@@ -150,19 +150,17 @@ static uint64_t outage_seq(const struct cs_expects *expects, const struct cs_exp
     return first;
 }
 
-bool cs_expect_has_own_target(const struct cs_expects *expects, const struct cs_expect *it,
-                              enum cs_failure_type type)
+bool cs_expect_limits(const struct cs_expects *expects, const struct cs_expect *it,
+                      enum cs_failure_type type)
 {
     const char *subject = it->record->subject;
+    unsigned given = 0;
     int64_t at = cs_map_get(expects->by_subject, subject, strlen(subject), -1);
     for (; at >= 0; at = expects->all[at].next) {
         const struct cs_expect *other = &expects->all[at];
-        if (other->form == TARGET_OUTAGE && other->record->to != NULL &&
-            cs_failure_type_named(other->record->to) == type) {
-            return true;
-        }
+        given |= other->form == TARGET_OUTAGE ? 1U << cs_failure_type_named(other->record->to) : 0;
     }
-    return false;
+    return cs_limiting_type(given, type) == cs_failure_type_named(it->record->to);
 }
 
 /* A target is about users: they miss a resource of the role also if it was stopped on purpose. */
@@ -185,10 +183,7 @@ static void account_target(struct cs_expects *expects, struct cs_expect *it)
     bool working = cs_expect_works(expects, it->who) && !lacks_stopped(expects, it->who);
     if (it->form == TARGET_OUTAGE && !working && it->out_since < 0 && !it->other_target) {
         enum cs_failure_type type = cs_told_failure_type(expects->world, outage_seq(expects, it));
-        it->other_target = it->record->to == NULL
-                               ? type != CS_AFTER_OTHER &&
-                                     cs_expect_has_own_target(expects, it, type)
-                               : cs_failure_type_named(it->record->to) != type;
+        it->other_target = !cs_expect_limits(expects, it, type);
     }
     account_outage(it, working || it->other_target, expects->world->now);
     it->other_target = it->other_target && !working;

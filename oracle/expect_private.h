@@ -107,9 +107,9 @@ void cs_expect_see_event(struct cs_expects *expects, struct cs_expect *it,
 void cs_expect_settle_events(struct cs_expects *expects, struct cs_expect *it, cs_time next);
 void cs_expect_finish_events(struct cs_expects *expects, struct cs_expect *it);
 
-/* Whether the subject has a target of its own for outages after such a failure. */
-bool cs_expect_has_own_target(const struct cs_expects *expects, const struct cs_expect *it,
-                              enum cs_failure_type type);
+/* Whether this is the one of the subject's outage limits that applies after such a failure. */
+bool cs_expect_limits(const struct cs_expects *expects, const struct cs_expect *it,
+                      enum cs_failure_type type);
 
 /* What the cluster has not noticed of the subject's node: " (no power since 00:10:00)"; else "". */
 const char *cs_expect_unnoticed(const struct cs_expects *expects, const struct cs_expect *it);

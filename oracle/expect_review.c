@@ -12,11 +12,7 @@
 static bool counts_for(const struct cs_expects *expects, const struct cs_expect *it,
                        enum cs_failure_type type)
 {
-    if (it->form != TARGET_OUTAGE) {
-        return true;
-    }
-    return it->record->to == NULL ? !cs_expect_has_own_target(expects, it, type)
-                                  : cs_failure_type_named(it->record->to) == type;
+    return it->form != TARGET_OUTAGE || cs_expect_limits(expects, it, type);
 }
 
 static bool had_failure(const struct cs_expects *expects, const struct cs_expect *it)
@@ -48,7 +44,7 @@ static const char *missing_action(const struct cs_expects *expects, const struct
             return cs_arena_printf(expects->world->arena, "action %s", cs_ow_name(record->subject));
         }
         if (cs_is_left_out_fault(record) &&
-            (counts_for(expects, it, cs_failure_type_of(record->to, record->subject)) ||
+            (counts_for(expects, it, cs_told_action_type(expects->world, record->to, record)) ||
              (strcmp(record->to, "PowerLoss") == 0 && counts_for(expects, it, CS_AFTER_SITE)))) {
             return record->object == NULL ? record->to
                                           : cs_arena_printf(expects->world->arena, "%s %s",

@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+#include "oracle/observed/infrastructure.h"
+
 /* The place of a record in the trace, where those of an eager run have no number. */
 static size_t place_of(const struct cs_trace *trace, uint64_t seq)
 {
@@ -36,6 +38,21 @@ static bool is_site(const struct cs_observed *world, size_t place)
     return nodes > 0 && nodes == world->counts[CS_OW_NODE] && nodes + computers > 1;
 }
 
+enum cs_failure_type cs_told_action_type(const struct cs_observed *world, const char *verb,
+                                         const struct cs_record *record)
+{
+    const char *target = record->kind == CS_KIND_FAULT ? record->subject : record->object;
+    int part = strcmp(verb, "FailDomain") == 0 && target != NULL ? cs_told_part(world, target) : -1;
+    if (part < 0) {
+        return cs_failure_type_of(verb, record->subject);
+    }
+    const struct cs_ow_part *domain = &world->infrastructure->parts[part];
+    return domain->is_site   ? CS_AFTER_SITE
+           : domain->is_rack ? CS_AFTER_RACK
+           : domain->is_host ? CS_AFTER_HOST
+                             : CS_AFTER_ROOM;
+}
+
 enum cs_failure_type cs_told_failure_type(const struct cs_observed *world, uint64_t seq)
 {
     const struct cs_trace *trace = world->trace;
@@ -56,7 +73,7 @@ enum cs_failure_type cs_told_failure_type(const struct cs_observed *world, uint6
     if (strcmp(root->what, "PowerLoss") == 0 && is_site(world, (size_t)(root - trace->records))) {
         return CS_AFTER_SITE;
     }
-    return cs_failure_type_of(root->what, root->subject);
+    return cs_told_action_type(world, root->what, root);
 }
 
 unsigned cs_told_failure_types(const struct cs_observed *world)

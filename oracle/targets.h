@@ -6,6 +6,11 @@
 #include "oracle/observed/cluster.h"
 #include "sim/trace/failure_type.h"
 
+/* The type of failure that the verb causes where the record says: an action, a fault, or the note
+ * about an action that was left out. */
+enum cs_failure_type cs_told_action_type(const struct cs_observed *world, const char *verb,
+                                         const struct cs_record *record);
+
 /* The type of failure at the root of the record `seq`. */
 enum cs_failure_type cs_told_failure_type(const struct cs_observed *world, uint64_t seq);
 

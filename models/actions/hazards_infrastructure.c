@@ -24,8 +24,11 @@ cs_nodes cs_nodes_in_domain(const struct cs_design *design, int domain)
 
 enum cs_failure_type cs_domain_failure_type(const struct cs_design *design, int domain)
 {
-    return design->infrastructure.domains[domain].type == CS_DOMAIN_HOST ? CS_AFTER_NODE
-                                                                         : CS_AFTER_SITE;
+    static const enum cs_failure_type types[CS_DOMAIN_TYPES] = {[CS_DOMAIN_SITE] = CS_AFTER_SITE,
+                                                                [CS_DOMAIN_ROOM] = CS_AFTER_ROOM,
+                                                                [CS_DOMAIN_RACK] = CS_AFTER_RACK,
+                                                                [CS_DOMAIN_HOST] = CS_AFTER_HOST};
+    return types[design->infrastructure.domains[domain].type];
 }
 
 bool cs_has_links_in_pairs(const struct cs_design *design, enum cs_domain_type type)

@@ -399,7 +399,7 @@ enum cs_quorum_type {
 };
 const char *cs_quorum_type_name(enum cs_quorum_type type);
 
-/* What the owner of the cluster asks for: of a service that people use, else of a role. */
+/* The price of a change. */
 struct cs_change_cost {
     const char *change;         /* "Networks", "FailoverThreshold" */
     const char *text;           /* as given: "EUR 1,200" */
@@ -407,10 +407,33 @@ struct cs_change_cost {
     const char *before, *after; /* of the amount, as given: "EUR " and "" */
 };
 
+/* A text of the design that a later layer interprets, and where it stands, for its errors. */
+struct cs_given_text {
+    const char *text; /* NULL: not given */
+    const char *file; /* NULL: unknown */
+    uint32_t line, column;
+};
+
+/* "Assessment": what the options --try, --forbid and --budget say, stored in the design. */
+struct cs_stored_wishes {
+    struct cs_given_text *tried, *forbidden;
+    int n_tried, n_forbidden;
+    struct cs_given_text budget;
+};
+
+/* "NotSimulated": something that is on the real cluster, and not in the design. */
+struct cs_not_simulated {
+    const char *name;
+    const char *type; /* as Windows calls it: "Virtual Machine"; NULL: not given */
+};
+
+/* What the owner of the cluster asks for: of a service that people use, else of a role. */
 struct cs_service_target {
     const char *subject;    /* "client/Log in", "group/App" */
+    /* A target named this recording server alone, and not only "Recording". */
+    bool is_singled_out;
     cs_time longest_outage; /* microseconds; 0: no target */
-    cs_time after[CS_AFTER_TYPES]; /* the same after such a failure; 0: that of all others */
+    cs_time after[CS_AFTER_TYPES]; /* the same after such a failure; 0: see cs_outage_limit */
     cs_time data_loss; /* microseconds of work or footage lost at once; 0: no target */
     const char **databases; /* that keep its data: "database/Surveillance" */
     int n_databases;
@@ -421,6 +444,13 @@ struct cs_service_target {
         uint32_t line;
     } given[CS_AFTER_TYPES]; /* where each of `after` stands; CS_AFTER_OTHER: the other limits */
 };
+
+/* The longest outage that the target allows after a failure of the type; 0: any. */
+cs_time cs_outage_limit(const struct cs_service_target *target, enum cs_failure_type type);
+
+/* The type under which that limit was given; CS_AFTER_OTHER: `longest_outage`, or none. */
+enum cs_failure_type cs_outage_limit_type(const struct cs_service_target *target,
+                                          enum cs_failure_type type);
 
 /* What the author of a design doesn't know about the cluster: the words of "Unknown". */
 enum cs_unknown_subject {
@@ -478,6 +508,9 @@ struct cs_design {
     int n_targets;
     struct cs_change_cost *costs; /* of changes that may be recommended */
     int n_costs;
+    struct cs_stored_wishes wishes;
+    struct cs_not_simulated *not_simulated;
+    int n_not_simulated;
 };
 
 /* Whether resources of the type have a property of the scope RESOURCE. */

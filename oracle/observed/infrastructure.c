@@ -68,6 +68,7 @@ static void declare(struct cs_observed *world, const struct cs_record *record)
     if (cs_ow_is_a(subject, "domain/")) {
         struct cs_ow_part *it = add(world, subject, CS_PART_DOMAIN, world->subject);
         it->is_site = cs_same_text(record->what, "site");
+        it->is_rack = cs_same_text(record->what, "rack");
         it->is_host = cs_same_text(record->what, "host");
         int parent = domain_named(world, record->object);
         it->in = it->home = parent < world->infrastructure->count - 1 ? parent : -1;

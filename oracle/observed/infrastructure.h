@@ -33,15 +33,15 @@ enum cs_ow_array_state {
 struct cs_ow_part {
     const char *subject; /* "domain/Room A" */
     enum cs_ow_part_kind kind;
-    struct cs_ow_ref is;   /* a machine's node or computer; a switch's network */
-    int in, home, was_in;  /* its domain: now, as designed, and before the last change */
-    bool is_site, is_host; /* of a domain */
-    int64_t capacity;      /* of a host; 0: any number */
-    int guests, own;       /* machines that are in it now; that belong in it */
-    bool failed;           /* a fault of it was told, and no repair since */
-    bool by_supply;        /* it is, or last was, down only for want of power or of its datastore */
-    bool stops;            /* of a machine: somebody is shutting it down */
-    uint64_t unplugged;    /* of a switch: the nodes whose adapter for it has failed */
+    struct cs_ow_ref is;            /* a machine's node or computer; a switch's network */
+    int in, home, was_in;           /* its domain: now, as designed, and before the last change */
+    bool is_site, is_rack, is_host; /* of a domain; none of them: a room */
+    int64_t capacity;               /* of a host; 0: any number */
+    int guests, own;                /* machines that are in it now; that belong in it */
+    bool failed;                    /* a fault of it was told, and no repair since */
+    bool by_supply;     /* it is, or last was, down only for want of power or of its datastore */
+    bool stops;         /* of a machine: somebody is shutting it down */
+    uint64_t unplugged; /* of a switch: the nodes whose adapter for it has failed */
     enum cs_ow_array_state state, state_before;
     cs_time since; /* of an array's state; of a machine: when it came into its domain */
 };

@@ -145,7 +145,8 @@ bool cs_override_has_root(struct cs_reader *reader, const struct cs_override *ov
                                         "title",        "startsOn",        "description",
                                         "Failures",     "RepairCrews",     "OperatorReaction",
                                         "Targets",      "targets",         "Costs",
-                                        "FaultDomains", "Hypervisor",      "Monitoring"};
+                                        "FaultDomains", "Hypervisor",      "Monitoring",
+                                        "Assessment",   "NotSimulated"};
     const char *name = cs_arena_text(reader->arena, override->path, strcspn(override->path, ".["));
     for (size_t i = 0; i < CS_LEN(roots); i++) {
         if (strcmp(name, roots[i]) == 0) {
@@ -369,7 +370,8 @@ static bool is_open(const char *member)
 static bool is_optional(const cJSON *root, const cJSON *object, const char *member)
 {
     if (object == root) {
-        return strcmp(member, "Hypervisor") == 0 || strcmp(member, "Monitoring") == 0;
+        return strcmp(member, "Hypervisor") == 0 || strcmp(member, "Monitoring") == 0 ||
+               strcmp(member, "Assessment") == 0;
     }
     return object == cs_json_member(root, "Storage") && strcmp(member, "Mirror") == 0;
 }

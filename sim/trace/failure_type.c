@@ -6,10 +6,25 @@
 #include "sim/base/text.h"
 
 const struct cs_failure_type_names cs_failure_types[CS_AFTER_TYPES] = {
-    [CS_AFTER_NODE] = {"Node", "node", "node failure"},
-    [CS_AFTER_STORAGE] = {"Storage", "storage", "storage failure"},
-    [CS_AFTER_SITE] = {"Site", "site", "site failure"},
-    [CS_AFTER_MAINTENANCE] = {"Maintenance", "maintenance", "planned maintenance"}};
+    [CS_AFTER_OTHER] = {NULL, NULL, NULL, "Other", CS_AFTER_OTHER},
+    [CS_AFTER_NODE] = {"Node", "node", "node failure", "Server", CS_AFTER_OTHER},
+    [CS_AFTER_HOST] = {"Host", "host", "host failure", "Host", CS_AFTER_NODE},
+    [CS_AFTER_STORAGE] = {"Storage", "storage", "storage failure", "Storage", CS_AFTER_OTHER},
+    [CS_AFTER_NETWORK] = {"Network", "network", "network failure", "Network", CS_AFTER_OTHER},
+    [CS_AFTER_SOFTWARE] = {"Software", "software", "software failure", "Software", CS_AFTER_OTHER},
+    [CS_AFTER_RACK] = {"Rack", "rack", "rack failure", "Rack", CS_AFTER_ROOM},
+    [CS_AFTER_ROOM] = {"Room", "room", "room failure", "Room", CS_AFTER_SITE},
+    [CS_AFTER_SITE] = {"Site", "site", "site failure", "Site", CS_AFTER_OTHER},
+    [CS_AFTER_MAINTENANCE] = {"Maintenance", "maintenance", "planned maintenance", "Maintenance",
+                              CS_AFTER_OTHER}};
+
+enum cs_failure_type cs_limiting_type(unsigned given, enum cs_failure_type type)
+{
+    while (type != CS_AFTER_OTHER && (given >> type & 1) == 0) {
+        type = cs_failure_types[type].fallback;
+    }
+    return type;
+}
 
 enum cs_failure_type cs_failure_type_named(const char *wire)
 {
@@ -76,14 +91,43 @@ enum cs_failure_type cs_failure_type_of(const char *verb, const char *action)
         "FailStorage",       "RepairStorage",       "CorruptVolume", "RepairVolume",
         "FailController",    "RepairController",    "FailArray",     "RepairArray",
         "FailMirrorWitness", "RepairMirrorWitness", "FillDisk",      "FreeDisk"};
-    if (cs_is_one_of(verb, node, CS_LEN(node))) {
-        return CS_AFTER_NODE;
-    }
-    if (cs_is_one_of(verb, storage, CS_LEN(storage))) {
-        return CS_AFTER_STORAGE;
+    static const char *const network[] = {
+        "PullCable",   "BlockInterface",   "FailNetwork",   "SplitNetwork", "LoseOneWay",
+        "LosePackets", "CutLink",          "FailSwitch",    "FailAdapter",  "DuplicateAddress",
+        "PlugCable",   "UnblockInterface", "RepairNetwork", "MendNetwork",  "MendOneWay",
+        "MendLink",    "RepairSwitch",     "RepairAdapter"};
+    static const char *const software[] = {"KillService",
+                                           "HangService",
+                                           "BreakService",
+                                           "StallService",
+                                           "StallStop",
+                                           "HangMonitor",
+                                           "KillComponent",
+                                           "SetDiagnostics",
+                                           "DamageDatabase",
+                                           "FillLog",
+                                           "RemoveCertificate",
+                                           "DistrustCertificate",
+                                           "DenyPrivateKey",
+                                           "ExpirePassword",
+                                           "DeleteComputerObject",
+                                           "RefuseDnsUpdate",
+                                           "Test-ClusterResourceFailure"};
+    static const struct {
+        enum cs_failure_type type;
+        const char *const *verbs;
+        size_t count;
+    } types[] = {{CS_AFTER_NODE, node, CS_LEN(node)},
+                 {CS_AFTER_STORAGE, storage, CS_LEN(storage)},
+                 {CS_AFTER_NETWORK, network, CS_LEN(network)},
+                 {CS_AFTER_SOFTWARE, software, CS_LEN(software)}};
+    for (size_t i = 0; i < CS_LEN(types); i++) {
+        if (cs_is_one_of(verb, types[i].verbs, types[i].count)) {
+            return types[i].type;
+        }
     }
     /* Cmdlets, and what people do at a console, have a hyphen: "Suspend-ClusterNode". */
-    bool is_work = strchr(verb, '-') != NULL && strcmp(verb, "Test-ClusterResourceFailure") != 0;
+    bool is_work = strchr(verb, '-') != NULL;
     return is_work && !cs_is_repair(verb) && !is_mistake(action) ? CS_AFTER_MAINTENANCE
                                                                  : CS_AFTER_OTHER;
 }

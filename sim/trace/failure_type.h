@@ -5,21 +5,36 @@
 #include "sim/base/base.h"
 #include "sim/trace/record.h"
 
+/* In the order in which results list them. Planned maintenance is the last. */
 enum cs_failure_type {
-    CS_AFTER_OTHER, /* a network, a service, a human error … */
+    CS_AFTER_OTHER, /* a human error, the witness */
     CS_AFTER_NODE,  /* of a node or of another server */
+    CS_AFTER_HOST,  /* of a virtualisation host */
     CS_AFTER_STORAGE,
-    CS_AFTER_SITE, /* all nodes lose power at once */
+    CS_AFTER_NETWORK,  /* of a cable, adapter, switch, network or link between fault domains */
+    CS_AFTER_SOFTWARE, /* of a service, database, certificate, account or name */
+    CS_AFTER_RACK,
+    CS_AFTER_ROOM,
+    CS_AFTER_SITE, /* also: all nodes lose power at once */
     CS_AFTER_MAINTENANCE,
     CS_AFTER_TYPES
 };
 
 /* What a type is called in designs ("Storage"), traces ("storage") and text ("storage failure");
- * all NULL for CS_AFTER_OTHER. */
+ * these three are NULL for CS_AFTER_OTHER. */
 struct cs_failure_type_names {
     const char *member, *wire, *title;
+    const char *label; /* of a row in a table: "Server", "Other" */
+    /* The type whose limit applies if a target has none for this one. CS_AFTER_OTHER: the limit for
+     * all outages does. */
+    enum cs_failure_type fallback;
 };
 extern const struct cs_failure_type_names cs_failure_types[CS_AFTER_TYPES];
+
+/* The type whose limit applies after a failure of `type`. `given` has the bit 1 << t for each type
+ * t for which the target has a limit. CS_AFTER_OTHER: the limit for all outages, if there is one.
+ */
+enum cs_failure_type cs_limiting_type(unsigned given, enum cs_failure_type type);
 
 /* The type with that name in traces; CS_AFTER_OTHER for NULL and for unknown ones. */
 enum cs_failure_type cs_failure_type_named(const char *wire);
@@ -28,8 +43,9 @@ enum cs_failure_type cs_failure_type_named(const char *wire);
 bool cs_is_repair(const char *verb);
 
 /* The type of what an action such as "PowerLoss" causes, by itself: that all nodes lose power at
- * once is for the caller to find out. `action` is its subject in the trace, by which errors that
- * people make are told from maintenance; NULL: unknown. */
+ * once, and the type of a fault domain that fails, are for the caller to find out. `action` is its
+ * subject in the trace, by which errors that people make are told from maintenance; NULL: unknown.
+ */
 enum cs_failure_type cs_failure_type_of(const char *verb, const char *action);
 
 /* `what` of a note about an action that an early end of the run left out; `to` is its verb. */

@@ -187,7 +187,7 @@ static cs_time target_of(const struct cs_planner *planner, const struct cs_drill
     for (int i = 0; i < planner->design->n_targets; i++) {
         const struct cs_service_target *target = &planner->design->targets[i];
         if (strcmp(target->subject, service) == 0) {
-            return target->after[type] > 0 ? target->after[type] : target->longest_outage;
+            return cs_outage_limit(target, type);
         }
     }
     return 0;

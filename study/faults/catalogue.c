@@ -359,6 +359,23 @@ bool cs_failure_is_unrated(const struct cs_failure *failure)
     return !failure->planned && failure->hazard == NULL && !failure->covered;
 }
 
+bool cs_takes_all_machines(const struct cs_failure *failure)
+{
+    return failure->part == NULL && failure->fault.steps[0].verb == CS_V_POWER_LOSS &&
+           (failure->hazard == NULL || failure->hazard->kind == CS_HZ_SITE_POWER);
+}
+
+static enum cs_failure_type type_of(const struct cs_design *design,
+                                    const struct cs_failure *failure)
+{
+    const struct cs_action_spec *step = failure->fault.steps;
+    if (step->verb == CS_V_FAIL_DOMAIN) {
+        return cs_domain_failure_type(design, step->domain);
+    }
+    return cs_takes_all_machines(failure) ? CS_AFTER_SITE
+                                          : cs_failure_type_of(cs_verbs[step->verb].name, NULL);
+}
+
 const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct cs_design *design)
 {
     struct cs_catalogue *catalogue = CS_NEW(arena, struct cs_catalogue);
@@ -382,6 +399,9 @@ const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct 
     link_processes(&m);
     cover_by_others(&m);
     add_remedies(&m);
+    for (size_t i = 0; i < catalogue->count; i++) {
+        catalogue->list[i].after = type_of(design, &catalogue->list[i]);
+    }
     catalogue->left_out = cs_left_out_of(arena, design, &catalogue->n_left_out);
     return catalogue;
 }

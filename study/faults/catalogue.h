@@ -12,6 +12,7 @@ struct cs_failure {
     const char *kind;                  /* the same without what it affects: "Power loss" */
     const struct cs_design_part *part; /* NULL: it affects several, as a site's power failure */
     bool planned;                      /* maintenance, which somebody does on purpose */
+    enum cs_failure_type after;        /* decides which of a target's limits applies */
     /* The failure process that gives its rate and repair time; NULL: it has no rate. That of
      * planned work may be of doing it by mistake. The steps of `fault` are all of the process's,
      * also those that have only a "chance". */
@@ -42,5 +43,8 @@ const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct 
 
 /* Whether it is a failure that campaigns leave out, because nothing says when it happens. */
 bool cs_failure_is_unrated(const struct cs_failure *failure);
+
+/* Whether several machines lose power at once, as in SitePower, and no fault domain says why. */
+bool cs_takes_all_machines(const struct cs_failure *failure);
 
 #endif

@@ -82,9 +82,6 @@ struct cs_weak_outage *cs_weak_outages(struct cs_arena *arena, const struct cs_w
 /* False when the user interrupted it. */
 bool cs_singles_simulate(struct cs_weak_search *search, const struct cs_workers *workers);
 
-/* Whether several machines lose power at once, as in SitePower, and no fault domain says why. */
-bool cs_takes_all_machines(const struct cs_failure *failure);
-
 /* ---- pairs.c ---- */
 
 /* Whether a service suffers more from a pair than from its failures alone. */

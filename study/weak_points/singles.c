@@ -34,24 +34,6 @@ static struct cs_downtime downtime_of(const struct alone *alone, size_t service)
 
 /* ---- Targets ---- */
 
-bool cs_takes_all_machines(const struct cs_failure *failure)
-{
-    return failure->part == NULL && failure->fault.steps[0].verb == CS_V_POWER_LOSS &&
-           (failure->hazard == NULL || failure->hazard->kind == CS_HZ_SITE_POWER);
-}
-
-/* Which of a target's limits applies after the failure. */
-static enum cs_failure_type type_of(const struct cs_design *design,
-                                    const struct cs_failure *failure)
-{
-    const struct cs_action_spec *step = failure->fault.steps;
-    if (step->verb == CS_V_FAIL_DOMAIN) {
-        return cs_domain_failure_type(design, step->domain);
-    }
-    return cs_takes_all_machines(failure) ? CS_AFTER_SITE
-                                          : cs_failure_type_of(cs_verbs[step->verb].name, NULL);
-}
-
 /* The longest outage that the service's target allows after this failure; 0: any. */
 static cs_time limit_of(const struct alone *alone, size_t service)
 {
@@ -61,8 +43,7 @@ static cs_time limit_of(const struct alone *alone, size_t service)
     }
     const struct cs_service_target *target =
         cs_simulator_measures(alone->simulator)->targets[search->measured[service]];
-    cs_time limit = target->after[type_of(search->scenario->design, alone->single.failure)];
-    return limit > 0 ? limit : target->longest_outage;
+    return cs_outage_limit(target, alone->single.failure->after);
 }
 
 /* An outage that lasts, and is still within its limit, is judged by its known repair times. */

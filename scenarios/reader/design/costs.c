@@ -97,7 +97,7 @@ bool cs_amount_read(struct cs_arena *arena, const char *text, struct cs_change_c
     return strpbrk(cost->after, "0123456789") == NULL && cost->cents > 0;
 }
 
-static bool read_cost(struct cs_reader *reader, const cJSON *item, struct cs_change_cost *cost)
+bool cs_read_cost(struct cs_reader *reader, const cJSON *item, struct cs_change_cost *cost)
 {
     const double most = 1e15;
     double number = cJSON_IsNumber(item) ? item->valuedouble : 0;
@@ -135,7 +135,7 @@ void cs_design_read_costs(struct cs_reader *reader, const cJSON *root, struct cs
                                  (size_t)cJSON_GetArraySize(costs) + 1);
     for (const cJSON *item = costs->child; item != NULL; item = item->next) {
         struct cs_change_cost cost = {.change = cs_keep(reader, item->string)};
-        if (strcmp(item->string, "Description") != 0 && read_cost(reader, item, &cost)) {
+        if (strcmp(item->string, "Description") != 0 && cs_read_cost(reader, item, &cost)) {
             design->costs[design->n_costs++] = cost;
         }
     }

@@ -259,6 +259,31 @@ static void check_documentation(struct cs_design_reader *d, const cJSON *root)
     }
 }
 
+static void read_not_simulated(struct cs_design_reader *d, const cJSON *root)
+{
+    enum { MOST = 10000 }; /* a cluster has at most 8,000 virtual machines */
+    static const char *const members[] = {"Name", "Type"};
+    const cJSON **items = NULL;
+    int count = cs_read_items(d->reader, cs_json_member(root, "NotSimulated"), "part",
+                              "[{\"Name\": \"VM1\", \"Type\": \"Virtual Machine\"}]", MOST, &items);
+    d->design->not_simulated = CS_NEW_ARRAY(d->reader->arena, struct cs_not_simulated,
+                                            (size_t)count + 1);
+    for (int i = 0; i < count; i++) {
+        struct cs_not_simulated part = {0};
+        if (!cs_is_object(d->reader, items[i], "a part that is not simulated") ||
+            !cs_check_members(d->reader, items[i], "a part that is not simulated", members,
+                              CS_LEN(members))) {
+            continue;
+        }
+        cs_read_text_member(d->reader, items[i], "Name", &part.name);
+        cs_read_text_member(d->reader, items[i], "Type", &part.type);
+        if (cs_json_member(items[i], "Name") == NULL) {
+            cs_missing(d->reader, items[i], "Name", "its name on the cluster");
+        }
+        d->design->not_simulated[d->design->n_not_simulated++] = part;
+    }
+}
+
 /* Backups and recording servers are known as soon as the design has one. */
 static void drop_entered(struct cs_design *design)
 {
@@ -307,7 +332,7 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
         "Storage",          "Quorum",          "Groups",          "Computers",    "SqlServer",
         "XProtect",         "ServiceAccounts", "ClusterServices", "Failures",     "RepairCrews",
         "OperatorReaction", "Targets",         "Costs",           "FaultDomains", "Hypervisor",
-        "Monitoring",       "Imported",        "Unknown"};
+        "Monitoring",       "Imported",        "Unknown",         "NotSimulated", "Assessment"};
     size_t before = reader->diags->count;
     if (!cs_is_object(reader, root, "a design")) {
         return NULL;
@@ -336,6 +361,7 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
     cs_design_read_sql(&d, root);
     cs_design_read_xprotect(&d, root);
     read_origin(&d, root);
+    read_not_simulated(&d, root);
     check_documentation(&d, root);
     cs_design_check(&d, root);
     if (reader->diags->count != before) {
@@ -346,6 +372,7 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
     cs_design_read_failures(reader, root, d.design);
     cs_design_read_targets(reader, root, d.design);
     cs_design_read_costs(reader, root, d.design);
+    cs_design_read_wishes(reader, root, d.design);
     return d.design;
 }
 

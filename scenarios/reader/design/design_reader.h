@@ -86,6 +86,13 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
 void cs_design_read_targets(struct cs_reader *reader, const cJSON *root, struct cs_design *design);
 void cs_design_read_costs(struct cs_reader *reader, const cJSON *root, struct cs_design *design);
 
+/* Reads an amount of money, as a text or a number. False after an error. */
+CS_MUST_USE bool cs_read_cost(struct cs_reader *reader, const cJSON *item,
+                              struct cs_change_cost *cost);
+
+/* Reads the texts of "Assessment". What they mean is checked where changes are listed. */
+void cs_design_read_wishes(struct cs_reader *reader, const cJSON *root, struct cs_design *design);
+
 /* The services that people use, as the trace names them ("client/…"). */
 void cs_client_names_init(struct cs_name_index *names, struct cs_arena *arena,
                           const struct cs_design *design);

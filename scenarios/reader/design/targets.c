@@ -60,13 +60,22 @@ struct reading {
     struct cs_name_index clients, groups;
 };
 
+static bool is_same_folded(struct reading *reading, const char *key, const char *name,
+                           size_t length)
+{
+    struct cs_arena *arena = reading->reader->arena;
+    return strcmp(folded(arena, key, strlen(key)), folded(arena, name, length)) == 0;
+}
+
+static bool is_named(struct reading *reading, const char *key, const char *name)
+{
+    return is_same_folded(reading, key, name, strlen(name));
+}
+
 /* Whether `key` names it: whole, or as "Recording" names "Recording, Recording Server REC1". */
 static bool is_meant(struct reading *reading, const char *key, const char *name)
 {
-    struct cs_arena *arena = reading->reader->arena;
-    const char *wanted = folded(arena, key, strlen(key));
-    return strcmp(wanted, folded(arena, name, strlen(name))) == 0 ||
-           strcmp(wanted, folded(arena, name, strcspn(name, ","))) == 0;
+    return is_named(reading, key, name) || is_same_folded(reading, key, name, strcspn(name, ","));
 }
 
 static void replace(cs_time *own, cs_time target)
@@ -96,6 +105,9 @@ static void set_target(struct reading *reading, const cJSON *item, const char *t
                         "stores data, such as \"Recording\" or \"Configuration\".",
                         cs_quoted(reading->reader, name));
     }
+    own->is_singled_out = own->is_singled_out ||
+                          (strcmp(type, "client") == 0 && strchr(name, ',') != NULL &&
+                           is_named(reading, item->string, name));
     replace(&own->longest_outage, target->longest_outage);
     replace(&own->availability, target->availability);
     replace(&own->data_loss, target->data_loss);
@@ -226,7 +238,8 @@ static bool read_limit(struct cs_reader *reader, const cJSON *item, cs_time *lim
 }
 
 const char *const cs_target_members[CS_TARGET_MEMBERS] = {
-    "LongestOutage", "Node", "Storage", "Site", "Maintenance", "DataLoss", "Availability"};
+    "LongestOutage", "Node", "Host", "Storage",     "Network",  "Software",
+    "Rack",          "Room", "Site", "Maintenance", "DataLoss", "Availability"};
 
 /* Where the value of a member goes; NULL for the availability, which is no time. */
 static cs_time *limit_of(struct cs_service_target *target, const char *member)
@@ -279,7 +292,7 @@ static const char *member_of(struct cs_arena *arena, const char *word)
             return member;
         }
     }
-    return word;
+    return strcmp(wanted, "server") == 0 ? cs_failure_types[CS_AFTER_NODE].member : word;
 }
 
 static const char *trimmed(struct cs_arena *arena, const char *text, size_t length)

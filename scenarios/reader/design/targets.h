@@ -7,7 +7,7 @@
 
 /* The members of a target: "LongestOutage", the types of failure that may have a limit of their
  * own, "DataLoss", "Availability". */
-enum { CS_TARGET_MEMBERS = 7 };
+enum { CS_TARGET_MEMBERS = CS_AFTER_TYPES + 2 };
 extern const char *const cs_target_members[CS_TARGET_MEMBERS];
 
 /* The least and the greatest availability that a target may ask for, in percent. */
