@@ -27,7 +27,7 @@ set(SEES_sim/base    "")
 set(SEES_sim/trace   sim/base)
 set(SEES_sim/kernel  sim/base sim/trace)
 set(SEES_models      sim/base sim/trace sim/kernel)
-set(SEES_scenarios   sim/base sim/trace sim/kernel models study/advice/advice.def)  # a table of ids
+set(SEES_scenarios   sim/base sim/trace sim/kernel models)
 set(SEES_campaign    sim/base sim/trace sim/kernel models)
 set(SEES_oracle      sim/base sim/trace)
 set(SEES_import      sim/base sim/trace models/design/props.def)  # a table: what a design can hold
