@@ -81,6 +81,13 @@ int cs_campaign_find(const struct cs_campaign *campaign, const char *name);
  * first role. */
 int cs_campaign_headline(const struct cs_campaign *campaign);
 
+/* The place (campaign/measure.h) whose figures decide about the method and the precision: the
+ * headline, or the pool of its servers. The functions below take a place as their `service`. */
+int cs_campaign_subject(const struct cs_campaign *campaign);
+
+/* The place by which designs are compared: the headline, or the pool of all servers of its type. */
+int cs_campaign_whole(const struct cs_campaign *campaign);
+
 /* Whether the figures of the service are corrected by control variates. They are not if the
  * correction would leave no downtime: it has then overshot. */
 bool cs_campaign_corrects(const struct cs_campaign *campaign, const struct cs_tally *tally,
@@ -123,6 +130,10 @@ bool cs_campaign_hides(const struct cs_campaign *campaign, const struct cs_tally
  */
 double cs_campaign_unmet_year(const struct cs_campaign *campaign, double years);
 
+/* A cause of the downtime of a place, for people: "server hardware failure (Cluster1)". */
+const char *cs_cause_title(struct cs_arena *arena, const struct cs_campaign *campaign, int place,
+                           int cause);
+
 /* Adds what a reader must know. */
 void cs_sizing_note(struct cs_arena *arena, struct cs_sizing *sizing, const char *note);
 
@@ -130,8 +141,8 @@ void cs_sizing_note(struct cs_arena *arena, struct cs_sizing *sizing, const char
 struct cs_sizing *cs_campaign_size(struct cs_arena *arena, const struct cs_campaign *campaign,
                                    const struct cs_tally *tally, bool partial);
 
-/* Adds the targets that the design has for the service, and how many outages are too long. */
-void cs_target_find(const struct cs_design *design, const struct cs_tally_service *from,
+/* Adds the service's target, which may be NULL, and how many outages are too long. */
+void cs_target_find(const struct cs_service_target *target, const struct cs_tally_service *from,
                     double years, struct cs_sizing_service *service);
 
 /* The scenario with the targets of another design for those services that have none. */

@@ -4,6 +4,7 @@
 #include "campaign/controls.h"
 #include "campaign/engine.h"
 #include "campaign/estimate.h"
+#include "campaign/pooling.h"
 #include "sim/base/interval.h"
 #include "sim/base/real.h"
 
@@ -12,11 +13,25 @@
 
 /* ---- What all designs have ---- */
 
+static int places_of(const struct cs_measures *m)
+{
+    return m->n_services + m->pools.count;
+}
+
+/* Classes are left out: they differ from design to design. */
+static const char *subject_at(const struct cs_measures *m, int place)
+{
+    const struct cs_pool *pool = cs_measures_pool(m, place);
+    return pool == NULL                          ? m->subjects[place]
+           : &m->pools.list[pool->whole] == pool ? pool->id
+                                                 : NULL;
+}
+
 static int find_service(const struct cs_campaign *campaign, const char *subject)
 {
     const struct cs_measures *m = campaign->measures;
-    for (int s = 0; s < m->n_services; s++) {
-        if (strcmp(m->subjects[s], subject) == 0) {
+    for (int s = 0; subject != NULL && s < places_of(m); s++) {
+        if (cs_same_text(subject_at(m, s), subject)) {
             return s;
         }
     }
@@ -28,22 +43,22 @@ struct cs_contest *cs_contest_new(struct cs_arena *arena, const struct cs_campai
 {
     struct cs_contest *contest = CS_NEW(arena, struct cs_contest);
     const struct cs_measures *first = campaigns[0]->measures;
-    size_t most = (size_t)first->n_services + 1;
+    size_t most = (size_t)places_of(first) + 1;
     *contest = (struct cs_contest){
         .campaigns = campaigns,
         .n_campaigns = n_campaigns,
         .subjects = CS_NEW_ARRAY(arena, const char *, most),
         .services = CS_NEW_ARRAY(arena, int, most *(size_t)n_campaigns),
     };
-    for (int s = 0; s < first->n_services; s++) {
+    for (int s = 0; s < places_of(first); s++) {
         int *places = &contest->services[contest->n_subjects * n_campaigns];
         bool all = true;
         for (int c = 0; c < n_campaigns; c++) {
-            places[c] = find_service(campaigns[c], first->subjects[s]);
+            places[c] = find_service(campaigns[c], subject_at(first, s));
             all = all && places[c] != CS_NONE;
         }
         if (all) {
-            contest->subjects[contest->n_subjects++] = first->subjects[s];
+            contest->subjects[contest->n_subjects++] = subject_at(first, s);
         }
     }
     return contest;
@@ -103,7 +118,7 @@ static void add_corrected(struct cs_contest_pair *pair, cs_wide here, cs_wide th
 
 static cs_wide corrected_downtime(const struct cs_sample *sample, int service)
 {
-    return sample->services[service].downtime + sample->corrections[service].downtime;
+    return cs_sample_amount(sample, service, true).downtime;
 }
 
 /* What the engines have just run is one replication of each design. */
@@ -113,8 +128,10 @@ static void add_pairs(const struct cs_contest_engine *engine, struct cs_contest_
     int n = contest->n_campaigns;
     for (int i = 0; i < contest->n_subjects * n; i++) {
         int first = i / n * n;
-        cs_wide here = engine->engines[i % n]->sample->services[contest->services[i]].downtime;
-        cs_wide there = engine->engines[0]->sample->services[contest->services[first]].downtime;
+        cs_wide here =
+            cs_sample_amount(engine->engines[i % n]->sample, contest->services[i], false).downtime;
+        cs_wide there =
+            cs_sample_amount(engine->engines[0]->sample, contest->services[first], false).downtime;
         add_pair(&tally->pairs[i], here, there);
         add_corrected(&tally->pairs[i],
                       corrected_downtime(engine->engines[i % n]->sample, contest->services[i]),
@@ -314,8 +331,9 @@ static struct cs_estimate estimate_corrected(const struct cs_contest_pair *pair,
 static struct cs_estimate estimate(const struct cs_contest_pair *pair, uint64_t n,
                                    const struct side *first, const struct side *other)
 {
-    if (first->tally->services[first->service].correction.downtime != 0 ||
-        other->tally->services[other->service].correction.downtime != 0) {
+    struct cs_tally_service room;
+    if (cs_tally_totals(first->tally, first->service, &room)->correction.downtime != 0 ||
+        cs_tally_totals(other->tally, other->service, &room)->correction.downtime != 0) {
         return estimate_corrected(pair, n, first, other);
     }
     const struct cs_campaign_options *options = &first->campaign->options;
@@ -377,7 +395,9 @@ static void add_difference(const struct cs_contest *contest, const struct cs_con
     const struct cs_contest_pair *pair = &tally->pairs[subject * contest->n_campaigns + campaign];
     struct side first = side_of(contest, tally, subject, 0);
     struct side other = side_of(contest, tally, subject, campaign);
-    double downtime = cs_time_value(first.tally->services[first.service].all.downtime) /
+    struct cs_tally_service room;
+    double downtime = cs_time_value(
+                          cs_tally_totals(first.tally, first.service, &room)->all.downtime) /
                       (double)first.tally->replications;
     bool known = is_known(&first) && is_known(&other);
     difference->less_us[campaign] = known ? estimate_subject(contest, tally, subject, campaign)
@@ -511,7 +531,7 @@ static bool ever_works(const struct cs_contest *contest, const struct cs_contest
  * that works in all. CS_NONE: there is none. */
 static int find_subject(const struct cs_contest *contest, const struct cs_contest_tally *tally)
 {
-    int headline = cs_campaign_headline(contest->campaigns[0]);
+    int headline = cs_campaign_whole(contest->campaigns[0]);
     int found = CS_NONE;
     for (int s = contest->n_subjects - 1; s >= 0; s--) {
         if (contest->services[s * contest->n_campaigns] == headline) {

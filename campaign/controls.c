@@ -174,7 +174,7 @@ static bool is_far(const struct cs_design *design, const struct cs_hazard *hazar
            strcmp(subject, "client/Live and playback") != 0;
 }
 
-struct cs_unseen cs_controls_unseen(const struct cs_campaign *campaign, int service, double years)
+static struct cs_unseen unseen_of(const struct cs_campaign *campaign, int service, double years)
 {
     const struct cs_design *design = campaign->scenario->design;
     const struct cs_single_cost *cost = campaign->costs->list;
@@ -211,6 +211,22 @@ struct cs_unseen cs_controls_unseen(const struct cs_campaign *campaign, int serv
                         missing(meetings, (double)RETRY, years);
     squares.outages += missing(meetings, 1.0, years);
     return (struct cs_unseen){cs_sqrt(squares.downtime), cs_sqrt(squares.outages)};
+}
+
+/* Servers that are alike have the same; it is no less for their mean, as they may fail together. */
+struct cs_unseen cs_controls_unseen(const struct cs_campaign *campaign, int service, double years)
+{
+    const struct cs_pool *pool = cs_measures_pool(campaign->measures, service);
+    if (pool == NULL || pool->n_classes == 0) {
+        return unseen_of(campaign, pool == NULL ? service : pool->members[0], years);
+    }
+    struct cs_unseen mean = {0.0, 0.0};
+    for (const struct cs_pool *class = pool + 1; class <= pool + pool->n_classes; class ++) {
+        struct cs_unseen one = unseen_of(campaign, class->members[0], years);
+        mean.downtime += one.downtime * class->n_members / pool->n_members;
+        mean.outages += one.outages * class->n_members / pool->n_members;
+    }
+    return mean;
 }
 
 bool cs_single_failures_dominate(const struct cs_campaign *campaign, int service)

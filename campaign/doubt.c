@@ -1,6 +1,7 @@
 /* campaign/doubt.c: see doubt.h. */
 #include "campaign/doubt.h"
 
+#include "campaign/measure.h"
 #include "models/actions/hazards.h"
 #include "sim/base/real.h"
 
@@ -49,7 +50,7 @@ struct cs_doubt {
     int n_lumps, n_terms;
     int *lasts, *struck, *mended; /* the term of each part (struct cs_state_parts) */
     struct question *questions;
-    int n_questions;
+    int n_questions, most_questions;
 };
 
 static const struct cs_hazard *hazard_of(const struct cs_doubt *d, int failure)
@@ -187,12 +188,12 @@ struct cs_doubt *cs_doubt_new(struct cs_arena *arena, const struct cs_campaign *
                               const struct cs_states *states, const double *time)
 {
     struct cs_doubt *d = CS_NEW(arena, struct cs_doubt);
-    *d = (struct cs_doubt){
-        .arena = arena,
-        .design = campaign->scenario->design,
-        .states = states,
-        .seed = campaign->options.seed,
-        .questions = CS_NEW_ARRAY(arena, struct question, (size_t)states->n_services + 1)};
+    *d = (struct cs_doubt){.arena = arena,
+                           .design = campaign->scenario->design,
+                           .states = states,
+                           .seed = campaign->options.seed,
+                           .most_questions = states->n_services + campaign->measures->pools.count};
+    d->questions = CS_NEW_ARRAY(arena, struct question, (size_t)d->most_questions);
     find_guesses(d);
     find_terms(d, time);
     return d;
@@ -286,38 +287,25 @@ static struct cs_sizing_guess weigh(struct cs_doubt *d, int g, const double *cos
     };
 }
 
-/* The widest first. */
-static void add_guesses(struct cs_doubt *d, const double *costs, double besides,
-                        struct cs_sizing *sizing)
+void cs_doubt_weigh(struct cs_doubt *d, const struct cs_state_parts *parts, double besides,
+                    struct cs_sizing_sensitivity *to)
 {
-    sizing->guesses = CS_NEW_ARRAY(d->arena, struct cs_sizing_guess, (size_t)d->n_guesses + 1);
+    const double *costs = costs_of(d, parts);
+    to->guesses = CS_NEW_ARRAY(d->arena, struct cs_sizing_guess, (size_t)d->n_guesses + 1);
     for (int g = 0; g < d->n_guesses; g++) {
         if (d->guesses[g].least == d->guesses[g].most) {
             continue;
         }
         struct cs_sizing_guess one = weigh(d, g, costs, besides);
-        size_t at = sizing->n_guesses++;
+        size_t at = to->n_guesses++;
         for (; at > 0; at--) {
-            const struct cs_sizing_guess *before = &sizing->guesses[at - 1];
+            const struct cs_sizing_guess *before = &to->guesses[at - 1];
             if (before->high_us - before->low_us >= one.high_us - one.low_us) {
                 break;
             }
-            sizing->guesses[at] = *before;
+            to->guesses[at] = *before;
         }
-        sizing->guesses[at] = one;
-    }
-}
-
-void cs_doubt_weigh(struct cs_doubt *doubt, const struct cs_state_parts *parts, double besides,
-                    struct cs_sizing *sizing)
-{
-    add_guesses(doubt, costs_of(doubt, parts), besides, sizing);
-    for (int i = 0; i < doubt->states->n; i++) {
-        const struct cs_hazard *hazard = hazard_of(doubt, i);
-        sizing->doubt_assumed = sizing->doubt_assumed || is_doubt_assumed(hazard, false) ||
-                                (i < doubt->states->n_lasting && is_doubt_assumed(hazard, true));
-        sizing->doubt_given = sizing->doubt_given || hazard->doubt > 0 ||
-                              hazard->every_between.to > 0 || hazard->repair_between.to > 0;
+        to->guesses[at] = one;
     }
 }
 
@@ -326,7 +314,7 @@ void cs_doubt_weigh(struct cs_doubt *doubt, const struct cs_state_parts *parts, 
 void cs_doubt_ask(struct cs_doubt *doubt, const struct cs_state_parts *parts, double besides,
                   double *low_us, double *high_us)
 {
-    CS_ASSERT(doubt->n_questions <= doubt->states->n_services);
+    CS_ASSERT(doubt->n_questions < doubt->most_questions);
     struct cs_histogram *found = CS_NEW(doubt->arena, struct cs_histogram);
     cs_histogram_init(found);
     *low_us = *high_us = 0.0;
@@ -358,9 +346,16 @@ static void draw_factors(struct cs_doubt *d)
     }
 }
 
-void cs_doubt_answer(struct cs_doubt *doubt)
+void cs_doubt_answer(struct cs_doubt *doubt, struct cs_sizing *sizing)
 {
     enum { LOW_PPM = 50000, HIGH_PPM = 950000 };
+    for (int i = 0; i < doubt->states->n; i++) {
+        const struct cs_hazard *hazard = hazard_of(doubt, i);
+        sizing->doubt_assumed = sizing->doubt_assumed || is_doubt_assumed(hazard, false) ||
+                                (i < doubt->states->n_lasting && is_doubt_assumed(hazard, true));
+        sizing->doubt_given = sizing->doubt_given || hazard->doubt > 0 ||
+                              hazard->every_between.to > 0 || hazard->repair_between.to > 0;
+    }
     draw_factors(doubt);
     for (int i = 0; i < doubt->n_questions; i++) {
         const struct question *q = &doubt->questions[i];

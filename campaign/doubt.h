@@ -20,17 +20,18 @@ struct cs_state_parts {
 struct cs_doubt *cs_doubt_new(struct cs_arena *arena, const struct cs_campaign *campaign,
                               const struct cs_states *states, const double *time);
 
-/* Adds to `sizing` which numbers are in doubt, and what each means for the service that the parts
- * are of. `besides`: what it is out in a year that is not in the parts. */
+/* Adds which numbers are in doubt, the widest first, and what each means for the service that the
+ * parts are of. `besides`: what it is out in a year that is not in the parts. */
 void cs_doubt_weigh(struct cs_doubt *doubt, const struct cs_state_parts *parts, double besides,
-                    struct cs_sizing *sizing);
+                    struct cs_sizing_sensitivity *to);
 
-/* Asks for the range in which that downtime lies with all of them, at most once more than there are
- * services. The parts may be used again at once. */
+/* Asks for the range in which that downtime lies with all of them, at most once for each service
+ * and pool. The parts may be used again at once. */
 void cs_doubt_ask(struct cs_doubt *doubt, const struct cs_state_parts *parts, double besides,
                   double *low_us, double *high_us);
 
-/* Sets all ranges that were asked for, from the same draws; both ends are 0 without any doubt. */
-void cs_doubt_answer(struct cs_doubt *doubt);
+/* Sets all ranges that were asked for, from the same draws; both ends are 0 without any doubt.
+ * Adds to `sizing` where the doubt comes from. */
+void cs_doubt_answer(struct cs_doubt *doubt, struct cs_sizing *sizing);
 
 #endif

@@ -99,7 +99,8 @@ struct cs_tally *cs_campaign_tally(struct cs_arena *arena, const struct cs_campa
 {
     struct cs_tally *tally = cs_tally_new(arena, campaign->measures->n_services,
                                           campaign->measures->n_causes);
-    tally->listed = cs_campaign_headline(campaign);
+    cs_tally_use_pools(arena, tally, &campaign->measures->pools);
+    tally->listed = cs_campaign_subject(campaign);
     tally->is_weighted = cs_campaign_is_weighted(campaign);
     return tally;
 }

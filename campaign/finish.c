@@ -3,6 +3,8 @@
 #include "campaign/controls.h"
 #include "campaign/estimate.h"
 #include "campaign/measure.h"
+#include "campaign/pooling.h"
+#include "campaign/subjects.h"
 #include "models/actions/hazards.h"
 #include "sim/base/interval.h"
 #include "sim/base/real.h"
@@ -30,15 +32,19 @@ static const char *cause_name(const struct finish *f, int cause)
                                                 : "so from the beginning";
 }
 
-static const char *cause_title(const struct finish *f, int cause)
+const char *cs_cause_title(struct cs_arena *arena, const struct cs_campaign *campaign, int place,
+                           int cause)
 {
-    const struct cs_design *design = f->campaign->scenario->design;
-    int hazards = f->campaign->measures->n_causes - CS_CAUSE_OTHERS;
-    if (cause < hazards) {
-        return cs_hazard_title(f->arena, &design->hazards[cause]);
+    const struct cs_pool *pool = cs_measures_pool(campaign->measures, place);
+    int hazards = campaign->measures->n_causes - CS_CAUSE_OTHERS;
+    if (cause >= hazards) {
+        return cause - hazards == CS_CAUSE_TIMELINE ? "actions of the scenario"
+                                                    : "unavailable from the start";
     }
-    return cause - hazards == CS_CAUSE_TIMELINE ? "actions of the scenario"
-                                                : "unavailable from the start";
+    const struct cs_hazard *hazard = &campaign->scenario->design->hazards[cause];
+    return pool != NULL && pool->is_own[cause]
+               ? cs_arena_printf(arena, "%s (own machine)", cs_hazard_kind_title(hazard))
+               : cs_hazard_title(arena, hazard);
 }
 
 static bool is_planned(const struct finish *f, int cause)
@@ -75,14 +81,14 @@ static void sort_causes(struct cs_sizing_cause *causes, size_t count)
 
 /* The causes with their corrections. A cause can come out below 0, where its failures happened
  * during other outages: it then gets nothing, and the others share the total in proportion. */
-static const struct cs_amount *corrected_causes(const struct finish *f,
+static const struct cs_amount *corrected_causes(const struct finish *f, int place,
                                                 const struct cs_tally_service *from, cs_wide *total)
 {
     int n = f->tally->n_causes;
     struct cs_amount *causes = CS_COPY_ARRAY(f->arena, from->causes, (size_t)n);
     cs_wide sum = 0;
     *total = from->all.downtime;
-    if (!cs_campaign_corrects(f->campaign, f->tally, (int)(from - f->tally->services))) {
+    if (!cs_campaign_corrects(f->campaign, f->tally, place)) {
         return causes;
     }
     *total += from->correction.downtime;
@@ -101,7 +107,7 @@ static const struct cs_amount *corrected_causes(const struct finish *f,
 
 /* The parts are rounded so that they add up to the whole, which is rounded too: who lost most by
  * rounding down gets a microsecond back first. */
-static void add_budget(const struct finish *f, const struct cs_tally_service *from,
+static void add_budget(const struct finish *f, int place, const struct cs_tally_service *from,
                        struct cs_sizing_service *service)
 {
     int n = f->tally->n_causes;
@@ -109,7 +115,7 @@ static void add_budget(const struct finish *f, const struct cs_tally_service *fr
     service->causes = CS_NEW_ARRAY(f->arena, struct cs_sizing_cause, (size_t)n + 1);
     double ignored = 0.0;
     cs_wide total = 0;
-    const struct cs_amount *causes = corrected_causes(f, from, &total);
+    const struct cs_amount *causes = corrected_causes(f, place, from, &total);
     service->budget_us = in_a_year(f, total, &ignored);
     int64_t missing = service->budget_us;
     for (int c = 0; c < n; c++) {
@@ -118,14 +124,14 @@ static void add_budget(const struct finish *f, const struct cs_tally_service *fr
         }
         struct cs_sizing_cause *cause = &service->causes[service->n_causes];
         cause->name = cause_name(f, c);
-        cause->title = cause_title(f, c);
+        cause->title = cs_cause_title(f->arena, f->campaign, place, c);
         cause->planned = is_planned(f, c);
         cause->outages = cs_weight_value(causes[c].outages) / f->sizing->years;
         cause->downtime_us = in_a_year(f, causes[c].downtime, &left[service->n_causes]);
         missing -= cause->downtime_us;
         service->n_causes++;
     }
-    for (; missing > 0; missing--) {
+    for (; missing > 0 && service->n_causes > 0; missing--) {
         size_t most = 0;
         for (size_t i = 1; i < service->n_causes; i++) {
             most = left[i] > left[most] ? i : most;
@@ -250,7 +256,8 @@ bool cs_campaign_hides(const struct cs_campaign *campaign, const struct cs_tally
     const double matters = 0.1;
     struct cs_meetings meetings = cs_campaign_meetings(campaign);
     double each = (double)campaign->options.replication / (double)CS_YEAR;
-    double found = cs_time_value(tally->services[service].all.downtime) /
+    struct cs_tally_service room;
+    double found = cs_time_value(cs_tally_totals(tally, service, &room)->all.downtime) /
                    ((double)tally->replications * each);
     return meetings.often * years < (double)MANY_EQUAL && meetings.time > matters * found;
 }
@@ -317,10 +324,19 @@ static double unmet_meetings(const struct cs_campaign *campaign, double years)
 bool cs_campaign_corrects(const struct cs_campaign *campaign, const struct cs_tally *tally,
                           int service)
 {
-    const struct cs_tally_service *from = &tally->services[service];
-    return campaign->costs != NULL && tally->is_corrected &&
-           (campaign->costs->covers[service] || from->correction.downtime != 0) &&
-           from->all.downtime + from->correction.downtime > 0;
+    if (campaign->costs == NULL || !tally->is_corrected) {
+        return false;
+    }
+    int count = 0;
+    const int *members = cs_measures_members(campaign->measures, &service, &count);
+    bool covers = false;
+    cs_wide downtime = 0;
+    for (int i = 0; i < count; i++) {
+        const struct cs_tally_service *from = &tally->services[members[i]];
+        covers = covers || campaign->costs->covers[members[i]] || from->correction.downtime != 0;
+        downtime += from->all.downtime + from->correction.downtime;
+    }
+    return covers && downtime > 0;
 }
 
 /* Student's interval for the corrected replications, widened by what they need not have shown. */
@@ -339,7 +355,7 @@ static struct cs_estimate estimate_corrected(const struct cs_campaign *campaign,
 }
 
 /* Fills downtime, outages and availability. */
-static void estimate(const struct cs_campaign *campaign, const struct cs_tally *tally,
+static void estimate(const struct cs_campaign *campaign, const struct cs_tally *tally, int place,
                      const struct cs_tally_service *from, struct cs_sizing_service *service)
 {
     uint32_t level = campaign->options.level_ppm;
@@ -349,7 +365,6 @@ static void estimate(const struct cs_campaign *campaign, const struct cs_tally *
     double outages = cs_weight_value(from->all.outages);
     double downtime = cs_time_value(from->all.downtime);
     int many = cs_campaign_is_weighted(campaign) ? MANY_WEIGHTED : MANY_EQUAL;
-    int place = (int)(from - tally->services);
     if (cs_campaign_corrects(campaign, tally, place)) {
         struct cs_unseen unseen = cs_controls_unseen(campaign, place, years);
         service->downtime_us = estimate_corrected(
@@ -392,7 +407,8 @@ struct cs_estimate cs_campaign_downtime(const struct cs_campaign *campaign,
                                         const struct cs_tally *tally, int service)
 {
     struct cs_sizing_service s = {0};
-    estimate(campaign, tally, &tally->services[service], &s);
+    struct cs_tally_service room;
+    estimate(campaign, tally, service, cs_tally_totals(tally, service, &room), &s);
     return s.downtime_us;
 }
 
@@ -425,20 +441,62 @@ int cs_campaign_headline(const struct cs_campaign *campaign)
     return strictest != CS_NONE ? strictest : role; /* clients come first */
 }
 
+int cs_campaign_subject(const struct cs_campaign *campaign)
+{
+    const struct cs_measures *m = campaign->measures;
+    int headline = cs_campaign_headline(campaign);
+    int class = m->pools.class_of[headline];
+    if (class == CS_NONE) {
+        return headline;
+    }
+    const struct cs_pool *whole = &m->pools.list[m->pools.list[class].whole];
+    const char *about = campaign->options.about;
+    bool is_whole = about == NULL || strchr(about, ',') == NULL; /* it names no server */
+    for (int i = 0; is_whole && i < whole->n_members; i++) {
+        is_whole = cs_is_same_target(m->targets[whole->members[i]], m->targets[headline]);
+    }
+    return m->n_services + (is_whole ? whole->whole : class);
+}
+
+int cs_campaign_whole(const struct cs_campaign *campaign)
+{
+    const struct cs_measures *m = campaign->measures;
+    int headline = cs_campaign_headline(campaign);
+    int class = m->pools.class_of[headline];
+    return class == CS_NONE ? headline : m->n_services + m->pools.list[class].whole;
+}
+
 struct cs_sizing_missed cs_campaign_missed(const struct cs_campaign *campaign,
                                            const struct cs_tally *tally, int service, uint32_t ppm)
 {
     struct cs_estimate downtime = cs_campaign_downtime(campaign, tally, service);
     double each = (double)campaign->options.replication / (double)CS_YEAR;
-    return cs_estimate_missed(&downtime, tally->services[service].seen,
+    return cs_estimate_missed(&downtime, cs_tally_seen(tally, service),
                               (double)tally->replications * each, ppm);
 }
 
-static void add_service(const struct finish *f, int s)
+static void describe_pool(const struct finish *f, const struct cs_pool *pool,
+                          struct cs_sizing_service *service)
+{
+    struct cs_sizing_service *pools = &f->sizing->services[f->sizing->n_services];
+    service->subject = service->id = pool->id;
+    service->name = pool->name;
+    service->members = pool->members;
+    service->n_members = (size_t)pool->n_members;
+    service->n_classes = (size_t)pool->n_classes;
+    service->whole = &pools[pool->whole];
+    for (int i = 0; pool->n_classes == 0 && i < pool->n_members; i++) {
+        f->sizing->services[pool->members[i]].alike = service;
+    }
+}
+
+static void add_service(const struct finish *f, int place)
 {
     const struct cs_measures *m = f->campaign->measures;
-    const struct cs_tally_service *from = &f->tally->services[s];
-    struct cs_sizing_service *service = &f->sizing->services[s];
+    const struct cs_pool *pool = cs_measures_pool(m, place);
+    const struct cs_tally_service *from = cs_tally_counts(f->arena, f->tally, place);
+    struct cs_sizing_service *service = &f->sizing->services[place];
+    int s = pool == NULL ? place : pool->members[0];
     service->subject = m->subjects[s];
     service->kind = s < m->n_clients ? m->are_databases ? CS_SIZING_DATABASE : CS_SIZING_CLIENT
                     : s < m->n_clients + m->n_roles ? CS_SIZING_ROLE
@@ -446,10 +504,26 @@ static void add_service(const struct finish *f, int s)
     service->seen = from->seen;
     service->longest_us = from->longest;
     service->longest_in = from->longest_in;
-    estimate(f->campaign, f->tally, from, service);
-    add_budget(f, from, service);
+    estimate(f->campaign, f->tally, place, from, service);
+    add_budget(f, place, from, service);
     add_lengths(f, from, service);
-    cs_target_find(f->campaign->scenario->design, from, f->sizing->years, service);
+    if (pool != NULL) {
+        describe_pool(f, pool, service);
+    }
+    cs_target_find(service->n_classes > 0 ? NULL : m->targets[s], from, f->sizing->years, service);
+}
+
+static void add_subjects(const struct finish *f)
+{
+    const struct cs_campaign *campaign = f->campaign;
+    struct cs_sizing *sizing = f->sizing;
+    struct cs_subject_list subjects = cs_subjects_measured(f->arena, campaign->scenario->design,
+                                                           campaign->measures);
+    sizing->subjects = CS_NEW_ARRAY(f->arena, const char *, subjects.count + 1);
+    for (; sizing->n_subjects < subjects.count; sizing->n_subjects++) {
+        sizing->subjects[sizing->n_subjects] = subjects.list[sizing->n_subjects].id;
+    }
+    sizing->about = sizing->services[cs_campaign_subject(campaign)].subject;
 }
 
 /* What was never met has a bound: once, for as long as an outage may last that was not met. */
@@ -617,11 +691,14 @@ struct cs_sizing *cs_campaign_size(struct cs_arena *arena, const struct cs_campa
         .headline = (size_t)cs_campaign_headline(campaign),
         .partial = partial,
         .n_services = (size_t)tally->n_services,
+        .n_pools = (size_t)tally->n_pools,
     };
-    sizing->services = CS_NEW_ARRAY(arena, struct cs_sizing_service, sizing->n_services + 1);
-    for (int s = 0; s < tally->n_services; s++) {
+    sizing->services = CS_NEW_ARRAY(arena, struct cs_sizing_service,
+                                    sizing->n_services + sizing->n_pools + 1);
+    for (int s = 0; s < tally->n_services + tally->n_pools; s++) {
         add_service(&f, s);
     }
+    add_subjects(&f);
     add_rates(&f);
     add_processes(&f);
     add_worst(&f);

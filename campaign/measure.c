@@ -42,7 +42,20 @@ struct cs_measures *cs_measures_new(struct cs_arena *arena, const struct cs_worl
         m->subjects[n++] = w->names.node[i];
     }
     cs_targets_measure(arena, w->scenario->design, m);
+    m->pools = cs_pools_find(arena, w, m);
     return m;
+}
+
+const struct cs_pool *cs_measures_pool(const struct cs_measures *m, int place)
+{
+    return place < m->n_services ? NULL : &m->pools.list[place - m->n_services];
+}
+
+const int *cs_measures_members(const struct cs_measures *m, const int *place, int *count)
+{
+    const struct cs_pool *pool = cs_measures_pool(m, *place);
+    *count = pool == NULL ? 1 : pool->n_members;
+    return pool == NULL ? place : pool->members;
 }
 
 static bool has_prefix(const char *text, const char *prefix, size_t length)
@@ -74,6 +87,12 @@ int cs_measures_find(const struct cs_measures *m, const char *name)
     for (int s = 0; s < m->n_services; s++) {
         if (is_said(m->subjects[s], name)) {
             return s;
+        }
+    }
+    for (int p = 0; p < m->pools.count; p++) {
+        const struct cs_pool *pool = &m->pools.list[p];
+        if (strcmp(pool->id, name) == 0 || is_said(pool->id, name)) {
+            return pool->members[0];
         }
     }
     bool is_cluster = m->n_roles > 0 && strcmp(name, "cluster") == 0;

@@ -7,6 +7,7 @@
 #define CS_MEASURE_H
 
 #include "campaign/places.h"
+#include "campaign/pools.h"
 #include "campaign/tally.h"
 #include "models/state.h"
 
@@ -23,6 +24,7 @@ struct cs_measures {
     int n_causes;  /* the design's hazards, then CS_CAUSE_OTHERS more */
     const struct cs_service_target **targets; /* by service; NULL: it has none */
     enum cs_failure_type *types;              /* by cause */
+    struct cs_pools pools; /* a "place" is a service, or n_services plus the number of a pool */
 };
 
 /* Causes that are no hazard. */
@@ -31,8 +33,15 @@ enum { CS_CAUSE_TIMELINE, CS_CAUSE_NONE, CS_CAUSE_OTHERS };
 struct cs_measures *cs_measures_new(struct cs_arena *arena, const struct cs_world *w);
 
 /* The service of this name: as the trace has it ("group/SQL"), as reports say it ("role SQL"), or
- * without what it is; the cluster is also "cluster". CS_NONE: there is none. */
+ * without what it is; the cluster is also "cluster", and "Recording" is the first of
+ * its servers. CS_NONE: there is none. */
 int cs_measures_find(const struct cs_measures *measures, const char *name);
+
+/* The pool at a place; NULL for a service. */
+const struct cs_pool *cs_measures_pool(const struct cs_measures *measures, int place);
+
+/* The services of a place: `*count` of them. `place` must outlive the result. */
+const int *cs_measures_members(const struct cs_measures *measures, const int *place, int *count);
 
 /* Adds the targets of the design, and which type of failure each cause is. */
 void cs_targets_measure(struct cs_arena *arena, const struct cs_design *design,

@@ -21,9 +21,16 @@ static const struct cs_hazard *hazard_of(const struct opinion *o, int failure)
 
 /* ---- The chain ---- */
 
-static double share(const double *sums, const struct cs_state_costs *costs, int service)
+static double share(const struct opinion *o, const double *sums, const struct cs_state_costs *costs,
+                    int place)
 {
-    return costs->tries == 0.0 ? 0.0 : sums[service] / costs->tries;
+    int count = 0;
+    const int *members = cs_measures_members(o->campaign->measures, &place, &count);
+    double sum = 0.0;
+    for (int i = 0; costs->tries != 0.0 && i < count; i++) {
+        sum += sums[members[i]] / costs->tries;
+    }
+    return sum / count;
 }
 
 static const struct cs_state_costs *struck(const struct opinion *o, int state, int failure)
@@ -45,7 +52,7 @@ static double out_in(const struct opinion *o, int state, int service, bool later
     for (int i = 0; i < now->size; i++) {
         int last = now->failures[i];
         const struct cs_state_costs *c = struck(o, now->without[i], last);
-        out += o->states->repairs[last] * share(later ? c->later : c->out, c, service);
+        out += o->states->repairs[last] * share(o, later ? c->later : c->out, c, service);
         sum += o->states->repairs[last];
     }
     return now->size == 0 ? 0.0 : out / sum;
@@ -94,14 +101,14 @@ static struct expected expect(const struct opinion *o, int service,
         for (int i = 0; s < states->n_open && i < states->n; i++) {
             const struct cs_state_costs *c = struck(o, s, i);
             parts->struck[s * states->n + i] = add_loss(&year, o->pi[s] * states->strikes[i],
-                                                        share(c->extra, c, service));
+                                                        share(o, c->extra, c, service));
         }
         double left = 0.0; /* the rate at which the state is left */
         for (int i = 0; i < now->size; i++) {
             const struct cs_state_costs *c = mended(o, s, i);
             double rate = states->repairs[now->failures[i]];
             parts->mended[s * CS_STATE_DEPTH + i] = add_loss(&year, o->pi[s] * rate,
-                                                             share(c->extra, c, service));
+                                                             share(o, c->extra, c, service));
             left += rate;
         }
         double out = (1.0 - o->late) * out_in(o, s, service, false) +
@@ -151,8 +158,8 @@ static double unknown_of_ages(const struct opinion *o, int service)
 {
     const struct cs_measures *m = o->campaign->measures;
     double time = 0.0;
-    if (service >= m->n_clients + m->n_roles - 1) { /* the cluster and its nodes never move */
-        return 0.0;
+    if (service >= m->n_clients + m->n_roles - 1 && service < m->n_services) {
+        return 0.0; /* the cluster and its nodes never move */
     }
     for (int i = 0; i < o->states->n; i++) {
         if (hazard_of(o, i)->every.dist.family == CS_DIST_EXPONENTIAL ||
@@ -160,7 +167,7 @@ static double unknown_of_ages(const struct opinion *o, int service)
             continue;
         }
         const struct cs_state_costs *strike = struck(o, 0, i);
-        double cost = o->pi[0] * o->states->strikes[i] * share(strike->extra, strike, service);
+        double cost = o->pi[0] * o->states->strikes[i] * share(o, strike->extra, strike, service);
         int with = i < o->states->n_lasting ? o->states->with[i] : CS_NONE;
         time += cost < 0.0 ? -cost : cost;
         time += with == CS_NONE ? 0.0 : o->pi[with] * out_in(o, with, service, false);
@@ -201,7 +208,7 @@ static void add_exact(struct opinion *o, const struct cs_state_parts *parts,
                       struct cs_sizing *sizing)
 {
     enum { MOST = 5 }; /* the unknown is at most this part of the whole */
-    for (int s = 0; s < o->states->n_services; s++) {
+    for (int s = 0; s < (int)(sizing->n_services + sizing->n_pools); s++) {
         struct cs_sizing_service *service = &sizing->services[s];
         struct expected year = expect(o, s, parts);
         service->exact_room_us = unknown(o, s) + unknown_of_ages(o, s);
@@ -255,30 +262,48 @@ static double added(const struct stake *stake, double whole, double often, doubl
            (1.0 + more * stake->time);
 }
 
-static void add_influences(const struct opinion *o, const struct cs_state_parts *parts,
-                           struct cs_sizing *sizing)
+/* Adds it, the largest first. Those that a pool counts as one cause are one here, too. */
+static void add_influence(struct cs_sizing_sensitivity *to, struct cs_sizing_influence one)
+{
+    size_t at = 0;
+    while (at < to->n_influences && to->influences[at].hazard != one.hazard) {
+        at++;
+    }
+    if (at < to->n_influences) {
+        one.without_us += to->influences[at].without_us;
+        one.twice_often_us += to->influences[at].twice_often_us;
+        one.twice_slow_us += to->influences[at].twice_slow_us;
+    } else {
+        to->n_influences++;
+    }
+    while (at > 0 && to->influences[at - 1].without_us < one.without_us) {
+        to->influences[at] = to->influences[at - 1];
+        at--;
+    }
+    to->influences[at] = one;
+}
+
+static void add_influences(const struct opinion *o, const struct cs_state_parts *parts, int place,
+                           struct cs_sizing_sensitivity *to)
 {
     size_t n = (size_t)o->states->n;
+    const struct cs_pool *pool = cs_measures_pool(o->campaign->measures, place);
     struct stake *stakes = CS_NEW_ARRAY(o->arena, struct stake, n);
     double whole = find_stakes(o, parts, stakes);
-    sizing->influences = CS_NEW_ARRAY(o->arena, struct cs_sizing_influence, n + 1);
+    to->influences = CS_NEW_ARRAY(o->arena, struct cs_sizing_influence, n + 1);
     for (int i = 0; i < o->states->n; i++) {
-        const struct cs_hazard *hazard = hazard_of(o, i);
-        struct cs_sizing_influence one = {
+        int cause = pool == NULL ? o->states->hazards[i] : pool->causes[o->states->hazards[i]];
+        const struct cs_hazard *hazard = &o->campaign->scenario->design->hazards[cause];
+        const struct cs_sizing_influence one = {
             .name = hazard->name,
-            .title = cs_hazard_title(o->arena, hazard),
-            .hazard = o->states->hazards[i],
+            .title = cs_cause_title(o->arena, o->campaign, place, cause),
+            .hazard = cause,
             .provenance = cs_provenance_name(hazard->every.provenance),
             .without_us = -added(&stakes[i], whole, 0.0, 1.0),
             .twice_often_us = added(&stakes[i], whole, 2.0, 1.0),
             .twice_slow_us = hazard->n_repairs > 0 ? added(&stakes[i], whole, 1.0, 2.0) : 0.0,
         };
-        size_t at = sizing->n_influences++;
-        while (at > 0 && sizing->influences[at - 1].without_us < one.without_us) {
-            sizing->influences[at] = sizing->influences[at - 1];
-            at--;
-        }
-        sizing->influences[at] = one;
+        add_influence(to, one);
     }
 }
 
@@ -378,25 +403,48 @@ static double split(struct opinion *o, const struct cs_sizing *sizing, int s, bo
     return (exact && service->has_exact) || found < now ? 0.0 : found - now;
 }
 
-/* What the failures, and the numbers that are in doubt, mean for the headline; the latter also for
- * the services that have a target. */
+/* Whether a conclusion may be about it: the headline, a subject, or a pool of their servers. */
+static bool is_told(const struct cs_sizing *sizing, const struct cs_sizing_service *service)
+{
+    const struct cs_sizing_service *whole = service->whole != NULL ? service->whole : service;
+    bool is = false;
+    for (size_t i = 0; !is && i <= sizing->n_subjects; i++) {
+        const struct cs_sizing_service *subject = i < sizing->n_subjects
+                                                      ? cs_sizing_subject(sizing,
+                                                                          sizing->subjects[i])
+                                                      : cs_sizing_lead(sizing);
+        is = subject == service || subject->whole == whole;
+    }
+    return is;
+}
+
+/* What the failures, and the numbers that are in doubt, mean for these; the range also for each
+ * server that has a target. */
 static void add_doubts(struct opinion *o, const struct cs_state_parts *parts, bool exact,
                        struct cs_sizing *sizing)
 {
     struct cs_doubt *doubt = cs_doubt_new(o->arena, o->campaign, o->states, o->pi);
-    double besides = split(o, sizing, (int)sizing->headline, exact, parts);
-    add_influences(o, parts, sizing);
-    cs_doubt_weigh(doubt, parts, besides, sizing);
-    cs_doubt_ask(doubt, parts, besides, &sizing->doubt_low_us, &sizing->doubt_high_us);
-    for (int s = 0; s < o->states->n_services; s++) {
+    int places = (int)(sizing->n_services + sizing->n_pools);
+    for (int s = 0; s < places; s++) {
         struct cs_sizing_service *service = &sizing->services[s];
-        if (service->target.availability > 0.0) {
-            besides = split(o, sizing, s, exact, parts);
-            cs_doubt_ask(doubt, parts, besides, &service->target.doubt_low_us,
-                         &service->target.doubt_high_us);
+        struct cs_sizing_sensitivity *own = &service->sensitivity;
+        bool told = is_told(sizing, service);
+        if (!told && service->target.availability <= 0.0) {
+            continue;
+        }
+        double besides = split(o, sizing, s, exact, parts);
+        cs_doubt_ask(doubt, parts, besides, &own->doubt_low_us, &own->doubt_high_us);
+        if (told) {
+            add_influences(o, parts, s, own);
+            cs_doubt_weigh(doubt, parts, besides, own);
         }
     }
-    cs_doubt_answer(doubt);
+    cs_doubt_answer(doubt, sizing);
+    for (struct cs_sizing_service *s = sizing->services; s < sizing->services + places; s++) {
+        s->target.doubt_low_us = s->target.availability > 0.0 ? s->sensitivity.doubt_low_us : 0.0;
+        s->target.doubt_high_us = s->target.availability > 0.0 ? s->sensitivity.doubt_high_us : 0.0;
+    }
+    cs_sizing_use_sensitivity(sizing, &cs_sizing_lead(sizing)->sensitivity);
 }
 
 bool cs_campaign_judge(struct cs_arena *arena, const struct cs_campaign *campaign,

@@ -7,7 +7,7 @@
 #ifndef CS_SIZING_H
 #define CS_SIZING_H
 
-#include "sim/base/base.h"
+#include "sim/base/arena.h"
 #include "sim/trace/failure_type.h"
 
 #define CS_YEAR (365 * 24 * CS_HOUR)
@@ -74,7 +74,17 @@ struct cs_sizing_target {
 enum { CS_SIZING_QUANTILES = 3 }; /* median, 95 %, 99 % */
 extern const uint32_t cs_sizing_ppm[CS_SIZING_QUANTILES];
 
-/* Something that is there or is not: what people depend on, a role, a node. */
+/* What the numbers of the design mean for one service; see the same members of struct cs_sizing. */
+struct cs_sizing_sensitivity {
+    struct cs_sizing_influence *influences;
+    size_t n_influences;
+    struct cs_sizing_guess *guesses;
+    size_t n_guesses;
+    double doubt_low_us, doubt_high_us;
+};
+
+/* Something that is there or is not: what people depend on, a role, a node. Or a pool: a service
+ * that several servers provide, with the figures and causes of one server, estimated from all. */
 struct cs_sizing_service {
     const char *subject; /* as the trace has it: "client/Log in", "group/…", "node/…" */
     enum cs_sizing_kind kind;
@@ -109,6 +119,18 @@ struct cs_sizing_service {
     double exact_room_us;     /* by how much it may be wrong, as it does not know everything */
     bool disagrees;           /* chance and that room do not explain why it is another one */
     struct cs_sizing_target target;
+    struct cs_sizing_sensitivity sensitivity; /* only subjects and the headline have one */
+    const struct cs_sizing_service *alike;    /* of one of several servers: its pool; else NULL */
+    /* Of a pool; else NULL and 0. Its `subject` is "client/Recording", and that of a class is the
+     * subject of its first server. */
+    const char *id;     /* the same, also in a result of cs_sizing_about */
+    const char *name;   /* "Recording (each of 24 servers)" */
+    const int *members; /* places in `services` */
+    size_t n_members;
+    /* If its servers differ, it is their average and has no target. So many classes of servers that
+     * are alike then follow it in `services`. */
+    size_t n_classes;
+    const struct cs_sizing_service *whole; /* the pool that it is a class of, or itself */
 };
 
 /* How often something happens, or for how much of the time it is so. */
@@ -197,6 +219,11 @@ struct cs_sizing {
     size_t headline;    /* the service that stands first in the answer */
     struct cs_sizing_service *services; /* clients or databases, then roles, then nodes */
     size_t n_services;
+    size_t n_pools;        /* these follow in `services`, and don't count among them */
+    const char **subjects; /* the ids of campaign/subjects.h, for cs_sizing_subject */
+    size_t n_subjects;
+    const struct cs_sizing *full; /* of a result of cs_sizing_about: what it was made from */
+    const char *about; /* the same of the headline: the sensitivity below is of its subject */
     struct cs_sizing_rate *rates;
     size_t n_rates;
     struct cs_sizing_influence *influences;
@@ -227,6 +254,24 @@ struct cs_sizing {
     const char **notes; /* what a reader must know: what was left out, what is assumed */
     size_t n_notes;
 };
+
+/* The figures of a subject (campaign/subjects.h), by its id or that of one of its services: of the
+ * service itself, or the pool of its servers. If those with its target differ, of the class that is
+ * worst; its `name` says which. NULL: the design doesn't have it. */
+const struct cs_sizing_service *cs_sizing_subject(const struct cs_sizing *sizing, const char *id);
+
+/* The same of the headline. */
+const struct cs_sizing_service *cs_sizing_lead(const struct cs_sizing *sizing);
+
+/* Makes it the sensitivity of the whole result. */
+void cs_sizing_use_sensitivity(struct cs_sizing *sizing, const struct cs_sizing_sensitivity *own);
+
+/* The result as people read it: `services` has the pools instead of single servers, each with
+ * "client/" and its name as `subject`, so that whatever names a subject names it. The headline
+ * and its sensitivity are those of the subject `id`, or with NULL of the campaign's own. The copy
+ * is the arena's, and shares the rest. It may be given to this function again. */
+const struct cs_sizing *cs_sizing_about(struct cs_arena *arena, const struct cs_sizing *sizing,
+                                        const char *id);
 
 /* What a difference between two designs comes to. */
 enum cs_sizing_means {

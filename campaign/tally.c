@@ -4,6 +4,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "campaign/pools.h"
+
 struct cs_tally *cs_tally_new(struct cs_arena *arena, int services, int causes)
 {
     struct cs_tally *tally = CS_NEW(arena, struct cs_tally);
@@ -19,8 +21,21 @@ struct cs_tally *cs_tally_new(struct cs_arena *arena, int services, int causes)
     return tally;
 }
 
+void cs_tally_use_pools(struct cs_arena *arena, struct cs_tally *tally,
+                        const struct cs_pools *pools)
+{
+    CS_ASSERT(tally->replications == 0);
+    tally->pools = pools;
+    tally->n_pools = pools->count;
+    tally->pooled = CS_NEW_ARRAY(arena, struct cs_tally_pool, (size_t)pools->count + 1);
+}
+
 void cs_tally_clear(struct cs_tally *tally)
 {
+    tally->knows_pools = true;
+    for (int p = 0; p < tally->n_pools; p++) {
+        tally->pooled[p] = (struct cs_tally_pool){0};
+    }
     tally->replications = tally->events = 0;
     tally->n_worst = 0;
     tally->is_corrected = false;
@@ -73,8 +88,20 @@ static bool is_worse(const struct cs_worst *a, const struct cs_worst *b)
     return a->at != b->at ? a->at < b->at : a->service < b->service;
 }
 
+/* Of the outages of several servers that began at once, only the worst is listed. */
 static void add_worst(struct cs_tally *tally, const struct cs_worst *outage)
 {
+    for (int i = 0; i < tally->n_worst; i++) {
+        struct cs_worst *same = &tally->worst[i];
+        if (same->replication == outage->replication && same->at == outage->at &&
+            tally->listed >= tally->n_services) {
+            if (!is_worse(outage, same)) {
+                return;
+            }
+            memmove(same, same + 1, (size_t)(--tally->n_worst - i) * sizeof *same);
+            break;
+        }
+    }
     int at = tally->n_worst;
     while (at > 0 && is_worse(outage, &tally->worst[at - 1])) {
         at--;
@@ -129,6 +156,16 @@ void cs_sample_event(struct cs_sample *sample)
     }
 }
 
+static bool is_listed(const struct cs_tally *tally, int service)
+{
+    int pool = tally->listed - tally->n_services;
+    if (pool < 0) {
+        return service == tally->listed;
+    }
+    int class = tally->pools->class_of[service];
+    return class != CS_NONE && (class == pool || tally->pools->list[class].whole == pool);
+}
+
 void cs_sample_outage(struct cs_sample *sample, const struct cs_outage_met *o)
 {
     CS_ASSERT(o->service < sample->n_services && o->cause < sample->n_causes);
@@ -155,7 +192,7 @@ void cs_sample_outage(struct cs_sample *sample, const struct cs_outage_met *o)
         total->longest = o->length;
         total->longest_in = o->replication;
     }
-    if (o->service == sample->tally->listed) {
+    if (is_listed(sample->tally, o->service)) {
         add_worst(sample->tally, &(struct cs_worst){.length = o->length,
                                                     .at = o->at,
                                                     .replication = o->replication,
@@ -181,6 +218,30 @@ void cs_sample_loss(struct cs_sample *sample, int service, double weight)
     sample->tally->services[service].losses += (cs_wide)(weight * power(CS_WEIGHT_BITS));
 }
 
+struct cs_amount cs_sample_amount(const struct cs_sample *sample, int place, bool corrected)
+{
+    const struct cs_pool *pool = place < sample->n_services
+                                     ? NULL
+                                     : &sample->tally->pools->list[place - sample->n_services];
+    int count = pool == NULL ? 1 : pool->n_members;
+    struct cs_amount sum = {0};
+    for (int i = 0; i < count; i++) {
+        int service = pool == NULL ? place : pool->members[i];
+        add_amount(&sum, &sample->services[service]);
+        if (corrected) {
+            add_amount(&sum, &sample->corrections[service]);
+        }
+    }
+    return pool == NULL ? sum : (struct cs_amount){sum.outages / count, sum.downtime / count};
+}
+
+static void add_squares(struct cs_exact *outages, struct cs_exact *downtime,
+                        struct cs_amount amount)
+{
+    cs_exact_add(outages, cs_weight_value(amount.outages) * cs_weight_value(amount.outages));
+    cs_exact_add(downtime, cs_time_value(amount.downtime) * cs_time_value(amount.downtime));
+}
+
 void cs_sample_end(struct cs_sample *sample)
 {
     struct cs_tally *tally = sample->tally;
@@ -198,6 +259,15 @@ void cs_sample_end(struct cs_sample *sample)
             downtime += cs_time_value(sample->corrections[s].downtime);
             cs_exact_add(&tally->services[s].corrected_outages2, outages * outages);
             cs_exact_add(&tally->services[s].corrected_downtime2, downtime * downtime);
+        }
+    }
+    for (int p = 0; p < tally->n_pools; p++) {
+        struct cs_tally_pool *pool = &tally->pooled[p];
+        add_squares(&pool->outages2, &pool->downtime2,
+                    cs_sample_amount(sample, sample->n_services + p, false));
+        if (tally->is_corrected) {
+            add_squares(&pool->corrected_outages2, &pool->corrected_downtime2,
+                        cs_sample_amount(sample, sample->n_services + p, true));
         }
     }
     for (int r = 0; r < CS_COUNTED; r++) {
@@ -246,6 +316,16 @@ void cs_tally_merge(struct cs_tally *tally, const struct cs_tally *other)
     }
     for (int s = 0; s < tally->n_services; s++) {
         merge_service(&tally->services[s], &other->services[s], tally->n_causes);
+    }
+    CS_ASSERT(tally->n_pools == other->n_pools);
+    tally->knows_pools = tally->knows_pools && other->knows_pools;
+    for (int p = 0; p < tally->n_pools; p++) {
+        struct cs_tally_pool *into = &tally->pooled[p];
+        const struct cs_tally_pool *from = &other->pooled[p];
+        cs_exact_merge(&into->outages2, &from->outages2);
+        cs_exact_merge(&into->downtime2, &from->downtime2);
+        cs_exact_merge(&into->corrected_outages2, &from->corrected_outages2);
+        cs_exact_merge(&into->corrected_downtime2, &from->corrected_downtime2);
     }
     for (int r = 0; r < CS_COUNTED; r++) {
         cs_stats_merge(&tally->rates[r], &other->rates[r]);
@@ -425,12 +505,14 @@ static void worst_io(struct member_io *io, struct cs_tally *tally)
     }
 }
 
-/* These come last, and only with control variates: other tallies are as they always were. */
+static const char POOLS[] = "pools ";
+
+/* Only tallies with control variates have these. */
 static void corrections_io(struct member_io *io, struct cs_tally *tally)
 {
     if (io->in != NULL) {
         tally->is_corrected = !io->without_targets && io->in->at != NULL &&
-                              io->in->at != io->in->end;
+                              io->in->at != io->in->end && *io->in->at != POOLS[0];
     }
     for (int s = 0; tally->is_corrected && s < tally->n_services; s++) {
         struct cs_tally_service *service = &tally->services[s];
@@ -440,6 +522,45 @@ static void corrections_io(struct member_io *io, struct cs_tally *tally)
         }
         exact_io(io, &service->corrected_outages2);
         exact_io(io, &service->corrected_downtime2);
+    }
+}
+
+/* Whether the text goes on with pools. */
+static bool pools_begin(struct member_io *io, const struct cs_tally *tally)
+{
+    size_t length = strlen(POOLS);
+    if (io->out != NULL) {
+        bool has = tally->n_pools > 0 && tally->knows_pools;
+        cs_text_puts(io->out, has ? POOLS : "");
+        return has;
+    }
+    const char *at = io->in->at;
+    bool has = at != NULL && (size_t)(io->in->end - at) > length && memcmp(at, POOLS, length) == 0;
+    io->in->at = has ? at + length : at;
+    return has;
+}
+
+/* These come last, if there are any. Those of a version that pools other servers are skipped. */
+static void pools_io(struct member_io *io, struct cs_tally *tally)
+{
+    uint64_t own = tally->n_pools > 0 ? tally->pools->digest : 0, digest = own;
+    int count = tally->n_pools;
+    bool has = pools_begin(io, tally);
+    if (has) {
+        NUMBER(io, uint64_t, digest);
+        NUMBER(io, int, count);
+    }
+    bool fits = digest == own && count == tally->n_pools;
+    for (int p = 0; has && p < count && (io->out != NULL || io->in->at != NULL); p++) {
+        struct cs_tally_pool other;
+        struct cs_tally_pool *pool = fits ? &tally->pooled[p] : &other;
+        exact_io(io, &pool->outages2);
+        exact_io(io, &pool->downtime2);
+        exact_io(io, &pool->corrected_outages2);
+        exact_io(io, &pool->corrected_downtime2);
+    }
+    if (io->in != NULL) {
+        tally->knows_pools = has && fits;
     }
 }
 
@@ -465,6 +586,7 @@ static void tally_io(struct member_io *io, struct cs_tally *tally)
     }
     worst_io(io, tally);
     corrections_io(io, tally);
+    pools_io(io, tally);
 }
 
 void cs_tally_write(const struct cs_tally *tally, struct cs_text *out)

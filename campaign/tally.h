@@ -72,15 +72,26 @@ struct cs_tally_service {
     struct cs_exact corrected_outages2, corrected_downtime2;
 };
 
+/* Of a pool: the squares of what its members had on average in each replication. */
+struct cs_tally_pool {
+    struct cs_exact outages2, downtime2, corrected_outages2, corrected_downtime2;
+};
+
+struct cs_pools;
+
 struct cs_tally {
     int n_services, n_causes;
-    int listed;        /* the service whose worst outages are listed */
+    int listed;        /* the place whose worst outages are listed: see cs_tally_use_pools */
     bool is_weighted;  /* outages have weights */
     bool is_corrected; /* its replications have control variates */
     uint64_t replications;
     uint64_t events;
     uint64_t *strikes; /* by cause */
     struct cs_tally_service *services;
+    const struct cs_pools *pools; /* NULL: none */
+    struct cs_tally_pool *pooled;
+    int n_pools;
+    bool knows_pools; /* `pooled` has all replications: none was read from a text without them */
     struct cs_stats rates[CS_COUNTED];
     struct cs_worst worst[CS_WORST]; /* the longest first */
     int n_worst;
@@ -88,6 +99,12 @@ struct cs_tally {
 
 struct cs_tally *cs_tally_new(struct cs_arena *arena, int services, int causes);
 void cs_tally_clear(struct cs_tally *tally);
+
+/* An empty tally also counts these pools (campaign/pools.h), which must outlive it. They have the
+ * places behind the services. */
+void cs_tally_use_pools(struct cs_arena *arena, struct cs_tally *tally,
+                        const struct cs_pools *pools);
+
 struct cs_sample *cs_sample_new(struct cs_arena *arena, int services, int causes);
 
 /* Empties the sample; what it is told goes to `tally`. */
@@ -112,6 +129,9 @@ void cs_sample_loss(struct cs_sample *sample, int service, double weight);
 
 /* Where outages have weights: those since the last event are of one; they know of each other. */
 void cs_sample_event(struct cs_sample *sample);
+
+/* What the place had in the replication; with `corrected`, as the control variates have it. */
+struct cs_amount cs_sample_amount(const struct cs_sample *sample, int place, bool corrected);
 
 /* Adds the replication to its tally. */
 void cs_sample_end(struct cs_sample *sample);

@@ -57,11 +57,10 @@ cs_time cs_measures_limit(const struct cs_measures *measures, int service, int c
     return limit > 0 ? limit : CS_TIME_MAX;
 }
 
-void cs_target_find(const struct cs_design *design, const struct cs_tally_service *from,
+void cs_target_find(const struct cs_service_target *target, const struct cs_tally_service *from,
                     double years, struct cs_sizing_service *service)
 {
     const double ppm = 1e6;
-    const struct cs_service_target *target = target_of(design, service->subject);
     if (target == NULL) {
         return;
     }
@@ -125,7 +124,7 @@ static double years_missing(const struct cs_sizing *sizing, const struct cs_esti
 
 void cs_targets_judge(struct cs_sizing *sizing)
 {
-    for (size_t i = 0; i < sizing->n_services; i++) {
+    for (size_t i = 0; i < sizing->n_services + sizing->n_pools; i++) {
         const struct cs_estimate *found = &sizing->services[i].availability;
         struct cs_sizing_target *target = &sizing->services[i].target;
         if (target->availability <= 0.0) {

@@ -1,6 +1,7 @@
 /* Runs the campaigns of several designs side by side, and compares their downtime in pairs. */
 #include "study/years/comparison.h"
 
+#include "campaign/pooling.h"
 #include "study/faults/unrated.h"
 #include "study/years/replications.h"
 
@@ -36,7 +37,7 @@ static bool goes_on(void *context)
         const struct cs_tally *tally = all->tally->tallies[i];
         if (cs_pilot_is_rare(all->plan, campaign, tally)) {
             all->designs[i].method = CS_METHOD_SPLITTING;
-            all->designs[i].seen = tally->services[cs_campaign_headline(campaign)].seen;
+            all->designs[i].seen = cs_tally_seen(tally, cs_campaign_subject(campaign));
             all->restarts = true;
         }
     }

@@ -7,6 +7,7 @@
 #include "campaign/controls.h"
 #include "campaign/measure.h"
 #include "campaign/opinion.h"
+#include "campaign/pooling.h"
 #include "campaign/states.h"
 #include "study/faults/unrated.h"
 #include "study/years/replications.h"
@@ -61,9 +62,10 @@ void cs_years_begin(struct cs_years *years, struct cs_arena *arena,
     years->part.shards = plan->shards == 0 ? 1 : plan->shards;
     set_method(years, cs_first_method(plan));
     years->headline = cs_campaign_headline(years->campaign);
+    years->subject = cs_campaign_subject(years->campaign);
     years->tally = cs_campaign_tally(arena, years->campaign);
     uint64_t room = plan->followed < plan->replications ? plan->followed : plan->replications;
-    years->followed = (struct cs_followed){.service = years->headline,
+    years->followed = (struct cs_followed){.service = cs_campaign_whole(years->campaign),
                                            .each = CS_NEW_ARRAY(arena, cs_wide, (size_t)room + 1),
                                            .room = room};
 }
@@ -180,7 +182,7 @@ bool cs_years_is_enough(const struct cs_years *years)
 {
     return cs_is_look(years->plan, years->tally) &&
            cs_plan_is_done(years->plan, years->tally->replications,
-                           cs_campaign_missed(years->campaign, years->tally, years->headline,
+                           cs_campaign_missed(years->campaign, years->tally, years->subject,
                                               years->plan->precision_ppm));
 }
 
@@ -203,11 +205,12 @@ static bool goes_on(void *context)
 bool cs_pilot_is_rare(const struct cs_plan_of_years *plan, const struct cs_campaign *campaign,
                       const struct cs_tally *tally)
 {
-    int headline = cs_campaign_headline(campaign);
+    int headline = cs_campaign_subject(campaign);
     double years = plan->is_open_ended ? CS_YEARS_USUAL : years_of(plan, plan->replications);
     return !plan->is_method_given && !cs_campaign_is_weighted(campaign) &&
-           tally->replications >= PILOT && !cs_single_failures_dominate(campaign, headline) &&
-           (tally->services[headline].seen < FEW_OUTAGES ||
+           tally->replications >= PILOT &&
+           !cs_single_failures_dominate(campaign, cs_campaign_headline(campaign)) &&
+           (cs_tally_seen(tally, headline) < FEW_OUTAGES ||
             cs_campaign_hides(campaign, tally, headline, years));
 }
 
@@ -238,7 +241,7 @@ void cs_years_choose(struct cs_years *years)
     pilot.context = years;
     years->interrupted = !cs_replications_run(&years->plan->workers, &pilot);
     years->is_chosen = !years->interrupted;
-    years->part.seen = years->tally->services[years->headline].seen;
+    years->part.seen = cs_tally_seen(years->tally, years->subject);
     if (cs_pilot_is_rare(years->plan, years->campaign, years->tally)) {
         set_method(years, CS_METHOD_SPLITTING);
     }
@@ -279,8 +282,10 @@ const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_
                                 const struct cs_campaign *campaign, const struct cs_tally *tally,
                                 uint64_t seen)
 {
-    int headline = cs_campaign_headline(campaign);
-    const char *subject = strchr(campaign->measures->subjects[headline], '/') + 1;
+    int headline = cs_campaign_subject(campaign);
+    const struct cs_pool *pool = cs_measures_pool(campaign->measures, headline);
+    const char *subject = pool != NULL ? pool->name
+                                       : strchr(campaign->measures->subjects[headline], '/') + 1;
     if (plan->is_method_given) {
         return "set by --method";
     }
@@ -304,7 +309,7 @@ const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_
                                "the outages of %s (%" PRIu64
                                ") were simulated directly, and corrected "
                                "for failures and repairs that differed from their expected values",
-                               subject, tally->services[headline].seen);
+                               subject, cs_tally_seen(tally, headline));
     }
     if (tally->replications < PILOT) {
         return cs_arena_printf(arena,
@@ -312,13 +317,13 @@ const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_
                                "too rare for direct simulation",
                                PILOT, subject);
     }
-    if (tally->services[headline].seen < FEW_OUTAGES) {
+    if (cs_tally_seen(tally, headline) < FEW_OUTAGES) {
         return cs_arena_printf(arena, "outages of %s are rare, but not for lack of coincidences",
                                subject);
     }
     return cs_arena_printf(arena,
                            "%" PRIu64 " outages of %s, frequent enough for direct simulation",
-                           tally->services[headline].seen, subject);
+                           cs_tally_seen(tally, headline), subject);
 }
 
 static void add_review(const struct cs_scenario *scenario, struct cs_sizing *sizing)
@@ -361,7 +366,7 @@ struct cs_sizing *cs_years_result(const struct cs_years *years, bool *agree)
                                                 partial);
     cs_sizing_add_left_out(years->arena, years->campaign->scenario->design, sizing);
     if (years->plan->precision_ppm != 0 && !years->interrupted) {
-        sizing->missed = cs_campaign_missed(years->campaign, years->tally, years->headline,
+        sizing->missed = cs_campaign_missed(years->campaign, years->tally, years->subject,
                                             years->plan->precision_ppm);
     }
     if (years->is_foreign) { /* what this version thinks of it says nothing about that one */

@@ -34,7 +34,8 @@ struct cs_years {
     const struct cs_scenario *scenario;
     const struct cs_plan_of_years *plan;
     const struct cs_campaign *campaign; /* with the chosen method */
-    int headline;                       /* the service that decides */
+    int headline;                       /* the service that the answer begins with */
+    int subject;                        /* the place that decides: cs_campaign_subject */
     bool is_chosen;                     /* the method is final */
     struct cs_campaign_part part;       /* how far it is; its counts are in the tally */
     struct cs_tally *tally;

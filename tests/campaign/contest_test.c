@@ -73,7 +73,7 @@ Test(contest, equal_designs_differ_by_exactly_nothing)
                                               cs_test_years(arena, "xprotect", NULL, 0)};
     const struct cs_contest *contest = contest_of(scenarios, 2);
     const struct cs_contest_tally *tally = run(contest, 0, 10);
-    cr_expect_eq(contest->n_subjects, contest->campaigns[0]->measures->n_services);
+    cr_expect_eq(contest->n_subjects, contest->campaigns[0]->measures->n_services + 1);
     cr_expect(are_equal(tally->tallies[0], tally->tallies[1]));
     struct cs_sizing_difference *all = cs_contest_differences(arena, contest, tally);
     for (int i = 0; i < contest->n_subjects; i++) {
