@@ -6,9 +6,13 @@
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
 #include "models/world.h"
+#include "study/placement.h"
 
 struct cs_simulator {
     struct cs_scenario scenario;
+    const struct cs_design *designed;
+    struct cs_design placed;        /* the scenario's design */
+    bool is_placed;                 /* otherwise than designed */
     struct cs_action_spec *actions; /* the scenario's; the first `used` are injected */
     size_t used;
     struct cs_world *world;
@@ -66,6 +70,11 @@ struct cs_simulator *cs_simulator_new(struct cs_arena *arena, const struct cs_sc
         simulator->actions[i].id = cs_injected_id(arena, i);
     }
     simulator->scenario = *scenario;
+    simulator->designed = scenario->design;
+    simulator->placed = *scenario->design;
+    simulator->placed.groups = CS_COPY_ARRAY(arena, scenario->design->groups,
+                                             (size_t)scenario->design->n_groups);
+    simulator->scenario.design = &simulator->placed;
     simulator->scenario.actions = simulator->actions;
     simulator->scenario.n_actions = (int)room;
     simulator->scenario.hazard_steps = NULL;
@@ -88,10 +97,16 @@ void cs_simulator_free(struct cs_simulator *simulator)
     cs_observer_free(simulator->observer);
 }
 
+void cs_simulator_place(struct cs_simulator *simulator, const struct cs_placement *placement)
+{
+    cs_place_roles(simulator->designed, placement, simulator->placed.groups);
+    simulator->is_placed = placement != NULL;
+}
+
 void cs_simulator_begin(struct cs_simulator *simulator, uint32_t replication)
 {
     struct cs_world *w = simulator->world;
-    if (replication == 0 && simulator->start != NULL) {
+    if (replication == 0 && simulator->start != NULL && !simulator->is_placed) {
         cs_simulator_restore(simulator, simulator->start);
         return;
     }

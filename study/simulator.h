@@ -24,6 +24,10 @@ struct cs_simulator *cs_simulator_new(struct cs_arena *arena, const struct cs_sc
                                       size_t room);
 void cs_simulator_free(struct cs_simulator *simulator);
 
+/* The runs that begin from now on have the roles in this placement (placement.h); NULL: as
+ * designed. */
+void cs_simulator_place(struct cs_simulator *simulator, const struct cs_placement *placement);
+
 /* Starts a new run. */
 void cs_simulator_begin(struct cs_simulator *simulator, uint32_t replication);
 

@@ -1,6 +1,8 @@
 /* Adds faults to a scenario, and runs it with a trace. */
 #include "study/variant.h"
 
+#include "study/placement.h"
+
 struct cs_action_spec cs_injected_action(const struct cs_injection *injection, size_t step)
 {
     struct cs_action_spec action = injection->operation->steps[step];
@@ -25,6 +27,7 @@ const struct cs_scenario *cs_variant_scenario(struct cs_arena *arena,
     CS_ASSERT(base->hazard_steps == NULL || variant->n_faults == 0);
     struct cs_scenario *scenario = CS_NEW(arena, struct cs_scenario);
     *scenario = *base;
+    scenario->design = cs_design_placed(arena, base->design, variant->placement);
     scenario->until = variant->until > 0 ? variant->until : base->until;
     if (variant->n_faults == 0) {
         return scenario;

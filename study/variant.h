@@ -23,12 +23,15 @@ struct cs_injection {
     cs_time at; /* microseconds since the start of the run */
 };
 
+struct cs_placement;
+
 struct cs_variant {
     const struct cs_scenario *scenario; /* without hazards */
     const struct cs_injection *faults;
     size_t n_faults;
     uint32_t replication;
-    cs_time until; /* 0: the scenario's */
+    cs_time until;                        /* 0: the scenario's */
+    const struct cs_placement *placement; /* of the roles at the start; NULL: as designed */
 };
 
 /* Step `step` of an injection as an action of a scenario; it may have no effect. Its id is NULL. */

@@ -34,12 +34,17 @@ static int replay(const struct cs_args *args, const struct cs_analysis *analysis
                   const struct cs_weak_row *row)
 {
     enum { OWN_WORDS = 8 };
-    size_t count = 0;
+    const struct cs_placement *placement = row->finding->placement;
+    size_t count = 0, moved = placement == NULL ? 0 : placement->count;
     const struct cs_replay_option *options = cs_analysis_replay_options(analysis, &count);
-    struct line line = {args->arena,
-                        CS_NEW_ARRAY(args->arena, char *, args->n_given + count + OWN_WORDS), 0};
+    struct line line = {
+        args->arena, CS_NEW_ARRAY(args->arena, char *, args->n_given + count + moved + OWN_WORDS),
+        0};
     for (size_t i = 0; i < count; i++) {
         add(&line, options[i].name, options[i].value);
+    }
+    for (size_t i = 0; i < moved; i++) {
+        add(&line, "set", placement->moved[i].change);
     }
     for (size_t i = 0; i < row->finding->n_steps; i++) {
         add(&line, "fault", row->faults[i]);

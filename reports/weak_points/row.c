@@ -312,7 +312,11 @@ static const char *replay_of(struct cs_arena *arena, const char *file, const cha
                              const struct cs_weak_row *row)
 {
     struct cs_text out = {0};
+    const struct cs_placement *placement = row->finding->placement;
     begin_replay(&out, file, options);
+    for (size_t i = 0; placement != NULL && i < placement->count; i++) {
+        cs_shell_option(&out, "set", placement->moved[i].change);
+    }
     for (size_t i = 0; i < row->finding->n_steps; i++) {
         cs_shell_option(&out, "fault", row->faults[i]);
     }

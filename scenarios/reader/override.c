@@ -401,6 +401,33 @@ static cJSON *enter_open(struct cs_reader *reader, const struct cs_override *ove
     return object;
 }
 
+/* Every cluster has a core group, also if the file doesn't list it. */
+static void open_core_group(struct cs_reader *reader, const struct cs_override *override,
+                            cJSON *root, const struct segment *segment)
+{
+    static const char name[] = "Cluster Group";
+    cJSON *groups = cs_json_member(root, "Groups");
+    if (segment->last || strcmp(segment->name, "Groups") != 0 || segment->selector == NULL ||
+        cs_compare_names(segment->selector, name) != 0 || cs_json_member(root, "Nodes") == NULL ||
+        (groups != NULL && !cJSON_IsArray(groups))) {
+        return;
+    }
+    if (groups == NULL) {
+        groups = cs_json_list(reader->json, override->place);
+        cs_json_put(reader->json, root, "Groups", override->place, groups);
+    }
+    for (const cJSON *group = groups->child; group != NULL; group = group->next) {
+        if (cJSON_IsTrue(cs_json_member(group, "IsCoreGroup")) ||
+            (name_of(group) != NULL && cs_compare_names(name_of(group), name) == 0)) {
+            return;
+        }
+    }
+    cJSON *core = cs_json_object(reader->json, override->place);
+    cs_json_put(reader->json, core, "Name", override->place,
+                cs_json_string(reader->json, override->place, name));
+    cs_json_append(reader->json, groups, core);
+}
+
 void cs_override_apply(struct cs_reader *reader, cJSON *root, const struct cs_override *override)
 {
     cJSON *object = root;
@@ -408,6 +435,9 @@ void cs_override_apply(struct cs_reader *reader, cJSON *root, const struct cs_ov
     for (const char *at = override->path; !segment.last;) {
         if (!next_segment(reader, override, &at, &segment)) {
             return;
+        }
+        if (object == root) {
+            open_core_group(reader, override, root, &segment);
         }
         object = enter_open(reader, override, root, object, &segment);
         if (segment.last && segment.selector == NULL && cJSON_IsObject(object)) {

@@ -279,6 +279,14 @@ static size_t repeated_single(const struct grouping *g, const struct cs_weak_pai
     size_t second = (size_t)(pair->second - search->failures);
     size_t service = (size_t)(pair->outage.service - search->services);
     const struct cs_downtime both = {.total = pair->outage.downtime, .lasts = pair->outage.lasts};
+    for (size_t i = 0; search->singles[first].moves_roles && i < pair->second->n_outages; i++) {
+        const struct cs_weak_outage *worst = &pair->second->outages[i];
+        const struct cs_downtime placed = {.total = worst->downtime, .lasts = worst->lasts};
+        if (worst->service == pair->outage.service && worst->needs_placement &&
+            !cs_is_worse_together(both, search->singles[first].watched[service], placed)) {
+            return g->groups.of_single[second];
+        }
+    }
     for (size_t i = g->mirror[second]; i < search->count; i++) {
         if (g->mirror[i] == g->mirror[second] && g->groups.of_single[i] != SIZE_MAX &&
             !cs_is_worse_together(both, search->singles[first].watched[service],

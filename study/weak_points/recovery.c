@@ -123,14 +123,33 @@ static void move_roles_back(struct cs_arena *arena, struct cs_simulator *simulat
     wait(simulator, SETTLING);
 }
 
-enum cs_recovery cs_recovery_of(struct cs_arena *arena, struct cs_simulator *simulator,
-                                const struct cs_failure *const *failures, size_t count, int service)
+/* Notes `way` for the services that work again; returns whether any is left. */
+static bool note_returns(const struct cs_weak_search *search, const struct cs_simulator *simulator,
+                         enum cs_recovery way, enum cs_recovery *ways)
 {
-    if (!cs_simulator_downtime(simulator, service).lasts) {
-        return CS_RECOVERY_AUTOMATIC;
+    bool is_left = false;
+    for (size_t s = 0; s < search->n_services; s++) {
+        if (ways[s] == CS_RECOVERY_NONE && !search->services[s].is_always_out) {
+            bool lasts = cs_simulator_downtime(simulator, search->measured[s]).lasts;
+            ways[s] = lasts ? CS_RECOVERY_NONE : way;
+            is_left = is_left || lasts;
+        }
     }
-    const struct cs_saved_run *saved = cs_simulator_save(arena, simulator);
-    for (enum cs_recovery way = CS_RECOVERY_MANUAL; way <= CS_RECOVERY_REPAIR; way++) {
+    return is_left;
+}
+
+const enum cs_recovery *cs_recoveries_of(struct cs_arena *arena,
+                                         const struct cs_weak_search *search,
+                                         struct cs_simulator *simulator,
+                                         const struct cs_failure *const *failures, size_t count)
+{
+    enum cs_recovery *ways = CS_NEW_ARRAY(arena, enum cs_recovery, search->n_services + 1);
+    for (size_t s = 0; s < search->n_services; s++) {
+        ways[s] = CS_RECOVERY_NONE;
+    }
+    bool is_left = note_returns(search, simulator, CS_RECOVERY_AUTOMATIC, ways);
+    const struct cs_saved_run *saved = is_left ? cs_simulator_save(arena, simulator) : NULL;
+    for (enum cs_recovery way = CS_RECOVERY_MANUAL; is_left && way <= CS_RECOVERY_REPAIR; way++) {
         cs_simulator_restore(simulator, saved);
         for (size_t i = 0; i < count; i++) {
             if (way == CS_RECOVERY_REPAIR || needs_only_operator(failures[i])) {
@@ -143,25 +162,30 @@ enum cs_recovery cs_recovery_of(struct cs_arena *arena, struct cs_simulator *sim
         start_roles(arena, simulator, false);
         recover_databases(arena, simulator);
         wait(simulator, way == CS_RECOVERY_REPAIR ? RESTORING : SETTLING);
-        if (cs_simulator_downtime(simulator, service).lasts) {
+        if (note_returns(search, simulator, way, ways)) {
             move_roles_back(arena, simulator, failures[0]->fault.steps->node);
         }
-        if (!cs_simulator_downtime(simulator, service).lasts) {
-            return way;
-        }
+        is_left = note_returns(search, simulator, way, ways);
     }
-    return CS_RECOVERY_NONE;
+    return ways;
+}
+
+void cs_run_alone(struct cs_simulator *simulator, const struct cs_failure *failure,
+                  uint32_t replication, cs_time until)
+{
+    cs_simulator_begin(simulator, replication);
+    cs_simulator_inject(simulator, (struct cs_injection){&failure->fault, CS_FIRST_FAULT});
+    (void)cs_simulator_advance(simulator, until);
 }
 
 void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,
-                        const struct cs_failure *failure, cs_time repair_time)
+                        const struct cs_failure *failure, uint32_t replication, cs_time repair_time)
 {
     const struct cs_design *design = cs_simulator_world(simulator)->design;
     const cs_time mean = cs_dist_mean(&design->reaction.dist);
     const cs_time reaction = mean < CS_YEAR ? mean : CS_YEAR;
     const cs_time repaired = CS_FIRST_FAULT + repair_time;
-    cs_simulator_begin(simulator, 0);
-    cs_simulator_inject(simulator, (struct cs_injection){&failure->fault, CS_FIRST_FAULT});
+    cs_run_alone(simulator, failure, replication, 0);
     if (!design->no_reaction && design->infrastructure.mirror.present &&
         2 * reaction < repair_time) {
         wait(simulator, CS_FIRST_FAULT + reaction);

@@ -21,11 +21,61 @@ struct cs_variant cs_weak_replay(struct cs_arena *arena, const struct cs_weak_se
         const struct cs_weak_step *step = &finding->steps[i];
         faults[i] = (struct cs_injection){&single_of(search, step)->failure->fault, step->at};
     }
-    return (struct cs_variant){search->scenario, faults, finding->n_steps, finding->replication,
-                               finding->until};
+    return (struct cs_variant){search->scenario,     faults,         finding->n_steps,
+                               finding->replication, finding->until, finding->placement};
 }
 
 /* ---- Figures ---- */
+
+/* Replays the finding on the simulator, and lists its outages with that of `service` first. */
+static struct cs_weak_outage *find_outages(struct cs_arena *arena,
+                                           const struct cs_weak_search *search,
+                                           struct cs_simulator *simulator,
+                                           struct cs_weak_finding *finding,
+                                           const struct cs_weak_service *service)
+{
+    const struct cs_variant variant = cs_weak_replay(arena, search, finding);
+    cs_simulator_place(simulator, variant.placement);
+    cs_simulator_begin(simulator, variant.replication);
+    for (size_t i = 0; i < variant.n_faults; i++) {
+        cs_simulator_inject(simulator, variant.faults[i]);
+    }
+    (void)cs_simulator_advance(simulator, finding->until);
+    struct cs_weak_outage *outages = cs_weak_outages(arena, search, simulator, &finding->n_outages);
+    for (size_t i = 0; i < finding->n_outages; i++) {
+        if (outages[i].service == service) {
+            const struct cs_weak_outage moved = outages[i];
+            memmove(&outages[1], &outages[0], i * sizeof *outages);
+            outages[0] = moved;
+        }
+    }
+    finding->outages = outages;
+    return outages;
+}
+
+static void find_single_outages(struct cs_arena *arena, const struct cs_weak_search *search,
+                                struct cs_weak_finding *finding)
+{
+    const struct cs_weak_failure *failure = finding->steps[0].failure;
+    const struct cs_weak_outage *worst = failure->outages;
+    finding->until = worst->until;
+    finding->replication = worst->replication;
+    finding->placement = worst->placement;
+    finding->recovery = worst->recovery;
+    finding->defeats_domains = single_of(search, &finding->steps[0])->defeats_domains;
+    struct cs_simulator *simulator = cs_weak_simulator(arena, search);
+    struct cs_weak_outage *outages = find_outages(arena, search, simulator, finding,
+                                                  worst->service);
+    cs_simulator_free(simulator);
+    CS_ASSERT(outages->service == worst->service && outages->downtime == worst->downtime);
+    for (size_t i = 0; i < finding->n_outages; i++) {
+        outages[i].limit = outages[i].service->limits[failure->after];
+        for (size_t k = 0; k < failure->n_outages; k++) {
+            outages[i].missed = outages[i].missed ||
+                                (worst[k].service == outages[i].service && worst[k].missed);
+        }
+    }
+}
 
 static void find_pair_outages(struct cs_arena *arena, const struct cs_weak_search *search,
                               struct cs_weak_finding *finding,
@@ -40,22 +90,11 @@ static void find_pair_outages(struct cs_arena *arena, const struct cs_weak_searc
     finding->until = cs_what_if_until(arena, cs_variant_scenario(arena, &variant), CS_FIRST_FAULT);
 
     struct cs_simulator *simulator = cs_weak_simulator(arena, search);
-    cs_simulator_inject(simulator, variant.faults[0]);
-    cs_simulator_inject(simulator, variant.faults[1]);
-    (void)cs_simulator_advance(simulator, finding->until);
-    struct cs_weak_outage *outages = cs_weak_outages(arena, search, simulator, &finding->n_outages);
-    for (size_t i = 0; i < finding->n_outages; i++) {
-        if (outages[i].service == service) {
-            const struct cs_weak_outage moved = outages[i];
-            memmove(&outages[1], &outages[0], i * sizeof *outages);
-            outages[0] = moved;
-        }
-    }
-    finding->outages = outages;
+    (void)find_outages(arena, search, simulator, finding, service);
     finding->alone = first->watched[lead].total > second->watched[lead].total
                          ? first->watched[lead].total
                          : second->watched[lead].total;
-    finding->recovery = cs_recovery_of(arena, simulator, failures, 2, search->measured[lead]);
+    finding->recovery = cs_recoveries_of(arena, search, simulator, failures, 2)[lead];
     cs_simulator_free(simulator);
 }
 
@@ -112,7 +151,12 @@ static const char *title_of(const struct cs_weak_search *search, const struct cs
     const struct cs_failure *first = single_of(search, &finding->steps[0])->failure;
     const char *title = deed_of(story, first, 0, true);
     if (finding->kind == CS_WEAK_SINGLE) {
-        return title;
+        bool is_implied = first->fault.steps->node != CS_NONE || first->after == CS_AFTER_HOST ||
+                          first->fault.steps->verb == CS_V_FAIL_DOMAIN;
+        return is_implied || !finding->steps[0].failure->outages->needs_placement
+                   ? title
+                   : CS_FILLED(story->arena, story->language, CS_T_FINDING_PLACED, {"title", title},
+                               {"condition", finding->placement->condition});
     }
     const struct cs_failure *second = single_of(search, &finding->steps[1])->failure;
     return CS_FILLED(story->arena, story->language,
@@ -304,13 +348,7 @@ void cs_finding_replay(struct cs_arena *arena, const struct cs_weak_search *sear
                        struct cs_weak_finding *finding, const struct cs_weak_service *service)
 {
     if (finding->n_steps == 1) {
-        const struct cs_weak_failure *failure = finding->steps[0].failure;
-        finding->until = single_of(search, &finding->steps[0])->until;
-        finding->replication = single_of(search, &finding->steps[0])->replication;
-        finding->outages = failure->outages;
-        finding->n_outages = failure->n_outages;
-        finding->recovery = failure->recovery;
-        finding->defeats_domains = single_of(search, &finding->steps[0])->defeats_domains;
+        find_single_outages(arena, search, finding);
     } else {
         find_pair_outages(arena, search, finding, service);
     }

@@ -4,6 +4,7 @@
 #define CS_STUDY_WEAK_POINTS_RESULT_H
 
 #include "reports/story/story.h"
+#include "sim/trace/failure_type.h"
 
 struct cs_advice_list;
 
@@ -42,8 +43,20 @@ extern const char *const cs_failure_phase_names[CS_FAILURE_PHASES];
 struct cs_weak_service {
     const char *id, *name; /* "client/Log in", "Log in" */
     enum cs_service_class rank;
-    bool has_target;    /* for the length of its outages */
-    bool is_always_out; /* also without a failure: it is in no list */
+    bool has_target;                /* for the length of its outages */
+    bool is_always_out;             /* also without a failure: it is in no list */
+    cs_time limits[CS_AFTER_TYPES]; /* for one outage after such a failure; 0: none */
+};
+
+/* Where earlier failovers have left the roles. A NULL pointer to one means: as designed. */
+struct cs_placement {
+    const struct cs_role_owner {
+        const char *role, *node;
+        const char *change; /* for --set: "Groups[App].OwnerNode=N2" */
+        bool fails_back;    /* to that node */
+    } * moved;              /* the roles that are not where the design has them; at least one */
+    size_t count;
+    const char *condition; /* "while the roles run in Room B" */
 };
 
 /* What a replay does to a service. */
@@ -52,7 +65,16 @@ struct cs_weak_outage {
     cs_time downtime, longest; /* until the end of the replay */
     bool lasts;                /* it is still unavailable then */
     cs_time limit;             /* of its target after such a failure; 0: none, or not judged */
-    bool missed;
+    bool missed;               /* in any run and placement */
+    /* The rest is only set in the outages of a struct cs_weak_failure. Each of those is the worst
+     * of all runs and placements, and has its own replay: */
+    const struct cs_placement *placement;
+    uint32_t replication;
+    cs_time until;
+    bool needs_placement; /* with the roles as designed there is no outage, or none that lasts */
+    enum cs_recovery recovery;
+    double missed_share;      /* of the times that the failure happens: 0 to 1 */
+    double downtime_per_year; /* with repair times, in all placements; 0: unknown */
 };
 
 /* A failure, or planned maintenance, that was simulated. */
@@ -62,6 +84,7 @@ struct cs_weak_failure {
     const char *part;  /* the name of what fails; NULL: several things do */
     const char *group; /* of the heat map: "Cluster1", "Storage", "SQL Server" */
     bool planned;
+    enum cs_failure_type after;
     size_t stands_for; /* 1, or more for identical recording servers; 0: another stands for it */
     double per_year;   /* of one of them; 0: no rate is known */
     double downtime_per_year; /* of one of them, for outages[0].service; 0: unknown */
@@ -70,6 +93,19 @@ struct cs_weak_failure {
     size_t n_outages;
     enum cs_recovery recovery;
     bool missed; /* a target */
+};
+
+/* The verdict on a service, or on identical ones, after the single failures of one type. */
+struct cs_outage_verdict {
+    enum cs_failure_type type;
+    size_t n_failures; /* of the type; 0: the design has none, so nothing is tested */
+    /* The worst outage, and its failure; NULL: none interrupts the service. */
+    const struct cs_weak_outage *outage;
+    const struct cs_weak_failure *failure;
+    cs_time limit;          /* 0: none applies */
+    size_t n_missed;        /* failures that miss it */
+    double missed_per_year; /* on any of the servers, by the failures that have a rate */
+    bool is_always_out;     /* also without a failure, so the rest says nothing */
 };
 
 /* Two failures that are worse than each alone, in the phase in which they are worst. */
@@ -100,7 +136,9 @@ struct cs_weak_finding {
     size_t n_steps;
     enum cs_failure_phase phase; /* with two steps */
     cs_time until;               /* the end of the replay */
-    uint32_t replication;        /* of the replay: 0, or the first of 100 that misses a target */
+    /* Of the replay. That of a single failure is the worst for the first service. */
+    uint32_t replication;
+    const struct cs_placement *placement;
     /* At least one, the most important first. Of two steps: first what is worse than alone. */
     const struct cs_weak_outage *outages;
     size_t n_outages;

@@ -73,9 +73,16 @@ static void list_services(struct cs_weak_search *search)
                 arena, cs_languages[0], CS_T_FINDING_ALWAYS_OUT, {"name", cs_story_name(id)});
         }
         search->measured[search->n_services] = s;
-        search->services[search->n_services++] = (struct cs_weak_service){
-            id, cs_service_name(arena, cs_languages[0], id), cs_service_class_of(id), has_target,
-            cs_simulator_downtime(simulator, s).lasts};
+        struct cs_weak_service *service = &search->services[search->n_services++];
+        *service = (struct cs_weak_service){
+            .id = id,
+            .name = cs_service_name(arena, cs_languages[0], id),
+            .rank = cs_service_class_of(id),
+            .has_target = has_target,
+            .is_always_out = cs_simulator_downtime(simulator, s).lasts};
+        for (enum cs_failure_type type = 0; has_target && type < CS_AFTER_TYPES; type++) {
+            service->limits[type] = cs_outage_limit(measures->targets[s], type);
+        }
     }
     for (size_t i = 0; i < search->catalogue->n_left_out; i++) {
         search->left_out[search->n_left_out++] = search->catalogue->left_out[i];
@@ -90,7 +97,6 @@ static int by_downtime(const void *left, const void *right)
     const struct cs_weak_outage *a = left;
     const struct cs_weak_outage *b = right;
     int order = b->lasts - a->lasts;
-    order = order != 0 ? order : b->missed - a->missed;
     order = order != 0 ? order : cs_outage_gravity(b, a);
     return order != 0 ? order : (a->service > b->service) - (a->service < b->service);
 }
@@ -104,9 +110,8 @@ void cs_weak_outages_sort(struct cs_weak_outage *outages, size_t count)
         const struct cs_weak_outage longest = outages[place];
         cs_time margin = longest.downtime < CS_HOUR ? longest.downtime / 2 : CS_HOUR / 2;
         size_t best = place;
-        for (size_t i = place + 1;
-             i < count && outages[i].missed == longest.missed &&
-             outages[i].lasts == longest.lasts && outages[i].downtime >= longest.downtime - margin;
+        for (size_t i = place + 1; i < count && outages[i].lasts == longest.lasts &&
+                                   outages[i].downtime >= longest.downtime - margin;
              i++) {
             best = outages[i].service->rank < outages[best].service->rank ? i : best;
         }
@@ -180,6 +185,7 @@ static void list_failures(struct cs_weak_search *search)
     struct cs_arena *arena = search->arena;
     const struct cs_design *design = search->scenario->design;
     const struct cs_class_member *classes = cs_classes_of(arena, design);
+    struct cs_placements *placements = cs_placements_of(arena, search->scenario);
     size_t most = search->catalogue->count;
     search->failures = CS_NEW_ARRAY(arena, struct cs_weak_failure, most + 1);
     search->singles = CS_NEW_ARRAY(arena, struct cs_single, most + 1);
@@ -191,13 +197,17 @@ static void list_failures(struct cs_weak_search *search)
             continue;
         }
         size_t i = search->count++;
-        search->singles[i] = (struct cs_single){.failure = failure, .member = member};
+        search->singles[i] = (struct cs_single){
+            .failure = failure,
+            .member = member,
+            .placements = cs_placements_for(placements, failure)};
         search->failures[i] = (struct cs_weak_failure){
             .name = failure->fault.name,
             .title = failure->title,
             .part = failure->part == NULL ? NULL : failure->part->name,
             .group = heat_map_group(arena, design, failure, member),
             .planned = failure->planned,
+            .after = failure->after,
             .stands_for = member == NULL ? 1 : member->stands_for,
             .per_year = rate_of(design, failure)};
     }
@@ -207,7 +217,7 @@ static void list_failures(struct cs_weak_search *search)
 }
 
 static struct cs_weak_search *begin(struct cs_arena *arena, const struct cs_scenario *scenario,
-                                    const struct cs_workers *workers, uint32_t target_runs)
+                                    const struct cs_workers *workers, uint32_t runs)
 {
     struct cs_scenario *calm = CS_NEW(arena, struct cs_scenario);
     *calm = *scenario;
@@ -216,7 +226,7 @@ static struct cs_weak_search *begin(struct cs_arena *arena, const struct cs_scen
     struct cs_weak_search *search = CS_NEW(arena, struct cs_weak_search);
     search->arena = arena;
     search->scenario = calm;
-    search->target_runs = target_runs;
+    search->runs = runs;
     search->catalogue = cs_catalogue_of(arena, calm->design);
     list_services(search);
     list_failures(search);

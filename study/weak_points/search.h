@@ -1,12 +1,14 @@
 /* study/weak_points/search.h: the state of a search, for the files of this folder.
  *
- * search.c lists services and failures, singles.c simulates each failure alone, pairs.c two at a
- * time. findings.c merges and ranks the outcomes; replay.c gives each row its figures and words. */
+ * search.c lists services and failures, singles.c simulates each failure alone (worst.c in all
+ * runs and placements), pairs.c two at a time.
+ * findings.c merges and ranks the outcomes; replay.c gives each row its figures and words. */
 #ifndef CS_STUDY_WEAK_POINTS_SEARCH_H
 #define CS_STUDY_WEAK_POINTS_SEARCH_H
 
 #include "study/weak_points/classes.h"
 #include "study/weak_points/phases.h"
+#include "study/weak_points/placements.h"
 #include "study/weak_points/weak_points.h"
 
 /* Observation time of a pair, from its first failure. */
@@ -17,10 +19,11 @@ struct cs_single {
     const struct cs_failure *failure;
     const struct cs_class_member *member; /* NULL: it is not a computer's */
     struct cs_failure_phases phases;
-    /* Within CS_PAIR_WATCH; `lasts` also if the service is lost for good only later. */
+    const struct cs_placement_choice *placements;
+    /* As designed, within CS_PAIR_WATCH; `lasts` also if the service is lost for good only later.
+     */
     struct cs_downtime *watched;
-    cs_time until;        /* of its replay */
-    uint32_t replication; /* of its replay */
+    bool moves_roles;     /* from where the design has them */
     bool defeats_domains; /* as in struct cs_weak_finding */
 };
 
@@ -59,7 +62,7 @@ struct cs_weak_search {
     struct cs_single *singles;
     struct cs_pair_list *pairs;
     size_t count;
-    uint32_t target_runs; /* in which a target must be met */
+    uint32_t runs; /* of each failure in each placement, at most */
 };
 
 /* ---- search.c ---- */
@@ -93,16 +96,21 @@ bool cs_can_be_second(const struct cs_weak_failure *failure);
 
 /* ---- recovery.c ---- */
 
-/* How the outage of a measured service ends, in the simulator's run with these failures. The run
- * goes on for that. */
-enum cs_recovery cs_recovery_of(struct cs_arena *arena, struct cs_simulator *simulator,
-                                const struct cs_failure *const *failures, size_t count,
-                                int service);
+/* Makes a new run with the failure alone, up to `until`. */
+void cs_run_alone(struct cs_simulator *simulator, const struct cs_failure *failure,
+                  uint32_t replication, cs_time until);
+
+/* By service of the search: how its outage ends, in the simulator's run with these failures. The
+ * run goes on for that. The list is the arena's. */
+const enum cs_recovery *cs_recoveries_of(struct cs_arena *arena,
+                                         const struct cs_weak_search *search,
+                                         struct cs_simulator *simulator,
+                                         const struct cs_failure *const *failures, size_t count);
 
 /* Makes a new run in which the failure is repaired after `repair`, and an operator then starts the
  * roles that have failed, as in a campaign. */
 void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,
-                        const struct cs_failure *failure, cs_time repair);
+                        const struct cs_failure *failure, uint32_t replication, cs_time repair);
 
 /* Whether a failure that has a failure process lasts until somebody repairs it. */
 bool cs_waits_for_repair(const struct cs_failure *failure);

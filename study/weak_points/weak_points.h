@@ -15,10 +15,18 @@ struct cs_weak_search *cs_weak_search_new(struct cs_arena *arena,
                                           const struct cs_scenario *scenario,
                                           const struct cs_workers *workers);
 
-/* The same, but a target need only be met in a few runs: enough to rank variants of a design. */
+/* The same with 4 runs of each failure and placement instead of 100: enough to rank variants of a
+ * design. */
 struct cs_weak_search *cs_weak_search_glance(struct cs_arena *arena,
                                              const struct cs_scenario *scenario,
                                              const struct cs_workers *workers);
+
+/* The verdict on `count` services, such as "client/Log in" or identical recording servers, after
+ * the failures of a type other than planned maintenance. It refers to the search, and uses its
+ * arena. */
+struct cs_outage_verdict cs_weak_verdict(const struct cs_weak_search *search,
+                                         const char *const *services, size_t count,
+                                         enum cs_failure_type type);
 
 /* Simulates the pairs of shard `shard` (from 0) of `shards`. False when the user interrupted it:
  * the search then has those that were complete. */

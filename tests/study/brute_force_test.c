@@ -14,18 +14,20 @@
 enum { SERVICES = 32 };
 
 struct effect {
-    cs_time downtime[SERVICES];
+    cs_time downtime[SERVICES], longest[SERVICES];
     bool lasts[SERVICES];
 };
 
 struct alone {
-    struct effect watched;          /* in three hours */
-    struct effect whole;            /* in a run of the length that `run --fault` chooses */
+    struct effect watched; /* in three hours */
+    struct effect whole;   /* in a run of the length that `run --fault` chooses */
+    cs_time until;
     cs_time gap[CS_FAILURE_PHASES]; /* 0: it has no such phase */
 };
 
 struct loop {
     const struct cs_scenario *scenario;
+    const struct cs_scenario *moved; /* with all roles on the last node */
     const struct cs_catalogue *catalogue;
     const struct cs_weak_points *points; /* what is tested; the loop reads only its services */
     struct alone *alone;
@@ -40,6 +42,10 @@ static struct effect effect_of(const struct loop *loop, const struct cs_story *s
         const struct cs_served *served = cs_served_find(outages, loop->points->services[s].id);
         cr_assert_not_null(served, "%s", loop->points->services[s].id);
         effect.downtime[s] = served->total;
+        for (size_t i = 0; i < served->n_outages; i++) {
+            cs_time span = served->outages[i].to - served->outages[i].from;
+            effect.longest[s] = span > effect.longest[s] ? span : effect.longest[s];
+        }
         effect.lasts[s] = served->n_outages > 0 && served->outages[served->n_outages - 1].lasts;
     }
     return effect;
@@ -110,6 +116,7 @@ static struct alone run_alone(const struct loop *loop, const struct cs_failure *
     find_gaps(story->trace, alone.gap);
     variant.until = CS_FIRST_FAULT + CS_HOUR;
     variant.until = cs_what_if_until(arena, cs_variant_scenario(arena, &variant), CS_FIRST_FAULT);
+    alone.until = variant.until;
     alone.whole = effect_of(loop, cs_variant_story(arena, &variant));
     cs_arena_free(arena);
     return alone;
@@ -126,21 +133,59 @@ static size_t rows_with(const struct cs_weak_points *points, const struct cs_wea
     return rows;
 }
 
+static struct effect run_in(const struct loop *loop, size_t place, struct cs_variant variant)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_injection fault = {&loop->catalogue->list[place].fault, CS_FIRST_FAULT};
+    variant.faults = &fault;
+    variant.n_faults = 1;
+    const struct effect effect = effect_of(loop, cs_variant_story(arena, &variant));
+    cs_arena_free(arena);
+    return effect;
+}
+
+static void expect_no_worse(const struct loop *loop, const struct cs_weak_failure *found,
+                            const struct effect *effect)
+{
+    for (size_t s = 0; s < loop->points->n_services; s++) {
+        const struct cs_weak_outage *worst = NULL;
+        for (size_t i = 0; i < found->n_outages; i++) {
+            worst = found->outages[i].service == &loop->points->services[s] ? &found->outages[i]
+                                                                            : worst;
+        }
+        cr_expect(effect->downtime[s] == 0 ||
+                      (worst != NULL && (worst->lasts || (!effect->lasts[s] &&
+                                                          effect->longest[s] <= worst->longest))),
+                  "%s: a run is worse for %s", found->name, loop->points->services[s].id);
+    }
+}
+
+/* Each outage is that of its replay, and no other run is worse, on whichever node the roles are. */
 static void check_single(struct loop *loop, size_t place)
 {
+    enum { RUNS = 6 };
     const struct cs_weak_failure *found = &loop->points->failures[place];
-    const struct effect *effect = &loop->alone[place].whole;
-    size_t interrupted = 0;
+    const size_t interrupted = found->n_outages;
     cr_assert_str_eq(found->name, loop->catalogue->list[place].fault.name);
-    for (size_t s = 0; s < loop->points->n_services; s++) {
-        interrupted += effect->downtime[s] > 0;
+    for (const struct cs_weak_outage *it = found->outages; it < found->outages + interrupted;
+         it++) {
+        size_t s = (size_t)(it->service - loop->points->services);
+        const struct effect effect = run_in(loop, place,
+                                            (struct cs_variant){.scenario = loop->scenario,
+                                                                .replication = it->replication,
+                                                                .until = it->until,
+                                                                .placement = it->placement});
+        cr_expect(it->downtime == effect.downtime[s] && it->lasts == effect.lasts[s], "%s: %s",
+                  found->name, it->service->id);
     }
-    cr_expect_eq(found->n_outages, interrupted, "%s", found->name);
-    for (size_t i = 0; i < found->n_outages; i++) {
-        size_t s = (size_t)(found->outages[i].service - loop->points->services);
-        cr_expect(found->outages[i].downtime == effect->downtime[s] &&
-                      found->outages[i].lasts == effect->lasts[s],
-                  "%s: %s", found->name, found->outages[i].service->id);
+    expect_no_worse(loop, found, &loop->alone[place].whole);
+    for (uint32_t run = 0; run < 2 * RUNS; run++) {
+        const struct effect effect = run_in(
+            loop, place,
+            (struct cs_variant){.scenario = run < RUNS ? loop->scenario : loop->moved,
+                                .replication = run % RUNS,
+                                .until = loop->alone[place].until});
+        expect_no_worse(loop, found, &effect);
     }
     bool is_weak = interrupted > 0 && !loop->catalogue->list[place].planned;
     cr_expect_eq(rows_with(loop->points, found), is_weak, "%s", found->name);
@@ -231,6 +276,19 @@ failures_of(struct cs_arena *arena, const struct cs_design *design, const char *
     return kept;
 }
 
+static const struct cs_scenario *on_last_node(struct cs_arena *arena,
+                                              const struct cs_scenario *scenario)
+{
+    struct cs_scenario *moved = CS_COPY_ARRAY(arena, scenario, 1);
+    struct cs_design *design = CS_COPY_ARRAY(arena, scenario->design, 1);
+    design->groups = CS_COPY_ARRAY(arena, design->groups, (size_t)design->n_groups);
+    for (int g = 0; g < design->n_groups; g++) {
+        design->groups[g].initial_owner = design->n_nodes - 1;
+    }
+    moved->design = design;
+    return moved;
+}
+
 static struct loop check_design(const char *path, const char *const *changes,
                                 const char *workstation)
 {
@@ -239,6 +297,7 @@ static struct loop check_design(const char *path, const char *const *changes,
     struct cs_weak_search *search = cs_weak_search_new(arena, loop.scenario, &cs_serial_workers);
     cr_assert(cs_weak_search_pairs(search, 0, 1, &cs_serial_workers));
     loop.points = cs_weak_search_result(search, &cs_serial_workers);
+    loop.moved = on_last_node(arena, loop.scenario);
     loop.catalogue = failures_of(arena, loop.scenario->design, workstation);
     size_t count = loop.catalogue->count;
     cr_assert(loop.points->n_services <= SERVICES && loop.points->n_failures == count);

@@ -48,7 +48,7 @@ static void judge(struct check *check, size_t first, size_t second, cs_time gap)
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_injection faults[] = {{&check->all->list[first].fault, CS_FIRST_FAULT},
                                           {&check->all->list[second].fault, CS_FIRST_FAULT + gap}};
-    const struct cs_variant variant = {check->calm, faults, 2, 0, faults[1].at + WATCH};
+    const struct cs_variant variant = {check->calm, faults, 2, 0, faults[1].at + WATCH, NULL};
     const struct cs_judgement *judgement = cs_oracle_judge(
         arena, cs_variant_story(arena, &variant)->trace);
     for (size_t i = 0; i < judgement->rule_count; i++) {

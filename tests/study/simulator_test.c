@@ -45,7 +45,7 @@ Test(simulator, a_restored_run_has_the_outages_of_an_ordinary_one)
             cs_simulator_inject(simulator, faults[1]);
             cr_assert(cs_simulator_advance(simulator, 2 * CS_HOUR));
             interrupted += compare(simulator,
-                                   &(struct cs_variant){calm, faults, 2, 0, 2 * CS_HOUR});
+                                   &(struct cs_variant){calm, faults, 2, 0, 2 * CS_HOUR, NULL});
         }
     }
     cr_expect_gt(interrupted, 100);
@@ -79,7 +79,7 @@ Test(simulator, roles_have_the_outages_of_an_ordinary_run_despite_auxiliary_reso
         cs_simulator_inject(simulator, faults[1]);
         cr_assert(cs_simulator_advance(simulator, CS_HOUR));
         const struct cs_outages *outages = cs_outages_find(
-            cs_variant_story(arena, &(struct cs_variant){calm, faults, 2, 0, CS_HOUR}));
+            cs_variant_story(arena, &(struct cs_variant){calm, faults, 2, 0, CS_HOUR, NULL}));
         for (int role = 1; role < measures->n_roles - 1; role++) { /* the first is the core group */
             const char *id = measures->subjects[measures->n_clients + role];
             cs_time found = cs_simulator_downtime(simulator, measures->n_clients + role).total;

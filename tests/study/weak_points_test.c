@@ -80,7 +80,7 @@ Test(weak_search, single_failures_say_how_they_end_and_what_they_cost)
     cr_expect_eq(row_of(points, CS_WEAK_SINGLE, "HangService Milestone XProtect Management Server")
                      ->recovery,
                  CS_RECOVERY_MANUAL);
-    cr_expect_null(row_of(points, CS_WEAK_SINGLE, "PowerLoss Cluster2"));
+    cr_expect_eq(row_of(points, CS_WEAK_SINGLE, "PowerLoss Cluster2"), node, "after a failover");
     cr_expect_null(row_of(points, CS_WEAK_SINGLE, "PowerLoss OPS1"), "a workstation");
     cr_expect(points->is_partial);
 }
@@ -100,19 +100,41 @@ Test(weak_search, pairs_and_latent_failures_of_the_guide)
     cr_expect(points->n_pairs > 1000 && points->n_findings < 100 && !points->is_partial);
 }
 
-Test(weak_search, a_target_must_be_met_in_every_run)
+static const struct cs_weak_outage *worst_of(const struct cs_weak_points *points,
+                                             const char *failure, const char *service)
+{
+    for (const struct cs_weak_failure *it = points->failures;
+         it < points->failures + points->n_failures; it++) {
+        for (size_t i = 0; strcmp(it->name, failure) == 0 && i < it->n_outages; i++) {
+            if (strcmp(it->outages[i].service->name, service) == 0) {
+                return &it->outages[i];
+            }
+        }
+    }
+    return NULL;
+}
+
+static const struct cs_weak_points *with_limit(cs_time limit)
+{
+    const char *target = cs_arena_printf(arena, "Targets={\"Log in\":\"%dms\"}",
+                                         (int)(limit / CS_MS));
+    return points_of(GUIDE, CHANGES(target), false);
+}
+
+Test(weak_search, a_target_must_be_met_in_every_run_and_changes_no_figure)
 {
     const char *name = "PowerLoss Cluster1";
-    const struct cs_weak_failure *alone =
-        row_of(points_of(GUIDE, NULL, false), CS_WEAK_SINGLE, name)->failures[0];
-    cr_assert_str_eq(alone->name, name);
-    const char *tight = cs_arena_printf(arena, "Targets={\"Log in\":\"%llds\"}",
-                                        (long long)(alone->outages->longest / CS_SECOND + 2));
-    const struct cs_weak_points *points = points_of(GUIDE, CHANGES(tight), false);
-    const struct cs_weak_finding *row = row_of(points, CS_WEAK_SINGLE, name);
-    cr_expect(row->missed && row->outages->longest > row->outages->limit);
-    cr_expect_str_eq(row->failures[0]->name, name);
-    cr_expect(row->failures[0]->missed, "although its first run meets the target");
+    const struct cs_weak_outage *worst = worst_of(points_of(GUIDE, NULL, false), name, "Log in");
+    cr_assert_gt(worst->replication, 0);
+    const struct cs_weak_points *points = with_limit(worst->longest - CS_MS);
+    const struct cs_weak_outage *tight = worst_of(points, name, "Log in");
+    const struct cs_weak_outage *loose = worst_of(with_limit(worst->longest + CS_MS), name,
+                                                  "Log in");
+    cr_expect(tight->missed && !loose->missed);
+    cr_expect(tight->longest == worst->longest && loose->longest == worst->longest);
+    /* One of 100 runs, during the half of the time in which the roles are there. */
+    cr_expect_float_eq(tight->missed_share, 0.005, 0.0005);
+    cr_expect(row_of(points, CS_WEAK_SINGLE, name)->missed);
     cr_expect_not(row_of(points, CS_WEAK_SINGLE, "KillService SQL Server")->missed);
     cr_expect(row_of(points, CS_WEAK_SINGLE, "FailStorage")->missed);
 }
@@ -224,7 +246,9 @@ Test(weak_search, no_room_or_link_stops_the_airports_log_in_unless_the_witness_i
         bool of_domain = strstr(it->name, " Room ") != NULL;
         tried += of_domain;
         for (size_t k = 0; of_domain && k < it->n_outages; k++) {
-            cr_expect(!it->outages[k].lasts || it->outages[k].service->rank != CS_SERVICE_LOG_IN,
+            cr_expect(!it->outages[k].lasts || it->outages[k].service->rank != CS_SERVICE_LOG_IN ||
+                          (it->outages[k].needs_placement &&
+                           strcmp(it->name, "CutLink Room A Room B") == 0),
                       "%s", it->name);
         }
     }

@@ -107,11 +107,11 @@ Test(weak_points, a_class_of_recorders_a_short_ttl_and_sql_server_outside)
 {
     expect("@ init design d.json --template xprotect --sites 2 --sql outside --witness cloud "
            "--recording-servers 4 >o\n" QUICK " --target 'Log in=5m' --json >j\n"
-           "jq -r '.findings[2].text | .label, .recommendation' j",
+           "jq -r '.findings[].text | .label, .recommendation' j",
            0,
            "REC2 loses power (sum of 2 recording servers)\n" /* those on the subnet of one site */
            "Add a failover recording server as a cold standby for all 4 ");
-    expect("jq -r '.findings[0].text.label' j", 0, "Site A loses power"); /* it has SQL1 */
+    expect("jq -r '.findings[:2][].text.label' j", 0, "Site A loses power"); /* it has SQL1 */
     expect("jq -r '.findings[].text.recommendation' j", 0, "HostRecordTTL of VMS from 300 to 60 s");
     expect("jq -c '[.failures[] | select(.title | test(\"SQL Server hangs|SQL1.*crash\")) | "
            ".perYear > 0]' j",

@@ -1,0 +1,19 @@
+/* study/placement.h: a design whose roles begin on other nodes. */
+#ifndef CS_STUDY_PLACEMENT_H
+#define CS_STUDY_PLACEMENT_H
+
+#include "models/design/design.h"
+#include "study/weak_points/result.h"
+
+/* Fills `groups`, which has room for those of the design, with these in the placement; NULL: as
+ * designed. The placement may be that of a similar design: a role or node that this one lacks is
+ * ignored, and a role that fails back stays as designed unless it is placed on a preferred owner.
+ */
+void cs_place_roles(const struct cs_design *design, const struct cs_placement *placement,
+                    struct cs_group *groups);
+
+/* The design itself for NULL; else a copy in the arena, which shares all but the roles with it. */
+const struct cs_design *cs_design_placed(struct cs_arena *arena, const struct cs_design *design,
+                                         const struct cs_placement *placement);
+
+#endif

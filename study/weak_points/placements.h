@@ -1,0 +1,30 @@
+/* study/weak_points/placements.h: where ordinary failovers leave the roles, and which of those
+ * placements a failure is tried from. They are drawn as the years of a campaign begin. */
+#ifndef CS_STUDY_WEAK_POINTS_PLACEMENTS_H
+#define CS_STUDY_WEAK_POINTS_PLACEMENTS_H
+
+#include "study/faults/catalogue.h"
+#include "study/weak_points/result.h"
+
+enum { CS_MOST_PLACEMENTS = 12 }; /* for one failure, whatever the size of the cluster */
+
+/* The first is the design's own, also if the roles never return there. */
+struct cs_placement_choice {
+    struct cs_tried_placement {
+        const struct cs_placement *placement; /* NULL: as designed */
+        double share; /* of the time, in it or in those that it stands for; 1 in all */
+    } list[CS_MOST_PLACEMENTS];
+    size_t count;
+};
+
+struct cs_placements;
+
+/* They depend on the design alone. All is the arena's. */
+struct cs_placements *cs_placements_of(struct cs_arena *arena, const struct cs_scenario *scenario);
+
+/* In a cluster of more than two nodes, identical nodes that the failure doesn't name are a class:
+ * it doesn't matter which of them has a role. Not for several threads at a time. */
+const struct cs_placement_choice *cs_placements_for(struct cs_placements *placements,
+                                                    const struct cs_failure *failure);
+
+#endif

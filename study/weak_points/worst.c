@@ -1,0 +1,314 @@
+/* Repeats a failure in each placement, then with its repair, and sums up what services suffer. */
+#include "study/weak_points/worst.h"
+
+#include "campaign/single_costs.h"
+#include "study/faults/duration.h"
+
+enum {
+    REPAIR_TIMES = 8,
+    FIRST_RUNS = 4,   /* show whether a placement changes anything */
+    STEADY_RUNS = 12, /* show whether durations can matter */
+};
+
+/* What the repetitions in one placement do to one service. */
+struct tally {
+    struct cs_downtime worst;
+    uint32_t replication; /* of that */
+    /* Numbers of runs: whose outage lasts; with an outage beyond the limit; with both. */
+    uint32_t lasting, too_long, lasting_too_long;
+    double passing;   /* the sum of the downtime in the runs in which it doesn't last */
+    double mean;      /* downtime with the repair; below 0: no repair ends it */
+    cs_time repaired; /* the longest outage with a repair; CS_TIME_MAX: unknown */
+};
+
+struct trial {
+    const struct cs_placement *placement;
+    cs_time until;
+    uint32_t runs;
+    uint64_t digest;       /* of the outages in the first runs */
+    bool durations_matter; /* an outage ends by itself, or lasts only in some runs */
+    struct tally *tallies; /* by service */
+};
+
+struct trying {
+    struct cs_arena *arena;
+    const struct cs_weak_search *search;
+    struct cs_simulator *simulator;
+    const struct cs_single *single;
+    const struct cs_weak_failure *failure;
+    struct cs_weak_outage *outages; /* by service */
+};
+
+cs_time cs_end_of_replay(struct cs_arena *arena, const struct cs_weak_search *search,
+                         const struct cs_failure *failure, const struct cs_placement *placement)
+{
+    const struct cs_injection fault = {&failure->fault, CS_FIRST_FAULT};
+    const struct cs_variant variant = {.scenario = search->scenario,
+                                       .faults = &fault,
+                                       .n_faults = 1,
+                                       .until = CS_FIRST_FAULT + CS_HOUR,
+                                       .placement = placement};
+    return cs_what_if_until(arena, cs_variant_scenario(arena, &variant), CS_FIRST_FAULT);
+}
+
+static struct cs_downtime downtime_of(const struct trying *t, size_t service)
+{
+    return t->search->services[service].is_always_out
+               ? (struct cs_downtime){0}
+               : cs_simulator_downtime(t->simulator, t->search->measured[service]);
+}
+
+/* ---- Repetitions ---- */
+
+/* The lengths of outages that last say only when the replay ends. */
+static bool is_worse(struct cs_downtime a, struct cs_downtime b)
+{
+    if (a.lasts || b.lasts) {
+        return !b.lasts;
+    }
+    return a.longest > b.longest || (a.longest == b.longest && a.total > b.total);
+}
+
+static void repeat(const struct trying *t, struct trial *trial)
+{
+    static const uint64_t FNV_PRIME = 1099511628211U;
+    cs_run_alone(t->simulator, t->single->failure, trial->runs, trial->until);
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        const struct cs_downtime downtime = downtime_of(t, s);
+        struct tally *tally = &trial->tallies[s];
+        bool too_long = t->outages[s].limit > 0 && downtime.longest > t->outages[s].limit;
+        if (is_worse(downtime, tally->worst)) {
+            tally->worst = downtime;
+            tally->replication = trial->runs;
+        }
+        tally->lasting += downtime.lasts;
+        tally->too_long += too_long;
+        tally->lasting_too_long += too_long && downtime.lasts;
+        tally->passing += downtime.lasts ? 0.0 : (double)downtime.total;
+        trial->durations_matter = trial->durations_matter ||
+                                  (tally->worst.total > 0 && tally->lasting <= trial->runs);
+        if (trial->runs < FIRST_RUNS) {
+            trial->digest = (trial->digest ^ (uint64_t)downtime.total) * FNV_PRIME + 1;
+        }
+    }
+    trial->runs++;
+}
+
+/* Whether a failure that has done no harm so far, or always the same, still can do more: what the
+ * cluster notices, and what ends by itself, races with the cluster's timers. */
+static bool is_race(const struct trying *t, const struct trial *trial)
+{
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        if (trial->tallies[s].lasting > 0 && cs_weak_is_main(&t->search->services[s])) {
+            return false;
+        }
+    }
+    const struct cs_operation *fault = &t->single->failure->fault;
+    return t->single->phases.noticed || fault->steps[fault->n_steps - 1].delay > 0 ||
+           fault->steps->verb == CS_V_LOSE_PACKETS;
+}
+
+static void repeat_until(const struct trying *t, struct trial *trial, uint32_t runs)
+{
+    while (trial->runs < runs && trial->runs < t->search->runs) {
+        repeat(t, trial);
+    }
+}
+
+/* ---- With repairs ---- */
+
+/* The first service that has the gravest kind of outage; SIZE_MAX: none has any. */
+static size_t gravest(const struct trying *t, const struct trial *trial)
+{
+    size_t best = SIZE_MAX;
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        const struct tally *tally = &trial->tallies[s];
+        if (tally->worst.total > 0 &&
+            (best == SIZE_MAX || (tally->lasting > 0) > (trial->tallies[best].lasting > 0))) {
+            best = s;
+        }
+    }
+    return best;
+}
+
+/* The repair ends an outage that lasts. To one that passes it may add another, as by a failback. */
+static void set_mean(struct tally *tally, uint32_t runs, struct cs_downtime alone, double repaired)
+{
+    double lasting = (double)tally->lasting / (double)runs;
+    double added = alone.lasts ? 0.0 : repaired - (double)alone.total;
+    tally->mean = tally->passing / (double)runs + (alone.lasts ? lasting * repaired : added);
+    tally->mean = tally->mean < 0.0 ? 0.0 : tally->mean;
+}
+
+static void find_costs(const struct trying *t, struct trial *trial)
+{
+    const struct cs_failure *failure = t->single->failure;
+    const size_t lead = gravest(t, trial), services = t->search->n_services;
+    if (lead == SIZE_MAX || t->failure->per_year <= 0.0 || t->failure->planned) {
+        return;
+    }
+    const uint32_t replication = trial->tallies[lead].replication;
+    struct cs_downtime *alone = CS_NEW_ARRAY(t->arena, struct cs_downtime, services);
+    double *repaired = CS_NEW_ARRAY(t->arena, double, services);
+    cs_run_alone(t->simulator, failure, replication, trial->until);
+    for (size_t s = 0; s < services; s++) {
+        alone[s] = downtime_of(t, s);
+        trial->tallies[s].repaired = 0;
+    }
+    cs_time times[REPAIR_TIMES] = {0};
+    size_t count = cs_waits_for_repair(failure) && alone[lead].lasts ? REPAIR_TIMES : 1;
+    if (cs_waits_for_repair(failure)) {
+        cs_repair_times(t->search->scenario->design, failure->hazard, times, count);
+    }
+    for (size_t k = 0; k < count; k++) {
+        cs_run_with_repair(t->arena, t->simulator, failure, replication, times[k]);
+        for (size_t s = 0; s < services; s++) {
+            const struct cs_downtime downtime = downtime_of(t, s);
+            cs_time longest = downtime.lasts ? CS_TIME_MAX : downtime.longest;
+            repaired[s] += (double)downtime.total / (double)count;
+            if (longest > trial->tallies[s].repaired) {
+                trial->tallies[s].repaired = longest;
+            }
+        }
+    }
+    for (size_t s = 0; s < services; s++) {
+        struct tally *tally = &trial->tallies[s];
+        set_mean(tally, trial->runs, alone[s], repaired[s]);
+        tally->mean = tally->repaired == CS_TIME_MAX ? -1.0 : tally->mean;
+        tally->repaired = tally->lasting > 0 && !alone[s].lasts ? CS_TIME_MAX : tally->repaired;
+    }
+}
+
+/* ---- Placements ---- */
+
+/* A service that doesn't work there at all is a finding of the failures that move the roles. */
+static bool is_sound(const struct trying *t)
+{
+    cs_simulator_begin(t->simulator, 0);
+    (void)cs_simulator_advance(t->simulator, CS_FIRST_FAULT);
+    bool sound = true;
+    for (size_t s = 0; sound && s < t->search->n_services; s++) {
+        sound = !downtime_of(t, s).lasts;
+    }
+    return sound;
+}
+
+/* `designed` is the trial with the roles as designed, unless this is that one. It is returned if
+ * the placement changes nothing. */
+static const struct trial *try_in(const struct trying *t, const struct cs_placement *placement,
+                                  cs_time until, const struct trial *designed)
+{
+    cs_simulator_place(t->simulator, placement);
+    if (designed != NULL && !is_sound(t)) {
+        return designed;
+    }
+    struct trial *trial = CS_NEW(t->arena, struct trial);
+    *trial = (struct trial){
+        .placement = placement,
+        .until = designed == NULL
+                     ? until
+                     : cs_end_of_replay(t->arena, t->search, t->single->failure, placement),
+        .tallies = CS_NEW_ARRAY(t->arena, struct tally, t->search->n_services + 1)};
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        trial->tallies[s].repaired = CS_TIME_MAX;
+    }
+    repeat_until(t, trial, FIRST_RUNS);
+    if (designed != NULL && designed->digest == trial->digest && !t->single->phases.noticed &&
+        trial->durations_matter) {
+        return designed;
+    }
+    repeat_until(t, trial, STEADY_RUNS);
+    if (trial->durations_matter || is_race(t, trial)) {
+        repeat_until(t, trial, t->search->runs);
+    }
+    find_costs(t, trial);
+    return trial;
+}
+
+/* An outage that lasts, and is still within its limit, is judged by its known repair times. */
+static uint32_t count_misses(const struct tally *tally, cs_time limit)
+{
+    return limit > 0 && tally->repaired > limit
+               ? tally->too_long + tally->lasting - tally->lasting_too_long
+               : tally->too_long;
+}
+
+static void add_trial(const struct trying *t, const struct trial *trial, double share)
+{
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        const struct tally *tally = &trial->tallies[s];
+        struct cs_weak_outage *outage = &t->outages[s];
+        const struct cs_downtime before = {
+            .total = outage->downtime, .longest = outage->longest, .lasts = outage->lasts};
+        if (is_worse(tally->worst, before)) {
+            outage->needs_placement = trial->placement != NULL &&
+                                      (outage->needs_placement || before.total == 0 ||
+                                       tally->worst.lasts);
+            outage->downtime = tally->worst.total;
+            outage->longest = tally->worst.longest;
+            outage->lasts = tally->worst.lasts;
+            outage->placement = trial->placement;
+            outage->replication = tally->replication;
+            outage->until = trial->until;
+        }
+        uint32_t misses = count_misses(tally, outage->limit);
+        outage->missed = outage->missed || misses > 0;
+        outage->missed_share += share * (double)misses / (double)trial->runs;
+        outage->downtime_per_year = tally->mean < 0.0 || outage->downtime_per_year < 0.0
+                                        ? -1.0
+                                        : outage->downtime_per_year +
+                                              share * t->failure->per_year * tally->mean;
+    }
+}
+
+/* ---- How the outages end ---- */
+
+static void find_recoveries(const struct trying *t)
+{
+    const size_t services = t->search->n_services;
+    bool *done = CS_NEW_ARRAY(t->arena, bool, services + 1);
+    for (size_t first = 0; first < services; first++) {
+        const struct cs_weak_outage *run = &t->outages[first];
+        if (!run->lasts || done[first]) {
+            continue;
+        }
+        cs_simulator_place(t->simulator, run->placement);
+        cs_run_alone(t->simulator, t->single->failure, run->replication, run->until);
+        const enum cs_recovery *ways = cs_recoveries_of(t->arena, t->search, t->simulator,
+                                                        &t->single->failure, 1);
+        for (size_t s = first; s < services; s++) {
+            struct cs_weak_outage *outage = &t->outages[s];
+            if (outage->placement == run->placement && outage->replication == run->replication) {
+                outage->recovery = ways[s];
+                done[s] = true;
+            }
+        }
+    }
+}
+
+struct cs_weak_outage *cs_worst_outages(struct cs_arena *arena, const struct cs_weak_search *search,
+                                        struct cs_simulator *simulator,
+                                        const struct cs_single *single,
+                                        const struct cs_weak_failure *failure, cs_time until)
+{
+    const struct trying t = {
+        arena,  search,  simulator,
+        single, failure, CS_NEW_ARRAY(arena, struct cs_weak_outage, search->n_services + 1)};
+    const struct cs_placement_choice *choice = t.single->placements;
+    for (size_t s = 0; s < search->n_services; s++) {
+        t.outages[s].service = &search->services[s];
+        t.outages[s].limit = t.failure->planned ? 0 : search->services[s].limits[t.failure->after];
+    }
+    const struct trial *designed = try_in(&t, NULL, until, NULL);
+    add_trial(&t, designed, choice->list[0].share);
+    for (size_t i = 1; i < choice->count; i++) {
+        add_trial(&t, try_in(&t, choice->list[i].placement, until, designed),
+                  choice->list[i].share);
+    }
+    find_recoveries(&t);
+    for (size_t s = 0; s < search->n_services; s++) {
+        double *downtime = &t.outages[s].downtime_per_year;
+        *downtime = *downtime < 0.0 ? 0.0 : *downtime;
+    }
+    return t.outages;
+}
