@@ -1,0 +1,81 @@
+// Finds the figures of a subject in results, and compares them.
+
+/** @import { Json } from './program.mjs' */
+/** @typedef {{value: number, low: number, high: number}} Estimate */
+
+// Printed intervals have a level of 95 %, and a hundred designs make thousands of comparisons. At
+// twice their width, one in 10,000 is a false alarm, or fewer: most intervals are cautious.
+const WIDENED = 2;
+
+/** How far an estimate may be from the truth. @param {Estimate} estimate */
+export const noise = ({ value, low, high }) => WIDENED * Math.max(value - low, high - value);
+
+/**
+ * Whether two estimates can be of one quantity.
+ * @param {Estimate} a
+ * @param {Estimate} b
+ */
+export function agree(a, b) {
+    const [lower, upper] = a.value < b.value ? [a, b] : [b, a];
+    const reach = WIDENED * Math.hypot(lower.high - lower.value, upper.value - upper.low);
+    return upper.value - lower.value <= reach + 1; // some results round to microseconds
+}
+
+/** @param {number} us */
+export const time = us => (Math.abs(us) < 600e6 ? `${(us / 1e6).toFixed(1)} s`
+    : `${(us / 60e6).toFixed(1)} min`);
+
+/** @param {Estimate} estimate */
+export const range = ({ value, low, high }) => `${time(value)} (${time(low)} to ${time(high)})`;
+
+/**
+ * The name under which a target is given: "Recording" for "client/Recording, Recording Server REC1".
+ * @param {string} id
+ */
+export const subjectOf = id => id.replace(/^\w+\//, '').replace(/, .*/, '');
+
+/**
+ * The downtime a year of a service, or of identical recording servers.
+ * @param {Json} campaign
+ * @param {string} id
+ * @returns {Estimate}
+ */
+export function downtimeOf(campaign, id) {
+    const found = [...campaign.services, ...campaign.averages].find(service => service.id === id);
+    if (!found) {
+        throw new Error(`${campaign.command} has no figure for ${id}`);
+    }
+    return found.downtimeYear_us;
+}
+
+/**
+ * The outages of a subject in weak-points, each with the `failure` that causes it.
+ * @param {Json} weakPoints
+ * @param {string} subject
+ * @returns {Json[]}
+ */
+export const outagesOf = (weakPoints, subject) => weakPoints.failures
+    .filter((/** @type {Json} */ failure) => !failure.planned)
+    .flatMap((/** @type {Json} */ failure) => failure.outages
+        .filter((/** @type {Json} */ outage) => subjectOf(outage.service) === subject)
+        .map((/** @type {Json} */ outage) => ({ ...outage, failure })));
+
+/**
+ * The outages of a service or role in the first repetition of a run; undefined if it has none.
+ * @param {Json} run
+ * @param {string} id
+ * @returns {Json}
+ */
+export const serviceIn = (run, id) => run.services.find((/** @type {Json} */ service) => service.id === id);
+
+/**
+ * The values for --set of these changes of an assessment.
+ * @param {Json} assessment
+ * @param {string[]} ids
+ * @returns {string[]}
+ */
+export const valuesOf = (assessment, ids) => ids.flatMap(id =>
+    assessment.changes.find((/** @type {Json} */ change) => change.id === id).set);
+
+/** The id under which a change is priced or forbidden: "standby" for "standby:2". @param {string} id */
+export const familyOf = id => id.replace(/:.*/, '');

@@ -1,0 +1,84 @@
+// Flaws that the generator plants, and how to see that a command has found them.
+import { hasDisks, isCluster, isSpread } from './options.mjs';
+
+/** @import { Options } from './options.mjs' */
+/** @import { Json } from './program.mjs' */
+
+/**
+ * @typedef {object} Flaw
+ * @property {string} name
+ * @property {(options: Options) => boolean} fits the designs in which it does harm
+ * @property {Options} [options] of init that make it
+ * @property {(content: Json) => void} [plant] or the setting that does
+ * @property {string} check the finding that reports it
+ * @property {RegExp} words one of these names it on a screen
+ */
+
+/**
+ * The role that users depend on most, and the service in it.
+ * @param {Json} content
+ */
+function mainOf(content) {
+    const role = content.Groups.find((/** @type {Json} */ group) =>
+        ['Management Server', 'App'].includes(group.Name)) ?? content.Groups[0];
+    const service = role.Resources.find((/** @type {Json} */ resource) =>
+        ['Generic Service', 'SQL Server'].includes(resource.ResourceType));
+    return { role, service };
+}
+
+/** @param {Json} content */
+const sqlServerOf = content => content.Groups.flatMap((/** @type {Json} */ group) => group.Resources)
+    .find((/** @type {Json} */ resource) => resource.ResourceType === 'SQL Server');
+
+/** @type {Flaw[]} */
+export const FLAWS = [
+    {
+        name: 'a long delay before a restart',
+        fits: isCluster,
+        plant: content => { mainOf(content).service.RestartDelay = 600000; },
+        check: 'CHK-POLICY-UNIT',
+        words: /RestartDelay/,
+    },
+    {
+        name: 'a low heartbeat threshold on virtual machines',
+        fits: options => isCluster(options) && Boolean(options.hosts),
+        plant: content => { content.Cluster.SameSubnetThreshold = 3; },
+        check: 'CHK-VIRTUAL-HEARTBEAT',
+        words: /SameSubnetThreshold/,
+    },
+    {
+        name: 'a long health check timeout',
+        fits: options => hasDisks(options) && options.monitoring !== 'restart',
+        plant: content => { sqlServerOf(content).HealthCheckTimeout = 900000; },
+        check: 'CHK-SQL-HEALTH-TIMEOUT',
+        words: /HealthCheckTimeout/,
+    },
+    {
+        name: 'no failover',
+        fits: isCluster,
+        plant: content => { mainOf(content).role.FailoverThreshold = 0; },
+        check: 'CHK-POLICY-THRESHOLD-ZERO',
+        words: /FailoverThreshold/,
+    },
+    {
+        name: 'no restart',
+        fits: isCluster,
+        plant: content => { mainOf(content).service.RestartAction = 0; },
+        check: 'CHK-POLICY-RESTART-NONE',
+        words: /RestartAction/,
+    },
+    {
+        name: 'no witness',
+        fits: options => options.nodes === undefined,
+        options: { witness: 'none' },
+        check: 'CHK-QUORUM-WITNESS',
+        words: /witness/i,
+    },
+    {
+        name: 'the witness beside a node',
+        fits: isSpread,
+        options: { 'witness': 'file-share', 'witness-in': 'A' },
+        check: 'CHK-DOMAIN-WITNESS',
+        words: /witness/i,
+    },
+];

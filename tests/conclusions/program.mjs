@@ -1,0 +1,97 @@
+// Runs the program in the folder of one design. A command is run once, however often it is asked for.
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+/**
+ * A design, or the output of --json. A result also has `command`, the line that made it.
+ * @typedef {any} Json
+ */
+
+const ANSWERS = [0, 1, 4]; // exit statuses: met, not met, undecided
+const HANG_MS = 20 * 60 * 1000;
+
+/** @param {string} word */
+const quoted = word => (/^[\w.,:=%/-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+
+/**
+ * The arguments of a command that the program has printed.
+ * @param {string} line
+ */
+export function argumentsOf(line) {
+    const words = line.match(/(?:"(?:\\.|[^"\\])*"|'[^']*'|[^\s"'])+/g) ?? [];
+    return words.slice(1).map(word => word.replace(/"((?:\\.|[^"\\])*)"|'([^']*)'/g,
+        (_, double, single) => single ?? double.replace(/\\(["\\$`])/g, '$1')));
+}
+
+/** The program gave no answer: it refused its input, or crashed. */
+export class CommandError extends Error {
+    /**
+     * @param {string} command
+     * @param {string} message
+     */
+    constructor(command, message) {
+        super(message);
+        this.command = command;
+    }
+}
+
+export class Program {
+    /** @type {Map<string, {command: string, text: string}>} */
+    #outputs = new Map();
+
+    /**
+     * @param {string} path absolute
+     * @param {string} folder exists, and is empty
+     */
+    constructor(path, folder) {
+        this.path = path;
+        this.folder = folder;
+    }
+
+    /**
+     * What the command prints. Throws a CommandError.
+     * @param {string[]} args
+     */
+    text(args) {
+        const command = ['clustersim', ...args].map(quoted).join(' ');
+        const known = this.#outputs.get(command);
+        if (known) {
+            return known;
+        }
+        const run = spawnSync(this.path, args,
+            { cwd: this.folder, encoding: 'utf8', maxBuffer: Infinity, timeout: HANG_MS });
+        if (run.status === null || !ANSWERS.includes(run.status) || !run.stdout) {
+            const end = run.error?.message ?? run.signal ?? `exit status ${run.status}`;
+            throw new CommandError(command, `no answer (${end}): ${run.stderr?.trim()}`);
+        }
+        const output = { command, text: run.stdout };
+        this.#outputs.set(command, output);
+        return output;
+    }
+
+    /**
+     * @param {string[]} args
+     * @returns {Json}
+     */
+    json(args) {
+        const { command, text } = this.text([...args, '--json']);
+        return { ...JSON.parse(text), command };
+    }
+
+    /**
+     * @param {string} file
+     * @returns {Json}
+     */
+    read(file) {
+        return JSON.parse(readFileSync(join(this.folder, file), 'utf8'));
+    }
+
+    /**
+     * @param {string} file
+     * @param {Json} content
+     */
+    write(file, content) {
+        writeFileSync(join(this.folder, file), `${JSON.stringify(content, null, 2)}\n`);
+    }
+}

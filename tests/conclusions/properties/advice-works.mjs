@@ -1,0 +1,192 @@
+// Applied, advice has the printed effect, helps a subject, adds no finding to `check` that it didn't
+// announce, and buys nothing that exists.
+import { SHORT_YEARS, each } from '../design.mjs';
+import { downtimeOf, familyOf, outagesOf, serviceIn, subjectOf, time, valuesOf } from '../figures.mjs';
+import { argumentsOf } from '../program.mjs';
+import { assessed } from '../variants.mjs';
+
+/** @import { Check } from '../property.mjs' */
+/** @import { Json } from '../program.mjs' */
+/** @import { Design } from '../design.mjs' */
+/** @import { Sample } from '../generator.mjs' */
+
+/**
+ * Whether a design already has what a change buys.
+ * @type {Record<string, (content: Json, part: string | undefined) => boolean>}
+ */
+const EXISTS = {
+    'controller': content => content.Storage?.Controllers?.length > 1,
+    'mirror': content => Boolean(content.Storage?.Mirror),
+    'mirror-witness': content => Boolean(content.Storage?.Mirror?.Witness),
+    'monitoring': content => content.Monitoring?.Action === 'Restart',
+    'hypervisor-ha': content => Boolean(content.Hypervisor?.HighAvailability),
+    'switch': (content, name) => content.Networks.some((/** @type {Json} */ network) =>
+        network.Name === name && network.Switches?.length > 1),
+};
+
+/** What fails in place of a part that advice has doubled. @type {Record<string, RegExp>} */
+const HALVES = {
+    FailNetwork: /^FailSwitch /,
+    PullCable: /^FailAdapter /,
+    FailStorage: /^Fail(Array|Controller) /,
+};
+
+/**
+ * The simulated recommendations of weak-points, each once and with its `row`, and those of `run` for
+ * the first row.
+ * @param {Design} design
+ * @returns {Json[]}
+ */
+function recommendationsOf(design) {
+    const weakPoints = design.weakPoints();
+    const all = new Map();
+    for (const row of weakPoints.findings) {
+        // With --runs 1, `run` gives no advice.
+        const replay = argumentsOf(row.replay.replace('--runs 1', '--runs 2'));
+        const results = row.number === 1 ? [design.program.json(replay)] : [];
+        for (const { command, recommendations } of [{ ...weakPoints, ...row }, ...results]) {
+            for (const advice of recommendations.filter((/** @type {Json} */ r) => r.simulated)) {
+                const key = `${command} ${advice.changes}`;
+                all.set(key, all.get(key) ?? { ...advice, row, command });
+            }
+        }
+    }
+    return [...all.values()];
+}
+
+/**
+ * All changes that a command recommends, each with its `title`, `changes` and `command`.
+ * @param {Sample} sample
+ * @returns {Json[]}
+ */
+function adviceOf(sample) {
+    const assessment = assessed(sample);
+    const check = sample.design.check();
+    /** @type {Json[]} */
+    const chosen = assessment.changes.filter((/** @type {Json} */ change) =>
+        assessment.after.changes.includes(change.id));
+    const answer = {
+        title: `[${assessment.after.changes}]`,
+        changes: valuesOf(assessment, assessment.after.changes),
+        announces: chosen.flatMap(change => change.announces ?? []),
+        command: assessment.command,
+    };
+    const remedies = check.findings.map((/** @type {Json} */ finding) =>
+        ({ ...finding, title: finding.what_to_do, command: check.command }));
+    return [answer, ...recommendationsOf(sample.design), ...remedies]
+        .filter(advice => advice.changes?.length > 0);
+}
+
+/**
+ * The replay of a row with its advice. If that doubles the part that fails, one of the two fails.
+ * @param {Design} design
+ * @param {Json} advice
+ */
+function replaysWith(design, advice) {
+    const args = [...argumentsOf(advice.row.replay), ...each('--set', advice.changes)];
+    const failure = advice.row.faults.at(-1);
+    const halves = HALVES[failure.split(' ')[0]];
+    /** @type {(which: Design) => string[]} */
+    const names = which => which.ask('faults').failures.map((/** @type {Json} */ { name }) => name);
+    const known = names(design);
+    const added = names(design.changed(advice.changes))
+        .filter(name => halves?.test(name) && !known.includes(name));
+    const timing = failure.match(/ (at|after) \d\w*$/)?.[0] ?? '';
+    const lines = added.map(name => args.map(arg => (arg === failure ? name + timing : arg)));
+    return (lines.length > 0 ? lines : [args]).map(line => design.program.json(line));
+}
+
+/** @type {Check} */
+function printedEffect({ design }, expect) {
+    for (const advice of recommendationsOf(design).filter(({ service }) => service)) {
+        const runs = replaysWith(design, advice);
+        const found = runs.map(run => serviceIn(run, advice.service)?.total_us ?? 0);
+        expect(found.includes(advice.after_us), `"${advice.title}" promises ${time(advice.after_us)} for ` +
+            `${advice.service}, and gives ${found.map(time)}`, advice, ...runs);
+    }
+}
+
+/**
+ * Whether a target's subject has less downtime, or a shorter outage after some failure.
+ * @param {Json} target of assess
+ * @param {Design} before
+ * @param {Design} after
+ */
+function gains(target, before, after) {
+    if (target.kind === 'availability') {
+        const downtime = (/** @type {Design} */ design) =>
+            downtimeOf(design.campaign(SHORT_YEARS), target.service).value;
+        return downtime(after) < downtime(before);
+    }
+    const outages = (/** @type {Design} */ design) =>
+        outagesOf(design.weakPoints(), subjectOf(target.service));
+    const left = outages(after);
+    return outages(before).some(old => !left.some(outage => outage.service === old.service &&
+        outage.failure.name === old.failure.name && outage.longest_us >= old.longest_us));
+}
+
+/** @type {Check} */
+function stepsHelp(sample, expect) {
+    const assessment = assessed(sample);
+    /** @type {Json[]} */
+    const targets = assessment.targets;
+    let before = sample.design;
+    for (const step of assessment.steps) {
+        const values = valuesOf(assessment, step.changes);
+        const after = before.changed(values);
+        // Data loss is the time since the last backup, which no outage shows.
+        const helps = targets.some(({ kind }) => kind === 'data loss') &&
+            values.some(value => value.includes('Backup'));
+        expect(helps || targets.some(target => gains(target, before, after)),
+            `the step [${step.changes}] helps no target`, assessment);
+        before = after;
+    }
+}
+
+/** @type {Check} */
+function noNewFindings(sample, expect) {
+    /** @type {(check: Json) => string[]} */
+    const problems = check => check.findings
+        .filter((/** @type {Json} */ finding) => finding.severity !== 'advice')
+        .map((/** @type {Json} */ finding) => finding.check);
+    const known = problems(sample.design.check());
+    for (const advice of adviceOf(sample)) {
+        const check = sample.design.changed(advice.changes).check();
+        const added = problems(check).filter(id => !known.includes(id) && !advice.announces?.includes(id));
+        expect(added.length === 0, `"${advice.title}" adds ${[...new Set(added)]}`, advice, check);
+    }
+}
+
+/** @type {Check} */
+function nothingThatExists({ design }, expect) {
+    const catalogue = design.catalogue();
+    for (const { id } of catalogue.changes) {
+        const exists = EXISTS[familyOf(id)];
+        if (exists) {
+            expect(!exists(design.content(), id.split(':')[1]), `the design has ${id} already`, catalogue);
+        }
+    }
+}
+
+/** A new computer is on a network that others in its place are on. @type {Check} */
+function wiredLikeNeighbours(sample, expect) {
+    /** @type {{Computers?: Json[], Networks: Json[]}} */
+    const { Computers: computers = [], Networks: networks } = sample.design.content();
+    const usual = networks.find(network => network.Role === 3).Name;
+    const catalogue = sample.design.catalogue();
+    const offers = catalogue.changes.map((/** @type {Json} */ change) =>
+        ({ ...change, changes: change.set, command: catalogue.command }));
+    for (const advice of [...offers, ...recommendationsOf(sample.design)]) {
+        for (const value of advice.changes) {
+            const added = JSON.parse(value.match(/^Computers\[\+\]=(.*)/s)?.[1] ?? 'null');
+            const neighbours = computers.filter(other => added && other.FaultDomain === added.FaultDomain);
+            if (neighbours.length > 0) {
+                const network = added.Network ?? usual;
+                expect(neighbours.some(other => other.Network === network),
+                    `"${advice.title}" puts ${added.Name} on network ${network}`, advice);
+            }
+        }
+    }
+}
+
+export default [printedEffect, stepsHelp, noNewFindings, nothingThatExists, wiredLikeNeighbours];

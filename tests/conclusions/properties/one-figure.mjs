@@ -1,0 +1,56 @@
+// A quantity has one figure in every command, and a difference inside the noise is "the same".
+import { SHORT_YEARS } from '../design.mjs';
+import { downtimeOf, outagesOf, subjectOf, time } from '../figures.mjs';
+import { assessed } from '../variants.mjs';
+
+/** @import { Check } from '../property.mjs' */
+
+/** @type {Check} */
+function targetsCountAsGiven(sample, expect) {
+    const assessment = assessed(sample);
+    expect(assessment.targets.length === sample.targets.length,
+        `${sample.targets.length} targets are counted as ${assessment.targets.length}`, assessment);
+}
+
+/** With the same years and seed. @type {Check} */
+function downtimeInAssess(sample, expect) {
+    const assessment = assessed(sample);
+    const campaign = sample.design.campaign(SHORT_YEARS);
+    for (const [i, { kind, service }] of assessment.targets.entries()) {
+        if (kind === 'availability') {
+            const [a, b] = [assessment.before.targets[i].value_us.value, downtimeOf(campaign, service).value];
+            expect(Math.abs(a - b) <= 1, `${service}: assess has ${time(a)}, campaign ${time(b)}`,
+                assessment, campaign);
+        }
+    }
+}
+
+/** @type {Check} */
+function outageInAssess(sample, expect) {
+    const assessment = assessed(sample);
+    const weakPoints = sample.design.weakPoints();
+    for (const [i, { kind, service }] of assessment.targets.entries()) {
+        const { value_us: worst, ongoing, result } = assessment.before.targets[i];
+        const outages = outagesOf(weakPoints, subjectOf(service)).filter(outage => outage.limit_us);
+        if (kind !== 'outage' || outages.length === 0) {
+            continue;
+        }
+        const longest = Math.max(...outages.map(outage => outage.longest_us));
+        expect(ongoing ? outages.some(outage => outage.ongoing) : worst.value === longest,
+            `${service}: assess has ${time(worst.value)}, weak-points ${time(longest)}`,
+            assessment, weakPoints);
+        expect((result === 'missed') === outages.some(outage => outage.missed),
+            `${service}: only assess says "${result}"`, assessment, weakPoints);
+    }
+}
+
+/** @type {Check} */
+function noNegativeGain(sample, expect) {
+    const assessment = assessed(sample);
+    if (assessment.steps.length > 0) {
+        const found = JSON.stringify(assessment.summary).match(/[" ]-\d[\d.]* (ms|s|min|h)\b/);
+        expect(!found, `the screen has ${found?.[0]}`, assessment);
+    }
+}
+
+export default [targetsCountAsGiven, downtimeInAssess, outageInAssess, noNegativeGain];
