@@ -22,6 +22,9 @@ void cs_bind_units(struct cs_document *document)
     for (size_t i = 0; i < document->count; i++) {
         struct cs_block *block = &document->blocks[i];
         for (size_t j = 0; block->kind != CS_BLOCK_COMMAND && j < block->n_words; j++) {
+            if (block->words[j].is_command) {
+                continue;
+            }
             block->words[j].text = bind(document->arena, block->words[j].text);
             block->words[j].more = bind(document->arena, block->words[j].more);
         }

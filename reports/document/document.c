@@ -247,6 +247,13 @@ void cs_doc_fact(struct cs_document *document, enum cs_fixed_text label, const c
     }
 }
 
+void cs_doc_fact_command(struct cs_document *document, const char *label, const char *command)
+{
+    cs_doc_add(document, label, CS_INK_FAINT, 0);
+    cs_doc_add(document, command, CS_INK_PLAIN, 0);
+    last_words(document)->is_command = true;
+}
+
 bool cs_doc_drop_if_empty(struct cs_document *document)
 {
     CS_ASSERT(document->count > 0);

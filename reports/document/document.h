@@ -74,6 +74,7 @@ struct cs_words {
     enum cs_ink ink;
     uint64_t seq;     /* the record that it tells of: a place to lead to; 0: none */
     bool below;       /* in a table, the first cell of a row that belongs to the one above it */
+    bool is_command;  /* in a table of facts, a text that is PowerShell, to be copied as it is */
     const char *more; /* what goes on behind it in a fainter ink, also behind a paragraph; NULL:
                          nothing */
     const char *link; /* the address of a page that it leads to; NULL: none */
@@ -254,6 +255,9 @@ void cs_doc_set_below(struct cs_document *document);
 
 /* The same with a row of facts, unless the text is NULL or empty. */
 void cs_doc_fact(struct cs_document *document, enum cs_fixed_text label, const char *text);
+
+/* A row of facts with a PowerShell command. The label may be "". */
+void cs_doc_fact_command(struct cs_document *document, const char *label, const char *command);
 
 /* A sentence of the oracle, which calls things as scenarios do ("client/Log in"), for others. */
 const char *cs_doc_without_types(const struct cs_document *document, const char *text);
