@@ -370,6 +370,7 @@ static const char *target_name(enum cs_hazard_of of)
         [CS_HAZARD_RACK] = "each rack",
         [CS_HAZARD_HOST] = "each virtualisation host",
         [CS_HAZARD_LINK] = "each two sites, and each two rooms of a site",
+        [CS_HAZARD_ROUTES] = "each such link that has two routes",
         [CS_HAZARD_SWITCH] = "each switch of a network that has several",
         [CS_HAZARD_ADAPTER] = "each teamed adapter of a node",
         [CS_HAZARD_ARRAY] = "each array of a mirror",
@@ -431,7 +432,7 @@ static void document_failures(struct cs_text *out)
         "- If the design describes the controllers of the storage, StorageFailure stands for what "
         "they share: ");
     cs_text_dist(out, &cs_storage_without_controllers);
-    cs_text_puts(out, ".\n- Hosts, switches and mirrors change some of these failures: "
+    cs_text_puts(out, ".\n- Rooms, hosts and redundant parts change some of these failures: "
                       "[campaigns.md](../campaigns.md#rooms-hosts-and-redundant-parts).\n");
 }
 

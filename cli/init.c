@@ -395,6 +395,7 @@ static const struct cs_option options[] = {
     {"switches", "N",
      "1 to 4 switches for each network, with teamed adapters; not for iSCSI (default: not "
      "described)"},
+    {"routes", "N", "1, or 2 independent routes between the sites or rooms (default: 1)"},
     {"monitoring", "ACTION", "what follows a hung service: restart, alert or none (default: none)"},
     CS_HEADING("SQL Server and XProtect"),
     {"sql", "PLACE", "SQL Server in the cluster, outside, or none (default: as the template)"},

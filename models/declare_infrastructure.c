@@ -93,6 +93,9 @@ static void set_domains(struct cs_world *w)
             cs_set_value(w, w->names.domain[d], "Capacity", all->domains[d].capacity, CS_PROV_GIVEN,
                          w->design->file);
         }
+        if (all->domains[d].two_routes) {
+            cs_set_value(w, w->names.domain[d], "Routes", 2, CS_PROV_GIVEN, w->design->file);
+        }
     }
     if (all->preferred_site != CS_NONE) {
         set_given(w, w->names.cluster, "PreferredSite", all->domains[all->preferred_site].name);

@@ -344,8 +344,8 @@ static const char *take_controllers(struct cs_arena *arena, struct cs_first *fir
 {
     const char *wrong = cs_first_count(arena, 0, CS_FIRST_CONTROLLERS, answer, &first->controllers);
     return wrong == NULL && first->controllers > 0 && !cs_first_has_storage(first)
-               ? "controllers require shared storage: choose a disk witness, or SQL Server in the "
-                 "cluster"
+               ? "controllers require shared storage: choose a disk witness, SQL Server in the "
+                 "cluster, or --hypervisor-ha"
                : wrong;
 }
 
@@ -607,6 +607,8 @@ const struct cs_question cs_questions[CS_QUESTIONS] = {
      cs_first_take_witness_in, may_place_witness, usual_witness_place},
     {"switches", "Switches of each network, or 0 to leave them out", "0", cs_first_take_switches,
      .is_asked = is_detailed},
+    {"routes", "Independent routes between the sites or rooms: 1 or 2", "1", cs_first_take_routes,
+     .is_asked = cs_first_has_links},
     {"monitoring", "Monitoring of hung services: none, alert or restart", "none",
      cs_first_take_monitoring, .is_asked = is_detailed},
     {"fault", "Fault: power-loss, restart, public-cable, heartbeat-network, storage or disk",

@@ -172,6 +172,14 @@ const char *cs_first_take_switches(struct cs_arena *arena, struct cs_first *firs
     return cs_first_count(arena, 0, CS_SWITCHES_MAX, answer, &first->switches);
 }
 
+const char *cs_first_take_routes(struct cs_arena *arena, struct cs_first *first, const char *answer)
+{
+    const char *wrong = cs_first_count(arena, 1, 2, answer, &first->routes);
+    return wrong == NULL && first->routes > 1 && !cs_first_has_links(first)
+               ? "routes lead from one site or room to another: add --rooms 2 or --sites 2"
+               : wrong;
+}
+
 const char *cs_first_take_cameras(struct cs_arena *arena, struct cs_first *first,
                                   const char *answer)
 {

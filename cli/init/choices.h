@@ -19,6 +19,6 @@ const char *cs_first_yes(struct cs_arena *arena, const char *wanted, bool *yes);
 cs_first_take cs_first_take_detailed, cs_first_take_sites, cs_first_take_rooms, cs_first_take_racks,
     cs_first_take_hosts, cs_first_take_hypervisor, cs_first_take_hypervisor_ha,
     cs_first_take_mirror, cs_first_take_no_mirror, cs_first_take_witness_in, cs_first_take_switches,
-    cs_first_take_cameras, cs_first_take_monitoring;
+    cs_first_take_routes, cs_first_take_cameras, cs_first_take_monitoring;
 
 #endif

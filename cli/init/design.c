@@ -91,17 +91,19 @@ static const char sql_failures[] =
         OFTEN("1095d", "as ServiceHang; a person has to notice it") "}";
 
 /* On a single server, services fail as often as in a cluster. */
-#define SERVICE_DOWN(failure, component, repair, every) \
+#define SERVICE_DOWN(failure, component, fault, undo, repair, every) \
     ",'" failure " of " component "':{" \
-    "'Do':[{'do':'KillComponent','component':'" component "','computer':'~'}]," \
-    "'Undo':[{'do':'Start-Service','component':'" component "','computer':'~'}]," \
+    "'Do':[{'do':'" fault "','component':'" component "','computer':'~'}]," \
+    "'Undo':[{'do':'" undo "','component':'" component "','computer':'~'}]," \
     "'Repair':{'value':'triangular(" repair ")','provenance':'assumed'," \
     "'source':'our estimate: as " failure "'}," OFTEN(every, "as " failure) "}"
-#define HANG(component) SERVICE_DOWN("ServiceHang", component, "10m, 30m, 4h", "1095d")
+#define HANG(component) SERVICE_DOWN("ServiceHang", component, \
+    "HangComponent", "RepairComponent", "10m, 30m, 4h", "1095d")
 static const char server_failures[] =
     ",'ComponentCrash':{" OFTEN("365d", "as ServiceCrash") "}"
     HANG("Management Server") HANG("Event Server") HANG("Log Server") HANG("Data Collector")
-    SERVICE_DOWN("BadUpdate", "Management Server", "30m, 2h, 8h", "3650d");
+    SERVICE_DOWN("BadUpdate", "Management Server", "KillComponent", "Start-Service",
+                 "30m, 2h, 8h", "3650d");
 
 static const char registered_report_server[] = "," REGISTERED("Report Server", "/Reporting/");
 static const char external_provider[] =

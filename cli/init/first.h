@@ -53,6 +53,7 @@ struct cs_first {
     int hosts;      /* 0: the nodes are physical */
     int hypervisor; /* enum cs_hypervisor_product */
     bool hypervisor_ha, mirror;
+    int routes;     /* of each link between sites or rooms: 1 or 2 */
     int switches;   /* of each network; 0: not described */
     int monitoring; /* enum cs_monitoring */
 
@@ -88,7 +89,7 @@ struct cs_question {
 };
 
 /* The questions, in the order in which they depend on one another; `kind` before them. */
-enum { CS_QUESTIONS = 31 };
+enum { CS_QUESTIONS = 32 };
 extern const struct cs_question cs_question_kind, cs_questions[CS_QUESTIONS];
 
 /* Sets everything to what nobody has asked for. */
@@ -106,6 +107,11 @@ const char *cs_first_answer(struct cs_arena *arena, const struct cs_question *qu
 static inline bool cs_first_is_single(const struct cs_first *first)
 {
     return first->n_nodes == 1;
+}
+
+static inline bool cs_first_has_links(const struct cs_first *first)
+{
+    return first->places > 1 && first->place_type != CS_DOMAIN_RACK;
 }
 
 /* The name, as the design spells it, of the computer, host or role that is already called `name`.

@@ -72,6 +72,9 @@ void cs_first_put_domains(const struct cs_first *first, struct cs_text *out)
         cs_json_begin(out, NULL, "{");
         cs_first_put_place(first, "Name", place, out);
         cs_json_text(out, "Type", cs_domain_type_name((enum cs_domain_type)first->place_type));
+        if (first->routes > 1) {
+            cs_json_integer(out, "Routes", first->routes);
+        }
         cs_text_puts(out, "}");
     }
     for (int host = 0; host < first->hosts; host++) {

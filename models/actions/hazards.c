@@ -35,9 +35,6 @@ const struct cs_hazard_kind cs_hazard_kinds[CS_HAZARD_KINDS] = {
 #include "models/actions/hazards.def"
 };
 
-const struct cs_dist cs_storage_without_controllers = {.family = CS_DIST_EXPONENTIAL,
-                                                       .a = 30 * 365 * CS_DAY};
-
 /* ---- The processes of a design ---- */
 
 struct cs_action_spec cs_no_action(void)
@@ -345,16 +342,10 @@ static bool is_unused(const struct cs_design *d, enum cs_hazard_of of)
             of == CS_HAZARD_VIRTUAL_NODE || of == CS_HAZARD_HEARTBEATS);
 }
 
-/* Controllers that the design describes have a failure of their own. */
 static void add_storage(struct cs_hazard_maker *m, int kind)
 {
-    if (m->design->storage == NULL) {
-        return;
-    }
-    struct cs_hazard *hazard = cs_hazard_add(m, kind, NULL, cs_no_action());
-    if (hazard != NULL && m->design->n_controllers > 0) {
-        hazard->every = (struct cs_duration){cs_storage_without_controllers, CS_PROV_ASSUMED,
-                                             cs_hazard_kinds[CS_HZ_CONTROLLER_FAILURE].source};
+    if (m->design->storage != NULL) {
+        cs_hazard_add(m, kind, NULL, cs_no_action());
     }
 }
 
@@ -442,6 +433,7 @@ struct cs_hazard *cs_default_hazards(struct cs_arena *arena, const struct cs_des
     m.hazards = CS_NEW_ARRAY(arena, struct cs_hazard, (size_t)m.count + 1);
     m.count = 0;
     add_kinds(&m);
+    cs_hazards_share_rates(&m);
     cs_hazards_apply_redundancy(&m);
     *count = m.count;
     return m.hazards;
@@ -519,6 +511,10 @@ static int kind_of(const struct cs_hazard *hazard, const char **target)
     static const char of[] = " of ";
     *target = hazard->target;
     int kind = hazard->kind;
+    if (kind == CS_NONE && strcmp(hazard->name, "SQL Server hangs") == 0) { /* as `init` has it */
+        *target = "SQL Server";
+        return CS_HZ_SERVICE_HANG;
+    }
     for (int i = 0; kind == CS_NONE && i < CS_HAZARD_KINDS; i++) {
         size_t length = strlen(cs_hazard_kinds[i].name);
         if (strncmp(hazard->name, cs_hazard_kinds[i].name, length) == 0 &&

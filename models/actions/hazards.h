@@ -37,6 +37,7 @@ enum cs_hazard_of {
     CS_HAZARD_ADAPTER,
     CS_HAZARD_ARRAY,
     CS_HAZARD_MIRROR_WITNESS,
+    CS_HAZARD_ROUTES,
     CS_HAZARD_TARGETS
 };
 
@@ -59,7 +60,7 @@ enum cs_hazard_id {
 /* Time between failures of a storage whose controllers fail by themselves: of what they share. With
  * one controller, both together are as frequent as StorageFailure alone. */
 extern const struct cs_dist cs_storage_without_controllers;
-/* A team, several switches or a mirror fail as a whole so many times less often than one part. */
+/* A team, switches, routes or a mirror fail as a whole so many times less often than one part. */
 enum { CS_COMMON_CAUSE_RARER = 5 };
 enum { CS_LINKED_MOST = 8 };            /* sites, or rooms, whose links are listed in pairs */
 enum { CS_UPDATE_STEPS = 3 };           /* of Updates, for each node */

@@ -65,7 +65,8 @@ static void add_links(struct cs_hazard_maker *m, int kind, enum cs_domain_type t
         for (int i = what.domain + 1; one->type == type && i < all->n_domains; i++) {
             const struct cs_domain *other = &all->domains[i];
             what.to_domain = i;
-            if (other->type == type && other->parent == one->parent) {
+            if (other->type == type && other->parent == one->parent &&
+                (kind == CS_HZ_LINK_FAILURE || cs_link_routes(m->design, what.domain, i) > 1)) {
                 cs_hazard_add(m, kind, cs_hazard_pair(m, one->name, other->name), what);
             }
         }
@@ -108,18 +109,12 @@ static void add_adapters(struct cs_hazard_maker *m, int kind)
     }
 }
 
-/* Described controllers are those of the first array, and fail by themselves. The second array is
- * built alike: only several controllers make it fail less often. */
 static void add_arrays(struct cs_hazard_maker *m, int kind)
 {
     const struct cs_mirror *mirror = &m->design->infrastructure.mirror;
     struct cs_action_spec what = cs_no_action();
     for (what.array = 0; mirror->present && what.array < 2; what.array++) {
-        struct cs_hazard *hazard = cs_hazard_add(m, kind, mirror->arrays[what.array].name, what);
-        if (hazard != NULL && m->design->n_controllers > what.array) {
-            hazard->every.dist = cs_storage_without_controllers;
-            hazard->every.source = cs_hazard_kinds[CS_HZ_CONTROLLER_FAILURE].source;
-        }
+        cs_hazard_add(m, kind, mirror->arrays[what.array].name, what);
     }
 }
 
@@ -127,7 +122,7 @@ void cs_hazards_add_infrastructure(struct cs_hazard_maker *m, int kind)
 {
     const struct cs_mirror *mirror = &m->design->infrastructure.mirror;
     const enum cs_hazard_of of = cs_hazard_kinds[kind].of;
-    if (of == CS_HAZARD_LINK) {
+    if (of == CS_HAZARD_LINK || of == CS_HAZARD_ROUTES) {
         add_links(m, kind, CS_DOMAIN_SITE);
         add_links(m, kind, CS_DOMAIN_ROOM);
     } else if (of == CS_HAZARD_SWITCH) {
@@ -184,6 +179,8 @@ void cs_hazards_apply_redundancy(const struct cs_hazard_maker *m)
         const struct cs_action_spec *step = hazard->steps;
         bool of_network = kind == CS_HZ_NETWORK_FAILURE || kind == CS_HZ_INTERFACE_FAILURE;
         if ((of_network && is_teamed(m->design, step->network)) ||
+            (kind == CS_HZ_LINK_FAILURE &&
+             cs_link_routes(m->design, step->domain, step->to_domain) > 1) ||
             (kind == CS_HZ_STORAGE_FAILURE && is_mirrored)) {
             make_common_cause(m, hazard);
         } else if (kind == CS_HZ_SWITCH_FAILURE || kind == CS_HZ_ADAPTER_FAILURE) {

@@ -25,6 +25,10 @@ const char *cs_hazard_pair(const struct cs_hazard_maker *m, const char *one, con
  * the mirror's witness. */
 void cs_hazards_add_infrastructure(struct cs_hazard_maker *m, int kind);
 
+/* Lowers the rate of each whole by those of its parts that the design describes, which have
+ * processes of their own (hazards_shares.c). */
+void cs_hazards_share_rates(const struct cs_hazard_maker *m);
+
 /* Changes the processes that have been made, where the design has redundant parts: failures of the
  * whole become common causes, and the first part takes over their random streams. */
 void cs_hazards_apply_redundancy(const struct cs_hazard_maker *m);

@@ -5,6 +5,7 @@
 #include "models/cluster/group.h"
 #include "models/cluster/health.h"
 #include "models/cluster/placement.h"
+#include "models/infrastructure/monitoring.h"
 #include "models/sql/database.h"
 #include "models/xprotect/app_pool.h"
 #include "models/xprotect/components.h"
@@ -105,6 +106,44 @@ PERSON(kill_component)
     }
     (void)cs_tell_fault(w, action, w->names.copy[copy], CS_NONE);
     cs_copy_crash(w, copy);
+    return cs_done();
+}
+
+PERSON(hang_component)
+{
+    int copy = copy_of(w, action, true);
+    if (!cs_component_can_hang(w->design, action->component)) {
+        return cs_refused("it is no Management Server, Event Server, Log Server or Data Collector "
+                          "outside the cluster",
+                          0);
+    }
+    if (copy == CS_NONE) {
+        return cs_refused(several_copies, 0);
+    }
+    int machine = cs_copy_machine(w, copy);
+    if (!cs_copy_runs(w, copy) || !cs_machines_talk(w, machine, machine)) {
+        return cs_refused("the service does not run", 0);
+    }
+    if (w->copy_runs[copy].hung) {
+        return cs_refused("the service hangs", 0);
+    }
+    (void)cs_tell_fault(w, action, w->names.copy[copy], CS_NONE);
+    cs_copy_hang(w, copy);
+    cs_monitoring_watch(w, cs_monitored_copy(w, copy));
+    return cs_done();
+}
+
+PERSON(repair_component)
+{
+    int copy = copy_of(w, action, true);
+    if (copy == CS_NONE) {
+        return cs_refused(several_copies, 0);
+    }
+    if (!w->copy_runs[copy].hung) {
+        return cs_refused("the service does not hang", 0);
+    }
+    (void)cs_tell_fault(w, action, w->names.copy[copy], CS_NONE);
+    cs_copy_restart(w, copy);
     return cs_done();
 }
 
@@ -548,6 +587,8 @@ cs_verb_act *const cs_people_acts[CS_VERBS] = {
     [CS_V_STOP_SERVICE] = stop_service,
     [CS_V_START_SERVICE] = start_service,
     [CS_V_KILL_COMPONENT] = kill_component,
+    [CS_V_HANG_COMPONENT] = hang_component,
+    [CS_V_REPAIR_COMPONENT] = repair_component,
     [CS_V_SUSPEND_MONITORING] = suspend_monitoring,
     [CS_V_RESUME_MONITORING] = resume_monitoring,
     [CS_V_CONFIGURE_SERVER] = configure_server,

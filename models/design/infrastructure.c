@@ -83,6 +83,20 @@ int cs_domain_around(const struct cs_design *design, int domain, enum cs_domain_
     return domain;
 }
 
+int cs_link_routes(const struct cs_design *design, int a, int b)
+{
+    const struct cs_domain *domains = design->infrastructure.domains;
+    return a != CS_NONE && b != CS_NONE && domains[a].two_routes && domains[b].two_routes ? 2 : 1;
+}
+
+bool cs_component_can_hang(const struct cs_design *design, int component)
+{
+    const struct cs_component *it = &design->components[component];
+    return it->resource == CS_NONE &&
+           (it->type == CS_C_MANAGEMENT_SERVER || it->type == CS_C_EVENT_SERVER ||
+            it->type == CS_C_LOG_SERVER || it->type == CS_C_DATA_COLLECTOR);
+}
+
 int cs_network_switches(const struct cs_design *design, int network, int *first)
 {
     const struct cs_infrastructure *all = &design->infrastructure;

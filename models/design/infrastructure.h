@@ -27,8 +27,9 @@ enum cs_domain_type {
 struct cs_domain {
     const char *name;
     enum cs_domain_type type;
-    int parent;   /* fault domain; CS_NONE */
-    int capacity; /* HOST: virtual machines that it can run, its own included; 0: any number */
+    int parent;      /* fault domain; CS_NONE */
+    int capacity;    /* HOST: virtual machines that it can run, its own included; 0: any number */
+    bool two_routes; /* SITE, ROOM: its links leave it on two independent routes */
 };
 
 enum cs_hypervisor_product { CS_HYPERVISOR_VSPHERE, CS_HYPERVISOR_HYPER_V, CS_HYPERVISORS };
@@ -105,6 +106,14 @@ bool cs_domain_within(const struct cs_design *design, int inner, int outer);
 
 /* `domain` itself or the one around it that has the type; CS_NONE, also for CS_NONE. */
 int cs_domain_around(const struct cs_design *design, int domain, enum cs_domain_type type);
+
+/* How many independent routes the link between two fault domains has: 2 if both ends have two,
+ * else 1. Either may be CS_NONE. */
+int cs_link_routes(const struct cs_design *design, int a, int b);
+
+/* Whether the component can hang outside the cluster's control (F37): it is a service that a
+ * cluster could run, and no resource. */
+bool cs_component_can_hang(const struct cs_design *design, int component);
 
 /* How many switches of the network are described. The first one's number goes to `first`, unless
  * that is NULL. */

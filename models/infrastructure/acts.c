@@ -26,6 +26,29 @@ ACT(set_domain)
     return cs_done();
 }
 
+static void tell_link(struct cs_world *w, const struct cs_action_spec *action)
+{
+    int to = action->to_domain;
+    (void)cs_tell(w, (struct cs_record){.kind = is_fault(action) ? CS_KIND_FAULT : CS_KIND_REPAIR,
+                                        .subject = w->names.domain[action->domain],
+                                        .object = to == CS_NONE ? NULL : w->names.domain[to],
+                                        .what = cs_verbs[action->verb].name});
+}
+
+ACT(set_route)
+{
+    if (cs_link_routes(w->design, action->domain, action->to_domain) == 1) {
+        return cs_refused("the link has only one route: CutLink cuts it", 0);
+    }
+    if (cs_link_lacks_route(w, action->domain, action->to_domain) == is_fault(action)) {
+        return cs_refused(
+            is_fault(action) ? "one route is cut: CutLink cuts both" : "no route is cut", 0);
+    }
+    tell_link(w, action);
+    cs_link_toggle_route(w, action->domain, action->to_domain);
+    return cs_done();
+}
+
 ACT(set_link)
 {
     int domain = action->domain;
@@ -36,10 +59,7 @@ ACT(set_link)
     if (cs_link_is_cut(w, domain, to) == is_fault(action)) {
         return cs_refused(is_fault(action) ? "the link is cut" : "the link is not cut", 0);
     }
-    (void)cs_tell(w, (struct cs_record){.kind = is_fault(action) ? CS_KIND_FAULT : CS_KIND_REPAIR,
-                                        .subject = w->names.domain[domain],
-                                        .object = to == CS_NONE ? NULL : w->names.domain[to],
-                                        .what = cs_verbs[action->verb].name});
+    tell_link(w, action);
     cs_link_toggle(w, domain, to);
     cs_infrastructure_change(w, w->names.domain[domain], CS_NONE);
     return cs_done();
@@ -123,6 +143,8 @@ cs_verb_act *const cs_infrastructure_acts[CS_VERBS] = {
     [CS_V_REPAIR_DOMAIN] = set_domain,
     [CS_V_CUT_LINK] = set_link,
     [CS_V_MEND_LINK] = set_link,
+    [CS_V_CUT_ROUTE] = set_route,
+    [CS_V_MEND_ROUTE] = set_route,
     [CS_V_FAIL_SWITCH] = set_switch,
     [CS_V_REPAIR_SWITCH] = set_switch,
     [CS_V_FAIL_ADAPTER] = set_adapter,

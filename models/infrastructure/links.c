@@ -8,7 +8,7 @@ static int parent_of(const struct cs_world *w, int domain)
     return w->design->infrastructure.domains[domain].parent;
 }
 
-/* The place of a pair among the bits of w->cut_pairs. */
+/* The place of a pair among the bits of w->cut_pairs: that of its link. */
 static int bit_of(const struct cs_world *w, int a, int b)
 {
     int count = w->design->infrastructure.n_domains;
@@ -32,6 +32,25 @@ void cs_link_toggle(struct cs_world *w, int domain, int to)
         return;
     }
     int bit = bit_of(w, domain, to);
+    w->cut_pairs[bit / 8] ^= (uint8_t)(1U << bit % 8);
+}
+
+/* The bit that the pair has in the other order. */
+static int route_bit_of(const struct cs_world *w, int a, int b)
+{
+    int count = w->design->infrastructure.n_domains;
+    return bit_of(w, a, b) % count * count + bit_of(w, a, b) / count;
+}
+
+bool cs_link_lacks_route(const struct cs_world *w, int domain, int to)
+{
+    int bit = route_bit_of(w, domain, to);
+    return (w->cut_pairs[bit / 8] >> bit % 8 & 1U) != 0;
+}
+
+void cs_link_toggle_route(struct cs_world *w, int domain, int to)
+{
+    int bit = route_bit_of(w, domain, to);
     w->cut_pairs[bit / 8] ^= (uint8_t)(1U << bit % 8);
 }
 

@@ -9,6 +9,10 @@
 bool cs_link_is_cut(const struct cs_world *w, int domain, int to);
 void cs_link_toggle(struct cs_world *w, int domain, int to);
 
+/* One of the two routes of a link (F39). It has no effect on the traffic. */
+bool cs_link_lacks_route(const struct cs_world *w, int domain, int to);
+void cs_link_toggle_route(struct cs_world *w, int domain, int to);
+
 /* Whether traffic passes between what is in the two domains. CS_NONE, which is also the
  * place of the cloud, reaches all but those that are isolated. */
 bool cs_domains_linked(const struct cs_world *w, int a, int b);

@@ -3,20 +3,32 @@
 
 #include "models/infrastructure/changes.h"
 #include "models/infrastructure/supply.h"
-#include "models/xprotect/computer.h"
+#include "models/xprotect/components.h"
 
 static bool is_outside(const struct cs_world *w, int service)
 {
     return service == w->design->n_resources;
 }
 
+/* Negative if the service is no copy. */
+static int copy_of(const struct cs_world *w, int service)
+{
+    return service - cs_monitored_copy(w, 0);
+}
+
 static const char *name_of(const struct cs_world *w, int service)
 {
+    if (copy_of(w, service) >= 0) {
+        return w->names.copy[copy_of(w, service)];
+    }
     return is_outside(w, service) ? w->names.instance : w->names.resource[service];
 }
 
 static bool hangs(const struct cs_world *w, int service)
 {
+    if (copy_of(w, service) >= 0) {
+        return w->copy_runs[copy_of(w, service)].hung;
+    }
     int computer = w->design->sql.computer;
     return is_outside(w, service) ? cs_computer_runs(w, computer) && w->computers[computer].sql_hung
                                   : w->resources[service].process == CS_PROC_HUNG;
@@ -45,6 +57,11 @@ void cs_monitoring_watch(struct cs_world *w, int service)
 
 static void end_process(struct cs_world *w, int service)
 {
+    if (copy_of(w, service) >= 0) {
+        (void)cs_tell_consequence(w, CS_V_KILL_COMPONENT, name_of(w, service), w->names.monitor);
+        cs_copy_restart(w, copy_of(w, service));
+        return;
+    }
     uint64_t record = cs_tell_consequence(w, CS_V_KILL_SERVICE, name_of(w, service),
                                           w->names.monitor);
     if (!is_outside(w, service)) {

@@ -1,16 +1,23 @@
 /* models/infrastructure/monitoring.h: monitoring that ends a hung service, or has an operator do so
- * (F37, F38). A service is a resource, or with the number n_resources SQL Server outside the
- * cluster. */
+ * (F37, F38). A service is a resource, with the number n_resources SQL Server outside the cluster,
+ * and after that a copy of a component. */
 #ifndef CS_MONITORING_H
 #define CS_MONITORING_H
 
 #include "models/state.h"
 
+/* The number that a copy has as a service. */
+static inline int cs_monitored_copy(const struct cs_world *w, int copy)
+{
+    return w->design->n_resources + 1 + copy;
+}
+
 /* How many services have a struct cs_monitor_run: all, or none. */
 static inline int cs_monitored_services(const struct cs_world *w)
 {
-    const struct cs_design *design = w->design;
-    return design->infrastructure.monitoring == CS_MONITORING_NONE ? 0 : design->n_resources + 1;
+    return w->design->infrastructure.monitoring == CS_MONITORING_NONE
+               ? 0
+               : cs_monitored_copy(w, w->n_copies);
 }
 
 void cs_monitoring_reset(struct cs_world *w, uint64_t seed, uint32_t replication);

@@ -381,7 +381,7 @@ static bool has_needs(const void *v, uint32_t c)
     const struct cs_component *component = component_of(w, copy);
     unsigned needs = needs_of(w, copy);
     int machine = cs_copy_machine(w, copy);
-    if (!cs_machines_talk(w, machine, machine)) { /* stands still */
+    if (!cs_machines_talk(w, machine, machine) || w->copy_runs[copy].hung) { /* stands still */
         return false;
     }
     if (component->resource != CS_NONE &&
@@ -500,6 +500,7 @@ static void end_reconnect(void *v, uint32_t c)
 static void forget_timers(void *v, uint32_t c)
 {
     struct cs_world *w = v;
+    w->copy_runs[c].hung = false;
     for (uint8_t trigger = 0; trigger < CS_COPY_TRIGGERS; trigger++) {
         cs_unpost(&w->kernel, CS_CAST_COPY, c, trigger);
     }
@@ -743,6 +744,12 @@ bool cs_copy_start(struct cs_world *w, int copy)
 void cs_copy_restart(struct cs_world *w, int copy)
 {
     post(w, (uint32_t)copy, CS_COPY_ON_STOP, 0); /* looked at, it is started again */
+}
+
+void cs_copy_hang(struct cs_world *w, int copy)
+{
+    w->copy_runs[copy].hung = true;
+    tell_component(w, w->copies[copy].component);
 }
 
 void cs_copy_install(struct cs_world *w, int copy)

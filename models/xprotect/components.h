@@ -52,7 +52,8 @@ static inline bool cs_copy_is_up(const struct cs_world *w, int copy)
  * again before the cluster has noticed. */
 bool cs_copy_stop(struct cs_world *w, int copy, const char *why);
 bool cs_copy_start(struct cs_world *w, int copy);
-void cs_copy_restart(struct cs_world *w, int copy); /* of what IIS hosts: stops, and starts again */
+void cs_copy_restart(struct cs_world *w, int copy); /* stops, and starts again */
+void cs_copy_hang(struct cs_world *w, int copy);    /* until it stops */
 void cs_copy_install(struct cs_world *w, int copy);
 void cs_copy_remove(struct cs_world *w, int copy);
 /* Whether what the resource stands for is installed on the node, as far as the design says. */

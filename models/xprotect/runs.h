@@ -41,6 +41,7 @@ struct cs_copy_run {
     uint8_t state;   /* enum cs_component_states */
     bool by_windows; /* the Service Control Manager runs it, not the cluster */
     bool stopped;    /* a person stopped it: Windows starts it again only when it boots */
+    bool hung;       /* its process does no work until it ends; never that of a resource */
     bool removing;   /* is being uninstalled: removed once it has stopped */
     bool was_down;   /* its machine was, as last looked at */
     bool has_needs;  /* as last looked at */

@@ -281,6 +281,9 @@ static bool fault_or_repair(struct cs_observed *world, const struct cs_record *r
         }
         return false;
     }
+    if (cs_same_text(record->what, fails ? "CutRoute" : "MendRoute")) {
+        return true; /* the other route carries the traffic (F39) */
+    }
     if (cs_same_text(record->what, fails ? "CutLink" : "MendLink")) {
         change_link(world, (struct cs_ow_cut){all->subject, domain_named(world, record->object)},
                     fails);

@@ -119,7 +119,8 @@ static bool explains_fault(const struct cs_observed *world, const struct cs_reco
     return cs_ow_is_a(record->from, "target/")
                ? all->shared_datastore && cs_same_text(record->what, "PowerLoss")
                : cs_ow_is_a(record->from, "monitor/") && all->monitored &&
-                     cs_same_text(record->what, "KillService");
+                     cs_same_text(record->what,
+                                  type == CS_OW_COPY ? "KillComponent" : "KillService");
 }
 
 static void see_consequence(struct cs_case *of, const struct cs_record *record)

@@ -3,8 +3,8 @@
 #include "oracle/observed/software.h"
 #include "oracle/rules/rule.h"
 
-/* What can hang: a resource, or an instance of SQL Server outside the cluster. */
-enum { RESOURCE, INSTANCE, KINDS };
+/* What can hang: a resource, or outside the cluster an instance of SQL Server or a component. */
+enum { RESOURCE, INSTANCE, COPY, KINDS };
 enum { DETECTED, ENDED }; /* what a duty waits for */
 
 struct hang {
@@ -17,7 +17,10 @@ struct hangs {
 
 static int kind_of(struct cs_ow_ref who)
 {
-    return who.type == CS_OW_RESOURCE ? RESOURCE : who.type == CS_OW_INSTANCE ? INSTANCE : -1;
+    return who.type == CS_OW_RESOURCE   ? RESOURCE
+           : who.type == CS_OW_INSTANCE ? INSTANCE
+           : who.type == CS_OW_COPY     ? COPY
+                                        : -1;
 }
 
 static struct hang *hang_of(struct cs_case *of, struct cs_ow_ref who)
@@ -83,7 +86,8 @@ static void see_hang(struct cs_case *of, const struct cs_record *record)
         return;
     }
     struct hang *hang = hang_of(of, who);
-    if (record->kind == CS_KIND_FAULT && cs_same_text(record->what, "HangService")) {
+    if (record->kind == CS_KIND_FAULT && (cs_same_text(record->what, "HangService") ||
+                                          cs_same_text(record->what, "HangComponent"))) {
         hang->since = hang->since == 0 ? record->t_us + 1 : hang->since;
         if (hang->detected == 0) {
             await(of, record, who, DETECTED, all->detection_time.most);
@@ -93,7 +97,11 @@ static void see_hang(struct cs_case *of, const struct cs_record *record)
     if (record->kind == CS_KIND_FAULT && cs_ow_is_a(record->from, "monitor/")) {
         check_time(of, record, "ends a service", hang->detected, response_time(all).least);
     }
-    if (cs_same_text(record->what, "KillService") || cs_same_text(record->what, "RepairService") ||
+    if (kind_of(who) == COPY && record->kind == CS_KIND_STATE && of->world->to != CS_OWS_STOPPED) {
+        return; /* a process that hangs does no work, but is there */
+    }
+    if (kind_of(who) == COPY || cs_same_text(record->what, "KillService") ||
+        cs_same_text(record->what, "RepairService") ||
         (record->kind == CS_KIND_WORK && of->world->to == CS_OWS_WORKING)) {
         *hang = (struct hang){0};
     }
@@ -102,26 +110,37 @@ static void see_hang(struct cs_case *of, const struct cs_record *record)
     }
 }
 
+/* The name of what the duty is about; NULL if nothing runs it any more. */
+static const char *still_there(const struct cs_observed *world, const struct cs_duty *duty)
+{
+    if (duty->whom == RESOURCE) {
+        return cs_told_looked_after(world, duty->who) ? world->resources[duty->who].name : NULL;
+    }
+    bool is_copy = duty->whom == COPY;
+    struct cs_ow_ref machine = is_copy ? world->copies[duty->who].machine
+                                       : (struct cs_ow_ref){CS_OW_COMPUTER,
+                                                            world->instances[duty->who].computer};
+    if (machine.index < 0 || !cs_told_machine_runs(world, machine)) {
+        return NULL;
+    }
+    return is_copy ? world->copies[duty->who].name : world->instances[duty->who].name;
+}
+
 static void due_hang(struct cs_case *of, const struct cs_duty *duty)
 {
-    const struct cs_observed *world = of->world;
-    bool resource = duty->whom == RESOURCE;
-    int computer = resource ? -1 : world->instances[duty->who].computer;
-    if (resource ? cs_told_looked_after(world, duty->who)
-                 : computer >= 0 &&
-                       cs_told_machine_runs(world, (struct cs_ow_ref){CS_OW_COMPUTER, computer})) {
-        cs_case_broken(
-            of, duty->seq, duty->due, "%s hangs at %s, but is not %s at %s",
-            resource ? world->resources[duty->who].name : world->instances[duty->who].name,
-            cs_case_clock(of, duty->since), duty->number == DETECTED ? "detected" : "ended",
-            cs_case_clock(of, duty->due));
+    const char *name = still_there(of->world, duty);
+    if (name != NULL) {
+        cs_case_broken(of, duty->seq, duty->due, "%s hangs at %s, but is not %s at %s", name,
+                       cs_case_clock(of, duty->since),
+                       duty->number == DETECTED ? "detected" : "ended",
+                       cs_case_clock(of, duty->due));
     }
 }
 
 const struct cs_rule_code cs_rules_monitoring[] = {
     {{"INFRA-MONITORING", "Monitoring has a hung service ended",
       "infrastructure F37, F38 (assumed)",
-      "the design has monitoring, and a clustered service or SQL Server outside the cluster hangs",
+      "the design has monitoring, and a service hangs, in the cluster or outside it",
       "if nothing else happens, it is detected after DetectionTime, and ended at once or, with an "
       "alert, after ResponseTime",
       "it is detected or ended earlier, later or never, or a service that doesn't hang is ended"},

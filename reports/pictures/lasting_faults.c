@@ -28,6 +28,7 @@ static const struct fault {
     {"FailPath", CS_T_BRIEF_NO_PATH, false},
     {"FailDomain", CS_T_BRIEF_NO_POWER, true},
     {"CutLink", CS_T_BRIEF_LINK_CUT, false},
+    {"CutRoute", CS_T_BRIEF_ROUTE_CUT, false},
     {"FailAdapter", CS_T_BRIEF_ADAPTER_FAILED, false},
     {"FillLog", CS_T_BRIEF_LOG_FULL, false},
     {"FillDisk", CS_T_BRIEF_DISK_FULL, false},

@@ -81,6 +81,7 @@ static const struct {
     {"DuplicateAddress", "RemoveDuplicate", false},
     {"FailDomain", "RepairDomain", false},
     {"CutLink", "MendLink", true},
+    {"CutRoute", "MendRoute", true},
     {"FailSwitch", "RepairSwitch", false},
     {"FailAdapter", "RepairAdapter", true},
     {"FailArray", "RepairArray", false},

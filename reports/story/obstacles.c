@@ -434,6 +434,22 @@ static void see_killed_component(struct finder *finder, const struct cs_record *
     }
 }
 
+static bool is_unclustered_hang(const struct cs_record *record)
+{
+    return is_what(record, CS_KIND_FAULT, "HangComponent") ||
+           (is_what(record, CS_KIND_FAULT, "HangService") &&
+            cs_story_is(record->subject, "instance"));
+}
+
+static void see_unclustered_hang(struct finder *finder, const struct cs_record *fault)
+{
+    const struct cs_outage *outage = finder->outage;
+    if (fault == outage->root && cs_monitoring_id(finder->story) == NULL &&
+        outage->to - fault->t_us > USUAL_POLL) {
+        note(finder, CS_OBSTACLE_UNSEEN_HANG, fault, CS_T_OBSTACLE_HANG_OUTSIDE, NULL);
+    }
+}
+
 static void see_state(struct finder *finder, const struct cs_record *record)
 {
     const struct cs_story *story = finder->story;
@@ -480,6 +496,8 @@ static void see(struct finder *finder, const struct cs_record *record)
         note(finder, CS_OBSTACLE_UNMONITORED, record, CS_T_OBSTACLE_RAPID_FAIL, NULL);
     } else if (is_what(record, CS_KIND_FAULT, "KillComponent")) {
         see_killed_component(finder, record);
+    } else if (is_unclustered_hang(record)) {
+        see_unclustered_hang(finder, record);
     } else if (record->kind == CS_KIND_EVENT && record->value == EVENT_CHKDSK &&
                record->object != NULL && is_needed(finder, record->object)) {
         note(finder, CS_OBSTACLE_DISK_CHECK, record, CS_T_OBSTACLE_DISK_CHECK,

@@ -35,6 +35,7 @@ static const enum cs_fixed_text listed[] = {
     CS_T_RISK_NOT_REPAIRED,
     CS_T_RISK_CABLE,
     CS_T_RISK_ADAPTER,
+    CS_T_RISK_ONE_ROUTE,
     CS_T_RISK_LINK_CUT,
     CS_T_RISK_DOMAIN,
 };
@@ -142,7 +143,7 @@ static const char *name_in_risk(const struct cs_story *story, const struct cs_re
 {
     const char *name = cs_story_name(fault->subject);
     const char *other = fault->object == NULL ? NULL : cs_story_name(fault->object);
-    if (strcmp(fault->what, "CutLink") != 0) {
+    if (strcmp(fault->what, "CutLink") != 0 && strcmp(fault->what, "CutRoute") != 0) {
         return other == NULL ? name : other;
     }
     return CS_FILLED(story->arena, story->language,
@@ -160,7 +161,8 @@ static bool note_infrastructure(struct finder *finder, const struct cs_record *f
     } risks[] = {{"FailDomain", CS_T_RISK_DOMAIN},   {"CutLink", CS_T_RISK_LINK_CUT},
                  {"FailAdapter", CS_T_RISK_ADAPTER}, {"FillLog", CS_T_RISK_LOG_FULL},
                  {"FillDisk", CS_T_RISK_DISK_FULL},  {"FailSwitch", CS_FIXED_TEXTS},
-                 {"FailArray", CS_FIXED_TEXTS},      {"FailMirrorWitness", CS_FIXED_TEXTS}};
+                 {"FailArray", CS_FIXED_TEXTS},      {"FailMirrorWitness", CS_FIXED_TEXTS},
+                 {"CutRoute", CS_T_RISK_ONE_ROUTE}};
     for (size_t i = 0; i < CS_LEN(risks); i++) {
         if (strcmp(risks[i].fault, fault->what) == 0) {
             /* The last adapter of a team is told as the link that is lost. */

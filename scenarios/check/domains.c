@@ -175,6 +175,19 @@ static void check_storage(struct cs_checking *c)
     }
 }
 
+/* Whether the link that joins the two, or the rooms or sites around them, has two routes. */
+static bool has_two_routes(const struct cs_checking *c, int a, int b)
+{
+    int common = common_domain(c, a, b);
+    while (parent_of(c, a) != common) {
+        a = parent_of(c, a);
+    }
+    while (parent_of(c, b) != common) {
+        b = parent_of(c, b);
+    }
+    return cs_link_routes(c->design, a, b) > 1;
+}
+
 /* The cluster and the mirror each decide by their own witness which side of a cut link goes on. */
 static void check_sides(struct cs_checking *c)
 {
@@ -183,7 +196,7 @@ static void check_sides(struct cs_checking *c)
     int second = splitting_domain(c, arrays[1].domain);
     cs_applies(c, CS_K_DOMAIN_SAME_SIDE);
     if (first != CS_NONE && second != CS_NONE && !cs_domain_within(c->design, first, second) &&
-        !cs_domain_within(c->design, second, first)) {
+        !cs_domain_within(c->design, second, first) && !has_two_routes(c, first, second)) {
         cs_find(
             c, CS_K_DOMAIN_SAME_SIDE, cs_place_of(c->storage, "Mirror"),
             "If the link between %s and %s is cut, the cluster can go on in one while the array "

@@ -63,8 +63,8 @@ static enum cs_verb_id some_verb(struct maker *m)
     }
     for (;;) {
         enum cs_verb_id verb = (enum cs_verb_id)below(m, m->extended ? CS_VERBS : FIRST_EXTENDED);
-        /* a hang that waits for the next call may be long in coming, and nothing mends it */
-        bool latent = m->healing && verb == CS_V_HANG_MONITOR;
+        /* healing mends neither a hang that waits for the next call, nor that of a component */
+        bool latent = m->healing && (verb == CS_V_HANG_MONITOR || verb == CS_V_HANG_COMPONENT);
         if (family_of(verb) == (enum family)family && cs_can_be_done(m, verb) && !latent &&
             (family != FAMILY_EXTENDED || chance(m, share_of(verb)))) {
             return verb;
@@ -302,6 +302,9 @@ void cs_put_actions(struct maker *m)
         struct objects objects = objects_for(m, verb);
         if ((cs_verbs[verb].needs & CS_A_NODE) != 0 && objects.network == m->networks) {
             verb = CS_V_FAIL_SWITCH; /* no node has an adapter for the cameras' network */
+        }
+        if ((cs_verbs[verb].needs & CS_A_TO_DOMAIN) != 0 && objects.to_domain == CS_NONE) {
+            verb = CS_V_CUT_LINK; /* a route is between two domains */
         }
         int fault = m->n_done;
         CS_ASSERT(fault + 1 < ACTIONS);

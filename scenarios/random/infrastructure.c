@@ -153,6 +153,7 @@ static void put_domains(struct maker *m)
             int capacity = p->guests[i] + (int)below(m, 3);
             cs_text_printf(m->out, ", \"Capacity\": %d", capacity > 0 ? capacity : 1);
         }
+        put(m, p->type[i] <= CS_DOMAIN_ROOM && i % 4 != 3 ? ", \"Routes\": 2" : "");
         put(m, i + 1 == p->domains ? "}]" : "}");
     }
 }
@@ -205,9 +206,11 @@ bool cs_has_infrastructure_for(const struct maker *m, enum cs_verb_id verb)
     return (members & CS_A_DOMAIN) != 0                                ? p->domains > 0
            : (members & CS_A_SWITCH) != 0                              ? p->switches > 0
            : (members & CS_A_ARRAY) != 0 || verb == CS_V_SWITCH_MIRROR ? p->mirror
-           : (members & CS_A_DATABASE) != 0                            ? m->software
-           : (members & CS_A_DISK) != 0                                ? m->software && m->disks > 0
-                                                                       : m->extended;
+           : (members & CS_A_COMPONENT) != 0
+               ? m->software && m->components > 0 && m->component[0] == CS_C_MANAGEMENT_SERVER
+           : (members & CS_A_DATABASE) != 0 ? m->software
+           : (members & CS_A_DISK) != 0     ? m->software && m->disks > 0
+                                            : m->extended;
 }
 
 static bool is_inside(const struct places *p, int inner, int outer)

@@ -264,6 +264,9 @@ static bool is_about(const struct maker *m, enum cs_verb_id verb, enum cs_compon
                     type == CS_C_MOBILE_SERVER;
     bool service = cs_component_types[type].service_name[0] != '\0';
     bool hosted = m->extended && (cs_component_types[type].needs & CS_NEEDS_IIS) != 0;
+    if (verb == CS_V_HANG_COMPONENT || verb == CS_V_REPAIR_COMPONENT) {
+        return type == CS_C_MANAGEMENT_SERVER || type == CS_C_EVENT_SERVER;
+    }
     return verb == CS_V_CHANGE_SETTINGS ? settings : service || hosted;
 }
 

@@ -37,6 +37,12 @@ static bool can_happen(const struct cs_listing *l, const struct cs_design_part *
         enum cs_component_id type = design->components[action->component].type;
         return cs_component_types[type].service_name[0] != '\0';
     }
+    if (action->verb == CS_V_CUT_ROUTE) {
+        return cs_link_routes(design, action->domain, action->to_domain) > 1;
+    }
+    if (action->verb == CS_V_HANG_COMPONENT) {
+        return cs_component_can_hang(design, action->component);
+    }
     if (action->verb == CS_V_CONFIGURE_SERVER) {
         return action->node == CS_NONE ? l->on_computer[action->computer].has_configurator
                                        : cs_has(l->with_configurator, action->node);

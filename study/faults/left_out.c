@@ -3,7 +3,7 @@
 
 /* What a design has that decides about the list. */
 struct traits {
-    bool domain_controller, dns_server, recorders, unclustered, single_server;
+    bool domain_controller, dns_server, recorders, unclustered;
 };
 
 static struct traits traits_of(const struct cs_design *design)
@@ -15,9 +15,8 @@ static struct traits traits_of(const struct cs_design *design)
     }
     for (int i = 0; i < design->n_components; i++) {
         has.recorders |= design->components[i].type == CS_C_RECORDING_SERVER;
-        has.unclustered |= design->components[i].resource == CS_NONE;
-        has.single_server |= design->components[i].type == CS_C_MANAGEMENT_SERVER &&
-                             design->components[i].resource == CS_NONE;
+        has.unclustered |= design->components[i].resource == CS_NONE &&
+                           !cs_component_can_hang(design, i);
     }
     return has;
 }
@@ -38,9 +37,7 @@ const char *const *cs_left_out_of(struct cs_arena *arena, const struct cs_design
         {true, "overload and slow disks"},
         {has.recorders, "failures of cameras and video storage"},
         {design->n_computers > 0, "freezes of computers outside the cluster"},
-        {has.unclustered, "hangs of XProtect components outside the cluster's control"},
-        {has.single_server && design->infrastructure.monitoring != CS_MONITORING_NONE,
-         "monitoring of a Management Server outside the cluster"},
+        {has.unclustered, "hangs of IIS, recording servers and mobile servers"},
     };
     const char **texts = CS_NEW_ARRAY(arena, const char *, CS_LEN(all));
     *count = 0;

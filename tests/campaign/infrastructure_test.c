@@ -69,7 +69,7 @@ Test(infrastructure_years, a_mirror_leaves_only_the_common_cause)
 {
     cr_expect_lt(downtime(cs_test_years(arena, "airport", "ArrayFailure", 0), false), 0.5);
     expect_minutes(downtime(cs_test_years(arena, "airport", "StorageFailure", 0), false),
-                   1740.0 / 3 / 25, 2);
+                   STORAGE / 5, 2);
 }
 
 /* Pauses, and the failures that a short heartbeat setting detects sooner. */

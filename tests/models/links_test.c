@@ -167,3 +167,30 @@ Test(links, heartbeats_between_sites_have_their_own_settings)
     cr_expect_eq(missed_at(HOSTS, "10 FailDomain domain:H1, 400 RepairDomain domain:H1, " LOSS),
                  504, "and back");
 }
+
+#define TWO_ROUTES                                                                                 \
+    ROOMS ", 'FaultDomains[S1].Routes': 2, 'FaultDomains[A].Routes': 2, "                          \
+          "'FaultDomains[B].Routes': 2, 'FaultDomains[C].Routes': 2"
+
+Test(links, one_of_two_routes_is_cut_without_an_effect)
+{
+    static const struct cs_outline_case cases[] = {
+        {"each link has its own", TWO_ROUTES,
+         "10 CutRoute domain:A toDomain:B, 11 CutRoute domain:B toDomain:A, "
+         "12 CutRoute domain:B toDomain:C, 13 CutRoute domain:C toDomain:A, "
+         "14 CutRoute domain:S1 toDomain:C, 15 CutRoute domain:S1 toDomain:B, "
+         "20 MendRoute domain:B toDomain:A, 21 MendRoute domain:A toDomain:B",
+         "10 CutRoute A/B; 11 refused; 12 CutRoute B/C; 13 CutRoute C/A; 14 CutRoute S1/C; "
+         "15 CutRoute S1/B; 20 MendRoute B/A; 21 refused"},
+        {"one end has one", TWO_ROUTES, "10 CutRoute domain:S1 toDomain:S2", "10 refused"},
+        {"both are cut", TWO_ROUTES,
+         "10 CutRoute domain:A toDomain:B, 11 CutLink domain:A toDomain:B, "
+         "12 MendLink domain:A toDomain:B, 13 MendRoute domain:A toDomain:B",
+         "10 CutRoute A/B; 11 CutLink A/B; 12 MendLink A/B; 13 MendRoute A/B"}};
+    cs_outline_expect("three-nodes", NULL, cases, CS_LEN(cases));
+    struct cs_arena *arena = cs_arena_new((size_t)1 << 26);
+    const struct cs_world *w = cs_outline_world(
+        arena, TWO_ROUTES, "10 CutRoute domain:A toDomain:B, 10 CutLink domain:S2 toDomain:C");
+    cr_expect_str_eq(out_of_reach(arena, w), "2c 2w ");
+    cs_arena_free(arena);
+}

@@ -51,3 +51,55 @@ Test(monitoring, sql_server_outside_the_cluster_is_restarted)
     cr_expect_str_eq(cs_test_at(trace, "client/Log in", 500 * CS_SECOND), "working");
     cs_arena_free(arena);
 }
+
+#define MANAGER        " component:Management_Server"
+#define MANAGER_HANGS  "100 HangComponent Management Server on SERVER"
+#define FOUND(t, name) #t " found " name " on SERVER"
+#define ENDED(name)    "KillComponent " name " on SERVER<Unused"
+
+Test(monitoring, a_component_outside_the_cluster_is_restarted)
+{
+    static const struct cs_outline_case cases[] = {
+        {"restart", MONITORING("Restart"),
+         "100 HangComponent" MANAGER ", 101 HangComponent" MANAGER ", 300 RepairComponent" MANAGER,
+         MANAGER_HANGS "; 101 refused; " FOUND(160, "Management Server") ", " ENDED(
+             "Management Server") "; 300 refused"},
+        {"alert", MONITORING("Alert"), "100 HangComponent component:Log_Server",
+         "100 HangComponent Log Server on SERVER; " FOUND(160, "Log Server") "; 260 " ENDED(
+             "Log Server")},
+        {"a person is first", MONITORING("Restart"),
+         "100 HangComponent" MANAGER ", 110 RepairComponent" MANAGER,
+         MANAGER_HANGS "; 110 RepairComponent Management Server on SERVER"},
+        {"its computer is off", MONITORING("Restart"),
+         "100 HangComponent" MANAGER ", 110 PowerLoss computer:SERVER, 120 HangComponent" MANAGER,
+         MANAGER_HANGS "; 110 PowerLoss SERVER; 120 refused"},
+        {"only what a cluster could run", MONITORING("Restart"), "100 HangComponent component:IIS",
+         "100 refused"},
+    };
+    cs_outline_expect("virtual-server", NULL, cases, CS_LEN(cases));
+}
+
+#define AS_A_CRASH(name)                                                                           \
+    MONITORING("Restart")                                                                          \
+    ", 'Failures': {'Defaults': false, '" name "': {'Every': '1h', 'Repair': '30m', "              \
+    "'Do': [{'do': 'KillComponent', 'component': 'Management Server'}], "                          \
+    "'Undo': [{'do': 'Start-Service', 'component': 'Management Server'}]}}"
+
+Test(monitoring, a_hang_that_an_earlier_init_wrote_as_a_crash_is_a_hang)
+{
+    struct cs_arena *arena = cs_arena_new((size_t)1 << 26);
+    const struct cs_hazard *hang = cs_outline_scenario(
+                                       arena, "virtual-server",
+                                       AS_A_CRASH("ServiceHang of Management Server"),
+                                       "100 Crash computer:SERVER")
+                                       ->design->hazards;
+    const struct cs_hazard *update = cs_outline_scenario(
+                                         arena, "virtual-server",
+                                         AS_A_CRASH("BadUpdate of Management Server"),
+                                         "100 Crash computer:SERVER")
+                                         ->design->hazards;
+    cr_expect_eq(hang->steps[0].verb, CS_V_HANG_COMPONENT);
+    cr_expect_eq(hang->steps[1].verb, CS_V_REPAIR_COMPONENT);
+    cr_expect_eq(update->steps[0].verb, CS_V_KILL_COMPONENT);
+    cs_arena_free(arena);
+}

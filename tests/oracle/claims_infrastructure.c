@@ -82,6 +82,16 @@
 #define DETECTS(t) t " detect monitor/C~resource/Svc~~~monitoring\n"
 #define KILLS(t)   FAULT_BY(t, "resource/Svc", "monitor/C", "KillService")
 
+#define COPY       "component/M on PC"
+#define COPY_HANGS                                                                                 \
+    "0 declare monitor/C~cluster/C~~~monitor\n0 declare computer/PC~cluster/C~~~computer\n"        \
+    "0 declare component/M~cluster/C~~~Management Server\n0 declare " COPY "~component/M~~~copy\n" \
+    "0 link " COPY "~computer/PC~~~on\n" SET("monitor/C", "Action", "Restart")                     \
+        SET("monitor/C", "DetectionTime", "60s") STATE("0", "computer/PC", "Unknown", "Running")   \
+            FAULT("10", COPY, "HangComponent") STATE("10", COPY, "Running", "Waiting")
+#define COPY_FOUND  "70 detect monitor/C~" COPY "~~~monitoring\n"
+#define COPY_KILLED FAULT_BY("70", COPY, "monitor/C", "KillComponent")
+
 const struct claim claims_infrastructure[] = {
     /* a machine in an inner domain goes on; one is switched on in the dark */
     {"INFRA-DOMAIN-LOSS", TWO, SITES FAILS("10", "A") OFF("10", "domain/A"), OFF("10", "domain/A"),
@@ -182,5 +192,9 @@ const struct claim claims_infrastructure[] = {
     {"INFRA-MONITORING", TWO, MONITOR("Restart") DETECTS("70") KILLS("70"), KILLS("70"), "", 120},
     {"INFRA-MONITORING", TWO, MONITOR("Alert") DETECTS("70") KILLS("100"), "100 fault", "70 fault",
      120},
+    /* the same without a cluster: the process is never ended, or one is that has been restarted */
+    {"INFRA-MONITORING", TWO, COPY_HANGS COPY_FOUND COPY_KILLED, COPY_KILLED, "", 120},
+    {"INFRA-MONITORING", TWO, COPY_HANGS NOTHING("20") COPY_FOUND COPY_KILLED, NOTHING("20"),
+     STATE("20", COPY, "Waiting", "Stopped"), 120},
 };
 const size_t claims_infrastructure_count = CS_LEN(claims_infrastructure);

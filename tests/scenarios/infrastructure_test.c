@@ -203,6 +203,8 @@ Test(infrastructure_reader, a_contradiction_gets_one_error)
         {{"FaultDomains[H1].Type=Hots"}, "\"Host\""},
         {{"FaultDomains[North].Type=null"}, "\"Type\" is missing."},
         {{"FaultDomains[North].Capacity=3"}, "Only a Host can have \"Capacity\"."},
+        {{"FaultDomains[H2].Routes=2"}, "Only a Site or Room can have \"Routes\"."},
+        {{"FaultDomains[North].Routes=3"}, "from 1 to 2"},
         {{"FaultDomains[H2].Capacity=0"}, "from 1 to 1000"},
         {{"FaultDomains[H2].Capacity=1", "Nodes[N1].FaultDomain=H2"},
          "has 2 virtual machines and a capacity of 1."},

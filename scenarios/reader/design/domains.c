@@ -42,12 +42,26 @@ int cs_read_domain(struct cs_design_reader *d, const cJSON *object, const char *
     return read ? domain : CS_NONE;
 }
 
+static void read_routes(struct cs_design_reader *d, const cJSON *item, struct cs_domain *domain)
+{
+    int64_t routes = 1;
+    if (domain->type == CS_DOMAIN_RACK || domain->type == CS_DOMAIN_HOST) {
+        cs_error_at_key(d->reader, item, "Only a Site or Room can have \"Routes\". Remove it.");
+    } else if (cs_read_integer(d->reader, item, 1, 2, "routes", &routes)) {
+        domain->two_routes = routes == 2;
+    }
+}
+
 static void read_domain(struct cs_design_reader *d, const cJSON *item, struct cs_domain *domain)
 {
-    static const char *const allowed[] = {"Name", "Type", "Parent", "Capacity"};
+    static const char *const allowed[] = {"Name", "Type", "Parent", "Capacity", "Routes"};
     cs_check_members(d->reader, item, "a fault domain", allowed, CS_LEN(allowed));
     domain->type = read_type(d->reader, item);
     domain->parent = cs_read_domain(d, item, "Parent");
+    const cJSON *routes = cs_json_member(item, "Routes");
+    if (routes != NULL) {
+        read_routes(d, routes, domain);
+    }
     const cJSON *capacity = cs_json_member(item, "Capacity");
     int64_t machines = 0;
     if (capacity != NULL && domain->type < CS_DOMAIN_HOST) {

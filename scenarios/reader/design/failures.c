@@ -226,6 +226,22 @@ static int steps_in(const cJSON *list)
     return cJSON_IsArray(list) ? cJSON_GetArraySize(list) : 0;
 }
 
+/* Until version 1.1, `init` wrote the hang of a service on a single server as a crash that a
+ * person repairs. Monitoring would never end it. */
+static void restore_hang(const struct cs_design *design, const struct cs_hazard *hazard,
+                         struct cs_action_spec *steps)
+{
+    if (design != NULL && hazard->name != NULL && hazard->n_strikes == 1 &&
+        hazard->n_repairs == 1 && steps[0].verb == CS_V_KILL_COMPONENT &&
+        steps[1].verb == CS_V_START_SERVICE && steps[0].component != CS_NONE &&
+        steps[0].component == steps[1].component &&
+        cs_component_can_hang(design, steps[0].component) &&
+        cs_hazard_kind_title(hazard) == cs_hazard_kinds[CS_HZ_SERVICE_HANG].title) {
+        steps[0].verb = CS_V_HANG_COMPONENT;
+        steps[1].verb = CS_V_REPAIR_COMPONENT;
+    }
+}
+
 /* "Do" and "Undo" of a process of the design's own. */
 static void read_steps(struct failures *f, const cJSON *item, struct cs_hazard *hazard)
 {
@@ -244,6 +260,7 @@ static void read_steps(struct failures *f, const cJSON *item, struct cs_hazard *
     if (cJSON_IsArray(strikes) && hazard->n_strikes == 0) {
         cs_error(f->reader, strikes, "\"Do\" is empty. Add at least one action.");
     }
+    restore_hang(f->steps.design, hazard, steps);
 }
 
 static void read_own(struct failures *f, const cJSON *item)
