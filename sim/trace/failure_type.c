@@ -92,27 +92,17 @@ enum cs_failure_type cs_failure_type_of(const char *verb, const char *action)
         "FailController",    "RepairController",    "FailArray",     "RepairArray",
         "FailMirrorWitness", "RepairMirrorWitness", "FillDisk",      "FreeDisk"};
     static const char *const network[] = {
-        "PullCable",   "BlockInterface",   "FailNetwork",   "SplitNetwork", "LoseOneWay",
-        "LosePackets", "CutLink",          "FailSwitch",    "FailAdapter",  "DuplicateAddress",
-        "PlugCable",   "UnblockInterface", "RepairNetwork", "MendNetwork",  "MendOneWay",
-        "MendLink",    "RepairSwitch",     "RepairAdapter"};
-    static const char *const software[] = {"KillService",
-                                           "HangService",
-                                           "BreakService",
-                                           "StallService",
-                                           "StallStop",
-                                           "HangMonitor",
-                                           "KillComponent",
-                                           "SetDiagnostics",
-                                           "DamageDatabase",
-                                           "FillLog",
-                                           "RemoveCertificate",
-                                           "DistrustCertificate",
-                                           "DenyPrivateKey",
-                                           "ExpirePassword",
-                                           "DeleteComputerObject",
-                                           "RefuseDnsUpdate",
-                                           "Test-ClusterResourceFailure"};
+        "PullCable",   "BlockInterface",   "FailNetwork", "SplitNetwork",     "LoseOneWay",
+        "LosePackets", "CutLink",          "CutRoute",    "MendRoute",        "FailSwitch",
+        "FailAdapter", "DuplicateAddress", "PlugCable",   "UnblockInterface", "RepairNetwork",
+        "MendNetwork", "MendOneWay",       "MendLink",    "RepairSwitch",     "RepairAdapter"};
+    static const char *const software[] = {
+        "KillService",          "HangService",     "BreakService",
+        "StallService",         "StallStop",       "HangMonitor",
+        "KillComponent",        "HangComponent",   "SetDiagnostics",
+        "DamageDatabase",       "FillLog",         "RemoveCertificate",
+        "DistrustCertificate",  "DenyPrivateKey",  "ExpirePassword",
+        "DeleteComputerObject", "RefuseDnsUpdate", "Test-ClusterResourceFailure"};
     static const struct {
         enum cs_failure_type type;
         const char *const *verbs;

@@ -1,0 +1,25 @@
+/* No failure escapes the limits for types of failure. */
+#include <criterion/criterion.h>
+
+#include "study/faults/catalogue.h"
+#include "tests/study/support.h"
+
+Test(failure_types, every_fault_but_the_loss_of_the_witness_has_one)
+{
+    static const char *const designs[] = {"scenarios/designs/airport.json",
+                                          "scenarios/designs/hospital.json",
+                                          "scenarios/designs/virtual-server.json"};
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const char *const routes[] = {"FaultDomains[Room A].Routes=2", "FaultDomains[Room B].Routes=2",
+                                  NULL};
+    for (size_t d = 0; d < CS_LEN(designs); d++) {
+        const struct cs_catalogue *all = cs_catalogue_of(
+            arena, cs_test_calm(arena, designs[d], d == 0 ? routes : NULL)->design);
+        cr_assert_gt(all->n_failures, 0);
+        for (const struct cs_failure *it = all->list; it < all->list + all->count; it++) {
+            cr_expect_eq(it->after == CS_AFTER_OTHER && !it->planned,
+                         it->fault.steps->verb == CS_V_FAIL_WITNESS, "%s", it->fault.name);
+        }
+    }
+    cs_arena_free(arena);
+}
