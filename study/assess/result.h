@@ -23,14 +23,17 @@ struct cs_upgrade {
     const char *const *changes; /* PATH=VALUE, as --set takes them for the original design */
     size_t n_changes;
     struct cs_price price;
-    bool is_users;      /* the user listed it */
-    bool is_correction; /* it returns a harmful setting to a sound value */
+    bool is_users;                /* the user listed it */
+    bool is_correction;           /* it returns a harmful setting to a sound value */
+    const char *const *announces; /* ids of the checks whose warnings it is known to add */
+    size_t n_announces;
     /* Why it was in no combination: "forbidden"; NULL: it took part. */
     const char *excluded;
 };
 
 /* A remedy that applies to the design, but that the search can't build or simulate. */
 struct cs_not_tried {
+    const char *id;     /* in the catalogue: "cluster" */
     const char *title;  /* "Add a second node, and cluster the server" */
     const char *reason; /* a clause, for brackets: "it needs another design" */
 };
