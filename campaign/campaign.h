@@ -85,7 +85,8 @@ int cs_campaign_headline(const struct cs_campaign *campaign);
  * headline, or the pool of its servers. The functions below take a place as their `service`. */
 int cs_campaign_subject(const struct cs_campaign *campaign);
 
-/* The place by which designs are compared: the headline, or the pool of all servers of its type. */
+/* The place by which designs are compared: the pool of all servers of the headline's type, unless
+ * the user has named one of them. */
 int cs_campaign_whole(const struct cs_campaign *campaign);
 
 /* Whether the figures of the service are corrected by control variates. They are not if the

@@ -441,6 +441,19 @@ int cs_campaign_headline(const struct cs_campaign *campaign)
     return strictest != CS_NONE ? strictest : role; /* clients come first */
 }
 
+static bool is_singled_out(const struct cs_campaign *campaign, int service)
+{
+    const struct cs_service_target *target = campaign->measures->targets[service];
+    return target != NULL && target->is_singled_out;
+}
+
+/* Whether the user has asked for one of several servers. */
+static bool is_about_a_server(const struct cs_campaign *campaign)
+{
+    const char *about = campaign->options.about;
+    return about != NULL && strchr(about, ',') != NULL;
+}
+
 int cs_campaign_subject(const struct cs_campaign *campaign)
 {
     const struct cs_measures *m = campaign->measures;
@@ -450,8 +463,7 @@ int cs_campaign_subject(const struct cs_campaign *campaign)
         return headline;
     }
     const struct cs_pool *whole = &m->pools.list[m->pools.list[class].whole];
-    const char *about = campaign->options.about;
-    bool is_whole = about == NULL || strchr(about, ',') == NULL; /* it names no server */
+    bool is_whole = !is_about_a_server(campaign);
     for (int i = 0; is_whole && i < whole->n_members; i++) {
         is_whole = cs_is_same_target(m->targets[whole->members[i]], m->targets[headline]);
     }
@@ -463,7 +475,10 @@ int cs_campaign_whole(const struct cs_campaign *campaign)
     const struct cs_measures *m = campaign->measures;
     int headline = cs_campaign_headline(campaign);
     int class = m->pools.class_of[headline];
-    return class == CS_NONE ? headline : m->n_services + m->pools.list[class].whole;
+    return class == CS_NONE || is_about_a_server(campaign) ||
+                   (m->pools.list[class].n_members == 1 && is_singled_out(campaign, headline))
+               ? headline
+               : m->n_services + m->pools.list[class].whole;
 }
 
 struct cs_sizing_missed cs_campaign_missed(const struct cs_campaign *campaign,
@@ -481,7 +496,9 @@ static void describe_pool(const struct finish *f, const struct cs_pool *pool,
     struct cs_sizing_service *pools = &f->sizing->services[f->sizing->n_services];
     service->subject = service->id = pool->id;
     service->name = pool->name;
+    service->machine = pool->machine;
     service->members = pool->members;
+    service->is_singled_out = pool->n_members == 1 && is_singled_out(f->campaign, pool->members[0]);
     service->n_members = (size_t)pool->n_members;
     service->n_classes = (size_t)pool->n_classes;
     service->whole = &pools[pool->whole];
@@ -524,6 +541,8 @@ static void add_subjects(const struct finish *f)
         sizing->subjects[sizing->n_subjects] = subjects.list[sizing->n_subjects].id;
     }
     sizing->about = sizing->services[cs_campaign_subject(campaign)].subject;
+    sizing->compared = sizing->services[cs_campaign_whole(campaign)].subject;
+    sizing->is_asked = campaign->options.about != NULL;
 }
 
 /* What was never met has a bound: once, for as long as an outage may last that was not met. */

@@ -418,8 +418,9 @@ static bool is_told(const struct cs_sizing *sizing, const struct cs_sizing_servi
     return is;
 }
 
-/* What the failures, and the numbers that are in doubt, mean for these; the range also for each
- * server that has a target. */
+/* What the failures, and the numbers that are in doubt, mean for these and for whatever a
+ * comparison may begin with. The range takes longer: only these and servers with a target get it.
+ */
 static void add_doubts(struct opinion *o, const struct cs_state_parts *parts, bool exact,
                        struct cs_sizing *sizing)
 {
@@ -429,12 +430,13 @@ static void add_doubts(struct opinion *o, const struct cs_state_parts *parts, bo
         struct cs_sizing_service *service = &sizing->services[s];
         struct cs_sizing_sensitivity *own = &service->sensitivity;
         bool told = is_told(sizing, service);
-        if (!told && service->target.availability <= 0.0) {
-            continue;
+        bool has_range = told || service->target.availability > 0.0;
+        bool is_weighed = told || (service->kind == CS_SIZING_CLIENT && service->alike == NULL);
+        double besides = has_range || is_weighed ? split(o, sizing, s, exact, parts) : 0.0;
+        if (has_range) {
+            cs_doubt_ask(doubt, parts, besides, &own->doubt_low_us, &own->doubt_high_us);
         }
-        double besides = split(o, sizing, s, exact, parts);
-        cs_doubt_ask(doubt, parts, besides, &own->doubt_low_us, &own->doubt_high_us);
-        if (told) {
+        if (is_weighed) {
             add_influences(o, parts, s, own);
             cs_doubt_weigh(doubt, parts, besides, own);
         }

@@ -173,7 +173,7 @@ static const char *name_pool(const struct finder *f, const struct cs_pool *pool)
 {
     const int *members = pool->members;
     const struct cs_client_type *type = &cs_client_types[f->w->clients[members[0]].type];
-    const char *noun = pool->noun;
+    const char *noun = cs_arena_printf(f->arena, "%ss", pool->machine);
     int count = pool->n_members;
     if (&f->list[pool->whole] == pool) {
         return cs_arena_printf(f->arena, "%s (%s of %d %s)", type->name,
@@ -241,8 +241,8 @@ static void add_pool(struct finder *f, int first, int end, const int *like, int 
         }
     }
     enum cs_component_id type = component_of(f, first)->type;
-    pool->noun = type == CS_C_SMART_CLIENT || type == CS_C_MANAGEMENT_CLIENT ? "workstations"
-                                                                             : "servers";
+    pool->machine = type == CS_C_SMART_CLIENT || type == CS_C_MANAGEMENT_CLIENT ? "workstation"
+                                                                                : "server";
     pool->members = members;
     pool->id = leader != CS_NONE ? f->measures->subjects[leader]
                                  : cs_arena_printf(f->arena, "client/%s",

@@ -12,8 +12,8 @@
 struct cs_pool {
     const char *id;   /* of all of its type "client/Recording"; of some, that of the first member */
     const char *name; /* "Recording (each of 24 servers)", "Recording on REC2 or REC3" */
-    const char *noun; /* "servers", "workstations" */
-    const int *members; /* services (campaign/measure.h), ascending */
+    const char *machine; /* "server", "workstation" */
+    const int *members;  /* services (campaign/measure.h), ascending */
     int n_members;
     /* By cause: the one that it is counted with. The same failure of each member's own machine is
      * one cause. */

@@ -119,17 +119,19 @@ struct cs_sizing_service {
     double exact_room_us;     /* by how much it may be wrong, as it does not know everything */
     bool disagrees;           /* chance and that room do not explain why it is another one */
     struct cs_sizing_target target;
-    struct cs_sizing_sensitivity sensitivity; /* only subjects and the headline have one */
+    struct cs_sizing_sensitivity sensitivity; /* of subjects, the headline, and what users see */
     const struct cs_sizing_service *alike;    /* of one of several servers: its pool; else NULL */
     /* Of a pool; else NULL and 0. Its `subject` is "client/Recording", and that of a class is the
      * subject of its first server. */
     const char *id;     /* the same, also in a result of cs_sizing_about */
     const char *name;   /* "Recording (each of 24 servers)" */
+    const char *machine; /* "server" */
     const int *members; /* places in `services` */
     size_t n_members;
     /* If its servers differ, it is their average and has no target. So many classes of servers that
      * are alike then follow it in `services`. */
     size_t n_classes;
+    bool is_singled_out; /* a class of one server, whose target names it */
     const struct cs_sizing_service *whole; /* the pool that it is a class of, or itself */
 };
 
@@ -224,6 +226,9 @@ struct cs_sizing {
     size_t n_subjects;
     const struct cs_sizing *full; /* of a result of cs_sizing_about: what it was made from */
     const char *about; /* the same of the headline: the sensitivity below is of its subject */
+    /* The service or pool by which designs are compared: see cs_campaign_whole. */
+    const char *compared;
+    bool is_asked; /* the user has named the headline */
     struct cs_sizing_rate *rates;
     size_t n_rates;
     struct cs_sizing_influence *influences;
@@ -263,11 +268,15 @@ const struct cs_sizing_service *cs_sizing_subject(const struct cs_sizing *sizing
 /* The same of the headline. */
 const struct cs_sizing_service *cs_sizing_lead(const struct cs_sizing *sizing);
 
+/* The figures by which designs are compared. */
+const struct cs_sizing_service *cs_sizing_compared(const struct cs_sizing *sizing);
+
 /* Makes it the sensitivity of the whole result. */
 void cs_sizing_use_sensitivity(struct cs_sizing *sizing, const struct cs_sizing_sensitivity *own);
 
 /* The result as people read it: `services` has the pools instead of single servers, each with
- * "client/" and its name as `subject`, so that whatever names a subject names it. The headline
+ * "client/" and its name as `subject`, so that whatever names a subject names it. Of servers
+ * that differ it has the classes, and each target is left to the worst of them only. The headline
  * and its sensitivity are those of the subject `id`, or with NULL of the campaign's own. The copy
  * is the arena's, and shares the rest. It may be given to this function again. */
 const struct cs_sizing *cs_sizing_about(struct cs_arena *arena, const struct cs_sizing *sizing,

@@ -29,8 +29,8 @@ static void name_servers(struct listing *l, const struct cs_pool *class, struct 
     subject->id = count == whole->n_members ? whole->id : subject->id;
     subject->name = count == class->n_members
                         ? class->name
-                        : cs_arena_printf(l->arena, "%s (each of %d %s)", subject->short_name,
-                                          count, whole->noun);
+                        : cs_arena_printf(l->arena, "%s (each of %d %ss)", subject->short_name,
+                                          count, whole->machine);
 }
 
 /* Adds the service, with all other servers of its type that have the same target. */

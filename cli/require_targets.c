@@ -65,6 +65,7 @@ int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing
     const char *in = design == NULL ? "" : cs_arena_printf(args->arena, " in %s", design);
     int status = CS_EXIT_HELD;
     bool any = false;
+    sizing = cs_sizing_about(args->arena, sizing, NULL);
     for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
         static const char *const kinds[CS_SIZING_TARGET_KINDS] = {
             [CS_SIZING_AVAILABILITY] = "target",

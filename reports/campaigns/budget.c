@@ -1,5 +1,6 @@
 /* Downtime by cause: the initial failure of each outage. */
 #include "reports/campaigns/pictures.h"
+#include "reports/campaigns/subjects.h"
 #include "sim/base/stats.h"
 
 enum { EXACTLY = 500 };
@@ -114,10 +115,10 @@ void cs_tell_budget(struct cs_document *document, const struct cs_sizing *sizing
                                               : CS_BUDGET_LINES);
         told++;
     }
-    for (size_t i = 0; all && i < sizing->n_services; i++) {
+    for (size_t i = 0; i < sizing->n_services; i++) {
         const struct cs_sizing_service *service = &sizing->services[i];
-        if (service != first && service->n_causes > 0) {
-            tell_service(document, service, SIZE_MAX);
+        if (service != first && service->n_causes > 0 && (all || cs_is_subject(sizing, service))) {
+            tell_service(document, service, all ? SIZE_MAX : CS_BUDGET_LINES);
             told++;
         }
     }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/campaigns/summary/layout.h"
+#include "reports/campaigns/summary/parts.h"
 
 const char *cs_sizing_name(const struct cs_document *document, const char *subject)
 {
@@ -213,16 +214,15 @@ static void tell_gain(struct cs_document *document, const struct cs_sizing *sizi
 }
 
 /* What to improve, and which value to measure. */
-static void tell_advice(struct cs_document *document, const struct cs_campaign_summary *summary)
+static void tell_advice(struct cs_document *document, const struct cs_sizing *sizing)
 {
-    const struct cs_sizing *sizing = summary->sizing;
     const struct cs_sizing_influence *first = sizing->influences;
     if (sizing->n_influences == 0 || !(first->without_us > 0)) {
         tell_blame(document, cs_sizing_headline(sizing));
         return;
     }
     tell_gain(document, sizing);
-    cs_tell_optional(document, CS_INK_PLAIN, summary->doubt.paragraph);
+    cs_tell_optional(document, CS_INK_PLAIN, cs_campaign_doubt_of(document, sizing).paragraph);
 }
 
 /* ---- The whole ---- */
@@ -269,7 +269,7 @@ static void tell_answer(struct cs_document *document, const struct cs_sizing *si
         tell_planned(document, service);
         cs_tell_computed(document, service);
         tell_doubt(document, sizing);
-        tell_advice(document, summary);
+        tell_advice(document, sizing);
     }
 }
 

@@ -23,7 +23,8 @@ bool cs_tell_check(struct cs_document *document, const struct cs_sizing *sizing,
 {
     struct cs_arena *arena = document->arena;
     uint64_t count = 0;
-    const struct cs_sizing_service *service = find_disagreeing(sizing, &count);
+    const struct cs_sizing_service *service = find_disagreeing(
+        sizing->full != NULL ? sizing->full : sizing, &count); /* single servers are checked */
     if (service == NULL) {
         return false;
     }

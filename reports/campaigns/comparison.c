@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/campaigns/pictures.h"
+#include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/verdicts.h"
 
@@ -163,6 +164,13 @@ size_t cs_sizing_first_difference(const struct cs_sizing_comparison *comparison)
     return 0;
 }
 
+/* Each subject has a table of all designs. */
+static bool has_table(const struct cs_sizing_comparison *comparison, size_t index)
+{
+    const struct cs_sizing *first = comparison->designs[0];
+    return cs_is_subject(first, cs_sizing_find(first, comparison->differences[index].subject));
+}
+
 static bool differs_anywhere(const struct cs_sizing_comparison *comparison, size_t index)
 {
     bool differs = false;
@@ -193,7 +201,7 @@ static void tell_others(struct cs_document *document, const struct cs_sizing_com
     cs_doc_table(document, NULL, columns, 1 + to - from + pair);
     for (size_t i = 0; i < comparison->n_differences; i++) {
         const struct cs_sizing_difference *difference = &comparison->differences[i];
-        if (i == first || !differs_anywhere(comparison, i)) {
+        if (i == first || has_table(comparison, i) || !differs_anywhere(comparison, i)) {
             continue;
         }
         cs_tell_cell(document, cs_sizing_name(document, difference->subject));
@@ -216,7 +224,7 @@ static void tell_equals(struct cs_document *document, const struct cs_sizing_com
 {
     struct cs_text names = {0};
     for (size_t i = 0; i < comparison->n_differences; i++) {
-        if (i != first && !differs_anywhere(comparison, i)) {
+        if (i != first && !has_table(comparison, i) && !differs_anywhere(comparison, i)) {
             cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ",
                            cs_sizing_name(document, comparison->differences[i].subject));
         }
@@ -240,8 +248,8 @@ static void tell_differences(struct cs_document *document,
     cs_doc_section(document, "designs", CS_T_SIZE_COMPARED);
     cs_tell_picture(document, wish, CS_DRAWING_DIFFERENCES);
     tell_difference(document, comparison, &comparison->differences[first]);
-    for (size_t i = 0; all && i < comparison->n_differences; i++) {
-        if (i != first) {
+    for (size_t i = 0; i < comparison->n_differences; i++) {
+        if (i != first && (all || has_table(comparison, i))) {
             tell_difference(document, comparison, &comparison->differences[i]);
         }
     }
@@ -272,9 +280,8 @@ static void tell_verdicts(struct cs_document *document,
     for (size_t i = 1; i < comparison->n_designs; i++) {
         cs_doc_text(document, CS_INK_PLAIN, verdicts[i - 1]);
     }
-    if (cs_verdicts_difference(comparison) != NULL) {
-        cs_tell_targets_of_designs(document, comparison,
-                                   cs_verdicts_difference(comparison)->subject);
+    for (size_t i = 0; i < comparison->n_differences; i++) {
+        cs_tell_targets_of_designs(document, comparison, comparison->differences[i].subject);
     }
     cs_tell_missed(document, &comparison->missed, comparison->designs[0]->years,
                    comparison->n_designs == 2 ? CS_T_SIZE_MISSED_CHANGE : CS_T_SIZE_MISSED_CHANGES);

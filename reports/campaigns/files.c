@@ -1,12 +1,14 @@
 #include "reports/campaigns/files.h"
 
 #include "reports/campaigns/pictures.h"
+#include "reports/campaigns/subjects.h"
 
 static struct cs_document *tell(const struct cs_result *result, struct cs_arena *arena)
 {
-    const struct cs_sizing_wish wish = {
-        .detail = CS_DETAIL_FULL, .cover = result->cover, .pictured = result->of};
-    return cs_tell_result(arena, result->of, &wish);
+    const struct cs_sizing_wish wish = {.detail = CS_DETAIL_FULL,
+                                        .cover = result->cover,
+                                        .pictured = cs_result_by_subject(arena, result->of)};
+    return cs_tell_result(arena, wish.pictured, &wish);
 }
 
 static enum cs_sizing_drawing drawing_of(const struct cs_sizing_result *of,
@@ -32,7 +34,8 @@ static bool draw(const struct cs_result *result, enum cs_file_content content,
                  struct cs_text *out, struct cs_text *why)
 {
     struct cs_arena *arena = cs_arena_new(CS_SIZING_MEMORY);
-    const struct cs_sizing_picture picture = {drawing_of(result->of, content), result->of,
+    const struct cs_sizing_picture picture = {drawing_of(result->of, content),
+                                              cs_result_by_subject(arena, result->of),
                                               result->cover, tell(result, arena)->title};
     bool drawn = cs_sizing_picture_draw(arena, &picture, type, tools, out, why);
     cs_arena_free(arena);

@@ -1,8 +1,8 @@
 #include <inttypes.h>
 #include <math.h>
 #include <stdio.h>
+#include <string.h>
 
-#include "reports/campaigns/average.h"
 #include "reports/campaigns/numbers.h"
 #include "reports/campaigns/sizing_report.h"
 #include "reports/campaigns/summary/layout.h"
@@ -92,15 +92,13 @@ static void put_lengths(struct cs_text *out, const struct cs_sizing_service *ser
     cs_text_puts(out, "]");
 }
 
-static void put_service(struct cs_text *out, const struct cs_sizing_service *service)
+static void put_figures(struct cs_text *out, const struct cs_sizing_service *service)
 {
     static const char *const kinds[CS_SIZING_KINDS] = {[CS_SIZING_CLIENT] = "client",
                                                        [CS_SIZING_DATABASE] = "database",
                                                        [CS_SIZING_ROLE] = "role",
                                                        [CS_SIZING_NODE] = "node"};
     bool seen = service->seen > 0;
-    cs_json_begin(out, NULL, "{");
-    string(out, "id", service->subject);
     string(out, "type", kinds[service->kind]);
     estimate(out, "availability", &service->availability, seen);
     estimate(out, "downtimeYear_us", &service->downtime_us, seen);
@@ -112,6 +110,7 @@ static void put_service(struct cs_text *out, const struct cs_sizing_service *ser
     for (size_t i = 0; i < service->n_causes; i++) {
         cs_json_begin(out, NULL, "{");
         string(out, "name", service->causes[i].name);
+        string(out, "title", service->causes[i].title);
         number(out, "outagesYear", service->causes[i].outages);
         cs_json_integer(out, "downtimeYear_us", service->causes[i].downtime_us);
         cs_json_flag(out, "planned", service->causes[i].planned);
@@ -119,6 +118,13 @@ static void put_service(struct cs_text *out, const struct cs_sizing_service *ser
     }
     cs_text_puts(out, "]");
     number(out, "exactDowntimeYear_us", service->has_exact ? service->exact_downtime_us : NAN);
+}
+
+static void put_service(struct cs_text *out, const struct cs_sizing_service *service)
+{
+    cs_json_begin(out, NULL, "{");
+    string(out, "id", service->subject);
+    put_figures(out, service);
     cs_json_flag(out, "disagrees", service->disagrees);
     cs_text_puts(out, "}");
 }
@@ -127,22 +133,18 @@ static void put_service(struct cs_text *out, const struct cs_sizing_service *ser
 static void put_averages(struct cs_text *out, const struct cs_sizing *sizing)
 {
     cs_json_begin(out, "averages", "[");
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        struct cs_sizing_service average;
-        size_t of = cs_average_kind(sizing, i, &average);
-        if (of < 2) {
+    for (size_t i = 0; i < sizing->n_pools; i++) {
+        const struct cs_sizing_service *pool = &sizing->services[sizing->n_services + i];
+        if (pool->whole != pool) {
             continue;
         }
-        struct cs_text id = {0};
-        cs_text_add(&id, average.subject, cs_length_of_kind(&average));
         cs_json_begin(out, NULL, "{");
-        string(out, "id", id.bytes);
-        cs_json_count(out, "services", of);
-        estimate(out, "availability", &average.availability, average.seen > 0);
-        estimate(out, "downtimeYear_us", &average.downtime_us, average.seen > 0);
-        estimate(out, "outagesYear", &average.outages, average.seen > 0);
+        string(out, "id", pool->subject);
+        cs_json_count(out, "services", pool->n_members);
+        estimate(out, "availability", &pool->availability, pool->seen > 0);
+        estimate(out, "downtimeYear_us", &pool->downtime_us, pool->seen > 0);
+        estimate(out, "outagesYear", &pool->outages, pool->seen > 0);
         cs_text_puts(out, "}");
-        cs_text_free(&id);
     }
     cs_text_puts(out, "]");
 }
@@ -260,39 +262,83 @@ static const char *say_result(const struct cs_sizing_service *service,
     return cs_target_words[cs_result_of_target(service, kind)];
 }
 
+/* The members of a target. `judged` has the service that decides, by kind of target. */
+static void put_target(struct cs_text *out, const struct cs_sizing_service *const *judged)
+{
+    const struct cs_sizing_target *target = &judged[CS_SIZING_AVAILABILITY]->target;
+    if (target->result != CS_TARGET_NONE) {
+        number(out, "availability", target->availability);
+        string(out, "result", cs_target_words[target->result]);
+        number(out, "moreYears", target->years > 0 ? target->years : NAN);
+    }
+    if (target->longest_us > 0) {
+        cs_json_integer(out, "longestOutage_us", target->longest_us);
+    }
+    put_limits_after(out, target);
+    const struct cs_sizing_service *service = judged[CS_SIZING_OUTAGES];
+    if (service->target.limits_outages) {
+        string(out, "outageResult", say_result(service, CS_SIZING_OUTAGES));
+        number(out, "longerShare", service->target.longer);
+        number(out, "longerYear", service->target.longer * service->outages.value);
+    }
+    service = judged[CS_SIZING_DATA_LOSS];
+    if (service->target.data_us > 0) {
+        cs_json_integer(out, "dataLoss_us", service->target.data_us);
+        string(out, "dataLossResult", say_result(service, CS_SIZING_DATA_LOSS));
+        number(out, "largerLossesYear", service->target.losses);
+    }
+}
+
+static bool has_target(const struct cs_sizing_target *target)
+{
+    return target->result != CS_TARGET_NONE || target->limits_outages || target->data_us > 0;
+}
+
 /* What the owner asks for; nothing where there are no targets. */
 static void put_targets(struct cs_text *out, const struct cs_sizing *sizing)
 {
     cs_json_begin(out, "targets", "[");
     for (size_t i = 0; i < sizing->n_services; i++) {
-        const struct cs_sizing_target *target = &sizing->services[i].target;
-        if (target->result == CS_TARGET_NONE && !target->limits_outages && target->data_us == 0) {
-            continue;
+        const struct cs_sizing_service *service = &sizing->services[i];
+        if (has_target(&service->target)) {
+            cs_json_begin(out, NULL, "{");
+            string(out, "service", service->subject);
+            put_target(out, (const struct cs_sizing_service *const[]){service, service, service});
+            cs_text_puts(out, "}");
         }
-        cs_json_begin(out, NULL, "{");
-        string(out, "service", sizing->services[i].subject);
-        if (target->result != CS_TARGET_NONE) {
-            number(out, "availability", target->availability);
-            string(out, "result", cs_target_words[target->result]);
-            number(out, "moreYears", target->years > 0 ? target->years : NAN);
-        }
-        if (target->longest_us > 0) {
-            cs_json_integer(out, "longestOutage_us", target->longest_us);
-        }
-        put_limits_after(out, target);
-        if (target->limits_outages) {
-            string(out, "outageResult", say_result(&sizing->services[i], CS_SIZING_OUTAGES));
-            number(out, "longerShare", target->longer);
-            number(out, "longerYear", target->longer * sizing->services[i].outages.value);
-        }
-        if (target->data_us > 0) {
-            cs_json_integer(out, "dataLoss_us", target->data_us);
-            string(out, "dataLossResult", say_result(&sizing->services[i], CS_SIZING_DATA_LOSS));
-            number(out, "largerLossesYear", target->losses);
-        }
-        cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
+}
+
+/* With the figures of the worst class, if its servers differ. */
+static void put_subject(struct cs_text *out, const struct cs_sizing *sizing, const char *id)
+{
+    const struct cs_sizing_service *service = cs_sizing_subject(sizing, id);
+    bool is_whole = service->whole != NULL && strcmp(service->whole->subject, id) == 0;
+    const struct cs_sizing_service *judged[CS_SIZING_TARGET_KINDS] = {service};
+    for (int kind = CS_SIZING_OUTAGES; kind < CS_SIZING_TARGET_KINDS; kind++) {
+        judged[kind] = is_whole ? cs_judged(service->whole, (enum cs_sizing_target_kind)kind)
+                                : service;
+    }
+    struct cs_sizing own = {0};
+    cs_sizing_use_sensitivity(&own, &service->sensitivity);
+    cs_json_begin(out, NULL, "{");
+    string(out, "id", id);
+    string(out, "name", service->name != NULL ? service->name : cs_story_name(id));
+    cs_json_begin(out, "services", "[");
+    for (size_t i = 0; i == 0 || i < service->n_members; i++) {
+        string(out, NULL,
+               service->n_members == 0 ? id : sizing->services[service->members[i]].subject);
+    }
+    cs_text_puts(out, "]");
+    put_figures(out, service);
+    cs_json_begin(out, "target", has_target(&service->target) ? "{" : "null");
+    if (has_target(&service->target)) {
+        put_target(out, judged);
+        cs_text_puts(out, "}");
+    }
+    put_influences(out, &own);
+    cs_text_puts(out, "}");
 }
 
 /* ---- The whole ---- */
@@ -332,6 +378,11 @@ static void put_sizing(struct cs_text *out, const char *name, const struct cs_si
     }
     cs_text_puts(out, "]");
     put_averages(out, sizing);
+    cs_json_begin(out, "subjects", "[");
+    for (size_t i = 0; i < sizing->n_subjects; i++) {
+        put_subject(out, sizing, sizing->subjects[i]);
+    }
+    cs_text_puts(out, "]");
     put_targets(out, sizing);
     put_rates(out, sizing);
     put_influences(out, sizing);

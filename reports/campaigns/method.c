@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/campaigns/pictures.h"
+#include "reports/campaigns/subjects.h"
 
 enum { MOST_INFLUENCES = 10, MOST_WORST = 5, ROUGHLY = 50 };
 
@@ -62,8 +63,8 @@ static void tell_guesses(struct cs_document *document, const struct cs_sizing *s
     (void)cs_doc_drop_if_empty(document);
 }
 
-void cs_tell_influences(struct cs_document *document, const struct cs_sizing *sizing,
-                        const struct cs_sizing_wish *wish)
+static void tell_influences(struct cs_document *document, const struct cs_sizing *sizing,
+                            const struct cs_sizing_wish *wish)
 {
     bool all = wish->detail == CS_DETAIL_ALL;
     const struct cs_sizing_service *first = cs_sizing_headline(sizing);
@@ -74,10 +75,6 @@ void cs_tell_influences(struct cs_document *document, const struct cs_sizing *si
         {cs_doc_fixed(document, CS_T_SIZE_TWICE_SLOW), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_NUMBERS_ARE), CS_ALIGN_START, 0}};
     int64_t unit = cs_unit_for(largest_influence(sizing), ROUGHLY);
-    if (sizing->n_influences == 0 || first == NULL) {
-        return;
-    }
-    cs_doc_section(document, "influences", CS_T_SIZE_INFLUENCES);
     tell_guesses(document, sizing, all);
     cs_doc_text(document, CS_INK_PLAIN,
                 CS_SAID(document, CS_T_SIZE_INFLUENCES_INTRO,
@@ -91,6 +88,26 @@ void cs_tell_influences(struct cs_document *document, const struct cs_sizing *si
         cs_tell_cell(document, cs_say_change(document, influence->twice_often_us, unit));
         cs_tell_cell(document, cs_say_change(document, influence->twice_slow_us, unit));
         cs_tell_origin(document, &sizing->processes[influence->hazard], false);
+    }
+}
+
+void cs_tell_influences(struct cs_document *document, const struct cs_sizing *sizing,
+                        const struct cs_sizing_wish *wish)
+{
+    if (sizing->n_influences == 0 || cs_sizing_headline(sizing) == NULL) {
+        return;
+    }
+    cs_doc_section(document, "influences", CS_T_SIZE_INFLUENCES);
+    tell_influences(document, sizing, wish);
+    for (size_t i = 0; i < sizing->n_services; i++) {
+        const struct cs_sizing_service *service = &sizing->services[i];
+        if (i != sizing->headline && service->sensitivity.n_influences > 0 && service->seen > 0 &&
+            cs_is_subject(sizing, service)) {
+            struct cs_sizing_wish own = *wish;
+            own.pictured = cs_result_led_by(document->arena, wish->pictured, service->subject);
+            tell_influences(document, cs_sizing_led_by(document->arena, sizing, service->subject),
+                            &own);
+        }
     }
 }
 

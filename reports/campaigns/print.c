@@ -1,4 +1,5 @@
 #include "reports/campaigns/files.h"
+#include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/layout.h"
 #include "reports/document/advice.h"
 #include "reports/language/screen.h"
@@ -45,11 +46,12 @@ static void print(struct cs_paper *paper, const struct cs_sizing_result *result,
     if (result->comparison != NULL) {
         titled.comparison = cs_sizing_with_titles(arena, result->comparison);
     }
+    const struct cs_sizing_result *shown = cs_result_by_subject(arena, &titled);
     size_t begin = paper->out->length;
     if (detail == CS_DETAIL_NORMAL) {
-        print_summary(paper, &(struct cs_document){.arena = arena, .cover = &cover}, &titled);
+        print_summary(paper, &(struct cs_document){.arena = arena, .cover = &cover}, shown);
     } else {
-        cs_document_print(paper, cs_tell_result(arena, &titled, &wish));
+        cs_document_print(paper, cs_tell_result(arena, shown, &wish));
     }
     cs_unbind_units(paper->out, begin);
     cs_arena_free(arena);

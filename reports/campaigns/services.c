@@ -1,7 +1,6 @@
 /* The availability of each service, and its confidence intervals. */
 #include <string.h>
 
-#include "reports/campaigns/average.h"
 #include "reports/campaigns/pictures.h"
 
 /* ---- Availability by service ---- */
@@ -90,12 +89,6 @@ static void tell_table(struct cs_document *document, const struct cs_sizing *siz
     }
     cs_doc_table(document, NULL, used, count);
     for (size_t i = 0; i < sizing->n_services; i++) {
-        struct cs_sizing_service average;
-        size_t of = cs_average_kind(sizing, i, &average);
-        if (of > 1 && from == AVAILABLE) {
-            average.subject = cs_average_subject(document, &average, of);
-            add_service(document, &average, planned, from, to);
-        }
         add_service(document, &sizing->services[i], planned, from, to);
     }
 }
@@ -105,11 +98,10 @@ void cs_tell_services(struct cs_document *document, const struct cs_sizing *sizi
 {
     bool bounds = false;
     bool seen = false;
-    bool averages = false;
+    bool pools = false;
     for (size_t i = 0; i < sizing->n_services; i++) {
         const struct cs_sizing_service *service = &sizing->services[i];
-        struct cs_sizing_service average;
-        averages = averages || cs_average_kind(sizing, i, &average) > 1;
+        pools = pools || service->n_members > 1;
         bounds = bounds || (service->seen == 0 && service->availability.known);
         seen = seen || service->seen > 0;
     }
@@ -118,8 +110,8 @@ void cs_tell_services(struct cs_document *document, const struct cs_sizing *sizi
     if (sizing->n_services > 0) { /* a terminal has no room for all columns side by side */
         tell_table(document, sizing, AVAILABLE, wish->pictured != NULL ? COLUMNS : MEDIAN);
     }
-    if (averages) {
-        cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_SIZE_AVERAGE_IS));
+    if (pools) {
+        cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_SIZE_POOL_IS));
     }
     if (bounds) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_SIZE_BOUNDS));

@@ -1,5 +1,30 @@
 #include "reports/campaigns/standing.h"
 
+static double excess_of(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
+{
+    return kind == CS_SIZING_AVAILABILITY ? service->downtime_us.value
+           : kind == CS_SIZING_OUTAGES    ? service->target.longer * service->outages.value
+                                          : service->target.losses;
+}
+
+const struct cs_sizing_service *cs_judged(const struct cs_sizing_service *service,
+                                          enum cs_sizing_target_kind kind)
+{
+    const struct cs_sizing_service *worst = service;
+    enum cs_sizing_standing lowest = CS_STANDING_NONE;
+    for (size_t i = 1; service != NULL && i <= service->n_classes; i++) {
+        const struct cs_sizing_service *class = &service->whole[i];
+        enum cs_sizing_standing standing = class->is_singled_out ? CS_STANDING_NONE
+                                                                 : cs_target_standing(class, kind);
+        if (standing > lowest || (standing == lowest && standing != CS_STANDING_NONE &&
+                                  excess_of(class, kind) > excess_of(worst, kind))) {
+            worst = class;
+            lowest = standing;
+        }
+    }
+    return worst;
+}
+
 enum cs_target_result cs_result_of_target(const struct cs_sizing_service *service,
                                           enum cs_sizing_target_kind kind)
 {
@@ -23,6 +48,7 @@ double cs_allowed_downtime(const struct cs_sizing_service *service)
 enum cs_sizing_standing cs_target_standing(const struct cs_sizing_service *service,
                                            enum cs_sizing_target_kind kind)
 {
+    service = cs_judged(service, kind);
     switch (service == NULL ? CS_TARGET_NONE : cs_result_of_target(service, kind)) {
     case CS_TARGET_MET:
         return CS_STANDING_MET;
@@ -85,6 +111,7 @@ const char *cs_say_demand(const struct cs_document *document,
                           const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
 {
     struct cs_arena *arena = document->arena;
+    service = cs_judged(service, kind);
     const struct cs_sizing_target *target = &service->target;
     if (kind == CS_SIZING_AVAILABILITY) {
         return CS_SAID(document, CS_T_FRONT_ALLOWS,
@@ -130,6 +157,7 @@ const char *cs_say_standing(const struct cs_document *document,
                             const struct cs_sizing_service *service,
                             enum cs_sizing_target_kind kind)
 {
+    const struct cs_sizing_service *judged = cs_judged(service, kind);
     switch (cs_target_standing(service, kind)) {
     case CS_STANDING_MET:
         return cs_doc_fixed(document, CS_T_FRONT_IS_MET);
@@ -138,7 +166,9 @@ const char *cs_say_standing(const struct cs_document *document,
     case CS_STANDING_UNDECIDED:
         return cs_doc_fixed(document, CS_T_FRONT_IS_OPEN);
     case CS_STANDING_MISSED:
-        return say_missed(document, service, kind);
+        return judged == service ? say_missed(document, service, kind)
+                                 : CS_SAID(document, CS_T_SIZE_MISSED_FOR, {"name", judged->name},
+                                           {"result", say_missed(document, judged, kind)});
     case CS_STANDING_NONE:
         break;
     }

@@ -12,6 +12,11 @@ enum cs_sizing_target_kind {
     CS_SIZING_TARGET_KINDS
 };
 
+/* Whose figures decide about the target: of the mean of servers that differ, those of the worst
+ * class; else the service's own. NULL for NULL. The standings and texts below go by it. */
+const struct cs_sizing_service *cs_judged(const struct cs_sizing_service *service,
+                                          enum cs_sizing_target_kind kind);
+
 /* The result of the service's target of this kind. A limit for outages or data loss is missed if it
  * was exceeded at least once, and undecided if it wasn't in a single replication. */
 enum cs_target_result cs_result_of_target(const struct cs_sizing_service *service,

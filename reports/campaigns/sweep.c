@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/campaigns/pictures.h"
+#include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/layout.h"
 
 const char *cs_sweep_setting(const struct cs_document *document,
@@ -187,10 +188,17 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
     }
     cs_doc_section(document, "steps", CS_T_SIZE_CURVE);
     cs_tell_picture(document, wish, CS_DRAWING_CURVE);
+    tell_curve(document, sweep, headline->subject, true);
     for (size_t i = 0; i < first->n_services; i++) {
-        if (wish->detail == CS_DETAIL_ALL || &first->services[i] == headline) {
-            tell_curve(document, sweep, first->services[i].subject,
-                       &first->services[i] == headline);
+        const struct cs_sizing_service *service = &first->services[i];
+        bool is_subject = cs_is_subject(first, service);
+        if (service != headline && is_subject) {
+            struct cs_sizing_wish own = *wish;
+            own.pictured = cs_result_led_by(arena, wish->pictured, service->subject);
+            cs_tell_picture(document, &own, CS_DRAWING_CURVE);
+        }
+        if (service != headline && (is_subject || wish->detail == CS_DETAIL_ALL)) {
+            tell_curve(document, sweep, service->subject, false);
         }
     }
     const struct cs_sizing *whole = cs_sizing_whole(arena, sizings, sweep->n_steps);

@@ -97,6 +97,12 @@ void cs_tell_targets(struct cs_document *document, const struct cs_sizing *sizin
 
 /* ---- Of several designs ---- */
 
+static const struct cs_sizing_service *find_judged(const struct cs_sizing *sizing,
+                                                   const char *subject)
+{
+    return cs_judged(cs_sizing_find(sizing, subject), CS_SIZING_AVAILABILITY);
+}
+
 /* Whether it is as available as wanted with the failure rates that the design has. */
 static bool is_met(const struct cs_sizing_service *service)
 {
@@ -110,7 +116,7 @@ static const char *say_common_target(const struct cs_document *document,
 {
     double common = 0;
     for (size_t i = 0; i < comparison->n_designs; i++) {
-        const struct cs_sizing_service *service = cs_sizing_find(comparison->designs[i], subject);
+        const struct cs_sizing_service *service = find_judged(comparison->designs[i], subject);
         double target = service == NULL ? 0 : service->target.availability;
         if (target > 0 && common > 0 && target != common) {
             return NULL;
@@ -132,7 +138,7 @@ static void list_designs(struct cs_document *document,
                               : met                           ? CS_T_SIZE_TARGET_MET_BY_IF
                                                               : CS_T_SIZE_TARGET_MISSED_BY_IF;
     for (size_t i = 0; i < comparison->n_designs; i++) {
-        const struct cs_sizing_service *service = cs_sizing_find(comparison->designs[i], subject);
+        const struct cs_sizing_service *service = find_judged(comparison->designs[i], subject);
         if (service != NULL && service->target.result == result &&
             (result != CS_TARGET_UNCERTAIN || is_met(service) == met)) {
             cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ",
@@ -181,7 +187,7 @@ static const char *undecided_values(const struct cs_document *document,
 {
     struct cs_short_list values = {0};
     for (size_t i = 0; i < sweep->n_steps; i++) {
-        const struct cs_sizing_service *service = cs_sizing_find(sweep->steps[i].sizing, subject);
+        const struct cs_sizing_service *service = find_judged(sweep->steps[i].sizing, subject);
         if (service != NULL && service->target.result == CS_TARGET_UNDECIDED) {
             cs_short_list_add(document, &values,
                               sweep->paths[1] == NULL
@@ -195,14 +201,14 @@ static const char *undecided_values(const struct cs_document *document,
 void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_sweep *sweep,
                           const char *subject)
 {
-    const struct cs_sizing_service *first_service = cs_sizing_find(sweep->steps[0].sizing, subject);
+    const struct cs_sizing_service *first_service = find_judged(sweep->steps[0].sizing, subject);
     size_t count = 0, first = sweep->n_steps, last = 0;
     bool uncertain = false;
     if (first_service == NULL || first_service->target.result == CS_TARGET_NONE) {
         return;
     }
     for (size_t i = 0; i < sweep->n_steps; i++) {
-        const struct cs_sizing_service *service = cs_sizing_find(sweep->steps[i].sizing, subject);
+        const struct cs_sizing_service *service = find_judged(sweep->steps[i].sizing, subject);
         uncertain = uncertain || (service != NULL && service->target.result == CS_TARGET_UNCERTAIN);
         if (service != NULL && service->availability.known && is_met(service)) {
             first = count == 0 ? i : first;

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "reports/campaigns/subjects.h"
 #include "reports/campaigns/tell.h"
 
 struct verdicts {
@@ -293,6 +294,7 @@ static const char *say_verdict(const struct verdicts *v, size_t design)
 const char **cs_verdicts(struct cs_arena *arena, const struct cs_language *language,
                          const struct cs_sizing_comparison *comparison)
 {
+    comparison = cs_comparison_by_subject(arena, comparison);
     const struct verdicts v = {arena, language, comparison, cs_verdicts_difference(comparison)};
     const char **verdicts = CS_NEW_ARRAY(arena, const char *, comparison->n_designs);
     for (size_t i = 1; i < comparison->n_designs; i++) {

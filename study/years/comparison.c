@@ -115,7 +115,7 @@ void cs_sweep_compare(const struct cs_years *years, struct cs_sizing_sweep *swee
     sweep->best = sweep->n_steps;
     for (size_t i = 0; i < sweep->n_steps; i++) {
         const struct cs_sizing *sizing = sweep->steps[i].sizing;
-        double downtime = sizing->services[sizing->headline].downtime_us.value;
+        double downtime = cs_sizing_compared(sizing)->downtime_us.value;
         if (cs_sizing_can_fail(sizing) && (sweep->best == sweep->n_steps || downtime < least)) {
             sweep->best = i;
             least = downtime;

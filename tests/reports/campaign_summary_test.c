@@ -200,14 +200,14 @@ Test(campaign_summary, what_is_said_of_other_services_and_targets_is_true)
                                      SERVICES - limits, MISSED - limits));
 }
 
-Test(campaign_summary, many_recording_servers_have_their_worst_and_their_average)
+Test(campaign_summary, many_recording_servers_that_differ_have_their_worst)
 {
     struct cs_sizing *sizing = make_campaign(45, 40);
     sizing->services[11].downtime_us.value = 300 * MINUTE;
     const struct cs_service_rows rows = cs_summarize_campaign(&words, sizing)->services;
     cr_expect_str_eq(rows.list[0].name, "Recording, REC7 (worst of 40)");
     cr_expect_str_eq(rows.list[0].downtimes[0], "5 h");
-    cr_expect_str_eq(rows.list[1].name, "Recording, average of 40");
+    cr_expect_str_eq(rows.list[1].name, "Live and playback");
 }
 
 /* A recording server fails with its own computer, however many others there are. */

@@ -58,6 +58,9 @@ Test(comparison_page, the_headline_says_what_the_better_one_saves)
         "| Log in | 17 h | 1 h 53 min |", "| **15 h 7 min less** |");
     struct cs_estimate *change = &comparison->differences[0].less_us[1];
     *change = (struct cs_estimate){-change->value, -change->high, -change->low, true};
+    const struct cs_sizing *first = comparison->designs[0];
+    comparison->designs[0] = comparison->designs[1];
+    comparison->designs[1] = first;
     EXPECT_PAGE(comparison, "**Design B (two nodes) adds ", "Choose design A");
     cs_arena_free(arena);
 }

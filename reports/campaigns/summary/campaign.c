@@ -1,7 +1,7 @@
 /* The summary of a campaign. */
 #include <string.h>
 
-#include "reports/campaigns/average.h"
+#include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"
 
 /* How long a typical outage lasts, and a rare one: the downtime of a year does not come at once. */
@@ -63,28 +63,46 @@ static const char *say_statistics(const struct cs_document *words,
                    sizing->n_unrated > 0 ? cs_doc_fixed(words, CS_T_SIZE_FIRST_UNRATED) : NULL);
 }
 
-/* Recording matters most, whatever the verdict is about. */
-static const char *say_recording(const struct cs_document *words,
-                                 const struct cs_campaign_summary *summary)
+/* Recording matters most, whatever the verdict is about; so does a missed availability. */
+static bool needs_sentence(const struct cs_campaign_summary *summary,
+                           const struct cs_sizing_service *service)
 {
     const struct cs_sizing *sizing = summary->sizing;
-    const struct cs_sizing_service *worst = NULL;
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        const struct cs_sizing_service *service = &sizing->services[i];
-        if (cs_sizing_importance_of(service) == CS_SIZING_RECORDING &&
-            (worst == NULL || service->downtime_us.value > worst->downtime_us.value)) {
-            worst = service;
+    bool is_worst = service != summary->service;
+    for (size_t i = 0; is_worst && i < sizing->n_services; i++) {
+        const struct cs_sizing_service *other = &sizing->services[i];
+        double more = other->downtime_us.value - service->downtime_us.value;
+        is_worst = !cs_is_of_kind(service, other) || more < 0 || (more == 0 && other >= service);
+    }
+    return is_worst && (cs_sizing_importance_of(service) == CS_SIZING_RECORDING ||
+                        cs_target_standing(service, CS_SIZING_AVAILABILITY) == CS_STANDING_MISSED);
+}
+
+/* The downtime and main cause of other services than that of the verdict, recording first. */
+static const char *say_others(const struct cs_document *words,
+                              const struct cs_campaign_summary *summary)
+{
+    enum { MOST = 2 };
+    const struct cs_sizing *sizing = summary->sizing;
+    const char *text = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < sizing->n_services * (CS_SIZING_OTHER + 1) && count < MOST; i++) {
+        const struct cs_sizing_service *service = &sizing->services[i % sizing->n_services];
+        if (cs_sizing_importance_of(service) != i / sizing->n_services ||
+            !needs_sentence(summary, service)) {
+            continue;
+        }
+        const struct cs_main_cause cause = cs_main_cause_of(words, sizing, service);
+        if (cause.title != NULL) {
+            count++;
+            text = cs_join(words, text, " ",
+                           CS_SAID(words, CS_T_FRONT_RECORDING,
+                                   {"name", cs_service_in_text(words, service->subject)},
+                                   {"span", cs_service_downtime(words, service)},
+                                   {"cause", cause.title}));
         }
     }
-    if (worst == NULL || worst == summary->service) {
-        return NULL;
-    }
-    const struct cs_main_cause cause = cs_main_cause_of(words, sizing, worst);
-    return cause.title == NULL
-               ? NULL
-               : CS_SAID(words, CS_T_FRONT_RECORDING,
-                         {"name", cs_service_in_text(words, worst->subject)},
-                         {"span", cs_service_downtime(words, worst)}, {"cause", cause.title});
+    return text;
 }
 
 /* Agreements often do not count planned maintenance. */
@@ -95,7 +113,7 @@ static const char *say_planned(const struct cs_document *words, const struct cs_
     for (size_t i = 0; i < rows->count; i++) {
         const struct cs_service_row *row = &rows->list[i];
         const struct cs_sizing_service *service = row->services[0];
-        if (!row->is_rest && row->count > 0 && service->planned_us > service->budget_us / least) {
+        if (!row->is_rest && service->planned_us > service->budget_us / least) {
             const char *span = cs_say_roughly(words->arena, (double)service->planned_us);
             list = cs_join(words, list, "; ", cs_join(words, row->name, ": ", span));
         }
@@ -112,10 +130,11 @@ const struct cs_campaign_summary *cs_summarize_campaign(const struct cs_document
     if (summary->service == NULL) {
         return summary;
     }
+    sizing = summary->sizing;
     const struct cs_sizing *const designs[2] = {sizing, sizing};
     const struct cs_sizing_service *const services[2] = {summary->service, summary->service};
     struct cs_document draft = cs_draft(words);
-    summary->recording = say_recording(words, summary);
+    summary->recording = say_others(words, summary);
     summary->statistics = say_statistics(words, summary);
     summary->unit = cs_say_unit(words, &sizing, 1);
     summary->services = cs_campaign_services(words, sizing, summary->service);

@@ -1,6 +1,7 @@
 /* The verdict on a campaign: the target that matters most, and how the others stand. */
 #include <math.h>
 
+#include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"
 
 struct target {
@@ -260,6 +261,10 @@ void cs_judge_campaign(const struct cs_document *words, struct cs_campaign_summa
     }
     const struct score score = find_score(sizing);
     enum cs_sizing_standing standing = score.first.standing;
+    if (score.first.service->sensitivity.n_guesses > 0) {
+        sizing = summary->sizing = cs_sizing_led_by(words->arena, sizing,
+                                                    score.first.service->subject);
+    }
     summary->service = score.first.service;
     summary->n_targets = score.total;
     summary->score = say_score(words, &score);

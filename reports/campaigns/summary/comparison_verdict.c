@@ -70,6 +70,11 @@ static const char *say_why_equal(const struct cs_document *words, const struct c
 static const char *say_dependencies(const struct cs_document *words,
                                     const struct cs_comparison_summary *summary)
 {
+    const struct cs_close_call *close = &summary->close;
+    if (close->dependency.guess != NULL) {
+        return CS_SAID(words, CS_T_SIZE_TOO_CLOSE_WHY, {"one", close->letters[0]},
+                       {"other", close->letters[1]}, {"number", close->dependency.number});
+    }
     const char *numbers[CS_MOST_DEPENDENCIES] = {"", ""};
     size_t count = 0;
     bool assumed = true;
@@ -162,19 +167,24 @@ static const char *say_effect(const struct cs_document *words, const struct cs_p
 }
 
 static struct cs_sizing_recommendation choose(const struct cs_document *words,
-                                              struct cs_comparison_summary *summary)
+                                              const struct cs_comparison_summary *summary)
 {
     const struct cs_pair *pair = &summary->pair;
     const char *name = cs_service_in_text(words, pair->difference->subject);
     const char *advantages[2] = {say_advantages(words, pair, 0), say_advantages(words, pair, 1)};
-    size_t only = only_one_meets(pair->comparison, pair->difference->subject);
-    if (!cs_is_significant(pair->means) && only == SIZE_MAX) {
+    const struct cs_close_call *close = &summary->close;
+    if (close->dependency.guess != NULL) {
+        return (struct cs_sizing_recommendation){
+            CS_SAID(words, CS_T_SIZE_TOO_CLOSE, {"one", close->letters[0]},
+                    {"other", close->letters[1]}),
+            say_effect(words, pair), CS_SAID(words, CS_T_SIZE_TOO_CLOSE_NOTE, {"name", name})};
+    }
+    if (summary->choice == SIZE_MAX) {
         const char *note = cs_join(words, advantages[0], " ", advantages[1]);
         return (struct cs_sizing_recommendation){
             CS_SAID(words, CS_T_FRONT_CHOOSE_BY_COST, {"name", name}), say_effect(words, pair),
             note == NULL ? "" : note};
     }
-    summary->choice = only != SIZE_MAX ? only : pair->means == CS_MEANS_LESS ? pair->rival : 0;
     bool is_in_pair = summary->choice == 0 || summary->choice == pair->rival;
     const char *against = advantages[summary->choice == 0];
     const char *letter = cs_design_letter(words->arena, summary->choice);
@@ -193,13 +203,16 @@ static struct cs_sizing_recommendation choose(const struct cs_document *words,
 static void recommend(const struct cs_document *words, struct cs_comparison_summary *summary)
 {
     const struct cs_pair *pair = &summary->pair;
-    const struct cs_dependency *dependency = &summary->dependencies[0];
+    bool is_close = summary->close.dependency.guess != NULL;
+    const struct cs_dependency *dependency = is_close ? &summary->close.dependency
+                                                      : &summary->dependencies[0];
+    const char *const *letters = is_close ? summary->close.letters : pair->letters;
     struct cs_sizing_recommendation *list = summary->recommendations;
     list[summary->n_recommendations++] = choose(words, summary);
-    if (summary->n_dependencies > 0 && dependency->matters) {
+    if (is_close || (summary->n_dependencies > 0 && dependency->matters)) {
         list[summary->n_recommendations++] = (struct cs_sizing_recommendation){
             CS_SAID(words, CS_T_FRONT_FIND_OUT, {"number", dependency->number}),
-            CS_SAID(words, CS_T_FRONT_AT_ENDS, {"letter", pair->letters[1]},
+            CS_SAID(words, CS_T_SIZE_AT_ENDS_AGAINST, {"letter", letters[1]}, {"first", letters[0]},
                     {"best", dependency->cases[0].value}, {"low", dependency->cases[0].difference},
                     {"worst", dependency->cases[2].value},
                     {"high", dependency->cases[2].difference}),
@@ -222,6 +235,20 @@ static void recommend(const struct cs_document *words, struct cs_comparison_summ
 
 void cs_judge_comparison(const struct cs_document *words, struct cs_comparison_summary *summary)
 {
+    const struct cs_pair *pair = &summary->pair;
+    size_t only = only_one_meets(pair->comparison, pair->difference->subject);
+    size_t best = pair->means == CS_MEANS_LESS ? pair->rival : 0;
+    /* A limit for outages is met or missed whatever the failure rates are. */
+    bool by_downtime = only == SIZE_MAX ||
+                       (only == best &&
+                        cs_target_standing(pair->services[best != 0], CS_SIZING_AVAILABILITY) ==
+                            CS_STANDING_MET_UNCERTAIN);
+    if (by_downtime && cs_is_significant(pair->means)) {
+        summary->close = cs_find_close_call(words, pair, best);
+    }
+    if (summary->close.dependency.guess == NULL && pair->means != CS_MEANS_UNKNOWN) {
+        summary->choice = only == SIZE_MAX && cs_is_significant(pair->means) ? best : only;
+    }
     summary->verdict = find_verdict(words, summary);
     if (summary->pair.means != CS_MEANS_UNKNOWN) {
         recommend(words, summary);

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"
 
 enum { MOST_FACTS = 4, NAMED_NODES = 4 };
@@ -255,17 +256,55 @@ static struct cs_dependency describe(const struct cs_document *words, const stru
     return dependency;
 }
 
+/* The two designs, with the guesses about the compared service. */
+static struct cs_pair pair_of(struct cs_arena *arena, const struct cs_pair *pair, size_t first,
+                              size_t other)
+{
+    const char *subject = pair->difference->subject;
+    const size_t sides[2] = {first, other};
+    struct cs_pair two = *pair;
+    for (int i = 0; i < 2; i++) {
+        two.letters[i] = cs_design_letter(arena, sides[i]);
+        two.designs[i] = cs_sizing_led_by(arena, pair->comparison->designs[sides[i]], subject);
+        two.services[i] = cs_sizing_find(two.designs[i], subject);
+    }
+    return two;
+}
+
+struct cs_close_call cs_find_close_call(const struct cs_document *words, const struct cs_pair *pair,
+                                        size_t best)
+{
+    struct cs_close_call found = {0};
+    double most = pair->services[0]->downtime_us.value / CS_SIZING_HARDLY; /* less is no reversal */
+    for (size_t design = 0; design < pair->comparison->n_designs; design++) {
+        bool is_first = design < best;
+        const struct cs_pair two = pair_of(words->arena, pair, is_first ? design : best,
+                                           is_first ? best : design);
+        for (int side = 0; design != best && side < 2; side++) {
+            for (size_t i = 0; i < two.designs[side]->n_guesses; i++) {
+                const struct hinge hinge = weigh(&two, side, &two.designs[side]->guesses[i]);
+                double loss = is_first ? fmax(hinge.best_us, hinge.worst_us)
+                                       : -fmin(hinge.best_us, hinge.worst_us);
+                if (hinge.guess != NULL && loss > most && two.services[!is_first]->seen > 0) {
+                    found = (struct cs_close_call){{two.letters[0], two.letters[1]},
+                                                   describe(words, &two, &hinge)};
+                    most = loss;
+                }
+            }
+        }
+    }
+    return found;
+}
+
 void cs_find_dependencies(const struct cs_document *words, struct cs_comparison_summary *summary)
 {
-    const struct cs_pair *pair = &summary->pair;
+    const struct cs_pair two = pair_of(words->arena, &summary->pair, 0, summary->pair.rival);
+    const struct cs_pair *pair = &two;
     const struct cs_estimate *change = &pair->difference->less_us[pair->rival];
     /* What is within the random variation doesn't decide a tie. */
     double least = fmax(pair->services[0]->downtime_us.value / CS_SIZING_HARDLY,
                         pair->means == CS_MEANS_UNCLEAR ? change->high - change->low : 0);
-    /* Guesses are about the service that a campaign is about. */
-    if (pair->means == CS_MEANS_UNKNOWN || pair->means == CS_MEANS_HARDLY ||
-        pair->services[0] != cs_sizing_headline(pair->designs[0]) ||
-        pair->services[1] != cs_sizing_headline(pair->designs[1])) {
+    if (pair->means == CS_MEANS_UNKNOWN || pair->means == CS_MEANS_HARDLY) {
         return;
     }
     const struct cs_sizing_guess *before = NULL;

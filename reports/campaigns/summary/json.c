@@ -2,6 +2,7 @@
 #include <math.h>
 
 #include "reports/campaigns/files.h"
+#include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/summary/parts.h"
 #include "sim/base/json_writer.h"
@@ -73,7 +74,7 @@ static void begin_row(struct cs_text *out, const struct cs_service_row *row)
 {
     cs_json_begin(out, NULL, "{");
     put_text(out, "name", row->name);
-    put_text(out, "id", row->is_rest || row->count == 0 ? NULL : row->services[0]->subject);
+    put_text(out, "id", row->is_rest ? NULL : cs_service_id(row->services[0]));
     cs_json_count(out, "services", row->count);
 }
 
@@ -115,7 +116,7 @@ static void put_service(struct cs_text *out, const struct cs_document *words,
     double high = most > 0 ? fmax(value, 1 - least / year) : service->availability.high;
     enum cs_sizing_standing standing = cs_target_standing(service, CS_SIZING_AVAILABILITY);
     cs_json_begin(out, "service", "{");
-    put_text(out, "id", service->subject);
+    put_text(out, "id", cs_service_id(service));
     put_text(out, "name", cs_service_label(words, service->subject));
     put_text(out, "tone", tone_of(standing));
     put_share(out, "value", value, cs_service_availability(words, service));
@@ -175,7 +176,8 @@ static void put_causes(struct cs_text *out, const struct cs_document *words,
 void cs_campaign_screen_json(struct cs_text *out, const struct cs_sizing *sizing)
 {
     const struct cs_document *words = new_words();
-    const struct cs_campaign_summary *summary = cs_summarize_campaign(words, sizing);
+    const struct cs_campaign_summary *summary = cs_summarize_campaign(
+        words, cs_sizing_about(words->arena, sizing, NULL));
     begin_screen(out, summary->verdict.headline,
                  cs_join(words, summary->verdict.sentence, " ", summary->recording));
     if (summary->service != NULL) {
@@ -264,6 +266,7 @@ static void put_advice(struct cs_text *out, struct cs_arena *arena,
     cs_text_puts(out, "]");
     put_text(out, "choice",
              summary->choice == SIZE_MAX ? NULL : cs_design_letter(arena, summary->choice));
+    cs_json_flag(out, "tooClose", summary->close.dependency.guess != NULL);
     cs_json_begin(out, "recommendations", "[");
     for (size_t i = 0; i < summary->n_recommendations; i++) {
         cs_json_begin(out, NULL, "{");
@@ -279,7 +282,8 @@ void cs_comparison_screen_json(struct cs_text *out, const struct cs_sizing_compa
 {
     const struct cs_document *words = new_words();
     const struct cs_comparison_summary *summary = cs_summarize_comparison(
-        words, cs_sizing_with_titles(words->arena, comparison));
+        words,
+        cs_comparison_by_subject(words->arena, cs_sizing_with_titles(words->arena, comparison)));
     begin_screen(out, summary->verdict.headline, summary->verdict.sentence);
     if (summary->is_compared) {
         put_text(out, "name", summary->name);
@@ -297,9 +301,19 @@ void cs_comparison_screen_json(struct cs_text *out, const struct cs_sizing_compa
 
 /* ---- Sweeps ---- */
 
+static void put_texts(struct cs_text *out, const char *name, const char *const *texts, size_t count)
+{
+    cs_json_begin(out, name, "[");
+    for (size_t i = 0; i < count; i++) {
+        put_text(out, NULL, texts[i]);
+    }
+    cs_text_puts(out, "]");
+}
+
 void cs_sweep_screen_json(struct cs_text *out, const struct cs_sizing_sweep *sweep)
 {
     const struct cs_document *words = new_words();
+    sweep = cs_result_by_subject(words->arena, &(struct cs_sizing_result){.sweep = sweep})->sweep;
     const struct cs_sweep_summary *summary = cs_summarize_sweep(words, sweep);
     const char *sentence = NULL;
     for (size_t i = 1; i < summary->verdict.count; i++) {
@@ -312,9 +326,12 @@ void cs_sweep_screen_json(struct cs_text *out, const struct cs_sizing_sweep *swe
         cs_json_count(out, "step", (uint64_t)(summary->steps[i].step - sweep->steps));
         put_text(out, "downtime", summary->steps[i].downtime);
         put_text(out, "difference", summary->steps[i].difference);
+        put_texts(out, "others", summary->steps[i].others, summary->n_others);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
+    put_text(out, "name", summary->name);
+    put_texts(out, "others", summary->others, summary->n_others);
     put_text(out, "leftOut", summary->left_out);
     put_paragraphs(out, "gaps", &summary->gaps);
     put_paragraphs(out, "warnings", &summary->warnings);

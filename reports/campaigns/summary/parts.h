@@ -131,6 +131,11 @@ const char *cs_say_doubt_range(const struct cs_document *words, const struct cs_
 void cs_find_facts(const struct cs_document *words, struct cs_comparison_summary *summary);
 void cs_find_dependencies(const struct cs_document *words, struct cs_comparison_summary *summary);
 
+/* The design with less downtime of the compared service than `best` has, if one uncertain value is
+ * at the end of its range; of several, the one that wins by most. */
+struct cs_close_call cs_find_close_call(const struct cs_document *words, const struct cs_pair *pair,
+                                        size_t best);
+
 /* Sets the verdict, the choice and the recommendations from the rest (comparison_verdict.c). */
 void cs_judge_comparison(const struct cs_document *words, struct cs_comparison_summary *summary);
 

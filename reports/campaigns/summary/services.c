@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/campaigns/average.h"
+#include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"
 
 enum {
@@ -22,7 +22,7 @@ enum cs_sizing_importance cs_sizing_importance_of(const struct cs_sizing_service
         [CS_SIZING_ALARMS] = "client/Events and alarms"};
     size_t length = cs_length_of_kind(service);
     for (int i = 0; i < CS_SIZING_OTHER; i++) {
-        if (strlen(kinds[i]) == length && strncmp(kinds[i], service->subject, length) == 0) {
+        if (strlen(kinds[i]) == length && strncmp(kinds[i], cs_service_id(service), length) == 0) {
             return (enum cs_sizing_importance)i;
         }
     }
@@ -110,7 +110,7 @@ static bool has_same_figures(const struct cs_service_row *a, const struct cs_ser
 
 static bool is_of_a_server(const struct cs_service_row *row)
 {
-    return cs_length_of_kind(row->services[0]) < strlen(row->services[0]->subject);
+    return cs_length_of_kind(row->services[0]) < strlen(cs_service_id(row->services[0]));
 }
 
 /* Many servers of one service share the row of the first of them; services of no particular
@@ -141,12 +141,12 @@ static const char *name_row(const struct cs_document *words, const struct cs_ser
                    {"name", row->name}, {"count", cs_say_whole(words->arena, row->count)});
 }
 
-/* `all` is sorted. The list has room for an average behind each row. */
+/* `all` is sorted. */
 static struct cs_service_rows group(const struct cs_document *words, const struct cs_sizing *sizing,
                                     const struct cs_service_rows *all)
 {
     struct cs_service_rows rows = {
-        CS_NEW_ARRAY(words->arena, struct cs_service_row, 2 * all->count + 1), 0};
+        CS_NEW_ARRAY(words->arena, struct cs_service_row, all->count + 1), 0};
     size_t *named = CS_NEW_ARRAY(words->arena, size_t, all->count + 1);
     for (size_t i = 0; i < all->count; i++) {
         const struct cs_service_row *one = &all->list[i];
@@ -309,36 +309,6 @@ static struct cs_service_rows select_rows(const struct cs_document *words,
 
 /* ---- Of a campaign, and of two designs ---- */
 
-/* Below the rows of many servers: what they have on average. */
-static void add_averages(const struct cs_document *words, const struct cs_sizing *sizing,
-                         struct cs_service_rows *rows)
-{
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        struct cs_sizing_service average;
-        size_t count = cs_average_kind(sizing, i, &average), behind = 0;
-        for (size_t at = 0; count > FEW_SERVERS && at < rows->count; at++) {
-            bool is_its = !rows->list[at].is_rest &&
-                          cs_is_of_kind(rows->list[at].services[0], &average);
-            behind = is_its ? at + 1 : behind;
-        }
-        if (behind == 0) {
-            continue;
-        }
-        struct cs_sizing_service *kept = CS_NEW(words->arena, struct cs_sizing_service);
-        const char *downtime = cs_service_downtime(words, &average);
-        *kept = average;
-        memmove(&rows->list[behind + 1], &rows->list[behind],
-                (rows->count++ - behind) * sizeof *rows->list);
-        rows->list[behind] = (struct cs_service_row){
-            .services = {kept, kept},
-            .name = cs_story_name(cs_average_subject(words, kept, count)),
-            .downtimes = {downtime, downtime},
-            .availability = cs_service_availability(words, kept),
-            .outages = cs_service_outages(words, kept),
-            .result = ""};
-    }
-}
-
 /* Users see the first kind of services that a design has; others need a reason to be shown. */
 static void add_if_wanted(struct cs_service_rows *all, const struct cs_service_row *row,
                           enum cs_sizing_kind seen_by_users)
@@ -364,9 +334,7 @@ struct cs_service_rows cs_campaign_services(const struct cs_document *words,
         add_if_wanted(&all, &row, sizing->services[0].kind);
     }
     qsort(all.list, all.count, sizeof *all.list, by_importance);
-    struct cs_service_rows rows = select_rows(words, sizing, &all);
-    add_averages(words, sizing, &rows);
-    return rows;
+    return select_rows(words, sizing, &all);
 }
 
 struct cs_service_rows cs_pair_all_services(const struct cs_document *words,

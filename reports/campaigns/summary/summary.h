@@ -27,7 +27,7 @@ struct cs_paragraphs {
 struct cs_service_row {
     const struct cs_sizing_service *services[2]; /* whose figures the row has */
     const char *name;
-    size_t count;     /* of the services that it stands for; 0: an average of other rows */
+    size_t count;     /* of the services that it stands for */
     bool is_headline; /* the verdict is about it */
     bool is_rest;     /* all services without a row of their own: the downtimes are their highest */
     const char *downtimes[2];
@@ -86,11 +86,11 @@ struct cs_campaign_doubt {
 };
 
 struct cs_campaign_summary {
-    const struct cs_sizing *sizing;
+    const struct cs_sizing *sizing; /* led by `service`, if that has a sensitivity */
     struct cs_sizing_verdict verdict;
     /* What the verdict is about. NULL: nothing is known, and there is only the verdict. */
     const struct cs_sizing_service *service;
-    const char *recording;  /* a sentence on the recording server with the most downtime; NULL */
+    const char *recording;  /* sentences on recording and on another missed target; NULL */
     const char *statistics; /* confidence interval, lengths of outages, planned maintenance */
     size_t n_targets;
     bool has_availability_target;
@@ -147,6 +147,12 @@ struct cs_dependency {
     bool matters;  /* it can halve the difference, or make one where there is none */
 };
 
+/* Two designs of which either can be the better one. */
+struct cs_close_call {
+    const char *letters[2];          /* in their order; differences are those of the second */
+    struct cs_dependency dependency; /* that reverses the difference; without a guess: none does */
+};
+
 struct cs_sizing_recommendation {
     const char *title, *effect, *note;
 };
@@ -176,6 +182,7 @@ struct cs_comparison_summary {
     struct cs_cause_rows causes;
     struct cs_dependency dependencies[CS_MOST_DEPENDENCIES];
     size_t n_dependencies;
+    struct cs_close_call close; /* between the design that would be chosen and another one */
     struct cs_sizing_recommendation recommendations[CS_MOST_RECOMMENDATIONS]; /* the choice first */
     size_t n_recommendations;
     const char *basis;
@@ -187,11 +194,14 @@ cs_summarize_comparison(const struct cs_document *words,
 
 /* ---- Sweeps ---- */
 
+enum { CS_MOST_SWEEP_OTHERS = 2 };
+
 struct cs_step_row {
     const struct cs_sizing_step *step;
     const char *downtime;
     const char *difference; /* from the lowest downtime, if it is significant; "best"; "none" */
     enum cs_sizing_means means;
+    const char *others[CS_MOST_SWEEP_OTHERS]; /* the downtimes of the other subjects */
 };
 
 struct cs_sweep_summary {
@@ -199,6 +209,9 @@ struct cs_sweep_summary {
     struct cs_paragraphs verdict; /* the headline first */
     struct cs_paragraphs gaps;    /* steps of which too little is known */
     struct cs_paragraphs warnings;
+    const char *name;                         /* of the service that the verdict is about */
+    const char *others[CS_MOST_SWEEP_OTHERS]; /* the names of the first other subjects */
+    size_t n_others;
     struct cs_step_row *steps; /* in the order asked for */
     size_t n_steps;
     const char *left_out;         /* NULL: no step is */

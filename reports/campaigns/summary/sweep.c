@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"
 
 enum { MOST_STEPS = 10 };
@@ -285,6 +286,28 @@ static void select_steps(const struct cs_document *words, const char *subject,
     }
 }
 
+/* The other subjects get a column, and a sentence on their target. */
+static void add_others(struct cs_document *verdict, struct cs_sweep_summary *summary)
+{
+    const struct cs_sizing *first = summary->sweep->steps[0].sizing;
+    for (size_t s = 0; s < first->n_services; s++) {
+        const char *subject = first->services[s].subject;
+        if (s == first->headline || !cs_is_subject(first, &first->services[s])) {
+            continue;
+        }
+        cs_tell_sweep_target(verdict, summary->sweep, subject);
+        if (summary->n_others == CS_MOST_SWEEP_OTHERS) {
+            continue;
+        }
+        for (struct cs_step_row *row = summary->steps; row < summary->steps + summary->n_steps;
+             row++) {
+            row->others[summary->n_others] = cs_service_downtime(
+                verdict, cs_sizing_find(row->step->sizing, subject));
+        }
+        summary->others[summary->n_others++] = cs_service_label(verdict, subject);
+    }
+}
+
 /* ---- The whole ---- */
 
 static struct cs_paragraphs find_reasons(const struct cs_document *words,
@@ -332,6 +355,8 @@ const struct cs_sweep_summary *cs_summarize_sweep(const struct cs_document *word
         tell_missed(&gaps, sweep);
         cs_tell_warnings(&warnings, sizings, settings, sweep->n_steps);
         select_steps(words, headline->subject, summary);
+        summary->name = cs_service_label(words, headline->subject);
+        add_others(&verdict, summary);
         summary->reasons = find_reasons(words, sweep);
     }
     summary->verdict = cs_paragraphs_of(&verdict);

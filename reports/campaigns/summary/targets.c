@@ -2,7 +2,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "reports/campaigns/average.h"
+#include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/parts.h"
 
 enum { MOST_ROWS = 6 };
@@ -21,7 +21,7 @@ static enum cs_sizing_standing worst_of(const struct cs_target_row *row)
 /* Of the same target of two servers, the higher one is worse. */
 static double excess_of(const struct cs_target_row *row)
 {
-    const struct cs_sizing_service *service = owner_of(row);
+    const struct cs_sizing_service *service = cs_judged(owner_of(row), row->kind);
     return row->kind == CS_SIZING_AVAILABILITY ? service->downtime_us.value
            : row->kind == CS_SIZING_OUTAGES    ? service->target.longer
                                                : service->target.losses;

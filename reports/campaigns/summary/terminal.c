@@ -225,7 +225,7 @@ void cs_comparison_on_terminal(struct cs_document *document,
 static void tell_steps(struct cs_document *document, const struct cs_sweep_summary *summary)
 {
     size_t values = summary->sweep->paths[1] == NULL ? 1 : 2;
-    struct cs_column columns[4] = {{NULL, CS_ALIGN_START, 0}};
+    struct cs_column columns[4 + CS_MOST_SWEEP_OTHERS] = {{NULL, CS_ALIGN_START, 0}};
     for (size_t i = 0; i < values; i++) {
         columns[i] = (struct cs_column){cs_sweep_title(summary->sweep, i), CS_ALIGN_START, 1};
     }
@@ -233,7 +233,13 @@ static void tell_steps(struct cs_document *document, const struct cs_sweep_summa
                                          0};
     columns[values + 1] = (struct cs_column){cs_doc_fixed(document, CS_T_SIZE_FIRST_DIFFERENCE),
                                              CS_ALIGN_END, 0};
-    cs_doc_table(document, NULL, columns, values + 2);
+    for (size_t i = 0; i < summary->n_others; i++) {
+        columns[values] = (struct cs_column){summary->name, CS_ALIGN_END, 1};
+        columns[values + 2 + i] = (struct cs_column){summary->others[i], CS_ALIGN_END, 1};
+    }
+    cs_doc_table(document,
+                 summary->n_others > 0 ? cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR) : NULL,
+                 columns, values + 2 + summary->n_others);
     for (size_t i = 0; i < summary->n_steps; i++) {
         const struct cs_step_row *row = &summary->steps[i];
         for (size_t v = 0; v < values; v++) {
@@ -241,6 +247,9 @@ static void tell_steps(struct cs_document *document, const struct cs_sweep_summa
         }
         cs_tell_cell(document, row->downtime);
         cs_doc_add(document, row->difference, ink_of(row->means), 0);
+        for (size_t other = 0; other < summary->n_others; other++) {
+            cs_tell_cell(document, row->others[other]);
+        }
     }
     cs_tell_optional(document, CS_INK_PLAIN, summary->left_out);
 }

@@ -101,7 +101,7 @@ Test(compare, what_cannot_fail_is_not_better)
     cr_expect_not_null(strstr(outcome->out, "B: not compared, because nothing can fail in it"),
                        "%s", outcome->out);
     cr_expect_null(strstr(outcome->out, " less"), "%s", outcome->out);
-    cr_expect_not_null(strstr(outcome->out, "\n1\n"), "%s", outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "\n2\n"), "log-in and recording: %s", outcome->out);
     free(outcome);
     outcome = shell("@ compare " GUIDE " --with " NOTHING " --years 100 --json | jq -c '"
                     "[.differences[] | select(.id == \"client/Log in\") | .designs[1]], "

@@ -46,10 +46,10 @@ Test(first_years, every_design_of_the_library)
 Test(first_years, what_customers_ask_about)
 {
     struct outcome *outcome = shell("@ campaign " GUIDE " --years 1000 --width 999");
-    static const char *const
-        expected[] = {"\n  Service ",           "\n  Recording, REC2 ", "\n  Recording, REC1 ",
-                      "\n  Live and playback ", "\n  Log in, ",         "\n  Events and alarms ",
-                      "\n  Mobile and web "}; /* which has most downtime of the others */
+    static const char *const expected[] = {
+        "\n  Service ",           "\n  Recording on REC2 ", "\n  Recording on REC1 ",
+        "\n  Live and playback ", "\n  Log in, ",           "\n  Events and alarms ",
+        "\n  Mobile and web "}; /* which has most downtime of the others */
     const char *at = outcome->out;
     for (size_t i = 0; i < sizeof expected / sizeof *expected; i++) {
         const char *found = strstr(at, expected[i]);

@@ -139,7 +139,7 @@ Test(years_targets, fit_the_first_screen)
         "@ campaign " GUIDE YEARS "--target 'Log in=99.9%' --target 'Mobile and web=99.95%' "
         "--target Recording=99.99% --target Logging=5m --target API=99.95%");
     expect_screen_within(42, outcome->out, 1, "five targets");
-    cr_expect_not_null(strstr(outcome->out, "\n  Recording, REC2 "), "%s", outcome->out);
+    cr_expect_not_null(strstr(outcome->out, "\n  Recording on REC2 "), "%s", outcome->out);
     free(outcome);
     /* what one replication says of a target is told as a warning already */
     outcome = shell("@ campaign " GUIDE " --years 1 --target 'Log in=99.9%'");

@@ -1,0 +1,140 @@
+/* Finds the figures of a subject in a result, and makes the result that people read. */
+#include "campaign/sizing.h"
+
+#include <string.h>
+
+static bool has_same_limits(const struct cs_sizing_target *a, const struct cs_sizing_target *b)
+{
+    return a->availability == b->availability && a->longest_us == b->longest_us &&
+           a->data_us == b->data_us && memcmp(a->after_us, b->after_us, sizeof a->after_us) == 0;
+}
+
+enum { BY_DOWNTIME, BY_OUTAGES, BY_LOSSES };
+
+/* How often in a year a limit is exceeded; 0 for the downtime. */
+static double excess_of(const struct cs_sizing_service *service, int by)
+{
+    return by == BY_OUTAGES  ? service->target.longer * service->outages.value
+           : by == BY_LOSSES ? service->target.losses
+                             : 0.0;
+}
+
+/* Of the classes that have the targets of `own`, or with NULL of all, the one that exceeds a limit
+ * most often; else the one with the most downtime. */
+static const struct cs_sizing_service *find_worst(const struct cs_sizing_service *whole,
+                                                  const struct cs_sizing_service *own, int by)
+{
+    const struct cs_sizing_service *worst = NULL;
+    for (const struct cs_sizing_service *class = whole + 1; class <= whole + whole->n_classes;
+         class ++) {
+        if ((own == NULL || has_same_limits(&class->target, &own->target)) &&
+            (worst == NULL || excess_of(class, by) > excess_of(worst, by) ||
+             (excess_of(class, by) == excess_of(worst, by) &&
+              class->downtime_us.value > worst->downtime_us.value))) {
+            worst = class;
+        }
+    }
+    return worst == NULL ? whole : worst;
+}
+
+const struct cs_sizing_service *cs_sizing_subject(const struct cs_sizing *sizing, const char *id)
+{
+    sizing = sizing->full != NULL ? sizing->full : sizing;
+    const struct cs_sizing_service *found = sizing->services;
+    const struct cs_sizing_service *end = found + sizing->n_services + sizing->n_pools;
+    while (found < end && strcmp(found->subject, id) != 0) {
+        found++;
+    }
+    if (found == end || (found->alike == NULL && found->n_classes == 0)) {
+        return found == end ? NULL : found;
+    }
+    const struct cs_sizing_service *own = found->alike; /* NULL: all servers are meant */
+    const struct cs_sizing_service *whole = own == NULL ? found : own->whole;
+    const struct cs_sizing_target *target = own == NULL ? &whole[1].target : &own->target;
+    return find_worst(whole, own,
+                      target->availability > 0.0 ? BY_DOWNTIME
+                      : target->limits_outages   ? BY_OUTAGES
+                                                 : BY_LOSSES);
+}
+
+const struct cs_sizing_service *cs_sizing_lead(const struct cs_sizing *sizing)
+{
+    const struct cs_sizing_service *service = &sizing->services[sizing->headline];
+    if (service->alike == NULL) {
+        return service;
+    }
+    /* The class of a server that was asked for is the answer, even if another one is worse. */
+    return strcmp(sizing->about, service->alike->subject) == 0
+               ? service->alike
+               : cs_sizing_subject(sizing, sizing->about);
+}
+
+const struct cs_sizing_service *cs_sizing_compared(const struct cs_sizing *sizing)
+{
+    const struct cs_sizing_service *service = &sizing->services[sizing->headline];
+    return service->alike == NULL || strcmp(sizing->compared, service->subject) == 0
+               ? service
+               : service->alike->whole;
+}
+
+void cs_sizing_use_sensitivity(struct cs_sizing *sizing, const struct cs_sizing_sensitivity *own)
+{
+    sizing->influences = own->influences;
+    sizing->n_influences = own->n_influences;
+    sizing->guesses = own->guesses;
+    sizing->n_guesses = own->n_guesses;
+    sizing->doubt_low_us = own->doubt_low_us;
+    sizing->doubt_high_us = own->doubt_high_us;
+}
+
+/* A class keeps only the targets for which it is the worst: each is counted once. */
+static struct cs_sizing_service show(struct cs_arena *arena,
+                                     const struct cs_sizing_service *service)
+{
+    struct cs_sizing_service shown = *service;
+    struct cs_sizing_target *target = &shown.target;
+    if (service->name == NULL) {
+        return shown;
+    }
+    shown.subject = cs_arena_printf(arena, "client/%s", service->name);
+    if (find_worst(service->whole, service, BY_DOWNTIME) != service) {
+        target->availability = 0.0;
+        target->result = CS_TARGET_NONE;
+    }
+    target->limits_outages &= find_worst(service->whole, service, BY_OUTAGES) == service;
+    target->data_us = find_worst(service->whole, service, BY_LOSSES) == service ? target->data_us
+                                                                                : 0;
+    return shown;
+}
+
+const struct cs_sizing *cs_sizing_about(struct cs_arena *arena, const struct cs_sizing *sizing,
+                                        const char *id)
+{
+    if (sizing->headline >= sizing->n_services || (sizing->full != NULL && id == NULL)) {
+        return sizing;
+    }
+    const struct cs_sizing *full = sizing->full != NULL ? sizing->full : sizing;
+    const struct cs_sizing_service *asked = id == NULL ? NULL : cs_sizing_subject(full, id);
+    const struct cs_sizing_service *headline = asked != NULL ? asked : cs_sizing_lead(full);
+    struct cs_sizing *view = CS_COPY_ARRAY(arena, full, 1);
+    view->full = full;
+    view->services = CS_NEW_ARRAY(arena, struct cs_sizing_service,
+                                  full->n_services + full->n_pools);
+    view->n_services = view->n_pools = 0;
+    for (size_t s = 0; s < full->n_services; s++) {
+        const struct cs_sizing_service *service = &full->services[s];
+        const struct cs_sizing_service *first = service->alike == NULL ? service
+                                                                       : service->alike->whole;
+        bool is_first = first == service || (size_t)first->members[0] == s;
+        for (size_t i = first->n_classes > 0; is_first && i <= first->n_classes; i++) {
+            view->headline = first + i == headline ? view->n_services : view->headline;
+            view->services[view->n_services++] = show(arena, &first[i]);
+        }
+    }
+    if (headline != cs_sizing_lead(full)) {
+        view->about = headline->subject;
+        cs_sizing_use_sensitivity(view, &headline->sensitivity);
+        view->missed = (struct cs_sizing_missed){0};
+    }
+    return view;
+}

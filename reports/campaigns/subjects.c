@@ -1,0 +1,245 @@
+/* Replaces single servers by their pools, and chooses what a comparison begins with. */
+#include "reports/campaigns/subjects.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "reports/campaigns/summary/parts.h"
+
+const char *cs_service_id(const struct cs_sizing_service *service)
+{
+    return service->id != NULL ? service->id : service->subject;
+}
+
+size_t cs_length_of_kind(const struct cs_sizing_service *service)
+{
+    return cs_service_family_length(cs_service_id(service));
+}
+
+bool cs_is_of_kind(const struct cs_sizing_service *a, const struct cs_sizing_service *b)
+{
+    return cs_is_same_service_family(cs_service_id(a), cs_service_id(b));
+}
+
+bool cs_is_subject(const struct cs_sizing *sizing, const struct cs_sizing_service *service)
+{
+    const char *id = cs_service_id(service);
+    bool is = false;
+    for (size_t i = 0; !is && i < sizing->n_subjects; i++) {
+        bool is_class = service->whole != NULL && strcmp(service->whole->id, id) != 0;
+        is = is_class
+                 ? strcmp(cs_service_id(cs_sizing_subject(sizing, sizing->subjects[i])), id) == 0
+                 : strcmp(sizing->subjects[i], id) == 0;
+    }
+    return is || cs_worst_standing(service) != CS_STANDING_NONE;
+}
+
+const struct cs_sizing *cs_sizing_led_by(struct cs_arena *arena, const struct cs_sizing *sizing,
+                                         const char *subject)
+{
+    const struct cs_sizing_service *service = cs_sizing_find(sizing, subject);
+    if (service == NULL || service == cs_sizing_headline(sizing)) {
+        return sizing;
+    }
+    struct cs_sizing *led = CS_COPY_ARRAY(arena, sizing, 1);
+    led->headline = (size_t)(service - sizing->services);
+    cs_sizing_use_sensitivity(led, &service->sensitivity);
+    return led;
+}
+
+/* ---- Several designs ---- */
+
+/* The pool of all servers of the service's type; the service itself if it is alone. */
+static const struct cs_sizing_service *whole_of(const struct cs_sizing_service *service)
+{
+    return service->alike == NULL ? service : service->alike->whole;
+}
+
+/* The name that the pool has in all designs; else "Recording (per server)". */
+static const char *common_subject(struct cs_arena *arena, const struct cs_sizing *const *sizings,
+                                  size_t count, const struct cs_sizing_service *service)
+{
+    const char *name = service->name;
+    for (size_t i = 0; i < count; i++) {
+        const struct cs_sizing_service *other = cs_sizing_find(sizings[i], service->subject);
+        if (other != NULL && !cs_same_text(other->name, service->name)) {
+            name = CS_FILLED(
+                arena, cs_languages[0], CS_T_SIZE_PER_MACHINE,
+                {"name", cs_story_name(service->subject)},
+                {"machine", other->machine != NULL ? other->machine : service->machine});
+        }
+    }
+    return name == NULL ? service->subject : cs_arena_printf(arena, "client/%s", name);
+}
+
+/* A server stays a service of its own if the user has named it, in any design. */
+static bool is_named(const struct cs_sizing *const *sizings, size_t count, const char *subject)
+{
+    bool named = false;
+    for (size_t i = 0; !named && i < count; i++) {
+        const struct cs_sizing_service *service = cs_sizing_find(sizings[i], subject);
+        named = service != NULL && service->alike != NULL &&
+                (service->alike->is_singled_out || cs_same_text(sizings[i]->compared, subject));
+    }
+    return named;
+}
+
+static const struct cs_sizing *pool_design(struct cs_arena *arena,
+                                           const struct cs_sizing *const *sizings, size_t count,
+                                           const struct cs_sizing *full)
+{
+    if (full->full != NULL || full->compared == NULL) {
+        return full;
+    }
+    struct cs_sizing *view = CS_COPY_ARRAY(arena, full, 1);
+    view->full = full;
+    view->services = CS_NEW_ARRAY(arena, struct cs_sizing_service,
+                                  full->n_services + full->n_pools);
+    view->n_services = view->n_pools = 0;
+    for (size_t s = 0; s < full->n_services; s++) {
+        const struct cs_sizing_service *service = &full->services[s], *whole = whole_of(service);
+        if (whole == service || (size_t)whole->members[0] == s) {
+            struct cs_sizing_service *shown = &view->services[view->n_services++];
+            *shown = *whole;
+            shown->id = whole->subject;
+            shown->subject = common_subject(arena, sizings, count, whole);
+        }
+        if (whole != service && is_named(sizings, count, service->subject)) {
+            struct cs_sizing_service *shown = &view->services[view->n_services++];
+            *shown = *service;
+            shown->sensitivity = service->alike->sensitivity;
+            shown->target = service->alike->is_singled_out ? service->target
+                                                           : (struct cs_sizing_target){0};
+        }
+    }
+    for (size_t s = 0; s < view->n_services; s++) {
+        view->headline = strcmp(cs_service_id(&view->services[s]), full->compared) == 0
+                             ? s
+                             : view->headline;
+    }
+    cs_sizing_use_sensitivity(view, &view->services[view->headline].sensitivity);
+    return view;
+}
+
+/* The largest significant difference of any design to the first one; 0: there is none. */
+static double change_of(const struct cs_sizing_comparison *comparison,
+                        const struct cs_sizing_difference *difference)
+{
+    double largest = 0;
+    for (size_t design = 1; design < comparison->n_designs; design++) {
+        if (cs_is_significant(cs_sizing_means_of(comparison, difference, design))) {
+            largest = fmax(largest, fabs(difference->less_us[design].value));
+        }
+    }
+    return largest;
+}
+
+/* The subject with the largest significant difference. NULL: there is none, or a design lacks the
+ * headline, which the verdicts then say. */
+static const char *find_lead(const struct cs_sizing_comparison *comparison)
+{
+    const char *lead = NULL;
+    double largest = 0;
+    for (size_t d = 1; d < comparison->n_designs; d++) {
+        const struct cs_sizing_service *headline = cs_sizing_headline(comparison->designs[0]);
+        if (headline == NULL || cs_sizing_find(comparison->designs[d], headline->subject) == NULL) {
+            return NULL;
+        }
+    }
+    for (size_t i = 0; i < comparison->n_differences; i++) {
+        const struct cs_sizing_difference *difference = &comparison->differences[i];
+        bool matters = false;
+        for (size_t d = 0; d < comparison->n_designs; d++) {
+            const struct cs_sizing *design = comparison->designs[d];
+            matters = matters || cs_is_subject(design, cs_sizing_find(design, difference->subject));
+        }
+        if (matters && change_of(comparison, difference) > largest) {
+            largest = change_of(comparison, difference);
+            lead = difference->subject;
+        }
+    }
+    return lead;
+}
+
+const struct cs_sizing_comparison *
+cs_comparison_by_subject(struct cs_arena *arena, const struct cs_sizing_comparison *comparison)
+{
+    size_t count = comparison->n_designs;
+    if (comparison->designs[0]->full != NULL) {
+        return comparison;
+    }
+    struct cs_sizing_comparison *view = CS_COPY_ARRAY(arena, comparison, 1);
+    view->designs = CS_NEW_ARRAY(arena, const struct cs_sizing *, count);
+    view->differences = CS_NEW_ARRAY(arena, struct cs_sizing_difference, view->n_differences + 1);
+    view->n_differences = 0;
+    for (size_t d = 0; d < count; d++) {
+        view->designs[d] = pool_design(arena, comparison->designs, count, comparison->designs[d]);
+    }
+    for (size_t s = 0; s < view->designs[0]->n_services; s++) {
+        const struct cs_sizing_service *service = &view->designs[0]->services[s];
+        for (size_t i = 0; i < comparison->n_differences; i++) {
+            if (strcmp(comparison->differences[i].subject, cs_service_id(service)) == 0) {
+                view->differences[view->n_differences] = comparison->differences[i];
+                view->differences[view->n_differences++].subject = service->subject;
+            }
+        }
+    }
+    const char *lead = view->designs[0]->is_asked ? NULL : find_lead(view);
+    for (size_t d = 0; lead != NULL && d < count; d++) {
+        view->designs[d] = cs_sizing_led_by(arena, view->designs[d], lead);
+    }
+    return view;
+}
+
+static const struct cs_sizing_sweep *sweep_by_subject(struct cs_arena *arena,
+                                                      const struct cs_sizing_sweep *sweep)
+{
+    struct cs_sizing_sweep *view = CS_COPY_ARRAY(arena, sweep, 1);
+    const struct cs_sizing **sizings = CS_NEW_ARRAY(arena, const struct cs_sizing *,
+                                                    sweep->n_steps);
+    view->steps = CS_COPY_ARRAY(arena, sweep->steps, sweep->n_steps);
+    for (size_t i = 0; i < sweep->n_steps; i++) {
+        sizings[i] = sweep->steps[i].sizing;
+    }
+    for (size_t i = 0; i < sweep->n_steps; i++) {
+        view->steps[i].sizing = pool_design(arena, sizings, sweep->n_steps, sizings[i]);
+    }
+    return view;
+}
+
+/* ---- Any result ---- */
+
+const struct cs_sizing_result *cs_result_by_subject(struct cs_arena *arena,
+                                                    const struct cs_sizing_result *result)
+{
+    struct cs_sizing_result *view = CS_COPY_ARRAY(arena, result, 1);
+    if (result->sizing != NULL) {
+        view->sizing = cs_sizing_about(arena, result->sizing, NULL);
+    } else if (result->comparison != NULL) {
+        view->comparison = cs_comparison_by_subject(arena, result->comparison);
+    } else {
+        view->sweep = sweep_by_subject(arena, result->sweep);
+    }
+    return view;
+}
+
+const struct cs_sizing_result *
+cs_result_led_by(struct cs_arena *arena, const struct cs_sizing_result *result, const char *subject)
+{
+    if (result == NULL) {
+        return NULL;
+    }
+    CS_ASSERT(result->comparison == NULL);
+    struct cs_sizing_result *led = CS_COPY_ARRAY(arena, result, 1);
+    if (result->sizing != NULL) {
+        led->sizing = cs_sizing_led_by(arena, result->sizing, subject);
+        return led;
+    }
+    struct cs_sizing_sweep *sweep = CS_COPY_ARRAY(arena, result->sweep, 1);
+    sweep->steps = CS_COPY_ARRAY(arena, sweep->steps, sweep->n_steps);
+    for (size_t i = 0; i < sweep->n_steps; i++) {
+        sweep->steps[i].sizing = cs_sizing_led_by(arena, sweep->steps[i].sizing, subject);
+    }
+    led->sweep = sweep;
+    return led;
+}

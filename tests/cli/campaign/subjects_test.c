@@ -1,0 +1,114 @@
+/* Subjects: targets are counted as given, and servers that are alike have one figure. */
+#include <criterion/criterion.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tests/cli/support.h"
+
+#define INIT(file, options)                                                                        \
+    "@ init design " file " --template xprotect " options " >/dev/null 2>&1; "
+#define RECORDING "(.subjects[] | select(.id == \"client/Recording\"))"
+
+/* Runs it; each text must be in what it prints or, after "!", must not be. */
+static void expect(const char *command, const char *const *texts)
+{
+    struct outcome *outcome = shell(command);
+    for (; *texts != NULL; texts++) {
+        bool is_wanted = **texts != '!';
+        cr_expect_eq(strstr(outcome->out, *texts + !is_wanted) != NULL, is_wanted,
+                     "%s: \"%s\": %s%s", command, *texts, outcome->out, outcome->err);
+    }
+    free(outcome);
+}
+
+#define EXPECT(command, ...) expect(command, (const char *const[]){__VA_ARGS__, NULL})
+
+Test(subjects, servers_in_equal_rooms_are_one_subject_with_one_target)
+{
+    EXPECT(INIT("d.json", "--rooms 2 --recording-servers 6 --target Recording=99.999% "
+                          "--target 'Log in=99%'") "@ campaign d.json --years 100 --width 999",
+           "Recording (each of 6 servers) misses its target of 99.999 % by ",
+           "computer hardware failure (own machine)", "!REC");
+    EXPECT("@ campaign d.json --years 100 --json >r; jq -r '.screen.targets, "
+           "(.targets | length), ([.subjects[].name] | join(\"; \"))' r",
+           "1 of 2 targets missed\n7\nRecording (each of 6 servers); Log in\n");
+    EXPECT("jq '" RECORDING " as $s | ($s.causes | map(.downtimeYear_us) | add) == "
+           "$s.budgetYear_us and ([.services[] | select(.id | IN($s.services[])) | "
+           ".downtimeYear_us.value] | add / 6 / $s.downtimeYear_us.value - 1 | fabs < 1e-6) and "
+           "all(.subjects[]; .influences != [] and .guesses != [])' r",
+           "true");
+}
+
+Test(subjects, servers_that_differ_are_judged_by_the_worse_class)
+{
+    EXPECT(INIT("d.json", "--recording-servers 5 --failover-recording-servers 1 "
+                          "--target Recording=99.99%") "@ campaign d.json --years 100 --json | "
+                                                       "jq -r '.screen | .headline, .targets'",
+           "Recording (each of 4 servers without a standby) misses its target of 99.99 %",
+           "\nThe target is missed\n");
+    EXPECT("@ compare d.json --with Failures.SitePower.Every=never --years 100 --width 999",
+           "Recording (average of 5 servers)", ": Recording (each of 4 servers without a standby)");
+}
+
+/* The mean of 16 independent servers varies a quarter as much as one does. If all fail together, it
+ * varies just as much. */
+Test(subjects, the_interval_knows_how_servers_fail_together)
+{
+#define WIDTHS(failure)                                                                            \
+    "@ campaign d.json --years 2000 --method plain --json --set 'Failures={\"Defaults\":false,"    \
+    "\"" failure "\":{\"Every\":\"exponential(1y)\",\"Repair\":\"1h\"}}' | jq '"                   \
+    "def width: .downtimeYear_us | .high - .low; " RECORDING " as $s | ($s | width) / "            \
+    "(.services[] | select(.id == $s.services[0]) | width) | "
+    EXPECT(INIT("d.json", "--recording-servers 16")
+               WIDTHS("ComputerHardware") ". > 0.2 and . < 0.3'",
+           "true");
+    EXPECT(WIDTHS("SitePower") ". > 0.95 and . < 1.05'", "true");
+}
+
+/* It has the counts of each server, but not how they varied together. */
+Test(subjects, parts_of_version_1_1_0_merge_with_the_widest_interval)
+{
+    EXPECT("cp " CS_SOURCE_DIR "/tests/cli/campaign/version-1.1.0/* .; "
+           "@ merge part-1 part-2 --json | jq -r '.simulatedWith, (" RECORDING " as $s | $s.name, "
+           "(([.services[] | select(.id | IN($s.services[])) | .downtimeYear_us.high] | add / 3) / "
+           "$s.downtimeYear_us.high | . > 0.9 and . < 1.1))'",
+           "clustersim 1.1.0\nRecording (each of 3 servers)\ntrue\n");
+}
+
+Test(subjects, recording_is_compared_for_any_numbers_of_servers)
+{
+    EXPECT(INIT("a.json", "--recording-servers 1")
+               INIT("b.json", "--recording-servers 3 --failover-recording-servers 3") //
+           "@ compare a.json b.json --years 100 --width 999",
+           " of downtime per year for Recording (per server).\n", "!Not compared");
+}
+
+Test(subjects, a_comparison_begins_with_the_largest_difference)
+{
+#define COMPARE                                                                                    \
+    "@ compare d.json --with Failures.StorageFailure.Every=1y --and "                              \
+    "Failures.ComputerHardware.Every=9y --years 100 --quiet --width 999"
+    EXPECT(INIT("d.json", "--recording-servers 2 --target Recording=99.999% "
+                          "--target 'Log in=99%'") COMPARE,
+           " of downtime per year for Log in.\n");
+    EXPECT(COMPARE " --service Recording", "Recording (each of 2 servers)", "! for Log in.\n");
+}
+
+Test(subjects, a_choice_that_plausible_rates_reverse_is_too_close_to_call)
+{
+#define SCREEN                                                                                     \
+    " --years 200 --json | jq -r '.screen | .choice, .tooClose, .recommendations[].title'"
+    EXPECT(INIT("a.json", "--nodes SERVER") INIT("b.json", "") "@ compare a.json b.json" SCREEN,
+           "null\ntrue\nThe choice between A and B is too close to call\nFind out the MTBF of ");
+    EXPECT("@ compare b.json --with Failures.StorageFailure.Every=never" SCREEN,
+           "B\nfalse\nChoose design B");
+}
+
+Test(subjects, a_sweep_has_a_figure_and_a_verdict_for_each_target)
+{
+    EXPECT(
+        INIT("d.json", "--recording-servers 2 --target Recording=99.95% --target 'Log in=99%'") //
+        "@ sweep d.json --vary Failures.ComputerHardware.Every=2y,10y --years 100 --width 999",
+        "Recording (each of 2 servers) meets its target of 99.95 % from 10y on.",
+        "Log in meets its target of 99 % with each value.", "  Log in\n");
+}
