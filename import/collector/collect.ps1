@@ -1,7 +1,9 @@
 # Exports a Windows failover cluster for "clustersim import". Run it on one node, as administrator:
 #   powershell -ExecutionPolicy Bypass -File collect.ps1 [-Destination FOLDER] [-Days 7]
-# It reads the settings named below, and the last days of cluster.log, the cluster's events and SQL
-# Server's ERRORLOG. It reaches the other nodes by PowerShell remoting, and changes no setting.
+# It reads the settings named below, and the last days of cluster.log and of the cluster's events.
+# Of SQL Server, it copies the current ERRORLOG and each older one that was written to in those days.
+# It copies them whole: their first lines can be months old.
+# It reaches the other nodes by PowerShell remoting, and changes no setting.
 # It writes one new folder; Get-ClusterLog also renews Cluster\Reports\cluster.log on each node.
 # It exports no password, key or command line. But it copies logs as they are: the files contain
 # names of computers and accounts, addresses, and whatever programs have logged.

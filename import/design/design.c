@@ -158,6 +158,7 @@ static void write_design(struct cs_draft *draft, struct cs_imported_design *desi
     cs_json_text(&whole, "Imported",
                  design->collected == NULL ? "date unknown" : design->collected);
     put_unknown(draft, &whole);
+    cs_draft_put_left_out(draft, &whole);
     cs_text_printf(&whole, ",%s}", members.bytes);
     cs_draft_lay_out(&file, whole.bytes);
     design->json = cs_text_keep(draft->arena, &file);
@@ -169,7 +170,8 @@ static struct cs_draft *new_draft(const struct cs_configuration *configuration)
 {
     struct cs_draft *draft = CS_NEW(configuration->arena, struct cs_draft);
     struct cs_map **maps[] = {&draft->node_places, &draft->network_places, &draft->site_places,
-                              &draft->host_names,  &draft->resource_names, &draft->addresses};
+                              &draft->host_names,  &draft->resource_names, &draft->addresses,
+                              &draft->part_names};
     draft->arena = configuration->arena;
     draft->configuration = configuration;
     for (size_t i = 0; i < CS_LEN(maps); i++) {

@@ -112,6 +112,7 @@ struct cs_draft_resource {
 };
 
 struct cs_draft_note;
+struct cs_draft_part;
 
 struct cs_draft {
     struct cs_arena *arena;
@@ -119,6 +120,8 @@ struct cs_draft {
     const struct cs_measured_durations *durations;
     struct cs_text *why;
     struct cs_draft_note *notes, *last_note;
+    struct cs_draft_part *parts, *last_part; /* that are left out */
+    int n_parts;
 
     const struct cs_export_row *cluster;
     const char *name;
@@ -146,7 +149,7 @@ struct cs_draft {
     struct cs_map *service_places; /* the first row of each */
     struct cs_map *duration_places[CS_MEASURED_STEPS];
     /* What is taken. */
-    struct cs_map *host_names, *resource_names, *addresses;
+    struct cs_map *host_names, *resource_names, *addresses, *part_names;
 };
 
 /* ---- Notes (notes.c) ---- */
@@ -181,6 +184,13 @@ void cs_draft_note_files(struct cs_draft *draft);
 
 /* Sets the notes of the result; returns the text of the essential ones. */
 const char *cs_draft_finish_notes(struct cs_draft *draft, struct cs_imported_design *design);
+
+/* ---- What is left out (left_out.c) ---- */
+
+/* Adds a part of the cluster to "NotSimulated", once. docs/import.md has the types. NULL: the
+ * export has no name, or no type. */
+void cs_draft_leave_out(struct cs_draft *draft, const char *name, const char *type);
+void cs_draft_put_left_out(const struct cs_draft *draft, struct cs_text *out);
 
 /* ---- Names and addresses (names.c) ---- */
 

@@ -69,6 +69,7 @@ static void add_resource(struct cs_draft *draft, const struct cs_export_row *row
         cs_draft_note(draft, CS_IMPORT_LEFT_OUT, CS_DRAFT_ESSENTIAL,
                       "Resources without a role or without a name of their own are left out: {}.",
                       name == NULL ? "one without a name" : name);
+        cs_draft_leave_out(draft, name, NULL);
         return;
     }
     struct cs_draft_resource *resource = &draft->resources[draft->n_resources++];

@@ -171,6 +171,15 @@ static void note_state(struct cs_draft *draft, const struct cs_draft_resource *r
                   r->exported);
 }
 
+/* Windows adds these to the core group for itself. */
+static bool is_windows_own(const struct cs_draft *draft, const struct cs_draft_resource *resource)
+{
+    static const char *const types[] = {"Virtual Machine Cluster WMI", "Storage QoS Policy Manager",
+                                        "Health Service", "SDDC Management", "Task Scheduler"};
+    return resource->group == draft->core && resource->type_name != NULL &&
+           cs_is_one_of(resource->type_name, types, CS_LEN(types));
+}
+
 static void select_resources(struct cs_draft *draft, struct cs_draft_group *group)
 {
     bool role_is_stopped = is_stopped(group->row, 1);
@@ -188,8 +197,13 @@ static void select_resources(struct cs_draft *draft, struct cs_draft_group *grou
                           "that this counts as no outage.",
                           r->exported);
         }
+        const bool is_off = !r->kept;
         r->kept = r->kept && can_simulate(draft, r, has_ipv4);
         if (!r->kept) {
+            cs_draft_leave_out(draft, r->exported,
+                               is_off                     ? "Stopped resource"
+                               : is_windows_own(draft, r) ? "Internal resource"
+                                                          : r->type_name);
             *at = r->next;
             continue;
         }
@@ -200,8 +214,9 @@ static void select_resources(struct cs_draft *draft, struct cs_draft_group *grou
 
 /* ---- Roles ---- */
 
-static void note_storage(struct cs_draft *draft, const char *name)
+static void note_storage(struct cs_draft *draft, const char *name, const char *type)
 {
+    cs_draft_leave_out(draft, name, type);
     cs_draft_note(draft, CS_IMPORT_LEFT_OUT, CS_DRAFT_ESSENTIAL,
                   "Cluster Shared Volumes and storage pools (Storage Spaces Direct) are not "
                   "modelled, and left out: {}.",
@@ -235,13 +250,20 @@ static bool is_simulated(struct cs_draft *draft, const struct cs_draft_group *gr
     if (is_machine) {
         cs_draft_note(draft, CS_IMPORT_LEFT_OUT, CS_DRAFT_ESSENTIAL,
                       "Hyper-V roles are not modelled, and left out: {}.", group->exported);
+        cs_draft_leave_out(draft, group->exported, "Virtual Machine");
     } else if (is_storage) {
-        note_storage(draft, group->first == NULL ? group->exported : group->first->exported);
+        const bool is_volume = cs_export_is(row, "GroupType", "ClusterSharedVolume", 4);
+        const char *type = is_volume ? "Cluster Shared Volume" : "Storage Pool";
+        note_storage(draft, group->first == NULL ? group->exported : group->first->exported, type);
+        cs_draft_leave_out(draft, group->exported, type);
     } else if (is_internal) {
+        cs_draft_leave_out(draft, group->exported,
+                           group->first == NULL ? "Empty role" : "Internal role");
         cs_draft_note(draft, CS_IMPORT_LEFT_OUT, CS_DRAFT_DETAIL,
                       "Groups that are empty or serve only the cluster itself are left out: {}.",
                       group->exported);
     } else if (is_stopped(row, 1)) {
+        cs_draft_leave_out(draft, group->exported, "Stopped role");
         cs_draft_note(draft, CS_IMPORT_LEFT_OUT, CS_DRAFT_ESSENTIAL,
                       "[A role that was stopped at the export is|Roles that were stopped at the "
                       "export are] left out: {}.",
@@ -277,6 +299,9 @@ static bool select_group(struct cs_draft *draft, struct cs_draft_group *group,
 {
     select_resources(draft, group);
     if (group->first == NULL) {
+        if (group != draft->core) {
+            cs_draft_leave_out(draft, group->exported, "Empty role");
+        }
         return true;
     }
     group->kept = take_room(room, group);
@@ -291,6 +316,7 @@ static bool select_group(struct cs_draft *draft, struct cs_draft_group *group,
     for (struct cs_draft_resource *r = group->first; r != NULL; r = r->next) {
         r->kept = false;
     }
+    cs_draft_leave_out(draft, group->exported, "Role beyond the limits");
     cs_draft_note(
         draft, CS_IMPORT_LEFT_OUT, CS_DRAFT_ESSENTIAL,
         "A design has at most 512 roles, 4,096 resources and 256 disks, so {} [is|are] left out.",
@@ -304,7 +330,8 @@ static void note_shared_volumes(struct cs_draft *draft)
                                                               CS_EXPORT_SHARED_VOLUMES);
     for (size_t i = 0; i < volumes->count; i++) {
         const char *name = cs_export_text(&volumes->rows[i], "Name");
-        note_storage(draft, name == NULL ? "a volume without a name" : name);
+        note_storage(draft, name == NULL ? "a volume without a name" : name,
+                     "Cluster Shared Volume");
     }
 }
 

@@ -163,6 +163,7 @@ static void note_local_sql(struct cs_draft *draft, const struct cs_draft_service
         }
         name = cs_arena_printf(draft->arena, "%s on %s", name,
                                node < 0 ? "a node" : draft->nodes[node].name);
+        cs_draft_leave_out(draft, name, "Service outside the roles");
         if (draft->has_xprotect && draft->sql == NULL) {
             cs_draft_note(draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,
                           "SQL Server runs outside the cluster's roles: {}. If XProtect's "

@@ -120,6 +120,32 @@ static void note_other_services(struct cs_draft *draft)
     }
 }
 
+/* XProtect's services that no role runs. Those of `components` keep their data in SQL Server. */
+static void leave_out_services(struct cs_draft *draft)
+{
+    const struct cs_export_table *table = cs_export_section(draft->configuration,
+                                                            CS_EXPORT_SERVICES);
+    struct cs_map *in_roles = cs_map_new(draft->arena, draft->n_resources);
+    for (size_t i = 0; i < draft->n_resources; i++) {
+        if (draft->resources[i].type == CS_DRAFT_SERVICE) {
+            (void)cs_export_enter(draft->arena, in_roles,
+                                  cs_draft_service(draft, &draft->resources[i]), i);
+        }
+    }
+    for (size_t i = 0; i < table->count; i++) {
+        const struct cs_export_row *row = &table->rows[i];
+        const char *name = cs_export_text(row, "DisplayName");
+        const enum cs_draft_component component = component_named(name);
+        if (is_milestones(name) && cs_export_place(in_roles, cs_export_text(row, "Name")) < 0 &&
+            !cs_same_name(cs_export_text(row, "StartMode"), "Disabled") &&
+            (component == CS_DRAFT_COMPONENTS || draft->components[component] == NULL)) {
+            cs_draft_leave_out(draft, name,
+                               component == CS_DRAFT_COMPONENTS ? "Service outside the roles"
+                                                                : "Service without data");
+        }
+    }
+}
+
 static void find_iis(struct cs_draft *draft)
 {
     const struct cs_draft_resource *manager = draft->components[CS_DRAFT_MANAGEMENT_SERVER];
@@ -163,6 +189,7 @@ void cs_draft_choose_components(struct cs_draft *draft)
         cs_draft_note_path(draft, "XProtect");
     }
     note_other_services(draft);
+    leave_out_services(draft);
 }
 
 /* ---- Writing ---- */

@@ -307,7 +307,9 @@ Test(imported_design, what_decides_results_comes_before_the_clusters_own_resourc
     HAS(first_note(CS_IMPORT_LEFT_OUT), "Recording servers");
     HAS(first_note(CS_IMPORT_ASSUMED), "XProtect's databases");
     HAS(made.said, "WMI (Virtual Machine Cluster WMI) of the core group is not modelled");
-    LACKS(made.imported->json, "WMI");
+    LACKS(made.design->description, "WMI");
+    cr_expect_null(cs_export_loaded(&made, "WMI"));
+    HAS(made.imported->json, "\"Name\": \"WMI\", \"Type\": \"Internal resource\"");
     HAS(made.said, "serve only the cluster itself are left out: Updates.");
     cr_expect_str_eq(made.imported->facts[3], "1 role");
 }
@@ -624,6 +626,33 @@ Test(imported_design, many_roles_make_one_note)
     HAS(made.said, "VM7 and 192 more.");
     HAS(made.said, "256 disks, so R510 and R511 are left out.");
     cr_expect(made.imported->has_xprotect);
+}
+
+Test(imported_design, lists_what_it_leaves_out_for_programs)
+{
+    cs_export_sql(&made);
+    cs_export_xprotect(&made);
+    cs_export_resource(&made, "DB", "DB Copy", "Storage Replica", "");
+    cs_export_resource(&made, "Mail", "VM Mail", "Virtual Machine", "");
+    cs_export_role(&made, "Old", 77);
+    cs_export_set(&made, "Groups", "Old", "{'State':1,'PersistentState':0}");
+    cs_export_add(&made, "SharedVolumes", "{'Name':'Volume 1'}");
+    service("EAST", "MSSQL$LOCAL", "SQL Server (LOCAL)", "Auto");
+    service("EAST", "Rec", "Milestone XProtect Recording Server", "Auto");
+    service("WEST", "Rec", "Milestone XProtect Recording Server", "Auto");
+    cr_assert(cs_export_try(&made), "%s", made.said);
+    struct cs_text parts = {0};
+    for (int i = 0; i < made.design->n_not_simulated; i++) {
+        const struct cs_not_simulated *it = &made.design->not_simulated[i];
+        cs_text_printf(&parts, "%s: %s\n", it->name, it->type);
+    }
+    cr_expect_str_eq(cs_text_keep(made.arena, &parts),
+                     "DB Copy: Storage Replica\n"
+                     "Old: Stopped role\n"
+                     "Mail: Virtual Machine\n"
+                     "Volume 1: Cluster Shared Volume\n"
+                     "Milestone XProtect Recording Server: Service outside the roles\n"
+                     "MSSQL$LOCAL on EAST: Service outside the roles\n");
 }
 
 Test(imported_design, a_cluster_has_at_most_64_nodes)
