@@ -108,6 +108,37 @@ static void fenced(struct cs_text *out, const char *language, const char *text)
     cs_text_puts(out, "\n");
 }
 
+static bool has_commands(const struct cs_block *block)
+{
+    bool found = false;
+    for (size_t i = 0; i < block->n_words; i++) {
+        found = found || block->words[i].is_command;
+    }
+    return found;
+}
+
+/* A table can't hold a fence, and in its cells a command would need escapes. */
+static void facts_with_commands(struct cs_text *out, const struct cs_block *block)
+{
+    for (size_t i = 0; i + 1 < block->n_words; i += 2) {
+        const struct cs_words *words = &block->words[i];
+        if (words[0].text[0] != '\0') {
+            cs_text_puts(out, "**");
+            plain(out, words[0].text);
+            cs_text_puts(out, words[1].is_command ? ":**\n\n" : ":** ");
+        }
+        if (words[1].is_command) {
+            struct cs_text command = {0};
+            cs_paper_clean_for_file(&command, words[1].text);
+            fenced(out, "powershell", command.bytes);
+            cs_text_free(&command);
+        } else {
+            inked(out, &words[1]);
+            cs_text_puts(out, "\n\n");
+        }
+    }
+}
+
 static bool is_timeline(const struct cs_block *block)
 {
     return block->kind == CS_BLOCK_PICTURE &&
@@ -236,7 +267,7 @@ static void write_block(const struct cs_document *document, const struct cs_bloc
         break;
     case CS_BLOCK_TABLE:
     case CS_BLOCK_FACTS:
-        table(out, block);
+        (has_commands(block) ? facts_with_commands : table)(out, block);
         break;
     case CS_BLOCK_COMMAND:
         cs_paper_clean_for_file(&command, block->words[0].text);

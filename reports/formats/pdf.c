@@ -82,6 +82,7 @@ static struct cs_pdf_words *words_of(const struct telling *telling, const struct
             .text = clean(telling, word->text),
             .ink = ink_of(word->ink),
             .below = word->below,
+            .is_command = word->is_command,
             .more = word->more == NULL ? NULL : clean(telling, word->more),
             .link = link_of(telling, word),
             .gauge = gauge_of(telling, word->gauge),
@@ -362,7 +363,7 @@ static void tell_block(struct cs_pdf *pdf, const struct telling *telling,
 
 /* ---- Forms ---- */
 
-/* A heading with the facts and commands below it, to be filled in and signed: it is not broken. */
+/* A heading with the facts below it, to be filled in and signed: it is not broken. */
 struct form {
     const struct telling *telling;
     size_t heading; /* its block */
@@ -381,7 +382,7 @@ static void tell_form(struct cs_pdf *pdf, void *argument)
     const struct cs_document *document = form->telling->document;
     for (size_t i = form->heading; i < document->count; i++) {
         const struct cs_block *block = &document->blocks[i];
-        if (i > form->heading && block->kind != CS_BLOCK_FACTS && block->kind != CS_BLOCK_COMMAND) {
+        if (i > form->heading && block->kind != CS_BLOCK_FACTS) {
             break;
         }
         tell_block(pdf, form->telling, block, &form->telling->pictures[i]);

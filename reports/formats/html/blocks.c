@@ -82,11 +82,18 @@ static void write_facts(struct cs_text *out, const struct cs_block *block)
 {
     cs_text_puts(out, "<dl class=\"facts\">\n");
     for (size_t i = 0; i + 1 < block->n_words; i += 2) {
-        cs_text_puts(out, "<div><dt>");
-        cs_markup(out, block->words[i].text);
-        cs_text_puts(out, "</dt>");
-        cs_html_element(out, "dd", "", &block->words[i + 1]);
-        cs_text_puts(out, "</div>\n");
+        const struct cs_words *words = &block->words[i];
+        if (i == 0 || words[0].text[0] != '\0') { /* or it goes on with the fact above it */
+            cs_text_puts(out, "<div><dt>");
+            cs_markup(out, words[0].text);
+            cs_text_puts(out, "</dt>");
+        }
+        cs_text_puts(out, words[1].is_command ? "<dd>" : "");
+        cs_html_element(out, words[1].is_command ? "pre" : "dd", "", &words[1]);
+        cs_text_puts(out, words[1].is_command ? "</dd>" : "");
+        if (i + 3 >= block->n_words || words[2].text[0] != '\0') {
+            cs_text_puts(out, "</div>\n");
+        }
     }
     cs_text_puts(out, "</dl>\n");
 }

@@ -42,6 +42,7 @@ struct cs_pdf_words {
     const char *text;
     enum cs_pdf_ink ink;
     bool below;                       /* set in: it belongs to the row above */
+    bool is_command;                  /* among facts: it is set as a command */
     const char *more;                 /* goes on behind the text, fainter; NULL: nothing */
     const char *link;                 /* an address that the text leads to; NULL: none */
     const struct cs_pdf_gauge *gauge; /* in a table; NULL: none */

@@ -389,7 +389,8 @@ void cs_pdf_table(struct cs_pdf *pdf, const struct cs_pdf_table *table)
 static void set_fact(struct cs_pdf *pdf, struct cs_pdf_cell *cell, enum cs_pdf_face face,
                      const struct cs_pdf_words *words, double x, double width)
 {
-    cell->layout = cs_pdf_set_more(pdf, face, words, face, false, width);
+    cell->layout = words->is_command ? cs_pdf_set_command(pdf, words->text, width)
+                                     : cs_pdf_set_more(pdf, face, words, face, false, width);
     cell->ink = words->ink;
     cell->link = words->link;
     cell->x = x;
@@ -420,9 +421,11 @@ void cs_pdf_facts(struct cs_pdf *pdf, const struct cs_pdf_words *words, size_t c
         row.cells[1].down = is_stacked ? cs_pdf_layout_height(row.cells[0].layout) : 0;
         row.cells[0].tag = "TH";
         row.cells[1].tag = "TD";
-        row.above = 2.7;
+        bool goes_on = i > 0 && words[i].text[0] == '\0'; /* the fact above it */
+        row.above = goes_on ? 0 : 2.7;
         row.below = 2.7;
-        row.line_from = 0;
+        row.line_from = goes_on ? -1 : 0;
+        row.keeps = i + 3 < count && words[i + 3].is_command && words[i + 2].text[0] == '\0';
         row.opens = i == 0 ? "Table" : NULL;
         row.tag = "TR";
         cs_pdf_add(pdf, &row);
