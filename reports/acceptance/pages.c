@@ -1,5 +1,5 @@
-/* An acceptance test plan as a compact section, and as a document of its own. Commands stand
- * apart to be copied. */
+/* An acceptance test plan as a compact section, and as a document of its own. Commands have rows
+ * of their own, to be copied. */
 #include "reports/acceptance/pages.h"
 
 #include "reports/language/numbers.h"
@@ -34,20 +34,24 @@ static void add_fact(const struct layout *layout, enum cs_fixed_text label, stru
 
 /* ---- A test ---- */
 
-/* A row for each, so that no two commands run together. */
+static void add_instruction(const struct layout *layout, const char *label,
+                            struct cs_test_instruction instruction)
+{
+    if (instruction.text != NULL) {
+        cs_doc_add(layout->document, label, CS_INK_FAINT, 0);
+        cs_doc_add(layout->document, instruction.text, CS_INK_PLAIN, 0);
+    }
+    if (instruction.command != NULL) {
+        cs_doc_fact_command(layout->document, instruction.text != NULL ? "" : label,
+                            instruction.command);
+    }
+}
+
 static void add_instructions(const struct layout *layout, enum cs_fixed_text label,
                              const struct cs_test_instruction *list, size_t count)
 {
-    struct cs_document *document = layout->document;
     for (size_t i = 0; i < count; i++) {
-        const char *text = list[i].text;
-        cs_doc_add(document, i == 0 ? cs_doc_fixed(document, label) : "", CS_INK_FAINT, 0);
-        cs_doc_add(document, text != NULL ? text : cs_doc_fixed(document, CS_T_PLAN_RUN),
-                   CS_INK_PLAIN, 0);
-        if (list[i].command != NULL) {
-            cs_doc_command(document, list[i].command);
-            cs_doc_facts(document);
-        }
+        add_instruction(layout, i == 0 ? cs_doc_fixed(layout->document, label) : "", list[i]);
     }
 }
 
@@ -73,10 +77,14 @@ static const char *events_of(const struct layout *layout, const struct cs_accept
     struct cs_text out = {0};
     for (size_t i = 0; i < test->n_events; i++) {
         const char *id = cs_doc_number(layout->document, (size_t)test->events[i].id);
-        join(&out, ", ",
-             layout->is_compact
-                 ? id
-                 : SAY(layout, CS_T_PLAN_EVENT, {"id", id}, {"meaning", test->events[i].meaning}));
+        const char *event = layout->is_compact ? id
+                                               : SAY(layout, CS_T_PLAN_EVENT, {"id", id},
+                                                     {"meaning", test->events[i].meaning});
+        if (test->events[i].otherwise != NULL) {
+            event = SAY(layout, CS_T_PLAN_EVENT_OR, {"event", event},
+                        {"others", test->events[i].otherwise});
+        }
+        join(&out, "; ", event);
     }
     return cs_text_keep(layout->document->arena, &out);
 }
@@ -122,6 +130,7 @@ static void add_expected(const struct layout *layout, const struct cs_acceptance
         join(&out, " ", SAY(layout, CS_T_PLAN_EVENT_IDS, {"ids", events_of(layout, test)}));
     }
     add_fact(layout, CS_T_PLAN_EXPECTED, &out);
+    add_instruction(layout, "", test->observation);
     if (!layout->is_compact) {
         cs_doc_fact(layout->document, CS_T_PLAN_EVENTS, events_of(layout, test));
         cs_doc_fact(layout->document, CS_T_PLAN_TIME, times_of(layout, test));
@@ -144,6 +153,7 @@ static void add_test(const struct layout *layout, const struct cs_acceptance_tes
                                         {"source", test->source}));
     cs_doc_facts(document);
     add_precondition(layout, test);
+    add_instructions(layout, CS_T_PLAN_CHECK, test->checks, test->n_checks);
     add_instructions(layout, CS_T_PLAN_STEP, test->steps, test->n_steps);
     add_expected(layout, test);
     add_instructions(layout, CS_T_PLAN_BACK, test->restore, test->n_restore);
@@ -178,24 +188,28 @@ static const char *introduction_of(const struct layout *layout)
             {"count", cs_doc_number(layout->document, report->plan->repetitions)}));
 }
 
+static void add_numbered(const struct layout *layout, const struct cs_test_instruction *list,
+                         size_t count)
+{
+    cs_doc_facts(layout->document);
+    for (size_t i = 0; i < count; i++) {
+        add_instruction(layout, cs_doc_number(layout->document, i + 1), list[i]);
+    }
+}
+
 static void add_preparation(const struct layout *layout)
 {
-    struct cs_document *document = layout->document;
-    const struct cs_acceptance_plan *plan = layout->report->plan;
-    for (size_t i = 0; i < plan->n_preparation; i++) {
-        const struct cs_test_instruction *it = &plan->preparation[i];
-        cs_doc_text(document, CS_INK_PLAIN, it->text);
-        if (it->command != NULL) {
-            cs_doc_command(document, it->command);
-        }
-    }
+    add_numbered(layout, layout->report->plan->preparation, layout->report->plan->n_preparation);
 }
 
 static void add_tests(const struct layout *layout)
 {
-    for (size_t i = 0; i < layout->report->plan->n_tests; i++) {
-        add_test(layout, &layout->report->plan->tests[i]);
+    const struct cs_acceptance_plan *plan = layout->report->plan;
+    for (size_t i = 0; i < plan->n_tests; i++) {
+        add_test(layout, &plan->tests[i]);
     }
+    cs_doc_heading(layout->document, cs_doc_fixed(layout->document, CS_T_PLAN_CLOSING));
+    add_numbered(layout, plan->closing, plan->n_closing);
 }
 
 static void add_overview(const struct layout *layout)

@@ -35,6 +35,7 @@ static void write_expected(struct cs_text *out, const struct cs_acceptance_test 
         cs_json_integer(out, "id", test->events[i].id);
         cs_json_text(out, "log", test->events[i].log);
         cs_json_text(out, "meaning", test->events[i].meaning);
+        cs_json_text(out, "otherwise", test->events[i].otherwise);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
@@ -57,6 +58,23 @@ static void write_expected(struct cs_text *out, const struct cs_acceptance_test 
     cs_text_puts(out, "]");
 }
 
+static void write_reach(struct cs_text *out, const struct cs_acceptance_test *test)
+{
+    cs_json_begin(out, "actsOn", "{");
+    cs_json_text(out, "type", test->acts_on.type);
+    cs_json_text(out, "name", test->acts_on.name);
+    cs_json_text(out, "node", test->acts_on.node);
+    cs_text_puts(out, "}");
+    cs_json_begin(out, "affects", "[");
+    for (size_t i = 0; i < test->n_effects; i++) {
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "role", test->effects[i].role);
+        cs_json_text(out, "how", test->effects[i].how);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+}
+
 static void write_test(struct cs_text *out, const struct cs_acceptance_test *test)
 {
     cs_json_begin(out, NULL, "{");
@@ -70,13 +88,40 @@ static void write_test(struct cs_text *out, const struct cs_acceptance_test *tes
     cs_json_text(out, "precondition", test->precondition.text);
     cs_json_text(out, "preconditionCommand", test->precondition.command);
     cs_json_text(out, "caution", test->caution);
+    write_instructions(out, "checks", test->checks, test->n_checks);
+    write_reach(out, test);
     write_instructions(out, "steps", test->steps, test->n_steps);
     cs_json_integer(out, "wait_us", test->wait);
     write_expected(out, test);
+    write_instructions(out, "observations", &test->observation, test->observation.text != NULL);
     write_instructions(out, "restore", test->restore, test->n_restore);
     cs_json_integer(out, "at_us", test->at);
     cs_json_integer(out, "length_us", test->length);
     cs_text_puts(out, "}");
+}
+
+static void write_risks(struct cs_text *out, const struct cs_acceptance_plan *plan)
+{
+    cs_json_begin(out, "exposed", "[");
+    for (size_t i = 0; i < plan->n_exposed; i++) {
+        const struct cs_exposed_role *it = &plan->exposed[i];
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "role", it->role);
+        cs_json_count(out, "test", it->test);
+        cs_json_integer(out, "failoversUsed", it->used);
+        cs_json_integer(out, "failoversLeft", it->left);
+        cs_json_integer(out, "remaining_us", it->remaining);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+    cs_json_begin(out, "notSimulated", "[");
+    for (size_t i = 0; i < plan->n_not_simulated; i++) {
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "name", plan->not_simulated[i].name);
+        cs_json_text(out, "type", plan->not_simulated[i].type);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
 }
 
 void cs_acceptance_json(struct cs_text *out, const struct cs_acceptance_report *report)
@@ -94,6 +139,8 @@ void cs_acceptance_json(struct cs_text *out, const struct cs_acceptance_report *
         write_test(out, &plan->tests[i]);
     }
     cs_text_puts(out, "]");
+    write_instructions(out, "closing", plan->closing, plan->n_closing);
+    write_risks(out, plan);
     cs_json_begin(out, "leftOut", "[");
     for (size_t i = 0; i < plan->n_left_out; i++) {
         cs_json_text(out, NULL, plan->left_out[i]);

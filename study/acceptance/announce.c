@@ -7,91 +7,6 @@
 #include "reports/language/numbers.h"
 #include "study/acceptance/planner.h"
 
-enum { MOST_EVENTS = 4, MOST_PREPARATIONS = 8 };
-
-static const char *fixed(const struct cs_planner *planner, enum cs_fixed_text text)
-{
-    return planner->language->texts[text];
-}
-
-/* ---- Where the roles are ---- */
-
-/* The roles that are on the node, quoted or not; NULL: none. */
-static const char *roles_on(const struct cs_planner *planner, const int *places, int node,
-                            bool is_quoted)
-{
-    struct cs_text out = {0};
-    for (int i = 0; i < planner->design->n_groups; i++) {
-        const char *name = planner->design->groups[i].name;
-        if (places[i] == node) {
-            cs_text_puts(&out, out.length > 0 ? ", " : "");
-            cs_text_puts(&out, is_quoted ? cs_powershell_string(planner->arena, name) : name);
-        }
-    }
-    return out.length == 0 ? NULL : cs_text_keep(planner->arena, &out);
-}
-
-static int count_roles(const struct cs_planner *planner, const int *places, int node)
-{
-    int count = 0;
-    for (int i = 0; i < planner->design->n_groups; i++) {
-        count += places[i] == node ? 1 : 0;
-    }
-    return count;
-}
-
-/* NULL: nothing is moved. */
-static const char *move_commands(const struct cs_planner *planner, const int *moves)
-{
-    const struct cs_design *design = planner->design;
-    struct cs_text out = {0};
-    for (int node = 0; design->n_nodes > 1 && node < design->n_nodes; node++) {
-        const int count = count_roles(planner, moves, node);
-        const char *roles = roles_on(planner, moves, node, true);
-        const char *to = cs_powershell_string(planner->arena, design->nodes[node].name);
-        cs_text_puts(&out, count > 0 && out.length > 0 ? "; " : "");
-        if (count == 1) {
-            cs_text_printf(&out, "Move-ClusterGroup -Name %s -Node %s", roles, to);
-        } else if (count > 1) {
-            cs_text_printf(&out, "%s | ForEach-Object { Move-ClusterGroup -Name $_ -Node %s }",
-                           roles, to);
-        }
-    }
-    const bool is_empty = out.length == 0;
-    const char *commands = cs_text_keep(planner->arena, &out);
-    return is_empty ? NULL : commands;
-}
-
-/* Names the roles of each node but the one that has most. */
-static const char *precondition_of(const struct cs_planner *planner, const struct cs_drill *drill)
-{
-    const struct cs_design *design = planner->design;
-    int most = 0;
-    for (int node = 1; node < design->n_nodes; node++) {
-        if (count_roles(planner, drill->start, node) > count_roles(planner, drill->start, most)) {
-            most = node;
-        }
-    }
-    struct cs_text out = {0};
-    for (int node = 0; node < design->n_nodes; node++) {
-        const char *roles = node == most ? NULL : roles_on(planner, drill->start, node, false);
-        if (roles != NULL) {
-            CS_FILL(&out, planner->language, CS_T_PLAN_ROLES_ON, {"roles", roles},
-                    {"node", design->nodes[node].name});
-        }
-    }
-    CS_FILL(&out, planner->language,
-            design->n_nodes == 1 ? CS_T_PLAN_ALL_WORKS
-            : out.length == 0    ? CS_T_PLAN_ALL_ON
-                                 : CS_T_PLAN_OTHERS_ON,
-            {"node", design->nodes[most].name});
-    const char *needs = cs_drill_needs(planner, drill);
-    if (needs != NULL) {
-        cs_text_printf(&out, " %s", needs);
-    }
-    return cs_text_keep(planner->arena, &out);
-}
-
 /* ---- States and events ---- */
 
 static struct cs_test_state state_of(const struct cs_planner *planner, const struct cs_drill *drill,
@@ -115,6 +30,12 @@ static struct cs_test_state state_of(const struct cs_planner *planner, const str
             text = CS_T_PLAN_IS_ELSEWHERE;
         }
     }
+    if (watch->kind == CS_WATCH_INTERFACE && !cs_same_text(seen->state, watch->normal)) {
+        text = CS_T_PLAN_INTERFACE_IS_LOST; /* facts 1.3.a */
+    } else if (watch->kind == CS_WATCH_RESOURCE &&
+               place == cs_watch_of_resource(planner, planner->design->witness)) {
+        text = CS_T_PLAN_WITNESS_IS; /* its name may be a guess */
+    }
     state.text = CS_PLAN_SAY(planner, text, {"name", watch->name}, {"state", seen->state},
                              {"node", state.owner == NULL ? "" : state.owner});
     return state;
@@ -134,6 +55,7 @@ static bool is_announced(const struct cs_planner *planner, const struct cs_drill
     }
     if (watch->kind == CS_WATCH_GROUP) {
         return design->n_nodes > 1 && !design->groups[group].is_core &&
+               planner->tolerances[group] >= CS_TOLERATES_MOVING &&
                drill->start[group] != CS_NONE && drill->kind != CS_DRILL_RECORDER &&
                (seen->has_left || (group == planner->main_role && drill->kind != CS_DRILL_MOVE));
     }
@@ -153,19 +75,38 @@ static void add_states(const struct cs_planner *planner, const struct cs_drill *
     test->states = states;
 }
 
-/* Those of the System log first. 1200, 1203 and 1204 only lead up to 1201. */
+#define OF(kind) (1U << CS_DRILL_##kind)
+
+/* The events that a healthy cluster must log if its simulation does. Others depend on timing, on
+ * the version or on the type of witness. A network without heartbeats, as in a test of a storage
+ * path, needn't log any. */
+static const struct {
+    int id;
+    unsigned kinds;
+    enum cs_windows since;
+    const char *otherwise;
+} certain_events[] = {
+    {1042, OF(KILL), CS_WIN_2008_R2, NULL}, /* facts 5.7.c */
+    {1069, OF(KILL) | OF(FAIL) | OF(PUBLIC) | OF(WITNESS_DISK) | OF(WITNESS), CS_WIN_2008_R2, NULL},
+    {1127, OF(PUBLIC) | OF(HEARTBEAT), CS_WIN_2008_R2, "1126 and 1129"}, /* facts 1.3.a */
+    {1063, OF(RESTART) | OF(STOP), CS_WIN_2008_R2, NULL},
+    {1062, OF(RESTART), CS_WIN_2008_R2, NULL},       /* facts 2.2.c */
+    {1641, OF(MOVE) | OF(DRAIN), CS_WIN_2012, NULL}, /* facts 6.3; the version is assumed */
+    {1201, OF(RESTART) | OF(STOP) | OF(MOVE) | OF(DRAIN) | OF(PUBLIC), CS_WIN_2008_R2, NULL}};
+
 static void add_events(const struct cs_planner *planner, const struct cs_drill *drill,
                        uint32_t repetitions, struct cs_acceptance_test *test)
 {
-    struct cs_test_event *events = CS_NEW_ARRAY(planner->arena, struct cs_test_event, MOST_EVENTS);
-    for (int pass = 0; pass < 2 && planner->design->n_nodes > 1; pass++) {
-        for (size_t i = 0; i < cs_windows_event_count && test->n_events < MOST_EVENTS; i++) {
-            const struct cs_windows_event *it = &cs_windows_events[i];
+    struct cs_test_event *events = CS_NEW_ARRAY(planner->arena, struct cs_test_event,
+                                                CS_LEN(certain_events));
+    for (size_t i = 0; i < CS_LEN(certain_events) && planner->design->n_nodes > 1; i++) {
+        const struct cs_windows_event *it = cs_windows_event(certain_events[i].id);
+        if ((certain_events[i].kinds >> drill->kind & 1) != 0 &&
+            planner->design->windows >= certain_events[i].since &&
+            drill->logged[it - cs_windows_events] == repetitions) {
             const char *log = cs_event_words(&(struct cs_record){.from = it->channel}).log;
-            if (drill->logged[i] == repetitions && cs_same_text(log, "System") == (pass == 0) &&
-                it->id != 1200 && it->id != 1203 && it->id != 1204) {
-                events[test->n_events++] = (struct cs_test_event){it->id, log, it->meaning};
-            }
+            events[test->n_events++] = (struct cs_test_event){it->id, log, it->meaning,
+                                                              certain_events[i].otherwise};
         }
     }
     test->events = events;
@@ -293,7 +234,7 @@ static const char *moves_after(const struct cs_planner *planner, const struct cs
             moves[i] = CS_NONE;
         }
     }
-    return move_commands(planner, moves);
+    return cs_move_commands(planner, moves);
 }
 
 static void add_instructions(const struct cs_planner *planner, const struct cs_drill *drill,
@@ -311,36 +252,43 @@ static void add_instructions(const struct cs_planner *planner, const struct cs_d
     }
     if (moves != NULL) {
         list[test->n_restore] = (struct cs_test_instruction){
-            test->n_restore > 0 ? fixed(planner, CS_T_PLAN_THEN_MOVE) : NULL, moves};
+            test->n_restore > 0 ? CS_PLAN_TEXT(planner, CS_T_PLAN_THEN_MOVE) : NULL, moves};
         test->n_restore++;
     }
 }
 
-static void add_preparation(const struct cs_planner *planner, struct cs_acceptance_plan *plan)
+/* NULL: nothing happens to the role. */
+static const char *effect_on(const struct cs_planner *planner, const struct cs_drill *drill,
+                             int group)
 {
     const struct cs_design *design = planner->design;
-    struct cs_test_instruction *list = CS_NEW_ARRAY(planner->arena, struct cs_test_instruction,
-                                                    MOST_PREPARATIONS);
-    size_t count = 0;
-    list[count++].text = fixed(planner, design->xprotect.present ? CS_T_PLAN_WINDOW_XPROTECT
-                                                                 : CS_T_PLAN_WINDOW);
-    list[count++].text = fixed(planner, CS_T_PLAN_BACK_UP);
-    if (design->n_nodes > 1) {
-        list[count++] = (struct cs_test_instruction){
-            fixed(planner, CS_T_PLAN_LOOK),
-            "Get-ClusterNode; Get-ClusterGroup; Get-ClusterResource; Get-ClusterNetworkInterface"};
-        list[count++] = (struct cs_test_instruction){
-            fixed(planner, CS_T_PLAN_LOOK_AT_EVENTS),
-            "Get-WinEvent -FilterHashtable @{ StartTime = (Get-Date).AddMinutes(-30); "
-            "LogName = 'System', 'Microsoft-Windows-FailoverClustering/Operational' }"};
-        list[count++].text = fixed(planner, CS_T_PLAN_FRESH_LIMITS);
+    const enum cs_drill_reach reach = cs_drill_reach(drill);
+    if (reach == CS_REACH_NODE && drill->start[group] == drill->place) {
+        return design->n_nodes == 1 ? "stopped" : "ended";
     }
-    const char *moves = move_commands(planner, planner->drills[0].start);
-    if (moves != NULL) {
-        list[count++] = (struct cs_test_instruction){fixed(planner, CS_T_PLAN_PLACE), moves};
+    if (reach == CS_REACH_RESOURCE &&
+        design->resources[drill->subject - cs_watch_of_resource(planner, 0)].group == group) {
+        return "ended";
     }
-    plan->preparation = list;
-    plan->n_preparation = count;
+    const bool leaves = drill->start[group] != CS_NONE &&
+                        drill->sightings[cs_watch_of_group(planner, group)].owner !=
+                            drill->start[group];
+    return leaves || drill->moves[group] != CS_NONE ? "moved" : NULL;
+}
+
+static void add_effects(const struct cs_planner *planner, const struct cs_drill *drill,
+                        struct cs_acceptance_test *test)
+{
+    struct cs_test_effect *effects = CS_NEW_ARRAY(planner->arena, struct cs_test_effect,
+                                                  (size_t)planner->design->n_groups + 1);
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        const char *how = effect_on(planner, drill, i);
+        if (how != NULL) {
+            effects[test->n_effects++] = (struct cs_test_effect){planner->design->groups[i].name,
+                                                                 how};
+        }
+    }
+    test->effects = effects;
 }
 
 void cs_plan_announce(const struct cs_planner *planner, struct cs_acceptance_plan *plan)
@@ -352,7 +300,7 @@ void cs_plan_announce(const struct cs_planner *planner, struct cs_acceptance_pla
         struct cs_acceptance_test *test = &tests[i];
         *test = cs_drill_heading(planner, drill);
         test->number = i + 1;
-        test->precondition.text = precondition_of(planner, drill);
+        test->precondition.text = cs_placement_text(planner, drill->start);
         test->precondition.command = i == 0 ? NULL : moves_after(planner, drill - 1, false);
         test->at = drill->at;
         test->wait = drill->lasts[CS_DRILL_STEP];
@@ -364,11 +312,14 @@ void cs_plan_announce(const struct cs_planner *planner, struct cs_acceptance_pla
         add_states(planner, drill, test);
         add_events(planner, drill, plan->repetitions, test);
         add_outages(planner, drill, plan->repetitions, test);
+        add_effects(planner, drill, test);
+        cs_drill_checks(planner, drill, test);
         plan->length += test->pause + test->length;
     }
     plan->tests = tests;
     plan->n_tests = planner->n_drills;
     if (plan->n_tests > 0) {
-        add_preparation(planner, plan);
+        cs_plan_close(planner, plan);
+        cs_plan_prepare(planner, plan);
     }
 }

@@ -1,5 +1,5 @@
-/* Applies each kind of test to the parts that the design has. What is unsafe by construction is
- * left out here, and what the simulation shows to be unsafe in rehearsal.c. */
+/* Applies each kind of test to the parts that the design has. A test is kept only if safety.c
+ * knows that it is safe. rehearsal.c then leaves out what goes wrong in the simulation. */
 #include "study/acceptance/planner.h"
 
 enum {
@@ -28,6 +28,7 @@ static struct cs_drill *add(struct cs_planner *planner, enum cs_drill_kind kind,
                                .name = name,
                                .node = node == CS_NONE ? "" : planner->design->nodes[node].name,
                                .detail = "",
+                               .place = node,
                                .subject = subject,
                                .start = planner->home};
     return drill;
@@ -60,14 +61,9 @@ static int other_node(const struct cs_design *design, int group, int node)
     return CS_NONE;
 }
 
-static bool holds_data(const struct cs_planner *planner, int group)
+static bool may_end(const struct cs_planner *planner, int group)
 {
-    const struct cs_group *role = &planner->design->groups[group];
-    bool holds = false;
-    for (int i = 0; i < role->n_resources; i++) {
-        holds |= planner->watches[cs_watch_of_resource(planner, role->resources[i])].holds_data;
-    }
-    return holds;
+    return planner->tolerances[group] == CS_TOLERATES_ENDING;
 }
 
 static int *copy_of_home(const struct cs_planner *planner)
@@ -75,12 +71,24 @@ static int *copy_of_home(const struct cs_planner *planner)
     return CS_COPY_ARRAY(planner->arena, planner->home, (size_t)planner->design->n_groups);
 }
 
-/* With the main role on the node, and all that normally runs beside it. */
+static void move_away(const struct cs_planner *planner, int *start, int group)
+{
+    const int other = other_node(planner->design, group, start[group]);
+    if (other != CS_NONE && planner->tolerances[group] >= CS_TOLERATES_MOVING) {
+        start[group] = other;
+    }
+}
+
+/* With no data on the node, but the main role and what normally runs beside it, if they keep none.
+ */
 static const int *gathered_on(const struct cs_planner *planner, int node)
 {
     int *start = copy_of_home(planner);
     for (int i = 0; has_failover(planner) && i < planner->design->n_groups; i++) {
-        if (start[i] == planner->home[planner->main_role] && can_own(planner->design, i, node)) {
+        if (!may_end(planner, i) && start[i] == node) {
+            move_away(planner, start, i);
+        } else if (may_end(planner, i) && start[i] == planner->home[planner->main_role] &&
+                   can_own(planner->design, i, node)) {
             start[i] = node;
         }
     }
@@ -90,22 +98,48 @@ static const int *gathered_on(const struct cs_planner *planner, int node)
 /* With no data on the node, and without the core group, whose one failover may be needed. */
 static const int *without_data_on(const struct cs_planner *planner, int node)
 {
-    const struct cs_design *design = planner->design;
     int *start = copy_of_home(planner);
-    for (int i = 0; i < design->n_groups; i++) {
-        if (start[i] == node && (design->groups[i].is_core || holds_data(planner, i))) {
-            const int other = other_node(design, i, node);
-            start[i] = other == CS_NONE ? node : other;
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        if (start[i] == node && (planner->design->groups[i].is_core || !may_end(planner, i))) {
+            move_away(planner, start, i);
         }
     }
     return start;
 }
 
-/* The node for a test that ends roles abruptly: the main role's, unless that has data. */
+/* The node for a test that can end roles abruptly: the first that all data can leave. The search
+ * begins with that of a role without data, the main role if possible, which then fails over. */
 static int node_to_disturb(const struct cs_planner *planner)
 {
-    const int owner = planner->home[planner->main_role];
-    return holds_data(planner, planner->main_role) ? (owner + 1) % planner->design->n_nodes : owner;
+    const int nodes = planner->design->n_nodes;
+    int first = planner->home[planner->main_role] + 1;
+    for (int i = planner->design->n_groups - 1; i >= 0; i--) {
+        const int group = (planner->main_role + i) % planner->design->n_groups;
+        if (may_end(planner, group) && planner->home[group] != CS_NONE &&
+            !planner->design->groups[group].is_core) {
+            first = planner->home[group];
+        }
+    }
+    for (int i = 0; i < nodes; i++) {
+        const int node = (first + i) % nodes;
+        const int *start = without_data_on(planner, node);
+        bool is_clear = true;
+        for (int group = 0; group < planner->design->n_groups; group++) {
+            is_clear = is_clear && (start[group] != node || may_end(planner, group));
+        }
+        if (is_clear) {
+            return node;
+        }
+    }
+    return first % nodes;
+}
+
+static struct cs_drill *add_without_data(struct cs_planner *planner, enum cs_drill_kind kind,
+                                         const char *name, int node, int subject)
+{
+    struct cs_drill *drill = add(planner, kind, name, node, subject);
+    drill->start = without_data_on(planner, node);
+    return drill;
 }
 
 /* ---- Nodes and roles ---- */
@@ -153,6 +187,9 @@ static void find_moves(struct cs_planner *planner, enum cs_drill_kind kind)
             continue;
         }
         const int node = other_node(design, group, planner->home[group]);
+        if (planner->tolerances[group] < CS_TOLERATES_MOVING) {
+            continue; /* cs_drills_find names it */
+        }
         if (count++ >= MOST_MOVES) {
             leave_out(planner, CS_T_PLAN_OUT_ROLES, "");
         } else if (node == CS_NONE) {
@@ -176,40 +213,32 @@ static void find_owner_without_data(struct cs_planner *planner, enum cs_drill_ki
 {
     if (has_failover(planner)) {
         const int node = node_to_disturb(planner);
-        add(planner, kind, "", node, node)->start = without_data_on(planner, node);
+        add_without_data(planner, kind, "", node, node);
     }
 }
 
 /* ---- Resources ---- */
 
-static int resource_of(const struct cs_planner *planner, enum cs_component_id type)
+/* A service in a role that keeps no data, of this type if there is one; not `other`. CS_NONE: there
+ * is none. */
+static int service_to_end(const struct cs_planner *planner, enum cs_component_id wanted, int other)
 {
     const struct cs_design *design = planner->design;
-    for (int i = 0; i < design->n_components; i++) {
-        const int resource = design->components[i].resource;
-        if (design->components[i].type == type && resource != CS_NONE &&
-            planner->home[design->resources[resource].group] != CS_NONE) {
-            return resource;
+    int found = CS_NONE;
+    for (int i = 0; has_failover(planner) && i < design->n_components; i++) {
+        const struct cs_component *it = &design->components[i];
+        /* The process of IIS is shared with other services of Windows. */
+        if (it->resource == CS_NONE || it->resource == other || it->type == CS_C_IIS) {
+            continue;
+        }
+        const int group = design->resources[it->resource].group;
+        if (planner->home[group] != CS_NONE && may_end(planner, group) &&
+            cs_service_without_data(design, it->resource) != NULL &&
+            (found == CS_NONE || it->type == wanted)) {
+            found = it->resource;
         }
     }
-    return CS_NONE;
-}
-
-/* A service that may end abruptly, as it keeps its data in SQL Server or has no disk; not `other`.
- * CS_NONE: there is none. */
-static int service_without_data(const struct cs_planner *planner, int other)
-{
-    const struct cs_design *design = planner->design;
-    const int known = resource_of(planner,
-                                  other == CS_NONE ? CS_C_MANAGEMENT_SERVER : CS_C_EVENT_SERVER);
-    for (int i = 0; known == CS_NONE && i < design->n_resources; i++) {
-        const struct cs_resource *it = &design->resources[i];
-        if (i != other && it->type == CS_TYPE_GENERIC_SERVICE &&
-            planner->home[it->group] != CS_NONE && !holds_data(planner, it->group)) {
-            return i;
-        }
-    }
-    return known;
+    return found;
 }
 
 static struct cs_drill *add_of_resource(struct cs_planner *planner, enum cs_drill_kind kind,
@@ -222,28 +251,24 @@ static struct cs_drill *add_of_resource(struct cs_planner *planner, enum cs_dril
 
 static void find_process(struct cs_planner *planner, enum cs_drill_kind kind)
 {
-    if (!has_failover(planner)) {
-        return;
-    }
-    const int resource = service_without_data(planner, CS_NONE);
-    if (resource == CS_NONE) {
+    const int resource = service_to_end(planner, CS_C_MANAGEMENT_SERVER, CS_NONE);
+    if (resource != CS_NONE) {
+        add_of_resource(planner, kind, resource)->detail = cs_service_without_data(planner->design,
+                                                                                   resource);
+    } else if (has_failover(planner)) {
         leave_out(planner, CS_T_PLAN_OUT_PROCESS, "");
-        return;
     }
-    const char *service = planner->design->resources[resource].service;
-    if (service == NULL && resource == resource_of(planner, CS_C_MANAGEMENT_SERVER)) {
-        service = cs_component_types[CS_C_MANAGEMENT_SERVER].service_name;
-    }
-    add_of_resource(planner, kind, resource)->detail = service == NULL ? "" : service;
 }
 
 /* Another resource than that of find_process, if there is one: each has its own restart limit. */
 static void find_resource(struct cs_planner *planner, enum cs_drill_kind kind)
 {
-    const int first = has_failover(planner) ? service_without_data(planner, CS_NONE) : CS_NONE;
+    const int first = service_to_end(planner, CS_C_MANAGEMENT_SERVER, CS_NONE);
     if (first != CS_NONE) {
-        const int second = service_without_data(planner, first);
-        add_of_resource(planner, kind, second == CS_NONE ? first : second);
+        const int second = service_to_end(planner, CS_C_EVENT_SERVER, first);
+        const int resource = second == CS_NONE ? first : second;
+        add_of_resource(planner, kind, resource)->detail = cs_service_without_data(planner->design,
+                                                                                   resource);
     }
 }
 
@@ -286,11 +311,11 @@ static bool is_on(const struct cs_design *design, int node, int network)
     return design->networks[network].nodes >> node & 1;
 }
 
-/* The node's first network with the role; NULL if it has none, or can't do without it. */
-static struct cs_drill *add_cable(struct cs_planner *planner, enum cs_drill_kind kind, int node,
-                                  int64_t role)
+/* A node's first network with the role, unless it can't do without it. */
+static void add_cable(struct cs_planner *planner, enum cs_drill_kind kind, int64_t role)
 {
     const struct cs_design *design = planner->design;
+    const int node = node_to_disturb(planner);
     int network = CS_NONE;
     int heartbeats = 0;
     for (int i = design->n_networks - 1; i >= 0; i--) {
@@ -299,42 +324,35 @@ static struct cs_drill *add_cable(struct cs_planner *planner, enum cs_drill_kind
         network = has == role ? i : network;
     }
     if (network == CS_NONE) {
-        return NULL;
+        return;
     }
     const char *name = design->networks[network].name;
     if (heartbeats < 2 || storage_networks(design) >> network & 1) {
         leave_out(planner, heartbeats < 2 ? CS_T_PLAN_OUT_ONE_NETWORK : CS_T_PLAN_OUT_MIXED_NETWORK,
                   name);
-        return NULL;
+        return;
     }
-    return add(planner, kind, name, node, cs_watch_of_interface(planner, node, network));
+    add_without_data(planner, kind, name, node, cs_watch_of_interface(planner, node, network));
 }
 
 static void find_public_cable(struct cs_planner *planner, enum cs_drill_kind kind)
 {
     if (has_failover(planner)) {
-        const int node = node_to_disturb(planner);
-        struct cs_drill *drill = add_cable(planner, kind, node, ROLE_CLIENT);
-        if (drill != NULL) {
-            drill->start = without_data_on(planner, node);
-        }
+        add_cable(planner, kind, ROLE_CLIENT);
     }
 }
 
 static void find_heartbeat_cable(struct cs_planner *planner, enum cs_drill_kind kind)
 {
     if (has_failover(planner)) {
-        (void)add_cable(planner, kind, planner->home[planner->main_role], ROLE_CLUSTER);
+        add_cable(planner, kind, ROLE_CLUSTER);
     }
 }
 
 static void find_storage_path(struct cs_planner *planner, enum cs_drill_kind kind)
 {
     const struct cs_design *design = planner->design;
-    int node = CS_NONE;
-    for (int i = design->n_groups - 1; i >= 0; i--) {
-        node = planner->home[i] != CS_NONE && holds_data(planner, i) ? planner->home[i] : node;
-    }
+    const int node = has_failover(planner) ? node_to_disturb(planner) : CS_NONE;
     int network = CS_NONE;
     int paths = 0;
     for (int i = design->n_networks - 1; node != CS_NONE && i >= 0; i--) {
@@ -344,7 +362,7 @@ static void find_storage_path(struct cs_planner *planner, enum cs_drill_kind kin
         }
     }
     if (paths > 1 && design->multipath == CS_MULTIPATH_MPIO) {
-        add(planner, kind, design->networks[network].name, node, CS_NONE);
+        add_without_data(planner, kind, design->networks[network].name, node, CS_NONE);
     } else if (paths > 0) {
         leave_out(planner, CS_T_PLAN_OUT_ONE_PATH, "");
     }
@@ -408,17 +426,45 @@ static void find_recorder(struct cs_planner *planner, enum cs_drill_kind kind)
     }
 }
 
+/* ---- All ---- */
+
+static void name_unmoved_roles(struct cs_planner *planner)
+{
+    for (int i = 0; has_failover(planner) && i < planner->design->n_groups; i++) {
+        if (planner->tolerances[i] < CS_TOLERATES_MOVING && planner->home[i] != CS_NONE) {
+            cs_planner_leave_out(planner, planner->unmoved_because[i]);
+        }
+    }
+}
+
+static void keep_safe_drills(struct cs_planner *planner)
+{
+    const size_t count = planner->n_drills;
+    planner->n_drills = 0;
+    for (size_t i = 0; i < count; i++) {
+        const char *risk = cs_drill_risk(planner, &planner->drills[i]);
+        if (risk != NULL) {
+            cs_planner_leave_out(planner, risk);
+        } else {
+            planner->drills[planner->n_drills++] = planner->drills[i];
+        }
+    }
+}
+
 void cs_drills_find(struct cs_planner *planner)
 {
     const struct cs_design *design = planner->design;
     const size_t room = (size_t)design->n_nodes + MOST_MOVES + CS_DRILL_KINDS;
     planner->drills = CS_NEW_ARRAY(planner->arena, struct cs_drill, room);
-    /* Each drill may be left out, and each kind may have a sentence of its own. */
-    planner->left_out = CS_NEW_ARRAY(planner->arena, const char *, room + CS_DRILL_KINDS);
+    /* Each drill may be left out, and each kind and role may have a sentence of its own. */
+    planner->left_out = CS_NEW_ARRAY(planner->arena, const char *,
+                                     room + CS_DRILL_KINDS + (size_t)design->n_groups);
     leave_out(planner, CS_T_PLAN_OUT_ALWAYS, "");
     if (design->n_nodes == 1) {
         leave_out(planner, CS_T_PLAN_OUT_ONE_NODE, "");
     }
+    name_unmoved_roles(planner);
 #define KIND(id, text, finder, ...) finder(planner, CS_DRILL_##id);
 #include "study/acceptance/kinds.def"
+    keep_safe_drills(planner);
 }

@@ -1,5 +1,5 @@
-/* Rehearses each test alone, to see whether it is safe and how long it takes; then the whole plan,
- * until every test in it succeeds in every repetition. */
+/* Rehearses each test that is known to be safe: alone, to see whether it works and how long it
+ * takes; then the whole plan, until every test in it succeeds in every repetition. */
 #include "study/acceptance/plan.h"
 
 #include "study/acceptance/planner.h"
@@ -92,6 +92,8 @@ const struct cs_acceptance_plan *cs_acceptance_plan_make(struct cs_arena *arena,
     const struct cs_variant variant = {.scenario = calm, .until = CS_SECOND};
     cs_models_prepare();
     cs_planner_watch(&planner, cs_variant_story(arena, &variant));
+    cs_planner_list_unsimulated(&planner);
+    cs_planner_classify(&planner);
     cs_drills_find(&planner);
     if (!rehearse_each(&planner) || !rehearse_all(&planner)) {
         return NULL;
@@ -100,6 +102,8 @@ const struct cs_acceptance_plan *cs_acceptance_plan_make(struct cs_arena *arena,
     *plan = (struct cs_acceptance_plan){.title = calm->design->title != NULL ? calm->design->title
                                                                              : calm->design->name,
                                         .file = cs_source_path(source),
+                                        .not_simulated = planner.unsimulated,
+                                        .n_not_simulated = planner.n_unsimulated,
                                         .left_out = planner.left_out,
                                         .n_left_out = planner.n_left_out,
                                         .repetitions = REPETITIONS};

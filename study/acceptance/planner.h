@@ -1,9 +1,11 @@
 /* study/acceptance/planner.h: what the files of this folder share. In the order of the work:
  *   watches.c    what can be observed in the design
+ *   safety.c     what its roles are known to tolerate, and so which tests are allowed;
+ *                unsimulated.c lists what the cluster has besides them
  *   drills.c     applies the kinds of test (kinds.def) to it; steps.c words them
  *   rehearsal.c  simulates tests: first each alone, at last all as one scenario (scenario.c)
  *   schedule.c   order, pauses, and the moves from one test to the next
- *   announce.c   the result
+ *   announce.c   the result, with checks.c (preparation and preconditions) and closing.c
  * A test in the making is a drill. It has three phases: the step, the way back, and the moves that
  * put the roles where the next drill needs them. */
 #ifndef CS_STUDY_ACCEPTANCE_PLANNER_H
@@ -18,6 +20,24 @@ enum cs_drill_kind {
 #define KIND(id, ...) CS_DRILL_##id,
 #include "study/acceptance/kinds.def"
     CS_DRILL_KINDS
+};
+
+/* What a kind of test can do to the cluster, also if what it tests doesn't work. */
+enum cs_drill_reach {
+    CS_REACH_MOVE,     /* moves one role in order */
+    CS_REACH_DRAIN,    /* moves all roles of a node in order */
+    CS_REACH_RESOURCE, /* ends the role of a resource abruptly */
+    CS_REACH_NODE,     /* ends all roles of a node abruptly */
+    CS_REACH_SHARED,   /* takes one of two parts from all servers */
+    CS_REACH_COMPUTER  /* stops services of a computer outside the cluster in order */
+};
+
+/* The most that a role is known to tolerate without harm to data. */
+enum cs_tolerance {
+    CS_TOLERATES_NOTHING, /* not even the loss of a node that doesn't own it */
+    CS_TOLERATES_STAYING, /* it must stay on its node, and the others don't matter to it */
+    CS_TOLERATES_MOVING,  /* an orderly stop and start */
+    CS_TOLERATES_ENDING   /* it keeps no data */
 };
 
 enum cs_drill_phase { CS_DRILL_STEP, CS_DRILL_BACK, CS_DRILL_MOVES, CS_DRILL_PHASES };
@@ -57,6 +77,7 @@ struct cs_sighting {
 struct cs_drill {
     enum cs_drill_kind kind;
     const char *name, *node, *detail; /* the holes of kinds.def */
+    int place;                        /* the number of `node`; CS_NONE: it is no node */
     int subject;                      /* the watch that it is about; CS_NONE */
     const int *start;                 /* by group: its node; CS_NONE: the role is not online */
 
@@ -92,6 +113,12 @@ struct cs_planner {
     const int *home; /* where the roles are when a run begins, as a drill's `start` */
     int main_role;   /* the Management Server's, else the first; CS_NONE */
 
+    const enum cs_tolerance *tolerances; /* by group */
+    const char **unmoved_because;        /* by group: a sentence, if it doesn't tolerate moving */
+    const struct cs_unsimulated_part *unsimulated;
+    size_t n_unsimulated;
+    const char *obstacles; /* what forbids all tests of nodes, as a list of names; NULL: nothing */
+
     struct cs_drill *drills;
     size_t n_drills;
     const char **left_out;
@@ -99,6 +126,7 @@ struct cs_planner {
     cs_time move_time; /* allowed for moving roles */
 };
 
+#define CS_PLAN_TEXT(planner, text) ((planner)->language->texts[text])
 #define CS_PLAN_SAY(planner, text, ...)                                                            \
     CS_FILLED((planner)->arena, (planner)->language, (text), __VA_ARGS__)
 
@@ -113,6 +141,29 @@ int cs_watch_of_group(const struct cs_planner *planner, int group);
 int cs_watch_of_resource(const struct cs_planner *planner, int resource);
 int cs_watch_of_interface(const struct cs_planner *planner, int node, int network);
 
+/* ---- unsimulated.c ---- */
+
+/* Fills `unsimulated` from NotSimulated, or from the Description of a design that version 1.1.0
+ * has imported. */
+void cs_planner_list_unsimulated(struct cs_planner *planner);
+
+/* "AG1 (SQL Server Availability Group)" */
+const char *cs_part_text(struct cs_arena *arena, struct cs_unsimulated_part part);
+
+/* ---- safety.c ---- */
+
+/* Fills `tolerances`, `unmoved_because` and `obstacles`, once `unsimulated` is filled. */
+void cs_planner_classify(struct cs_planner *planner);
+
+/* The Windows service of a resource that is known to keep no data; else NULL. */
+const char *cs_service_without_data(const struct cs_design *design, int resource);
+
+/* Why the drill isn't known to be safe, as a sentence; NULL: it is. */
+const char *cs_drill_risk(const struct cs_planner *planner, const struct cs_drill *drill);
+
+/* A copy of `places` (by group) with CS_NONE for each role that the plan must not move. */
+int *cs_movable_only(const struct cs_planner *planner, const int *places);
+
 /* ---- drills.c ---- */
 
 void cs_drills_find(struct cs_planner *planner);
@@ -123,8 +174,13 @@ void cs_planner_leave_out(struct cs_planner *planner, const char *sentence);
 /* The id, title, purpose and source of the test. */
 struct cs_acceptance_test cs_drill_heading(const struct cs_planner *planner,
                                            const struct cs_drill *drill);
-/* What must be so besides the place of the roles; NULL: nothing. */
-const char *cs_drill_needs(const struct cs_planner *planner, const struct cs_drill *drill);
+/* The text with the drill's holes; NULL for CS_FIXED_TEXTS. */
+const char *cs_drill_say(const struct cs_planner *planner, const struct cs_drill *drill,
+                         enum cs_fixed_text text);
+/* The command with the drill's holes, quoted. */
+const char *cs_drill_command(const struct cs_planner *planner, const struct cs_drill *drill,
+                             const char *command);
+enum cs_drill_reach cs_drill_reach(const struct cs_drill *drill);
 enum cs_verb_id cs_drill_verb(const struct cs_drill *drill);
 
 /* The step or the way back; without one, all is NULL. */
@@ -138,6 +194,23 @@ const char *cs_drill_action(const struct cs_planner *planner, const struct cs_dr
 /* The text as a string of JSON, and of PowerShell. */
 const char *cs_plan_json_string(struct cs_arena *arena, const char *text);
 const char *cs_powershell_string(struct cs_arena *arena, const char *text);
+
+/* Adds an item to a list that commas separate. */
+void cs_plan_list(struct cs_text *out, const char *item);
+
+/* A list that grows. Begin it with zeros. */
+struct cs_instructions {
+    struct cs_test_instruction *list;
+    size_t count;
+};
+void cs_instruct(const struct cs_planner *planner, struct cs_instructions *to, const char *text,
+                 const char *command);
+
+/* Moves each role to its node (by group; CS_NONE: it stays). NULL: nothing is moved. */
+const char *cs_move_commands(const struct cs_planner *planner, const int *moves);
+
+/* Where the roles are (by group), in sentences. */
+const char *cs_placement_text(const struct cs_planner *planner, const int *places);
 
 /* ---- schedule.c ---- */
 
@@ -171,9 +244,26 @@ const char *cs_plan_scenario(const struct cs_planner *planner,
 bool cs_rehearse(const struct cs_planner *planner, struct cs_drill *drills, size_t count,
                  uint32_t repetitions);
 
+/* ---- checks.c ---- */
+
+/* Prints the nodes and network interfaces that aren't up. */
+extern const char cs_health_command[];
+
+/* Adds the preparation to a plan that has its closing. */
+void cs_plan_prepare(const struct cs_planner *planner, struct cs_acceptance_plan *plan);
+
+/* Adds the checks and the observation to a test that has its events. */
+void cs_drill_checks(const struct cs_planner *planner, const struct cs_drill *drill,
+                     struct cs_acceptance_test *test);
+
+/* ---- closing.c ---- */
+
+/* Adds the closing and the exposed roles to a plan that has tests. */
+void cs_plan_close(const struct cs_planner *planner, struct cs_acceptance_plan *plan);
+
 /* ---- announce.c ---- */
 
-/* Adds tests and preparation to the plan, from the rehearsal with `plan->repetitions`. */
+/* Adds tests, preparation and closing to the plan, from the rehearsal with `plan->repetitions`. */
 void cs_plan_announce(const struct cs_planner *planner, struct cs_acceptance_plan *plan);
 
 #endif

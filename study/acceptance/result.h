@@ -20,11 +20,25 @@ struct cs_test_state {
     const char *text;    /* all that for people: "App is Online on N2" */
 };
 
-/* An event that every repetition logs. */
+/* An event that a healthy cluster must log, and that every repetition logs. */
 struct cs_test_event {
     int id;
     const char *log; /* "System" */
     const char *meaning;
+    const char *otherwise; /* what may be logged in its place: "1126 and 1129"; NULL: nothing */
+};
+
+/* What the step of a test acts on. */
+struct cs_test_part {
+    const char *type; /* "node", "computer", "group", "resource", "interface", "witness", … */
+    const char *name; /* of an interface: its network */
+    const char *node; /* or computer; of a move: the destination. NULL: none */
+};
+
+/* What can happen to a role from the step of a test until the next one. */
+struct cs_test_effect {
+    const char *role;
+    const char *how; /* "moved" or "stopped" in order; "ended": abruptly, at worst */
 };
 
 /* From the step until a service works again. The range is wider than that of the repetitions, so
@@ -36,16 +50,22 @@ struct cs_test_outage {
 };
 
 struct cs_acceptance_test {
-    size_t number;                           /* from 1 */
-    const char *id;                          /* for programs: "restart-node" */
-    const char *title;                       /* "Restart Cluster1" */
-    const char *purpose;                     /* a sentence */
-    const char *source;                      /* "guide, page 25"; NULL */
-    struct cs_test_instruction precondition; /* its command, if any, brings it about */
+    size_t number;                            /* from 1 */
+    const char *id;                           /* for programs: "restart-node" */
+    const char *title;                        /* "Restart Cluster1" */
+    const char *purpose;                      /* a sentence */
+    const char *source;                       /* "guide, page 25"; NULL */
+    struct cs_test_instruction precondition;  /* its command, if any, brings it about */
+    const struct cs_test_instruction *checks; /* of the precondition; they change nothing */
+    size_t n_checks;
+    struct cs_test_part acts_on;
+    const struct cs_test_effect *effects;
+    size_t n_effects;
     const struct cs_test_instruction *steps;
     size_t n_steps;
     const struct cs_test_state *states; /* once it has settled */
     size_t n_states;
+    struct cs_test_instruction observation; /* what else must be seen then; all NULL: nothing */
     const struct cs_test_event *events;
     size_t n_events;
     const struct cs_test_outage
@@ -60,12 +80,32 @@ struct cs_acceptance_test {
     const char *pause_reason; /* NULL: there is none */
 };
 
+/* Something that is on the real cluster, and not in the design. */
+struct cs_unsimulated_part {
+    const char *name;
+    const char *type; /* NULL: not given */
+};
+
+/* A role that has fewer failovers left after the plan than before it. */
+struct cs_exposed_role {
+    const char *role;
+    size_t test;        /* the number of the last one that used a failover */
+    int64_t used, left; /* failovers */
+    cs_time remaining;  /* from the end of the plan until it has all again */
+};
+
 struct cs_acceptance_plan {
     const char *title, *file; /* of the design */
     const struct cs_test_instruction *preparation;
     size_t n_preparation;
     const struct cs_acceptance_test *tests;
     size_t n_tests;
+    const struct cs_test_instruction *closing; /* after the last test */
+    size_t n_closing;
+    const struct cs_exposed_role *exposed;
+    size_t n_exposed;
+    const struct cs_unsimulated_part *not_simulated;
+    size_t n_not_simulated;
     const char *const *left_out; /* sentences: what is not tested, and why */
     size_t n_left_out;
     cs_time length;       /* of all tests and pauses */

@@ -57,7 +57,7 @@ const char *cs_drills_actions(const struct cs_planner *planner, const struct cs_
         const char *back = cs_drill_action(planner, drill, CS_DRILL_BACK);
         const cs_time back_at = cs_drill_begins(drill, CS_DRILL_BACK);
         if (i == 0) {
-            add_moves(planner, &out, "prepare", CS_MINUTE, drill->start);
+            add_moves(planner, &out, "prepare", CS_MINUTE, cs_movable_only(planner, drill->start));
         }
         add_action(&out, id, drill->at, cs_drill_action(planner, drill, CS_DRILL_STEP));
         if (back != NULL) {

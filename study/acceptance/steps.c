@@ -14,7 +14,9 @@ struct step {
 
 static const struct kind {
     const char *id;
-    enum cs_fixed_text title, purpose, needs;
+    enum cs_drill_reach reach;
+    const char *part;
+    enum cs_fixed_text title, purpose;
     struct step steps[2];
 } kinds[] = {
 #define STEP(text, command, verb, members)                                                         \
@@ -25,8 +27,8 @@ static const struct kind {
     {                                                                                              \
         NO_TEXT, NULL, CS_VERBS, NULL                                                              \
     }
-#define KIND(id, name, finder, title, purpose, needs, ...)                                         \
-    {name, title, purpose, needs, {__VA_ARGS__}},
+#define KIND(id, name, finder, reach, part, title, purpose, ...)                                   \
+    {name, CS_REACH_##reach, part, title, purpose, {__VA_ARGS__}},
 #include "study/acceptance/kinds.def"
 };
 
@@ -72,30 +74,54 @@ static const char *fill(struct cs_arena *arena, const struct cs_drill *drill, co
     return cs_text_keep(arena, &out);
 }
 
-static const char *say(const struct cs_planner *planner, const struct cs_drill *drill,
-                       enum cs_fixed_text text)
+const char *cs_drill_say(const struct cs_planner *planner, const struct cs_drill *drill,
+                         enum cs_fixed_text text)
 {
     return text == NO_TEXT ? NULL
                            : fill(planner->arena, drill, planner->language->texts[text], as_it_is);
+}
+
+const char *cs_drill_command(const struct cs_planner *planner, const struct cs_drill *drill,
+                             const char *command)
+{
+    return command == NULL ? NULL : fill(planner->arena, drill, command, cs_powershell_string);
+}
+
+static enum cs_fixed_text purpose_of(const struct cs_planner *planner, const struct cs_drill *drill)
+{
+    if (drill->kind != CS_DRILL_RESTART) {
+        return kinds[drill->kind].purpose;
+    }
+    if (planner->design->n_nodes == 1) {
+        return CS_T_PLAN_RESTART_ALONE_WHY;
+    }
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        if (drill->start[i] == drill->place && !planner->design->groups[i].is_core) {
+            return CS_T_PLAN_RESTART_WHY;
+        }
+    }
+    return CS_T_PLAN_RESTART_EMPTY_WHY;
 }
 
 struct cs_acceptance_test cs_drill_heading(const struct cs_planner *planner,
                                            const struct cs_drill *drill)
 {
     const struct kind *kind = &kinds[drill->kind];
-    const bool is_restart = drill->kind == CS_DRILL_RESTART;
-    const bool is_alone = is_restart && planner->design->n_nodes == 1;
-    const bool is_guides = is_restart && !is_alone && planner->design->xprotect.present;
+    const enum cs_fixed_text purpose = purpose_of(planner, drill);
+    const bool is_guides = purpose == CS_T_PLAN_RESTART_WHY && planner->design->xprotect.present;
     return (struct cs_acceptance_test){
         .id = kind->id,
-        .title = say(planner, drill, kind->title),
-        .purpose = say(planner, drill, is_alone ? CS_T_PLAN_RESTART_ALONE_WHY : kind->purpose),
-        .source = say(planner, drill, is_guides ? CS_T_PLAN_GUIDE : NO_TEXT)};
+        .title = cs_drill_say(planner, drill, kind->title),
+        .purpose = cs_drill_say(planner, drill, purpose),
+        .source = cs_drill_say(planner, drill, is_guides ? CS_T_PLAN_GUIDE : NO_TEXT),
+        .acts_on = {.type = kind->part,
+                    .name = drill->name[0] != '\0' ? drill->name : drill->node,
+                    .node = drill->node[0] != '\0' ? drill->node : NULL}};
 }
 
-const char *cs_drill_needs(const struct cs_planner *planner, const struct cs_drill *drill)
+enum cs_drill_reach cs_drill_reach(const struct cs_drill *drill)
 {
-    return say(planner, drill, kinds[drill->kind].needs);
+    return kinds[drill->kind].reach;
 }
 
 enum cs_verb_id cs_drill_verb(const struct cs_drill *drill)
@@ -107,23 +133,13 @@ struct cs_test_instruction cs_drill_instruction(const struct cs_planner *planner
                                                 const struct cs_drill *drill,
                                                 enum cs_drill_phase phase)
 {
-    struct cs_arena *arena = planner->arena;
     const struct step *step = &kinds[drill->kind].steps[phase];
-    if (step->verb == CS_V_KILL_SERVICE &&
-        (drill->detail[0] == '\0' || planner->design->windows < CS_WIN_2012)) {
-        /* The service's name is unknown, or PowerShell 2.0 lacks Get-CimInstance. */
-        return (struct cs_test_instruction){say(planner, drill, CS_T_PLAN_KILL_DO), NULL};
+    if (step->verb == CS_V_KILL_SERVICE && planner->design->windows < CS_WIN_2012) {
+        /* PowerShell 2.0 lacks Get-CimInstance. */
+        return (struct cs_test_instruction){cs_drill_say(planner, drill, CS_T_PLAN_KILL_DO), NULL};
     }
-    struct cs_test_instruction instruction = {say(planner, drill, step->text), NULL};
-    if (step->command != NULL && step->command[0] == '@') {
-        instruction.command = cs_arena_printf(
-            arena, "Invoke-Command -ComputerName %s { %s }",
-            cs_powershell_string(arena, drill->node),
-            fill(arena, drill, step->command + 1, cs_powershell_string));
-    } else if (step->command != NULL) {
-        instruction.command = fill(arena, drill, step->command, cs_powershell_string);
-    }
-    return instruction;
+    return (struct cs_test_instruction){cs_drill_say(planner, drill, step->text),
+                                        cs_drill_command(planner, drill, step->command)};
 }
 
 const char *cs_drill_action(const struct cs_planner *planner, const struct cs_drill *drill,
@@ -136,4 +152,112 @@ const char *cs_drill_action(const struct cs_planner *planner, const struct cs_dr
     return cs_arena_printf(planner->arena, "\"do\":\"%s\"%s%s", cs_verbs[step->verb].name,
                            step->members[0] == '\0' ? "" : ",",
                            fill(planner->arena, drill, step->members, cs_plan_json_string));
+}
+
+/* ---- Lists ---- */
+
+void cs_plan_list(struct cs_text *out, const char *item)
+{
+    cs_text_puts(out, out->length > 0 ? ", " : "");
+    cs_text_puts(out, item);
+}
+
+void cs_instruct(const struct cs_planner *planner, struct cs_instructions *to, const char *text,
+                 const char *command)
+{
+    if ((to->count & (to->count - 1)) == 0) { /* full at each power of two */
+        struct cs_test_instruction *list = CS_NEW_ARRAY(planner->arena, struct cs_test_instruction,
+                                                        2 * to->count + 1);
+        for (size_t i = 0; i < to->count; i++) {
+            list[i] = to->list[i];
+        }
+        to->list = list;
+    }
+    to->list[to->count++] = (struct cs_test_instruction){text, command};
+}
+
+/* ---- Where the roles are ---- */
+
+/* The roles that are on the node, quoted or not; NULL: none. */
+static const char *roles_on(const struct cs_planner *planner, const int *places, int node,
+                            bool is_quoted)
+{
+    struct cs_text out = {0};
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        const char *name = planner->design->groups[i].name;
+        if (places[i] == node) {
+            cs_plan_list(&out, is_quoted ? cs_powershell_string(planner->arena, name) : name);
+        }
+    }
+    return out.length == 0 ? NULL : cs_text_keep(planner->arena, &out);
+}
+
+static int count_roles(const struct cs_planner *planner, const int *places, int node)
+{
+    int count = 0;
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        count += places[i] == node ? 1 : 0;
+    }
+    return count;
+}
+
+const char *cs_move_commands(const struct cs_planner *planner, const int *moves)
+{
+    const struct cs_design *design = planner->design;
+    struct cs_text out = {0};
+    for (int node = 0; design->n_nodes > 1 && node < design->n_nodes; node++) {
+        const int count = count_roles(planner, moves, node);
+        const char *roles = roles_on(planner, moves, node, true);
+        const char *to = cs_powershell_string(planner->arena, design->nodes[node].name);
+        cs_text_puts(&out, count > 0 && out.length > 0 ? "; " : "");
+        if (count == 1) {
+            cs_text_printf(&out, "Move-ClusterGroup -Name %s -Node %s", roles, to);
+        } else if (count > 1) {
+            cs_text_printf(&out, "%s | ForEach-Object { Move-ClusterGroup -Name $_ -Node %s }",
+                           roles, to);
+        }
+    }
+    const bool is_empty = out.length == 0;
+    const char *commands = cs_text_keep(planner->arena, &out);
+    return is_empty ? NULL : commands;
+}
+
+/* "All roles" would include those that the tester must not move. */
+static bool places_all_roles(const struct cs_planner *planner)
+{
+    bool all = planner->obstacles == NULL;
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        all = all && planner->tolerances[i] >= CS_TOLERATES_MOVING;
+    }
+    return all;
+}
+
+/* Names the roles of each node but the one that has most. */
+const char *cs_placement_text(const struct cs_planner *planner, const int *places)
+{
+    const struct cs_design *design = planner->design;
+    if (design->n_nodes == 1) {
+        return CS_PLAN_TEXT(planner, CS_T_PLAN_ALL_WORKS);
+    }
+    places = cs_movable_only(planner, places);
+    int most = places_all_roles(planner) ? 0 : CS_NONE;
+    for (int node = 1; most != CS_NONE && node < design->n_nodes; node++) {
+        if (count_roles(planner, places, node) > count_roles(planner, places, most)) {
+            most = node;
+        }
+    }
+    struct cs_text out = {0};
+    for (int node = 0; node < design->n_nodes; node++) {
+        const char *roles = node == most ? NULL : roles_on(planner, places, node, false);
+        if (roles != NULL) {
+            CS_FILL(&out, planner->language, CS_T_PLAN_ROLES_ON, {"roles", roles},
+                    {"node", design->nodes[node].name});
+        }
+    }
+    CS_FILL(&out, planner->language,
+            most == CS_NONE   ? CS_T_PLAN_OTHERS_STAY
+            : out.length == 0 ? CS_T_PLAN_ALL_ON
+                              : CS_T_PLAN_OTHERS_ON,
+            {"node", most == CS_NONE ? "" : design->nodes[most].name});
+    return cs_text_keep(planner->arena, &out);
 }

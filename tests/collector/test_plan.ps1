@@ -1,13 +1,53 @@
-# The commands in test plans that "assess --test-plan FILE.md" wrote are valid PowerShell.
+# The commands in test plans that "assess --test-plan FILE.md" wrote are valid PowerShell. The checks
+# of the first plan pass on the cluster of the export, and fail on one that has changed since.
+param([string]$Export, [Parameter(ValueFromRemainingArguments)][string[]]$Plans)
 $ErrorActionPreference = 'Stop'
 $status = 0
-foreach ($file in $args) {
-    $blocks = [regex]::Matches((Get-Content -Raw -LiteralPath $file), '(?ms)^```\w+\n(.*?)^```')
-    if ($blocks.Count -eq 0) { Write-Host "FAILED: $file has no commands"; $status = 1 }
+function Fail([string]$Why) { Write-Host "FAILED: $Why"; $script:status = 1 }
+
+foreach ($file in $Plans) {
+    $blocks = [regex]::Matches((Get-Content -Raw -LiteralPath $file), '(?ms)^```powershell\n(.*?)^```')
+    if ($blocks.Count -eq 0) { Fail "$file has no commands" }
     foreach ($block in $blocks) {
         $errors = $null
         $null = [Management.Automation.Language.Parser]::ParseInput($block.Groups[1].Value, [ref]$null, [ref]$errors)
-        if ($errors) { Write-Host "FAILED: ${file}: $($errors[0].Message) In: $($block.Groups[1].Value)"; $status = 1 }
+        if ($errors) { Fail "${file}: $($errors[0].Message) In: $($block.Groups[1].Value)" }
     }
 }
+
+# ---- The cluster, as far as the checks see it ----
+
+filter WithState([string[]]$States) { $_.State = $States[$_.State]; $_ }
+function Read-Cluster {
+    $script:cluster = Get-Content -Raw -LiteralPath $Export | ConvertFrom-Json
+    $null = $cluster.Nodes | WithState Up, Down
+    $null = $cluster.Interfaces | WithState Unavailable, Failed, Unreachable, Up
+    $null = $cluster.Groups | WithState Online, Offline
+    $null = $cluster.Resources | WithState Inherited, Initializing, Online, Offline
+}
+function Get-ClusterNode { $cluster.Nodes }
+function Get-ClusterNetworkInterface { $cluster.Interfaces }
+function Get-ClusterSharedVolume { $cluster.SharedVolumes }
+function Get-ClusterGroup([string]$Name = '*') { $cluster.Groups.Where({ $_.Name -like $Name }) }
+filter Get-ClusterResource { $group = $_.Name; $cluster.Resources.Where({ $_.OwnerGroup -eq $group }) }
+
+function Add-Part([string]$Section, [string]$Role, [string]$Type) {
+    $cluster.$Section += [pscustomobject]@{ Name = 'New'; State = 'Online'; OwnerGroup = $Role; ResourceType = $Type }
+}
+
+$checks = [regex]::Matches((Get-Content -Raw -LiteralPath $Plans[0]),
+    'This must print nothing:\n\n```powershell\n(.*)\n').ForEach({ [scriptblock]::Create($_.Groups[1].Value) })
+function Test-Checks([string]$Case, [string]$Expected, [scriptblock]$Change) {
+    Read-Cluster
+    & $Change
+    $found = "$($checks.ForEach({ & $_ }).Name | Sort-Object -Unique)"
+    if ($found -cne $Expected) { Fail "${Case}: the checks should print '$Expected', and print '$found'" }
+}
+Test-Checks 'as exported' '' {}
+Test-Checks 'a further role' New { Add-Part Groups }
+Test-Checks 'a shared volume' New { Add-Part SharedVolumes }
+Test-Checks 'a service in a role without data' New { Add-Part Resources XProtect 'Generic Service' }
+Test-Checks 'an availability group' New { Add-Part Resources 'SQL Server (VMS)' 'SQL Server Availability Group' }
+Test-Checks 'a second address' '' { Add-Part Resources XProtect 'IPv6 Address' }
+Test-Checks 'a node is down' NODE1 { $cluster.Nodes[0].State = 'Down' }
 exit $status

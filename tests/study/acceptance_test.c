@@ -1,15 +1,14 @@
 /* The acceptance test plan: as one scenario it gives what it announces, it keeps to the cluster's
  * limits, and it leaves out what risks data. */
 #include <criterion/criterion.h>
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "oracle/oracle.h"
 #include "study/acceptance/planner.h"
 #include "study/variant.h"
+#include "tests/study/plans.h"
 
-enum { DESIGN_BYTES = 1 << 18, OTHER_SEEDS = 5 };
+enum { OTHER_SEEDS = 5 };
 
 #define GUIDE     "cat scenarios/designs/xprotect.json"
 #define INIT      "\"$CS_PROGRAM\" init design --template "
@@ -33,17 +32,8 @@ TestSuite(acceptance, .init = begin, .fini = end);
 /* For the design that the command prints. */
 static const struct cs_acceptance_plan *plan_with(const char *command, struct cs_changes changes)
 {
-    char *bytes = cs_arena_take(arena, DESIGN_BYTES);
-    cr_assert(setenv("CS_PROGRAM", CS_BINARY, 1) == 0 && setenv("CS_ROOT", CS_SOURCE_DIR, 1) == 0);
-    /* NOLINTNEXTLINE(cert-env33-c): a fixed command */
-    FILE *program = popen(cs_arena_printf(arena, "cd \"$CS_ROOT\" && %s", command), "r");
-    cr_assert_not_null(program);
-    const size_t length = fread(bytes, 1, DESIGN_BYTES, program);
-    cr_assert(pclose(program) == 0 && length < DESIGN_BYTES, "%s", command);
-    design = bytes;
-    const struct cs_source *source = cs_source_of_bytes(arena, "plan.json", CS_SOURCE_DESIGN, bytes,
-                                                        length, NULL);
-    return cs_acceptance_plan_make(arena, source, changes, 1, &cs_serial_workers);
+    design = cs_design_printed_by(arena, command);
+    return cs_plan_of_design(arena, design, changes);
 }
 
 static const struct cs_acceptance_plan *plan_of(const char *command)
@@ -94,26 +84,6 @@ static void expect_true(const struct cs_acceptance_plan *plan, struct cs_changes
     }
 }
 
-static const struct cs_acceptance_test *test_of(const struct cs_acceptance_plan *plan,
-                                                const char *id)
-{
-    for (size_t i = 0; i < plan->n_tests; i++) {
-        if (strcmp(plan->tests[i].id, id) == 0) {
-            return &plan->tests[i];
-        }
-    }
-    return NULL;
-}
-
-static bool leaves_out(const struct cs_acceptance_plan *plan, const char *words)
-{
-    bool found = false;
-    for (size_t i = 0; i < plan->n_left_out; i++) {
-        found |= strstr(plan->left_out[i], words) != NULL;
-    }
-    return found;
-}
-
 static const struct cs_acceptance_plan *check(const char *command, size_t least)
 {
     const struct cs_acceptance_plan *plan = plan_of(command);
@@ -127,17 +97,20 @@ Test(acceptance, of_the_guides_design)
 {
     const struct cs_acceptance_plan *plan = check(GUIDE, 12);
     cr_expect_str_eq(plan->tests[0].steps[0].command, "Restart-Computer -ComputerName 'Cluster1'");
-    cr_expect_str_eq(plan->tests[1].precondition.text, "All roles are on Cluster2.");
+    cr_expect_str_eq(plan->tests[1].precondition.text,
+                     "On Cluster1: SQL Server (SQLCLUSTER). All other roles are on Cluster2.");
     cr_expect_str_eq(plan->tests[1].steps[0].command, "Restart-Computer -ComputerName 'Cluster2'");
     cr_expect_str_eq(plan->tests[0].outages[0].name, "Log in");
-    cr_expect_eq(test_of(plan, "fail-resource")->n_restore, 0);
-    cr_expect_str_eq(test_of(plan, "stop-cluster-service")->precondition.command,
+    cr_expect_eq(cs_plan_test(plan, "fail-resource")->n_restore, 0);
+    cr_expect_str_eq(cs_plan_test(plan, "stop-cluster-service")->precondition.command,
                      "'Cluster Group', 'SQL Server (SQLCLUSTER)' | "
                      "ForEach-Object { Move-ClusterGroup -Name $_ -Node 'Cluster2' }");
-    cr_expect_eq(test_of(plan, "heartbeat-cable")->n_outages, 0);
-    cr_expect_not_null(test_of(plan, "public-cable")->caution);
-    cr_expect_str_eq(test_of(plan, "recording-server")->title, "Stop the recording server on REC1");
-    cr_expect(leaves_out(plan, "storage path") && leaves_out(plan, "loses footage"));
+    cr_expect_eq(cs_plan_test(plan, "heartbeat-cable")->n_outages, 0);
+    cr_expect_not_null(cs_plan_test(plan, "public-cable")->caution);
+    cr_expect_str_eq(cs_plan_test(plan, "recording-server")->title,
+                     "Stop the recording server on REC1");
+    cr_expect(cs_plan_leaves_out(plan, "storage path") &&
+              cs_plan_leaves_out(plan, "loses footage"));
     for (size_t i = 0; i < plan->n_tests; i++) {
         cr_expect_eq(plan->tests[i].pause, 0);
     }
@@ -151,13 +124,13 @@ Test(acceptance, of_the_hospital)
 Test(acceptance, of_the_airport)
 {
     const struct cs_acceptance_plan *plan = check("cat scenarios/designs/airport.json", 10);
-    cr_expect_not_null(test_of(plan, "switch"));
+    cr_expect_not_null(cs_plan_test(plan, "switch"));
 }
 
 Test(acceptance, of_a_single_server)
 {
     const struct cs_acceptance_plan *plan = check("cat scenarios/designs/virtual-server.json", 1);
-    cr_expect(leaves_out(plan, "single server"));
+    cr_expect(cs_plan_leaves_out(plan, "single server"));
     cr_expect_str_eq(plan->tests[0].title, "Restart SERVER");
     cr_expect_eq(plan->tests[0].n_outages > 0, true);
     cr_expect_eq(plan->tests[0].n_events, 0);
@@ -167,13 +140,13 @@ Test(acceptance, of_three_nodes)
 {
     const struct cs_acceptance_plan *plan = check("cat scenarios/designs/three-nodes.json", 6);
     cr_expect_str_eq(plan->tests[2].id, "restart-node");
-    cr_expect_not_null(strstr(plan->tests[0].states[1].text, "on another node"));
+    cr_expect_not_null(strstr(cs_plan_test(plan, "drain-node")->states[1].text, "on another node"));
 }
 
 Test(acceptance, of_two_sites)
 {
     cr_expect_not_null(
-        test_of(check(INIT "xprotect --sites 2 --witness file-share", 8), "witness"));
+        cs_plan_test(check(INIT "xprotect --sites 2 --witness file-share", 8), "witness"));
 }
 
 Test(acceptance, of_each_template)
@@ -192,8 +165,8 @@ Test(acceptance, pauses_for_a_limit_and_fills_the_pause_with_other_tests)
         {MAIN_ROLE ".Resources[Milestone XProtect Management Server].RestartThreshold", "0"}};
     const struct cs_changes changes = {list, CS_LEN(list)};
     const struct cs_acceptance_plan *plan = plan_with(GUIDE, changes);
-    const struct cs_acceptance_test *first = test_of(plan, "end-process");
-    const struct cs_acceptance_test *second = test_of(plan, "public-cable");
+    const struct cs_acceptance_test *first = cs_plan_test(plan, "end-process");
+    const struct cs_acceptance_test *second = cs_plan_test(plan, "public-cable");
     cr_assert(first != NULL && second != NULL);
     cr_expect_eq(second->number, plan->n_tests);
     cr_expect_gt(second->at, first->at + 3 * CS_HOUR);
@@ -207,11 +180,17 @@ Test(acceptance, keeps_to_the_restart_limit_and_avoids_quarantine)
     const struct cs_change change = {"Cluster.QuarantineThreshold", "2"};
     const struct cs_acceptance_plan *plan = plan_with(INIT "generic",
                                                       (struct cs_changes){&change, 1});
-    const struct cs_acceptance_test *stop = test_of(plan, "stop-cluster-service");
+    const struct cs_acceptance_test *stop = cs_plan_test(plan, "stop-cluster-service");
     cr_expect_gt(stop->at, plan->tests[0].at + plan->tests[0].wait + CS_HOUR - 1);
     cr_expect_not_null(strstr(stop->pause_reason, "QuarantineThreshold 2 in 1 h"));
-    cr_expect_gt(test_of(plan, "fail-resource")->at,
-                 test_of(plan, "end-process")->at + 10 * CS_MINUTE);
+
+    /* With one service, two tests end the same resource. */
+    plan = plan_of(INIT
+                   "xprotect | jq '(.Groups[].Resources, .XProtect.Components) |= "
+                   "map(select((.Component // .Name) | test(\"Event S|Log S|Data C\") | not)) | "
+                   "del(.XProtect.RegisteredServices)'");
+    cr_expect_gt(cs_plan_test(plan, "fail-resource")->at,
+                 cs_plan_test(plan, "end-process")->at + 10 * CS_MINUTE);
 }
 
 Test(acceptance, leaves_out_what_the_simulation_shows_to_be_unsafe)
@@ -222,8 +201,8 @@ Test(acceptance, leaves_out_what_the_simulation_shows_to_be_unsafe)
                                       "ManagementServer: MILESTONE}"}};
     const struct cs_changes changes = {list, CS_LEN(list)};
     const struct cs_acceptance_plan *plan = plan_with(GUIDE, changes);
-    cr_expect(leaves_out(plan, "Restart Cluster2: in the simulation, recording stops"));
-    cr_expect(leaves_out(plan, "from Public: in the simulation, this exceeds"));
+    cr_expect(cs_plan_leaves_out(plan, "Restart Cluster2: in the simulation, recording stops"));
+    cr_expect(cs_plan_leaves_out(plan, "from Public: in the simulation, this exceeds"));
     expect_true(plan, changes);
 }
 
@@ -232,9 +211,9 @@ Test(acceptance, never_ends_sql_server_abruptly)
     const struct cs_change change = {
         "Groups[SQL Server (SQLCLUSTER)].Resources[SQL Server].PossibleOwners", "[Cluster1]"};
     const struct cs_acceptance_plan *plan = plan_with(GUIDE, (struct cs_changes){&change, 1});
-    cr_expect_null(test_of(plan, "public-cable"));
-    cr_expect(leaves_out(plan, "from Public: in the simulation, this ends SQL Server"));
-    cr_expect(leaves_out(plan, "no other node can own it"));
+    cr_expect_str_eq(cs_plan_test(plan, "public-cable")->acts_on.node, "Cluster2");
+    cr_expect(cs_plan_leaves_out(plan, "Restart Cluster1: SQL Server (SQLCLUSTER) can hold data"));
+    cr_expect(cs_plan_leaves_out(plan, "no other node can own it"));
 }
 
 Test(acceptance, quotes_names_for_powershell)

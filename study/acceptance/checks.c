@@ -1,0 +1,309 @@
+/* What the tester checks before the plan and before each test. safety.c knows only the design, so
+ * these commands show whether the cluster is what the design says. They change nothing, and need
+ * only PowerShell 2.0 unless a version is asked for. */
+#include "reports/language/numbers.h"
+#include "study/acceptance/planner.h"
+
+#define EVENTS_OF_ALL_NODES                                                                        \
+    "Get-ClusterNode | ForEach-Object { Get-WinEvent -ComputerName $_.Name -FilterHashtable @{ "   \
+    "ProviderName = 'Microsoft-Windows-FailoverClustering'; "
+
+const char cs_health_command[] =
+    "@(Get-ClusterNode) + @(Get-ClusterNetworkInterface) | Where-Object { $_.State -ne 'Up' }";
+
+static void say(const struct cs_planner *planner, struct cs_instructions *to,
+                enum cs_fixed_text text, const char *command)
+{
+    cs_instruct(planner, to, CS_PLAN_TEXT(planner, text), command);
+}
+
+static void say_names(const struct cs_planner *planner, struct cs_instructions *to,
+                      enum cs_fixed_text text, struct cs_text *names, const char *command)
+{
+    cs_instruct(planner, to,
+                CS_PLAN_SAY(planner, text, {"names", cs_text_keep(planner->arena, names)}),
+                command);
+}
+
+static void list_quoted(const struct cs_planner *planner, struct cs_text *out, const char *name)
+{
+    cs_plan_list(out, cs_powershell_string(planner->arena, name));
+}
+
+/* ---- Preparation ---- */
+
+static bool is_role(const struct cs_planner *planner, int group)
+{
+    return !planner->design->groups[group].is_core && planner->home[group] != CS_NONE;
+}
+
+static void add_agreements(const struct cs_planner *planner, const struct cs_acceptance_plan *plan,
+                           struct cs_instructions *to)
+{
+    const struct cs_design *design = planner->design;
+    say(planner, to, design->xprotect.present ? CS_T_PLAN_WINDOW_XPROTECT : CS_T_PLAN_WINDOW, NULL);
+    for (size_t i = 0; i < plan->n_exposed; i++) {
+        const struct cs_exposed_role *it = &plan->exposed[i];
+        cs_instruct(planner, to,
+                    CS_PLAN_SAY(planner,
+                                it->left == 0 ? CS_T_PLAN_AFTERWARDS_NONE : CS_T_PLAN_AFTERWARDS,
+                                {"name", it->role},
+                                {"time", cs_say_span(planner->arena, (double)it->remaining)}),
+                    NULL);
+    }
+    say(planner, to, CS_T_PLAN_BACK_UP, NULL);
+    struct cs_text names = {0};
+    for (int i = 0; design->n_nodes > 1 && i < design->n_groups; i++) {
+        if (is_role(planner, i) && planner->tolerances[i] == CS_TOLERATES_MOVING) {
+            cs_plan_list(&names, design->groups[i].name);
+        }
+    }
+    if (names.length > 0) {
+        say_names(planner, to, CS_T_PLAN_DATA_ROLES, &names, NULL);
+    }
+    for (size_t i = 0; i < planner->n_unsimulated; i++) {
+        cs_plan_list(&names, cs_part_text(planner->arena, planner->unsimulated[i]));
+    }
+    if (names.length > 0) {
+        say_names(planner, to, CS_T_PLAN_NOT_SIMULATED, &names, NULL);
+    }
+}
+
+static void check_for_unknown_roles(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    struct cs_text known = {0};
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        list_quoted(planner, &known, planner->design->groups[i].name);
+    }
+    for (size_t i = 0; i < planner->n_unsimulated; i++) {
+        list_quoted(planner, &known, planner->unsimulated[i].name);
+    }
+    say(planner, to, CS_T_PLAN_CHECK_ROLES,
+        cs_arena_printf(planner->arena,
+                        "@(Get-ClusterGroup) + @(Get-ClusterSharedVolume) | Where-Object { -not "
+                        "$_.IsCoreGroup -and @(%s) -notcontains $_.Name }",
+                        cs_text_keep(planner->arena, &known)));
+}
+
+/* A role without data is told by its services, any other by the types of its resources. */
+static void check_content(const struct cs_planner *planner, struct cs_instructions *to,
+                          enum cs_tolerance tolerance)
+{
+    const struct cs_design *design = planner->design;
+    const bool by_service = tolerance == CS_TOLERATES_ENDING;
+    const char **seen = CS_NEW_ARRAY(planner->arena, const char *, (size_t)design->n_resources + 1);
+    size_t n_seen = 0;
+    struct cs_text roles = {0};
+    struct cs_text allowed = {0};
+    for (int i = 0; i < design->n_groups; i++) {
+        if (!is_role(planner, i) || planner->tolerances[i] != tolerance) {
+            continue;
+        }
+        list_quoted(planner, &roles, design->groups[i].name);
+        for (int k = 0; k < design->groups[i].n_resources; k++) {
+            const struct cs_resource *it = &design->resources[design->groups[i].resources[k]];
+            const char *name = by_service ? it->name : cs_resource_type_name(it);
+            if (it->type != CS_TYPE_IP_ADDRESS && it->type != CS_TYPE_NETWORK_NAME &&
+                !cs_is_one_of(name, seen, n_seen)) {
+                list_quoted(planner, &allowed, seen[n_seen++] = name);
+            }
+        }
+    }
+    if (roles.length > 0) {
+        say(planner, to, by_service ? CS_T_PLAN_CHECK_NO_DATA : CS_T_PLAN_CHECK_TYPES,
+            cs_arena_printf(planner->arena,
+                            "%s | ForEach-Object { Get-ClusterGroup -Name $_ } | "
+                            "Get-ClusterResource | Where-Object { $_.State -ne 'Offline' -and "
+                            "\"$($_.ResourceType)\" -notmatch 'Address$|Network Name$' -and @(%s) "
+                            "-notcontains %s }",
+                            cs_text_keep(planner->arena, &roles),
+                            cs_text_keep(planner->arena, &allowed),
+                            by_service ? "$_.Name" : "\"$($_.ResourceType)\""));
+    }
+}
+
+static void check_for_open_files(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    const struct cs_design *design = planner->design;
+    struct cs_text names = {0};
+    for (int i = 0; i < design->n_resources; i++) {
+        const struct cs_resource *it = &design->resources[i];
+        if (it->type == CS_TYPE_FILE_SERVER &&
+            planner->tolerances[it->group] == CS_TOLERATES_MOVING) {
+            cs_plan_list(&names, design->groups[it->group].name);
+        }
+    }
+    if (names.length > 0) {
+        say_names(planner, to, CS_T_PLAN_CHECK_FILES, &names,
+                  design->windows >= CS_WIN_2012 ? "Get-SmbOpenFile" : "net file");
+    }
+}
+
+static void check_for_other_software(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    bool disturbs_nodes = false;
+    for (size_t i = 0; i < planner->n_drills; i++) {
+        disturbs_nodes |= cs_drill_reach(&planner->drills[i]) == CS_REACH_NODE;
+    }
+    if (disturbs_nodes) {
+        say(planner, to, CS_T_PLAN_CHECK_SOFTWARE,
+            "Get-Service | Where-Object { $_.Status -eq 'Running' -and $_.Name -match "
+            "'^(MSSQLSERVER$|MSSQL\\$|vmms$)' }");
+    }
+}
+
+static void check_limits(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    cs_time period = 0;
+    for (int i = 0; i < planner->n_watches; i++) {
+        period = planner->watches[i].period > period ? planner->watches[i].period : period;
+    }
+    const int hours = (int)((period + CS_HOUR - 1) / CS_HOUR);
+    cs_instruct(planner, to,
+                CS_PLAN_SAY(planner, CS_T_PLAN_FRESH_LIMITS,
+                            {"hours", cs_arena_printf(planner->arena, "%d", hours)}),
+                cs_arena_printf(planner->arena,
+                                EVENTS_OF_ALL_NODES "LogName = 'System'; Id = 1069, 1135; "
+                                                    "StartTime = (Get-Date).AddHours(-%d) } }",
+                                hours));
+}
+
+static void check_cluster(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    const struct cs_design *design = planner->design;
+    struct cs_text nodes = {0};
+    for (int i = 0; i < design->n_nodes; i++) {
+        cs_plan_list(&nodes, design->nodes[i].name);
+    }
+    /* Modules load by themselves from PowerShell 3.0 on. */
+    say(planner, to, design->windows < CS_WIN_2012 ? CS_T_PLAN_SHELL_OLD : CS_T_PLAN_SHELL,
+        design->windows < CS_WIN_2012 ? "Import-Module FailoverClusters" : NULL);
+    say(planner, to, design->imported != NULL ? CS_T_PLAN_AS_EXPORTED : CS_T_PLAN_AS_DESIGNED,
+        NULL);
+    say_names(planner, to, CS_T_PLAN_CHECK_NODES, &nodes, "Get-ClusterNode");
+    if (design->witness != CS_NONE) {
+        say(planner, to, CS_T_PLAN_CHECK_QUORUM, "(Get-ClusterQuorum).QuorumResource");
+    }
+    check_for_unknown_roles(planner, to);
+    check_content(planner, to, CS_TOLERATES_MOVING);
+    check_content(planner, to, CS_TOLERATES_ENDING);
+    check_for_other_software(planner, to);
+    check_for_open_files(planner, to);
+    check_limits(planner, to);
+    say(planner, to, CS_T_PLAN_RECORD,
+        "Get-ClusterGroup | Format-Table Name, OwnerNode, State, FailoverThreshold, "
+        "FailoverPeriod");
+    const char *moves = cs_move_commands(planner,
+                                         cs_movable_only(planner, planner->drills[0].start));
+    if (moves != NULL) {
+        say(planner, to, CS_T_PLAN_PLACE, moves);
+    }
+    say(planner, to, CS_T_PLAN_LOOK, cs_health_command);
+    say(planner, to, CS_T_PLAN_LOOK_AT_ROLES, "Get-ClusterGroup");
+    say(planner, to, CS_T_PLAN_LOOK_AT_EVENTS,
+        EVENTS_OF_ALL_NODES "StartTime = $start; LogName = 'System', "
+                            "'Microsoft-Windows-FailoverClustering/Operational' } }");
+}
+
+void cs_plan_prepare(const struct cs_planner *planner, struct cs_acceptance_plan *plan)
+{
+    struct cs_instructions preparation = {0};
+    add_agreements(planner, plan, &preparation);
+    if (planner->design->n_nodes > 1) {
+        check_cluster(planner, &preparation);
+    }
+    plan->preparation = preparation.list;
+    plan->n_preparation = preparation.count;
+}
+
+/* ---- Before a test ---- */
+
+static void check(const struct cs_planner *planner, const struct cs_drill *drill,
+                  struct cs_instructions *to, enum cs_fixed_text text, const char *command)
+{
+    cs_instruct(planner, to, cs_drill_say(planner, drill, text),
+                cs_drill_command(planner, drill, command));
+}
+
+static void check_node(const struct cs_planner *planner, const struct cs_drill *drill,
+                       struct cs_instructions *to)
+{
+    struct cs_text roles = {0};
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        if (is_role(planner, i) && drill->start[i] == drill->place) {
+            cs_plan_list(&roles, planner->design->groups[i].name);
+        }
+    }
+    const enum cs_fixed_text text = roles.length > 0 ? CS_T_PLAN_CHECK_OWNS : CS_T_PLAN_CHECK_EMPTY;
+    cs_instruct(planner, to,
+                CS_PLAN_SAY(planner, text, {"node", drill->node},
+                            {"roles", cs_text_keep(planner->arena, &roles)}),
+                cs_arena_printf(planner->arena,
+                                "Get-ClusterNode -Name %s | Get-ClusterGroup | Where-Object { -not "
+                                "$_.IsCoreGroup -and $_.State -ne 'Offline' }",
+                                cs_powershell_string(planner->arena, drill->node)));
+}
+
+/* The paths to a datastore are the hosts'. A guest has its own only to the cluster's disks. */
+static void check_paths(const struct cs_planner *planner, const struct cs_drill *drill,
+                        struct cs_instructions *to, struct cs_acceptance_test *test)
+{
+    const struct cs_design *design = planner->design;
+    const bool has_datastore = design->infrastructure.hypervisor.shared_datastore;
+    const bool is_of_node = drill->kind == CS_DRILL_PATH;
+    if (has_datastore && !is_of_node) {
+        check(planner, drill, to, CS_T_PLAN_CHECK_DATASTORE, NULL);
+        test->observation.text = CS_PLAN_TEXT(planner, CS_T_PLAN_SEE_DATASTORE);
+    }
+    if (!has_datastore || design->n_disks > 0) {
+        check(planner, drill, to, CS_T_PLAN_CHECK_PATHS, "mpclaim -s -d 0");
+        test->observation = (struct cs_test_instruction){
+            cs_drill_say(planner, drill, is_of_node ? CS_T_PLAN_SEE_PATH : CS_T_PLAN_SEE_PATHS),
+            "mpclaim -s -d 0"};
+    }
+}
+
+/* In the window in which the events are read afterwards, which must outlast the step. */
+static void note_time(const struct cs_planner *planner, const struct cs_drill *drill,
+                      struct cs_instructions *to)
+{
+    const struct cs_design *design = planner->design;
+    const int node = cs_drill_reach(drill) == CS_REACH_NODE ? (drill->place + 1) % design->n_nodes
+                     : drill->kind == CS_DRILL_KILL         ? drill->place
+                                                            : CS_NONE;
+    cs_instruct(planner, to,
+                CS_PLAN_SAY(planner, node == CS_NONE ? CS_T_PLAN_NOTE_TIME : CS_T_PLAN_NOTE_TIME_ON,
+                            {"node", node == CS_NONE ? "" : design->nodes[node].name}),
+                "$start = Get-Date");
+}
+
+void cs_drill_checks(const struct cs_planner *planner, const struct cs_drill *drill,
+                     struct cs_acceptance_test *test)
+{
+    const enum cs_drill_reach reach = cs_drill_reach(drill);
+    const enum cs_drill_kind kind = drill->kind;
+    struct cs_instructions checks = {0};
+    if (planner->design->n_nodes > 1 && (reach == CS_REACH_NODE || reach == CS_REACH_DRAIN)) {
+        check_node(planner, drill, &checks);
+    }
+    if (kind == CS_DRILL_KILL || kind == CS_DRILL_FAIL) {
+        check(planner, drill, &checks, CS_T_PLAN_CHECK_SERVICE,
+              "Get-ClusterResource -Name {name} | Get-ClusterParameter -Name ServiceName");
+    } else if (kind == CS_DRILL_WITNESS_DISK || kind == CS_DRILL_WITNESS) {
+        check(planner, drill, &checks,
+              kind == CS_DRILL_WITNESS ? CS_T_PLAN_CHECK_WITNESS : CS_T_PLAN_CHECK_WITNESS_DISK,
+              "Get-ClusterQuorum | Format-List QuorumResource, QuorumType");
+    } else if (kind == CS_DRILL_PATH || kind == CS_DRILL_CONTROLLER) {
+        check_paths(planner, drill, &checks, test);
+    } else if (kind == CS_DRILL_SWITCH) {
+        check(planner, drill, &checks, CS_T_PLAN_SWITCH_NEEDS,
+              planner->design->windows >= CS_WIN_2012 ? "Get-NetAdapter -Physical" : NULL);
+    } else if (kind == CS_DRILL_RECORDER) {
+        check(planner, drill, &checks, CS_T_PLAN_RECORDER_NEEDS, NULL);
+    }
+    if (test->n_events > 0) {
+        note_time(planner, drill, &checks);
+    }
+    test->checks = checks.list;
+    test->n_checks = checks.count;
+}

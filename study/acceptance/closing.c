@@ -1,0 +1,120 @@
+/* What follows the last test: the cluster is as protected as before, or the plan says until when it
+ * isn't, and what to do. Tests leave nothing behind but what counts towards a limit. */
+#include <inttypes.h>
+
+#include "reports/language/numbers.h"
+#include "study/acceptance/planner.h"
+
+/* What still counts towards the limit of a watch when the plan ends. */
+static struct cs_exposed_role still_counted(const struct cs_planner *planner, int place)
+{
+    const struct cs_watch *watch = &planner->watches[place];
+    const cs_time end = cs_drill_ends(&planner->drills[planner->n_drills - 1]);
+    struct cs_exposed_role counted = {.role = watch->name};
+    for (size_t i = 0; i < planner->n_drills; i++) {
+        const struct cs_drill *drill = &planner->drills[i];
+        const cs_time expires = cs_drill_begins(drill, CS_DRILL_MOVES) + watch->period;
+        if (drill->sightings[place].counted > 0 && expires > end && watch->limit != CS_UNLIMITED) {
+            counted.used += drill->sightings[place].counted;
+            counted.test = i + 1;
+            counted.remaining = expires - end;
+        }
+    }
+    counted.left = watch->limit > counted.used ? watch->limit - counted.used : 0;
+    return counted;
+}
+
+static const char *number(const struct cs_planner *planner, int64_t value)
+{
+    return cs_arena_printf(planner->arena, "%" PRId64, value);
+}
+
+static const char *set_threshold(const struct cs_planner *planner, const char *role, int64_t value)
+{
+    return cs_arena_printf(planner->arena, "(Get-ClusterGroup -Name %s).FailoverThreshold = %s",
+                           role, number(planner, value));
+}
+
+static void add_role(const struct cs_planner *planner, struct cs_instructions *to, int group,
+                     const struct cs_exposed_role *exposed)
+{
+    struct cs_arena *arena = planner->arena;
+    const struct cs_watch *watch = &planner->watches[cs_watch_of_group(planner, group)];
+    const char *role = cs_powershell_string(arena, watch->name);
+    const int64_t setting = planner->design->groups[group].props[CS_P_FAILOVER_THRESHOLD].value;
+    const char *state = CS_PLAN_SAY(
+        planner, exposed->left == 0 ? CS_T_PLAN_CLOSE_NONE_LEFT : CS_T_PLAN_CLOSE_SOME_LEFT,
+        {"name", watch->name}, {"left", number(planner, exposed->left)},
+        {"limit", number(planner, watch->limit)},
+        {"period", cs_say_span(arena, (double)watch->period)},
+        {"test", number(planner, (int64_t)exposed->test)});
+    cs_instruct(planner, to, state,
+                cs_arena_printf(arena, "Move-ClusterGroup -Name %s; Start-ClusterGroup -Name %s",
+                                role, role));
+    cs_instruct(planner, to, CS_PLAN_SAY(planner, CS_T_PLAN_CLOSE_RAISE, {"name", watch->name}),
+                set_threshold(planner, role, watch->limit + exposed->used));
+    cs_instruct(planner, to, CS_PLAN_TEXT(planner, CS_T_PLAN_CLOSE_LOWER),
+                set_threshold(planner, role, setting));
+}
+
+/* Of nodes or of resources, whose periods are short. False: nothing counts any more. */
+static bool add_wait(const struct cs_planner *planner, struct cs_instructions *to,
+                     enum cs_watch_kind kind, enum cs_fixed_text text)
+{
+    struct cs_text names = {0};
+    cs_time longest = 0;
+    for (int i = 0; i < planner->n_watches; i++) {
+        const cs_time remaining = planner->watches[i].kind == kind
+                                      ? still_counted(planner, i).remaining
+                                      : 0;
+        if (remaining > 0) {
+            const bool is_witness = kind == CS_WATCH_RESOURCE &&
+                                    i == cs_watch_of_resource(planner, planner->design->witness);
+            cs_plan_list(&names, is_witness ? CS_PLAN_TEXT(planner, CS_T_PLAN_THE_WITNESS)
+                                            : planner->watches[i].name);
+            longest = remaining > longest ? remaining : longest;
+        }
+    }
+    if (longest > 0) {
+        cs_instruct(planner, to,
+                    CS_PLAN_SAY(planner, text, {"names", cs_text_keep(planner->arena, &names)},
+                                {"time", cs_say_span(planner->arena, (double)longest)}),
+                    NULL);
+    }
+    return longest > 0;
+}
+
+void cs_plan_close(const struct cs_planner *planner, struct cs_acceptance_plan *plan)
+{
+    const struct cs_design *design = planner->design;
+    struct cs_instructions closing = {0};
+    struct cs_exposed_role *exposed = CS_NEW_ARRAY(planner->arena, struct cs_exposed_role,
+                                                   (size_t)design->n_groups + 1);
+    cs_instruct(planner, &closing, CS_PLAN_TEXT(planner, CS_T_PLAN_CLOSE_RESTORED), NULL);
+    if (design->n_nodes > 1) {
+        cs_instruct(planner, &closing, CS_PLAN_TEXT(planner, CS_T_PLAN_CLOSE_UP),
+                    cs_health_command);
+        cs_instruct(planner, &closing,
+                    CS_PLAN_SAY(planner, CS_T_PLAN_CLOSE_ROLES,
+                                {"places", cs_placement_text(planner, planner->home)}),
+                    "Get-ClusterGroup");
+    }
+    for (int i = 0; i < design->n_groups; i++) {
+        const struct cs_exposed_role role = still_counted(planner, cs_watch_of_group(planner, i));
+        if (role.used > 0) {
+            exposed[plan->n_exposed++] = role;
+            add_role(planner, &closing, i, &role);
+        }
+    }
+    const bool has_nodes = add_wait(planner, &closing, CS_WATCH_NODE, CS_T_PLAN_CLOSE_NODES);
+    const bool has_resources = add_wait(planner, &closing, CS_WATCH_RESOURCE,
+                                        CS_T_PLAN_CLOSE_RESOURCES);
+    cs_instruct(planner, &closing,
+                CS_PLAN_TEXT(planner, plan->n_exposed > 0 || has_nodes || has_resources
+                                          ? CS_T_PLAN_CLOSE_LATER
+                                          : CS_T_PLAN_CLOSE_NOW),
+                NULL);
+    plan->exposed = exposed;
+    plan->closing = closing.list;
+    plan->n_closing = closing.count;
+}

@@ -1,0 +1,324 @@
+/* Decides which tests are known to be safe. That the simulation shows no harm is no reason: it
+ * lacks what the design leaves out or simplifies. So each list here names what is allowed, and
+ * whatever it doesn't name is left alone. */
+#include "study/acceptance/planner.h"
+
+enum { MOST_NAMED = 6 }; /* obstacles */
+
+/* The prefix of the computers that "import" invents. */
+#define ASSUMED            "ASSUMED-"
+
+#define AVAILABILITY_GROUP "SQL Server Availability Group"
+
+/* By the name of the type. The cluster takes a Generic Application offline "by terminating the
+ * process" (learn.microsoft.com/previous-versions/windows/desktop/mscs/generic-application), and
+ * nobody knows what a script does. */
+static const struct {
+    const char *type;
+    enum cs_tolerance tolerance;
+} resource_types[] = {{"IP Address", CS_TOLERATES_ENDING},
+                      {"IPv6 Address", CS_TOLERATES_ENDING},
+                      {"IPv6 Tunnel Address", CS_TOLERATES_ENDING},
+                      {"Disjoint IPv4 Address", CS_TOLERATES_ENDING},
+                      {"Disjoint IPv6 Address", CS_TOLERATES_ENDING},
+                      {"Network Name", CS_TOLERATES_ENDING},
+                      {"Distributed Network Name", CS_TOLERATES_ENDING},
+                      {"File Share Witness", CS_TOLERATES_ENDING},
+                      {"File Share Quorum Witness", CS_TOLERATES_ENDING},
+                      {"Cloud Witness", CS_TOLERATES_ENDING},
+                      {"Physical Disk", CS_TOLERATES_MOVING},
+                      {"SQL Server", CS_TOLERATES_MOVING},
+                      {"SQL Server Agent", CS_TOLERATES_MOVING},
+                      {"Distributed Transaction Coordinator", CS_TOLERATES_MOVING},
+                      {"File Server", CS_TOLERATES_MOVING},
+                      {"Generic Service", CS_TOLERATES_MOVING},
+                      {"Generic Application", CS_TOLERATES_STAYING},
+                      {"Generic Script", CS_TOLERATES_STAYING}};
+
+/* They keep their data in SQL Server, or have none. */
+static const enum cs_component_id components_without_data[] = {
+    CS_C_MANAGEMENT_SERVER, CS_C_EVENT_SERVER, CS_C_LOG_SERVER, CS_C_DATA_COLLECTOR, CS_C_IIS};
+
+/* Types in NotSimulated that no test can harm, besides addresses, names and witnesses. */
+static const char *const harmless_types[] = {"Stopped role",      "Stopped resource",
+                                             "Empty role",        "Internal role",
+                                             "Internal resource", "Service without data"};
+
+/* Types in NotSimulated that are no part of a role of the design. Any other may be. */
+static const char *const separate_types[] = {"Virtual Machine", "Cluster Shared Volume",
+                                             "Storage Pool", "Service outside the roles"};
+
+static bool is_among(const char *name, const char *const *names, size_t count)
+{
+    bool found = false;
+    for (size_t i = 0; i < count; i++) {
+        found = found || cs_same_name(name, names[i]);
+    }
+    return found;
+}
+
+static enum cs_tolerance tolerance_of_type(const char *type)
+{
+    for (size_t i = 0; i < CS_LEN(resource_types); i++) {
+        if (cs_same_name(type, resource_types[i].type)) {
+            return resource_types[i].tolerance;
+        }
+    }
+    return CS_TOLERATES_NOTHING;
+}
+
+/* ---- Roles ---- */
+
+const char *cs_service_without_data(const struct cs_design *design, int resource)
+{
+    const struct cs_resource *it = &design->resources[resource];
+    const char *service = NULL;
+    for (int i = 0; i < design->n_components && it->type == CS_TYPE_GENERIC_SERVICE; i++) {
+        const struct cs_component *component = &design->components[i];
+        for (size_t k = 0; component->resource == resource && k < CS_LEN(components_without_data);
+             k++) {
+            if (component->type == components_without_data[k]) {
+                service = cs_component_types[component->type].service_name;
+            }
+        }
+    }
+    if (service == NULL || it->service == NULL || cs_same_name(it->service, service)) {
+        return service;
+    }
+    /* The names differ between versions of XProtect. */
+    return cs_caseless_begins(it->service, "Milestone") ||
+                   cs_caseless_begins(it->service, "VideoOS")
+               ? it->service
+               : NULL;
+}
+
+static bool is_bare_witness(const struct cs_design *design, int resource)
+{
+    const int disk = design->resources[resource].disk;
+    bool is_bare = resource == design->witness && design->resources[resource].n_dependents == 0;
+    for (int i = 0; disk != CS_NONE && i < design->sql.n_databases; i++) {
+        is_bare = is_bare && design->sql.databases[i].disk != disk;
+    }
+    return is_bare;
+}
+
+static enum cs_tolerance tolerance_of_resource(const struct cs_design *design, int resource)
+{
+    if (design->imported != NULL &&
+        design->resources[resource].type == CS_TYPE_GENERIC_APPLICATION &&
+        design->resources[resource].other_type == NULL) {
+        return CS_TOLERATES_NOTHING; /* "import" also writes this for what it can't simulate */
+    }
+    return is_bare_witness(design, resource) || cs_service_without_data(design, resource) != NULL
+               ? CS_TOLERATES_ENDING
+               : tolerance_of_type(cs_resource_type_name(&design->resources[resource]));
+}
+
+/* The name of one, in the design or beside it; NULL. */
+static const char *availability_group(const struct cs_planner *planner)
+{
+    for (int i = 0; i < planner->design->n_resources; i++) {
+        const struct cs_resource *it = &planner->design->resources[i];
+        if (cs_same_name(it->other_type, AVAILABILITY_GROUP)) {
+            return it->name;
+        }
+    }
+    for (size_t i = 0; i < planner->n_unsimulated; i++) {
+        if (cs_same_name(planner->unsimulated[i].type, AVAILABILITY_GROUP)) {
+            return planner->unsimulated[i].name;
+        }
+    }
+    return NULL;
+}
+
+/* While the roles are classified. */
+struct findings {
+    struct cs_planner *planner;
+    enum cs_tolerance *tolerances;
+    struct cs_text obstacles;
+    size_t n_obstacles;
+};
+
+static void add_obstacle(struct findings *found, struct cs_unsimulated_part part)
+{
+    if (found->n_obstacles++ < MOST_NAMED) {
+        cs_plan_list(&found->obstacles, cs_part_text(found->planner->arena, part));
+    }
+}
+
+static void restrict_role(struct findings *found, int group, enum cs_tolerance tolerance,
+                          enum cs_fixed_text reason, const char *part)
+{
+    struct cs_planner *planner = found->planner;
+    if (tolerance < found->tolerances[group]) {
+        found->tolerances[group] = tolerance;
+        planner->unmoved_because[group] = CS_PLAN_SAY(
+            planner, reason, {"name", planner->design->groups[group].name}, {"part", part});
+    }
+}
+
+static void classify_resource(struct findings *found, int resource, const char *replicated)
+{
+    const struct cs_design *design = found->planner->design;
+    const struct cs_resource *it = &design->resources[resource];
+    const struct cs_unsimulated_part part = {it->name, cs_resource_type_name(it)};
+    const enum cs_tolerance tolerance = tolerance_of_resource(design, resource);
+    restrict_role(found, it->group, tolerance,
+                  cs_same_name(part.type, AVAILABILITY_GROUP) ? CS_T_PLAN_OUT_AVAILABILITY_GROUP
+                                                              : CS_T_PLAN_OUT_TYPE,
+                  cs_part_text(found->planner->arena, part));
+    if (tolerance == CS_TOLERATES_NOTHING) {
+        add_obstacle(found, part);
+    }
+    /* A replica goes with its instance, and a Generic Service may be one. */
+    if (replicated != NULL && tolerance == CS_TOLERATES_MOVING &&
+        (it->type == CS_TYPE_SQL_SERVER || it->type == CS_TYPE_GENERIC_SERVICE)) {
+        restrict_role(found, it->group, CS_TOLERATES_STAYING, CS_T_PLAN_OUT_REPLICA, replicated);
+    }
+}
+
+static void classify_unsimulated(struct findings *found, struct cs_unsimulated_part part)
+{
+    if (tolerance_of_type(part.type) == CS_TOLERATES_ENDING ||
+        is_among(part.type, harmless_types, CS_LEN(harmless_types))) {
+        return;
+    }
+    add_obstacle(found, part);
+    if (is_among(part.type, separate_types, CS_LEN(separate_types)) ||
+        cs_same_name(part.type, AVAILABILITY_GROUP)) {
+        return;
+    }
+    const char *text = cs_part_text(found->planner->arena, part);
+    for (int i = 0; i < found->planner->design->n_groups; i++) {
+        restrict_role(found, i, CS_TOLERATES_STAYING, CS_T_PLAN_OUT_ANY_ROLE, text);
+    }
+}
+
+void cs_planner_classify(struct cs_planner *planner)
+{
+    const struct cs_design *design = planner->design;
+    const size_t groups = (size_t)design->n_groups;
+    struct findings found = {
+        .planner = planner,
+        .tolerances = CS_NEW_ARRAY(planner->arena, enum cs_tolerance, groups + 1)};
+    planner->unmoved_because = CS_NEW_ARRAY(planner->arena, const char *, groups + 1);
+    for (size_t i = 0; i < groups; i++) {
+        found.tolerances[i] = CS_TOLERATES_ENDING;
+    }
+    const char *replicated = availability_group(planner);
+    for (int i = 0; i < design->n_resources; i++) {
+        classify_resource(&found, i, replicated);
+    }
+    for (size_t i = 0; i < planner->n_unsimulated; i++) {
+        classify_unsimulated(&found, planner->unsimulated[i]);
+    }
+    if (found.n_obstacles > MOST_NAMED) {
+        cs_text_puts(&found.obstacles, CS_PLAN_TEXT(planner, CS_T_PLAN_AND_OTHERS));
+    }
+    planner->tolerances = found.tolerances;
+    planner->obstacles = found.n_obstacles == 0 ? NULL
+                                                : cs_text_keep(planner->arena, &found.obstacles);
+}
+
+int *cs_movable_only(const struct cs_planner *planner, const int *places)
+{
+    int *movable = CS_COPY_ARRAY(planner->arena, places, (size_t)planner->design->n_groups);
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        movable[i] = planner->tolerances[i] >= CS_TOLERATES_MOVING ? places[i] : CS_NONE;
+    }
+    return movable;
+}
+
+/* ---- Tests ---- */
+
+static const char *because(const struct cs_planner *planner, const struct cs_drill *drill,
+                           enum cs_fixed_text text, const char *part)
+{
+    return CS_PLAN_SAY(planner, text, {"name", cs_drill_heading(planner, drill).title},
+                       {"part", part});
+}
+
+/* What the drill asks of a role. */
+static enum cs_tolerance demand_on(const struct cs_planner *planner, const struct cs_drill *drill,
+                                   int group)
+{
+    const struct cs_design *design = planner->design;
+    const bool is_there = drill->place != CS_NONE && drill->start[group] == drill->place;
+    switch (cs_drill_reach(drill)) {
+    case CS_REACH_MOVE:
+        if (drill->subject == cs_watch_of_group(planner, group)) {
+            return CS_TOLERATES_MOVING;
+        }
+        break;
+    case CS_REACH_RESOURCE:
+        if (design->resources[drill->subject - cs_watch_of_resource(planner, 0)].group == group) {
+            return CS_TOLERATES_ENDING;
+        }
+        break;
+    case CS_REACH_NODE:
+        if (is_there) { /* a single node is only restarted, and Windows stops its roles in order */
+            return design->n_nodes > 1 ? CS_TOLERATES_ENDING : CS_TOLERATES_MOVING;
+        }
+        break;
+    case CS_REACH_DRAIN:
+        if (is_there) {
+            return CS_TOLERATES_MOVING;
+        }
+        break;
+    case CS_REACH_SHARED:
+        return CS_TOLERATES_MOVING;
+    case CS_REACH_COMPUTER:
+        break;
+    }
+    return drill->start[group] != planner->home[group] ? CS_TOLERATES_MOVING : CS_TOLERATES_NOTHING;
+}
+
+/* A database on the restarted computer's file share loses its files while it runs. */
+static const char *database_served_by(const struct cs_design *design, const char *computer)
+{
+    for (int i = 0; i < design->sql.n_databases; i++) {
+        const struct cs_database *it = &design->sql.databases[i];
+        if (it->share_on != CS_NONE && design->computers[it->share_on].name == computer) {
+            return it->name;
+        }
+    }
+    return NULL;
+}
+
+/* The word of "Unknown" for what the drill relies on; NULL: the design knows all that. */
+static const char *unknown_basis(const struct cs_design *design, enum cs_drill_kind kind)
+{
+    const bool is_of_storage = kind == CS_DRILL_PATH || kind == CS_DRILL_CONTROLLER ||
+                               kind == CS_DRILL_SWITCH;
+    if (design->unknown[CS_UNKNOWN_NETWORKS] &&
+        (is_of_storage || kind == CS_DRILL_PUBLIC || kind == CS_DRILL_HEARTBEAT)) {
+        return "Networks";
+    }
+    return design->unknown[CS_UNKNOWN_STORAGE] && is_of_storage ? "Storage" : NULL;
+}
+
+const char *cs_drill_risk(const struct cs_planner *planner, const struct cs_drill *drill)
+{
+    const struct cs_design *design = planner->design;
+    const enum cs_drill_reach reach = cs_drill_reach(drill);
+    if (cs_caseless_begins(drill->node, ASSUMED)) {
+        return because(planner, drill, CS_T_PLAN_OUT_ASSUMED, drill->node);
+    }
+    if (planner->obstacles != NULL && reach != CS_REACH_MOVE && reach != CS_REACH_RESOURCE &&
+        drill->kind != CS_DRILL_RECORDER) {
+        return because(planner, drill, CS_T_PLAN_OUT_OBSTACLES, planner->obstacles);
+    }
+    if (unknown_basis(design, drill->kind) != NULL) {
+        return because(planner, drill, CS_T_PLAN_OUT_UNKNOWN, unknown_basis(design, drill->kind));
+    }
+    if (drill->kind == CS_DRILL_SERVER && database_served_by(design, drill->node) != NULL) {
+        return because(planner, drill, CS_T_PLAN_OUT_KEEPS_DATA,
+                       database_served_by(design, drill->node));
+    }
+    for (int i = 0; i < design->n_groups; i++) {
+        if (planner->tolerances[i] < demand_on(planner, drill, i)) {
+            return because(planner, drill, CS_T_PLAN_OUT_KEEPS_DATA, design->groups[i].name);
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,230 @@
+/* The acceptance test plan has only steps that are known to be safe, and says what it leaves
+ * behind. */
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "tests/study/plans.h"
+
+static struct cs_arena *arena;
+
+static void begin(void)
+{
+    arena = cs_arena_new(CS_MEMORY_MOST);
+}
+
+static void end(void)
+{
+    cs_arena_free(arena);
+}
+
+TestSuite(plan_safety, .init = begin, .fini = end);
+
+#define INIT              "\"$CS_PROGRAM\" init design --template "
+#define VMS               INIT "xprotect --nodes A,B --recording-servers 1 "
+
+#define HAS(text, part)   cr_expect_not_null(strstr(text, part), "no %s in %s", part, text)
+#define LACKS(text, part) cr_expect_null(strstr(text, part), "%s in %s", part, text)
+
+static const struct cs_acceptance_plan *plan_of(const char *command)
+{
+    return cs_plan_of_design(arena, cs_design_printed_by(arena, command), CS_NO_CHANGES);
+}
+
+/* For the template, after a filter of jq. */
+static const struct cs_acceptance_plan *edited(const char *filter)
+{
+    return plan_of(cs_arena_printf(arena, VMS "| jq '%s'", filter));
+}
+
+/* With a role Other on node A that has one resource, Thing. */
+static const struct cs_acceptance_plan *with_role(const char *type)
+{
+    return edited(cs_arena_printf(arena,
+                                  ".Groups += [{Name: \"Other\", OwnerNode: \"A\", Resources: "
+                                  "[{Name: \"Thing\", ResourceType: \"%s\"}]}]",
+                                  type));
+}
+
+static const char *ids(const struct cs_acceptance_plan *plan)
+{
+    struct cs_text out = {0};
+    for (size_t i = 0; i < plan->n_tests; i++) {
+        cs_text_printf(&out, "%s ", plan->tests[i].id);
+    }
+    return cs_text_keep(arena, &out);
+}
+
+static const char *lines(const struct cs_test_instruction *list, size_t count)
+{
+    struct cs_text out = {0};
+    for (size_t i = 0; i < count; i++) {
+        cs_text_printf(&out, "%s\n%s\n", list[i].text == NULL ? "" : list[i].text,
+                       list[i].command == NULL ? "" : list[i].command);
+    }
+    return cs_text_keep(arena, &out);
+}
+
+static void add_moves(struct cs_text *out, const struct cs_test_instruction *list, size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (list[i].command != NULL && strstr(list[i].command, "Move-ClusterGroup") != NULL) {
+            cs_text_printf(out, "%s\n", list[i].command);
+        }
+    }
+}
+
+/* Every command of the plan that moves a role. */
+static const char *moves(const struct cs_acceptance_plan *plan)
+{
+    struct cs_text out = {0};
+    add_moves(&out, plan->preparation, plan->n_preparation);
+    add_moves(&out, plan->closing, plan->n_closing);
+    for (size_t i = 0; i < plan->n_tests; i++) {
+        add_moves(&out, &plan->tests[i].precondition, 1);
+        add_moves(&out, plan->tests[i].steps, plan->tests[i].n_steps);
+        add_moves(&out, plan->tests[i].restore, plan->tests[i].n_restore);
+    }
+    return cs_text_keep(arena, &out);
+}
+
+static const char roles_only[] = "move-role move-role end-process fail-resource witness-disk ";
+
+Test(plan_safety, leaves_an_availability_group_its_instances_and_the_nodes_alone)
+{
+    const struct cs_acceptance_plan *plan = with_role("SQL Server Availability Group");
+    cr_expect_str_eq(ids(plan), "move-role end-process fail-resource witness-disk ");
+    LACKS(moves(plan), "Other");
+    LACKS(moves(plan), "SQL Server");
+    LACKS(plan->tests[0].precondition.text, "All");
+    cr_expect(cs_plan_leaves_out(plan, "Moving Other: it is an availability group"));
+    cr_expect(cs_plan_leaves_out(plan, "Moving SQL Server: it may host a replica"));
+}
+
+Test(plan_safety, leaves_an_unknown_type_and_the_nodes_alone)
+{
+    const struct cs_acceptance_plan *plan = with_role("Oracle Database");
+    cr_expect_str_eq(ids(plan), roles_only);
+    LACKS(moves(plan), "Other");
+    cr_expect(cs_plan_leaves_out(plan, "not known to be safe for Thing (Oracle Database)"));
+}
+
+Test(plan_safety, tests_only_the_other_node_beside_a_generic_application)
+{
+    const struct cs_acceptance_plan *plan = with_role("Generic Application");
+    LACKS(moves(plan), "Other");
+    cr_expect_str_eq(plan->tests[0].title, "Restart B");
+    cr_expect_str_eq(cs_plan_test(plan, "public-cable")->acts_on.node, "B");
+    cr_expect_null(cs_plan_test(plan, "drain-node"));
+    cr_expect(cs_plan_leaves_out(plan, "Restart A: Other can hold data"));
+
+    /* In an imported design, it may stand for any type. */
+    plan = edited(".Imported = \"2026\" | .Groups += [{Name: \"Other\", Resources: [{Name: \"T\", "
+                  "ResourceType: \"Generic Application\"}]}]");
+    cr_expect_str_eq(ids(plan), roles_only);
+}
+
+Test(plan_safety, takes_data_off_a_node_before_it_can_be_lost)
+{
+    const struct cs_acceptance_plan *plan = with_role("File Server");
+    HAS(ids(plan), "restart-node restart-node ");
+    HAS(ids(plan), "stop-cluster-service public-cable heartbeat-cable ");
+    for (size_t i = 0; i < plan->n_tests; i++) {
+        for (size_t k = 0; k < plan->tests[i].n_effects; k++) {
+            const struct cs_test_effect *it = &plan->tests[i].effects[k];
+            if (strcmp(it->role, "Other") == 0 || strcmp(it->role, "SQL Server") == 0) {
+                cr_expect_str_eq(it->how, "moved", "%s", plan->tests[i].title);
+            }
+        }
+    }
+    const struct cs_acceptance_test *cable = cs_plan_test(plan, "heartbeat-cable");
+    cr_expect_str_eq(cable->checks[0].text, "A must run no role but Management Server:");
+    HAS(lines(plan->preparation, plan->n_preparation), "Get-SmbOpenFile");
+}
+
+Test(plan_safety, ends_no_service_that_is_not_known)
+{
+    const struct cs_acceptance_plan *plan = plan_of(INIT "generic");
+    cr_expect_null(cs_plan_test(plan, "end-process"));
+    cr_expect_null(cs_plan_test(plan, "fail-resource"));
+    plan = edited("(.Groups[].Resources[] | select(.Name | test(\"Log Server\")) | .ServiceName) = "
+                  "\"MSSQL$X\"");
+    cr_expect_null(cs_plan_test(plan, "end-process"));
+    cr_expect(cs_plan_leaves_out(plan, "known to keep no data"));
+}
+
+Test(plan_safety, names_what_is_not_simulated_and_keeps_away_from_it)
+{
+    const struct cs_acceptance_plan *plan = edited(
+        ".NotSimulated = [{Name: \"DC\", Type: \"Virtual Machine\"}]");
+    cr_expect_str_eq(ids(plan), roles_only);
+    HAS(lines(plan->preparation, plan->n_preparation), "not in the design: DC (Virtual Machine).");
+    cr_expect_str_eq(ids(edited(".NotSimulated = [{Name: \"Log\", Type: \"Storage Replica\"}]")),
+                     "");
+    cr_expect_str_eq(ids(edited(".NotSimulated = [{Name: \"What\"}]")), "");
+    HAS(ids(edited(".NotSimulated = [{Name: \"Old\", Type: \"Stopped role\"}]")), "drain-node");
+}
+
+Test(plan_safety, reads_what_version_1_1_left_out_from_the_description)
+{
+    const struct cs_acceptance_plan *plan = edited(
+        ".Imported = \"2026\" | .Description = \"Imported from an export. V6 (IPv6 Address) is not "
+        "modelled, and left out, with the dependencies on it. Hyper-V roles are not modelled, and "
+        "left out: DC, web.1 and Mail.\"");
+    cr_expect_str_eq(ids(plan), roles_only);
+    HAS(lines(plan->preparation, plan->n_preparation),
+        "DC (Virtual Machine), web.1 (Virtual Machine), Mail (Virtual Machine), V6 (IPv6 "
+        "Address).");
+}
+
+Test(plan_safety, has_no_test_of_an_assumed_computer)
+{
+    const struct cs_acceptance_plan *plan = plan_of(INIT "xprotect --nodes ASSUMED-VMS");
+    cr_expect_null(cs_plan_test(plan, "restart-server"));
+    cr_expect(cs_plan_leaves_out(plan, "ASSUMED-VMS is a placeholder"));
+}
+
+Test(plan_safety, guesses_no_witness_and_expects_only_certain_events)
+{
+    const struct cs_acceptance_plan *plan = plan_of(VMS "--storage mpio");
+    cr_expect_str_eq(cs_plan_test(plan, "witness-disk")->steps[0].command,
+                     "(Get-ClusterQuorum).QuorumResource | Test-ClusterResourceFailure");
+    const struct cs_acceptance_test *cable = cs_plan_test(plan, "heartbeat-cable");
+    cr_assert_eq(cable->n_events, 1);
+    cr_expect_eq(cable->events[0].id, 1127);
+    cr_expect_str_eq(cable->events[0].otherwise, "1126 and 1129");
+    cr_expect_str_eq(cable->checks[cable->n_checks - 1].command, "$start = Get-Date");
+    const struct cs_acceptance_test *path = cs_plan_test(plan, "storage-path");
+    cr_expect_eq(path->n_events, 0);
+    HAS(path->observation.command, "mpclaim");
+    HAS(plan->preparation[plan->n_preparation - 1].command,
+        "ProviderName = 'Microsoft-Windows-FailoverClustering'; StartTime = $start");
+}
+
+Test(plan_safety, says_until_when_a_role_cannot_fail_over)
+{
+    const struct cs_acceptance_plan *plan = edited("del(.Groups[].FailoverThreshold)");
+    const struct cs_acceptance_test *cable = cs_plan_test(plan, "public-cable");
+    const struct cs_acceptance_test *last = &plan->tests[plan->n_tests - 1];
+    cr_assert_eq(plan->n_exposed, 1);
+    cr_expect_str_eq(plan->exposed[0].role, "Management Server");
+    cr_expect(plan->exposed[0].left == 0 && plan->exposed[0].test == cable->number);
+    const cs_time until = last->at + last->length + plan->exposed[0].remaining;
+    cr_expect(until >= cable->at + cable->wait + 6 * CS_HOUR &&
+              until <= cable->at + cable->length + 6 * CS_HOUR);
+    HAS(lines(plan->closing, plan->n_closing), "'Management Server').FailoverThreshold = 2\n");
+    HAS(lines(plan->preparation, plan->n_preparation), "Management Server cannot fail over");
+}
+
+Test(plan_safety, needs_nothing_that_it_does_not_say)
+{
+    const struct cs_acceptance_plan *plan = plan_of(INIT "generic --windows '2008 R2'");
+    HAS(lines(plan->preparation, plan->n_preparation), "Import-Module FailoverClusters");
+    plan = plan_of("cat scenarios/designs/virtual-server.json");
+    const struct cs_acceptance_test *test = cs_plan_test(plan, "controller");
+    HAS(lines(test->checks, test->n_checks), "In the hypervisor");
+    LACKS(lines(test->checks, test->n_checks), "mpclaim");
+    test = cs_plan_test(plan, "recording-server");
+    cr_expect_str_eq(lines(test->steps, test->n_steps),
+                     "In PowerShell on REC1:\n"
+                     "Stop-Service -Name 'Milestone XProtect Recording Server'\n");
+}
