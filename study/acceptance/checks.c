@@ -11,6 +11,11 @@
 const char cs_health_command[] =
     "@(Get-ClusterNode) + @(Get-ClusterNetworkInterface) | Where-Object { $_.State -ne 'Up' }";
 
+/* SQL Server, Hyper-V, and XProtect's recording servers. */
+static const char services_with_data[] =
+    "Get-Service | Where-Object { $_.Status -eq 'Running' -and $_.Name -match "
+    "'^(MSSQLSERVER$|MSSQL\\$|vmms$)|Recording Server|Failover Server' }";
+
 static void say(const struct cs_planner *planner, struct cs_instructions *to,
                 enum cs_fixed_text text, const char *command)
 {
@@ -146,9 +151,7 @@ static void check_for_other_software(const struct cs_planner *planner, struct cs
         disturbs_nodes |= cs_drill_reach(&planner->drills[i]) == CS_REACH_NODE;
     }
     if (disturbs_nodes) {
-        say(planner, to, CS_T_PLAN_CHECK_SOFTWARE,
-            "Get-Service | Where-Object { $_.Status -eq 'Running' -and $_.Name -match "
-            "'^(MSSQLSERVER$|MSSQL\\$|vmms$)' }");
+        say(planner, to, CS_T_PLAN_CHECK_SOFTWARE, services_with_data);
     }
 }
 
@@ -286,7 +289,10 @@ void cs_drill_checks(const struct cs_planner *planner, const struct cs_drill *dr
     if (planner->design->n_nodes > 1 && (reach == CS_REACH_NODE || reach == CS_REACH_DRAIN)) {
         check_node(planner, drill, &checks);
     }
-    if (kind == CS_DRILL_KILL || kind == CS_DRILL_FAIL) {
+    if (kind == CS_DRILL_SERVER || (kind == CS_DRILL_RESTART && planner->design->n_nodes == 1)) {
+        cs_instruct(planner, &checks, cs_drill_say(planner, drill, CS_T_PLAN_CHECK_SERVER),
+                    services_with_data);
+    } else if (kind == CS_DRILL_KILL || kind == CS_DRILL_FAIL) {
         check(planner, drill, &checks, CS_T_PLAN_CHECK_SERVICE,
               "Get-ClusterResource -Name {name} | Get-ClusterParameter -Name ServiceName");
     } else if (kind == CS_DRILL_WITNESS_DISK || kind == CS_DRILL_WITNESS) {

@@ -220,7 +220,9 @@ Test(plan_safety, needs_nothing_that_it_does_not_say)
     const struct cs_acceptance_plan *plan = plan_of(INIT "generic --windows '2008 R2'");
     HAS(lines(plan->preparation, plan->n_preparation), "Import-Module FailoverClusters");
     plan = plan_of("cat scenarios/designs/virtual-server.json");
-    const struct cs_acceptance_test *test = cs_plan_test(plan, "controller");
+    const struct cs_acceptance_test *test = cs_plan_test(plan, "restart-server");
+    HAS(lines(test->checks, test->n_checks), "SERVER must run no database");
+    test = cs_plan_test(plan, "controller");
     HAS(lines(test->checks, test->n_checks), "In the hypervisor");
     LACKS(lines(test->checks, test->n_checks), "mpclaim");
     test = cs_plan_test(plan, "recording-server");
