@@ -72,6 +72,11 @@ static void review_text(const struct cs_design_review *review, struct cs_arena *
                        priority_text(check->priority), check->id, finding->found,
                        finding->what_to_do, check->source);
         cs_paper_text(paper, 0, ink_of(check->priority), line.bytes);
+        if (finding->remedy != NULL && finding->remedy->n_changes > 0) {
+            cs_paper_text(paper, 2, CS_INK_FAINT,
+                          cs_arena_printf(arena, "%s. %s.", cs_check_remedy(arena, finding->remedy),
+                                          finding->remedy->title));
+        }
     }
     for (size_t i = 0; i < review->n_gaps; i++) {
         cs_paper_text(paper, 0, CS_INK_DOUBT,
@@ -168,6 +173,7 @@ static int review_files(const struct cs_args *args, const bool chosen[CS_CHECKS]
         }
         struct cs_design_review *result = cs_design_review_of(args->arena, review, chosen);
         if (shows_remedies(args)) {
+            cs_review_add_remedies(args->arena, source, review, result);
             cs_review_add_costs(args->arena, source, result);
         }
         status = cs_worse(status,

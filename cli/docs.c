@@ -10,6 +10,7 @@
 #include "models/run.h"
 #include "scenarios/check/check.h"
 #include "sim/kernel/machine.h"
+#include "study/advice/advice.h"
 
 static const char *scope_name(enum cs_scope scope)
 {
@@ -450,18 +451,13 @@ static int command(const struct cs_args *args)
         const char *name;
         document *write;
     } pages[] = {
-        {"machines", cs_document_machines},
-        {"properties", cs_document_properties},
-        {"rules", cs_oracle_document},
-        {"checks", cs_check_document},
-        {"actions", cs_document_actions},
+        {"machines", cs_document_machines},     {"properties", cs_document_properties},
+        {"rules", cs_oracle_document},          {"checks", cs_check_document},
+        {"remedies", cs_remedies_document},     {"actions", cs_document_actions},
         {"scenarios", cs_document_actions}, /* its name in version 1.0 */
-        {"trace", cs_document_kinds},
-        {"man", cs_document_man},
-        {"completion", cs_document_completion},
-        {"components", cs_document_components},
-        {"exceptions", document_exceptions},
-        {"failures", document_failures},
+        {"trace", cs_document_kinds},           {"man", cs_document_man},
+        {"completion", cs_document_completion}, {"components", cs_document_components},
+        {"exceptions", document_exceptions},    {"failures", document_failures},
     };
     const char *names[CS_LEN(pages)];
     struct cs_text out = {0};
@@ -502,6 +498,7 @@ const struct cs_command cs_command_docs = {
             "- failures: random failures and their repair times\n"
             "- rules: documented outcomes that runs are checked against\n"
             "- checks: checks of designs\n"
+            "- remedies: what commands recommend, with the ids for prices\n"
             "- actions: actions of scenarios\n"
             "- exceptions: rules that random scenarios may violate\n"
             "- trace: record types of traces\n"
@@ -511,8 +508,8 @@ const struct cs_command cs_command_docs = {
     .options = options,
     .least = 1,
     .most = 1,
-    .words = "machines properties components failures rules checks actions exceptions trace man "
-             "completion",
+    .words = "machines properties components failures rules checks remedies actions exceptions "
+             "trace man completion",
     .run = command,
     .is_minor = true,
 };

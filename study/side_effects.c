@@ -56,14 +56,25 @@ static bool is_disk_witness(const struct cs_design *design)
     return design->witness != CS_NONE && design->resources[design->witness].disk != CS_NONE;
 }
 
-/* Whether `part`, a step in a design with a mirror or teamed network, is the failure of the first
- * array, switch or adapter, and `whole` that of the same thing in a design that has only one. */
+/* Whether `part`, a step in a design with redundant parts, is the failure of the first array,
+ * controller, route, switch or adapter, and `whole` that of the same thing in a design that has
+ * only one. */
 static bool is_first_part(const struct cs_design *redundant, const struct cs_action_spec *part,
                           const struct cs_design *simple, const struct cs_action_spec *whole)
 {
     if (part->verb == CS_V_FAIL_ARRAY) {
         return part->array == 0 && whole->verb == CS_V_FAIL_STORAGE &&
                !simple->infrastructure.mirror.present;
+    }
+    if (part->verb == CS_V_FAIL_CONTROLLER) {
+        return part->controller == 0 && redundant->n_controllers > 1 &&
+               whole->verb == CS_V_FAIL_STORAGE && simple->n_controllers == 0 &&
+               !simple->infrastructure.mirror.present;
+    }
+    if (part->verb == CS_V_CUT_ROUTE) {
+        return whole->verb == CS_V_CUT_LINK && whole->domain == part->domain &&
+               whole->to_domain == part->to_domain &&
+               cs_link_routes(simple, whole->domain, whole->to_domain) == 1;
     }
     bool is_adapter = part->verb == CS_V_FAIL_ADAPTER && whole->verb == CS_V_PULL_CABLE &&
                       whole->node != CS_NONE &&

@@ -5,13 +5,16 @@
 #include "reports/story/folders.h"
 #include "study/advice/advice.h"
 
-/* The higher, the earlier. Errors must be corrected whatever their impact; of the rest, a loss of
- * recording comes first among its equals. */
-static int urgency(enum cs_check_id id)
+/* The higher, the earlier. Errors must be corrected whatever their impact, and a harmful setting
+ * costs nothing to correct; of the rest, a loss of recording comes first among its equals. */
+static int urgency(const struct cs_finding *finding)
 {
-    const struct cs_check *check = &cs_checks[id];
-    return (check->severity == CS_SEVERITY_ERROR ? 100 : 0) + 10 * check->impact +
-           (check->severity == CS_SEVERITY_WARNING ? 2 : 0) + (id == CS_K_XP_FAILOVER_RECORDER);
+    const struct cs_check *check = &cs_checks[finding->check];
+    return (check->severity == CS_SEVERITY_ERROR ? 200
+            : cs_is_free_to_correct(finding)     ? 100
+                                                 : 0) +
+           10 * check->impact + (check->severity == CS_SEVERITY_WARNING ? 2 : 0) +
+           (finding->check == CS_K_XP_FAILOVER_RECORDER);
 }
 
 /* The most urgent check with findings that are not yet added; CS_CHECKS: none is left. */
@@ -19,11 +22,14 @@ static enum cs_check_id next_check(const struct cs_review *review,
                                    struct cs_design_check *const checks[CS_CHECKS])
 {
     enum cs_check_id next = CS_CHECKS;
+    int most = 0;
     for (size_t i = 0; i < review->n_findings; i++) {
-        enum cs_check_id id = review->sorted[i]->check;
-        if (checks[id] != NULL && checks[id]->n_findings == 0 &&
-            (next == CS_CHECKS || urgency(id) > urgency(next))) {
-            next = id;
+        const struct cs_finding *finding = review->sorted[i];
+        const struct cs_design_check *check = checks[finding->check];
+        int own = check != NULL && check->n_findings == 0 ? urgency(finding) : 0;
+        if (own > most) {
+            next = finding->check;
+            most = own;
         }
     }
     return next;
@@ -44,7 +50,8 @@ static void add_findings(struct cs_design_review *result, const struct cs_review
                 .path = finding->path,
                 .found = finding->found,
                 .plain = id == CS_K_ASSUMED_UNSAID ? review->unsaid : finding->found,
-                .what_to_do = check->what_to_do};
+                .what_to_do = check->what_to_do,
+                .is_free = cs_is_free_to_correct(finding)};
             result->n_findings++;
             result->of[check->priority]++;
             check->n_findings++;
@@ -114,6 +121,25 @@ struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struc
                                                       value->source};
     }
     return result;
+}
+
+void cs_review_add_remedies(struct cs_arena *arena, const struct cs_source *source,
+                            const struct cs_review *found, struct cs_design_review *review)
+{
+    const struct cs_design *design = cs_source_design(arena, source, CS_NO_CHANGES, NULL);
+    if (design == NULL) {
+        return;
+    }
+    const struct cs_advice *const *remedies = cs_advise_findings(arena, source, design, found);
+    for (size_t i = 0; i < found->n_findings; i++) {
+        for (size_t j = 0; remedies[i] != NULL && j < review->n_findings; j++) {
+            struct cs_design_finding *finding = &review->findings[j];
+            if (finding->path == found->sorted[i]->path &&
+                finding->check->id == cs_checks[found->sorted[i]->check].id) {
+                finding->remedy = remedies[i];
+            }
+        }
+    }
 }
 
 void cs_review_add_costs(struct cs_arena *arena, const struct cs_source *source,

@@ -11,6 +11,11 @@
 struct cs_design_review *cs_design_review_of(struct cs_arena *arena, const struct cs_review *review,
                                              const bool *chosen);
 
+/* Gives the findings their remedies of the catalogue. `review` was made of `found`, which is that
+ * of the source. Does nothing if the design cannot be simulated. */
+void cs_review_add_remedies(struct cs_arena *arena, const struct cs_source *source,
+                            const struct cs_review *found, struct cs_design_review *review);
+
 /* Simulates the remedies that are a change of settings, and notes in their findings which outage
  * they lengthen. Does nothing if the design cannot be simulated, or came from a pipe. */
 void cs_review_add_costs(struct cs_arena *arena, const struct cs_source *source,

@@ -82,6 +82,13 @@ static const char *place_of(const struct screen *screen, const struct cs_design_
                                  (unsigned)finding->line);
 }
 
+const char *cs_check_remedy(struct cs_arena *arena, const struct cs_advice *remedy)
+{
+    return CS_FILLED(arena, cs_language_find("en"),
+                     remedy->price == NULL ? CS_T_REVIEW_REMEDY : CS_T_REVIEW_REMEDY_PRICED,
+                     {"id", remedy->id}, {"price", remedy->price});
+}
+
 static void print_findings(struct cs_paper *paper, const struct screen *screen,
                            const struct cs_review_summary *summary)
 {
@@ -92,10 +99,13 @@ static void print_findings(struct cs_paper *paper, const struct screen *screen,
     }
     for (size_t i = 0; i < summary->n_checks; i++) {
         const struct cs_review_item *item = &summary->checks[i];
+        const struct cs_advice *remedy = item->first->remedy;
         const struct cs_cell cells[] = {
             {item->numbers, width, CS_INK_FAINT},
-            {cs_arena_printf(screen->arena, "%s, %s: %s. %s.", item->severity,
-                             place_of(screen, item->first), item->found, item->first_step),
+            {cs_arena_printf(screen->arena, "%s, %s: %s. %s%s%s.", item->severity,
+                             place_of(screen, item->first), item->found, item->first_step,
+                             remedy == NULL ? "" : ". ",
+                             remedy == NULL ? "" : cs_check_remedy(screen->arena, remedy)),
              0, CS_INK_PLAIN}};
         if (item->is_key) {
             cs_paper_row(paper, 2, cells, CS_LEN(cells));

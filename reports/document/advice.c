@@ -9,6 +9,18 @@ const char *cs_advice_drawbacks(struct cs_arena *arena, const struct cs_advice *
                : cs_arena_printf(arena, "%s %s", advice->drawback, advice->side_effects->text);
 }
 
+void cs_doc_advice_option(struct cs_document *document, const struct cs_advice *advice)
+{
+    enum { MOST = 16 }; /* changes that anybody would copy from a page */
+    if (advice->n_changes > MOST) {
+        cs_doc_text(document, CS_INK_FAINT,
+                    CS_FILLED(document->arena, document->cover->language, CS_T_ADVICE_LONG_OPTION,
+                              {"count", cs_doc_number(document, advice->n_changes)}));
+    } else if (advice->option[0] != '\0') {
+        cs_doc_command(document, advice->option);
+    }
+}
+
 void cs_doc_advice_list(struct cs_document *document, const struct cs_advice_list *list,
                         enum cs_fixed_text method)
 {
@@ -23,9 +35,7 @@ void cs_doc_advice_list(struct cs_document *document, const struct cs_advice_lis
         cs_doc_facts(document);
         cs_doc_fact(document, CS_T_ADVICE_EFFECT, advice->effect);
         cs_doc_fact(document, CS_T_ADVICE_DRAWBACK, cs_advice_drawbacks(document->arena, advice));
-        if (advice->option[0] != '\0') {
-            cs_doc_command(document, advice->option);
-        }
+        cs_doc_advice_option(document, advice);
     }
 }
 

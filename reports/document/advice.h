@@ -17,4 +17,10 @@ const char *cs_advice_drawbacks(struct cs_arena *arena, const struct cs_advice *
 /* Adds them to a JSON object as its member "recommendations"; nothing when nothing was tried. */
 void cs_advice_json(struct cs_text *out, const struct cs_advice_list *advice);
 
+/* Adds the id, cause, price and announced warnings of a recommendation to a JSON object. */
+void cs_remedy_json(struct cs_text *out, const struct cs_advice *advice);
+
+/* The option of a recommendation, if it has one; of a very long one, where to find it. */
+void cs_doc_advice_option(struct cs_document *document, const struct cs_advice *advice);
+
 #endif

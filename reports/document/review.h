@@ -35,6 +35,8 @@ struct cs_design_finding {
     const char *plain;                 /* the same for who doesn't have the file */
     const char *what_to_do;            /* the remedy of the check, and its cost */
     const struct cs_remedy_cost *cost; /* NULL: none was found, or the remedy wasn't simulated */
+    const struct cs_advice *remedy;    /* of the catalogue, without figures; NULL: it has none */
+    bool is_free;                      /* a flaw of this design that a setting corrects */
 };
 
 /* An assumed value: neither documented nor set by the design. */
@@ -46,7 +48,8 @@ struct cs_design_review {
     const char *file, *title;       /* the design's; the title may be NULL */
     struct cs_design_check *checks; /* those that were run */
     size_t n_checks, n_left_out;    /* by --only */
-    /* Errors first, then by impact and priority. Those of a check follow each other. */
+    /* Errors first, then what is free to correct, then by impact and priority. Those of a check
+     * follow each other. */
     struct cs_design_finding *findings;
     size_t n_findings;
     size_t of[CS_PRIORITIES];      /* findings of each priority */

@@ -160,14 +160,29 @@ static void add_rows(const struct making *making, const struct cs_design_finding
 
 /* ---- What matters most ---- */
 
+static void add_risk(struct cs_review_summary *summary, struct cs_review_item *item)
+{
+    if (!item->is_risk && summary->n_risks < CS_REVIEW_RISKS) {
+        item->is_risk = true;
+        summary->risks[summary->n_risks++] = item;
+    }
+}
+
+/* A harmful setting comes before the recommendations that every such design gets. */
 static void choose_risks(struct cs_review_summary *summary)
 {
     enum { LEAST = 3, MOST = 5 }; /* impacts; below, there is seldom an outage */
+    bool has_errors = summary->n_checks > 0 &&
+                      summary->checks[0].first->check->priority == CS_PRIORITY_ERROR;
+    for (size_t i = 0; !has_errors && i < summary->n_checks; i++) {
+        if (summary->checks[i].first->is_free) {
+            add_risk(summary, &summary->checks[i]);
+        }
+    }
     for (int impact = MOST; impact >= LEAST; impact--) {
-        for (size_t i = 0; i < summary->n_checks && summary->n_risks < CS_REVIEW_RISKS; i++) {
+        for (size_t i = 0; i < summary->n_checks; i++) {
             if (summary->checks[i].first->check->impact == impact) {
-                summary->checks[i].is_risk = true;
-                summary->risks[summary->n_risks++] = &summary->checks[i];
+                add_risk(summary, &summary->checks[i]);
             }
         }
     }
@@ -186,7 +201,8 @@ static void choose_key_items(const struct making *making)
         for (size_t i = 0; i < summary->n_checks; i++) {
             struct cs_review_item *item = &summary->checks[i];
             if ((int)item->first->check->priority == priority) {
-                item->is_key = item->is_risk || count < most[priority];
+                item->is_key = item->is_risk || count < most[priority] ||
+                               (item->first->is_free && count < most[CS_PRIORITY_ERROR]);
                 count += item->is_key && !item->is_risk;
                 left[priority] += item->is_key ? 0 : item->count;
             }

@@ -370,6 +370,19 @@ static void put_side_effects(struct cs_text *out, const struct cs_side_effects *
     cs_text_puts(out, "]}");
 }
 
+void cs_remedy_json(struct cs_text *out, const struct cs_advice *advice)
+{
+    cs_json_text(out, "id", advice->id);
+    cs_json_text(out, "removes", advice->removes);
+    cs_json_integer(out, "purchases", advice->purchases);
+    cs_json_text(out, "price", advice->price);
+    cs_json_begin(out, "announces", "[");
+    for (size_t i = 0; i < advice->n_announces; i++) {
+        cs_json_text(out, NULL, advice->announces[i]);
+    }
+    cs_text_puts(out, "]");
+}
+
 void cs_advice_json(struct cs_text *out, const struct cs_advice_list *advice)
 {
     if (advice == NULL) {
@@ -394,6 +407,7 @@ void cs_advice_json(struct cs_text *out, const struct cs_advice_list *advice)
         }
         cs_text_puts(out, "]");
         cs_json_flag(out, "simulated", one->kind != CS_ADVICE_NOT_SIMULATED);
+        cs_remedy_json(out, one);
         put_side_effects(out, one->side_effects);
         cs_text_puts(out, "}");
     }

@@ -1,6 +1,7 @@
 /* Design reviews for programs: JSON, CSV, JUnit XML. */
 #include <string.h>
 
+#include "reports/document/advice.h"
 #include "reports/formats/csv.h"
 #include "reports/formats/junit.h"
 #include "reports/language/markup.h"
@@ -29,6 +30,16 @@ static void put_finding(struct cs_text *out, const struct cs_design_finding *fin
     cs_json_text(out, "source", finding->check->source);
     cs_json_count(out, "number", finding->number);
     cs_json_integer(out, "impact", finding->check->impact);
+    if (finding->remedy != NULL) {
+        cs_remedy_json(out, finding->remedy);
+        cs_json_text(out, "remedy", finding->remedy->title);
+        cs_json_text(out, "drawback", finding->remedy->drawback);
+        cs_json_begin(out, "changes", "[");
+        for (size_t i = 0; i < finding->remedy->n_changes; i++) {
+            cs_json_text(out, NULL, finding->remedy->changes[i]);
+        }
+        cs_text_puts(out, "]");
+    }
     if (finding->cost != NULL) {
         cs_json_begin(out, "cost", "{");
         cs_json_text(out, "service", finding->cost->service);

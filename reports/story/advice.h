@@ -36,7 +36,16 @@ enum cs_advice_kind {
 
 struct cs_advice {
     enum cs_advice_kind kind;
-    const char *title; /* what to do: "Use a file share witness" */
+    const char *id;      /* in the catalogue, as for "Costs": "witness", "switch:Public" */
+    const char *title;   /* what to do: "Use a file share witness" */
+    const char *removes; /* the cause, a noun phrase: "loss of quorum" */
+    bool corrects_flaw;  /* of this design, such as a harmful setting: it is no general advice */
+    int purchases;       /* things to buy; 0 for a setting */
+    int64_t cents;       /* their price, in hundredths; 0: the design gives none */
+    const char *price;   /* "EUR 6,000"; NULL: the design gives none */
+    /* The checks of the design review that warn only after the change, as the drawback says. */
+    const char *const *announces;
+    size_t n_announces;
     /* "client/Log in": the most important service (without XProtect: role) that a change helps.
      * The same in all of a list. */
     const char *service;

@@ -1,4 +1,6 @@
 /* Checks of recording servers and of the failover recording servers that stand in for them. */
+#include "scenarios/check/recorders.h"
+
 #include <string.h>
 
 #include "scenarios/check/checking.h"
@@ -21,24 +23,21 @@ static bool stands_in_for(const struct cs_component *standby, int recorder)
     return listed;
 }
 
-static struct cs_recorders find_recorders(const struct cs_checking *c)
+static struct cs_recorders find_recorders(struct cs_arena *arena, const struct cs_design *design)
 {
-    const struct cs_design *design = c->design;
     size_t count = (size_t)design->n_components + 1;
     struct cs_recorders all = {.design = design,
-                               .recorders = CS_NEW_ARRAY(c->arena, int, count),
-                               .standbys = CS_NEW_ARRAY(c->arena, int, count),
-                               .items = CS_NEW_ARRAY(c->arena, const cJSON *, count)};
-    const cJSON *item = cs_first(c->xprotect, "Components");
-    for (int i = 0; item != NULL && i < design->n_components; item = item->next, i++) {
-        all.items[i] = item;
+                               .recorders = CS_NEW_ARRAY(arena, int, count),
+                               .standbys = CS_NEW_ARRAY(arena, int, count),
+                               .items = CS_NEW_ARRAY(arena, const cJSON *, count)};
+    for (int i = 0; i < design->n_components; i++) {
         if (design->components[i].type == CS_C_RECORDING_SERVER) {
             all.recorders[all.n_recorders++] = i;
         } else if (design->components[i].type == CS_C_FAILOVER_RECORDING_SERVER) {
             all.standbys[all.n_standbys++] = i;
         }
     }
-    all.covers = CS_NEW_ARRAY(c->arena, bool, (size_t)all.n_standbys *(size_t)all.n_recorders + 1);
+    all.covers = CS_NEW_ARRAY(arena, bool, (size_t)all.n_standbys *(size_t)all.n_recorders + 1);
     for (int s = 0; s < all.n_standbys; s++) {
         for (int r = 0; r < all.n_recorders; r++) {
             all.covers[s * all.n_recorders + r] = stands_in_for(
@@ -170,6 +169,16 @@ static int count_replaced(const struct cs_recorders *all, int domain, int *count
     return replaced;
 }
 
+void cs_recorders_unreplaced(struct cs_arena *arena, const struct cs_design *design, int *by_domain)
+{
+    const struct cs_recorders all = find_recorders(arena, design);
+    for (int d = 0; d < design->infrastructure.n_domains; d++) {
+        int count = 0;
+        int replaced = count_replaced(&all, d, &count);
+        by_domain[d] = count - replaced;
+    }
+}
+
 static void check_pool(struct cs_checking *c, const struct cs_recorders *all)
 {
     const struct cs_infrastructure *places = &c->design->infrastructure;
@@ -198,7 +207,11 @@ static void check_pool(struct cs_checking *c, const struct cs_recorders *all)
 
 void cs_check_recorders(struct cs_checking *c)
 {
-    const struct cs_recorders all = find_recorders(c);
+    const struct cs_recorders all = find_recorders(c->arena, c->design);
+    const cJSON *item = cs_first(c->xprotect, "Components");
+    for (int i = 0; item != NULL && i < c->design->n_components; item = item->next, i++) {
+        all.items[i] = item;
+    }
     for (int r = 0; r < all.n_recorders; r++) {
         CS_FIND_IF(!has_standby_outside(&all, r, CS_NONE), c, CS_K_XP_FAILOVER_RECORDER,
                    all.items[all.recorders[r]], "%s has no failover recording server",

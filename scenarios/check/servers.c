@@ -129,6 +129,23 @@ static void check_controllers(struct cs_checking *c)
     }
 }
 
+/* Monitoring ends hangs, and doesn't see one that is described as a crash. */
+static void check_monitored(struct cs_checking *c)
+{
+    const struct cs_design *design = c->design;
+    for (int i = 0;
+         design->infrastructure.monitoring != CS_MONITORING_NONE && i < design->n_hazards; i++) {
+        const struct cs_hazard *hazard = &design->hazards[i];
+        if (hazard->kind == CS_NONE && hazard->n_strikes > 0 && cs_mentions(hazard->name, "hang")) {
+            CS_FIND_IF(
+                hazard->steps[0].verb == CS_V_KILL_COMPONENT, c, CS_K_SERVER_MONITORED,
+                cs_json_member(c->root, "Monitoring"),
+                "Monitoring does not shorten the failure \"%s\", which is described as a crash",
+                hazard->name);
+        }
+    }
+}
+
 void cs_check_servers(struct cs_checking *c)
 {
     CS_FIND_IF(c->design->n_nodes < 2, c, CS_K_SERVER_TWO, cs_json_member(c->root, "Nodes"),
@@ -137,11 +154,7 @@ void cs_check_servers(struct cs_checking *c)
         cs_find(c, CS_K_SERVER_SINGLE, cs_json_member(c->root, "Computers"),
                 "The Management Server runs on a single server");
     }
-    if (c->single_server && c->design->infrastructure.monitoring != CS_MONITORING_NONE) {
-        cs_find(c, CS_K_SERVER_MONITORED, cs_json_member(c->root, "Monitoring"),
-                "On a single server, monitoring is simulated only for SQL Server, not for a hung "
-                "Management Server");
-    }
+    check_monitored(c);
     check_windows(c);
     check_edition(c);
     check_same(c, "Edition", CS_K_SERVER_EDITIONS);

@@ -8,6 +8,7 @@
 #include "models/run.h"
 #include "oracle/verdict.h"
 #include "reports/story/advice.h"
+#include "scenarios/check/check.h"
 #include "scenarios/reader/source.h"
 #include "study/weak_points/weak_points.h"
 #include "study/years/years.h"
@@ -60,11 +61,25 @@ CS_MUST_USE bool cs_advise_weak_points(struct cs_arena *arena, const struct cs_s
 
 /* ---- Design reviews ---- */
 
+/* The remedy of each finding of `review`, in the order of `sorted`; NULL where the catalogue has
+ * none. One with changes removes the finding; no outage is simulated, so it has no figures or
+ * effect. The design and its review are the source's. All is the arena's. */
+const struct cs_advice *const *cs_advise_findings(struct cs_arena *arena,
+                                                  const struct cs_source *source,
+                                                  const struct cs_design *design,
+                                                  const struct cs_review *review);
+
+/* Whether a setting alone corrects the flaw that the finding is about. */
+bool cs_is_free_to_correct(const struct cs_finding *finding);
+
 /* Simulates the setting that removes a finding of the check ("CHK-…") at `path`, in the source's
  * `design`. *cost is the arena's; NULL if no outage gets longer. Here false means that the remedy
  * is no setting, so that nothing was simulated. */
 bool cs_remedy_cost_find(struct cs_arena *arena, const struct cs_source *source,
                          const struct cs_design *design, const char *check, const char *path,
                          const struct cs_remedy_cost **cost);
+
+/* The page docs/reference/remedies.md. */
+void cs_remedies_document(struct cs_text *out);
 
 #endif

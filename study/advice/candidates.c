@@ -4,29 +4,34 @@
 #include <string.h>
 
 #include "scenarios/reader/override.h"
+#include "study/advice/advice.h"
 #include "study/advice/finders.h"
 
 static const struct kind {
-    const char *name;
-    enum cs_fixed_text title, drawback;
+    enum cs_remedy_id remedy;
     enum cs_check_id check; /* of the finding that it needs; CS_CHECKS: none */
     cs_record_finder *in_record;
-    cs_design_finder *in_design;
+    cs_design_finder *in_design, *in_property;
     cs_cause_finder *in_cause;
     const char *property; /* the setting that removes the finding; NULL: it is none */
     int64_t value;
+    bool is_only_named;
 } kinds[] = {
-#define KIND(id, ...)               {#id, CS_T_ADVICE_##id, CS_T_ADVICE_##id##_BUT, __VA_ARGS__},
+#define KIND(name, ...)             {CS_R_##name, __VA_ARGS__},
 #define RECORD(name, finder)        KIND(name, CS_CHECKS, .in_record = (finder))
 #define REVIEW(name, check, finder) KIND(name, CS_K_##check, .in_design = (finder))
+#define PROPERTY(name, finder)      KIND(name, CS_CHECKS, .in_property = (finder))
 #define DESIGN(name, finder)        KIND(name, CS_CHECKS, .in_design = (finder))
 #define YEARS(name, finder)         KIND(name, CS_CHECKS, .in_cause = (finder))
+#define NAMED(name, check)          KIND(name, CS_K_##check, .is_only_named = true)
 #define FINDING(name, check, setting, to)                                                          \
     KIND(name, CS_K_##check, .property = (setting), .value = (to))
 #include "study/advice/advice.def"
 #undef FINDING
+#undef NAMED
 #undef YEARS
 #undef DESIGN
+#undef PROPERTY
 #undef REVIEW
 #undef RECORD
 #undef KIND
@@ -80,7 +85,7 @@ static size_t longest_list(const struct cs_design *design)
 {
     const int lengths[] = {design->n_components, design->n_networks, design->n_resources,
                            design->n_groups,     design->n_nodes,    design->sql.n_databases};
-    int longest = 0;
+    int longest = CS_POOL_SIZES;
     for (size_t i = 0; i < CS_LEN(lengths); i++) {
         longest = lengths[i] > longest ? lengths[i] : longest;
     }
@@ -90,8 +95,12 @@ static size_t longest_list(const struct cs_design *design)
 /* How many records, places, causes or findings there are for the kind to look at. */
 static size_t count_items(const struct cs_evidence *e, const struct kind *kind)
 {
-    if (kind->check != CS_CHECKS && !cs_review_has(e->review, kind->check)) {
+    if (kind->is_only_named ||
+        (kind->check != CS_CHECKS && !cs_review_has(e->review, kind->check))) {
         return 0;
+    }
+    if (kind->in_property != NULL) {
+        return CS_PROPS;
     }
     if (kind->in_record != NULL) {
         return e->story == NULL ? 0 : e->story->trace->count;
@@ -105,13 +114,15 @@ static size_t count_items(const struct cs_evidence *e, const struct kind *kind)
 static bool propose(const struct cs_evidence *e, const struct kind *kind, size_t item,
                     struct cs_candidate *candidate)
 {
-    *candidate = (struct cs_candidate){.kind = kind->name,
-                                       .finder = kind->in_design,
-                                       .place = (int)item,
-                                       .title = kind->title,
-                                       .drawback = kind->drawback,
-                                       .adds_part = kind->check == CS_CHECKS &&
-                                                    kind->in_design != NULL};
+    *candidate = cs_candidate_of(kind->remedy);
+    candidate->finder = kind->in_design;
+    candidate->place = (int)item;
+    candidate->adds_part = kind->check == CS_CHECKS && kind->in_design != NULL;
+    candidate->is_flaw = kind->check != CS_CHECKS &&
+                         cs_checks[kind->check].severity != CS_SEVERITY_ADVICE;
+    if (kind->in_property != NULL) {
+        return kind->in_property(e, (int)item, candidate);
+    }
     if (kind->in_record != NULL) {
         return kind->in_record(e, &e->story->trace->records[item], candidate);
     }
@@ -126,36 +137,136 @@ static bool propose(const struct cs_evidence *e, const struct kind *kind, size_t
            cs_propose_setting(e, finding->path, kind->property, kind->value, candidate);
 }
 
-static bool is_known(struct cs_candidates found, const struct cs_candidate *candidate)
+static bool is_changed(struct cs_candidates found, const char *path)
 {
-    for (size_t i = 0; i < found.count; i++) {
-        if (cs_same_changes(found.list[i].changes, candidate->changes)) {
-            return true;
+    bool is = false;
+    for (const struct cs_candidate *it = found.list; it < found.list + found.count; it++) {
+        for (size_t i = 0; i < it->changes.count; i++) {
+            is = is || strcmp(it->changes.list[i].path, path) == 0;
         }
     }
-    return false;
+    return is;
+}
+
+/* A default is not proposed for what other candidates set. Of two equal ones, the first learns
+ * whether the other removes a finding. */
+static bool is_known(struct cs_candidates found, const struct cs_candidate *candidate)
+{
+    bool is = candidate->remedy == CS_R_DEFAULT;
+    for (size_t i = 0; is && i < candidate->changes.count; i++) {
+        is = is_changed(found, candidate->changes.list[i].path);
+    }
+    for (size_t i = 0; !is && i < found.count; i++) {
+        is = cs_same_changes(found.list[i].changes, candidate->changes);
+        found.list[i].is_flaw = found.list[i].is_flaw || (is && candidate->is_flaw);
+    }
+    return is;
+}
+
+static bool has_id(struct cs_candidates found, const char *id)
+{
+    bool has = false;
+    for (size_t i = 0; i < found.count; i++) {
+        has = has || strcmp(found.list[i].id, id) == 0;
+    }
+    return has;
+}
+
+static void give_id(struct cs_arena *arena, struct cs_candidates found, struct cs_candidate *c)
+{
+    const char *family = cs_remedies[c->remedy].id;
+    const char *detail = c->detail != NULL           ? c->detail
+                         : c->words.resource != NULL ? c->words.resource
+                                                     : c->words.role;
+    c->id = detail == NULL ? family : cs_arena_printf(arena, "%s:%s", family, detail);
+    for (int number = 2; has_id(found, c->id); number++) {
+        c->id = cs_arena_printf(arena, "%s:%d", family, number);
+    }
+}
+
+bool cs_is_forbidden(const struct cs_design *design, const char *id)
+{
+    bool is = false;
+    for (int i = 0; i < design->wishes.n_forbidden; i++) {
+        is = is || cs_names_remedy(design->wishes.forbidden[i].text, id);
+    }
+    return is;
+}
+
+static struct cs_candidates without_forbidden(const struct cs_design *design,
+                                              struct cs_candidates found)
+{
+    struct cs_candidates allowed = {found.list, 0};
+    for (size_t i = 0; i < found.count; i++) {
+        if (!cs_is_forbidden(design, found.list[i].id)) {
+            allowed.list[allowed.count++] = found.list[i];
+        }
+    }
+    return allowed;
 }
 
 struct cs_candidates cs_candidates_find(const struct cs_evidence *evidence, size_t room)
 {
-    enum { OF_A_KIND = 2 }; /* at most, so that there is room for the others */
+    /* Of a kind, so that there is room for the others. A run has many records of one event. */
+    enum { FOR_RUN = 2, FOR_DESIGN = 8 };
     struct cs_candidates found = {CS_NEW_ARRAY(evidence->arena, struct cs_candidate, room + 1), 0};
     for (const struct kind *kind = kinds; kind < kinds + CS_LEN(kinds); kind++) {
-        size_t most = found.count + OF_A_KIND < room ? found.count + OF_A_KIND : room;
+        bool is_few = kind->in_cause != NULL ||
+                      (evidence->story != NULL && kind->in_property == NULL);
+        size_t most = found.count + (is_few ? FOR_RUN : FOR_DESIGN);
         size_t items = count_items(evidence, kind);
-        for (size_t item = 0; item < items && found.count < most; item++) {
+        for (size_t item = 0; item < items && found.count < most && found.count < room; item++) {
             struct cs_candidate *next = &found.list[found.count];
-            found.count += propose(evidence, kind, item, next) && !is_known(found, next);
+            if (propose(evidence, kind, item, next) && !is_known(found, next)) {
+                give_id(evidence->arena, found, next);
+                found.count++;
+            }
         }
     }
-    return found;
+    return evidence->with_forbidden ? found : without_forbidden(evidence->scenario->design, found);
+}
+
+bool cs_is_simulated(enum cs_remedy_id remedy)
+{
+    bool is = remedy == CS_R_MEASURE;
+    for (const struct kind *kind = kinds; kind < kinds + CS_LEN(kinds); kind++) {
+        is = is || (kind->remedy == remedy && !kind->is_only_named);
+    }
+    return is;
+}
+
+/* Findings below the impact MATTERS seldom cause an outage. */
+bool cs_is_free_to_correct(const struct cs_finding *finding)
+{
+    enum { MATTERS = 3 };
+    const char *point = strrchr(finding->path, '.');
+    bool is = false;
+    for (int i = 0; point != NULL && i < CS_PROPS; i++) {
+        is = is || strcmp(point + 1, cs_props[i].name) == 0;
+    }
+    for (const struct kind *kind = kinds; kind < kinds + CS_LEN(kinds); kind++) {
+        is = is || (kind->check == finding->check &&
+                    cs_remedies[kind->remedy].type == CS_REMEDY_CORRECTION);
+    }
+    const struct cs_check *check = &cs_checks[finding->check];
+    return is && check->severity != CS_SEVERITY_ADVICE && check->impact >= MATTERS;
+}
+
+enum cs_remedy_id cs_remedy_named_by(enum cs_check_id check)
+{
+    for (const struct kind *kind = kinds; kind < kinds + CS_LEN(kinds); kind++) {
+        if (kind->check == check && kind->is_only_named) {
+            return kind->remedy;
+        }
+    }
+    return CS_REMEDIES;
 }
 
 const struct cs_candidate *cs_candidate_for_finding(const struct cs_evidence *evidence,
                                                     const char *check, const char *path)
 {
     for (const struct kind *kind = kinds; kind < kinds + CS_LEN(kinds); kind++) {
-        struct cs_candidate candidate = {.title = kind->title, .drawback = kind->drawback};
+        struct cs_candidate candidate = cs_candidate_of(kind->remedy);
         if (kind->property != NULL && strcmp(cs_checks[kind->check].id, check) == 0 &&
             cs_propose_setting(evidence, path, kind->property, kind->value, &candidate)) {
             struct cs_candidate *kept = CS_NEW(evidence->arena, struct cs_candidate);

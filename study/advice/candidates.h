@@ -7,28 +7,35 @@
 #include "reports/story/advice.h"
 #include "reports/story/story.h"
 #include "scenarios/check/check.h"
+#include "scenarios/check/remedies.h"
 #include "scenarios/reader/source.h"
 
 /* What is known about the downtime that is to be reduced. */
 struct cs_evidence {
     struct cs_arena *arena; /* for all that is found */
     const struct cs_scenario *scenario;
+    const struct cs_source *source;   /* of its design, before any change; may be NULL for a run */
     const struct cs_story *story;     /* of its run; NULL: there was none, but a campaign */
     const struct cs_outages *outages; /* of that story */
     const struct cs_review *review;   /* of its design; NULL: it has none */
     const struct cs_sizing *sizing;   /* of the campaign; NULL: there was none */
-    bool is_example; /* the run stands for the same failure of other recording servers, too */
+    bool is_example;     /* the run stands for all failures of its kind, as a weak point does */
+    bool with_forbidden; /* also find what the design forbids */
 };
 
 /* Fills the placeholders of a recommendation's texts. Names are bare, not "group/…". */
 struct cs_advice_words {
     const char *role, *resource, *name, *other;
     const char *now, *value; /* of the setting: before and after */
+    const char *where;       /* follows the title: "in Room B"; NULL: nothing does */
 };
 
 /* A change that may help. */
 struct cs_candidate {
-    const char *kind; /* its name in advice.def */
+    enum cs_remedy_id remedy;
+    const char *id;     /* that of the remedy, with the detail: "switch:Public" */
+    const char *detail; /* NULL: the resource or role of `words`, if any */
+    int purchases;      /* things to buy */
     /* What found it in the design, and at which place; NULL: it has another reason. */
     bool (*finder)(const struct cs_evidence *e, int place, struct cs_candidate *c);
     int place;
@@ -36,6 +43,7 @@ struct cs_candidate {
     struct cs_advice_words words;
     struct cs_changes changes;
     bool adds_part; /* that the design lacks; else it corrects what is there */
+    bool is_flaw;   /* the design review has an error or warning about what it changes */
 };
 
 struct cs_candidates {
@@ -43,12 +51,21 @@ struct cs_candidates {
     size_t count;
 };
 
-/* At most `room` of them, in the order of advice.def. */
+/* At most `room` of them, in the order of advice.def. Their ids differ. */
 struct cs_candidates cs_candidates_find(const struct cs_evidence *evidence, size_t room);
 
 /* The setting that removes a finding of this check ("CHK-…") at this path; NULL: none. */
 const struct cs_candidate *cs_candidate_for_finding(const struct cs_evidence *evidence,
                                                     const char *check, const char *path);
+
+/* The remedy that a finding of the check names if no change removes it; CS_REMEDIES: none. */
+enum cs_remedy_id cs_remedy_named_by(enum cs_check_id check);
+
+/* Whether advice.def has a change for the remedy. */
+bool cs_is_simulated(enum cs_remedy_id remedy);
+
+/* Whether the design forbids the remedy with this id. */
+bool cs_is_forbidden(const struct cs_design *design, const char *id);
 
 /* Adds a change; `path` is a format. The texts are copied. */
 void cs_candidate_set(struct cs_arena *arena, struct cs_candidate *candidate, const char *value,
@@ -67,8 +84,16 @@ const struct cs_language *cs_advice_language(void);
 const char *cs_advice_text(struct cs_arena *arena, enum cs_fixed_text text,
                            const struct cs_advice_words *words);
 
-/* A recommendation with the candidate's title, drawback, option and changes, and no figures. */
-struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_candidate *candidate);
+/* A candidate with the remedy's id, title and drawback, and no changes. */
+struct cs_candidate cs_candidate_of(enum cs_remedy_id remedy);
+
+/* The remedy's title for no design in particular, with capitals for what it is about. */
+const char *cs_remedy_title(struct cs_arena *arena, enum cs_remedy_id remedy);
+
+/* A recommendation with the candidate's id, texts, changes and price in the design, and no figures.
+ * Without changes it is one that was not simulated. */
+struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_design *design,
+                              const struct cs_candidate *candidate);
 
 /* "3 min 12 s" */
 const char *cs_advice_span(const struct cs_story *story, cs_time span);
@@ -79,15 +104,5 @@ const char *cs_advice_downtime(const struct cs_story *story, cs_time span, bool 
 /* "Log in: 3 min 12 s instead of 33 min 9 s", or what else `text` makes of it. */
 const char *cs_advice_effect(struct cs_arena *arena, enum cs_fixed_text text, const char *name,
                              const char *before, const char *after);
-
-/* What the design says that one of the changes costs; NULL. */
-const struct cs_change_cost *cs_cost_of_changes(const struct cs_design *design,
-                                                struct cs_changes changes);
-
-/* If the design says what the change costs, adds that and the cost of each saved minute to the
- * drawback. `text` is CS_T_ADVICE_COST or CS_T_ADVICE_COST_YEAR. */
-void cs_advice_add_price(struct cs_arena *arena, const struct cs_design *design,
-                         struct cs_changes changes, enum cs_fixed_text text,
-                         struct cs_advice *advice);
 
 #endif

@@ -91,16 +91,41 @@ void cs_allow_no_effect(const struct cs_evidence *e, enum cs_verb_id verb, struc
     }
 }
 
-int cs_count_in_domain(const struct cs_design *design, enum cs_component_id type, int domain,
-                       bool inside)
+void cs_member_add(struct cs_text *object, const char *name, const char *value)
 {
-    int count = 0;
-    for (int i = 0; i < design->n_components; i++) {
-        const struct cs_component *it = &design->components[i];
-        int place = it->computer == CS_NONE
-                        ? CS_NONE
-                        : cs_machine_domain(design, design->n_nodes + it->computer);
-        count += it->type == type && cs_domain_within(design, place, domain) == inside;
+    if (value != NULL) {
+        cs_text_printf(object, "%s\"%s\":", object->length == 0 ? "{" : ",", name);
+        cs_text_json(object, value);
     }
-    return count;
+}
+
+const char *cs_object_end(struct cs_arena *arena, struct cs_text *object)
+{
+    cs_text_puts(object, "}");
+    return cs_text_keep(arena, object);
+}
+
+bool cs_may_happen(const struct cs_evidence *e, enum cs_verb_id verb)
+{
+    bool may = e->story == NULL;
+    for (int i = 0; !may && i < e->scenario->n_actions; i++) {
+        may = e->scenario->actions[i].verb == verb;
+    }
+    return may;
+}
+
+int cs_component_domain(const struct cs_design *design, int component)
+{
+    int computer = design->components[component].computer;
+    return computer == CS_NONE ? CS_NONE : cs_machine_domain(design, design->n_nodes + computer);
+}
+
+int cs_first_component(const struct cs_design *design, enum cs_component_id type)
+{
+    for (int i = 0; i < design->n_components; i++) {
+        if (design->components[i].type == type) {
+            return i;
+        }
+    }
+    return CS_NONE;
 }

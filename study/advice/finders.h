@@ -29,11 +29,14 @@ cs_record_finder cs_propose_restart, cs_propose_failover, cs_propose_no_failover
     cs_propose_no_failback, cs_propose_separate_monitor, cs_propose_short_ttl,
     cs_propose_more_owners;
 cs_design_finder cs_propose_independence, cs_propose_all_owners, cs_propose_start_timeouts,
-    cs_propose_recommended_ttl;
+    cs_propose_recommended_ttl, cs_propose_failback;
 
 /* Proposes the value for the property of what a finding at `path` is about. */
 bool cs_propose_setting(const struct cs_evidence *e, const char *path, const char *property,
                         int64_t value, struct cs_candidate *c);
+
+/* defaults.c; `place` is a property */
+cs_design_finder cs_propose_default;
 
 /* operations.c */
 cs_record_finder cs_propose_start_after_repair, cs_propose_start_after_alert, cs_propose_resume,
@@ -43,20 +46,53 @@ cs_cause_finder cs_propose_faster_repair;
 /* redundancy.c */
 cs_design_finder cs_propose_no_stretched_network, cs_propose_controller, cs_propose_mpio,
     cs_propose_storage_network, cs_propose_heartbeat_network, cs_propose_domain_controller,
-    cs_propose_shared_disk;
+    cs_propose_shared_disk, cs_propose_backups;
 
 /* infrastructure.c */
-cs_design_finder cs_propose_mirror, cs_propose_mirror_witness, cs_propose_switch,
+cs_design_finder cs_propose_mirror, cs_propose_mirror_witness, cs_propose_switch, cs_propose_route,
     cs_propose_monitoring, cs_propose_hypervisor_ha, cs_propose_witness_apart,
-    cs_propose_mirror_witness_apart, cs_propose_nodes_apart, cs_propose_standby_elsewhere;
+    cs_propose_mirror_witness_apart, cs_propose_nodes_apart;
+
+/* The fault domain of the same type in which another node is; else `domain` itself. */
+int cs_twin_domain(const struct cs_design *design, int domain);
+
+/* Another fault domain of the same type for something in `domain`: one that exists, or a new one.
+ * Returns its name; *existing is its number, or CS_NONE. */
+const char *cs_domain_beside(const struct cs_evidence *e, int domain, int *existing,
+                             struct cs_candidate *c);
 
 /* Adds a fault domain of the type, inside `parent` unless that is CS_NONE. Returns its name. */
 const char *cs_add_domain(const struct cs_evidence *e, enum cs_domain_type type, int parent,
                           struct cs_candidate *c);
 
+/* machines.c */
+cs_design_finder cs_propose_node, cs_propose_virtual_machine;
+
+/* Adds a computer in the fault domain, which may be CS_NONE, on the network of its neighbours there
+ * or else on that of the computer `like`. `more` is further members as JSON, or NULL. */
+void cs_add_computer(const struct cs_evidence *e, const char *name, int domain, int like,
+                     const char *more, struct cs_candidate *c);
+
+/* The network of the machines in or around the fault domain, preferably that of computer `like`. */
+int cs_network_at(const struct cs_design *design, int domain, int like);
+
+/* "in Room B", "on HOST2"; NULL for CS_NONE. */
+const char *cs_where(const struct cs_evidence *e, int domain);
+
+/* sql_cluster.c */
+cs_design_finder cs_propose_sql_cluster;
+
+/* Sets the possible owners of a resource, as --set names it, to the first two nodes. */
+void cs_limit_to_two_nodes(const struct cs_evidence *e, const char *role, const char *resource,
+                           struct cs_candidate *c);
+
+/* standbys.c. The places of cs_propose_standbys are pools of growing size. */
+enum { CS_POOL_SIZES = 4 };
+cs_design_finder cs_propose_standbys, cs_propose_hot_standbys, cs_propose_standby_apart,
+    cs_propose_standby_elsewhere;
+
 /* xprotect.c */
-cs_design_finder cs_propose_standby, cs_propose_standby_apart, cs_propose_role_name,
-    cs_propose_certificates, cs_propose_usable_certificate;
+cs_design_finder cs_propose_role_name, cs_propose_certificates, cs_propose_usable_certificate;
 
 /* ---- What they share (evidence.c) ---- */
 
@@ -75,10 +111,14 @@ bool cs_name_resource(const struct cs_evidence *e, const char *subject,
 
 bool cs_review_has(const struct cs_review *review, enum cs_check_id check);
 
-/* How many components of the type are on computers inside the fault domain, or else how many are
- * not. Nothing is inside CS_NONE. */
-int cs_count_in_domain(const struct cs_design *design, enum cs_component_id type, int domain,
-                       bool inside);
+/* Whether the run has an action with the verb. Without a run anything may happen. */
+bool cs_may_happen(const struct cs_evidence *e, enum cs_verb_id verb);
+
+/* The fault domain of a component's computer; CS_NONE. */
+int cs_component_domain(const struct cs_design *design, int component);
+
+/* The first component of the type; CS_NONE. */
+int cs_first_component(const struct cs_design *design, enum cs_component_id type);
 
 /* Whether a machine, network, switch or fault domain has the name. */
 bool cs_name_is_used(const struct cs_design *design, const char *name);
@@ -91,5 +131,11 @@ void cs_allow_no_effect(const struct cs_evidence *e, enum cs_verb_id verb, struc
 
 /* The text as a JSON string. */
 const char *cs_as_json(struct cs_arena *arena, const char *text);
+
+/* Adds a member with a text to a JSON object that starts empty; nothing if `value` is NULL. */
+void cs_member_add(struct cs_text *object, const char *name, const char *value);
+
+/* Ends that object, and moves it to the arena. */
+const char *cs_object_end(struct cs_arena *arena, struct cs_text *object);
 
 #endif

@@ -151,7 +151,7 @@ static bool lost_data_disk(struct incident *it)
 {
     const struct cs_action_spec *fault = cause(it, CS_V_FAIL_DISK);
     if (fault == NULL || fault->disk == cs_disk_of_witness(it->design) ||
-        !shares_data(it->design)) {
+        !shares_data(it->design) || it->design->infrastructure.mirror.present) {
         return false;
     }
     it->words.name = it->design->disks[fault->disk].name;
@@ -162,6 +162,15 @@ static bool lost_storage(struct incident *it)
 {
     return shares_data(it->design) && !it->design->infrastructure.mirror.present &&
            cause(it, CS_V_FAIL_STORAGE) != NULL;
+}
+
+/* A mirror copies what is wrong with a disk or the storage. */
+static bool lost_both_copies(struct incident *it)
+{
+    const struct cs_action_spec *fault = cause(it, CS_V_FAIL_DISK);
+    return it->design->infrastructure.mirror.present && shares_data(it->design) &&
+           ((fault != NULL && fault->disk != cs_disk_of_witness(it->design)) ||
+            cause(it, CS_V_FAIL_STORAGE) != NULL);
 }
 
 static bool password_expired(struct incident *it)
@@ -316,23 +325,6 @@ static bool found_no_host(struct incident *it)
     return obstacle(it, CS_OBSTACLE_NO_HOST) != NULL;
 }
 
-/* More of them only help while the Management Server runs. */
-static bool pool_was_too_small(struct incident *it)
-{
-    const struct cs_action_spec *fault = name_domain(it, CS_V_FAIL_DOMAIN);
-    const struct cs_served *log_in = cs_served_find(it->evidence->outages, "client/Log in");
-    if (fault == NULL || !is_recording(it) || (log_in != NULL && cs_served_is_down(log_in))) {
-        return false;
-    }
-    struct cs_arena *arena = it->evidence->arena;
-    int lost = cs_count_in_domain(it->design, CS_C_RECORDING_SERVER, fault->domain, true);
-    const struct cs_advice_words number = {.value = cs_arena_printf(arena, "%d", lost)};
-    it->words.value = cs_advice_text(
-        arena, lost == 1 ? CS_T_ADVICE_POOL_ONE : CS_T_ADVICE_POOL_MANY, &number);
-    return lost >
-           cs_count_in_domain(it->design, CS_C_FAILOVER_RECORDING_SERVER, fault->domain, false);
-}
-
 /* It had all nodes, the only array or all switches of a network. */
 static bool lost_domain(struct incident *it)
 {
@@ -344,7 +336,8 @@ static bool lost_domain(struct incident *it)
 
 static bool link_was_cut(struct incident *it)
 {
-    return name_domain(it, CS_V_CUT_LINK) != NULL;
+    const struct cs_action_spec *fault = name_domain(it, CS_V_CUT_LINK);
+    return fault != NULL && !it->design->infrastructure.domains[fault->domain].two_routes;
 }
 
 static bool log_was_full(struct incident *it)
@@ -402,10 +395,13 @@ static bool networks_failed_together(struct incident *it)
     return (networks & (networks - 1)) != 0;
 }
 
-/* One of two nodes was away, and then the other one or the witness failed. */
+/* One of two nodes was away, and then the other one or the witness failed. SQL Server Standard
+ * can't use a third node. */
 static bool ran_out_of_nodes(struct incident *it)
 {
+    const struct cs_sql *sql = &it->design->sql;
     if (it->design->n_nodes != 2 || it->design->quorum_type == CS_QUORUM_DISK_ONLY ||
+        (sql->present && sql->resource != CS_NONE && sql->edition == CS_EDITION_STANDARD) ||
         !it->needs_help || !is_fault(it->root.action) ||
         (!lost_quorum(it) && obstacle(it, CS_OBSTACLE_NO_OTHER_NODE) == NULL)) {
         return false;
@@ -597,18 +593,20 @@ static bool reached_failover_limit(struct incident *it)
 
 /* ---- The table ---- */
 
-static const struct remedy {
+static const struct guidance {
+    enum cs_remedy_id remedy;
     enum cs_fixed_text title, drawback, effect;
     bool is_fallback;
     bool (*applies)(struct incident *it);
-} remedies[] = {
-#define ROW(name, effect, is_fallback, applies)                                                    \
-    {CS_T_ADVICE_##name, CS_T_ADVICE_##name##_BUT, CS_T_ADVICE_##effect, is_fallback, applies},
-#define REMEDY(name, effect, applies)   ROW(name, effect, false, applies)
-#define FALLBACK(name, effect, applies) ROW(name, effect, true, applies)
+} table[] = {
+#define ROW(remedy, wording, effect, is_fallback, applies)                                         \
+    {CS_R_##remedy,        CS_T_ADVICE_##wording, CS_T_ADVICE_##wording##_BUT,                     \
+     CS_T_ADVICE_##effect, is_fallback,           applies},
+#define GUIDANCE(remedy, wording, effect, applies) ROW(remedy, wording, effect, false, applies)
+#define FALLBACK(remedy, wording, effect, applies) ROW(remedy, wording, effect, true, applies)
 #include "study/advice/guidance.def"
 #undef FALLBACK
-#undef REMEDY
+#undef GUIDANCE
 #undef ROW
 };
 
@@ -650,18 +648,18 @@ bool cs_guidance_find(const struct cs_evidence *evidence, const struct cs_served
     }
     struct cs_arena *arena = evidence->arena;
     struct incident it = incident_of(evidence, served);
-    for (const struct remedy *remedy = remedies; remedy < remedies + CS_LEN(remedies); remedy++) {
-        if ((is_first || !remedy->is_fallback) && remedy->applies(&it)) {
-            *advice = (struct cs_advice){
-                .kind = CS_ADVICE_NOT_SIMULATED,
-                .title = cs_advice_text(arena, remedy->title, &it.words),
-                .service = served->told->id,
-                .before = served->total,
-                .after = served->total,
-                .effect = CS_FILLED(arena, cs_advice_language(), remedy->effect,
-                                    {"name", served->told->name}),
-                .drawback = cs_advice_text(arena, remedy->drawback, &it.words),
-                .option = ""};
+    for (const struct guidance *row = table; row < table + CS_LEN(table); row++) {
+        struct cs_candidate candidate = cs_candidate_of(row->remedy);
+        if ((is_first || !row->is_fallback) && !cs_is_forbidden(it.design, candidate.id) &&
+            row->applies(&it)) {
+            candidate.title = row->title;
+            candidate.drawback = row->drawback;
+            candidate.words = it.words;
+            *advice = cs_advice_of(arena, it.design, &candidate);
+            advice->service = served->told->id;
+            advice->before = advice->after = served->total;
+            advice->effect = CS_FILLED(arena, cs_advice_language(), row->effect,
+                                       {"name", served->told->name}, {"cause", advice->removes});
             return true;
         }
     }

@@ -1,5 +1,7 @@
-/* Candidates about mirrored storage, redundant switches, monitoring and fault domains. Where a
- * scenario lets the only array, switch or adapter fail, the first of the two fails instead. */
+/* Candidates about mirrored storage, redundant switches and links, monitoring and fault domains.
+ * Where a scenario lets the only array, switch, adapter or route fail, the first of the two fails
+ * instead. */
+#include "models/actions/hazards.h"
 #include "study/advice/finders.h"
 
 static const struct cs_infrastructure *infrastructure_of(const struct cs_evidence *e)
@@ -14,8 +16,7 @@ static const char *domain_name(const struct cs_evidence *e, int domain)
 
 /* ---- Where new parts go ---- */
 
-/* The fault domain of the same type in which another node is; else `domain` itself. */
-static int twin_of(const struct cs_design *design, int domain)
+int cs_twin_domain(const struct cs_design *design, int domain)
 {
     for (int node = 0; domain != CS_NONE && node < design->n_nodes; node++) {
         int other = cs_domain_around(design, cs_machine_domain(design, node),
@@ -85,7 +86,7 @@ bool cs_propose_mirror(const struct cs_evidence *e, int place, struct cs_candida
     const char *mirror = "{}";
     if (domain != CS_NONE) {
         mirror = cs_arena_printf(e->arena, "{\"Arrays\":[%s,%s]}", part(e, "Array 1", domain),
-                                 part(e, "Array 2", twin_of(design, domain)));
+                                 part(e, "Array 2", cs_twin_domain(design, domain)));
         cs_candidate_set(e->arena, c, "null", "Storage.FaultDomain");
     }
     cs_candidate_set(e->arena, c, mirror, "Storage.Mirror");
@@ -146,12 +147,12 @@ bool cs_propose_switch(const struct cs_evidence *e, int place, struct cs_candida
          !(design->xprotect.has_camera_network && design->xprotect.camera_network == place))) {
         return false;
     }
-    const char *network = c->words.name = design->networks[place].name;
+    const char *network = c->words.name = c->detail = design->networks[place].name;
     const char *prefix = cs_arena_printf(e->arena, "%.100s switch ", network);
     const char *second = cs_unused_name(e, prefix, 2);
     if (first != CS_NONE) {
         const struct cs_switch *only = &design->infrastructure.switches[first];
-        cs_candidate_set(e->arena, c, part(e, second, twin_of(design, only->domain)),
+        cs_candidate_set(e->arena, c, part(e, second, cs_twin_domain(design, only->domain)),
                          "Networks[%s].Switches[+]", network);
         return fail_switch_instead(e, place, only->name, c);
     }
@@ -165,19 +166,11 @@ bool cs_propose_switch(const struct cs_evidence *e, int place, struct cs_candida
 
 /* ---- Monitoring and the hypervisor ---- */
 
-static bool has_verb(const struct cs_evidence *e, enum cs_verb_id verb)
-{
-    bool has = e->story == NULL;
-    for (int i = 0; !has && i < e->scenario->n_actions; i++) {
-        has = e->scenario->actions[i].verb == verb;
-    }
-    return has;
-}
-
 bool cs_propose_monitoring(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     enum cs_monitoring now = infrastructure_of(e)->monitoring;
-    if (place > 0 || now == CS_MONITORING_RESTART || !has_verb(e, CS_V_HANG_SERVICE)) {
+    if (place > 0 || now == CS_MONITORING_RESTART ||
+        !(cs_may_happen(e, CS_V_HANG_SERVICE) || cs_may_happen(e, CS_V_HANG_COMPONENT))) {
         return false;
     }
     if (now == CS_MONITORING_NONE) {
@@ -187,28 +180,27 @@ bool cs_propose_monitoring(const struct cs_evidence *e, int place, struct cs_can
     }
     cs_allow_no_effect(e, CS_V_KILL_SERVICE, c);
     cs_allow_no_effect(e, CS_V_REPAIR_SERVICE, c);
+    cs_allow_no_effect(e, CS_V_REPAIR_COMPONENT, c);
     return true;
 }
 
 bool cs_propose_hypervisor_ha(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     if (place > 0 || cs_count_domains(e->scenario->design, CS_DOMAIN_HOST) < 2 ||
-        infrastructure_of(e)->hypervisor.restarts || !has_verb(e, CS_V_FAIL_DOMAIN)) {
+        infrastructure_of(e)->hypervisor.restarts || !cs_may_happen(e, CS_V_FAIL_DOMAIN)) {
         return false;
     }
     cs_candidate_set(e->arena, c, "true", "Hypervisor.HighAvailability");
+    if (!infrastructure_of(e)->hypervisor.shared_datastore) {
+        if (e->scenario->design->storage == NULL) {
+            cs_candidate_set(e->arena, c, "{\"Name\":\"Datastore\"}", "Storage");
+        }
+        cs_candidate_set(e->arena, c, "Shared", "Hypervisor.Datastore");
+    }
     return true;
 }
 
-/* ---- Things that fail together ---- */
-
-static int outermost(const struct cs_design *design, int domain)
-{
-    while (domain != CS_NONE && design->infrastructure.domains[domain].parent != CS_NONE) {
-        domain = design->infrastructure.domains[domain].parent;
-    }
-    return domain;
-}
+/* ---- A second route between two sites or rooms ---- */
 
 static bool has_node_or_array(const struct cs_design *design, int domain)
 {
@@ -221,6 +213,82 @@ static bool has_node_or_array(const struct cs_design *design, int domain)
         has = has || cs_domain_within(design, cs_machine_domain(design, node), domain);
     }
     return has;
+}
+
+/* Whether more than a witness is there. */
+static bool has_servers(const struct cs_design *design, int domain)
+{
+    bool has = has_node_or_array(design, domain);
+    for (int i = 0; !has && i < design->n_components; i++) {
+        has = cs_domain_within(design, cs_component_domain(design, i), domain);
+    }
+    return has;
+}
+
+static bool joins(const struct cs_action_spec *action, int one, int other)
+{
+    return (action->domain == one && action->to_domain == other) ||
+           (action->domain == other && action->to_domain == one);
+}
+
+/* Whether a cut of the link is among the failures, and matters. */
+static bool is_cut(const struct cs_evidence *e, int one, int other)
+{
+    const struct cs_design *design = e->scenario->design;
+    const struct cs_domain *all = design->infrastructure.domains;
+    bool is = e->story == NULL && all[one].parent == all[other].parent &&
+              has_servers(design, one) && has_servers(design, other);
+    for (int i = 0; e->story != NULL && i < e->scenario->n_actions; i++) {
+        const struct cs_action_spec *action = &e->scenario->actions[i];
+        is = is ||
+             (action->verb == CS_V_CUT_LINK && !action->of_hazard && joins(action, one, other));
+    }
+    return is;
+}
+
+static void add_route(const struct cs_evidence *e, int one, int other, struct cs_candidate *c)
+{
+    c->words.other = domain_name(e, other);
+    c->words.name = domain_name(e, one);
+    c->detail = cs_arena_printf(e->arena, "%s-%s", c->words.name, c->words.other);
+    cs_candidate_set(e->arena, c, "2", "FaultDomains[%s].Routes", c->words.name);
+    cs_candidate_set(e->arena, c, "2", "FaultDomains[%s].Routes", c->words.other);
+    for (int i = 0; i < e->scenario->n_actions; i++) {
+        const struct cs_action_spec *action = &e->scenario->actions[i];
+        bool is_fault = action->verb == CS_V_CUT_LINK;
+        if ((is_fault || action->verb == CS_V_MEND_LINK) && !action->of_hazard &&
+            joins(action, one, other)) {
+            cs_candidate_set(e->arena, c, is_fault ? "CutRoute" : "MendRoute", "actions[%d].do", i);
+        }
+    }
+}
+
+/* `place` counts the links that can be cut. */
+bool cs_propose_route(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    const struct cs_infrastructure *all = &design->infrastructure;
+    for (int one = 0; place < CS_LINKED_MOST && one < all->n_domains; one++) {
+        enum cs_domain_type type = all->domains[one].type;
+        bool has_links = type <= CS_DOMAIN_ROOM && cs_has_links_in_pairs(design, type);
+        for (int other = one + 1; has_links && other < all->n_domains; other++) {
+            if (all->domains[other].type == type && is_cut(e, one, other) && place-- == 0) {
+                add_route(e, one, other, c);
+                return cs_link_routes(design, one, other) == 1;
+            }
+        }
+    }
+    return false;
+}
+
+/* ---- Things that fail together ---- */
+
+static int outermost(const struct cs_design *design, int domain)
+{
+    while (domain != CS_NONE && design->infrastructure.domains[domain].parent != CS_NONE) {
+        domain = design->infrastructure.domains[domain].parent;
+    }
+    return domain;
 }
 
 /* The name of a room beside all others for a witness, or of a site if it is in one now. One is
@@ -276,18 +344,21 @@ bool cs_propose_mirror_witness_apart(const struct cs_evidence *e, int place, str
     return true;
 }
 
-/* Another fault domain of the same type for something in `domain`: one that exists, or a new one.
- */
-static const char *domain_beside(const struct cs_evidence *e, int domain, struct cs_candidate *c)
+const char *cs_domain_beside(const struct cs_evidence *e, int domain, int *existing,
+                             struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
     const struct cs_domain *all = design->infrastructure.domains;
     for (int i = 0; i < design->infrastructure.n_domains; i++) {
         if (i != domain && all[i].type == all[domain].type &&
             !cs_domain_within(design, cs_witness_domain(design), i)) {
+            *existing = i;
+            c->words.where = cs_advice_text(e->arena, CS_T_ADVICE_TO,
+                                            &(struct cs_advice_words){.name = all[i].name});
             return all[i].name;
         }
     }
+    *existing = CS_NONE;
     return cs_add_domain(e, all[domain].type, all[domain].parent, c);
 }
 
@@ -302,30 +373,8 @@ bool cs_propose_nodes_apart(const struct cs_evidence *e, int place, struct cs_ca
     }
     c->words.name = design->nodes[place].name;
     c->words.now = domain_name(e, domain);
-    cs_candidate_set(e->arena, c, domain_beside(e, domain, c), "Nodes[%s].FaultDomain",
-                     c->words.name);
-    return true;
-}
-
-/* `place`: of a failover recording server that is where its recording server is. */
-bool cs_propose_standby_elsewhere(const struct cs_evidence *e, int place, struct cs_candidate *c)
-{
-    const struct cs_design *design = e->scenario->design;
-    const struct cs_component *standby = place < design->n_components ? &design->components[place]
-                                                                      : NULL;
-    if (standby == NULL || standby->type != CS_C_FAILOVER_RECORDING_SERVER ||
-        standby->stands_in_for == CS_NONE || standby->computer == CS_NONE) {
-        return false;
-    }
-    int recorder = design->components[standby->stands_in_for].computer;
-    int domain = cs_machine_domain(design, design->n_nodes + standby->computer);
-    if (recorder == CS_NONE || domain == CS_NONE ||
-        cs_machine_domain(design, design->n_nodes + recorder) != domain) {
-        return false;
-    }
-    c->words.name = design->computers[standby->computer].name;
-    c->words.now = domain_name(e, domain);
-    cs_candidate_set(e->arena, c, domain_beside(e, domain, c), "Computers[%s].FaultDomain",
+    int other = CS_NONE;
+    cs_candidate_set(e->arena, c, cs_domain_beside(e, domain, &other, c), "Nodes[%s].FaultDomain",
                      c->words.name);
     return true;
 }

@@ -180,6 +180,8 @@ static struct cs_advice advice_of(const struct cs_story *story, const struct dec
                                           .value = cs_advice_span(story, value->ends[1])};
     return (struct cs_advice){
         .kind = CS_ADVICE_MEASURE,
+        .id = cs_remedies[CS_R_MEASURE].id,
+        .removes = cs_remedies[CS_R_MEASURE].cause,
         .title = cs_advice_text(story->arena, CS_T_ADVICE_MEASURE, &words),
         .service = decision->service,
         .before = decision->longest[0],

@@ -73,6 +73,55 @@ bool cs_propose_no_failback(const struct cs_evidence *e, const struct cs_record 
     return true;
 }
 
+/* The first node beside the array that serves at first, if another node is elsewhere; CS_NONE. */
+static int node_beside_storage(const struct cs_design *design)
+{
+    const struct cs_mirror *mirror = &design->infrastructure.mirror;
+    int storage = mirror->present ? mirror->arrays[0].domain : cs_storage_domain(design);
+    int place = cs_domain_around(design, storage, CS_DOMAIN_ROOM);
+    place = place == CS_NONE ? cs_domain_around(design, storage, CS_DOMAIN_SITE) : place;
+    int beside = CS_NONE;
+    bool is_spread = false;
+    for (int node = design->n_nodes - 1; node >= 0; node--) {
+        bool is_there = cs_domain_within(design, cs_machine_domain(design, node), place);
+        beside = is_there ? node : beside;
+        is_spread = is_spread || !is_there;
+    }
+    return is_spread ? beside : CS_NONE;
+}
+
+/* The owner of the cluster's own role wins the witness after a cut link, so it returns, too. */
+bool cs_propose_failback(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    enum { FROM = 2, UNTIL = 4 }; /* o'clock, as ADVICE_FAILBACK_ON_BUT says; assumed to be quiet */
+    const struct cs_design *design = e->scenario->design;
+    int home = place == 0 && cs_may_happen(e, CS_V_CUT_LINK) ? node_beside_storage(design)
+                                                             : CS_NONE;
+    bool is_implied = design->witness_disk != CS_NONE || design->witness_network != CS_NONE;
+    for (int i = 0; home != CS_NONE && i < design->n_groups; i++) {
+        const struct cs_group *role = &design->groups[i];
+        if (role->props[CS_P_AUTO_FAILBACK_TYPE].value == 1) {
+            continue;
+        }
+        c->words.name = design->nodes[home].name;
+        if (role->is_core && is_implied) {
+            cs_candidate_set(
+                e->arena, c,
+                cs_arena_printf(e->arena, "{\"Name\":%s}", cs_as_json(e->arena, role->name)),
+                "Groups[+]");
+        }
+        cs_candidate_set(e->arena, c,
+                         cs_arena_printf(e->arena, "[%s]", cs_as_json(e->arena, c->words.name)),
+                         "Groups[%s].PreferredOwners", role->name);
+        cs_candidate_set(e->arena, c, "1", "Groups[%s].AutoFailbackType", role->name);
+        cs_candidate_set(e->arena, c, decimal(e, FROM), "Groups[%s].FailbackWindowStart",
+                         role->name);
+        cs_candidate_set(e->arena, c, decimal(e, UNTIL), "Groups[%s].FailbackWindowEnd",
+                         role->name);
+    }
+    return c->changes.count > 0;
+}
+
 /* A monitor that hangs is ended with all resources in it. */
 bool cs_propose_separate_monitor(const struct cs_evidence *e, const struct cs_record *record,
                                  struct cs_candidate *c)

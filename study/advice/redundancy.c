@@ -1,4 +1,5 @@
-/* Candidates about storage, networks and domain controllers. */
+/* Candidates about storage, backups, networks and domain controllers. */
+#include "reports/language/numbers.h"
 #include "study/advice/finders.h"
 
 enum { NOT_USED = 0, HEARTBEATS = 1, CLIENTS = 3 }; /* the Role of a network */
@@ -34,22 +35,17 @@ bool cs_propose_storage_network(const struct cs_evidence *e, int place, struct c
     return true;
 }
 
-static bool fails_controller(const struct cs_scenario *scenario)
-{
-    for (int i = 0; i < scenario->n_actions; i++) {
-        if (scenario->actions[i].verb == CS_V_FAIL_CONTROLLER) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* In a run in which no controller fails, a second one could only change the timing by accident. */
+/* In a run in which no controller fails, a second one could only change the timing by accident. A
+ * weak point with storage whose controller isn't described includes the failures of that one. */
 bool cs_propose_controller(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    if (design->n_disks == 0 || design->n_controllers > 1 || place > 0 ||
-        (e->story != NULL && !fails_controller(e->scenario))) {
+    bool is_used = design->n_disks > 0 || design->infrastructure.hypervisor.shared_datastore;
+    bool is_included = e->is_example && design->n_controllers == 0 &&
+                       !design->infrastructure.mirror.present &&
+                       cs_may_happen(e, CS_V_FAIL_STORAGE);
+    if (design->storage == NULL || !is_used || design->n_controllers > 1 || place > 0 ||
+        !(is_included || cs_may_happen(e, CS_V_FAIL_CONTROLLER))) {
         return false;
     }
     if (design->n_controllers == 0) {
@@ -92,6 +88,31 @@ bool cs_propose_shared_disk(const struct cs_evidence *e, int place, struct cs_ca
         }
     }
     return false;
+}
+
+/* As often as the strictest target for data loss asks. */
+bool cs_propose_backups(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    cs_time allowed = CS_NEVER;
+    for (int i = 0; place == 0 && e->story == NULL && i < design->n_targets; i++) {
+        const struct cs_service_target *target = &design->targets[i];
+        if (target->n_databases > 0 && target->data_loss >= CS_MINUTE &&
+            target->data_loss < allowed) {
+            allowed = target->data_loss / CS_MINUTE * CS_MINUTE;
+        }
+    }
+    for (int i = 0; allowed != CS_NEVER && i < design->sql.n_databases; i++) {
+        const struct cs_database *database = &design->sql.databases[i];
+        cs_time interval = database->props[CS_P_BACKUP_INTERVAL].value;
+        if (!database->is_tempdb && !database->is_system && (interval == 0 || interval > allowed)) {
+            cs_candidate_set(e->arena, c,
+                             cs_arena_printf(e->arena, "%dm", (int)(allowed / CS_MINUTE)),
+                             "SqlServer.Databases[%s].BackupInterval", database->name);
+            c->words.value = cs_say_span(e->arena, (double)allowed);
+        }
+    }
+    return c->changes.count > 0;
 }
 
 /* ---- Networks ---- */
@@ -137,15 +158,20 @@ bool cs_propose_no_stretched_network(const struct cs_evidence *e, int place, str
 
 /* ---- The domain ---- */
 
+/* It goes to another place than the first, if nodes are in one. */
 bool cs_propose_domain_controller(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
-    if (place > 0) {
+    const struct cs_design *design = e->scenario->design;
+    int first = 0;
+    while (first < design->n_computers && !design->computers[first].domain_controller) {
+        first++;
+    }
+    if (place > 0 || first == design->n_computers) {
         return false;
     }
-    cs_candidate_set(
-        e->arena, c,
-        cs_arena_printf(e->arena, "{\"Name\":\"%s\",\"DomainController\":true,\"DnsServer\":true}",
-                        cs_unused_name(e, "DC", 2)),
-        "Computers[+]");
+    int domain = cs_twin_domain(design, cs_machine_domain(design, design->n_nodes + first));
+    c->words.where = cs_where(e, domain);
+    cs_add_computer(e, cs_unused_name(e, "DC", 2), domain, first,
+                    "\"DomainController\":true,\"DnsServer\":true", c);
     return true;
 }

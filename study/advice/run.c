@@ -7,6 +7,7 @@
 #include "models/actions/hazards.h"
 #include "oracle/oracle.h"
 #include "study/advice/guidance.h"
+#include "study/advice/prices.h"
 #include "study/replications.h"
 #include "study/side_effects.h"
 
@@ -93,7 +94,12 @@ static const void *run_trial(void *context, size_t job, struct cs_arena *arena)
                                                   options.replication);
     trial->saved = advisor->total - add_up(advisor, story, trial->downtime);
     if (trial->saved > 0) {
-        compare_verdicts(advisor->run->judgement, cs_oracle_judge(arena, story->trace), trial);
+        const struct cs_judgement *judgement = cs_oracle_judge(arena, story->trace);
+        compare_verdicts(advisor->run->judgement, judgement, trial);
+        for (size_t i = 0; i < advisor->services.count; i++) {
+            trial->misses[i] =
+                cs_importance_in(judgement, advisor->services.list[i].served).misses_target;
+        }
     }
     return NULL;
 }
@@ -108,6 +114,7 @@ static bool run_trials(struct advisor *advisor, size_t room)
         trials->list[trials->count] = (struct cs_trial){
             .candidate = &candidates.list[i],
             .scenario = cs_changed_run(arena, advisor->run, candidates.list[i].changes),
+            .misses = CS_NEW_ARRAY(arena, bool, advisor->services.count),
             .downtime = CS_NEW_ARRAY(arena, struct cs_downtime, advisor->services.count)};
         trials->count += trials->list[trials->count].scenario != NULL;
     }
@@ -207,7 +214,7 @@ static size_t keep_useful(struct advisor *advisor)
             break;
         }
     }
-    cs_trials_rank(useful);
+    cs_trials_rank(advisor->run->scenario->design, useful);
     trials->count = 0;
     for (size_t i = 0; i < useful.count; i++) {
         if (!has_alternative(*trials, &useful.list[i])) {
@@ -240,15 +247,21 @@ static void recommend(struct advisor *advisor, const struct cs_trial *trial, siz
 {
     const struct cs_importance service = advisor->services.list[place];
     const struct cs_changes changes = trial->candidate->changes;
-    struct cs_advice advice = cs_advice_of(advisor->arena, trial->candidate);
+    struct cs_advice advice = cs_advice_of(advisor->arena, advisor->run->scenario->design,
+                                           trial->candidate);
     advice.fixes = trial->fixes;
     advice.service = service.served->told->id;
     advice.before = service.served->total;
     advice.after = trial->downtime[place].total;
     advice.saved = trial->saved;
     advice.effect = effect_on(advisor, service, trial->downtime[place]);
-    cs_advice_add_price(advisor->arena, advisor->run->scenario->design, changes, CS_T_ADVICE_COST,
-                        &advice);
+    if (trial->misses[place]) {
+        advice.effect = CS_FILLED(advisor->arena, cs_advice_language(), CS_T_ADVICE_STILL_MISSED,
+                                  {"effect", advice.effect});
+    }
+    cs_advice_announce(advisor->arena, &trial->review, &advice);
+    cs_advice_add_price(advisor->arena, advisor->run->scenario->design, trial->candidate,
+                        CS_T_ADVICE_COST, &advice);
     if (cs_design_changes(advisor->arena, changes).count > 0) {
         advice.side_effects = cs_side_effects_ask(tests, trial->scenario->design);
         advisor->is_solved = advisor->is_solved || advice.after <= advice.before / 2;
@@ -270,9 +283,11 @@ static bool confirm(struct advisor *advisor)
     seeded.seed = run->options.seed;
     struct cs_side_effect_tests *tests = cs_side_effect_tests_new(advisor->arena, &seeded);
     for (size_t i = 0; i < advisor->trials.count && advisor->result->count < CS_ADVICE_SHOWN; i++) {
-        const struct cs_trial *trial = &advisor->trials.list[i];
+        struct cs_trial *trial = &advisor->trials.list[i];
         cs_time median = 0;
-        if (!cs_review_accepts(run->source, advisor->evidence.review, trial->candidate->changes)) {
+        trial->review = cs_review_change_of(advisor->arena, run->source, advisor->evidence.review,
+                                            trial->candidate->changes);
+        if (!trial->review.is_accepted) {
             continue;
         }
         if (!find_median(advisor, trial, &median)) {

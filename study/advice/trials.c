@@ -4,6 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "study/advice/prices.h"
+
 static int by_use(const void *a, const void *b)
 {
     const struct cs_trial *left = a;
@@ -17,9 +19,26 @@ static int by_use(const void *a, const void *b)
     return (left->candidate > right->candidate) - (left->candidate < right->candidate);
 }
 
-void cs_trials_rank(struct cs_trials trials)
+static bool is_about_equal(const struct cs_trial *trial, const struct cs_trial *best)
+{
+    return trial->fixes == best->fixes && trial->gain >= best->gain - best->gain / 4;
+}
+
+void cs_trials_rank(const struct cs_design *design, struct cs_trials trials)
 {
     qsort(trials.list, trials.count, sizeof *trials.list, by_use);
+    for (size_t i = 0; design->n_costs > 0 && i < trials.count; i++) {
+        size_t cheapest = i;
+        for (size_t j = i + 1; j < trials.count && is_about_equal(&trials.list[j], &trials.list[i]);
+             j++) {
+            if (cs_is_cheaper(design, trials.list[j].candidate, trials.list[cheapest].candidate)) {
+                cheapest = j;
+            }
+        }
+        const struct cs_trial trial = trials.list[cheapest];
+        memmove(&trials.list[i + 1], &trials.list[i], (cheapest - i) * sizeof trial);
+        trials.list[i] = trial;
+    }
 }
 
 bool cs_is_notable(cs_time difference, cs_time downtime)
@@ -43,16 +62,58 @@ static size_t count_objections(const struct cs_review *review)
     return review == NULL ? SIZE_MAX : count;
 }
 
-bool cs_review_accepts(const struct cs_source *source, const struct cs_review *own,
-                       struct cs_changes changes)
+struct cs_review_change cs_reviews_compare(struct cs_arena *arena, const struct cs_review *own,
+                                           const struct cs_review *changed)
 {
-    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    changes = cs_design_changes(arena, changes);
-    bool accepts = changes.count == 0 ||
-                   count_objections(cs_source_review(arena, source, changes, NULL)) <=
-                       count_objections(own);
-    cs_arena_free(arena);
-    return accepts;
+    struct cs_review_change change = {.adds_error = changed == NULL};
+    int more[CS_CHECKS] = {0};
+    size_t count = changed == NULL ? 0 : changed->n_findings;
+    for (size_t i = 0; i < count; i++) {
+        more[changed->sorted[i]->check]++;
+    }
+    for (size_t i = 0; own != NULL && i < own->n_findings; i++) {
+        more[own->sorted[i]->check]--;
+    }
+    change.warnings = CS_NEW_ARRAY(arena, const char *, count + 1);
+    for (size_t i = 0; i < count; i++) {
+        const struct cs_finding *finding = changed->sorted[i];
+        const struct cs_check *check = &cs_checks[finding->check];
+        if (more[finding->check] > 0 && check->severity == CS_SEVERITY_WARNING) {
+            change.warnings[change.n_warnings++] = check->id;
+            change.text = CS_FILLED(arena, cs_advice_language(),
+                                    change.text == NULL ? CS_T_ADVICE_WARNS : CS_T_ADVICE_WARNS_TOO,
+                                    {"before", change.text}, {"found", finding->found},
+                                    {"check", check->id});
+        }
+        change.adds_error = change.adds_error ||
+                            (more[finding->check] > 0 && check->severity == CS_SEVERITY_ERROR);
+        more[finding->check] = 0;
+    }
+    change.is_accepted = !change.adds_error && count_objections(changed) <= count_objections(own);
+    return change;
+}
+
+struct cs_review_change cs_review_change_of(struct cs_arena *arena, const struct cs_source *source,
+                                            const struct cs_review *own, struct cs_changes changes)
+{
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    changes = cs_design_changes(scratch, changes);
+    const struct cs_review_change change =
+        changes.count == 0
+            ? (struct cs_review_change){.is_accepted = true}
+            : cs_reviews_compare(arena, own, cs_source_review(scratch, source, changes, NULL));
+    cs_arena_free(scratch);
+    return change;
+}
+
+void cs_advice_announce(struct cs_arena *arena, const struct cs_review_change *change,
+                        struct cs_advice *advice)
+{
+    advice->announces = change->warnings;
+    advice->n_announces = change->n_warnings;
+    if (change->text != NULL) {
+        advice->drawback = cs_arena_printf(arena, "%s %s", advice->drawback, change->text);
+    }
 }
 
 /* ---- Runs with a trace ---- */
@@ -74,8 +135,8 @@ bool cs_is_outage_target(const struct cs_expect_verdict *verdict)
     return verdict->expect != NULL && strcmp(verdict->expect->what, "target-outage") == 0;
 }
 
-static struct cs_importance importance_of(const struct cs_served *served,
-                                          const struct cs_judgement *judgement)
+struct cs_importance cs_importance_in(const struct cs_judgement *judgement,
+                                      const struct cs_served *served)
 {
     struct cs_importance importance = {.served = served};
     for (size_t i = 0; judgement != NULL && i < judgement->expectation_count; i++) {
@@ -106,7 +167,7 @@ struct cs_ranked_services cs_services_rank(struct cs_arena *arena, const struct 
         for (size_t i = 0; i < outages->count; i++) {
             const struct cs_served *served = &outages->served[i];
             if (served->kind == kinds[k] && served->known && !served->told->is_core_group) {
-                services.list[services.count++] = importance_of(served, judgement);
+                services.list[services.count++] = cs_importance_in(judgement, served);
             }
         }
     }

@@ -9,6 +9,15 @@
 #include "study/advice/candidates.h"
 #include "study/simulator.h"
 
+/* What a change does to the design review. */
+struct cs_review_change {
+    bool adds_error;       /* or the changed design doesn't load */
+    bool is_accepted;      /* no new error, and no more findings that are likely to cause outages */
+    const char **warnings; /* the ids of the checks with more warnings than before */
+    size_t n_warnings;
+    const char *text; /* a sentence about those; NULL: there are none */
+};
+
 struct cs_trial {
     const struct cs_candidate *candidate;
     const struct cs_scenario *scenario; /* with the change */
@@ -17,6 +26,8 @@ struct cs_trial {
     cs_time gain, saved;            /* less downtime of the measured service; of all */
     struct cs_downtime *downtime;   /* of a run, by service */
     const struct cs_sizing *sizing; /* of a campaign of full length */
+    struct cs_review_change review;
+    bool *misses; /* of a run, by service: a limit for its outages is still missed */
 };
 
 struct cs_trials {
@@ -24,16 +35,26 @@ struct cs_trials {
     size_t count;
 };
 
-/* What fixes most comes first, then the largest gain; else as in advice.def. */
-void cs_trials_rank(struct cs_trials trials);
+/* What fixes most comes first, then the largest gain; else as in advice.def. If the design has
+ * prices, the cheapest of those with about the same gain comes first. */
+void cs_trials_rank(const struct cs_design *design, struct cs_trials trials);
 
 /* Whether a difference to a downtime is worth a change, or speaks against one. */
 bool cs_is_notable(cs_time difference, cs_time downtime);
 
-/* Whether a review of the changed design has no more findings that are likely to cause outages than
- * `own`, that of the source's design. */
-bool cs_review_accepts(const struct cs_source *source, const struct cs_review *own,
-                       struct cs_changes changes);
+/* ---- The design review ---- */
+
+/* Compares the review of a changed design, which may be NULL, with `own`. It is the arena's. */
+struct cs_review_change cs_reviews_compare(struct cs_arena *arena, const struct cs_review *own,
+                                           const struct cs_review *changed);
+
+/* The same for the source's design with the changes. */
+struct cs_review_change cs_review_change_of(struct cs_arena *arena, const struct cs_source *source,
+                                            const struct cs_review *own, struct cs_changes changes);
+
+/* Adds the new warnings to the recommendation and to its drawback. */
+void cs_advice_announce(struct cs_arena *arena, const struct cs_review_change *change,
+                        struct cs_advice *advice);
 
 /* ---- Runs with a trace ---- */
 
@@ -43,6 +64,10 @@ const struct cs_story *cs_trial_story(struct cs_arena *arena, const struct cs_sc
 
 /* Whether it is a target for the longest outage. */
 bool cs_is_outage_target(const struct cs_expect_verdict *verdict);
+
+/* Whether the service has such a target in the judgement, which may be NULL, and misses it. */
+struct cs_importance cs_importance_in(const struct cs_judgement *judgement,
+                                      const struct cs_served *served);
 
 /* What people use or, in a cluster without such services, its roles. */
 struct cs_ranked_services {

@@ -19,7 +19,8 @@ struct design {
     struct cs_scenario scenario;          /* its design is NULL if the change can't be made */
     const struct cs_catalogue *catalogue; /* NULL for the design as it is */
     struct cs_simulator *simulator;
-    enum { NOT_REVIEWED, ACCEPTED, REJECTED } review;
+    bool is_reviewed;
+    struct cs_review_change review;
     struct design *next;
 };
 
@@ -68,13 +69,16 @@ static struct design *design_with(struct advisor *advisor, struct cs_changes cha
     return *place;
 }
 
-static bool is_accepted(const struct advisor *advisor, struct design *design)
+static bool is_accepted(const struct advisor *advisor, struct design *design,
+                        struct cs_trial *trial)
 {
-    if (design->review == NOT_REVIEWED) {
-        bool accepts = cs_review_accepts(advisor->source, advisor->review, design->changes);
-        design->review = accepts ? ACCEPTED : REJECTED;
+    if (!design->is_reviewed) {
+        design->review = cs_review_change_of(advisor->arena, advisor->source, advisor->review,
+                                             design->changes);
+        design->is_reviewed = true;
     }
-    return design->review == ACCEPTED;
+    trial->review = design->review;
+    return design->review.is_accepted;
 }
 
 /* ---- Replays without a trace ---- */
@@ -83,6 +87,7 @@ static bool is_accepted(const struct advisor *advisor, struct design *design)
 static bool replay(const struct advisor *advisor, const struct design *design,
                    const struct row *row, uint32_t replication)
 {
+    cs_simulator_place(design->simulator, row->variant.placement);
     cs_simulator_begin(design->simulator, row->variant.replication + replication);
     for (size_t i = 0; i < row->variant.n_faults; i++) {
         struct cs_injection fault = row->variant.faults[i];
@@ -186,12 +191,20 @@ static bool try_change(struct advisor *advisor, const struct row *row, struct cs
     return (cs_is_notable(trial->gain, outage->downtime) || trial->downtime->total == 0 ||
             meets_target(outage, *trial->downtime)) &&
            !harms_others(advisor, design, row) && helps_again(advisor, design, row, trial->gain) &&
-           is_accepted(advisor, design);
+           is_accepted(advisor, design, trial);
 }
 
 /* ---- Rows ---- */
 
-/* Correcting a flaw that removes the row comes before buying more redundancy. */
+/* A second controller removes only that part of a storage's failures which is the controller's. */
+static bool is_for_part(const struct advisor *advisor, const struct cs_trial *trial)
+{
+    return trial->candidate->remedy == CS_R_CONTROLLER &&
+           advisor->own.scenario.design->n_controllers == 0;
+}
+
+/* Correcting a flaw that removes the row comes before buying more redundancy. Any other correction
+ * that helps is among those that are shown. */
 static void put_correction_first(struct cs_trials trials)
 {
     for (size_t i = 0; i < trials.count; i++) {
@@ -199,6 +212,15 @@ static void put_correction_first(struct cs_trials trials)
         if (trial.fixes > 0 && !trial.candidate->adds_part) {
             memmove(trials.list + 1, trials.list, i * sizeof trial);
             trials.list[0] = trial;
+            return;
+        }
+    }
+    for (size_t i = 0; i < trials.count; i++) {
+        const struct cs_trial trial = trials.list[i];
+        if (cs_remedies[trial.candidate->remedy].type == CS_REMEDY_CORRECTION) {
+            size_t place = i < CS_ADVICE_SHOWN ? i : CS_ADVICE_SHOWN - 1;
+            memmove(trials.list + place + 1, trials.list + place, (i - place) * sizeof trial);
+            trials.list[place] = trial;
             return;
         }
     }
@@ -218,25 +240,46 @@ static struct cs_trials find_trials(struct advisor *advisor, const struct row *r
         *trial = (struct cs_trial){.candidate = candidate,
                                    .downtime = CS_NEW(arena, struct cs_downtime)};
         trials.count += candidate->changes.count > 0 && try_change(advisor, row, trial);
+        trial->gain -= is_for_part(advisor, trial) ? trial->gain / 6 : 0; /* ControllerFailure */
     }
-    cs_trials_rank(trials);
+    cs_trials_rank(advisor->own.scenario.design, trials);
     put_correction_first(trials);
     return trials;
+}
+
+/* "3 min 12 s", or "until repair" for an outage that outlasts the replay. */
+static const char *length_of(const struct row *row, struct cs_downtime downtime)
+{
+    static const enum cs_fixed_text ends[CS_RECOVERIES] = {
+        [CS_RECOVERY_MANUAL] = CS_T_ADVICE_UNTIL_MANUAL,
+        [CS_RECOVERY_REPAIR] = CS_T_ADVICE_UNTIL_REPAIR,
+        [CS_RECOVERY_NONE] = CS_T_ADVICE_UNTIL_NEVER};
+    enum cs_recovery recovery = row->finding->recovery;
+    return downtime.lasts && row->outage == row->finding->outages &&
+                   recovery != CS_RECOVERY_AUTOMATIC
+               ? cs_advice_language()->texts[ends[recovery]]
+               : cs_advice_downtime(row->story, downtime.total, downtime.lasts);
 }
 
 static struct cs_advice advice_of(const struct advisor *advisor, const struct row *row,
                                   const struct cs_trial *trial)
 {
     const struct cs_weak_outage *outage = row->outage;
-    struct cs_advice advice = cs_advice_of(advisor->arena, trial->candidate);
+    struct cs_advice advice = cs_advice_of(advisor->arena, advisor->own.scenario.design,
+                                           trial->candidate);
+    cs_advice_announce(advisor->arena, &trial->review, &advice);
     advice.service = outage->service->id;
     advice.before = outage->downtime;
     advice.after = trial->downtime->total;
     advice.saved = trial->saved;
     advice.effect = cs_advice_effect(
         advisor->arena, CS_T_ADVICE_FROM_TO, outage->service->name,
-        cs_advice_downtime(row->story, advice.before, outage->lasts),
+        length_of(row, (struct cs_downtime){.total = advice.before, .lasts = outage->lasts}),
         cs_advice_downtime(row->story, advice.after, trial->downtime->lasts));
+    if (is_for_part(advisor, trial)) {
+        advice.effect = CS_FILLED(advisor->arena, cs_advice_language(), CS_T_ADVICE_IF_CONTROLLER,
+                                  {"effect", advice.effect});
+    }
     advice.side_effects = cs_side_effects_ask(advisor->tests, trial->scenario->design);
     return advice;
 }
@@ -258,11 +301,16 @@ static void advise(struct advisor *advisor, const struct row *row, struct cs_adv
 {
     const struct cs_weak_service *service = row->outage->service;
     const struct cs_served *served = cs_served_find(row->outages, service->id);
-    struct cs_evidence evidence = {advisor->scratch, row->scenario, row->story, row->outages,
-                                   advisor->review,  NULL,          true};
+    struct cs_evidence evidence = {.arena = advisor->scratch,
+                                   .scenario = row->scenario,
+                                   .story = row->story,
+                                   .outages = row->outages,
+                                   .review = advisor->review,
+                                   .is_example = true};
     const struct cs_trials trials = find_trials(advisor, row, &evidence);
     for (size_t i = 0; i < trials.count && advice->count < CS_ADVICE_SHOWN; i++) {
-        if (i == 0 || trials.list[i].saved != trials.list[i - 1].saved) {
+        if (i == 0 || trials.list[i].saved != trials.list[i - 1].saved ||
+            trials.list[i].candidate->purchases > 0) {
             advice->list[advice->count++] = advice_of(advisor, row, &trials.list[i]);
         }
     }
@@ -274,19 +322,18 @@ static void advise(struct advisor *advisor, const struct row *row, struct cs_adv
 }
 
 /* Whatever else helps, a latent failure does no harm if it is repaired in time. */
-static struct cs_advice alert_on(struct cs_arena *arena, const struct cs_weak_finding *finding)
+static struct cs_advice alert_on(const struct advisor *advisor,
+                                 const struct cs_weak_finding *finding)
 {
     const struct cs_weak_outage *outage = finding->outages;
-    const struct cs_advice_words words = {.name = finding->steps[0].failure->title};
-    return (struct cs_advice){.kind = CS_ADVICE_NOT_SIMULATED,
-                              .title = cs_advice_text(arena, CS_T_ADVICE_LATENT, &words),
-                              .service = outage->service->id,
-                              .before = outage->downtime,
-                              .after = outage->downtime,
-                              .effect = CS_FILLED(arena, cs_advice_language(), CS_T_ADVICE_SHORTENS,
-                                                  {"name", outage->service->name}),
-                              .drawback = cs_advice_text(arena, CS_T_ADVICE_LATENT_BUT, &words),
-                              .option = ""};
+    struct cs_candidate alert = cs_candidate_of(CS_R_LATENT);
+    alert.words.name = finding->steps[0].failure->title;
+    struct cs_advice advice = cs_advice_of(advisor->arena, advisor->own.scenario.design, &alert);
+    advice.service = outage->service->id;
+    advice.before = advice.after = outage->downtime;
+    advice.effect = CS_FILLED(advisor->arena, cs_advice_language(), CS_T_ADVICE_UNTRIED,
+                              {"name", outage->service->name}, {"cause", advice.removes});
+    return advice;
 }
 
 /* For the row's service. If that recovers as fast as it can, for the first one that stays down. */
@@ -305,8 +352,9 @@ static bool advise_row(void *context, size_t job, const void *result)
     if (advice->count == 0 && row.outage != outages && row.outage->lasts) {
         advise(advisor, &row, advice);
     }
-    if (row.finding->kind == CS_WEAK_LATENT) {
-        advice->list[advice->count++] = alert_on(advisor->arena, row.finding);
+    if (row.finding->kind == CS_WEAK_LATENT &&
+        !cs_is_forbidden(advisor->own.scenario.design, cs_remedies[CS_R_LATENT].id)) {
+        advice->list[advice->count++] = alert_on(advisor, row.finding);
     }
     return true;
 }

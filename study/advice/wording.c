@@ -1,10 +1,9 @@
-/* The texts of a recommendation: its title, effect, option and price. */
-#include <inttypes.h>
+/* The texts of a recommendation: its title, effect and option. */
 #include <string.h>
 
 #include "reports/language/shell.h"
 #include "scenarios/reader/override.h"
-#include "study/advice/candidates.h"
+#include "study/advice/prices.h"
 
 const struct cs_language *cs_advice_language(void)
 {
@@ -27,7 +26,37 @@ const char *cs_advice_text(struct cs_arena *arena, enum cs_fixed_text text,
                      {"other", brief(words->other)}, {"now", words->now}, {"value", words->value});
 }
 
-struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_candidate *candidate)
+struct cs_candidate cs_candidate_of(enum cs_remedy_id remedy)
+{
+    static const enum cs_fixed_text texts[CS_REMEDIES][2] = {
+#define REMEDY(name, ...) {CS_T_ADVICE_##name, CS_T_ADVICE_##name##_BUT},
+#include "scenarios/check/remedies.def"
+    };
+    return (struct cs_candidate){.remedy = remedy,
+                                 .id = cs_remedies[remedy].id,
+                                 .purchases = cs_remedies[remedy].type == CS_REMEDY_PURCHASE,
+                                 .title = texts[remedy][0],
+                                 .drawback = texts[remedy][1]};
+}
+
+const char *cs_remedy_title(struct cs_arena *arena, enum cs_remedy_id remedy)
+{
+    static const struct cs_advice_words any = {"ROLE", "RESOURCE", "NAME", "OTHER",
+                                               "OLD",  "NEW",      NULL};
+    return cs_advice_text(arena, cs_candidate_of(remedy).title, &any);
+}
+
+static const char *title_of(struct cs_arena *arena, const struct cs_candidate *candidate)
+{
+    const char *title = cs_advice_text(arena, candidate->title, &candidate->words);
+    return candidate->words.where == NULL
+               ? title
+               : CS_FILLED(arena, cs_advice_language(), CS_T_ADVICE_PLACED, {"title", title},
+                           {"where", candidate->words.where});
+}
+
+struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_design *design,
+                              const struct cs_candidate *candidate)
 {
     const char **changes = CS_NEW_ARRAY(arena, const char *, candidate->changes.count + 1);
     struct cs_text options = {0};
@@ -39,8 +68,18 @@ struct cs_advice cs_advice_of(struct cs_arena *arena, const struct cs_candidate 
         cs_text_free(&unquoted);
     }
     const char *option = cs_text_keep(arena, &options);
+    const struct cs_remedy *remedy = &cs_remedies[candidate->remedy];
+    const struct cs_change_cost *cost = cs_cost_of(design, candidate);
+    int64_t cents = cs_cents_of(cost, candidate);
     return (struct cs_advice){
-        .title = cs_advice_text(arena, candidate->title, &candidate->words),
+        .kind = candidate->changes.count > 0 ? CS_ADVICE_CHANGE : CS_ADVICE_NOT_SIMULATED,
+        .id = cs_arena_text(arena, candidate->id, strlen(candidate->id)),
+        .removes = remedy->cause,
+        .corrects_flaw = candidate->is_flaw || candidate->remedy == CS_R_DEFAULT,
+        .purchases = candidate->purchases,
+        .cents = cents,
+        .price = cost == NULL ? NULL : cs_price_text(arena, cost, cents),
+        .title = title_of(arena, candidate),
         .drawback = cs_advice_text(arena, candidate->drawback, &candidate->words),
         .option = option + (option[0] == ' '),
         .changes = changes,
@@ -67,54 +106,4 @@ const char *cs_advice_effect(struct cs_arena *arena, enum cs_fixed_text text, co
 {
     return CS_FILLED(arena, cs_advice_language(), text, {"name", name}, {"before", before},
                      {"after", after});
-}
-
-/* ---- Prices ---- */
-
-/* Whether the last name in the path is this one: "FailoverThreshold" in
- * "Groups[App].FailoverThreshold", "Networks" in "Networks[+]". */
-static bool is_change_of(struct cs_change change, const char *member)
-{
-    const char *point = strrchr(change.path, '.');
-    const char *last = point == NULL ? change.path : point + 1;
-    size_t length = strlen(member);
-    return strncmp(last, member, length) == 0 &&
-           (last[length] == '\0' || strcmp(last + length, "[+]") == 0);
-}
-
-/* "EUR 17": without hundredths from 100 on. */
-static const char *amount(struct cs_arena *arena, const struct cs_change_cost *cost, int64_t cents)
-{
-    int64_t whole = (cents + 50) / 100;
-    return cents >= 10000
-               ? cs_arena_printf(arena, "%s%" PRId64 "%s", cost->before, whole, cost->after)
-               : cs_arena_printf(arena, "%s%" PRId64 ".%02d%s", cost->before, cents / 100,
-                                 (int)(cents % 100), cost->after);
-}
-
-const struct cs_change_cost *cs_cost_of_changes(const struct cs_design *design,
-                                                struct cs_changes changes)
-{
-    for (int i = 0; i < design->n_costs; i++) {
-        for (size_t j = 0; j < changes.count; j++) {
-            if (is_change_of(changes.list[j], design->costs[i].change)) {
-                return &design->costs[i];
-            }
-        }
-    }
-    return NULL;
-}
-
-void cs_advice_add_price(struct cs_arena *arena, const struct cs_design *design,
-                         struct cs_changes changes, enum cs_fixed_text text,
-                         struct cs_advice *advice)
-{
-    const struct cs_change_cost *cost = cs_cost_of_changes(design, changes);
-    int64_t minutes = (advice->before - advice->after + CS_MINUTE / 2) / CS_MINUTE;
-    if (cost != NULL) {
-        int64_t each = cost->cents / (minutes < 1 ? 1 : minutes);
-        advice->drawback = CS_FILLED(arena, cs_advice_language(), text,
-                                     {"drawback", advice->drawback}, {"cost", cost->text},
-                                     {"each", amount(arena, cost, each)});
-    }
 }

@@ -7,12 +7,13 @@
 #include "reports/language/numbers.h"
 #include "study/advice/advice.h"
 #include "study/advice/finders.h"
+#include "study/advice/prices.h"
 #include "study/advice/trials.h"
 
 enum {
     SAMPLE = 10, /* a change is first tried in so many times fewer years … */
     LEAST = 50,  /* … but in so many replications, if there are */
-    CANDIDATES = 12
+    CANDIDATES = 32
 };
 
 /* The campaign that recommendations are for. */
@@ -36,6 +37,7 @@ static struct cs_trials find_trials(const struct cs_source *source, struct basel
     const struct cs_evidence evidence = {
         .arena = arena,
         .scenario = own.years->scenario,
+        .source = source,
         .review = cs_source_review(arena, source, CS_NO_CHANGES, NULL),
         .sizing = own.sizing};
     const struct cs_candidates candidates = cs_candidates_find(&evidence, CANDIDATES);
@@ -44,10 +46,12 @@ static struct cs_trials find_trials(const struct cs_source *source, struct basel
         const struct cs_changes changes = candidates.list[i].changes;
         const struct cs_scenario *scenario = cs_source_campaign(arena, source, changes, NULL);
         if (scenario != NULL && is_comparable(own.years, scenario->design) &&
-            !cs_spares_witness(evidence.scenario->design, scenario->design) &&
-            cs_review_accepts(source, evidence.review, changes)) {
-            trials.list[trials.count++] = (struct cs_trial){.candidate = &candidates.list[i],
-                                                            .scenario = scenario};
+            !cs_spares_witness(evidence.scenario->design, scenario->design)) {
+            trials.list[trials.count] = (struct cs_trial){
+                .candidate = &candidates.list[i],
+                .scenario = scenario,
+                .review = cs_review_change_of(arena, source, evidence.review, changes)};
+            trials.count += trials.list[trials.count].review.is_accepted;
         }
     }
     return trials;
@@ -141,7 +145,7 @@ static bool simulate(struct baseline own, struct cs_trial *trial)
 /* ---- The answer ---- */
 
 /* The best of those that help. */
-static struct cs_trials keep_useful(struct cs_trials trials)
+static struct cs_trials keep_useful(struct baseline own, struct cs_trials trials)
 {
     struct cs_trials useful = {trials.list, 0};
     for (size_t i = 0; i < trials.count; i++) {
@@ -149,7 +153,7 @@ static struct cs_trials keep_useful(struct cs_trials trials)
             useful.list[useful.count++] = trials.list[i];
         }
     }
-    cs_trials_rank(useful);
+    cs_trials_rank(own.years->scenario->design, useful);
     useful.count = useful.count < CS_ADVICE_SHOWN ? useful.count : CS_ADVICE_SHOWN;
     return useful;
 }
@@ -158,7 +162,7 @@ static struct cs_advice advice_of(struct baseline own, const struct cs_trial *tr
 {
     struct cs_arena *arena = own.years->arena;
     const struct cs_sizing_service *before = &own.sizing->services[own.sizing->headline];
-    struct cs_advice advice = cs_advice_of(arena, trial->candidate);
+    struct cs_advice advice = cs_advice_of(arena, own.years->scenario->design, trial->candidate);
     advice.service = before->subject;
     advice.before = before->budget_us;
     advice.after = find_service(trial->sizing, before->subject)->budget_us;
@@ -167,8 +171,9 @@ static struct cs_advice advice_of(struct baseline own, const struct cs_trial *tr
     advice.effect = cs_advice_effect(arena, CS_T_ADVICE_FROM_TO_YEAR, cs_story_name(advice.service),
                                      cs_say_span(arena, (double)advice.before),
                                      cs_say_span(arena, (double)advice.after));
-    cs_advice_add_price(arena, own.years->scenario->design, trial->candidate->changes,
-                        CS_T_ADVICE_COST_YEAR, &advice);
+    cs_advice_announce(arena, &trial->review, &advice);
+    cs_advice_add_price(arena, own.years->scenario->design, trial->candidate, CS_T_ADVICE_COST_YEAR,
+                        &advice);
     return advice;
 }
 
@@ -207,13 +212,13 @@ bool cs_advise_years(const struct cs_source *source, const struct cs_years *year
             return false;
         }
     }
-    trials = keep_useful(trials);
+    trials = keep_useful(own, trials);
     for (size_t i = 0; i < trials.count; i++) {
         if (!simulate(own, &trials.list[i])) {
             return false;
         }
     }
-    trials = keep_useful(trials);
+    trials = keep_useful(own, trials);
     struct cs_advice_list *result = CS_NEW(years->arena, struct cs_advice_list);
     result->list = CS_NEW_ARRAY(years->arena, struct cs_advice, CS_ADVICE_SHOWN);
     for (size_t i = 0; i < trials.count; i++) {

@@ -1,14 +1,11 @@
 /* Lists what can be changed in a design, and joins the changes of a combination. */
 #include <string.h>
 
-#include "scenarios/reader/design/costs.h"
+#include "study/advice/prices.h"
+#include "study/advice/trials.h"
 #include "study/assess/recipes.h"
 
-enum {
-    FOUND_MOST = 40, /* so that the user's changes and the pools have room */
-    SMALL_POOLS = 3, /* so many more failover recording servers are tried one by one */
-    RESERVED = SMALL_POOLS + 3
-};
+enum { USERS_MOST = 18 }; /* changes of the user's own */
 
 /* ---- The list ---- */
 
@@ -18,124 +15,88 @@ struct listing {
     struct cs_upgrade_recipes *recipes;
 };
 
-static bool has_id(const struct cs_upgrade_recipes *recipes, const char *id)
+/* The remedies that need no run as their reason, unless they add an error to the design review. */
+static void add_remedies(const struct listing *listing)
 {
-    bool has = false;
-    for (size_t i = 0; i < recipes->count; i++) {
-        has = has || strcmp(recipes->list[i].id, id) == 0;
-    }
-    return has;
-}
-
-/* `detail` follows the family in the id, unless it is NULL. */
-static struct cs_upgrade *add(const struct listing *listing, struct cs_upgrade_recipe recipe,
-                              const char *detail, const struct cs_candidate *candidate)
-{
-    struct cs_arena *arena = listing->evidence.arena;
+    const struct cs_evidence *e = &listing->evidence;
     struct cs_upgrade_recipes *recipes = listing->recipes;
-    const struct cs_advice advice = cs_advice_of(arena, candidate);
-    const char *id = detail == NULL ? recipe.family
-                                    : cs_arena_printf(arena, "%s:%s", recipe.family, detail);
-    for (int number = 2; has_id(recipes, id); number++) {
-        id = cs_arena_printf(arena, "%s:%d", recipe.family, number);
-    }
-    recipe.changes = candidate->changes;
-    recipes->of[recipes->count] = recipe;
-    recipes->list[recipes->count] = (struct cs_upgrade){.id = id,
-                                                        .title = advice.title,
-                                                        .drawback = advice.drawback,
-                                                        .changes = advice.changes,
-                                                        .n_changes = advice.n_changes};
-    return &recipes->list[recipes->count++];
-}
-
-/* A recommendation that is no purchase is a setting, and its id is its name in lower case. */
-static struct cs_purchase known_as(struct cs_arena *arena, const char *name)
-{
-    for (size_t i = 0; i < CS_PURCHASES; i++) {
-        if (cs_same_text(cs_purchases[i].advice, name)) {
-            return cs_purchases[i];
-        }
-    }
-    char *id = cs_arena_text(arena, name, strlen(name));
-    for (char *at = id; *at != '\0'; at++) {
-        *at = (char)(*at == '_' ? '-' : *at - 'A' + 'a');
-    }
-    return (struct cs_purchase){.id = id, .advice = name, .is_setting = true};
-}
-
-static bool loads(const struct listing *listing, const struct cs_candidate *candidate)
-{
-    return cs_source_design(listing->evidence.arena, listing->source, candidate->changes, NULL) !=
-           NULL;
-}
-
-static bool is_family(const struct cs_upgrade_recipe *recipe, const char *family)
-{
-    return strcmp(recipe->family, family) == 0;
-}
-
-/* The recommendations that need no run as their reason. A pool replaces dedicated standbys. */
-static void add_recommendations(const struct listing *listing, size_t room)
-{
-    const struct cs_candidates found = cs_candidates_find(&listing->evidence, room);
+    const struct cs_candidates found = cs_candidates_find(e, CS_UPGRADES_MAX - USERS_MOST);
     for (const struct cs_candidate *it = found.list; it < found.list + found.count; it++) {
-        if (it->finder == cs_propose_standby || !loads(listing, it)) {
+        const struct cs_review_change review = cs_review_change_of(e->arena, listing->source,
+                                                                   e->review, it->changes);
+        if (review.adds_error ||
+            cs_source_design(e->arena, listing->source, it->changes, NULL) == NULL) {
             continue;
         }
-        const struct cs_purchase kind = known_as(listing->evidence.arena, it->kind);
-        struct cs_upgrade_recipe recipe = {
-            .finder = it->finder, .place = it->place, .family = kind.id};
-        recipe.is_exclusive = is_family(&recipe, "witness");
-        const char *detail = it->words.resource != NULL     ? it->words.resource
-                             : is_family(&recipe, "switch") ? it->words.name
-                                                            : it->words.role;
-        add(listing, recipe, detail, it)->price.purchases = kind.is_setting ? 0 : 1;
+        struct cs_advice advice = cs_advice_of(e->arena, e->scenario->design, it);
+        cs_advice_announce(e->arena, &review, &advice);
+        recipes->of[recipes->count] = *it;
+        recipes->list[recipes->count++] = (struct cs_upgrade){
+            .id = advice.id,
+            .title = advice.title,
+            .drawback = advice.drawback,
+            .removes = advice.removes,
+            .changes = advice.changes,
+            .n_changes = advice.n_changes,
+            .announces = advice.announces,
+            .n_announces = advice.n_announces,
+            .price.purchases = it->purchases,
+            .is_correction = it->is_flaw && cs_remedies[it->remedy].type == CS_REMEDY_CORRECTION};
     }
 }
 
-static void add_growth(const struct listing *listing, struct cs_upgrade_recipe recipe,
-                       int purchases)
-{
-    struct cs_candidate candidate = {0};
-    if (recipe.finder(&listing->evidence, recipe.place, &candidate) && loads(listing, &candidate)) {
-        const char *detail = recipe.is_exclusive ? candidate.words.value : NULL;
-        add(listing, recipe, detail, &candidate)->price.purchases = purchases;
-    }
-}
-
-static void add_pools(const struct listing *listing)
-{
-    const struct cs_design *design = listing->evidence.scenario->design;
-    int recorders = cs_count_in_domain(design, CS_C_RECORDING_SERVER, CS_NONE, false);
-    int missing = cs_standbys_missing(design);
-    struct cs_upgrade_recipe recipe = {
-        .finder = cs_propose_pool, .family = "standby", .is_exclusive = true};
-    for (recipe.place = 1; recipe.place <= SMALL_POOLS && recipe.place <= recorders;
-         recipe.place++) {
-        add_growth(listing, recipe, recipe.place);
-    }
-    if (missing >= recipe.place && design->n_computers + missing <= CS_COMPUTERS_MAX) {
-        recipe.place = missing;
-        add_growth(listing, recipe, missing);
-    }
-}
-
-static bool add_tried(const struct listing *listing, const struct cs_upgrade_wishes *wishes,
+static bool add_tried(const struct listing *listing, struct cs_given_text given, size_t number,
                       struct cs_diags *diags)
 {
     struct cs_arena *arena = listing->evidence.arena;
-    for (size_t i = 0; i < wishes->n_tried; i++) {
-        struct cs_candidate candidate = {.title = CS_T_ADVICE_USERS, .drawback = CS_T_ADVICE_USERS};
-        if (!cs_read_tried(arena, listing->source, wishes->tried[i], &candidate.words.value,
-                           &candidate.changes, diags)) {
+    struct cs_upgrade_recipes *recipes = listing->recipes;
+    struct cs_candidate *own = &recipes->of[recipes->count];
+    struct cs_upgrade *upgrade = &recipes->list[recipes->count++];
+    *own = (struct cs_candidate){.remedy = CS_REMEDIES,
+                                 .id = cs_arena_printf(arena, CS_USERS_ID ":%d", (int)number),
+                                 .purchases = 1};
+    if (!cs_read_tried(arena, listing->source, given, &upgrade->title, &own->changes, diags)) {
+        return false;
+    }
+    const char **changes = CS_NEW_ARRAY(arena, const char *, own->changes.count + 1);
+    for (size_t i = 0; i < own->changes.count; i++) {
+        changes[i] = cs_change_text(arena, own->changes.list[i]);
+    }
+    upgrade->id = own->id;
+    upgrade->changes = changes;
+    upgrade->n_changes = own->changes.count;
+    upgrade->is_users = true;
+    upgrade->price.purchases = own->purchases;
+    return true;
+}
+
+/* Those of the design come first, so that an option doesn't change their ids. */
+static bool add_users(const struct listing *listing, const struct cs_upgrade_wishes *wishes,
+                      struct cs_diags *diags)
+{
+    const struct cs_stored_wishes *stored = &listing->evidence.scenario->design->wishes;
+    size_t n_stored = (size_t)stored->n_tried;
+    size_t count = n_stored + wishes->n_tried;
+    if (count > USERS_MOST) {
+        const struct cs_given_text at = wishes->n_tried > 0
+                                            ? (struct cs_given_text){.file = "--try"}
+                                            : stored->tried[USERS_MOST];
+        const char *message = cs_arena_printf(listing->evidence.arena,
+                                              "found %d changes, expected at most %d.", (int)count,
+                                              USERS_MOST);
+        cs_diags_add(
+            diags, &(struct cs_diag){
+                       .file = at.file, .line = at.line, .column = at.column, .message = message});
+        return false;
+    }
+    for (size_t i = 0; i < count; i++) {
+        const struct cs_given_text given = i < n_stored
+                                               ? stored->tried[i]
+                                               : (struct cs_given_text){wishes->tried[i - n_stored],
+                                                                        "--try", 0, 0};
+        if (!add_tried(listing, given, i + 1, diags)) {
             return false;
         }
-        struct cs_upgrade *upgrade = add(listing, (struct cs_upgrade_recipe){.family = "try"},
-                                         cs_arena_printf(arena, "%zu", i + 1), &candidate);
-        upgrade->drawback = NULL;
-        upgrade->is_users = true;
-        upgrade->price.purchases = 1;
     }
     return true;
 }
@@ -144,35 +105,28 @@ bool cs_upgrades_find(struct cs_arena *arena, const struct cs_source *source,
                       const struct cs_upgrade_wishes *wishes, struct cs_upgrades *upgrades,
                       struct cs_diags *diags)
 {
-    if (wishes->n_tried > CS_UPGRADES_MAX - FOUND_MOST - RESERVED) {
-        const char *message = cs_arena_printf(arena, "found %zu changes, expected at most %d.",
-                                              wishes->n_tried,
-                                              CS_UPGRADES_MAX - FOUND_MOST - RESERVED);
-        cs_diags_add(diags, &(struct cs_diag){.file = "--try", .message = message});
-        return false;
-    }
     const struct listing listing = {
         source,
         {.arena = arena,
          .scenario = cs_source_campaign(arena, source, CS_NO_CHANGES, diags),
-         .review = cs_source_review(arena, source, CS_NO_CHANGES, NULL)},
+         .source = source,
+         .review = cs_source_review(arena, source, CS_NO_CHANGES, NULL),
+         .with_forbidden = true},
         CS_NEW(arena, struct cs_upgrade_recipes)};
     if (listing.evidence.scenario == NULL) {
         return false;
     }
-    add_recommendations(&listing, FOUND_MOST);
-    add_growth(&listing,
-               (struct cs_upgrade_recipe){.finder = cs_propose_backups, .family = "backups"}, 0);
-    add_pools(&listing);
-    add_growth(&listing, (struct cs_upgrade_recipe){.finder = cs_propose_node, .family = "node"},
-               1);
-    if (!add_tried(&listing, wishes, diags)) {
+    add_remedies(&listing);
+    if (!add_users(&listing, wishes, diags)) {
         return false;
     }
-    *upgrades = (struct cs_upgrades){source, listing.recipes->list, listing.recipes->count,
-                                     listing.recipes};
+    *upgrades = (struct cs_upgrades){.source = source,
+                                     .list = listing.recipes->list,
+                                     .count = listing.recipes->count,
+                                     .recipes = listing.recipes};
+    cs_list_not_tried(&listing.evidence, upgrades);
     return cs_apply_wishes(arena, listing.evidence.scenario->design, wishes, listing.recipes,
-                           diags);
+                           upgrades, diags);
 }
 
 /* ---- Combinations ---- */
@@ -182,16 +136,16 @@ static bool is_in(cs_upgrade_set set, size_t place)
     return (set >> place & 1) != 0;
 }
 
+/* A cluster has one witness, and pools of several sizes are alternatives. */
 static bool is_allowed(const struct cs_upgrade_recipes *recipes, cs_upgrade_set set)
 {
+    int witnesses = 0;
+    int pools = 0;
     for (size_t i = 0; i < recipes->count; i++) {
-        for (size_t j = 0; is_in(set, i) && recipes->of[i].is_exclusive && j < i; j++) {
-            if (is_in(set, j) && is_family(&recipes->of[j], recipes->of[i].family)) {
-                return false;
-            }
-        }
+        witnesses += is_in(set, i) && recipes->of[i].remedy == CS_R_WITNESS;
+        pools += is_in(set, i) && recipes->of[i].remedy == CS_R_STANDBY;
     }
-    return true;
+    return witnesses <= 1 && pools <= 1;
 }
 
 static struct cs_changes joined(struct cs_arena *arena, struct cs_changes first,
@@ -213,11 +167,12 @@ bool cs_upgrades_changes(struct cs_arena *arena, const struct cs_upgrades *upgra
         return false;
     }
     for (size_t i = 0; i < recipes->count; i++) {
-        const struct cs_upgrade_recipe *recipe = &recipes->of[i];
+        const struct cs_candidate *recipe = &recipes->of[i];
         struct cs_candidate candidate = {.changes = recipe->changes};
         if (is_in(set, i) && recipe->finder != NULL && changes->count > 0) {
             const struct cs_evidence evidence = {
                 .arena = arena,
+                .source = upgrades->source,
                 .scenario = cs_source_campaign(arena, upgrades->source, *changes, NULL)};
             candidate.changes = CS_NO_CHANGES;
             if (evidence.scenario == NULL ||

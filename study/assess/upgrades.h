@@ -5,12 +5,15 @@
 #include "scenarios/reader/source.h"
 #include "study/assess/result.h"
 
+struct cs_weak_points;
+
 enum { CS_UPGRADES_MAX = 64 };
 
 /* A set of upgrades: a bit for each place in the list. */
 typedef uint64_t cs_upgrade_set;
 
-/* What the user says on the command line. Prices there come before the design's "Costs". */
+/* What the user says on the command line. Changes and prohibitions add to those in the design's
+ * "Assessment"; prices and the budget replace the design's. */
 struct cs_upgrade_wishes {
     const char *const *tried; /* of --try: "TITLE: PATH=VALUE; PATH=VALUE" */
     size_t n_tried;
@@ -18,6 +21,7 @@ struct cs_upgrade_wishes {
     size_t n_forbidden;
     const char *const *prices; /* of --price: "ID=AMOUNT" */
     size_t n_prices;
+    const char *budget; /* of --budget: an amount, which may be 0; NULL: not given */
 };
 
 struct cs_upgrades {
@@ -25,6 +29,12 @@ struct cs_upgrades {
     const struct cs_upgrade *list; /* also those that are excluded */
     size_t count;
     const struct cs_upgrade_recipes *recipes; /* recipes.h */
+    /* What the design review names, and the list lacks. */
+    const struct cs_not_tried *not_tried;
+    size_t n_not_tried;
+    const char *unused_prices; /* a sentence about those that no upgrade has; NULL: none */
+    bool has_budget;
+    struct cs_price budget; /* `cents` and `text` */
 };
 
 /* Finds what can be changed in the source's design. All is the arena's. False, with the reasons in
@@ -32,6 +42,12 @@ struct cs_upgrades {
 CS_MUST_USE bool cs_upgrades_find(struct cs_arena *arena, const struct cs_source *source,
                                   const struct cs_upgrade_wishes *wishes,
                                   struct cs_upgrades *upgrades, struct cs_diags *diags);
+
+/* `not_tried`, and the remedies for these weak points that the list lacks. The arena's. */
+const struct cs_not_tried *cs_upgrades_not_tried(struct cs_arena *arena,
+                                                 const struct cs_upgrades *upgrades,
+                                                 const struct cs_weak_points *points,
+                                                 size_t *count);
 
 /* The changes that make all of the set, in an order that works. False if they exclude one another,
  * one lacks another that it needs, or the result doesn't load. Any thread may call it. */

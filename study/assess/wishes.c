@@ -1,20 +1,29 @@
-/* What the user says about upgrades: own changes, what is forbidden, and prices. */
+/* What the user says about upgrades: own changes, what is forbidden, prices and the budget. */
 #include <string.h>
 
-#include "reports/language/numbers.h"
 #include "scenarios/reader/design/costs.h"
 #include "scenarios/reader/override.h"
 #include "sim/base/spelling.h"
+#include "study/advice/prices.h"
 #include "study/assess/recipes.h"
+
+/* `at` is where the text was given: an option, or a place in the design. */
+static bool refuse_at(struct cs_diags *diags, struct cs_given_text at, const char *found,
+                      const char *expected, const char *nearest)
+{
+    const char *quoted = cs_diag_quote(diags->arena, found, strlen(found));
+    cs_diags_add(diags, &(struct cs_diag){
+                            .file = at.file,
+                            .line = at.line,
+                            .column = at.column,
+                            .message = cs_diag_found(diags->arena, quoted, expected, nearest)});
+    return false;
+}
 
 static bool refuse(struct cs_diags *diags, const char *option, const char *found,
                    const char *expected, const char *nearest)
 {
-    const char *quoted = cs_diag_quote(diags->arena, found, strlen(found));
-    cs_diags_add(diags, &(struct cs_diag){
-                            .file = option,
-                            .message = cs_diag_found(diags->arena, quoted, expected, nearest)});
-    return false;
+    return refuse_at(diags, (struct cs_given_text){.file = option}, found, expected, nearest);
 }
 
 static char *trimmed(struct cs_arena *arena, const char *text, size_t length)
@@ -43,8 +52,8 @@ static const char *find_outside(const char *text, const char *characters)
 static bool moves_the_goal(const struct cs_design *design, const struct cs_design *changed,
                            struct cs_change change)
 {
-    const char *root = change.path + strspn(change.path, "$.");
     char first[CS_NAME_MAX] = "";
+    const char *root = change.path + strspn(change.path, "$.");
     size_t length = strcspn(root, ".[");
     memcpy(first, root, length < sizeof first ? length : 0);
     for (int i = 0; cs_same_name(first, "Failures") && i < design->n_hazards; i++) {
@@ -62,37 +71,82 @@ static bool moves_the_goal(const struct cs_design *design, const struct cs_desig
         }
     }
     return cs_same_name(first, "Targets") || cs_same_name(first, "Costs") ||
+           cs_same_name(first, "Assessment") ||
            cs_override_is_scenarios(&(struct cs_override){.path = change.path});
 }
 
-bool cs_read_tried(struct cs_arena *arena, const struct cs_source *source, const char *text,
-                   const char **title, struct cs_changes *changes, struct cs_diags *diags)
+/* The colon that ends the title; NULL: there is none. A title can have "=" and ":", and so can a
+ * value: what has "=" before its first colon is a title only if it is no valid change. */
+static const char *end_of_title(struct cs_arena *arena, const struct cs_source *source,
+                                const char *text)
 {
-    const char *at = find_outside(text, ":=");
-    bool has_title = *at == ':';
-    *title = trimmed(arena, text, has_title ? (size_t)(at - text) : strlen(text));
+    const char *colon = find_outside(text, ":");
+    if (*colon == '\0' || *find_outside(colon, "=") == '\0') {
+        return *find_outside(text, ":=") == ':' ? colon : NULL;
+    }
+    if (find_outside(text, "=") < colon) {
+        const char *first = cs_arena_text(arena, text, (size_t)(find_outside(text, ";") - text));
+        if (find_outside(text, ";") < colon || *cs_override_path_end(first) != '=') {
+            return NULL;
+        }
+        const struct cs_change change = cs_change_of(arena, first);
+        if (cs_source_design(arena, source, (struct cs_changes){&change, 1}, NULL) != NULL) {
+            return NULL;
+        }
+    }
+    while (*find_outside(colon + 1, ":=") == ':') {
+        colon = find_outside(colon + 1, ":");
+    }
+    return colon;
+}
+
+/* The changed design; NULL after an error, which names the place of the user's text. */
+static const struct cs_design *load_tried(struct cs_arena *arena, const struct cs_source *source,
+                                          struct cs_given_text given, struct cs_changes changes,
+                                          struct cs_diags *diags)
+{
+    struct cs_diags own;
+    cs_diags_init(&own, arena);
+    const struct cs_design *changed = cs_source_design(arena, source, changes, &own);
+    for (size_t i = 0; changed == NULL && i < own.count && i < CS_LEN(own.kept); i++) {
+        struct cs_diag diag = own.kept[i];
+        diag.file = given.file;
+        diag.line = given.line;
+        diag.column = given.column;
+        cs_diags_add(diags, &diag);
+    }
+    return changed;
+}
+
+bool cs_read_tried(struct cs_arena *arena, const struct cs_source *source,
+                   struct cs_given_text given, const char **title, struct cs_changes *changes,
+                   struct cs_diags *diags)
+{
+    const char *text = given.text;
+    const char *at = end_of_title(arena, source, text);
+    *title = trimmed(arena, text, at != NULL ? (size_t)(at - text) : strlen(text));
     struct cs_change *list = CS_NEW_ARRAY(arena, struct cs_change, strlen(text) / 2 + 1);
     *changes = (struct cs_changes){list, 0};
-    for (at = has_title ? at + 1 : text; *(at += strspn(at, "; ")) != '\0';) {
+    for (at = at != NULL ? at + 1 : text; *(at += strspn(at, "; ")) != '\0';) {
         const char *end = find_outside(at, ";");
         const char *one = cs_arena_text(arena, at, (size_t)(end - at));
         if (*cs_override_path_end(one) != '=' || one[0] == '=') {
-            return refuse(diags, "--try", one, "PATH=VALUE, as for --set", NULL);
+            return refuse_at(diags, given, one, "PATH=VALUE, as for --set", NULL);
         }
         list[changes->count++] = cs_change_of(arena, one);
         at = end;
     }
     if (changes->count == 0 || **title == '\0') {
-        return refuse(diags, "--try", text, "\"TITLE: PATH=VALUE; PATH=VALUE\"", NULL);
+        return refuse_at(diags, given, text, "\"TITLE: PATH=VALUE; PATH=VALUE\"", NULL);
     }
     const struct cs_design *design = cs_source_design(arena, source, CS_NO_CHANGES, diags);
-    const struct cs_design *changed = cs_source_design(arena, source, *changes, diags);
+    const struct cs_design *changed = load_tried(arena, source, given, *changes, diags);
     for (size_t i = 0; changed != NULL && i < changes->count; i++) {
         if (moves_the_goal(design, changed, list[i])) {
-            return refuse(diags, "--try", list[i].path,
-                          "a change of the installation. A target is never reached by changing "
-                          "it, or by assuming fewer failures: give known rates with --set",
-                          NULL);
+            return refuse_at(diags, given, list[i].path,
+                             "a change of the installation. A target is never reached by changing "
+                             "it, or by assuming fewer failures: give known rates with --set",
+                             NULL);
         }
     }
     return changed != NULL;
@@ -100,24 +154,17 @@ bool cs_read_tried(struct cs_arena *arena, const struct cs_source *source, const
 
 /* ---- Ids ---- */
 
-static bool is_named(const struct cs_upgrade_recipes *recipes, size_t place, const char *name)
-{
-    return cs_same_name(name, recipes->list[place].id) ||
-           cs_same_name(name, recipes->of[place].family);
-}
-
-/* An id of this design, or a purchase that others have. */
+/* An id of this design, or of the catalogue. */
 static bool check_id(const struct cs_upgrade_recipes *recipes, const char *option, const char *name,
                      struct cs_diags *diags)
 {
-    const char *names[2 * CS_UPGRADES_MAX + CS_PURCHASES];
-    size_t count = 0;
+    const char *names[CS_UPGRADES_MAX + CS_REMEDIES + 1] = {CS_USERS_ID};
+    size_t count = 1;
     for (size_t i = 0; i < recipes->count; i++) {
         names[count++] = recipes->list[i].id;
-        names[count++] = recipes->of[i].family;
     }
-    for (size_t i = 0; i < CS_PURCHASES; i++) {
-        names[count++] = cs_purchases[i].id;
+    for (size_t i = 0; i < CS_REMEDIES; i++) {
+        names[count++] = cs_remedies[i].id;
     }
     for (size_t i = 0; i < count; i++) {
         if (cs_same_name(name, names[i])) {
@@ -129,14 +176,6 @@ static bool check_id(const struct cs_upgrade_recipes *recipes, const char *optio
 }
 
 /* ---- Prices ---- */
-
-const char *cs_price_text(struct cs_arena *arena, const struct cs_change_cost *like, int64_t cents)
-{
-    const char *whole = cs_say_whole(arena, (uint64_t)(cents / 100));
-    return cents % 100 == 0 ? cs_arena_printf(arena, "%s%s%s", like->before, whole, like->after)
-                            : cs_arena_printf(arena, "%s%s.%02d%s", like->before, whole,
-                                              (int)(cents % 100), like->after);
-}
 
 static const char *currency_of(struct cs_arena *arena, const struct cs_change_cost *cost)
 {
@@ -152,15 +191,14 @@ static bool has_multiplier(struct cs_arena *arena, const struct cs_change_cost *
     return cs_same_name(word, "k") || cs_same_name(word, "m") || cs_same_name(word, "mio");
 }
 
-/* An amount without a currency has that of the others. */
-static bool set_price(struct cs_arena *arena, struct cs_upgrade_recipes *recipes, size_t place,
-                      const struct cs_change_cost *cost, struct cs_diags *diags)
+/* Takes note of the amount's currency. One without a currency has that of the others. */
+static bool check_amount(struct cs_arena *arena, struct cs_upgrade_recipes *recipes,
+                         struct cs_given_text at, const struct cs_change_cost *cost,
+                         struct cs_diags *diags)
 {
-    const int64_t most = INT64_MAX / (CS_UPGRADES_MAX * CS_COMPUTERS_MAX);
     const char *currency = currency_of(arena, cost);
     if (has_multiplier(arena, cost)) {
-        return refuse(diags, "prices", cost->text, "the amount in full, such as \"EUR 6,500\"",
-                      NULL);
+        return refuse_at(diags, at, cost->text, "the amount in full, such as \"EUR 6,500\"", NULL);
     }
     const char *others = recipes->currency.text == NULL ? ""
                                                         : currency_of(arena, &recipes->currency);
@@ -168,31 +206,12 @@ static bool set_price(struct cs_arena *arena, struct cs_upgrade_recipes *recipes
         recipes->currency = *cost;
     } else if (currency[0] != '\0' && !cs_same_name(currency, others)) {
         const char *first = recipes->currency.text;
-        return refuse(diags, "prices", cost->text,
-                      cs_arena_printf(arena, "the same currency as in %s",
-                                      cs_diag_quote(arena, first, strlen(first))),
-                      NULL);
+        return refuse_at(diags, at, cost->text,
+                         cs_arena_printf(arena, "the same currency as in %s",
+                                         cs_diag_quote(arena, first, strlen(first))),
+                         NULL);
     }
-    struct cs_price *price = &recipes->list[place].price;
-    bool is_each = price->purchases > 1 && !cs_same_name(cost->change, recipes->list[place].id);
-    price->cents = (cost->cents < most ? cost->cents : most) * (is_each ? price->purchases : 1);
     return true;
-}
-
-/* The price for the upgrade's id comes before that for its family. */
-static const struct cs_change_cost *price_among(const struct cs_upgrade_recipes *recipes,
-                                                size_t place, const struct cs_change_cost *costs,
-                                                size_t count)
-{
-    const struct cs_change_cost *found = NULL;
-    for (size_t i = 0; i < count; i++) {
-        bool is_exact = found != NULL && cs_same_name(found->change, recipes->list[place].id);
-        if (is_exact ? cs_same_name(costs[i].change, found->change)
-                     : is_named(recipes, place, costs[i].change)) {
-            found = &costs[i];
-        }
-    }
-    return found;
 }
 
 static const struct cs_change_cost *read_prices(struct cs_arena *arena,
@@ -220,32 +239,103 @@ static const struct cs_change_cost *read_prices(struct cs_arena *arena,
     return costs;
 }
 
-bool cs_apply_wishes(struct cs_arena *arena, const struct cs_design *design,
-                     const struct cs_upgrade_wishes *wishes, struct cs_upgrade_recipes *recipes,
-                     struct cs_diags *diags)
+static bool set_prices(struct cs_arena *arena, const struct cs_design *design,
+                       const struct cs_change_cost *given, size_t n_given,
+                       struct cs_upgrade_recipes *recipes, struct cs_diags *diags)
+{
+    for (size_t i = 0; i < recipes->count; i++) {
+        const struct cs_candidate *it = &recipes->of[i];
+        const struct cs_change_cost *cost = cs_cost_among(given, n_given, it);
+        if (cost == NULL) {
+            cost = recipes->list[i].is_users
+                       ? cs_cost_among(design->costs, (size_t)design->n_costs, it)
+                       : cs_cost_of(design, it);
+        }
+        if (cost != NULL &&
+            !check_amount(arena, recipes, (struct cs_given_text){.file = "prices"}, cost, diags)) {
+            return false;
+        }
+        recipes->list[i].price.cents = cs_cents_of(cost, it);
+    }
+    return true;
+}
+
+/* The sentence about ids that have a price, and no upgrade; NULL. */
+static const char *unused_prices(struct cs_arena *arena, const struct cs_design *design,
+                                 const struct cs_change_cost *given, size_t n_given,
+                                 const struct cs_upgrade_recipes *recipes)
+{
+    const char *ids = NULL;
+    for (size_t i = 0; i < n_given + (size_t)design->n_costs; i++) {
+        const struct cs_change_cost *cost = i < n_given ? &given[i] : &design->costs[i - n_given];
+        const struct cs_candidate same = {.id = cost->change, .remedy = CS_REMEDIES};
+        bool is_used = cs_cost_among(given, i < n_given ? i : n_given, &same) != NULL;
+        for (size_t j = 0; !is_used && j < recipes->count; j++) {
+            is_used = cs_cost_among(cost, 1, &recipes->of[j]) != NULL ||
+                      cs_cost_of(design, &recipes->of[j]) == cost;
+        }
+        if (!is_used) {
+            ids = ids == NULL ? cost->change : cs_arena_printf(arena, "%s, %s", ids, cost->change);
+        }
+    }
+    return ids == NULL ? NULL
+                       : cs_advice_text(arena, CS_T_ADVICE_UNUSED_PRICES,
+                                        &(struct cs_advice_words){.value = ids});
+}
+
+/* ---- The budget ---- */
+
+/* Like a price, but it may be 0: then only what is free is chosen. */
+static bool read_budget(struct cs_arena *arena, struct cs_given_text given,
+                        struct cs_upgrade_recipes *recipes, struct cs_upgrades *upgrades,
+                        struct cs_diags *diags)
+{
+    struct cs_change_cost amount = {.text = trimmed(arena, given.text, strlen(given.text))};
+    bool is_read = cs_amount_read(arena, amount.text, &amount);
+    bool is_zero = amount.after != NULL && amount.cents == 0 &&
+                   strpbrk(amount.after, "0123456789") == NULL;
+    if (!is_read && !is_zero) {
+        return refuse_at(diags, given, given.text, "an amount, such as \"EUR 15,000\"", NULL);
+    }
+    upgrades->has_budget = true;
+    upgrades->budget.cents = amount.cents;
+    return check_amount(arena, recipes, given, &amount, diags);
+}
+
+/* ---- All wishes ---- */
+
+static bool forbid(const struct cs_design *design, const struct cs_upgrade_wishes *wishes,
+                   struct cs_upgrade_recipes *recipes, struct cs_diags *diags)
 {
     for (size_t i = 0; i < wishes->n_forbidden; i++) {
         if (!check_id(recipes, "--forbid", wishes->forbidden[i], diags)) {
             return false;
         }
-        for (size_t j = 0; j < recipes->count; j++) {
-            if (is_named(recipes, j, wishes->forbidden[i])) {
-                recipes->list[j].excluded = "forbidden";
-            }
-        }
     }
-    const struct cs_change_cost *given = read_prices(arena, wishes, recipes, diags);
-    for (size_t i = 0; given != NULL && i < recipes->count; i++) {
-        const struct cs_change_cost *cost = price_among(recipes, i, given, wishes->n_prices);
-        if (cost == NULL) {
-            cost = price_among(recipes, i, design->costs, (size_t)design->n_costs);
+    for (struct cs_upgrade *it = recipes->list; it < recipes->list + recipes->count; it++) {
+        bool is_forbidden = cs_is_forbidden(design, it->id);
+        for (size_t i = 0; i < wishes->n_forbidden; i++) {
+            is_forbidden = is_forbidden || cs_names_remedy(wishes->forbidden[i], it->id);
         }
-        if (cost == NULL && !recipes->list[i].is_users) {
-            cost = cs_cost_of_changes(design, recipes->of[i].changes);
-        }
-        if (cost != NULL && !set_price(arena, recipes, i, cost, diags)) {
-            return false;
-        }
+        it->excluded = is_forbidden ? "forbidden" : NULL;
+    }
+    return true;
+}
+
+bool cs_apply_wishes(struct cs_arena *arena, const struct cs_design *design,
+                     const struct cs_upgrade_wishes *wishes, struct cs_upgrade_recipes *recipes,
+                     struct cs_upgrades *upgrades, struct cs_diags *diags)
+{
+    const struct cs_given_text budget = wishes->budget == NULL
+                                            ? design->wishes.budget
+                                            : (struct cs_given_text){wishes->budget, "--budget", 0,
+                                                                     0};
+    const struct cs_change_cost *given = forbid(design, wishes, recipes, diags)
+                                             ? read_prices(arena, wishes, recipes, diags)
+                                             : NULL;
+    if (given == NULL || !set_prices(arena, design, given, wishes->n_prices, recipes, diags) ||
+        (budget.text != NULL && !read_budget(arena, budget, recipes, upgrades, diags))) {
+        return false;
     }
     for (size_t i = 0; i < recipes->count; i++) {
         struct cs_price *price = &recipes->list[i].price;
@@ -253,5 +343,9 @@ bool cs_apply_wishes(struct cs_arena *arena, const struct cs_design *design,
         price->text = price->cents == 0 ? NULL
                                         : cs_price_text(arena, &recipes->currency, price->cents);
     }
-    return given != NULL;
+    if (upgrades->has_budget) {
+        upgrades->budget.text = cs_price_text(arena, &recipes->currency, upgrades->budget.cents);
+    }
+    upgrades->unused_prices = unused_prices(arena, design, given, wishes->n_prices, recipes);
+    return true;
 }

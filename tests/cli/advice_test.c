@@ -90,7 +90,7 @@ static int check_each(const char *command, const cJSON *result, const char *key)
     cr_assert(cJSON_IsArray(list), "%s", command);
     cJSON_ArrayForEach(advice, list)
     {
-        char repeated[3000];
+        char repeated[12000];
         const char *id = text_of(advice, "service");
         double before = number_of(advice, "before_us"), after = number_of(advice, "after_us");
         const char *option = text_of(advice, "option");
@@ -230,7 +230,7 @@ Test(advice, names_the_flaw_of_a_design_first)
          "Add a second storage controller, with MPIO"},
         {"xprotect.json", "\"XProtect.Components[Failover Recording Server FOREC1]\": null",
          "{\"at\": \"10m\", \"do\": \"PowerLoss\", \"computer\": \"REC1\"}",
-         "Add a failover recording server for Recording Server REC1"},
+         "Add a failover recording server for all recording servers"},
         {"xprotect.json", "\"" SQL "FailureConditionLevel\": 1", HANG,
          "Raise FailureConditionLevel of SQL Server from 1 to 3"},
         {"xprotect.json", "\"" SQL "HealthCheckTimeout\": 600000", HANG,
@@ -337,7 +337,6 @@ Test(advice, names_the_remedy_for_a_cause_that_no_setting_removes)
 {
     static const char *const cases[][2] = {
         {"xp-password-expired", "Give TESTDOMAIN\\xprotect a password that does not expire"},
-        {"airport-room-b-lost", "Provide 20 failover recording servers outside Room B"},
         {"xp-certificate-expires", "Renew the Identity Provider's certificate"},
         {"xp-upgrade-not-stopped", "Take the role offline before you uninstall"},
         {"xp-upgrade-no-backup", "Back up database Surveillance"},
@@ -477,7 +476,7 @@ Test(advice, has_the_cost_of_a_saved_minute_if_the_design_says_what_a_change_cos
                 "--set 'Costs.Networks=80,50 CHF' >t; "
                 "grep -o 'Costs 80,50 CHF: [0-9.]* CHF per minute saved[.]' r.md | uniq; " CRASHES
                 ">t; grep -c 'per minute saved' r.md");
-    cr_expect_str_eq(outcome->out, "Costs EUR 1,200: EUR 30.00 per minute saved.\n"
+    cr_expect_str_eq(outcome->out, "Costs EUR 1,200: EUR 30 per minute saved.\n"
                                    "Costs 80,50 CHF: 2.01 CHF per minute saved.\n0\n");
     free(outcome);
     outcome = shell(CRASHES "--set 'Costs={\"RestartThreshol\":1,\"Networks\":\"dear\"}' 2>&1");

@@ -29,7 +29,7 @@ static void remove_folder(void)
 struct outcome *shell(const char *command)
 {
     struct outcome *outcome = calloc(1, sizeof *outcome);
-    char line[8192] = "";
+    char line[16384] = "";
     char path[128];
     if (folder[0] == '\0') {
         (void)snprintf(folder, sizeof folder, "/tmp/clustersim-cli-XXXXXX");

@@ -77,9 +77,8 @@ Test(upgrades, each_loads_and_adds_no_error)
             cr_assert(cs_upgrades_changes(arena, &all, (cs_upgrade_set)1 << i, &changes), "%s: %s",
                       designs[d], all.list[i].id);
             const struct cs_review *review = cs_source_review(arena, all.source, changes, NULL);
-            bool is_unlicensed = review->sorted[0]->check == CS_K_SQL_STANDARD;
-            cr_expect(review->of[CS_SEVERITY_ERROR] == 0 || errors > 0 || is_unlicensed,
-                      "%s: %s: %s", designs[d], all.list[i].id, review->sorted[0]->found);
+            cr_expect(review->of[CS_SEVERITY_ERROR] == 0 || errors > 0, "%s: %s: %s", designs[d],
+                      all.list[i].id, review->sorted[0]->found);
             cr_expect_null(all.list[i].price.text);
         }
     }
@@ -166,9 +165,13 @@ Test(upgrades, refuse_invalid_wishes)
         {.price = "mirror=USD 5", .message = "the same currency"},
     };
     for (size_t i = 0; i < CS_LEN(cases); i++) {
-        const struct cs_upgrade_wishes wishes = {&cases[i].tried,     cases[i].tried != NULL,
-                                                 &cases[i].forbidden, cases[i].forbidden != NULL,
-                                                 &cases[i].price,     cases[i].price != NULL};
+        const struct cs_upgrade_wishes wishes = {&cases[i].tried,
+                                                 cases[i].tried != NULL,
+                                                 &cases[i].forbidden,
+                                                 cases[i].forbidden != NULL,
+                                                 &cases[i].price,
+                                                 cases[i].price != NULL,
+                                                 NULL};
         cr_expect_eq(find(GUIDE, "Costs={node:EUR 9}", wishes).count, 0, "%s", cases[i].message);
         cr_assert_eq(diags.count, 1, "%s", cases[i].message);
         cr_expect_not_null(strstr(diags.kept[0].message, cases[i].message), "%s",

@@ -3,29 +3,12 @@
 
 #include <string.h>
 
+#include "scenarios/check/remedies.h"
 #include "scenarios/reader/design/design_reader.h"
 #include "scenarios/reader/numbers.h"
+#include "sim/base/spelling.h"
 
-const struct cs_purchase cs_purchases[CS_PURCHASES] = {
-    {"witness", "WITNESS", false},
-    {"controller", "CONTROLLER", false},
-    {"storage-path", "PATH", false},
-    {"mirror", "MIRROR", false},
-    {"mirror-witness", "MIRROR_WITNESS", false},
-    {"switch", "SWITCH", false},
-    {"heartbeat-network", "HEARTBEAT_NETWORK", false},
-    {"domain-controller", "DOMAIN", false},
-    {"standby-computer", "STANDBY_APART", false},
-    {"node-place", "NODES_APART", false},
-    {"witness-place", "WITNESS_APART", false},
-    {"mirror-witness-place", "MIRROR_WITNESS_APART", false},
-    {"node", NULL, false},
-    {"standby", NULL, false},
-    {"monitoring", "WATCHDOG", true},
-    {"hypervisor-ha", "HYPERVISOR_HA", true},
-};
-
-/* What can be changed: a purchase, or the last name in the path of a change. */
+/* What can be changed: a remedy, or the last name in the path of a change. */
 static size_t list_changes(const char **names)
 {
     static const char *const parts[] = {"Networks", "Computers", "Quorum", "Storage", "Repair"};
@@ -33,8 +16,8 @@ static size_t list_changes(const char **names)
     for (size_t i = 0; i < CS_LEN(parts); i++) {
         names[count++] = parts[i];
     }
-    for (size_t i = 0; i < CS_PURCHASES; i++) {
-        names[count++] = cs_purchases[i].id;
+    for (size_t i = 0; i < CS_REMEDIES; i++) {
+        names[count++] = cs_remedies[i].id;
     }
     for (int i = 0; i < CS_PROPS; i++) {
         names[count++] = cs_props[i].name;
@@ -44,16 +27,39 @@ static size_t list_changes(const char **names)
 
 enum { DETAILED_MOST = 64 }; /* ids with a colon in one design */
 
-/* "switch:Public", "standby:2" */
+/* "switch:Public", "standby:2", "try:1" */
 static bool is_detailed_id(const char *name)
 {
-    size_t length = strcspn(name, ":");
-    bool is = false;
-    for (size_t i = 0; name[length] == ':' && i < CS_PURCHASES; i++) {
-        is = is || (strlen(cs_purchases[i].id) == length &&
-                    strncmp(name, cs_purchases[i].id, length) == 0);
+    return strchr(name, ':') != NULL &&
+           (cs_remedy_find(name) != CS_REMEDIES || cs_names_remedy(CS_USERS_ID, name));
+}
+
+static void check_id(struct cs_reader *reader, const cJSON *item, const char *id)
+{
+    if (cs_remedy_find(id) != CS_REMEDIES || cs_names_remedy(CS_USERS_ID, id)) {
+        return;
     }
-    return is;
+    const char *ids[CS_REMEDIES];
+    for (size_t i = 0; i < CS_REMEDIES; i++) {
+        ids[i] = cs_remedies[i].id;
+    }
+    cs_error(reader, item, "%s",
+             cs_diag_found(reader->arena, cs_quoted(reader, id),
+                           "the id of a change, as \"clustersim docs remedies\" lists them",
+                           cs_nearest(id, ids, CS_REMEDIES)));
+}
+
+/* A misspelt prohibition would forbid nothing, in any command. */
+static void check_prohibitions(struct cs_reader *reader, const cJSON *root)
+{
+    const cJSON *wishes = cs_json_member(root, "Assessment");
+    const cJSON *list = cJSON_IsObject(wishes) ? cs_json_member(wishes, "Forbid") : NULL;
+    for (const cJSON *item = cJSON_IsArray(list) ? list->child : NULL; item != NULL;
+         item = item->next) {
+        if (cJSON_IsString(item)) {
+            check_id(reader, item, item->valuestring);
+        }
+    }
 }
 
 static bool is_digit(char c)
@@ -117,12 +123,13 @@ bool cs_read_cost(struct cs_reader *reader, const cJSON *item, struct cs_change_
 
 void cs_design_read_costs(struct cs_reader *reader, const cJSON *root, struct cs_design *design)
 {
+    check_prohibitions(reader, root);
     const cJSON *costs = cs_json_member(root, "Costs");
     if (costs == NULL || !cs_is_object(reader, costs, "costs (change and amount)")) {
         return;
     }
     const char **names = CS_NEW_ARRAY(reader->arena, const char *,
-                                      (size_t)CS_PROPS + CS_PURCHASES + 8 + DETAILED_MOST);
+                                      (size_t)CS_PROPS + CS_REMEDIES + 8 + DETAILED_MOST);
     size_t count = list_changes(names);
     size_t most = count + DETAILED_MOST;
     for (const cJSON *item = costs->child; item != NULL && count < most; item = item->next) {

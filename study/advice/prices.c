@@ -1,0 +1,102 @@
+#include "study/advice/prices.h"
+
+#include <string.h>
+
+#include "reports/language/numbers.h"
+
+/* Of several with the same name, the last one counts. */
+static const struct cs_change_cost *find_cost(const struct cs_change_cost *costs, size_t count,
+                                              const char *id)
+{
+    const struct cs_change_cost *found = NULL;
+    for (size_t i = 0; i < count; i++) {
+        bool is_exact = found != NULL && cs_same_name(found->change, id);
+        if (is_exact ? cs_same_name(costs[i].change, id) : cs_names_remedy(costs[i].change, id)) {
+            found = &costs[i];
+        }
+    }
+    return found;
+}
+
+const struct cs_change_cost *cs_cost_among(const struct cs_change_cost *costs, size_t count,
+                                           const struct cs_candidate *candidate)
+{
+    const struct cs_change_cost *cost = find_cost(costs, count, candidate->id);
+    return cost == NULL && candidate->remedy == CS_R_HOT_STANDBY && candidate->purchases > 0
+               ? find_cost(costs, count, cs_remedies[CS_R_STANDBY].id)
+               : cost;
+}
+
+/* Whether the last name in the path is this one: "FailoverThreshold" in
+ * "Groups[App].FailoverThreshold", "Networks" in "Networks[+]". */
+static bool is_change_of(struct cs_change change, const char *member)
+{
+    const char *point = strrchr(change.path, '.');
+    const char *last = point == NULL ? change.path : point + 1;
+    size_t length = strlen(member);
+    return strncmp(last, member, length) == 0 &&
+           (last[length] == '\0' || strcmp(last + length, "[+]") == 0);
+}
+
+const struct cs_change_cost *cs_cost_of(const struct cs_design *design,
+                                        const struct cs_candidate *candidate)
+{
+    const struct cs_change_cost *cost = cs_cost_among(design->costs, (size_t)design->n_costs,
+                                                      candidate);
+    for (int i = 0; cost == NULL && i < design->n_costs; i++) {
+        for (size_t j = 0; j < candidate->changes.count; j++) {
+            if (is_change_of(candidate->changes.list[j], design->costs[i].change)) {
+                cost = &design->costs[i];
+            }
+        }
+    }
+    return cost;
+}
+
+int64_t cs_cents_of(const struct cs_change_cost *cost, const struct cs_candidate *candidate)
+{
+    enum { SUMMANDS = 64 }; /* so many prices can be added up */
+    const int64_t most = INT64_MAX / SUMMANDS / CS_COMPUTERS_MAX;
+    if (cost == NULL) {
+        return 0;
+    }
+    bool is_each = candidate->purchases > 1 && !cs_same_name(cost->change, candidate->id);
+    return (cost->cents < most ? cost->cents : most) * (is_each ? candidate->purchases : 1);
+}
+
+static int64_t rank_of(const struct cs_design *design, const struct cs_candidate *candidate)
+{
+    int64_t cents = cs_cents_of(cs_cost_of(design, candidate), candidate);
+    return cents == 0 && candidate->purchases > 0 ? INT64_MAX : cents;
+}
+
+bool cs_is_cheaper(const struct cs_design *design, const struct cs_candidate *left,
+                   const struct cs_candidate *right)
+{
+    return rank_of(design, left) < rank_of(design, right);
+}
+
+const char *cs_price_text(struct cs_arena *arena, const struct cs_change_cost *like, int64_t cents)
+{
+    const char *whole = cs_say_whole(arena, (uint64_t)(cents / 100));
+    return cents % 100 == 0 ? cs_arena_printf(arena, "%s%s%s", like->before, whole, like->after)
+                            : cs_arena_printf(arena, "%s%s.%02d%s", like->before, whole,
+                                              (int)(cents % 100), like->after);
+}
+
+void cs_advice_add_price(struct cs_arena *arena, const struct cs_design *design,
+                         const struct cs_candidate *candidate, enum cs_fixed_text text,
+                         struct cs_advice *advice)
+{
+    enum { LARGE = 10000 }; /* hundredths from which on a quotient has none */
+    const struct cs_change_cost *cost = cs_cost_of(design, candidate);
+    int64_t minutes = (advice->before - advice->after + CS_MINUTE / 2) / CS_MINUTE;
+    if (cost != NULL) {
+        int64_t each = advice->cents / (minutes < 1 ? 1 : minutes);
+        each = each < LARGE ? each : (each + 50) / 100 * 100;
+        advice->drawback = CS_FILLED(
+            arena, cs_advice_language(), text, {"drawback", advice->drawback},
+            {"cost", advice->cents == cost->cents ? cost->text : advice->price},
+            {"each", cs_price_text(arena, cost, each)});
+    }
+}
