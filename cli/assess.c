@@ -84,6 +84,7 @@ static const struct cs_option options[] = {
     CS_HEADING("Changes"),
     {"list", NULL, "list the possible changes with their ids, and simulate nothing"},
     {"price", "ID=AMOUNT", "a price, such as \"mirror=EUR 18,000\"; may be repeated"},
+    {"budget", "AMOUNT", "the best design for this money, such as \"EUR 15,000\""},
     {"forbid", "ID", "never recommend this change; may be repeated"},
     {"try", "CHANGE", "also try \"TITLE: PATH=VALUE; PATH=VALUE\"; may be repeated"},
     CS_HEADING("Simulation"),
@@ -111,6 +112,8 @@ static const char *const examples[] = {
     "List the possible changes and their ids",
     "clustersim assess design.json --price \"node=EUR 9,000\" --forbid mirror",
     "Give a price, and rule out a change",
+    "clustersim assess design.json --price \"controller=6,000\" --budget 9,000",
+    "The best design for this money, and what more would buy",
     "clustersim assess design.json --save better.json --test-plan tests.pdf",
     "Save the improved design, and the test plan of the present one",
     NULL,
@@ -124,9 +127,11 @@ const struct cs_command cs_command_assess = {
             "mirrored storage, nodes, standbys and monitoring. The answer is the cheapest "
             "combination found that meets every target, as steps with the gain of each. Without "
             "prices, it has the fewest purchases. Without targets, the steps are the most "
-            "effective ones. If a target is out of reach, the result has the best value found and "
-            "the causes that remain.\n"
-            "Prices come from --price or from Costs in the design, and are never assumed. Of a "
+            "effective ones. If a target is out of reach, the steps are those that come notably "
+            "closer, and the result says what still misses. A limit for outages has a verdict for "
+            "each type of failure.\n"
+            "Prices come from --price or from Costs in the design, and are never assumed: with "
+            "--budget, a purchase without a price is left out. Of a "
             "scenario, only its design, changes and targets are used.\n"
             "The test plan is for the design as it is. For that of the improved design, assess "
             "the saved file. --save and --test-plan never replace a design or scenario.\n"

@@ -16,7 +16,17 @@
 
 /* ---- --list ---- */
 
-static void put_upgrade(struct cs_text *out, const struct cs_upgrade *upgrade)
+/* Changes that differ only in a number of servers share the price of one. */
+static const char *price_key(struct cs_arena *arena, const struct cs_upgrade *upgrade)
+{
+    size_t length = strcspn(upgrade->id, ":");
+    const char *detail = upgrade->id + length + (upgrade->id[length] != '\0');
+    bool is_counted = !upgrade->is_users && detail[strspn(detail, "0123456789")] == '\0';
+    return is_counted ? cs_arena_text(arena, upgrade->id, length) : upgrade->id;
+}
+
+static void put_upgrade(struct cs_arena *arena, struct cs_text *out,
+                        const struct cs_upgrade *upgrade)
 {
     cs_json_begin(out, NULL, "{");
     cs_json_text(out, "id", upgrade->id);
@@ -30,6 +40,14 @@ static void put_upgrade(struct cs_text *out, const struct cs_upgrade *upgrade)
     cs_json_integer(out, "purchases", upgrade->price.purchases);
     cs_json_text(out, "price", upgrade->price.text);
     cs_json_text(out, "excluded", upgrade->excluded);
+    cs_json_text(out, "priceKey", price_key(arena, upgrade));
+    cs_json_text(out, "removes", upgrade->removes);
+    cs_json_flag(out, "correction", upgrade->is_correction);
+    cs_json_begin(out, "announces", "[");
+    for (size_t i = 0; i < upgrade->n_announces; i++) {
+        cs_json_text(out, NULL, upgrade->announces[i]);
+    }
+    cs_text_puts(out, "]");
     cs_text_puts(out, "}");
 }
 
@@ -45,11 +63,12 @@ int cs_assess_list(const struct cs_assess_order *order)
         cs_json_begin(&out, NULL, "{");
         cs_json_begin(&out, "changes", "[");
         for (size_t i = 0; i < upgrades->count; i++) {
-            put_upgrade(&out, &upgrades->list[i]);
+            put_upgrade(order->args->arena, &out, &upgrades->list[i]);
         }
         cs_text_puts(&out, "]}\n");
     } else {
-        cs_assessment_print_upgrades(&paper, upgrades->list, upgrades->count);
+        cs_assessment_print_upgrades(&paper, upgrades->list, upgrades->count,
+                                     upgrades->unused_prices);
     }
     cs_warnings_print(order->args, &paper);
     int status = cs_put(&out, CS_EXIT_HELD);
@@ -63,7 +82,8 @@ int cs_assess_list(const struct cs_assess_order *order)
 static void add_options(const struct cs_assess_order *order, struct cs_text *text, bool is_for_run)
 {
     const struct cs_args *args = order->args;
-    static const char *const names[] = {"set", "target", "seed", "years", "try", "forbid", "price"};
+    static const char *const names[] = {"set", "target", "seed",  "years",
+                                        "try", "forbid", "price", "budget"};
     enum { OF_RUNS = 3 };
     cs_text_puts(text, "");
     for (size_t i = 0; i < args->n_given; i++) {
@@ -101,6 +121,9 @@ static void name_campaign(const struct cs_assess_order *order, struct cs_examine
     add_options(order, &command, true);
     for (size_t i = 0; i < changes.count; i++) {
         cs_add_option(&command, "set", cs_change_text(arena, changes.list[i]));
+    }
+    if (examined->method != NULL) {
+        cs_add_option(&command, "method", examined->method);
     }
     cs_text_printf(&command, " --years %.0f", examined->sizing->years);
     struct cs_sizing *sizing = CS_NEW(arena, struct cs_sizing);

@@ -67,6 +67,7 @@ static int read_outputs(struct cs_assess_order *order)
         order->reports.cover.conclusion = cs_args_value(args, "conclusion");
     }
     order->test_plans.cover.conclusion = NULL;
+    order->request.wants_pairs = order->reports.n_files > 0 || cs_detail_of(args) >= CS_DETAIL_FULL;
     order->save = cs_args_value(args, "save");
     return CS_EXIT_HELD;
 }
@@ -107,6 +108,7 @@ static int read_design(struct cs_assess_order *order)
     wishes.tried = cs_args_values(args, "try", &wishes.n_tried);
     wishes.forbidden = cs_args_values(args, "forbid", &wishes.n_forbidden);
     wishes.prices = cs_args_values(args, "price", &wishes.n_prices);
+    wishes.budget = cs_args_value(args, "budget");
     struct cs_diags diags;
     cs_diags_init(&diags, args->arena);
     return cs_upgrades_find(args->arena, source, &wishes, &order->request.upgrades, &diags)

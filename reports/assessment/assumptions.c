@@ -3,7 +3,7 @@
 
 #include "reports/assessment/layout.h"
 #include "reports/story/folders.h"
-enum { MOST_RATES = 14, MOST_DOUBTS = 10 };
+enum { MOST_RATES = 14 };
 
 /* ---- The confirmation ---- */
 
@@ -12,16 +12,23 @@ static const char *say_confirmed(const struct cs_assessment_layout *layout, int 
     const struct cs_document *words = layout->document;
     struct cs_arena *arena = words->arena;
     const struct cs_examined *design = layout->summary->designs[side];
-    const struct cs_estimate *downtime = &design->combination->downtime_us;
-    return CS_SAID(words,
-                   downtime->known && downtime->value > 0 ? CS_T_ASSESS_CONFIRMED
-                                                          : CS_T_ASSESS_CONFIRMED_ROUGHLY,
-                   {"design", cs_assessment_side(words, side)},
+    const char *figures = NULL;
+    for (size_t s = 0; s < layout->summary->assessment->n_subjects; s++) {
+        const struct cs_estimate *downtime = &design->combination->downtimes[s];
+        figures = cs_join(words, figures, "; ",
+                          CS_SAID(words,
+                                  downtime->known && downtime->value > 0
+                                      ? CS_T_ASSESS_FIGURE
+                                      : CS_T_ASSESS_FIGURE_ROUGHLY,
+                                  {"name", layout->summary->subjects[s].in_text},
+                                  {"span", cs_say_downtime(words, downtime)},
+                                  {"level", cs_say_level(words, design->sizing)},
+                                  {"low", cs_say_roughly(arena, downtime->low)},
+                                  {"high", cs_say_roughly(arena, downtime->high)}));
+    }
+    return CS_SAID(words, CS_T_ASSESS_CONFIRMED, {"design", cs_assessment_side(words, side)},
                    {"years", cs_say_simulated_years(arena, design->sizing->years)},
-                   {"name", layout->summary->name}, {"span", cs_say_downtime(words, downtime)},
-                   {"level", cs_say_level(words, design->sizing)},
-                   {"low", cs_say_roughly(arena, downtime->low)},
-                   {"high", cs_say_roughly(arena, downtime->high)});
+                   {"figures", figures});
 }
 
 static void add_confirmation(const struct cs_assessment_layout *layout)
@@ -55,37 +62,44 @@ static void add_confirmation(const struct cs_assessment_layout *layout)
 
 /* ---- Other failure rates ---- */
 
-static void add_doubts(const struct cs_assessment_layout *layout)
+/* With a column for each subject from `first` on, as far as there is room. */
+static void add_doubt_table(const struct cs_assessment_layout *layout, size_t first)
 {
     struct cs_document *document = layout->document;
     const struct cs_assessment_summary *summary = layout->summary;
-    size_t count = summary->assessment->n_doubts;
-    bool has_targets = summary->assessment->n_goals > 0;
-    int sides = cs_assessment_sides(layout);
-    struct cs_column columns[2 + CS_BOTH] = {
+    size_t count = cs_assessment_columns(layout, first);
+    bool has_choice = first + count == summary->assessment->n_subjects &&
+                      summary->doubts[0].choice[0] != '\0';
+    struct cs_column columns[CS_SUBJECT_COLUMNS + 2] = {
         {cs_doc_fixed(document, CS_T_ASSESS_CASE), CS_ALIGN_START, 1}};
-    for (int side = 0; side < sides; side++) {
-        columns[1 + side] = (struct cs_column){cs_assessment_side(document, side), CS_ALIGN_END, 0};
+    for (size_t i = 0; i < count; i++) {
+        columns[1 + i] = (struct cs_column){summary->subjects[first + i].name, CS_ALIGN_START, 1};
     }
-    columns[1 + sides] = (struct cs_column){cs_doc_fixed(document, CS_T_ASSESS_CHOICE),
+    columns[1 + count] = (struct cs_column){cs_doc_fixed(document, CS_T_ASSESS_CHOICE),
                                             CS_ALIGN_START, 1};
-    cs_summary_section(document, "sensitivity", cs_doc_fixed(document, CS_T_ASSESS_DOUBTS),
-                       CS_SAID(document, CS_T_ASSESS_DOUBTS_ARE, {"name", summary->name}));
-    cs_doc_table(document, NULL, columns, 1 + (size_t)sides + has_targets);
-    for (size_t i = 0; i < count && i < MOST_DOUBTS; i++) {
-        const struct cs_doubt_row *row = &summary->doubts[i];
+    cs_doc_table(document, NULL, columns, 1 + count + has_choice);
+    for (size_t k = 0; k < summary->assessment->n_doubts; k++) {
+        const struct cs_doubt_row *row = &summary->doubts[k];
         cs_tell_cell(document, cs_doc_sentence(document, row->title));
-        for (int side = 0; side < sides; side++) {
-            cs_tell_cell(document, row->downtimes[side]);
+        for (size_t s = first; s < first + count; s++) {
+            cs_doc_add(document, row->figures[s], row->misses[s] ? CS_INK_BAD : CS_INK_PLAIN, 0);
         }
-        if (has_targets) {
+        if (has_choice) {
             cs_tell_cell(document, row->choice);
         }
     }
-    if (count > MOST_DOUBTS) {
-        cs_doc_text(document, CS_INK_FAINT,
-                    CS_SAID(document, CS_T_ASSESS_FAILURES_MORE,
-                            {"count", cs_doc_number(document, count - MOST_DOUBTS)}));
+}
+
+static void add_doubts(const struct cs_assessment_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    cs_summary_section(document, "sensitivity", cs_doc_fixed(document, CS_T_ASSESS_DOUBTS),
+                       cs_doc_fixed(document, cs_assessment_sides(layout) > 1
+                                                  ? CS_T_ASSESS_DOUBTS_BOTH
+                                                  : CS_T_ASSESS_DOUBTS_ARE));
+    for (size_t first = 0; first < layout->summary->assessment->n_subjects;
+         first += cs_assessment_columns(layout, first)) {
+        add_doubt_table(layout, first);
     }
 }
 
@@ -94,8 +108,8 @@ static void add_doubts(const struct cs_assessment_layout *layout)
 /* Failures of one kind with the same values. */
 struct rate {
     const struct cs_sizing_process *process;
-    int side;  /* the first design that has it */
-    double us; /* of the downtime that they cause, in both designs */
+    int side;     /* the first design that has it */
+    double share; /* of the downtime of each subject in each design that they cause, added up */
 };
 
 static bool is_same_rate(const struct cs_sizing_process *a, const struct cs_sizing_process *b)
@@ -104,10 +118,21 @@ static bool is_same_rate(const struct cs_sizing_process *a, const struct cs_sizi
            strcmp(a->repair != NULL ? a->repair : "", b->repair != NULL ? b->repair : "") == 0;
 }
 
-static size_t add_rates_of(struct rate *rates, size_t count, const struct cs_sizing *sizing,
-                           int side, const char *subject)
+static double share_of(const struct cs_sizing_service *service,
+                       const struct cs_sizing_process *process)
 {
-    const struct cs_sizing_service *service = cs_sizing_find(sizing, subject);
+    for (size_t k = 0; service->budget_us > 0 && k < service->n_causes; k++) {
+        if (strcmp(service->causes[k].name, process->name) == 0) {
+            return (double)service->causes[k].downtime_us / (double)service->budget_us;
+        }
+    }
+    return 0;
+}
+
+static size_t add_rates_of(struct rate *rates, size_t count,
+                           const struct cs_assessment_summary *summary, int side)
+{
+    const struct cs_sizing *sizing = summary->designs[side]->sizing;
     for (size_t i = 0; i < sizing->n_processes; i++) {
         const struct cs_sizing_process *process = &sizing->processes[i];
         size_t at = 0;
@@ -120,9 +145,8 @@ static size_t add_rates_of(struct rate *rates, size_t count, const struct cs_siz
         if (at == count) {
             rates[count++] = (struct rate){process, side, 0};
         }
-        for (size_t k = 0; service != NULL && k < service->n_causes; k++) {
-            bool is_own = strcmp(service->causes[k].name, process->name) == 0;
-            rates[at].us += is_own ? (double)service->causes[k].downtime_us : 0;
+        for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
+            rates[at].share += share_of(summary->subjects[s].services[side], process);
         }
     }
     return count;
@@ -202,23 +226,22 @@ static void add_rates(const struct cs_assessment_layout *layout, const struct cs
     size_t count = 0;
     bool has_common_cause = false;
     for (int side = 0; side < CS_BOTH; side++) {
-        count = add_rates_of(rates, count, sizings[side], side, layout->summary->focus);
+        count = add_rates_of(rates, count, layout->summary, side);
     }
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t row = 0; row < count && row < MOST_RATES; row++) {
         struct rate *largest = rates;
         for (struct rate *it = rates; it < rates + count; it++) {
-            largest = it->us > largest->us ? it : largest;
+            largest = it->share > largest->share ? it : largest;
         }
         add_rate(document, say_rate(document, largest, rates, count), largest->process);
         has_common_cause = has_common_cause || is_common_cause(largest, rates);
-        largest->us = -1;
+        largest->share = -1;
     }
     if (!cs_doc_drop_if_empty(document) && count > MOST_RATES) {
         cs_doc_text(document, CS_INK_FAINT,
                     CS_SAID(document, CS_T_ASSESS_RATES_MORE,
-                            {"count", cs_doc_number(document, count - MOST_RATES)},
-                            {"name", cs_service_in_text(document, layout->summary->focus)}));
+                            {"count", cs_doc_number(document, count - MOST_RATES)}));
     }
     if (has_common_cause) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_COMMON_CAUSE));

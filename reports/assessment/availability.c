@@ -4,67 +4,64 @@
 
 enum { MOST_ROWS = 6 };
 
-/* A service, or the same service of several servers. */
-struct family {
-    const struct cs_sizing_service *worst[CS_BOTH]; /* NULL: the design has none */
-    size_t count;
-};
-
-struct families {
-    struct family list[MOST_ROWS];
+/* The subjects, then other services by importance. */
+struct service_rows {
+    struct service_row {
+        const char *name;
+        const struct cs_sizing_service *services[CS_BOTH]; /* NULL: the design has none */
+    } * list;
     size_t count, left_out;
 };
 
-static void add_service(struct families *families, const struct cs_sizing_service *service,
-                        const struct cs_sizing *after)
+/* `id` is that of a service, or of all its servers. */
+static void add_service(const struct cs_assessment_layout *layout, struct service_rows *rows,
+                        const char *id)
 {
-    struct family *family = families->list;
-    while (family < families->list + families->count &&
-           !cs_is_same_service_family(family->worst[CS_BEFORE]->subject, service->subject)) {
-        family++;
-    }
-    if (family == families->list + MOST_ROWS) {
-        families->left_out++;
-        return;
-    }
-    const struct cs_sizing_service *const both[] = {service,
-                                                    cs_sizing_find(after, service->subject)};
-    families->count += family->count++ == 0;
-    for (int side = 0; side < CS_BOTH; side++) {
-        const struct cs_sizing_service *worst = family->worst[side];
-        if (worst == NULL ||
-            (both[side] != NULL && both[side]->downtime_us.value > worst->downtime_us.value)) {
-            family->worst[side] = both[side];
+    const struct cs_assessment *assessment = layout->summary->assessment;
+    const struct cs_sizing_service *own = cs_sizing_subject(assessment->before.sizing, id);
+    for (size_t i = 0; i < rows->count; i++) {
+        if (cs_is_same_service_family(rows->list[i].services[CS_BEFORE]->subject, id)) {
+            return;
         }
     }
+    if (rows->count >= MOST_ROWS) {
+        rows->left_out++;
+        return;
+    }
+    rows->list[rows->count++] = (struct service_row){
+        own->name != NULL ? own->name : cs_service_label(layout->document, id),
+        {own, cs_sizing_subject(assessment->after.sizing, id)}};
 }
 
-/* That of the headline first, then by importance. */
-static struct families find_families(const struct cs_assessment *assessment)
+static struct service_rows find_rows(const struct cs_assessment_layout *layout)
 {
-    const struct cs_sizing *sizing = assessment->before.sizing;
-    const struct cs_sizing_service *lead = cs_sizing_find(sizing, assessment->service);
-    struct families families = {0};
-    if (lead == NULL) {
-        return families;
+    const struct cs_assessment_summary *summary = layout->summary;
+    const struct cs_sizing *sizing = summary->assessment->before.sizing;
+    size_t subjects = summary->assessment->n_subjects;
+    struct service_rows rows = {
+        .list = CS_NEW_ARRAY(layout->document->arena, struct service_row, subjects + MOST_ROWS)};
+    for (const struct cs_subject_row *it = summary->subjects; it < summary->subjects + subjects;
+         it++) {
+        rows.list[rows.count++] = (struct service_row){it->name,
+                                                       {it->services[0], it->services[1]}};
     }
-    add_service(&families, lead, assessment->after.sizing);
     for (int rank = 0; rank <= (int)CS_SIZING_OTHER; rank++) {
-        for (size_t i = 0; i < sizing->n_services; i++) {
-            const struct cs_sizing_service *service = &sizing->services[i];
-            if (service != lead && service->kind == lead->kind &&
-                (int)cs_sizing_importance_of(service) == rank) {
-                add_service(&families, service, assessment->after.sizing);
+        for (const struct cs_sizing_service *it = sizing->services;
+             it < sizing->services + sizing->n_services + sizing->n_pools; it++) {
+            if (it->kind == rows.list[0].services[CS_BEFORE]->kind && it->alike == NULL &&
+                (it->whole == NULL || it->whole == it) &&
+                (int)cs_sizing_importance_of(it) == rank) {
+                add_service(layout, &rows, it->subject);
             }
         }
     }
-    return families;
+    return rows;
 }
 
 static void add_services(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
-    const struct families families = find_families(layout->summary->assessment);
+    const struct service_rows rows = find_rows(layout);
     int sides = cs_assessment_sides(layout);
     const char *share = cs_doc_fixed(document, CS_T_ASSESS_AVAILABILITY);
     const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_SIZE_NAME), CS_ALIGN_START, 1},
@@ -73,33 +70,36 @@ static void add_services(const struct cs_assessment_layout *layout)
                                         {cs_assessment_side(document, CS_AFTER), CS_ALIGN_END, 0},
                                         {share, CS_ALIGN_END, 0}};
     cs_doc_table(document, NULL, columns, 1 + 2 * (size_t)sides);
-    for (const struct family *it = families.list; it < families.list + families.count; it++) {
-        cs_tell_cell(document, cs_say_family(document, it->worst[CS_BEFORE]->subject, it->count));
+    for (const struct service_row *it = rows.list; it < rows.list + rows.count; it++) {
+        cs_tell_cell(document, it->name);
         for (int side = 0; side < sides; side++) {
-            const struct cs_sizing_service *service = it->worst[side];
+            const struct cs_sizing_service *service = it->services[side];
             cs_doc_add(document, cs_service_downtime(document, service), CS_INK_BOLD, 0);
             cs_tell_cell(document,
                          service == NULL ? "?" : cs_service_availability(document, service));
         }
     }
-    if (!cs_doc_drop_if_empty(document) && families.left_out > 0) {
+    if (rows.left_out > 0) {
         cs_doc_text(document, CS_INK_FAINT,
                     CS_SAID(document, CS_T_ASSESS_MORE_SERVICES,
-                            {"count", cs_doc_number(document, families.left_out)}));
+                            {"count", cs_doc_number(document, rows.left_out)}));
     }
 }
 
-static void add_causes(const struct cs_assessment_layout *layout, int side)
+static void add_causes(const struct cs_assessment_layout *layout, size_t subject, int side)
 {
     struct cs_document *document = layout->document;
-    const struct cs_cause_rows *causes = &layout->summary->causes[side];
+    const struct cs_subject_row *row = &layout->summary->subjects[subject];
+    const struct cs_cause_rows *causes = &row->causes[side];
+    const char *id = side == CS_BEFORE ? "causes" : "remaining";
+    const char *servers = row->services[side]->name;
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_FRONT_CAUSE), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, CS_T_FRONT_DOWNTIME), CS_ALIGN_END, 0}};
     cs_summary_section(
-        document, side == CS_BEFORE ? "causes" : "remaining",
+        document, subject == 0 ? id : cs_arena_printf(document->arena, "%s-%zu", id, subject + 1),
         cs_doc_fixed(document, side == CS_BEFORE ? CS_T_ASSESS_CAUSES : CS_T_ASSESS_REMAINING),
-        cs_service_label(document, layout->summary->focus));
+        servers != NULL ? servers : row->name);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < causes->count; i++) {
         cs_tell_cell(document, cs_doc_sentence(document, causes->list[i].title));
@@ -111,20 +111,22 @@ void cs_assessment_add_availability(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
     const struct cs_assessment_summary *summary = layout->summary;
-    bool has_both = cs_assessment_sides(layout) > 1 && summary->causes[CS_AFTER].count > 0;
     cs_summary_section(document, "availability", cs_doc_fixed(document, CS_T_ASSESS_AVAILABILITY),
                        cs_say_unit(document, &summary->assessment->before.sizing, 1));
     add_services(layout);
-    if (summary->causes[CS_BEFORE].count == 0) {
-        return;
+    for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
+        const struct cs_cause_rows *causes = summary->subjects[s].causes;
+        if (causes[CS_BEFORE].count == 0) {
+            continue;
+        }
+        if (cs_stays_the_same(summary->assessment, s) || causes[CS_AFTER].count == 0) {
+            add_causes(layout, s, CS_BEFORE);
+            continue;
+        }
+        cs_doc_columns(document, 50);
+        add_causes(layout, s, CS_BEFORE);
+        cs_doc_column(document);
+        add_causes(layout, s, CS_AFTER);
+        cs_doc_columns_end(document);
     }
-    if (!has_both) {
-        add_causes(layout, CS_BEFORE);
-        return;
-    }
-    cs_doc_columns(document, 50);
-    add_causes(layout, CS_BEFORE);
-    cs_doc_column(document);
-    add_causes(layout, CS_AFTER);
-    cs_doc_columns_end(document);
 }

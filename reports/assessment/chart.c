@@ -12,11 +12,13 @@ enum {
     DOT = 5 * CS_PIXEL,
     SWATCH = 26 * CS_PIXEL,
     CELLS = 160, /* along each axis: combinations in the same cell are one square */
-    TICKS = 8
+    TICKS = 8,
+    MOST_CHARTS = 12
 };
 
 struct chart {
     const struct cs_assessment_summary *summary;
+    size_t subject;
     struct cs_drawing drawing;
     struct cs_axes axes;
     const struct cs_goal *target; /* for the availability of the service; NULL: none */
@@ -40,23 +42,12 @@ static const char *currency_of(const struct cs_assessment_summary *summary)
     return NULL;
 }
 
-static const char *say_shows(const struct cs_assessment_summary *summary)
+static const char *say_shows(const struct cs_assessment_summary *summary, size_t subject)
 {
     return CS_SAID(summary->words,
                    currency_of(summary) != NULL ? CS_T_ASSESS_CHART_PRICES
                                                 : CS_T_ASSESS_CHART_COUNTS,
-                   {"name", summary->name});
-}
-
-static const struct cs_goal *target_of(const struct cs_assessment *assessment)
-{
-    for (size_t i = 0; i < assessment->n_goals; i++) {
-        const struct cs_goal *goal = &assessment->goals[i];
-        if (goal->kind == CS_GOAL_AVAILABILITY && strcmp(goal->service, assessment->service) == 0) {
-            return goal;
-        }
-    }
-    return NULL;
+                   {"name", summary->subjects[subject].name});
 }
 
 static double cost_of(const struct chart *chart, const struct cs_combination *combination)
@@ -96,7 +87,7 @@ static void draw_axes(struct chart *chart)
                                                                 i - assessment->n_tried);
         if (is_shown(chart, it)) {
             cost = fmax(cost, cost_of(chart, it));
-            us = fmax(us, it->downtime_us.value);
+            us = fmax(us, it->downtimes[chart->subject].value);
         }
     }
     double step = cost_step(cost);
@@ -135,7 +126,8 @@ static bool draw_tried(const struct chart *chart)
     bool has_all = true;
     for (size_t i = 0; i < assessment->n_tried; i++) {
         const struct cs_combination *it = assessment->tried[i];
-        int x = cs_axes_x(axes, cost_of(chart, it)), y = cs_axes_y(axes, it->downtime_us.value);
+        int x = cs_axes_x(axes, cost_of(chart, it)),
+            y = cs_axes_y(axes, it->downtimes[chart->subject].value);
         int cell = (x - axes->left) * CELLS / (axes->right - axes->left) * (CELLS + 1) +
                    (y - axes->top) * CELLS / (axes->bottom - axes->top);
         has_all = has_all && is_shown(chart, it);
@@ -169,7 +161,7 @@ static void draw_steps(const struct chart *chart)
     for (size_t i = 0; i < count; i++) {
         const struct cs_combination *it = cs_step_reached(summary->assessment, i);
         places[i][0] = cs_axes_x(&chart->axes, cost_of(chart, it));
-        places[i][1] = cs_axes_y(&chart->axes, it->downtime_us.value);
+        places[i][1] = cs_axes_y(&chart->axes, it->downtimes[chart->subject].value);
         cs_sheet_disc(chart->drawing.sheet, CS_ON_FAULT, places[i][0], places[i][1], DOT);
         struct cs_lettering lettering = cs_layer_lettering(CS_ON_FIGURE);
         if (label != NULL &&
@@ -188,7 +180,7 @@ static void draw_steps(const struct chart *chart)
     }
 }
 
-static void draw_legend(struct chart *chart, bool has_all)
+static void draw_legend(struct chart *chart, bool has_all, bool is_last)
 {
     const struct cs_assessment *assessment = chart->summary->assessment;
     const struct cs_document *words = chart->summary->words;
@@ -212,6 +204,9 @@ static void draw_legend(struct chart *chart, bool has_all)
         cs_sheet_line(drawing->sheet, CS_ON_CURVES + 1, x, y, x + SWATCH, y);
     }
     drawing->y += CS_ROW;
+    if (!is_last) {
+        return;
+    }
     bool has_others = assessment->n_goals > (chart->target != NULL ? 1U : 0U);
     const char *note = cs_join(words, cs_doc_fixed(words, CS_T_ASSESS_CHART_NOTE), " ",
                                has_others ? cs_doc_fixed(words, CS_T_ASSESS_CHART_OTHERS) : NULL);
@@ -223,37 +218,58 @@ static void draw_legend(struct chart *chart, bool has_all)
 
 /* ---- The whole ---- */
 
+/* The charts of some subjects, one below the other. */
+struct charts {
+    const struct cs_assessment_summary *summary;
+    size_t first, end;
+};
+
+static size_t count_charts(const struct cs_assessment_summary *summary)
+{
+    size_t count = summary->assessment->n_subjects;
+    return count < MOST_CHARTS ? count : MOST_CHARTS;
+}
+
 /* The sheet is to be freed. */
-static struct cs_picture_words lay_out(const struct cs_assessment_summary *summary,
+static struct cs_picture_words lay_out(const struct charts *charts,
                                        const struct cs_picture_wish *wish, struct cs_sheet *sheet)
 {
+    const struct cs_assessment_summary *summary = charts->summary;
     const struct cs_picture_words words = {
-        .file = "cost", .title = summary->title, .shows = say_shows(summary)};
+        .file = "cost", .title = summary->title, .shows = say_shows(summary, charts->first)};
     struct chart chart = {.summary = summary,
                           .drawing = cs_drawing_begin(sheet, wish, summary->words->cover, words),
-                          .target = target_of(summary->assessment),
                           .currency = currency_of(summary)};
     cs_draw_title(&chart.drawing, chart.drawing.words.shows);
-    chart.drawing.y += 8 * CS_PIXEL; /* for a label above the highest dot */
-    chart.axes = cs_axes_begin(&chart.drawing);
-    draw_axes(&chart);
-    if (chart.target != NULL) {
-        int y = cs_axes_y(&chart.axes, (double)chart.target->allowed);
-        cs_sheet_line(sheet, CS_ON_CURVES + 1, chart.axes.left, y, chart.axes.right, y);
+    for (chart.subject = charts->first; chart.subject < charts->end; chart.subject++) {
+        chart.target = summary->subjects[chart.subject].limit;
+        if (chart.subject > charts->first) {
+            chart.drawing.y += CS_ROW;
+            cs_sheet_write(sheet, CS_ON_HEADING, CS_SIDE_LEFT, chart.drawing.margin,
+                           chart.drawing.y, say_shows(summary, chart.subject));
+            chart.drawing.y += CS_ROW;
+        }
+        chart.drawing.y += 8 * CS_PIXEL; /* for a label above the highest dot */
+        chart.axes = cs_axes_begin(&chart.drawing);
+        draw_axes(&chart);
+        if (chart.target != NULL) {
+            int y = cs_axes_y(&chart.axes, (double)chart.target->allowed);
+            cs_sheet_line(sheet, CS_ON_CURVES + 1, chart.axes.left, y, chart.axes.right, y);
+        }
+        bool has_all = draw_tried(&chart);
+        draw_steps(&chart);
+        draw_legend(&chart, has_all, chart.subject + 1 == count_charts(summary));
     }
-    bool has_all = draw_tried(&chart);
-    draw_steps(&chart);
-    draw_legend(&chart, has_all);
     cs_draw_end(&chart.drawing);
     return chart.drawing.words;
 }
 
-static void draw_svg(struct cs_arena *arena, const void *summary, bool standalone,
+static void draw_svg(struct cs_arena *arena, const void *charts, bool standalone,
                      struct cs_text *out)
 {
     const struct cs_picture_wish wish = {.type = CS_PICTURE_SVG, .bare = true};
     struct cs_sheet sheet = {.arena = arena, .width = WIDTH};
-    const struct cs_picture_words words = lay_out(summary, &wish, &sheet);
+    const struct cs_picture_words words = lay_out(charts, &wish, &sheet);
     cs_sheet_svg(&sheet, words.shows, standalone, out);
     cs_sheet_free(&sheet);
 }
@@ -261,9 +277,12 @@ static void draw_svg(struct cs_arena *arena, const void *summary, bool standalon
 void cs_assessment_add_chart(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
-    cs_doc_picture(document, CS_PICTURE_OWN, say_shows(layout->summary));
-    document->blocks[document->count - 1].draw = draw_svg;
-    document->blocks[document->count - 1].drawn = layout->summary;
+    for (size_t s = 0; s < count_charts(layout->summary); s++) {
+        const struct charts charts = {layout->summary, s, s + 1};
+        cs_doc_picture(document, CS_PICTURE_OWN, say_shows(layout->summary, s));
+        document->blocks[document->count - 1].draw = draw_svg;
+        document->blocks[document->count - 1].drawn = CS_COPY_ARRAY(document->arena, &charts, 1);
+    }
 }
 
 bool cs_assessment_chart_draw(const struct cs_assessment_summary *summary,
@@ -272,7 +291,8 @@ bool cs_assessment_chart_draw(const struct cs_assessment_summary *summary,
 {
     const struct cs_picture_wish wish = {.type = type};
     struct cs_sheet sheet = {.arena = summary->words->arena, .width = WIDTH};
-    const struct cs_picture_words words = lay_out(summary, &wish, &sheet);
+    const struct cs_picture_words words = lay_out(
+        &(struct charts){summary, 0, count_charts(summary)}, &wish, &sheet);
     bool drawn = cs_sheet_draw(&sheet, type, &words, tools, out, why);
     cs_sheet_free(&sheet);
     return drawn;

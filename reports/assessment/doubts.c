@@ -1,4 +1,6 @@
 /* Whether the answer of an assessment survives failure rates that are wrong. */
+#include <math.h>
+
 #include "reports/assessment/summary.h"
 
 static const char *say_case(const struct cs_document *words, const struct cs_doubt_case *doubt)
@@ -11,91 +13,63 @@ static const char *say_case(const struct cs_document *words, const struct cs_dou
          cs_arena_printf(words->arena, "%.0f", is_more ? doubt->factor : 1 / doubt->factor)});
 }
 
-/* The changes that `one` has and `other` lacks; NULL: none. */
-static const char *say_extra(const struct cs_document *words, enum cs_fixed_text text,
-                             const struct cs_combination *one, const struct cs_combination *other)
-{
-    struct cs_short_list list = {0};
-    for (size_t i = 0; i < one->n_upgrades; i++) {
-        if (!cs_combination_has(other, one->upgrades[i])) {
-            cs_short_list_add(words, &list, one->upgrades[i]->title);
-        }
-    }
-    return list.count == 0 ? NULL
-                           : CS_SAID(words, text, {"names", cs_short_list_text(words, &list)});
-}
-
-/* The steps that the other choice does without, by number; NULL: none. */
-static const char *say_dropped(const struct cs_assessment_summary *summary,
-                               const struct cs_combination *other)
-{
-    const char *numbers = NULL;
-    for (size_t i = 0; i < summary->assessment->n_steps; i++) {
-        const struct cs_upgrade_step *step = &summary->assessment->steps[i];
-        bool is_kept = true;
-        for (size_t k = 0; k < step->n_upgrades; k++) {
-            is_kept = is_kept && cs_combination_has(other, step->upgrades[k]);
-        }
-        numbers = cs_join(summary->words, numbers, ", ", is_kept ? NULL : summary->steps[i].number);
-    }
-    return numbers == NULL ? NULL : CS_SAID(summary->words, CS_T_ASSESS_DROP, {"numbers", numbers});
-}
-
 static const char *say_choice(const struct cs_assessment_summary *summary,
                               const struct cs_doubt_case *doubt)
 {
     const struct cs_document *words = summary->words;
     const struct cs_combination *other = doubt->other_choice;
-    if (summary->assessment->n_goals == 0) {
-        return "";
-    }
     if (other == NULL) {
         enum cs_fixed_text same = summary->assessment->n_steps == 0 ? CS_T_ASSESS_NO_CHOICE
                                                                     : CS_T_ASSESS_SAME_CHOICE;
-        return cs_doc_fixed(words, doubt->meets_all ? same : CS_T_ASSESS_NOTHING_MEETS);
+        return cs_doc_fixed(words, doubt->meets_availability ? same : CS_T_ASSESS_NOTHING_MEETS);
     }
-    if (other->n_upgrades == 0) {
-        return cs_doc_fixed(words, CS_T_ASSESS_NO_CHOICE);
-    }
-    return cs_join(
-        words, say_dropped(summary, other), ". ",
-        say_extra(words, CS_T_ASSESS_ADD, other, summary->assessment->after.combination));
+    return other->n_upgrades == 0 ? cs_doc_fixed(words, CS_T_ASSESS_NO_CHOICE)
+                                  : cs_say_difference(summary, other);
 }
 
-/* Without targets there is nothing to choose by: how far the downtime moves. */
+/* Without a target for availability there is nothing to choose by: how far the downtime moves. */
 static const char *say_range(const struct cs_assessment_summary *summary)
 {
-    const struct cs_doubt_row *low = summary->doubts, *high = summary->doubts;
-    for (size_t i = 0; i < summary->assessment->n_doubts; i++) {
-        const struct cs_doubt_row *row = &summary->doubts[i];
-        low = row->doubt->after_us < low->doubt->after_us ? row : low;
-        high = row->doubt->after_us > high->doubt->after_us ? row : high;
+    const struct cs_document *words = summary->words;
+    const struct cs_assessment *assessment = summary->assessment;
+    struct cs_short_list ranges = {0};
+    for (size_t s = 0; s < assessment->n_subjects; s++) {
+        double low = assessment->doubts[0].after_us[s], high = low;
+        for (size_t i = 0; i < assessment->n_doubts; i++) {
+            low = fmin(low, assessment->doubts[i].after_us[s]);
+            high = fmax(high, assessment->doubts[i].after_us[s]);
+        }
+        cs_short_list_add(words, &ranges,
+                          CS_SAID(words, CS_T_ASSESS_RANGE_OF,
+                                  {"name", summary->subjects[s].in_text},
+                                  {"low", cs_say_roughly(words->arena, low)},
+                                  {"high", cs_say_roughly(words->arena, high)}));
     }
-    return CS_SAID(summary->words,
-                   summary->assessment->n_steps > 0 ? CS_T_ASSESS_RANGE_AFTER : CS_T_ASSESS_RANGE,
-                   {"name", summary->name}, {"low", low->downtimes[CS_AFTER]},
-                   {"high", high->downtimes[CS_AFTER]});
+    return CS_SAID(words, assessment->n_steps > 0 ? CS_T_ASSESS_RANGE_AFTER : CS_T_ASSESS_RANGE,
+                   {"ranges", cs_short_list_text(words, &ranges)});
 }
 
-static const char *say_robustness(const struct cs_assessment_summary *summary)
+/* `result` is the worst of the targets for availability, with the steps. */
+static const char *say_robustness(const struct cs_assessment_summary *summary,
+                                  enum cs_target_result result)
 {
     const struct cs_document *words = summary->words;
     const struct cs_assessment *assessment = summary->assessment;
     size_t met = 0, reachable = 0, differ = 0, higher = 0, missed_higher = 0;
     for (size_t i = 0; i < assessment->n_doubts; i++) {
         const struct cs_doubt_case *doubt = &assessment->doubts[i];
-        met += doubt->meets_all;
+        met += doubt->meets_availability;
         higher += doubt->factor > 1;
-        missed_higher += doubt->factor > 1 && !doubt->meets_all;
+        missed_higher += doubt->factor > 1 && !doubt->meets_availability;
         differ += doubt->other_choice != NULL;
-        reachable += doubt->meets_all || doubt->other_choice != NULL;
+        reachable += doubt->meets_availability || doubt->other_choice != NULL;
     }
     size_t count = assessment->n_doubts - met, total = assessment->n_doubts;
     enum cs_fixed_text text = CS_T_ASSESS_FRAGILE;
-    if (assessment->verdict == CS_ASSESS_OUT_OF_REACH) {
-        count = reachable;
-        text = reachable == 0 ? CS_T_ASSESS_STAYS_BEYOND : CS_T_ASSESS_COMES_WITHIN;
-    } else if (assessment->verdict == CS_ASSESS_UNDECIDED) {
+    if (result == CS_TARGET_MISSED) {
+        count = assessment->unlimited.combination == NULL ? reachable : met;
+        text = count == 0 ? CS_T_ASSESS_STAYS_BEYOND : CS_T_ASSESS_COMES_WITHIN;
+    } else if (result == CS_TARGET_UNDECIDED) {
         text = CS_T_ASSESS_OPEN_CASES;
     } else if (count == 0 && differ > 0) {
         count = differ;
@@ -110,21 +84,81 @@ static const char *say_robustness(const struct cs_assessment_summary *summary)
                    {"total", cs_doc_number(words, total)});
 }
 
-void cs_select_doubts(struct cs_assessment_summary *summary)
+/* The first case in which one kind of failure makes a step needless, and the kinds that decide. */
+static const char *say_reversal(const struct cs_assessment_summary *summary, bool is_met)
 {
     const struct cs_document *words = summary->words;
     const struct cs_assessment *assessment = summary->assessment;
-    summary->doubts = CS_NEW_ARRAY(words->arena, struct cs_doubt_row, assessment->n_doubts + 1);
+    const char **kinds = CS_NEW_ARRAY(words->arena, const char *, assessment->n_doubts + 1);
+    const char *text = NULL;
+    size_t count = 0;
     for (size_t i = 0; i < assessment->n_doubts; i++) {
         const struct cs_doubt_case *doubt = &assessment->doubts[i];
-        summary->doubts[i] = (struct cs_doubt_row){doubt,
-                                                   say_case(words, doubt),
-                                                   {cs_say_roughly(words->arena, doubt->before_us),
-                                                    cs_say_roughly(words->arena, doubt->after_us)},
-                                                   say_choice(summary, doubt)};
+        const char *dropped = doubt->other_choice == NULL || !is_met
+                                  ? NULL
+                                  : cs_say_dropped(summary, doubt->other_choice);
+        if (doubt->title == NULL || (dropped == NULL && doubt->meets_availability == is_met)) {
+            continue;
+        }
+        if (count == 0 || kinds[count - 1] != doubt->title) {
+            kinds[count++] = doubt->title;
+        }
+        if (text == NULL && dropped != NULL) {
+            text = CS_SAID(words, CS_T_ASSESS_TOO_CLOSE, {"numbers", dropped},
+                           {"case", summary->doubts[i].title});
+        }
+    }
+    return count == 0
+               ? NULL
+               : cs_join(words, text, " ",
+                         CS_SAID(words, CS_T_ASSESS_MEASURE,
+                                 {"kinds", cs_say_series(words, kinds, count, CS_T_ASSESS_AND)}));
+}
+
+static struct cs_doubt_row row_of(const struct cs_assessment_summary *summary,
+                                  const struct cs_doubt_case *doubt, bool has_limits)
+{
+    const struct cs_document *words = summary->words;
+    size_t count = summary->assessment->n_subjects;
+    const char **figures = CS_NEW_ARRAY(words->arena, const char *, count + 1);
+    bool *misses = CS_NEW_ARRAY(words->arena, bool, count + 1);
+    for (size_t s = 0; s < count; s++) {
+        const struct cs_goal *limit = summary->subjects[s].limit;
+        misses[s] = limit != NULL && doubt->after_us[s] > (double)limit->allowed;
+        figures[s] = cs_say_roughly(words->arena, doubt->after_us[s]);
+        if (summary->assessment->n_steps > 0) {
+            figures[s] = CS_SAID(words, CS_T_ASSESS_BOTH,
+                                 {"before", cs_say_roughly(words->arena, doubt->before_us[s])},
+                                 {"after", figures[s]});
+        }
+        if (misses[s]) {
+            figures[s] = CS_SAID(words, CS_T_ASSESS_THEN_MISSED, {"figures", figures[s]});
+        }
+    }
+    return (struct cs_doubt_row){doubt, say_case(words, doubt), figures, misses,
+                                 has_limits ? say_choice(summary, doubt) : ""};
+}
+
+void cs_select_doubts(struct cs_assessment_summary *summary)
+{
+    const struct cs_assessment *assessment = summary->assessment;
+    enum cs_target_result worst = CS_TARGET_NONE;
+    for (size_t g = 0; g < assessment->n_goals && worst != CS_TARGET_MISSED; g++) {
+        enum cs_target_result result = assessment->after.combination->standings[g].result;
+        if (assessment->goals[g].kind == CS_GOAL_AVAILABILITY &&
+            (result == CS_TARGET_MISSED || result > worst)) {
+            worst = result;
+        }
+    }
+    summary->doubts = CS_NEW_ARRAY(summary->words->arena, struct cs_doubt_row,
+                                   assessment->n_doubts + 1);
+    for (size_t i = 0; i < assessment->n_doubts; i++) {
+        summary->doubts[i] = row_of(summary, &assessment->doubts[i], worst != CS_TARGET_NONE);
     }
     if (assessment->n_doubts > 0) {
-        summary->robustness = assessment->n_goals == 0 ? say_range(summary)
-                                                       : say_robustness(summary);
+        summary->robustness = worst == CS_TARGET_NONE
+                                  ? say_range(summary)
+                                  : cs_join(summary->words, say_robustness(summary, worst), " ",
+                                            say_reversal(summary, worst == CS_TARGET_MET));
     }
 }

@@ -31,14 +31,30 @@ const char *cs_say_price(const struct cs_document *words, const struct cs_price 
                                                   CS_T_ASSESS_PURCHASE, CS_T_ASSESS_PURCHASES);
 }
 
-const char *cs_say_family(const struct cs_document *words, const char *service, size_t count)
+const char *cs_say_amount(const struct cs_document *words, const struct cs_price *amount)
 {
-    if (count == 1) {
-        return cs_service_label(words, service);
+    return amount->text != NULL ? amount->text : cs_doc_number(words, 0);
+}
+
+const char *cs_say_changes(const struct cs_document *words, const struct cs_combination *design)
+{
+    const char *changes = cs_say_counted(words, design->n_upgrades, CS_T_ASSESS_CHANGE_ONE,
+                                         CS_T_ASSESS_CHANGES);
+    return design->price.text == NULL || design->price.unpriced > 0
+               ? changes
+               : CS_SAID(words, CS_T_ASSESS_CHANGES_FOR, {"changes", changes},
+                         {"price", design->price.text});
+}
+
+const char *cs_say_series(const struct cs_document *words, const char *const *items, size_t count,
+                          enum cs_fixed_text last)
+{
+    const char *text = NULL;
+    for (size_t i = 0; i < count; i++) {
+        text = i > 0 && i + 1 == count ? CS_SAID(words, last, {"first", text}, {"last", items[i]})
+                                       : cs_join(words, text, ", ", items[i]);
     }
-    const char *family = cs_arena_text(words->arena, service, cs_service_family_length(service));
-    return CS_SAID(words, CS_T_FRONT_WORST_OF, {"name", cs_service_label(words, family)},
-                   {"count", cs_doc_number(words, count)});
+    return text;
 }
 
 bool cs_combination_has(const struct cs_combination *combination, const struct cs_upgrade *upgrade)
@@ -69,19 +85,4 @@ const char *cs_say_failure(const struct cs_weak_points *points, const char *titl
         }
     }
     return title;
-}
-
-const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
-                             const struct cs_goal_row *row, int side)
-{
-    const struct cs_goal_standing *standing = row->standings[side];
-    const struct cs_document *words = summary->words;
-    const char *failures = CS_SAID(
-        words, standing->n_missed_by == 1 ? CS_T_ASSESS_FAILURE_ONE : CS_T_ASSESS_FAILURES_SUCH,
-        {"count", cs_doc_number(words, standing->n_missed_by)},
-        {"title", cs_say_failure(summary->designs[side]->points, standing->missed_by[0])});
-    bool is_later = side == CS_AFTER && summary->assessment->n_steps > 0;
-    return CS_SAID(words, is_later ? CS_T_ASSESS_STILL_MISSED_OF : CS_T_ASSESS_MISSED_AFTER,
-                   {"name", cs_service_in_text(words, row->worst[side]->service)},
-                   {"target", cs_say_goal(words, row->goal)}, {"failures", failures});
 }

@@ -1,8 +1,5 @@
 /* The targets of an assessment as rows: how the design stands with each, before and after. */
-#include <string.h>
-
 #include "reports/assessment/summary.h"
-#include "reports/weak_points/summary.h"
 
 enum { MOST_ROWS = 5 };
 
@@ -48,38 +45,16 @@ bool cs_is_loss_unknown(const struct cs_goal_row *row, int side)
            row->standings[side]->result == CS_TARGET_UNDECIDED;
 }
 
-/* ---- Grouping ---- */
-
-static bool is_alike(const struct cs_goal *a, const struct cs_goal *b)
-{
-    return a->kind == b->kind && strcmp(a->text, b->text) == 0 &&
-           cs_is_same_service_family(a->service, b->service);
-}
-
-static void add_standing(struct cs_goal_row *row, int side, const struct cs_goal *goal,
-                         const struct cs_goal_standing *standing)
-{
-    const struct cs_goal_standing *worst = row->standings[side];
-    int worse = worst == NULL ? 1 : gravity(standing->result) - gravity(worst->result);
-    row->alike[side] = worse > 0 ? 1 : row->alike[side] + (worse == 0);
-    if (worse == 0) {
-        worse = standing->lasts != worst->lasts ? standing->lasts
-                                                : standing->value.value > worst->value.value;
-    }
-    if (worse > 0) {
-        row->standings[side] = standing;
-        row->worst[side] = goal;
-    }
-}
+/* ---- Order ---- */
 
 /* Lower comes first. */
 static int place_of(const struct cs_assessment *assessment, const struct cs_goal_row *row)
 {
     enum { BASE = 8 };
-    const int keys[] = {-gravity(row->standings[CS_AFTER]->result),
-                        -gravity(row->standings[CS_BEFORE]->result),
-                        !cs_is_same_service_family(row->goal->service, assessment->service),
-                        (int)cs_service_class_of(row->goal->service), (int)row->goal->kind};
+    const int keys[] = {
+        -gravity(row->standings[CS_AFTER]->result), -gravity(row->standings[CS_BEFORE]->result),
+        (int)cs_service_class_of(assessment->subjects[row->goal->subject].services[0]),
+        (int)row->goal->kind};
     int place = 0;
     for (size_t i = 0; i < CS_LEN(keys); i++) {
         place = place * BASE + keys[i];
@@ -102,64 +77,57 @@ static void sort(const struct cs_assessment *assessment, struct cs_goal_rows *ro
 
 /* ---- Words ---- */
 
-static const char *say_value(const struct cs_document *words, const struct cs_goal *goal,
-                             const struct cs_goal_standing *standing)
-{
-    if (goal->kind == CS_GOAL_AVAILABILITY) {
-        return cs_say_downtime(words, &standing->value);
-    }
-    if (standing->lasts) {
-        bool destroys = goal->kind == CS_GOAL_DATA_LOSS && goal->unstored == NULL;
-        return cs_doc_fixed(words, destroys ? CS_T_ASSESS_UNLIMITED : CS_T_ASSESS_UNTIL_REPAIR);
-    }
-    const struct cs_weak_words weak = {words->arena, words->cover->language};
-    return standing->value.value > 0 ? cs_weak_span(&weak, (cs_time)standing->value.value)
-                                     : cs_doc_fixed(words, CS_T_FRONT_NO_DOWNTIME);
-}
-
-static const char *say_result(const struct cs_document *words, const struct cs_goal_row *row,
-                              int side)
+const char *cs_say_result(const struct cs_document *words, enum cs_target_result result,
+                          const char *value)
 {
     static const enum cs_fixed_text texts[] = {CS_T_FRONT_IS_MET, CS_T_ASSESS_UNTESTED,
                                                CS_T_FRONT_IS_OPEN, CS_T_ASSESS_MISSED};
-    enum cs_target_result result = row->standings[side]->result;
-    const char *text = cs_doc_fixed(words, texts[gravity(result)]);
-    if (result == CS_TARGET_NONE || cs_is_loss_unknown(row, side)) {
-        return text;
-    }
-    if (result == CS_TARGET_MISSED && row->alike[side] < row->count) {
-        text = CS_SAID(words, CS_T_ASSESS_RESULT_OF, {"result", text},
-                       {"count", cs_doc_number(words, row->alike[side])},
-                       {"total", cs_doc_number(words, row->count)});
-    }
-    return CS_SAID(words, CS_T_ASSESS_RESULT, {"result", text}, {"value", row->values[side]});
+    const char *text = cs_doc_fixed(words, result == CS_TARGET_UNCERTAIN ? CS_T_FRONT_IS_MET_IF
+                                                                         : texts[gravity(result)]);
+    return result == CS_TARGET_NONE || value == NULL
+               ? text
+               : CS_SAID(words, CS_T_ASSESS_RESULT, {"result", text}, {"value", value});
 }
 
-static void put_into_words(const struct cs_document *words, struct cs_goal_row *row)
+static struct cs_goal_row row_of(const struct cs_assessment_summary *summary, size_t place)
 {
-    const struct cs_goal *goal = row->goal;
-    row->name = cs_say_family(words, goal->service, row->count);
-    row->target = goal->kind != CS_GOAL_AVAILABILITY
-                      ? cs_say_goal(words, goal)
-                      : CS_SAID(words, CS_T_FRONT_ALLOWS, {"share", goal->text},
-                                {"span", cs_say_roughly(words->arena, (double)goal->allowed)});
+    const struct cs_document *words = summary->words;
+    const struct cs_goal *goal = &summary->assessment->goals[place];
+    const struct cs_subject_row *subject = &summary->subjects[goal->subject];
+    bool is_yearly = goal->kind == CS_GOAL_AVAILABILITY;
+    struct cs_goal_row row = {.goal = goal,
+                              .name = subject->name,
+                              .in_text = subject->in_text,
+                              .target = is_yearly ? CS_SAID(words, CS_T_FRONT_ALLOWS,
+                                                            {"share", goal->text},
+                                                            {"span", subject->allowed})
+                                                  : cs_say_goal(words, goal)};
     for (int side = 0; side < CS_BOTH; side++) {
-        row->values[side] = say_value(words, goal, row->standings[side]);
-        row->results[side] = say_result(words, row, side);
+        const struct cs_goal_standing *standing =
+            &summary->designs[side]->combination->standings[place];
+        row.standings[side] = standing;
+        row.values[side] = is_yearly ? cs_say_downtime(words, &standing->value)
+                                     : cs_say_worst(words, goal, &standing->all);
+        bool is_uncertain = is_yearly && standing->result == CS_TARGET_MET &&
+                            subject->services[side]->target.result == CS_TARGET_UNCERTAIN;
+        row.results[side] = cs_say_result(words,
+                                          is_uncertain ? CS_TARGET_UNCERTAIN : standing->result,
+                                          cs_is_loss_unknown(&row, side) ? NULL : row.values[side]);
     }
+    cs_select_types(words, &row);
+    return row;
 }
 
 static const char *say_left_out(const struct cs_document *words, const struct cs_goal_rows *rows)
 {
-    size_t count = 0, missed = 0;
-    for (const struct cs_goal_row *row = rows->list + rows->n_shown; row < rows->list + rows->count;
-         row++) {
-        count += row->count;
-        missed += row->standings[CS_BEFORE]->result == CS_TARGET_MISSED ? row->alike[CS_BEFORE] : 0;
+    size_t missed = 0;
+    for (size_t i = rows->n_shown; i < rows->count; i++) {
+        missed += rows->list[i].standings[CS_BEFORE]->result == CS_TARGET_MISSED;
     }
-    return count == 0
+    return rows->n_shown == rows->count
                ? NULL
-               : CS_SAID(words, CS_T_ASSESS_MORE_TARGETS, {"count", cs_doc_number(words, count)},
+               : CS_SAID(words, CS_T_ASSESS_MORE_TARGETS,
+                         {"count", cs_doc_number(words, rows->count - rows->n_shown)},
                          {"missed", cs_doc_number(words, missed)});
 }
 
@@ -167,25 +135,12 @@ struct cs_goal_rows cs_select_goals(const struct cs_assessment_summary *summary)
 {
     const struct cs_assessment *assessment = summary->assessment;
     struct cs_goal_rows rows = {
-        .list = CS_NEW_ARRAY(summary->words->arena, struct cs_goal_row, assessment->n_goals + 1)};
-    for (size_t i = 0; i < assessment->n_goals; i++) {
-        const struct cs_goal *goal = &assessment->goals[i];
-        struct cs_goal_row *row = rows.list;
-        while (row->count > 0 && !is_alike(row->goal, goal)) {
-            row++;
-        }
-        if (row->count++ == 0) {
-            row->goal = goal;
-            rows.count++;
-        }
-        for (int side = 0; side < CS_BOTH; side++) {
-            add_standing(row, side, goal, &summary->designs[side]->combination->standings[i]);
-        }
+        .list = CS_NEW_ARRAY(summary->words->arena, struct cs_goal_row, assessment->n_goals + 1),
+        .count = assessment->n_goals};
+    for (size_t i = 0; i < rows.count; i++) {
+        rows.list[i] = row_of(summary, i);
     }
     sort(assessment, &rows);
-    for (size_t i = 0; i < rows.count; i++) {
-        put_into_words(summary->words, &rows.list[i]);
-    }
     rows.n_shown = rows.count <= MOST_ROWS + 1 ? rows.count : MOST_ROWS;
     rows.left_out = say_left_out(summary->words, &rows);
     return rows;

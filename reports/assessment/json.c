@@ -65,7 +65,8 @@ static void put_list(struct cs_text *out, const char *name, const char *const *t
 
 /* ---- The summary ---- */
 
-static void put_change_row(struct cs_text *out, const char *name, const struct cs_change_row *row)
+static void put_change_row(struct cs_text *out, const char *name, const struct cs_change_row *row,
+                           size_t subjects)
 {
     cs_json_begin(out, name, "{");
     cs_json_text(out, "number", row->number);
@@ -76,7 +77,26 @@ static void put_change_row(struct cs_text *out, const char *name, const struct c
     cs_json_text(out, "targetsMet", row->met);
     cs_json_text(out, "effect", row->effect);
     cs_json_flag(out, "meetsAll", row->meets_all);
+    put_list(out, "figures", row->figures, subjects);
+    cs_json_text(out, "reason", row->reason);
     cs_text_puts(out, "}");
+}
+
+static void put_type_rows(struct cs_text *out, const struct cs_goal_row *row)
+{
+    cs_json_begin(out, "types", "[");
+    for (const struct cs_type_row *it = row->types; it < row->types + row->n_types; it++) {
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "label", cs_failure_types[it->type].label);
+        cs_json_text(out, "before", it->texts[CS_BEFORE]);
+        cs_json_text(out, "after", it->texts[CS_AFTER]);
+        cs_json_text(out, "beforeResult",
+                     cs_target_words[row->standings[CS_BEFORE]->after[it->type].result]);
+        cs_json_text(out, "afterResult",
+                     cs_target_words[row->standings[CS_AFTER]->after[it->type].result]);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
 }
 
 static void put_goal_rows(struct cs_text *out, const struct cs_assessment_summary *summary)
@@ -91,20 +111,18 @@ static void put_goal_rows(struct cs_text *out, const struct cs_assessment_summar
         cs_json_text(out, "after", row->results[CS_AFTER]);
         cs_json_text(out, "beforeResult", cs_target_words[row->standings[CS_BEFORE]->result]);
         cs_json_text(out, "afterResult", cs_target_words[row->standings[CS_AFTER]->result]);
-        cs_json_count(out, "worstBefore",
-                      (uint64_t)(row->worst[CS_BEFORE] - summary->assessment->goals));
-        cs_json_count(out, "worstAfter",
-                      (uint64_t)(row->worst[CS_AFTER] - summary->assessment->goals));
+        cs_json_count(out, "worstBefore", (uint64_t)(row->goal - summary->assessment->goals));
+        cs_json_count(out, "worstAfter", (uint64_t)(row->goal - summary->assessment->goals));
+        put_type_rows(out, row);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
     cs_json_text(out, "targetsLeftOut", summary->goals.left_out);
 }
 
-static void put_causes(struct cs_text *out, const struct cs_assessment_summary *summary)
+static void put_causes(struct cs_text *out, const struct cs_subject_row *subject)
 {
-    const struct cs_cause_rows *causes = &summary->causes[CS_AFTER];
-    cs_json_text(out, "causesOf", cs_service_label(summary->words, summary->focus));
+    const struct cs_cause_rows *causes = &subject->causes[CS_AFTER];
     cs_json_begin(out, "causes", "[");
     for (size_t i = 0; i < causes->count; i++) {
         cs_json_begin(out, NULL, "{");
@@ -112,6 +130,19 @@ static void put_causes(struct cs_text *out, const struct cs_assessment_summary *
         cs_json_text(out, "onceIn", causes->list[i].period);
         cs_json_text(out, "downtime", causes->list[i].spans[0]);
         put_number(out, "part", causes->list[i].parts[0]);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+}
+
+static void put_subject_rows(struct cs_text *out, const struct cs_assessment_summary *summary)
+{
+    cs_json_begin(out, "subjects", "[");
+    for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "name", summary->subjects[s].name);
+        cs_json_text(out, "allowed", summary->subjects[s].allowed);
+        put_causes(out, &summary->subjects[s]);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
@@ -127,25 +158,44 @@ static void put_summary(struct cs_text *out, const struct cs_assessment_summary 
         cs_json_text(out, NULL, summary->warnings.list[i].text);
     }
     cs_text_puts(out, "]");
-    cs_json_text(out, "name", summary->name);
-    put_change_row(out, "start", &summary->start);
+    cs_json_text(out, "name", summary->subjects[summary->assessment->lead].in_text);
+    put_change_row(out, "start", &summary->start, summary->assessment->n_subjects);
     cs_json_begin(out, "steps", "[");
     for (size_t i = 0; i < summary->assessment->n_steps; i++) {
-        put_change_row(out, NULL, &summary->steps[i]);
+        put_change_row(out, NULL, &summary->steps[i], summary->assessment->n_subjects);
     }
     cs_text_puts(out, "]");
-    put_change_row(out, "total", &summary->total);
+    put_change_row(out, "total", &summary->total, summary->assessment->n_subjects);
     put_goal_rows(out, summary);
-    put_causes(out, summary);
+    cs_json_text(out, "causesOf", summary->subjects[summary->focus].name);
+    put_causes(out, &summary->subjects[summary->focus]);
     cs_json_text(out, "remaining", summary->remaining);
     cs_json_text(out, "robustness", summary->robustness);
     cs_json_text(out, "choice", summary->choice);
     cs_json_text(out, "excluded", summary->excluded);
     cs_json_text(out, "basis", summary->basis);
+    put_subject_rows(out, summary);
+    cs_json_text(out, "notTried", summary->not_tried);
+    cs_json_text(out, "budget", summary->budget);
+    cs_json_text(out, "operators", summary->operators);
     cs_text_puts(out, "}");
 }
 
 /* ---- The figures ---- */
+
+static void put_subjects(struct cs_text *out, const struct cs_assessment_summary *summary)
+{
+    cs_json_begin(out, "subjects", "[");
+    for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
+        const struct cs_subject *subject = &summary->assessment->subjects[s];
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "id", subject->id);
+        cs_json_text(out, "name", summary->subjects[s].name);
+        put_list(out, "services", subject->services, subject->n_services);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+}
 
 static void put_goals(struct cs_text *out, const struct cs_assessment *assessment)
 {
@@ -155,9 +205,10 @@ static void put_goals(struct cs_text *out, const struct cs_assessment *assessmen
         const struct cs_goal *goal = &assessment->goals[i];
         cs_json_begin(out, NULL, "{");
         cs_json_text(out, "kind", kinds[goal->kind]);
-        cs_json_text(out, "service", goal->service);
+        cs_json_text(out, "service", assessment->subjects[goal->subject].services[0]);
         cs_json_text(out, "text", goal->text);
         cs_json_integer(out, "allowed_us", goal->allowed);
+        cs_json_count(out, "subject", goal->subject);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
@@ -176,18 +227,82 @@ static void put_upgrades(struct cs_text *out, const struct cs_assessment *assess
         put_price(out, &upgrade->price);
         cs_json_flag(out, "byUser", upgrade->is_users);
         cs_json_text(out, "excluded", upgrade->excluded);
+        cs_json_text(out, "removes", upgrade->removes);
+        put_list(out, "announces", upgrade->announces, upgrade->n_announces);
+        cs_json_flag(out, "correction", upgrade->is_correction);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+    cs_json_begin(out, "notTried", "[");
+    for (size_t i = 0; i < assessment->n_not_tried; i++) {
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "id", assessment->not_tried[i].id);
+        cs_json_text(out, "title", assessment->not_tried[i].title);
+        cs_json_text(out, "reason", assessment->not_tried[i].reason);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
 }
 
+static void put_downtimes(struct cs_text *out, const struct cs_assessment *assessment,
+                          const struct cs_combination *combination)
+{
+    put_estimate(out, "downtime_us", &combination->downtimes[assessment->lead]);
+    cs_json_begin(out, "downtimes_us", "[");
+    for (size_t s = 0; s < assessment->n_subjects; s++) {
+        put_estimate(out, NULL, &combination->downtimes[s]);
+    }
+    cs_text_puts(out, "]");
+}
+
 /* Its members, without the braces. */
-static void put_combination(struct cs_text *out, const struct cs_combination *combination)
+static void put_combination(struct cs_text *out, const struct cs_assessment *assessment,
+                            const struct cs_combination *combination)
 {
     put_ids(out, "changes", combination->upgrades, combination->n_upgrades);
     put_price(out, &combination->price);
-    put_estimate(out, "downtime_us", &combination->downtime_us);
+    put_downtimes(out, assessment, combination);
     cs_json_flag(out, "meetsAll", combination->meets_all);
+}
+
+static void put_types(struct cs_text *out, const struct cs_goal *goal,
+                      const struct cs_goal_standing *standing)
+{
+    cs_json_begin(out, "types", "[");
+    for (int type = 0; goal->types != 0 && type < CS_AFTER_TYPES; type++) {
+        const struct cs_single_standing *it = &standing->after[type];
+        if (it->result != CS_TARGET_NONE) {
+            cs_json_begin(out, NULL, "{");
+            cs_json_text(out, "type",
+                         type == CS_AFTER_OTHER ? "other" : cs_failure_types[type].wire);
+            cs_json_text(out, "result", cs_target_words[it->result]);
+            cs_json_text(out, "worst", it->worst);
+            cs_json_integer(out, "value_us", it->value);
+            cs_json_flag(out, "ongoing", it->lasts);
+            cs_json_count(out, "failuresMissed", it->n_missed_by);
+            put_number(out, "missesPerYear", it->misses);
+            cs_text_puts(out, "}");
+        }
+    }
+    cs_text_puts(out, "]");
+}
+
+static void put_standings(struct cs_text *out, const struct cs_assessment *assessment,
+                          const struct cs_combination *combination)
+{
+    cs_json_begin(out, "targets", "[");
+    for (size_t i = 0; i < assessment->n_goals; i++) {
+        const struct cs_goal_standing *standing = &combination->standings[i];
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "result", cs_target_words[standing->result]);
+        put_estimate(out, "value_us", &standing->value);
+        cs_json_flag(out, "ongoing", standing->all.lasts);
+        put_list(out, "missedBy", standing->missed_by, standing->n_missed_by);
+        put_number(out, "missesPerYear", standing->all.misses);
+        put_types(out, &assessment->goals[i], standing);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
 }
 
 static void put_design(struct cs_text *out, const struct cs_assessment_summary *summary, int side)
@@ -196,18 +311,8 @@ static void put_design(struct cs_text *out, const struct cs_assessment_summary *
     const struct cs_design_review *review = side == CS_BEFORE ? summary->report->review
                                                               : summary->report->review_after;
     cs_json_begin(out, side == CS_BEFORE ? "before" : "after", "{");
-    put_combination(out, design->combination);
-    cs_json_begin(out, "targets", "[");
-    for (size_t i = 0; i < summary->assessment->n_goals; i++) {
-        const struct cs_goal_standing *standing = &design->combination->standings[i];
-        cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "result", cs_target_words[standing->result]);
-        put_estimate(out, "value_us", &standing->value);
-        cs_json_flag(out, "ongoing", standing->lasts);
-        put_list(out, "missedBy", standing->missed_by, standing->n_missed_by);
-        cs_text_puts(out, "}");
-    }
-    cs_text_puts(out, "]");
+    put_combination(out, summary->assessment, design->combination);
+    put_standings(out, summary->assessment, design->combination);
     put_number(out, "years", design->sizing->years);
     cs_json_text(out, "seed",
                  cs_arena_printf(summary->words->arena, "%" PRIu64, design->sizing->seed));
@@ -217,21 +322,56 @@ static void put_design(struct cs_text *out, const struct cs_assessment_summary *
     cs_text_puts(out, "}");
 }
 
-static void put_search(struct cs_text *out, const struct cs_assessment *assessment)
+static void put_steps(struct cs_text *out, const struct cs_assessment *assessment)
 {
+    size_t lead = assessment->lead;
     cs_json_begin(out, "steps", "[");
     for (size_t i = 0; i < assessment->n_steps; i++) {
         const struct cs_upgrade_step *step = &assessment->steps[i];
-        const struct cs_estimate *reached = &cs_step_reached(assessment, i + 1)->downtime_us;
+        double gain = cs_step_reached(assessment, i)->downtimes[lead].value -
+                      step->reached->downtimes[lead].value;
         cs_json_begin(out, NULL, "{");
         put_ids(out, "changes", step->upgrades, step->n_upgrades);
         put_price(out, &step->price);
-        put_estimate(out, "downtime_us", reached);
-        put_time(out, "gain_us",
-                 cs_step_reached(assessment, i)->downtime_us.value - reached->value);
+        put_downtimes(out, assessment, step->reached);
+        put_time(out, "gain_us", step->is_same[lead] ? 0 : gain);
+        cs_json_begin(out, "same", "[");
+        for (size_t s = 0; s < assessment->n_subjects; s++) {
+            cs_json_flag(out, NULL, step->is_same[s]);
+        }
+        cs_text_puts(out, "]");
+        put_list(out, "removes", step->removes, step->n_removes);
+        put_standings(out, assessment, step->reached);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
+}
+
+static void put_offer(struct cs_text *out, const char *name, const struct cs_assessment *assessment,
+                      const struct cs_combination *combination)
+{
+    cs_json_begin(out, name, combination == NULL ? "null" : "{");
+    if (combination != NULL) {
+        put_combination(out, assessment, combination);
+        put_standings(out, assessment, combination);
+        cs_text_puts(out, "}");
+    }
+}
+
+static void put_budget(struct cs_text *out, const struct cs_assessment *assessment)
+{
+    cs_json_begin(out, "budget", assessment->budget == NULL ? "null" : "{");
+    if (assessment->budget != NULL) {
+        cs_json_integer(out, "cents", assessment->budget->cents);
+        cs_json_text(out, "text", assessment->budget->text);
+        put_offer(out, "next", assessment, assessment->next.combination);
+        put_offer(out, "unlimited", assessment, assessment->unlimited.combination);
+        cs_text_puts(out, "}");
+    }
+}
+
+static void put_search(struct cs_text *out, const struct cs_assessment *assessment)
+{
     cs_json_flag(out, "byPrice", assessment->by_price);
     cs_json_flag(out, "cutShort", assessment->is_cut_short);
     put_number(out, "combinations", assessment->combinations);
@@ -239,7 +379,7 @@ static void put_search(struct cs_text *out, const struct cs_assessment *assessme
     cs_json_begin(out, "tried", "[");
     for (size_t i = 0; i < assessment->n_tried; i++) {
         cs_json_begin(out, NULL, "{");
-        put_combination(out, assessment->tried[i]);
+        put_combination(out, assessment, assessment->tried[i]);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
@@ -253,8 +393,8 @@ static void put_doubts(struct cs_text *out, const struct cs_assessment *assessme
         cs_json_begin(out, NULL, "{");
         cs_json_text(out, "failure", doubt->title);
         put_number(out, "factor", doubt->factor);
-        put_time(out, "before_us", doubt->before_us);
-        put_time(out, "after_us", doubt->after_us);
+        put_time(out, "before_us", doubt->before_us[assessment->lead]);
+        put_time(out, "after_us", doubt->after_us[assessment->lead]);
         cs_json_flag(out, "meetsAll", doubt->meets_all);
         if (doubt->other_choice == NULL) {
             cs_json_text(out, "otherChoice", NULL);
@@ -262,6 +402,15 @@ static void put_doubts(struct cs_text *out, const struct cs_assessment *assessme
             put_ids(out, "otherChoice", doubt->other_choice->upgrades,
                     doubt->other_choice->n_upgrades);
         }
+        cs_json_flag(out, "meetsAvailability", doubt->meets_availability);
+        cs_json_begin(out, "subjects", "[");
+        for (size_t s = 0; s < assessment->n_subjects; s++) {
+            cs_json_begin(out, NULL, "{");
+            put_time(out, "before_us", doubt->before_us[s]);
+            put_time(out, "after_us", doubt->after_us[s]);
+            cs_text_puts(out, "}");
+        }
+        cs_text_puts(out, "]");
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
@@ -305,12 +454,15 @@ void cs_assessment_json(struct cs_text *out, const struct cs_assessment_report *
     cs_json_text(out, "replay", report->command);
     cs_json_text(out, "title", assessment->title);
     cs_json_text(out, "verdict", verdicts[assessment->verdict]);
-    cs_json_text(out, "service", assessment->service);
+    cs_json_text(out, "service", assessment->subjects[assessment->lead].services[0]);
     put_summary(out, summary);
+    put_subjects(out, summary);
     put_goals(out, assessment);
     put_upgrades(out, assessment);
     put_design(out, summary, CS_BEFORE);
     put_design(out, summary, CS_AFTER);
+    put_steps(out, assessment);
+    put_budget(out, assessment);
     put_search(out, assessment);
     put_doubts(out, assessment);
     put_extras(out, summary);

@@ -19,6 +19,13 @@ const char *cs_assessment_side(const struct cs_document *document, int side);
 /* 1 without steps, else 2. */
 int cs_assessment_sides(const struct cs_assessment_layout *layout);
 
+/* An empty line on a terminal; documents have margins. */
+void cs_assessment_gap(const struct cs_assessment_layout *layout);
+
+/* For how many subjects, from `first` on, a table has room. The others go into further tables. */
+enum { CS_SUBJECT_COLUMNS = 3 };
+size_t cs_assessment_columns(const struct cs_assessment_layout *layout, size_t first);
+
 /* ---- tables.c ---- */
 
 void cs_assessment_add_steps(const struct cs_assessment_layout *layout);
@@ -38,7 +45,7 @@ void cs_assessment_add_all(const struct cs_assessment_layout *layout);
 
 /* ---- chart.c ---- */
 
-/* The chart as a picture of the document. */
+/* A picture of the document for each subject. */
 void cs_assessment_add_chart(const struct cs_assessment_layout *layout);
 
 /* Has gnuplot draw it; `why` as cs_format_write has it. */

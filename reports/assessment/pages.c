@@ -47,19 +47,22 @@ static void add_first_page(const struct cs_assessment_layout *layout)
     add_conclusion(document);
     if (summary->assessment->n_steps > 0) {
         cs_summary_section(document, "changes", cs_doc_fixed(document, CS_T_ASSESS_STEPS),
-                           CS_SAID(document, CS_T_ASSESS_STEPS_ARE, {"name", summary->name}));
+                           cs_doc_fixed(document, CS_T_ASSESS_STEPS_ARE));
         cs_assessment_add_steps(layout);
     }
+    cs_tell_optional(document, CS_INK_PLAIN, summary->budget);
     cs_tell_optional(document, CS_INK_FAINT,
                      cs_join(document, summary->choice, " ", summary->excluded));
+    cs_tell_optional(document, CS_INK_FAINT, summary->not_tried);
     if (summary->goals.count > 0) {
         cs_summary_section(document, "targets", cs_doc_fixed(document, CS_T_TARGETS),
                            cs_doc_fixed(document, CS_T_ASSESS_TARGETS_ARE));
         cs_assessment_add_goals(layout, layout->is_terminal);
     }
-    if (summary->remaining != NULL || summary->robustness != NULL) {
+    if (summary->remaining != NULL || summary->operators != NULL || summary->robustness != NULL) {
         cs_doc_section(document, "risks", CS_T_ASSESS_RISKS);
         cs_tell_optional(document, CS_INK_PLAIN, summary->remaining);
+        cs_tell_optional(document, CS_INK_PLAIN, summary->operators);
         cs_tell_optional(document, CS_INK_PLAIN, summary->robustness);
     }
     cs_doc_text(document, CS_INK_FAINT, summary->basis);
@@ -124,27 +127,6 @@ static const char *say_review(const struct cs_document *words, int side,
                                              CS_T_REVIEW_ADVICE_ONE, CS_T_REVIEW_ADVICE)});
 }
 
-/* The first error or warning of each check that only the design with the changes fails. */
-static const char *say_new_findings(const struct cs_document *words,
-                                    const struct cs_assessment_report *report)
-{
-    const struct cs_design_review *before = report->review, *after = report->review_after;
-    const char *text = NULL;
-    for (size_t i = 0; i < after->n_findings; i++) {
-        const struct cs_design_finding *it = &after->findings[i];
-        bool is_new = it->check->priority != CS_PRIORITY_ADVICE &&
-                      (i == 0 || it[-1].check != it->check);
-        for (size_t k = 0; is_new && k < before->n_findings; k++) {
-            is_new = strcmp(before->findings[k].check->id, it->check->id) != 0;
-        }
-        if (is_new) {
-            text = cs_join(words, text, " ",
-                           CS_SAID(words, CS_T_ASSESS_REVIEW_NEW, {"finding", it->plain}));
-        }
-    }
-    return text;
-}
-
 /* A row for each check with findings: errors, then warnings, then recommendations. */
 static void add_review(const struct cs_assessment_layout *layout)
 {
@@ -180,7 +162,6 @@ static void add_review(const struct cs_assessment_layout *layout)
                 cs_join(document, say_review(document, CS_BEFORE, report->review), " ",
                         has_after ? say_review(document, CS_AFTER, report->review_after) : NULL));
     (void)cs_doc_findings(document, &review);
-    cs_tell_optional(document, CS_INK_PLAIN, has_after ? say_new_findings(document, report) : NULL);
     if (left_out > 0) {
         cs_doc_text(document, CS_INK_FAINT,
                     CS_SAID(document, CS_T_ASSESS_FAILURES_MORE,

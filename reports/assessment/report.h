@@ -33,9 +33,10 @@ void cs_assessment_print_summary(struct cs_paper *paper, const struct cs_assessm
 /* What the document says, without its pictures and the test plan, for --details. */
 void cs_assessment_print_details(struct cs_paper *paper, const struct cs_assessment_report *report);
 
-/* The changes that an assessment chooses from, with their ids and prices, for --list. */
+/* The changes that an assessment chooses from, with their ids and prices, for --list. `note`
+ * may be NULL. */
 void cs_assessment_print_upgrades(struct cs_paper *paper, const struct cs_upgrade *upgrades,
-                                  size_t count);
+                                  size_t count, const char *note);
 
 /* One JSON object and a newline; the order of the keys never changes. docs/reports.md lists the
  * members. */

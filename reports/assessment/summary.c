@@ -1,105 +1,117 @@
 /* Selects the summary of an assessment, and the causes that remain. */
 #include "reports/assessment/summary.h"
 
-#include "reports/document/review.h"
+#include <string.h>
+
 #include "reports/story/folders.h"
-enum { CAUSES_NAMED = 3 };
 
-/* The first target of this kind that is missed with the changes; NULL: there is none. */
-static const struct cs_goal_row *still_missed(const struct cs_assessment_summary *summary,
-                                              bool of_availability)
+enum { CAUSES_NAMED = 3, MISSES_TOLD = 3 };
+
+/* Where its servers differ, the figures are those of the worst. */
+static const char *name_of(const struct cs_document *words, const struct cs_subject *subject,
+                           const struct cs_subject_row *row)
 {
-    for (size_t i = 0; i < summary->goals.count; i++) {
-        const struct cs_goal_row *row = &summary->goals.list[i];
-        if (row->standings[CS_AFTER]->result == CS_TARGET_MISSED &&
-            (row->goal->kind == CS_GOAL_AVAILABILITY) == of_availability) {
-            return row;
-        }
+    if (subject->n_services == 1) {
+        return cs_service_in_text(words, subject->services[0]);
     }
-    return NULL;
-}
-
-static void select_causes(struct cs_assessment_summary *summary)
-{
-    const struct cs_goal_row *missed = still_missed(summary, true);
-    summary->focus = missed != NULL ? missed->worst[CS_AFTER]->service
-                                    : summary->assessment->service;
     for (int side = 0; side < CS_BOTH; side++) {
-        const struct cs_sizing *sizing = summary->designs[side]->sizing;
-        const struct cs_sizing_service *service = cs_sizing_find(sizing, summary->focus);
-        if (service != NULL && service->downtime_us.value > 0) {
-            const struct cs_sizing *const designs[] = {sizing, sizing};
-            const struct cs_sizing_service *const services[] = {service, service};
-            summary->causes[side] = cs_select_causes(summary->words, designs, services, false);
+        if (row->services[side]->n_members < subject->n_services) {
+            return CS_SAID(words, CS_T_FRONT_WORST_OF, {"name", subject->short_name},
+                           {"count", cs_doc_number(words, subject->n_services)});
         }
     }
+    return subject->name;
 }
 
-static const char *say_causes(const struct cs_assessment_summary *summary)
+static struct cs_subject_row subject_row(const struct cs_assessment_summary *summary, size_t place)
 {
     const struct cs_document *words = summary->words;
-    const struct cs_cause_rows *causes = &summary->causes[CS_AFTER];
+    const struct cs_assessment *assessment = summary->assessment;
+    const struct cs_subject *subject = &assessment->subjects[place];
+    struct cs_subject_row row = {.allowed = ""};
+    for (int side = 0; side < CS_BOTH; side++) {
+        const struct cs_sizing *sizing = summary->designs[side]->sizing;
+        const struct cs_sizing_service *service = cs_sizing_subject(sizing, subject->id);
+        row.services[side] = service;
+        if (service->downtime_us.value > 0) {
+            const struct cs_sizing *const designs[] = {sizing, sizing};
+            const struct cs_sizing_service *const services[] = {service, service};
+            row.causes[side] = cs_select_causes(words, designs, services, false);
+        }
+    }
+    for (size_t g = 0; g < assessment->n_goals; g++) {
+        const struct cs_goal *goal = &assessment->goals[g];
+        if (goal->subject == place && goal->kind == CS_GOAL_AVAILABILITY) {
+            row.limit = goal;
+            row.allowed = cs_say_roughly(words->arena, (double)goal->allowed);
+        }
+    }
+    bool is_unique = subject->n_services > 1;
+    for (size_t s = 0; s < assessment->n_subjects; s++) {
+        is_unique = is_unique && (s == place || strcmp(assessment->subjects[s].short_name,
+                                                       subject->short_name) != 0);
+    }
+    row.name = name_of(words, subject, &row);
+    row.in_text = is_unique ? subject->short_name : row.name;
+    row.brief = is_unique && row.name == subject->name
+                    ? CS_SAID(words, CS_T_ASSESS_EACH_OF, {"name", subject->short_name},
+                              {"count", cs_doc_number(words, subject->n_services)})
+                    : cs_doc_sentence(words, row.name);
+    row.name = cs_doc_sentence(words, row.name);
+    return row;
+}
+
+static void select_subjects(struct cs_assessment_summary *summary)
+{
+    const struct cs_assessment *assessment = summary->assessment;
+    double most = -1;
+    summary->subjects = CS_NEW_ARRAY(summary->words->arena, struct cs_subject_row,
+                                     assessment->n_subjects + 1);
+    for (size_t s = 0; s < assessment->n_subjects; s++) {
+        summary->subjects[s] = subject_row(summary, s);
+        const struct cs_goal *limit = summary->subjects[s].limit;
+        double us = assessment->after.combination->downtimes[s].value;
+        if (limit != NULL && us / (double)limit->allowed > most) {
+            most = us / (double)limit->allowed;
+            summary->focus = s;
+        }
+    }
+}
+
+static const char *say_causes(const struct cs_assessment_summary *summary, size_t subject)
+{
+    const struct cs_document *words = summary->words;
+    const struct cs_cause_rows *causes = &summary->subjects[subject].causes[CS_AFTER];
     const char *list = NULL;
     for (size_t i = 0; i < causes->count && i < CAUSES_NAMED; i++) {
         list = cs_join(words, list, "; ",
                        cs_join(words, causes->list[i].title, ", ", causes->list[i].spans[0]));
     }
     bool has_steps = summary->assessment->n_steps > 0;
-    return list == NULL
-               ? NULL
-               : CS_SAID(words, has_steps ? CS_T_ASSESS_REMAINS : CS_T_ASSESS_CAUSES_ARE,
-                         {"name", cs_service_in_text(words, summary->focus)}, {"causes", list});
+    return list == NULL ? NULL
+                        : CS_SAID(words, has_steps ? CS_T_ASSESS_REMAINS : CS_T_ASSESS_CAUSES_ARE,
+                                  {"name", summary->subjects[subject].in_text}, {"causes", list});
 }
 
-/* Coming closer to a limit for single failures is worth a setting, but no purchase. */
-static const char *say_nothing_bought(const struct cs_assessment_summary *summary,
-                                      const struct cs_goal_row *row)
-{
-    const struct cs_assessment *assessment = summary->assessment;
-    size_t goal = (size_t)(row->worst[CS_AFTER] - assessment->goals);
-    for (size_t i = 0; i < assessment->n_tried; i++) {
-        if (assessment->tried[i]->standings[goal].result == CS_TARGET_MET) {
-            return NULL;
-        }
-    }
-    return cs_doc_fixed(summary->words, CS_T_ASSESS_NOTHING_BOUGHT);
-}
-
+/* What keeps each target missed; if none is, the causes of the subject with the least to spare. */
 static const char *say_remaining(const struct cs_assessment_summary *summary)
 {
     const struct cs_document *words = summary->words;
-    const struct cs_goal_row *row = still_missed(summary, false);
-    if (row == NULL || row->standings[CS_AFTER]->n_missed_by == 0) {
-        return say_causes(summary);
+    const char *text = NULL;
+    for (size_t i = 0; i < summary->goals.count && i < MISSES_TOLD; i++) {
+        const struct cs_goal_row *row = &summary->goals.list[i];
+        if (row->standings[CS_AFTER]->result == CS_TARGET_MISSED) {
+            text = cs_join(words, text, " ",
+                           row->goal->kind == CS_GOAL_AVAILABILITY
+                               ? say_causes(summary, row->goal->subject)
+                               : cs_say_missed_by(summary, row, CS_AFTER));
+        }
     }
-    const char *missed = cs_doc_sentence(words, cs_say_missed_by(summary, row, CS_AFTER));
-    return cs_join(words, cs_join(words, missed, " ", say_nothing_bought(summary, row)), " ",
-                   still_missed(summary, true) != NULL ? say_causes(summary) : NULL);
-}
-
-static void select_warnings(struct cs_assessment_summary *summary)
-{
-    const struct cs_design_review *review = summary->report->review;
-    const struct cs_sizing *sizing = summary->assessment->before.sizing;
-    struct cs_document draft = cs_draft(summary->words);
-    size_t errors = review == NULL ? 0 : review->of[CS_PRIORITY_ERROR];
-    if (errors > 0) {
-        const struct cs_design_review *after = summary->report->review_after;
-        bool is_corrected = after != NULL && after->of[CS_PRIORITY_ERROR] == 0;
-        enum cs_fixed_text one = is_corrected ? CS_T_ASSESS_ERROR_CORRECTED
-                                              : CS_T_ASSESS_ERROR_FIRST;
-        enum cs_fixed_text many = is_corrected ? CS_T_ASSESS_ERRORS_CORRECTED
-                                               : CS_T_ASSESS_ERRORS_FIRST;
-        cs_doc_text(
-            &draft, CS_INK_BAD,
-            CS_SAID(&draft, errors == 1 ? one : many, {"error", review->findings[0].plain}));
+    for (size_t s = 0;
+         summary->goals.count == 0 && s < summary->assessment->n_subjects && s < MISSES_TOLD; s++) {
+        text = cs_join(words, text, " ", say_causes(summary, s));
     }
-    if (!cs_tell_nothing_fails(&draft, &sizing, 1) && !cs_tell_check(&draft, sizing, NULL) &&
-        summary->assessment->n_steps > 0) {
-        (void)cs_tell_check(&draft, summary->assessment->after.sizing,
-                            cs_doc_fixed(&draft, CS_T_ASSESS_AFTER));
-    }
-    summary->warnings = cs_paragraphs_of(&draft);
+    return text != NULL ? text : say_causes(summary, summary->focus);
 }
 
 static const char *title_of(const struct cs_assessment_summary *summary)
@@ -128,19 +140,18 @@ cs_assessment_summary_make(struct cs_arena *arena, const struct cs_assessment_re
     const struct cs_assessment *assessment = report->assessment;
     const struct cs_document *words = cs_assessment_document_new(arena, report->cover);
     struct cs_assessment_summary *summary = CS_NEW(arena, struct cs_assessment_summary);
-    *summary = (struct cs_assessment_summary){
-        .words = words,
-        .report = report,
-        .assessment = assessment,
-        .designs = {&assessment->before, &assessment->after},
-        .name = cs_service_in_text(words, assessment->service)};
+    *summary = (struct cs_assessment_summary){.words = words,
+                                              .report = report,
+                                              .assessment = assessment,
+                                              .designs = {&assessment->before, &assessment->after}};
     summary->title = title_of(summary);
+    select_subjects(summary);
     summary->goals = cs_select_goals(summary);
     cs_select_steps(summary);
     cs_select_verdict(summary);
     cs_select_doubts(summary);
-    select_causes(summary);
-    select_warnings(summary);
+    cs_select_choice(summary);
+    cs_select_cautions(summary);
     summary->remaining = say_remaining(summary);
     summary->basis = cs_say_basis(words, &assessment->before.sizing, 1);
     return summary;

@@ -11,16 +11,32 @@
 
 enum { CS_BEFORE, CS_AFTER, CS_BOTH };
 
-/* A target, or the same target of several servers, with the figures of the worst. */
+/* A service, or the same service of several servers. */
+struct cs_subject_row {
+    const char *name, *in_text;  /* "Recording (each of 24 servers)", "Recording" */
+    const char *brief;           /* for a narrow column: "Recording (each of 24)" */
+    const struct cs_goal *limit; /* its availability; NULL: it has no such target */
+    const char *allowed;         /* by that, "53 min"; else "" */
+    const struct cs_sizing_service *services[CS_BOTH];
+    struct cs_cause_rows causes[CS_BOTH];
+};
+
+/* The verdict on a limit for outages after one type of failure. */
+struct cs_type_row {
+    enum cs_failure_type type;
+    const char *texts[CS_BOTH]; /* "Missed: until repair, once in 30 years" */
+    bool has_outage;            /* in either design */
+};
+
+/* A target. */
 struct cs_goal_row {
-    const struct cs_goal *goal; /* the first */
-    size_t count;
-    const char *name, *target; /* "Recording (worst of 40)", "99.99 % (53 min)" */
-    const struct cs_goal *worst[CS_BOTH];
+    const struct cs_goal *goal;
+    const char *name, *in_text, *target; /* the subject's, and "99.99 % (53 min)" */
     const struct cs_goal_standing *standings[CS_BOTH];
-    size_t alike[CS_BOTH];        /* so many have the result of the worst */
     const char *values[CS_BOTH];  /* "4 h 27 min", "until repair" */
     const char *results[CS_BOTH]; /* "Missed: 4 h 27 min" */
+    struct cs_type_row *types;    /* those that either design can have */
+    size_t n_types;
 };
 
 struct cs_goal_rows {
@@ -31,17 +47,21 @@ struct cs_goal_rows {
 
 /* A line of the table of changes. What doesn't apply is "". */
 struct cs_change_row {
-    const char *number, *title, *gain, *downtime, *cost;
-    const char *met;    /* "2 of 3" targets */
-    const char *effect; /* sentences: what it achieves, and its drawbacks */
+    const char *number, *title, *cost;
+    const char **figures;        /* by subject: the downtime that remains, or "the same" */
+    const char *gain, *downtime; /* of the assessment's `lead` */
+    const char *met;             /* "2 of 3" targets */
+    const char *reason; /* sentences: the cause that it removes, and its gain for single failures */
+    const char *effect; /* sentences: the targets that it meets, and its drawbacks */
     bool meets_all;
 };
 
 /* The answer with other failure rates. */
 struct cs_doubt_row {
     const struct cs_doubt_case *doubt;
-    const char *title; /* "storage failure 3 times as often" */
-    const char *downtimes[CS_BOTH];
+    const char *title;    /* "storage failure 3 times as often" */
+    const char **figures; /* by subject: "6 h / 29 min" */
+    const bool *misses;   /* by subject: its availability, with the steps */
     const char *choice;
 };
 
@@ -51,22 +71,23 @@ struct cs_assessment_summary {
     const struct cs_assessment_report *report;
     const struct cs_assessment *assessment;
     const struct cs_examined *designs[CS_BOTH];
-    const char *title; /* of the document */
-    const char *name;  /* of the service whose downtime the steps have */
+    const char *title;               /* of the document */
+    struct cs_subject_row *subjects; /* `assessment->n_subjects` of them */
     const char *headline, *sentence;
     struct cs_paragraphs warnings;
     struct cs_goal_rows goals;
     struct cs_change_row start, total;
     struct cs_change_row *steps; /* `assessment->n_steps` of them */
     const char *choice;          /* why these steps; may be NULL */
-    const char *excluded;        /* the changes that took no part; may be NULL */
+    const char *excluded;        /* the changes that the user has forbidden; may be NULL */
+    const char *not_tried;       /* other remedies that took no part; may be NULL */
     const char *not_chosen;      /* may be NULL */
-    /* The service whose causes are told: one that misses its availability to the end, if any. */
-    const char *focus;
-    struct cs_cause_rows causes[CS_BOTH];
-    const char *remaining;       /* what keeps a target out of reach, or the causes; may be NULL */
+    const char *budget;          /* what more money would buy; may be NULL */
+    size_t focus; /* the subject that is nearest to its limit with the changes, or beyond it */
+    const char *remaining;       /* what keeps targets out of reach, or the causes; may be NULL */
     struct cs_doubt_row *doubts; /* `assessment->n_doubts` of them */
     const char *robustness;      /* may be NULL */
+    const char *operators;       /* that their place decides; may be NULL */
     const char *basis;
 };
 
@@ -90,15 +111,18 @@ const char *cs_say_price(const struct cs_document *words, const struct cs_price 
 const char *cs_say_counted(const struct cs_document *words, size_t count, enum cs_fixed_text one,
                            enum cs_fixed_text many);
 
-/* "Recording (worst of 40)" for so many of the service's family; the label of a single one. */
-const char *cs_say_family(const struct cs_document *words, const char *service, size_t count);
+/* A sum of money, which may be 0. */
+const char *cs_say_amount(const struct cs_document *words, const struct cs_price *amount);
+
+/* "3 changes for EUR 17,000"; without the price if a purchase has none. */
+const char *cs_say_changes(const struct cs_document *words, const struct cs_combination *design);
+
+/* "a", "a and b", "a, b and c" with `last` CS_T_ASSESS_AND; NULL without items. */
+const char *cs_say_series(const struct cs_document *words, const char *const *items, size_t count,
+                          enum cs_fixed_text last);
 
 /* The failure of this title as the list of weak points calls it, if it leads a row there. */
 const char *cs_say_failure(const struct cs_weak_points *points, const char *title);
-
-/* A sentence on the single failures that miss the target; there must be one. */
-const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
-                             const struct cs_goal_row *row, int side);
 
 /* Of a run that the user chose. */
 const char *cs_scenario_title(const struct cs_report *run);
@@ -119,17 +143,63 @@ const char *cs_say_goal(const struct cs_document *words, const struct cs_goal *g
 /* Whether it is undecided because the design doesn't describe its backups. */
 bool cs_is_loss_unknown(const struct cs_goal_row *row, int side);
 
+/* "Missed: 4 h 27 min"; UNCERTAIN is met, but not with all plausible rates. `value` may be NULL. */
+const char *cs_say_result(const struct cs_document *words, enum cs_target_result result,
+                          const char *value);
+
 enum cs_ink cs_goal_ink(enum cs_target_result result);
+
+/* ---- outages.c: limits for outages and data loss ---- */
+
+/* The worst outage or loss: "1 min 12 s", "until repair". */
+const char *cs_say_worst(const struct cs_document *words, const struct cs_goal *goal,
+                         const struct cs_single_standing *standing);
+
+/* Sets the row's types. */
+void cs_select_types(const struct cs_document *words, struct cs_goal_row *row);
+
+/* Of a missed limit that some types of failure meet: "except after a storage failure". Else NULL.
+ */
+const char *cs_say_exception(const struct cs_document *words, const struct cs_goal_row *row,
+                             int side);
+
+/* A sentence on the single failures that miss the target, by how much and how often; there must be
+ * one. */
+const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
+                             const struct cs_goal_row *row, int side);
+
+/* Sentences on what changes for such limits from one design to another; NULL: nothing notable. */
+const char *cs_say_single_gains(const struct cs_assessment_summary *summary,
+                                const struct cs_combination *from, const struct cs_combination *to);
 
 /* ---- steps.c ---- */
 
 /* The design after so many steps. The first and the last have the confirmed figures. */
 const struct cs_combination *cs_step_reached(const struct cs_assessment *assessment, size_t steps);
 
+/* A sentence on the targets that only the second design meets; NULL: there are none. */
+const char *cs_say_now_met(const struct cs_assessment_summary *summary,
+                           const struct cs_combination *from, const struct cs_combination *to);
+
+/* Whether no step changes the subject's downtime by more than chance. */
+bool cs_stays_the_same(const struct cs_assessment *assessment, size_t subject);
+
+/* ---- choice.c ---- */
+
+/* The numbers of the steps that another combination does without, "2, 3"; NULL: none. */
+const char *cs_say_dropped(const struct cs_assessment_summary *summary,
+                           const struct cs_combination *other);
+
+/* The same with what it has in addition, without a full stop; NULL: it is the same. */
+const char *cs_say_difference(const struct cs_assessment_summary *summary,
+                              const struct cs_combination *other);
+
 /* ---- Each sets its members of the summary, and needs the goals ---- */
 
-void cs_select_steps(struct cs_assessment_summary *summary);   /* steps.c */
-void cs_select_verdict(struct cs_assessment_summary *summary); /* verdict.c */
-void cs_select_doubts(struct cs_assessment_summary *summary);  /* doubts.c */
+void cs_select_steps(struct cs_assessment_summary *summary);    /* steps.c */
+void cs_select_choice(struct cs_assessment_summary *summary);   /* choice.c */
+void cs_select_cautions(struct cs_assessment_summary *summary); /* cautions.c */
+void cs_select_verdict(struct cs_assessment_summary *summary);  /* verdict.c */
+void cs_select_doubts(struct cs_assessment_summary *summary);   /* doubts.c */
 
 #endif

@@ -1,7 +1,5 @@
 /* An assessment on a terminal: the verdict, the first screen, all of it, and the list of changes.
  */
-#include <string.h>
-
 #include "reports/assessment/layout.h"
 
 static struct cs_assessment_layout begin(const struct cs_assessment_report *report)
@@ -23,7 +21,8 @@ static void end(struct cs_paper *paper, struct cs_document *document)
 static void add_answer(const struct cs_assessment_layout *layout)
 {
     cs_doc_answer(layout->document, CS_INK_BOLD, layout->summary->headline);
-    cs_doc_text(layout->document, CS_INK_PLAIN, layout->summary->sentence);
+    cs_tell_optional(layout->document, CS_INK_PLAIN,
+                     layout->summary->sentence[0] == '\0' ? NULL : layout->summary->sentence);
 }
 
 static void add_saved(const struct cs_assessment_layout *layout)
@@ -35,20 +34,6 @@ static void add_saved(const struct cs_assessment_layout *layout)
             CS_SAID(layout->document,
                     cs_assessment_sides(layout) > 1 ? CS_T_ASSESS_SAVED : CS_T_ASSESS_SAVED_SAME,
                     {"file", file}));
-    }
-}
-
-/* Few designs limit the outage after every failure, and few customers mean that. */
-static void add_hint(const struct cs_assessment_layout *layout)
-{
-    struct cs_document *document = layout->document;
-    const struct cs_goal_row *row = layout->summary->goals.list;
-    if (layout->summary->assessment->verdict == CS_ASSESS_OUT_OF_REACH &&
-        row->goal->kind == CS_GOAL_OUTAGE && row->count == 1 &&
-        strcmp(row->goal->text, cs_say_span(document->arena, (double)row->goal->allowed)) == 0) {
-        cs_doc_text(document, CS_INK_FAINT,
-                    CS_SAID(document, CS_T_ASSESS_NARROW_TARGET,
-                            {"name", cs_story_name(row->goal->service)}));
     }
 }
 
@@ -72,15 +57,14 @@ void cs_assessment_print_summary(struct cs_paper *paper, const struct cs_assessm
         cs_assessment_add_steps(&layout);
         cs_doc_gap(document);
     }
-    if (report->assessment->n_goals > 1) { /* the verdict says all about a single one */
-        cs_assessment_add_goals(&layout, false);
-        cs_doc_gap(document);
-    }
+    cs_assessment_add_goals(&layout, false);
     cs_tell_optional(document, CS_INK_PLAIN, summary->remaining);
-    add_hint(&layout);
+    cs_tell_optional(document, CS_INK_PLAIN, summary->budget);
+    cs_tell_optional(document, CS_INK_PLAIN, summary->operators);
     cs_tell_optional(document, CS_INK_PLAIN, summary->robustness);
     cs_tell_optional(document, CS_INK_FAINT,
                      cs_join(document, summary->choice, " ", summary->excluded));
+    cs_tell_optional(document, CS_INK_FAINT, summary->not_tried);
     cs_doc_text(document, CS_INK_FAINT, summary->basis);
     add_saved(&layout);
     cs_doc_text(document, CS_INK_PLAIN,
@@ -98,7 +82,7 @@ void cs_assessment_print_details(struct cs_paper *paper, const struct cs_assessm
 }
 
 void cs_assessment_print_upgrades(struct cs_paper *paper, const struct cs_upgrade *upgrades,
-                                  size_t count)
+                                  size_t count, const char *note)
 {
     struct cs_document *document = cs_assessment_document_new(cs_arena_new(CS_SIZING_MEMORY), NULL);
     const struct cs_column columns[] = {
@@ -117,6 +101,7 @@ void cs_assessment_print_upgrades(struct cs_paper *paper, const struct cs_upgrad
     if (!cs_doc_drop_if_empty(document)) {
         cs_doc_gap(document);
     }
+    cs_tell_optional(document, CS_INK_DOUBT, note);
     cs_doc_text(document, CS_INK_PLAIN,
                 cs_doc_fixed(document, count == 0 ? CS_T_ASSESS_LIST_NONE : CS_T_ASSESS_LIST_MORE));
     end(paper, document);

@@ -1,26 +1,30 @@
 /* The headline of an assessment, and the sentences below it. */
-#include <string.h>
-
 #include "reports/assessment/summary.h"
 #include "reports/document/review.h"
 
-/* A fixed text with all that a verdict may say. `row` is NULL without targets. */
+/* A fixed text with all that a verdict may say. */
 static const char *say(const struct cs_assessment_summary *summary, enum cs_fixed_text text,
                        const struct cs_goal_row *row, size_t count)
 {
     const struct cs_document *words = summary->words;
     const struct cs_assessment *assessment = summary->assessment;
-    size_t changes = assessment->after.combination->n_upgrades;
-    const struct cs_goal *goal = row == NULL ? NULL : row->worst[CS_BEFORE];
-    return CS_SAID(
-        words, text,
-        {"name", goal == NULL ? summary->name : cs_service_in_text(words, goal->service)},
-        {"target", goal == NULL ? "" : cs_say_goal(words, goal)},
-        {"value", goal == NULL ? "" : row->values[CS_BEFORE]},
-        {"allowed", goal == NULL ? "" : cs_say_roughly(words->arena, (double)goal->allowed)},
-        {"span", summary->total.downtime}, {"count", cs_doc_number(words, count)},
-        {"total", cs_doc_number(words, assessment->n_goals)},
-        {"changes", cs_say_counted(words, changes, CS_T_ASSESS_CHANGE_ONE, CS_T_ASSESS_CHANGES)});
+    const char *exception = cs_say_exception(words, row, CS_AFTER);
+    const char *beyond = assessment->unlimited.combination == NULL
+                             ? cs_doc_fixed(words, CS_T_ASSESS_OUT_OF_REACH)
+                             : CS_SAID(words, CS_T_ASSESS_OUT_OF_BUDGET,
+                                       {"budget", cs_say_amount(words, assessment->budget)});
+    const char *all = CS_SAID(
+        words, assessment->n_goals == 2 ? CS_T_ASSESS_BOTH_TARGETS : CS_T_ASSESS_ALL_TARGETS,
+        {"total", cs_doc_number(words, assessment->n_goals)});
+    return cs_doc_sentence(
+        words,
+        CS_SAID(words, text, {"name", row->in_text}, {"target", cs_say_goal(words, row->goal)},
+                {"value", row->values[CS_BEFORE]}, {"span", row->values[CS_AFTER]},
+                {"allowed", cs_say_roughly(words->arena, (double)row->goal->allowed)},
+                {"count", cs_doc_number(words, count)},
+                {"total", cs_doc_number(words, assessment->n_goals)}, {"all", all},
+                {"exception", exception == NULL ? "" : exception}, {"beyond", beyond},
+                {"changes", cs_say_changes(words, assessment->after.combination)}));
 }
 
 /* The most important target that the design as it is misses; else one that is undecided; else the
@@ -45,6 +49,12 @@ static const char *say_state(const struct cs_assessment_summary *summary,
     const struct cs_assessment *assessment = summary->assessment;
     enum cs_target_result result = lead->standings[CS_BEFORE]->result;
     size_t met = cs_count_goals(assessment, assessment->before.combination, CS_TARGET_MET);
+    size_t missed = cs_count_goals(assessment, assessment->before.combination, CS_TARGET_MISSED);
+    if (missed > 0 && assessment->n_goals > 1) {
+        return say(summary,
+                   missed == assessment->n_goals ? CS_T_ASSESS_MISSES_ALL : CS_T_ASSESS_MISSES_SOME,
+                   lead, missed);
+    }
     enum cs_fixed_text text = result == CS_TARGET_MISSED      ? CS_T_ASSESS_MISSES
                               : result == CS_TARGET_UNDECIDED ? CS_T_ASSESS_CLOSE
                               : met == 0                      ? CS_T_ASSESS_MEETS_UNTESTED
@@ -55,27 +65,88 @@ static const char *say_state(const struct cs_assessment_summary *summary,
                met);
 }
 
+/* Of the only target, which stays missed. */
+static const char *say_one_beyond(const struct cs_assessment_summary *summary)
+{
+    const struct cs_goal_row *row = summary->goals.list;
+    bool has_steps = summary->assessment->n_steps > 0;
+    if (cs_say_exception(summary->words, row, CS_AFTER) != NULL) {
+        return say(summary, has_steps ? CS_T_ASSESS_REACHES_PARTLY : CS_T_ASSESS_IS_MET_PARTLY, row,
+                   0);
+    }
+    bool helps = summary->assessment->after.combination->price.purchases > 0 ||
+                 !cs_stays_the_same(summary->assessment, row->goal->subject);
+    return say(summary, helps ? CS_T_ASSESS_BEYOND_CLOSER : CS_T_ASSESS_BEYOND, row, 0);
+}
+
+/* Of several targets: those that are met, those that are for some failures, and the others. */
+static const char *say_some_beyond(const struct cs_assessment_summary *summary)
+{
+    const struct cs_document *words = summary->words;
+    const struct cs_assessment *assessment = summary->assessment;
+    const struct cs_goal_row *first = summary->goals.list; /* it stays missed */
+    const struct cs_goal_row *partly = first;
+    size_t met = cs_count_goals(assessment, assessment->after.combination, CS_TARGET_MET);
+    size_t missed = cs_count_goals(assessment, assessment->after.combination, CS_TARGET_MISSED);
+    size_t n_partly = 0;
+    for (const struct cs_goal_row *row = first; row < first + missed; row++) {
+        if (cs_say_exception(words, row, CS_AFTER) != NULL) {
+            partly = row;
+            n_partly++;
+        }
+    }
+    const char *text = NULL;
+    if (assessment->n_steps > 0) {
+        text = say(summary,
+                   met <= cs_count_goals(assessment, assessment->before.combination, CS_TARGET_MET)
+                       ? CS_T_ASSESS_COMES_CLOSER
+                   : met == 1 ? CS_T_ASSESS_REACHES_ONE_OF
+                              : CS_T_ASSESS_REACHES_SOME,
+                   first, met);
+    }
+    if (n_partly > 0) {
+        text = cs_join(words, text, " ",
+                       say(summary,
+                           n_partly == 1 ? CS_T_ASSESS_ONE_PARTLY : CS_T_ASSESS_SOME_PARTLY, partly,
+                           n_partly));
+    }
+    while (missed - n_partly == 1 && cs_say_exception(words, first, CS_AFTER) != NULL) {
+        first++;
+    }
+    return missed == n_partly ? text
+                              : cs_join(words, text, " ",
+                                        say(summary,
+                                            missed - n_partly == 1 ? CS_T_ASSESS_BEYOND_ONE_OF
+                                                                   : CS_T_ASSESS_BEYOND_MANY,
+                                            first, missed - n_partly));
+}
+
 /* What the changes achieve; NULL: there is nothing to add. */
-static const char *say_answer(const struct cs_assessment_summary *summary)
+static const char *say_answer(const struct cs_assessment_summary *summary,
+                              const struct cs_goal_row *lead)
 {
     const struct cs_assessment *assessment = summary->assessment;
-    const struct cs_combination *after = assessment->after.combination;
-    size_t missed = cs_count_goals(assessment, after, CS_TARGET_MISSED);
     bool is_one = assessment->n_goals == 1;
     if (assessment->verdict == CS_ASSESS_OUT_OF_REACH) {
-        enum cs_fixed_text text = missed == 1 ? CS_T_ASSESS_BEYOND_ONE_OF : CS_T_ASSESS_BEYOND_MANY;
-        return say(summary, is_one ? CS_T_ASSESS_BEYOND : text, NULL, missed);
+        return is_one ? say_one_beyond(summary) : say_some_beyond(summary);
     }
     if (assessment->n_steps == 0) {
         return NULL;
     }
-    if (assessment->verdict == CS_ASSESS_UNDECIDED) {
-        return say(summary, CS_T_ASSESS_REACHES_MAYBE, NULL, 0);
+    if (assessment->verdict != CS_ASSESS_REACHABLE) {
+        return say(summary,
+                   assessment->verdict == CS_ASSESS_MET ? CS_T_ASSESS_CORRECT_ANYWAY
+                                                        : CS_T_ASSESS_REACHES_MAYBE,
+                   lead, 0);
     }
-    enum cs_fixed_text text = cs_count_goals(assessment, after, CS_TARGET_NONE) > 0
+    enum cs_fixed_text text = cs_count_goals(assessment, assessment->after.combination,
+                                             CS_TARGET_NONE) > 0
                                   ? CS_T_ASSESS_REACHES_TESTED
+                              : cs_count_goals(assessment, assessment->before.combination,
+                                               CS_TARGET_MISSED) == assessment->n_goals
+                                  ? CS_T_ASSESS_REACHES_THEM
                                   : CS_T_ASSESS_REACHES_ALL;
-    return say(summary, is_one ? CS_T_ASSESS_REACHES_ONE : text, NULL, 0);
+    return say(summary, is_one ? CS_T_ASSESS_REACHES_ONE : text, lead, 0);
 }
 
 static const char *say_figure(const struct cs_assessment_summary *summary,
@@ -85,17 +156,17 @@ static const char *say_figure(const struct cs_assessment_summary *summary,
     if (standing->result == CS_TARGET_NONE || cs_is_loss_unknown(lead, CS_BEFORE)) {
         return NULL;
     }
-    if (standing->lasts && lead->goal->unstored != NULL) {
+    if (standing->all.lasts && lead->goal->unstored != NULL) {
         return CS_SAID(summary->words, CS_T_ASSESS_UNSTORED, {"data", lead->goal->unstored});
     }
     if (lead->goal->kind != CS_GOAL_OUTAGE) {
         bool is_loss = lead->goal->kind == CS_GOAL_DATA_LOSS;
-        enum cs_fixed_text loss = standing->lasts ? CS_T_ASSESS_LOSS_ALL : CS_T_ASSESS_LOSS_IS;
+        enum cs_fixed_text loss = standing->all.lasts ? CS_T_ASSESS_LOSS_ALL : CS_T_ASSESS_LOSS_IS;
         return say(summary, is_loss ? loss : CS_T_ASSESS_DOWNTIME_IS, lead, 0);
     }
     enum cs_fixed_text text = standing->value.value > 0 ? CS_T_ASSESS_OUTAGE_IS
                                                         : CS_T_ASSESS_OUTAGE_NONE;
-    return say(summary, standing->lasts ? CS_T_ASSESS_OUTAGE_LASTS : text, lead, 0);
+    return say(summary, standing->all.lasts ? CS_T_ASSESS_OUTAGE_LASTS : text, lead, 0);
 }
 
 static bool depends_on_rates(const struct cs_assessment *assessment)
@@ -107,45 +178,52 @@ static bool depends_on_rates(const struct cs_assessment *assessment)
     return any && assessment->after.combination->meets_all;
 }
 
-static const char *say_outlook(const struct cs_assessment_summary *summary)
+static const char *say_outlook(const struct cs_assessment_summary *summary,
+                               const struct cs_goal_row *lead)
 {
     const struct cs_assessment *assessment = summary->assessment;
     const struct cs_document *words = summary->words;
-    const char *leaves = assessment->n_steps == 0 ? NULL
-                                                  : say(summary, CS_T_ASSESS_LEAVES, NULL, 0);
-    const struct cs_goal_row *worst = summary->goals.list;
-    if (assessment->verdict == CS_ASSESS_OUT_OF_REACH && leaves == NULL) {
-        return cs_doc_fixed(words, CS_T_ASSESS_NO_HELP);
-    }
-    if (assessment->verdict == CS_ASSESS_OUT_OF_REACH &&
-        worst->goal->kind == CS_GOAL_AVAILABILITY) {
-        const char *service = worst->worst[CS_AFTER]->service;
-        return cs_join(words, strcmp(service, assessment->service) == 0 ? NULL : leaves, " ",
-                       CS_SAID(words, CS_T_ASSESS_BEST_LEAVES,
-                               {"name", cs_service_in_text(words, service)},
-                               {"span", worst->values[CS_AFTER]}));
-    }
+    const char *leaves = cs_stays_the_same(assessment, lead->goal->subject) ||
+                                 lead->goal->kind != CS_GOAL_AVAILABILITY
+                             ? NULL
+                             : say(summary, CS_T_ASSESS_LEAVES, lead, 0);
     if (assessment->verdict == CS_ASSESS_UNDECIDED) {
         return cs_join(words, leaves, " ",
                        cs_doc_fixed(words, cs_is_loss_unknown(summary->goals.list, CS_AFTER)
                                                ? CS_T_ASSESS_NO_BACKUPS
                                                : CS_T_ASSESS_MORE_YEARS));
     }
-    enum cs_fixed_text met = depends_on_rates(assessment) ? CS_T_ASSESS_NO_NEED_IF
-                                                          : CS_T_ASSESS_NO_NEED;
-    return leaves != NULL ? leaves : cs_doc_fixed(words, met);
+    if (assessment->verdict != CS_ASSESS_MET || assessment->n_steps > 0) {
+        return leaves;
+    }
+    return cs_doc_fixed(words, depends_on_rates(assessment) ? CS_T_ASSESS_NO_NEED_IF
+                                                            : CS_T_ASSESS_NO_NEED);
 }
 
 static void select_without_targets(struct cs_assessment_summary *summary)
 {
+    enum { MOST_NAMED = 2 };
     const struct cs_document *words = summary->words;
-    bool has_steps = summary->assessment->n_steps > 0;
-    const struct cs_estimate *downtime = &summary->assessment->before.combination->downtime_us;
-    bool is_known = downtime->value > 0 || downtime->known;
-    summary->headline = cs_join(words,
-                                CS_SAID(words, is_known ? CS_T_FRONT_DOWN : CS_T_FRONT_UNKNOWN,
-                                        {"name", summary->name}, {"span", summary->start.downtime}),
-                                " ", has_steps ? say(summary, CS_T_ASSESS_REDUCES, NULL, 0) : NULL);
+    const struct cs_assessment *assessment = summary->assessment;
+    bool has_steps = assessment->n_steps > 0;
+    const char *after[MOST_NAMED];
+    size_t count = 0;
+    for (; count < assessment->n_subjects && count < MOST_NAMED; count++) {
+        const struct cs_estimate *downtime = &assessment->before.combination->downtimes[count];
+        bool is_known = downtime->value > 0 || downtime->known;
+        const char *state = CS_SAID(words, is_known ? CS_T_FRONT_DOWN : CS_T_FRONT_UNKNOWN,
+                                    {"name", summary->subjects[count].in_text},
+                                    {"span", summary->start.figures[count]});
+        summary->headline = cs_join(words, summary->headline, " ", cs_doc_sentence(words, state));
+        after[count] = summary->total.figures[count];
+    }
+    if (has_steps) {
+        summary->headline = cs_join(
+            words, summary->headline, " ",
+            CS_SAID(words, CS_T_ASSESS_REDUCES,
+                    {"changes", cs_say_changes(words, assessment->after.combination)},
+                    {"span", cs_say_series(words, after, count, CS_T_ASSESS_AND)}));
+    }
     summary->sentence = cs_doc_fixed(words, has_steps ? CS_T_ASSESS_NO_TARGETS
                                                       : CS_T_ASSESS_NO_TARGETS_NO_GAIN);
 }
@@ -158,8 +236,10 @@ void cs_select_verdict(struct cs_assessment_summary *summary)
         select_without_targets(summary);
     } else {
         const struct cs_goal_row *lead = lead_of(&summary->goals);
-        summary->headline = cs_join(words, say_state(summary, lead), " ", say_answer(summary));
-        summary->sentence = cs_join(words, say_figure(summary, lead), " ", say_outlook(summary));
+        summary->headline = cs_join(words, say_state(summary, lead), " ",
+                                    say_answer(summary, lead));
+        summary->sentence = cs_join(words, say_figure(summary, lead), " ",
+                                    say_outlook(summary, lead));
     }
     if (review != NULL && review->of[CS_PRIORITY_ERROR] > 0) {
         const char *errors = cs_say_counted(words, review->of[CS_PRIORITY_ERROR],
@@ -169,5 +249,5 @@ void cs_select_verdict(struct cs_assessment_summary *summary)
                                     summary->headline);
     }
     summary->headline = cs_doc_sentence(words, summary->headline);
-    summary->sentence = cs_doc_sentence(words, summary->sentence);
+    summary->sentence = summary->sentence == NULL ? "" : cs_doc_sentence(words, summary->sentence);
 }

@@ -1,167 +1,259 @@
 /* Searches, confirms the winner or goes on with the next, and puts the assessment together. */
 #include "study/assess/assess.h"
 
-#include "reports/language/language.h"
-#include "reports/story/story.h"
 #include "study/assess/choice.h"
-#include "study/assess/confirmation.h"
 #include "study/assess/doubts.h"
-#include "study/assess/steps.h"
+#include "study/assess/operators.h"
+#include "study/assess/stages.h"
 
 enum {
     EVALUATIONS = 60, /* of one search, after the screening */
-    WINNERS = 6       /* that are confirmed, at most */
+    WINNERS = 6       /* that one search confirms, at most */
+};
+
+struct confirmed {
+    const struct cs_confirmation *it;
+    const struct confirmed *next;
 };
 
 struct assessing {
     struct cs_evaluator *evaluator;
     struct cs_space *space;
     double *limits; /* of the space */
+    const struct confirmed *confirmed;
     const struct cs_confirmation *before, *after;
-    bool is_cut_short;
+    const struct cs_confirmation *next, *unlimited; /* NULL: no budget limits the answer */
+    bool is_calibrated, is_cut_short;
 };
 
-/* Moves the search's limit for an availability by as much as its few years have misjudged a set. */
-static void calibrate(const struct assessing *it, const struct cs_point *point,
-                      const struct cs_combination *confirmed, size_t goal)
+static cs_upgrade_set set_of(const struct assessing *it, const struct cs_confirmation *design)
 {
-    double allowed = (double)it->evaluator->goals.list[goal].allowed;
-    double value = confirmed->standings[goal].value.value;
-    if (it->evaluator->goals.tests[goal] == CS_TEST_YEARS && value > 0.0) {
-        it->limits[goal] = point->values[goal] > 0.0 ? allowed * point->values[goal] / value
-                                                     : allowed - value;
-    }
+    return cs_upgrades_of(&it->evaluator->request->upgrades, design->combination);
 }
 
-/* Calibrates the goals that the search took for met and that are more likely missed, or those for
- * which it is the other way round. Returns whether there are any. */
-static bool correct(const struct assessing *it, const struct cs_point *point,
-                    const struct cs_combination *confirmed, bool seemed_met)
+/* Each set once. NULL: the user interrupted it. */
+static const struct cs_confirmation *confirm(struct assessing *it, cs_upgrade_set set)
 {
-    const struct cs_goals *goals = &it->evaluator->goals;
+    for (const struct confirmed *known = it->confirmed; known != NULL; known = known->next) {
+        if (set_of(it, known->it) == set) {
+            return known->it;
+        }
+    }
+    const struct confirmed fresh = {cs_confirm(it->evaluator, set), it->confirmed};
+    if (fresh.it != NULL) {
+        it->confirmed = CS_COPY_ARRAY(it->evaluator->arena, &fresh, 1);
+    }
+    return fresh.it;
+}
+
+/* ---- The search's limits ---- */
+
+/* The search's limit for an availability, moved by as much as its few years have misjudged a set.
+ * A target inside the confidence interval is not met, so the interval's end counts then. */
+static double calibrated(const struct assessing *it, const struct cs_point *point,
+                         const struct cs_confirmation *confirmed, size_t criterion)
+{
+    const struct cs_goal *goal = it->evaluator->criteria[criterion].goal;
+    if (goal == NULL || goal->kind != CS_GOAL_AVAILABILITY) {
+        return it->limits[criterion];
+    }
+    const struct cs_goal_standing *standing =
+        &confirmed->combination->standings[goal - it->evaluator->goals.list];
+    double value = standing->result == CS_TARGET_UNDECIDED ? standing->value.high
+                                                           : standing->value.value;
+    double guess = point->values[criterion];
+    return value <= 0.0  ? it->limits[criterion]
+           : guess > 0.0 ? (double)goal->allowed * guess / value
+                         : (double)goal->allowed - value;
+}
+
+/* Calibrates the limits that the point seemed to meet and doesn't, or those for which it is the
+ * other way round. Returns whether there are any. */
+static bool correct(const struct assessing *it, const struct cs_point *point,
+                    const struct cs_confirmation *confirmed, bool seemed_met)
+{
     bool any = false;
-    for (size_t g = 0; g < goals->count; g++) {
-        bool is_met = confirmed->standings[g].value.value <= (double)goals->list[g].allowed;
-        if (goals->tests[g] == CS_TEST_YEARS && is_met != seemed_met &&
-            (point->values[g] <= it->limits[g]) == seemed_met) {
-            calibrate(it, point, confirmed, g);
+    for (size_t v = 0; v < it->space->problem.n_goals; v++) {
+        double limit = calibrated(it, point, confirmed, v);
+        if ((point->values[v] <= it->limits[v]) == seemed_met &&
+            (point->values[v] <= limit) != seemed_met) {
+            it->limits[v] = limit;
             any = true;
         }
     }
     return any;
 }
 
-/* The space with the design as it is; screened, unless that is all that is needed. */
+/* The space with the design as it is; screened, unless that meets its targets. */
 static void open_space(struct assessing *it)
 {
     struct cs_search_problem problem = it->evaluator->problem;
     problem.limits = it->limits = CS_COPY_ARRAY(it->evaluator->arena, problem.limits,
-                                                problem.n_goals);
+                                                problem.n_goals + 1);
     it->space = cs_space_new(it->evaluator->arena, &problem);
+    it->is_calibrated = false;
     const struct cs_point *original = cs_space_point(it->space, 0);
+    if (original != NULL) {
+        (void)correct(it, original, it->before, false);
+        (void)correct(it, original, it->before, true);
+    }
     if (original != NULL && it->before->result != CS_TARGET_MET) {
-        (void)correct(it, original, it->before->combination, false);
         cs_choice_screen(it->space);
     }
 }
 
 /* Whether a few runs of a single failure have hidden that it misses a goal in others. */
-static bool glance_misleads(const struct cs_evaluator *evaluator,
-                            const struct cs_combination *confirmed)
+static bool glance_misleads(const struct assessing *it, const struct cs_confirmation *confirmed)
 {
-    const struct cs_evaluation *tried = cs_evaluation_of(
-        evaluator, cs_upgrades_of(&evaluator->request->upgrades, confirmed));
+    const struct cs_evaluator *evaluator = it->evaluator;
+    const struct cs_evaluation *tried = cs_evaluation_of(evaluator, set_of(it, confirmed));
     bool misleads = false;
     for (size_t g = 0; evaluator->is_glance && g < evaluator->goals.count; g++) {
-        misleads = misleads || (confirmed->standings[g].n_missed_by > 0 &&
-                                tried->combination->standings[g].n_missed_by == 0);
+        misleads = misleads || (confirmed->combination->standings[g].all.n_missed_by > 0 &&
+                                tried->combination->standings[g].all.n_missed_by == 0);
     }
     return misleads;
 }
 
-/* Without targets: the steps towards the least downtime that are worth it. */
-static struct cs_point *most_effective(struct cs_space *space, const struct cs_point *best)
-{
-    const struct cs_steps all = cs_steps_of(space, best->set);
-    if (space->interrupted) {
-        return NULL;
-    }
-    const struct cs_steps steps = cs_steps_notable(space, all);
-    return cs_space_find(space, steps.count == 0 ? 0 : steps.reached[steps.count - 1]);
-}
+/* ---- The winner ---- */
 
-/* NULL: the user interrupted it. */
-static const struct cs_point *choose(struct assessing *it)
+/* For at most `cents`. NULL: the user interrupted it. */
+static const struct cs_point *choose(struct assessing *it, int64_t cents)
 {
     if (it->space->interrupted) {
         return NULL;
     }
-    const struct cs_chosen choice = cs_choose(it->space, EVALUATIONS);
+    struct cs_chosen choice = {.point = it->space->points[0]};
+    if (it->before->result != CS_TARGET_MET) {
+        choice = cents == INT64_MAX ? cs_choose(it->space, EVALUATIONS)
+                                    : cs_choose_within(it->space, cents, EVALUATIONS);
+    }
     it->is_cut_short = choice.is_cut_short;
-    return choice.point != NULL && it->evaluator->goals.count == 0
-               ? most_effective(it->space, choice.point)
-               : choice.point;
+    return choice.point == NULL ? NULL : cs_with_corrections(it->space, choice.point);
 }
 
-/* Sets `after`. The first winner calibrates all limits, which may reveal a cheaper one; each later
- * one only those that it misses. False when the user interrupted it. */
-static bool find_winner(struct assessing *it)
+static size_t count_results(const struct assessing *it, const struct cs_confirmation *design,
+                            enum cs_target_result result)
 {
-    struct cs_evaluator *evaluator = it->evaluator;
+    size_t count = 0;
+    for (size_t g = 0; g < it->evaluator->goals.count; g++) {
+        count += design->combination->standings[g].result == result;
+    }
+    return count;
+}
+
+/* The later one, unless the earlier has better verdicts, or the same for less where none misses. */
+static const struct cs_confirmation *better(const struct assessing *it,
+                                            const struct cs_confirmation *earlier,
+                                            const struct cs_confirmation *later)
+{
+    static const enum cs_target_result results[] = {CS_TARGET_MISSED, CS_TARGET_UNDECIDED};
+    for (size_t i = 0; i < CS_LEN(results); i++) {
+        size_t one = count_results(it, earlier, results[i]);
+        size_t other = count_results(it, later, results[i]);
+        if (one != other) {
+            return one < other ? earlier : later;
+        }
+    }
+    const cs_upgrade_set others = ~it->space->problem.corrections;
+    bool is_settled = earlier->result == CS_TARGET_MET || earlier->result == CS_TARGET_UNDECIDED;
+    return is_settled && cs_space_compare_costs(it->space, set_of(it, earlier) & others,
+                                                set_of(it, later) & others) < 0
+               ? earlier
+               : later;
+}
+
+/* The first winner calibrates all limits, which may reveal a cheaper one; each later one only those
+ * that it misses. NULL when the user interrupted it. */
+static const struct cs_confirmation *find_winner(struct assessing *it, int64_t cents)
+{
+    const struct cs_confirmation *best = it->before;
     for (size_t tried = 1;; tried++) {
-        const struct cs_point *point = choose(it);
-        if (point == NULL) {
-            return false;
+        const struct cs_point *point = choose(it, cents);
+        const struct cs_confirmation *confirmed = point == NULL ? NULL : confirm(it, point->set);
+        if (confirmed == NULL) {
+            return NULL;
         }
-        if (point->set != cs_upgrades_of(&evaluator->request->upgrades, it->after->combination)) {
-            it->after = point->set == 0 ? it->before : cs_confirm(evaluator, point->set);
-        }
-        if (it->after == NULL) {
-            return false;
-        }
-        const struct cs_combination *confirmed = it->after->combination;
-        if (glance_misleads(evaluator, confirmed)) {
-            cs_evaluator_look_closer(evaluator);
+        best = better(it, best, confirmed);
+        if (glance_misleads(it, confirmed)) {
+            cs_evaluator_look_closer(it->evaluator);
             open_space(it);
-        } else if (tried == 1 && cs_goals_have(&evaluator->goals, CS_TEST_YEARS)) {
-            for (size_t g = 0; g < evaluator->goals.count; g++) {
-                calibrate(it, point, confirmed, g);
+        } else if (!it->is_calibrated && cs_goals_have(&it->evaluator->goals, CS_TEST_YEARS)) {
+            for (size_t v = 0; v < it->space->problem.n_goals; v++) {
+                it->limits[v] = calibrated(it, point, confirmed, v);
             }
+            it->is_calibrated = true;
         } else if (!correct(it, point, confirmed, true)) {
-            return true;
+            return best;
         } else if (tried >= WINNERS) {
             it->is_cut_short = true;
-            return true;
+            return best;
         }
     }
 }
 
-static bool add_steps(const struct assessing *it, struct cs_assessment *assessment)
+/* Replaces an answer that costs more than the budget. False when the user interrupted it. */
+static bool keep_budget(struct assessing *it)
 {
-    struct cs_arena *arena = it->evaluator->arena;
     const struct cs_upgrades *upgrades = &it->evaluator->request->upgrades;
-    const struct cs_steps steps = cs_steps_of(it->space,
-                                              cs_upgrades_of(upgrades, it->after->combination));
-    struct cs_upgrade_step *list = CS_NEW_ARRAY(arena, struct cs_upgrade_step, steps.count + 1);
-    const struct cs_combination *last = it->before->combination;
-    for (size_t i = 0; i < steps.count && !it->space->interrupted; i++) {
-        const struct cs_combination *own = cs_combination_new(
-            arena, upgrades, steps.reached[i] & ~cs_upgrades_of(upgrades, last));
-        const struct cs_combination *reached = i + 1 == steps.count
-                                                   ? it->after->combination
-                                                   : cs_confirm_between(it->evaluator, it->before,
-                                                                        it->after,
-                                                                        steps.reached[i]);
-        if (reached == NULL) {
+    int64_t cents = upgrades->budget.cents;
+    if (!upgrades->has_budget || cs_space_cents(it->space, set_of(it, it->after)) <= cents) {
+        return true;
+    }
+    it->unlimited = it->after;
+    it->after = find_winner(it, cents);
+    const struct cs_point *point = it->after == NULL
+                                       ? NULL
+                                       : cs_space_point(it->space, set_of(it, it->after));
+    if (point == NULL) {
+        return false;
+    }
+    int64_t more = it->after->result == CS_TARGET_MET ? 0 : cs_next_budget(it->space, point, cents);
+    if (more >= cs_space_cents(it->space, set_of(it, it->unlimited))) {
+        it->next = it->unlimited;
+    } else if (more > 0) {
+        bool is_cut_short = it->is_cut_short;
+        point = choose(it, more);
+        it->is_cut_short = is_cut_short;
+        if (point != NULL && cs_space_cents(it->space, point->set) > cents) {
+            it->next = confirm(it, point->set);
+            return it->next != NULL;
+        }
+    }
+    return !it->space->interrupted;
+}
+
+/* ---- The result ---- */
+
+/* Ends at an earlier step if that proves to meet all targets. False: the user interrupted it. */
+static bool add_steps(struct assessing *it, struct cs_assessment *assessment)
+{
+    for (const struct cs_confirmation *last = NULL; last != it->after;) {
+        last = it->after;
+        (void)cs_space_point(it->space, set_of(it, last));
+        const struct cs_steps steps = it->space->interrupted
+                                          ? (struct cs_steps){.count = 0}
+                                          : cs_steps_of(it->space, set_of(it, last));
+        assessment->n_steps = steps.count;
+        assessment->steps = it->space->interrupted
+                                ? NULL
+                                : cs_stages_between(it->evaluator, it->before, last, &steps);
+        if (assessment->steps == NULL) {
             return false;
         }
-        list[i] = (struct cs_upgrade_step){own->upgrades, own->n_upgrades, own->price, reached,
-                                           last->downtime_us.value - reached->downtime_us.value};
-        last = reached;
+        for (size_t i = 0; i + 1 < steps.count && it->after == last; i++) {
+            cs_upgrade_set rest = set_of(it, last) & ~steps.reached[i];
+            if (assessment->steps[i].reached->meets_all &&
+                (rest & it->space->problem.corrections) == 0) {
+                const struct cs_confirmation *shorter = confirm(it, steps.reached[i]);
+                if (shorter == NULL) {
+                    return false;
+                }
+                it->after = shorter->result == CS_TARGET_MET ? shorter : last;
+            }
+        }
     }
-    assessment->steps = list;
-    assessment->n_steps = steps.count;
-    return !it->space->interrupted;
+    return true;
 }
 
 static enum cs_assess_verdict verdict_of(const struct assessing *it)
@@ -169,8 +261,32 @@ static enum cs_assess_verdict verdict_of(const struct assessing *it)
     return it->evaluator->goals.count == 0         ? CS_ASSESS_NO_TARGETS
            : it->after->result == CS_TARGET_MISSED ? CS_ASSESS_OUT_OF_REACH
            : it->after->result != CS_TARGET_MET    ? CS_ASSESS_UNDECIDED
-           : it->after == it->before               ? CS_ASSESS_MET
+           : it->before->result == CS_TARGET_MET   ? CS_ASSESS_MET
                                                    : CS_ASSESS_REACHABLE;
+}
+
+/* By kind of failure, the search's downtime is scaled as that of the design as it is must be. */
+static const struct cs_combination *scaled(const struct assessing *it,
+                                           const struct cs_evaluation *evaluation)
+{
+    const struct cs_evaluator *evaluator = it->evaluator;
+    for (const struct confirmed *known = it->confirmed; known != NULL; known = known->next) {
+        if (set_of(it, known->it) == evaluation->set) {
+            return known->it->combination;
+        }
+    }
+    struct cs_combination *copy = CS_COPY_ARRAY(evaluator->arena, evaluation->combination, 1);
+    struct cs_estimate *downtimes = cs_downtimes_of(evaluator->arena, &evaluator->goals,
+                                                    evaluation->causes);
+    for (size_t s = 0; s < evaluator->goals.n_subjects; s++) {
+        double factor = cs_causes_factor(&evaluation->causes[s], &evaluator->first->causes[s],
+                                         &it->before->causes[s]);
+        downtimes[s].value *= factor;
+        downtimes[s].low *= factor;
+        downtimes[s].high *= factor;
+    }
+    copy->downtimes = downtimes;
+    return copy;
 }
 
 static void add_search(const struct assessing *it, struct cs_assessment *assessment)
@@ -180,11 +296,14 @@ static void add_search(const struct assessing *it, struct cs_assessment *assessm
     const struct cs_combination **tried = CS_NEW_ARRAY(
         evaluator->arena, const struct cs_combination *, evaluator->count + 1);
     for (const struct cs_evaluation *one = evaluator->first; one != NULL; one = one->next) {
-        tried[assessment->n_tried++] = one->combination;
+        const struct cs_combination *combination = scaled(it, one);
+        for (size_t i = 0; i < assessment->n_steps; i++) {
+            const struct cs_combination *reached = assessment->steps[i].reached;
+            combination = cs_upgrades_of(upgrades, reached) == one->set ? reached : combination;
+        }
+        tried[assessment->n_tried++] = combination;
     }
     assessment->tried = tried;
-    assessment->upgrades = upgrades->list;
-    assessment->n_upgrades = upgrades->count;
     assessment->is_cut_short = it->is_cut_short;
     assessment->search_years = (double)evaluator->plan.replications *
                                (double)evaluator->plan.options.replication / (double)CS_YEAR;
@@ -202,41 +321,62 @@ static void add_search(const struct assessing *it, struct cs_assessment *assessm
 static struct cs_assessment *describe(struct cs_arena *arena, const struct assessing *it)
 {
     const struct cs_goals *goals = &it->evaluator->goals;
+    const struct cs_upgrades *upgrades = &it->evaluator->request->upgrades;
     const struct cs_design *design = it->evaluator->scenario->design;
     struct cs_assessment *assessment = CS_NEW(arena, struct cs_assessment);
     *assessment = (struct cs_assessment){
         .title = design->title != NULL ? design->title : design->name,
         .file = design->file,
-        .verdict = verdict_of(it),
-        .service = goals->headline,
-        .service_name = cs_service_name(arena, cs_languages[0], goals->headline),
+        .subjects = goals->subjects,
+        .n_subjects = goals->n_subjects,
+        .lead = cs_tightest_subject(goals, it->before->combination->downtimes),
         .goals = goals->list,
-        .n_goals = goals->count};
+        .n_goals = goals->count,
+        .upgrades = upgrades->list,
+        .n_upgrades = upgrades->count,
+        .not_tried = upgrades->not_tried,
+        .n_not_tried = upgrades->n_not_tried,
+        .unused_prices = upgrades->unused_prices,
+        .budget = upgrades->has_budget ? &upgrades->budget : NULL};
     return assessment;
+}
+
+/* False when the user interrupted it. */
+static bool examine(const struct assessing *it, struct cs_assessment *assessment)
+{
+    const struct cs_confirmation *const designs[2] = {it->before, it->after};
+    assessment->verdict = verdict_of(it);
+    if ((it->next != NULL &&
+         !cs_offer_make(it->evaluator, it->after, it->next, &assessment->next)) ||
+        (it->unlimited != NULL &&
+         !cs_offer_make(it->evaluator, it->after, it->unlimited, &assessment->unlimited))) {
+        return false;
+    }
+    if ((assessment->verdict != CS_ASSESS_MET &&
+         !cs_confirmation_find_untried(it->evaluator, it->before, assessment)) ||
+        !cs_confirmation_examine(it->evaluator, it->before, &assessment->before)) {
+        return false;
+    }
+    assessment->after = assessment->before;
+    return (it->after == it->before ||
+            cs_confirmation_examine(it->evaluator, it->after, &assessment->after)) &&
+           cs_operators_try(it->evaluator, it->space, assessment) &&
+           cs_doubts_find(it->evaluator, it->space, designs, assessment);
 }
 
 const struct cs_assessment *cs_assess(struct cs_arena *arena,
                                       const struct cs_assess_request *request)
 {
     struct assessing it = {.evaluator = cs_evaluator_new(arena, request)};
-    it.before = it.after = cs_evaluator_find_headline(it.evaluator) ? cs_confirm(it.evaluator, 0)
-                                                                    : NULL;
+    it.before = confirm(&it, 0);
     if (it.before == NULL) {
         return NULL;
     }
     open_space(&it);
-    if (it.space->interrupted || (it.before->result != CS_TARGET_MET && !find_winner(&it))) {
-        return NULL;
-    }
+    it.after = find_winner(&it, INT64_MAX);
     struct cs_assessment *assessment = describe(arena, &it);
-    if (!add_steps(&it, assessment) ||
-        !cs_confirmation_examine(it.evaluator, it.before, &assessment->before)) {
-        return NULL;
-    }
-    assessment->after = assessment->before;
-    if ((it.after != it.before &&
-         !cs_confirmation_examine(it.evaluator, it.after, &assessment->after)) ||
-        !cs_doubts_find(it.evaluator, it.space, assessment)) {
+    if (it.after == NULL || !keep_budget(&it) || !add_steps(&it, assessment) ||
+        !examine(&it, assessment)) {
         return NULL;
     }
     add_search(&it, assessment);

@@ -2,8 +2,9 @@
  * design's targets, and confirms it. docs/method.md has the method.
  *
  * goals.h turns targets into goals, and standings.h judges a design by them. evaluation.h simulates
- * one combination. space.h remembers such results; choice.h and steps.h search in it, and know
- * nothing of clusters. confirmation.h examines the winner, and doubts.h varies the failure rates.
+ * one combination. space.h remembers such results; progress.h, choice.h and steps.h search in it,
+ * and know nothing of clusters. confirmation.h examines the winner, and stages.h the steps to it.
+ * doubts.h varies the failure rates, and operators.h the place of the control room.
  */
 #ifndef CS_STUDY_ASSESS_H
 #define CS_STUDY_ASSESS_H
@@ -18,6 +19,7 @@ struct cs_assess_request {
     uint64_t seed; /* of the confirmation; the search derives another from it */
     /* Of the confirming campaigns; 0: as many as the verdict needs, within limits. */
     uint64_t years;
+    bool wants_pairs; /* of failures, among the weak points of the design as it is */
     struct cs_workers workers;
 };
 

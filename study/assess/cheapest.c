@@ -125,7 +125,7 @@ static bool find_candidate(struct hunt *hunt)
             depth--;
             continue;
         }
-        size_t next = cs_count_upgrades(top->left ^ (top->left - 1)) - 1;
+        size_t next = cs_first_upgrade(top->left);
         cs_upgrade_set set = top->set | cs_only(next);
         cs_upgrade_set barred = top->barred | hunt->space->conflicts[next];
         top->left &= ~cs_only(next);
@@ -179,7 +179,7 @@ static cs_upgrade_set filled_for(const struct hunt *hunt, cs_upgrade_set set, si
     cs_upgrade_set left = hunt->space->problem.upgrades & ~set & ~hunt->harmful[goal] &
                           ~hunt->futile[goal];
     while (left != 0) {
-        size_t next = cs_count_upgrades(left ^ (left - 1)) - 1;
+        size_t next = cs_first_upgrade(left);
         for (size_t i = next; i < CS_UPGRADES_MAX; i++) {
             next = cs_has_upgrade(left, i) && effects[i].gain < effects[next].gain ? i : next;
         }

@@ -1,9 +1,7 @@
 /* Screens the upgrades, and settles for the best set if none meets every goal. */
 #include "study/assess/choice.h"
 
-#include <float.h>
-
-enum { NEARLY = 20 }; /* the last twentieth of what can be reached is not worth an upgrade */
+#include "study/assess/progress.h"
 
 /* ---- Screening ---- */
 
@@ -85,59 +83,17 @@ void cs_choice_screen(struct cs_space *space)
 
 /* ---- Out of reach ---- */
 
-static size_t goals_met(const struct cs_space *space, const struct cs_point *point)
-{
-    size_t met = 0;
-    for (size_t g = 0; g < space->problem.n_goals; g++) {
-        met += point->values[g] <= space->problem.limits[g];
-    }
-    return met;
-}
-
-/* What is missing, with each goal as a share of its value in the design as it is. */
-static double shortfall(const struct cs_space *space, const struct cs_point *point)
-{
-    double sum = 0.0;
-    for (size_t g = 0; g < space->problem.n_goals; g++) {
-        double missing = point->values[g] - space->problem.limits[g];
-        sum += missing > 0.0 ? missing / (space->points[0]->values[g] + 1.0) : 0.0;
-    }
-    return sum;
-}
-
-static struct cs_point *best_point(const struct cs_space *space)
-{
-    struct cs_point *best = space->points[0];
-    for (size_t i = 1; i < space->count; i++) {
-        struct cs_point *point = space->points[i];
-        size_t met = goals_met(space, point);
-        size_t most = goals_met(space, best);
-        bool is_better = met != most ? met > most
-                                     : shortfall(space, point) < shortfall(space, best);
-        best = is_better ? point : best;
-    }
-    return best;
-}
-
 /* Adds, removes or exchanges upgrades while that brings the goals nearer. */
 static struct cs_point *climb(struct cs_space *space)
 {
     struct cs_point *best = NULL;
-    while (!space->interrupted && best != best_point(space)) {
+    while (!space->interrupted && best != cs_furthest_point(space, INT64_MAX)) {
         cs_upgrade_set sets[CS_UPGRADES_MAX];
         size_t count = 0;
-        best = best_point(space);
+        best = cs_furthest_point(space, INT64_MAX);
         for (size_t i = 0; i < CS_UPGRADES_MAX; i++) {
-            bool promises = false;
-            for (size_t g = 0; g < space->problem.n_goals; g++) {
-                const struct cs_effect *effect = &space->effects[g].of[i];
-                double value = best->values[g];
-                promises = promises || (value > space->problem.limits[g] &&
-                                        (cs_has_upgrade(best->set, i)
-                                             ? effect->harms
-                                             : cs_is_clearly_less(value - effect->gain, value)));
-            }
-            if (promises) {
+            if (cs_has_upgrade(best->set, i) ? cs_may_hinder(space, best, i)
+                                             : cs_may_help(space, best, i)) {
                 sets[count++] = (best->set ^ cs_only(i)) & ~space->conflicts[i];
             }
         }
@@ -146,56 +102,91 @@ static struct cs_point *climb(struct cs_space *space)
     return best;
 }
 
-/* Whether it is within the limits, and closer to a goal that has none. */
-static bool is_closer(const struct cs_space *space, const double *limits,
-                      const struct cs_point *point, const struct cs_point *other)
+/* The limits of the targets that the point meets; for the others, negligibly more than it has. */
+static const double *limits_near(struct cs_space *space, const struct cs_point *best)
 {
-    bool any = false;
-    for (size_t g = 0; point != NULL && g < space->problem.n_goals; g++) {
-        if (point->values[g] > (limits[g] < DBL_MAX ? limits[g] : other->values[g])) {
-            return false;
+    const struct cs_search_problem *problem = &space->problem;
+    double *limits = CS_COPY_ARRAY(space->arena, problem->limits, problem->n_goals);
+    for (size_t g = 0; g < problem->n_goals; g++) {
+        if (!cs_meets_target_of(space, best->values, g)) {
+            limits[g] = best->values[g] + cs_negligible_gain(space, g, best->values[g], false);
         }
-        any = any || (limits[g] >= DBL_MAX && point->values[g] < other->values[g]);
     }
-    return any;
+    return limits;
 }
 
-static struct cs_point *with_settings(struct cs_space *space, const double *limits,
-                                      struct cs_point *point)
+static struct cs_point *with_settings(struct cs_space *space, struct cs_point *point)
 {
-    for (size_t i = 0; point != NULL && i < CS_UPGRADES_MAX; i++) {
-        bool promises = false;
-        for (size_t g = 0; g < space->problem.n_goals; g++) {
-            promises = promises || (limits[g] >= DBL_MAX && space->effects[g].of[i].gain > 0.0);
-        }
-        const struct cs_price *price = promises ? &space->problem.prices[i] : NULL;
-        if (price != NULL && price->purchases == 0 && price->cents == 0) {
+    for (size_t i = 0; i < CS_UPGRADES_MAX; i++) {
+        if (cs_may_help(space, point, i) && cs_space_cents(space, cs_only(i)) == 0) {
             struct cs_point *more = cs_space_point(space, point->set | cs_only(i));
-            point = is_closer(space, limits, more, point) ? more : point;
+            if (more != NULL && cs_has_advantage(space, more, point, true) &&
+                !cs_has_advantage(space, point, more, true)) {
+                point = more;
+            }
         }
     }
-    return space->interrupted ? NULL : point;
+    return point;
+}
+
+/* Removes each upgrade whose gain is negligible beside the others. */
+static struct cs_point *without_needless(struct cs_space *space, struct cs_point *point)
+{
+    for (cs_upgrade_set left = point->set; left != 0;) {
+        const cs_upgrade_set one = cs_only(cs_first_upgrade(left));
+        struct cs_point *less = cs_space_point(space, point->set & ~one);
+        left &= ~one;
+        if (less != NULL &&
+            !cs_has_advantage(space, point, less, cs_space_cents(space, one) == 0)) {
+            point = less;
+            left = point->set;
+        }
+    }
+    return point;
+}
+
+/* The cheapest set that is about as good as the best one. */
+static struct cs_chosen settle(struct cs_space *space, struct cs_point *best, size_t most)
+{
+    if (space->interrupted) {
+        return (struct cs_chosen){0};
+    }
+    struct cs_chosen choice = cs_choose_cheapest(space, limits_near(space, best), most);
+    if (choice.point != NULL) {
+        choice.point = without_needless(space, with_settings(space, choice.point));
+        choice.meets_all = cs_progress_of(space, choice.point->values).missed == 0;
+    }
+    return space->interrupted ? (struct cs_chosen){0} : choice;
 }
 
 struct cs_chosen cs_choose(struct cs_space *space, size_t most)
 {
-    const struct cs_search_problem *problem = &space->problem;
-    const struct cs_chosen meeting = cs_choose_cheapest(space, problem->limits, most);
+    const struct cs_chosen meeting = cs_choose_cheapest(space, space->problem.limits, most);
     if (meeting.point != NULL || space->interrupted) {
         return meeting;
     }
-    struct cs_point *best = climb(space);
-    double *limits = CS_NEW_ARRAY(space->arena, double, problem->n_goals + 1);
-    for (size_t g = 0; g < problem->n_goals; g++) {
-        double value = best->values[g];
-        bool is_strict = problem->is_strict != NULL && problem->is_strict[g];
-        limits[g] = value <= problem->limits[g] ? problem->limits[g]
-                    : is_strict                 ? DBL_MAX
-                                                : value + value / NEARLY;
-    }
-    struct cs_chosen choice = cs_choose_cheapest(space, limits, most);
-    choice.point = with_settings(space, limits, choice.point == NULL ? best : choice.point);
-    choice.meets_all = choice.point != NULL && goals_met(space, choice.point) == problem->n_goals;
+    struct cs_chosen choice = settle(space, climb(space), most);
     choice.is_cut_short = choice.is_cut_short || meeting.is_cut_short;
     return choice;
+}
+
+struct cs_chosen cs_choose_within(struct cs_space *space, int64_t cents, size_t most)
+{
+    const struct cs_chosen best = cs_best_affordable(space, cents, most);
+    struct cs_chosen choice = settle(space, best.point, most);
+    choice.is_cut_short = choice.is_cut_short || best.is_cut_short;
+    return choice;
+}
+
+/* ---- Corrections ---- */
+
+struct cs_point *cs_with_corrections(struct cs_space *space, struct cs_point *point)
+{
+    for (cs_upgrade_set left = space->problem.corrections; left != 0; left &= left - 1) {
+        struct cs_point *more = cs_space_point(space, point->set | cs_only(cs_first_upgrade(left)));
+        if (more != NULL && !cs_has_advantage(space, point, more, true)) {
+            point = more;
+        }
+    }
+    return space->interrupted ? NULL : point;
 }

@@ -22,9 +22,23 @@ void cs_choice_screen(struct cs_space *space);
  * downtime. After `most` evaluations it only removes what the best set so far can do without. */
 struct cs_chosen cs_choose_cheapest(struct cs_space *space, const double *limits, size_t most);
 
-/* The same for the problem's limits. If no set meets them: the cheapest one that meets as many as
- * any, and comes within a twentieth of the best for the others. For strict goals it only adds
- * the settings that bring them closer. */
+/* The same for the problem's limits. If no set meets them: the cheapest one that meets as many
+ * targets as any, and is negligibly worse than the best for the others (progress.h). It has each
+ * setting that helps, and no upgrade whose gain is negligible. */
 struct cs_chosen cs_choose(struct cs_space *space, size_t most);
+
+/* The same among the sets that cost at most `cents`, which no purchase without a price does. */
+struct cs_chosen cs_choose_within(struct cs_space *space, int64_t cents, size_t most);
+
+/* The point with each of the problem's corrections that does no harm. NULL: interrupted. */
+struct cs_point *cs_with_corrections(struct cs_space *space, struct cs_point *point);
+
+/* ---- budget.c ---- */
+
+/* The set for at most `cents` that gets furthest; it may have needless upgrades. */
+struct cs_chosen cs_best_affordable(struct cs_space *space, int64_t cents, size_t most);
+
+/* The lowest price above `cents` that was found to buy notably more than the point; 0: none. */
+int64_t cs_next_budget(struct cs_space *space, const struct cs_point *point, int64_t cents);
 
 #endif

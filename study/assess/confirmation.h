@@ -8,9 +8,11 @@
 
 struct cs_confirmation {
     struct cs_combination *combination;
-    enum cs_target_result result;  /* the worst of all goals */
-    const struct cs_sizing *first; /* of the first years, which are the same for all designs */
-    struct cs_years years;         /* of the figures: more, if the first left a goal undecided */
+    enum cs_target_result result; /* the worst of all goals */
+    /* By subject: of the first years, which are the same for all designs, and of all. `first` is
+     * NULL if splitting gave it other failures. */
+    const struct cs_causes *first, *causes;
+    struct cs_years years; /* of the figures: more, if the first left a goal undecided */
     struct cs_weak_search *search;
     struct cs_changes changes;
 };
@@ -19,16 +21,22 @@ struct cs_confirmation {
 struct cs_confirmation *cs_confirm(const struct cs_evaluator *evaluator, cs_upgrade_set set);
 
 /* Adds what only reports need: the campaign's cross-check, the findings and the review; for the
- * design as it is also pairs and recommendations. False when the user interrupted it. */
+ * design as it is also pairs, if the request wants them. False when the user interrupted it. */
 CS_MUST_USE bool cs_confirmation_examine(const struct cs_evaluator *evaluator,
                                          const struct cs_confirmation *confirmation,
                                          struct cs_examined *examined);
 
-/* An evaluated set on the way from one confirmed design to another, in the same first years. If
- * those have more years, its figures are corrected as theirs were. NULL: interrupted. */
-const struct cs_combination *cs_confirm_between(const struct cs_evaluator *evaluator,
-                                                const struct cs_confirmation *before,
-                                                const struct cs_confirmation *after,
-                                                cs_upgrade_set set);
+/* Sets `not_tried`: what the review, or the advice for single failures of the design as it is,
+ * names beyond the upgrades. Call it before that is examined. False: the user interrupted it. */
+CS_MUST_USE bool cs_confirmation_find_untried(const struct cs_evaluator *evaluator,
+                                              const struct cs_confirmation *original,
+                                              struct cs_assessment *assessment);
+
+/* By subject: the downtime of a set in the first years. NULL when the user interrupted it. */
+const struct cs_causes *cs_first_years(const struct cs_evaluator *evaluator, cs_upgrade_set set);
+
+/* The same of a confirmed design; simulated only if it has no `first`. */
+const struct cs_causes *cs_first_years_of(const struct cs_evaluator *evaluator,
+                                          const struct cs_confirmation *confirmation);
 
 #endif

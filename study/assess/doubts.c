@@ -1,25 +1,27 @@
-/* Scales the downtime by cause, or simulates other rates where failures matter in coincidence. */
+/* Scales the confirmed downtime by cause, and adds what coincident failures cost beyond that. */
 #include "study/assess/doubts.h"
 
 #include <string.h>
 
 #include "models/actions/hazards.h"
 #include "study/assess/choice.h"
-#include "study/assess/standings.h"
+#include "study/assess/progress.h"
 
 enum {
     FACTOR = 3, /* as in campaign/doubt.h */
-    KINDS = 2,
-    EVALUATIONS = 8, /* for another choice */
-    ERROR_PART = 10  /* scaling by cause may be wrong by a tenth */
+    KINDS = 3,
+    EVALUATIONS = 8 /* for another choice */
 };
 
 struct doubt {
     struct cs_evaluator *evaluator;
     struct cs_space *space;
+    const struct cs_confirmation *const *designs;
     const char *title; /* NULL: all */
     double factor;
-    double *calibration; /* by value: makes the chosen set have its confirmed figures */
+    double
+        *squares[2]; /* by design and subject: the downtime that grows with the factor's square */
+    double *calibration; /* by criterion: makes the chosen set have its confirmed figures */
 };
 
 static bool is_doubted(const char *title, const char *kind)
@@ -27,22 +29,13 @@ static bool is_doubted(const char *title, const char *kind)
     return title == NULL || strcmp(title, kind) == 0;
 }
 
-static double share_of(const struct cs_evaluation *evaluation, size_t value, const char *title)
+static double by_cause(const struct doubt *doubt, const struct cs_causes *causes)
 {
-    double sum = 0.0;
-    for (size_t i = 0; i < evaluation->n_shares; i++) {
-        const struct cs_assumed_share *share = &evaluation->shares[i];
-        sum += share->value == value && is_doubted(title, share->title) ? share->downtime_us : 0.0;
+    double value = causes->downtime_us.value;
+    for (const struct cs_cause_kind *it = causes->kinds; it < causes->kinds + causes->count; it++) {
+        value += is_doubted(doubt->title, it->title) ? (doubt->factor - 1.0) * it->assumed_us : 0.0;
     }
-    return sum;
-}
-
-static double by_cause(const struct doubt *doubt, const struct cs_evaluation *evaluation,
-                       size_t value)
-{
-    double scaled = evaluation->values[value] +
-                    (doubt->factor - 1.0) * share_of(evaluation, value, doubt->title);
-    return scaled > 0.0 ? scaled : 0.0;
+    return value > 0.0 ? value : 0.0;
 }
 
 /* ---- The figures of one design ---- */
@@ -50,40 +43,6 @@ static double by_cause(const struct doubt *doubt, const struct cs_evaluation *ev
 static bool is_doubted_hazard(const struct doubt *doubt, const struct cs_hazard *hazard)
 {
     return cs_is_rate_assumed(hazard) && is_doubted(doubt->title, cs_hazard_kind_title(hazard));
-}
-
-/* The cross-check counts a coincidence for both of its failures, the causes count it once. So their
- * difference is the downtime that grows with the square of the factor. It knows the headline. */
-static bool is_linear(const struct doubt *doubt, const struct cs_design *design,
-                      const struct cs_sizing *sizing)
-{
-    const struct cs_sizing_service *service = &sizing->services[sizing->headline];
-    double caused = 0.0;
-    double involved = 0.0;
-    for (size_t v = 0; v < doubt->evaluator->goals.count; v++) {
-        const char *subject = cs_service_of_value(doubt->evaluator, v);
-        if (subject != NULL && strcmp(subject, service->subject) != 0) {
-            return false;
-        }
-    }
-    for (int h = 0; h < design->n_hazards; h++) {
-        const char *name = design->hazards[h].name;
-        if (!is_doubted_hazard(doubt, &design->hazards[h])) {
-            continue;
-        }
-        for (size_t i = 0; i < service->n_causes; i++) {
-            bool is_it = strcmp(service->causes[i].name, name) == 0;
-            caused += is_it ? (double)service->causes[i].downtime_us : 0.0;
-        }
-        for (size_t i = 0; i < sizing->n_influences; i++) {
-            bool is_it = strcmp(sizing->influences[i].name, name) == 0;
-            involved += is_it ? sizing->influences[i].without_us : 0.0;
-        }
-    }
-    double error = (involved - caused) * (doubt->factor * doubt->factor - doubt->factor);
-    return sizing->n_influences > 0 &&
-           (error < 0.0 ? -error : error) * ERROR_PART <=
-               service->downtime_us.value + (doubt->factor - 1.0) * caused;
 }
 
 /* Assumed times between failures have no list of values or parts. */
@@ -106,36 +65,59 @@ static const struct cs_scenario *with_other_rates(struct cs_arena *arena, const 
     return copy;
 }
 
-/* The values of a design: the confirmed ones, changed in the ratio that the search's years show.
- * NULL when the user interrupted it. */
-static double *values_of(const struct doubt *doubt, const struct cs_examined *examined)
+/* Simulates a design with the higher rates. Where that has significantly more downtime than its
+ * causes explain, coincidences are the rest. NULL when the user interrupted it. */
+static double *find_squares(const struct doubt *doubt, const struct cs_confirmation *design)
 {
     const struct cs_evaluator *evaluator = doubt->evaluator;
-    cs_upgrade_set set = cs_upgrades_of(&evaluator->request->upgrades, examined->combination);
-    const struct cs_evaluation *tried = cs_evaluation_of(evaluator, set);
-    double *values = CS_COPY_ARRAY(evaluator->arena, tried->values, evaluator->problem.n_goals + 1);
+    const struct cs_goals *goals = &evaluator->goals;
+    double *squares = CS_NEW_ARRAY(evaluator->arena, double, goals->n_subjects + 1);
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    const struct cs_scenario *scenario = cs_source_campaign(
-        arena, evaluator->request->source, cs_changes_of_set(arena, evaluator, set), NULL);
-    const struct cs_sizing *other = NULL;
-    if (!is_linear(doubt, scenario->design, examined->sizing)) {
-        other = cs_short_campaign(arena, evaluator, with_other_rates(arena, doubt, scenario),
-                                  &evaluator->request->workers);
-        values = other == NULL ? NULL : values;
-    }
-    for (size_t v = 0; values != NULL && v <= evaluator->problem.n_goals; v++) {
-        const char *subject = cs_service_of_value(evaluator, v);
-        const struct cs_sizing_service *confirmed = subject == NULL
-                                                        ? NULL
-                                                        : cs_service_in(examined->sizing, subject);
-        if (confirmed != NULL) {
-            double then = other == NULL ? by_cause(doubt, tried, v)
-                                        : cs_service_in(other, subject)->downtime_us.value;
-            double now = confirmed->downtime_us.value;
-            values[v] = values[v] > 0.0 ? now * then / values[v] : now + then;
+    const struct cs_sizing *sizing = cs_short_campaign(
+        arena, evaluator, with_other_rates(arena, doubt, design->years.scenario),
+        &evaluator->request->workers);
+    for (size_t s = 0; sizing != NULL && s < goals->n_subjects; s++) {
+        const struct cs_estimate then =
+            cs_sizing_subject(sizing, goals->subjects[s].id)->downtime_us;
+        double explained = by_cause(doubt, &design->causes[s]);
+        if (then.known && then.low > explained) {
+            squares[s] = (then.value - explained) / (FACTOR * FACTOR - FACTOR);
         }
     }
     cs_arena_free(arena);
+    return sizing == NULL ? NULL : squares;
+}
+
+/* A design in which coincidences don't matter with all rates needs no campaign for one kind. */
+static bool add_squares(struct doubt *doubt, const struct doubt *all)
+{
+    for (size_t side = 0; side < 2; side++) {
+        bool matter = doubt == all;
+        for (size_t s = 0; !matter && s < doubt->evaluator->goals.n_subjects; s++) {
+            matter = all->squares[side][s] > 0.0;
+        }
+        doubt->squares[side] = !matter ? all->squares[side]
+                               : side > 0 && doubt->designs[1] == doubt->designs[0]
+                                   ? doubt->squares[0]
+                                   : find_squares(doubt, doubt->designs[side]);
+        if (doubt->squares[side] == NULL) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* By subject. */
+static const double *downtimes_of(const struct doubt *doubt, size_t side)
+{
+    size_t count = doubt->evaluator->goals.n_subjects;
+    double *values = CS_NEW_ARRAY(doubt->evaluator->arena, double, count + 1);
+    for (size_t s = 0; s < count; s++) {
+        double linear = by_cause(doubt, &doubt->designs[side]->causes[s]);
+        double least = doubt->factor < 1.0 ? linear * doubt->factor : linear;
+        values[s] = linear + doubt->squares[side][s] * doubt->factor * (doubt->factor - 1.0);
+        values[s] = values[s] > least ? values[s] : least;
+    }
     return values;
 }
 
@@ -146,38 +128,67 @@ static bool allows(void *context, cs_upgrade_set set)
     return cs_space_allows(((const struct doubt *)context)->space, set);
 }
 
+static double value_of(const struct doubt *doubt, cs_upgrade_set set, size_t v)
+{
+    const struct cs_evaluator *evaluator = doubt->evaluator;
+    const struct cs_evaluation *evaluation = cs_evaluation_of(evaluator, set);
+    return v < evaluator->problem.n_goals && evaluator->criteria[v].is_downtime
+               ? by_cause(doubt, &evaluation->causes[evaluator->criteria[v].subject]) *
+                     doubt->calibration[v]
+               : evaluation->values[v];
+}
+
 static bool evaluate(void *context, const cs_upgrade_set *sets, size_t count, double *const *values)
 {
     const struct doubt *doubt = context;
     cs_space_evaluate(doubt->space, sets, count);
     for (size_t k = 0; k < count && !doubt->space->interrupted; k++) {
-        const struct cs_evaluation *evaluation = cs_evaluation_of(doubt->evaluator, sets[k]);
         for (size_t v = 0; v <= doubt->space->problem.n_goals; v++) {
-            values[k][v] = by_cause(doubt, evaluation, v) * doubt->calibration[v];
+            values[k][v] = value_of(doubt, sets[k], v);
         }
     }
     return !doubt->space->interrupted;
 }
 
-/* Searches again, from all that is known. `values` are those of the chosen set. */
-static const struct cs_combination *other_choice(struct doubt *doubt, cs_upgrade_set chosen,
-                                                 const double *values)
+/* Availability must be met. Limits for single failures, which no rate changes, must be about as
+ * near as with the chosen set, whose downtimes are `after`. */
+static struct cs_search_problem problem_of(struct cs_arena *arena, struct doubt *doubt,
+                                           cs_upgrade_set chosen, const double *after)
 {
-    const struct cs_space *known = doubt->space;
-    if (known->count == 1) {
-        cs_choice_screen(doubt->space); /* the design meets its targets, so nothing was tried yet */
-    }
-    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     struct cs_search_problem problem = doubt->evaluator->problem;
-    cs_upgrade_set *sets = CS_NEW_ARRAY(arena, cs_upgrade_set, known->count);
+    double *limits = CS_COPY_ARRAY(arena, problem.limits, problem.n_goals);
+    const double *values = cs_evaluation_of(doubt->evaluator, chosen)->values;
+    doubt->calibration = CS_NEW_ARRAY(arena, double, problem.n_goals);
+    for (size_t v = 0; v < problem.n_goals; v++) {
+        const struct cs_criterion *criterion = &doubt->evaluator->criteria[v];
+        doubt->calibration[v] = 1.0;
+        double scaled = value_of(doubt, chosen, v);
+        if (criterion->is_downtime && scaled > 0.0) {
+            doubt->calibration[v] = after[criterion->subject] / scaled;
+        } else if (!criterion->is_downtime && !cs_meets_target_of(doubt->space, values, v)) {
+            limits[v] = scaled + cs_negligible_gain(doubt->space, v, scaled, true);
+        }
+    }
+    problem.limits = limits;
     problem.allows = allows;
     problem.evaluate = evaluate;
     problem.context = doubt;
-    doubt->calibration = CS_NEW_ARRAY(arena, double, problem.n_goals + 1);
-    for (size_t v = 0; v <= problem.n_goals; v++) {
-        double scaled = by_cause(doubt, cs_evaluation_of(doubt->evaluator, chosen), v);
-        doubt->calibration[v] = scaled > 0.0 ? values[v] / scaled : 1.0;
+    return problem;
+}
+
+/* Searches again, from all that is known. Settings of the chosen set stay: they cost nothing. */
+static const struct cs_combination *other_choice(struct doubt *doubt, const double *after)
+{
+    const struct cs_upgrades *upgrades = &doubt->evaluator->request->upgrades;
+    const cs_upgrade_set chosen = cs_upgrades_of(upgrades, doubt->designs[1]->combination);
+    struct cs_space *known = doubt->space;
+    cs_choice_screen(known); /* which a design that meets its targets has not had */
+    if (known->interrupted) {
+        return NULL;
     }
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_search_problem problem = problem_of(arena, doubt, chosen, after);
+    cs_upgrade_set *sets = CS_NEW_ARRAY(arena, cs_upgrade_set, known->count);
     for (size_t i = 0; i < known->count; i++) {
         sets[i] = known->points[i]->set;
     }
@@ -187,78 +198,90 @@ static const struct cs_combination *other_choice(struct doubt *doubt, cs_upgrade
     const struct cs_point *point = cs_choose_cheapest(space, problem.limits, EVALUATIONS).point;
     cs_upgrade_set set = point == NULL ? chosen : point->set;
     cs_arena_free(arena);
-    return set == chosen ? NULL : cs_evaluation_of(doubt->evaluator, set)->combination;
+    for (cs_upgrade_set left = chosen & ~set; left != 0; left &= left - 1) {
+        const cs_upgrade_set one = cs_only(cs_first_upgrade(left));
+        set |= cs_space_cents(known, one) == 0 && cs_space_allows(known, set | one) ? one : 0;
+    }
+    return set == chosen ? NULL : cs_combination_new(doubt->evaluator->arena, upgrades, set);
 }
 
 /* ---- The cases ---- */
 
-static bool weigh(struct doubt doubt, const struct cs_assessment *assessment,
-                  struct cs_doubt_case *found)
+static struct cs_doubt_case weigh(struct doubt *doubt)
 {
-    const struct cs_evaluator *evaluator = doubt.evaluator;
-    const struct cs_combination *chosen = assessment->after.combination;
-    size_t downtime = evaluator->problem.n_goals;
-    const double *before = values_of(&doubt, &assessment->before);
-    const double *after = before == NULL || chosen->n_upgrades == 0
-                              ? before
-                              : values_of(&doubt, &assessment->after);
-    if (after == NULL) {
-        return false;
-    }
-    *found = (struct cs_doubt_case){
-        doubt.title, doubt.factor, before[downtime], after[downtime], assessment->n_goals > 0,
-        NULL};
-    for (size_t g = 0; g < assessment->n_goals; g++) {
-        found->meets_all = found->meets_all && after[g] <= evaluator->problem.limits[g];
-    }
-    if (cs_goals_have(&evaluator->goals, CS_TEST_YEARS) &&
-        (chosen->n_upgrades > 0 || !found->meets_all)) {
-        found->other_choice = other_choice(
-            &doubt, cs_upgrades_of(&evaluator->request->upgrades, chosen), after);
-    }
-    return !doubt.space->interrupted;
-}
-
-/* The kind that costs the headline most, apart from those that are taken; NULL: none costs it. */
-static const char *dearest_kind(const struct cs_evaluation *evaluation, size_t downtime,
-                                const char *const *taken, size_t n_taken)
-{
-    const char *dearest = NULL;
-    double most = 0.0;
-    for (size_t i = 0; i < evaluation->n_shares; i++) {
-        const char *title = evaluation->shares[i].title;
-        double share = share_of(evaluation, downtime, title);
-        for (size_t k = 0; k < n_taken; k++) {
-            share = taken[k] != NULL && strcmp(taken[k], title) == 0 ? 0.0 : share;
+    const struct cs_goals *goals = &doubt->evaluator->goals;
+    const struct cs_combination *chosen = doubt->designs[1]->combination;
+    bool has_availability = cs_goals_have(goals, CS_TEST_YEARS);
+    struct cs_doubt_case found = {.title = doubt->title,
+                                  .factor = doubt->factor,
+                                  .before_us = downtimes_of(doubt, 0),
+                                  .after_us = downtimes_of(doubt, 1),
+                                  .meets_availability = has_availability,
+                                  .meets_all = goals->count > 0};
+    for (size_t g = 0; g < goals->count; g++) {
+        const struct cs_goal *goal = &goals->list[g];
+        enum cs_target_result result = chosen->standings[g].result;
+        bool is_met = result == CS_TARGET_MET || result == CS_TARGET_NONE;
+        if (goal->kind == CS_GOAL_AVAILABILITY) {
+            is_met = found.after_us[goal->subject] <= (double)goal->allowed;
+            found.meets_availability = found.meets_availability && is_met;
         }
-        dearest = share > most ? title : dearest;
-        most = share > most ? share : most;
+        found.meets_all = found.meets_all && is_met;
     }
-    return dearest;
+    if (has_availability &&
+        (chosen->price.purchases > 0 || chosen->price.cents > 0 || !found.meets_availability)) {
+        found.other_choice = other_choice(doubt, found.after_us);
+    }
+    return found;
 }
 
-/* One kind is the dearest with the steps, which decides the verdict; the other is the dearest
- * without them, which decides whether they are needed. */
+/* Adds the assumed kind that costs the subject most of those that aren't listed, if there is room.
+ */
+static size_t add_dearest(const struct cs_causes *causes, const char **titles, size_t count)
+{
+    const struct cs_cause_kind *dearest = NULL;
+    for (const struct cs_cause_kind *it = causes->kinds; it < causes->kinds + causes->count; it++) {
+        if (it->assumed_us > (dearest == NULL ? 0.0 : dearest->assumed_us) &&
+            !cs_is_one_of(it->title, titles + 1, count - 1)) {
+            dearest = it;
+        }
+    }
+    if (dearest != NULL && count <= KINDS) {
+        titles[count++] = dearest->title;
+    }
+    return count;
+}
+
+/* The dearest kind with the steps decides a verdict, most of all that of the subject that is
+ * nearest to its limit or beyond it. The dearest without them decides whether they are needed. */
+static size_t find_kinds(const struct cs_goals *goals,
+                         const struct cs_confirmation *const designs[2], const char **titles)
+{
+    size_t tightest = cs_tightest_subject(goals, designs[1]->combination->downtimes);
+    size_t count = add_dearest(&designs[1]->causes[tightest], titles, 1);
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        count = add_dearest(&designs[0]->causes[s], titles, count);
+    }
+    return count;
+}
+
 bool cs_doubts_find(struct cs_evaluator *evaluator, struct cs_space *space,
+                    const struct cs_confirmation *const designs[2],
                     struct cs_assessment *assessment)
 {
-    const cs_upgrade_set sets[KINDS] = {
-        cs_upgrades_of(&evaluator->request->upgrades, assessment->after.combination), 0};
     const char *titles[KINDS + 1] = {NULL};
-    size_t count = 1;
-    for (size_t k = 0; k < KINDS; k++) {
-        titles[count] = dearest_kind(cs_evaluation_of(evaluator, sets[k]),
-                                     evaluator->problem.n_goals, titles, count);
-        count += titles[count] != NULL;
-    }
+    struct doubt doubts[KINDS + 1];
+    size_t count = find_kinds(&evaluator->goals, designs, titles);
     struct cs_doubt_case *cases = CS_NEW_ARRAY(evaluator->arena, struct cs_doubt_case, 2 * count);
     assessment->doubts = cases;
-    for (size_t i = 0; count > 1 && i < 2 * count; i++) {
-        const struct doubt doubt = {evaluator, space, titles[i / 2],
-                                    i % 2 == 0 ? FACTOR : 1.0 / FACTOR, NULL};
-        if (!weigh(doubt, assessment, &cases[assessment->n_doubts++])) {
+    for (size_t i = 0; count > 1 && i < count && !space->interrupted; i++) {
+        doubts[i] = (struct doubt){evaluator, space, designs, titles[i], FACTOR, {NULL}, NULL};
+        if (!add_squares(&doubts[i], doubts)) {
             return false;
         }
+        cases[assessment->n_doubts++] = weigh(&doubts[i]);
+        doubts[i].factor = 1.0 / FACTOR;
+        cases[assessment->n_doubts++] = weigh(&doubts[i]);
     }
-    return true;
+    return !space->interrupted;
 }

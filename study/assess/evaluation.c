@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "models/actions/hazards.h"
 #include "scenarios/check/check.h"
 #include "study/advice/finders.h"
 #include "study/assess/standings.h"
@@ -41,8 +40,7 @@ struct cs_plan_of_years cs_plan_for_assessing(const struct cs_evaluator *evaluat
     return (struct cs_plan_of_years){.options = {.seed = seed,
                                                  .replication = (cs_time)each * CS_YEAR,
                                                  .warm_up = 30 * CS_DAY,
-                                                 .level_ppm = LEVEL_PPM,
-                                                 .about = evaluator->goals.headline},
+                                                 .level_ppm = LEVEL_PPM},
                                      .replications = years / each,
                                      .workers = evaluator->request->workers};
 }
@@ -103,7 +101,14 @@ static bool has_services(struct cs_arena *arena, const struct cs_evaluator *eval
 {
     const struct cs_campaign *campaign = cs_campaign_new(arena, scenario,
                                                          &(const struct cs_campaign_options){0});
-    return cs_campaign_find(campaign, evaluator->goals.headline) != CS_NONE;
+    bool has = true;
+    for (size_t s = 0; s < evaluator->goals.n_subjects; s++) {
+        const struct cs_subject *subject = &evaluator->goals.subjects[s];
+        for (size_t m = 0; m < subject->n_services; m++) {
+            has = has && cs_campaign_find(campaign, subject->services[m]) != CS_NONE;
+        }
+    }
+    return has;
 }
 
 static bool allows(void *context, cs_upgrade_set set)
@@ -127,115 +132,80 @@ static bool allows(void *context, cs_upgrade_set set)
 
 /* ---- One combination ---- */
 
-const char *cs_service_of_value(const struct cs_evaluator *evaluator, size_t value)
-{
-    const struct cs_goals *goals = &evaluator->goals;
-    return value >= goals->count                  ? goals->headline
-           : goals->tests[value] == CS_TEST_YEARS ? goals->list[value].service
-                                                  : NULL;
-}
-
-bool cs_is_rate_assumed(const struct cs_hazard *hazard)
-{
-    return !hazard->never && hazard->kind != CS_HZ_UPDATES &&
-           hazard->every.provenance == CS_PROV_ASSUMED;
-}
-
 struct simulated {
     const struct cs_design *design;
     const struct cs_sizing *sizing;
-    struct cs_goal_standing *standings;
+    struct cs_judged judged;
 };
 
 /* NULL: the user interrupted it. */
 static const struct simulated *simulate(struct cs_arena *arena,
-                                        const struct cs_evaluator *evaluator, cs_upgrade_set set,
-                                        const struct cs_workers *workers)
+                                        const struct cs_evaluator *evaluator,
+                                        struct cs_changes changes, const struct cs_workers *workers)
 {
-    const struct cs_goals *goals = &evaluator->goals;
-    const struct cs_changes changes = cs_changes_of_set(arena, evaluator, set);
     const struct cs_scenario *scenario = cs_source_campaign(arena, evaluator->request->source,
                                                             changes, NULL);
     const struct cs_single_trial trial = {cs_scenario_for_failures(arena, evaluator, changes), NULL,
                                           evaluator->is_glance, workers};
     struct simulated *it = CS_NEW(arena, struct simulated);
     it->design = scenario->design;
-    it->standings = CS_NEW_ARRAY(arena, struct cs_goal_standing, goals->count + 1);
+    it->judged = cs_judged_new(arena, &evaluator->goals);
     it->sizing = cs_short_campaign(arena, evaluator, scenario, workers);
-    if (it->sizing == NULL || !cs_stand_in_failures(arena, goals, trial, it->standings)) {
-        return NULL;
-    }
-    cs_stand_in_years(goals, it->sizing, it->standings);
-    return it;
+    return it->sizing != NULL && cs_stand_in_failures(arena, &evaluator->goals, trial, it->judged)
+               ? it
+               : NULL;
 }
 
-static void add_shares(struct cs_arena *arena, const struct cs_design *design,
-                       const struct cs_sizing_service *service, size_t value,
-                       struct cs_evaluation *evaluation)
-{
-    for (size_t c = 0; c < service->n_causes; c++) {
-        for (int h = 0; h < design->n_hazards; h++) {
-            const struct cs_hazard *hazard = &design->hazards[h];
-            if (cs_is_rate_assumed(hazard) && strcmp(hazard->name, service->causes[c].name) == 0) {
-                evaluation->shares[evaluation->n_shares++] = (struct cs_assumed_share){
-                    cs_arena_printf(arena, "%s", cs_hazard_kind_title(hazard)), value,
-                    (double)service->causes[c].downtime_us};
-            }
-        }
-    }
-}
-
-static void find_values(const struct cs_evaluator *evaluator, const struct simulated *it,
-                        struct cs_evaluation *evaluation)
-{
-    struct cs_arena *arena = evaluator->arena;
-    size_t count = evaluator->problem.n_goals + 1;
-    size_t causes = 1;
-    for (size_t v = 0; v < count; v++) {
-        const char *subject = cs_service_of_value(evaluator, v);
-        const struct cs_sizing_service *service = subject == NULL
-                                                      ? NULL
-                                                      : cs_service_in(it->sizing, subject);
-        causes += service == NULL ? 0 : service->n_causes;
-    }
-    evaluation->values = CS_NEW_ARRAY(arena, double, count);
-    evaluation->shares = CS_NEW_ARRAY(arena, struct cs_assumed_share, causes);
-    for (size_t v = 0; v < count; v++) {
-        const char *subject = cs_service_of_value(evaluator, v);
-        const struct cs_sizing_service *service = subject == NULL
-                                                      ? NULL
-                                                      : cs_service_in(it->sizing, subject);
-        if (service != NULL) {
-            evaluation->values[v] = service->downtime_us.value;
-            add_shares(arena, it->design, service, v, evaluation);
-        } else if (subject == NULL) {
-            evaluation->values[v] = (double)(it->standings[v].n_missed_by +
-                                             it->standings[v].n_lasting) +
-                                    (it->standings[v].result == CS_TARGET_UNDECIDED);
-        }
-    }
-}
-
-static void keep(struct cs_evaluator *evaluator, cs_upgrade_set set, const struct simulated *it)
+static struct cs_evaluation *evaluation_of(const struct cs_evaluator *evaluator, cs_upgrade_set set,
+                                           const struct simulated *it)
 {
     struct cs_arena *arena = evaluator->arena;
     const struct cs_goals *goals = &evaluator->goals;
-    struct cs_evaluation *evaluation = CS_NEW(arena, struct cs_evaluation);
+    size_t count = evaluator->problem.n_goals;
     struct cs_combination *combination = cs_combination_new(arena, &evaluator->request->upgrades,
                                                             set);
-    evaluation->set = set;
-    evaluation->combination = combination;
-    find_values(evaluator, it, evaluation);
-    combination->downtime_us = cs_service_in(it->sizing, goals->headline)->downtime_us;
-    combination->standings = cs_standings_copy(arena, it->standings, goals->count);
+    struct cs_evaluation *evaluation = CS_NEW(arena, struct cs_evaluation);
+    *evaluation = (struct cs_evaluation){set, combination, CS_NEW_ARRAY(arena, double, count + 1),
+                                         cs_causes_of(arena, goals, it->design, it->sizing), NULL};
+    combination->downtimes = cs_downtimes_of(arena, goals, evaluation->causes);
+    cs_stand_in_years(goals, combination->downtimes, it->judged.standings);
+    combination->standings = cs_standings_copy(arena, it->judged.standings, goals->count);
     combination->meets_all = goals->count > 0;
-    for (size_t g = 0; g < goals->count; g++) {
+    for (size_t v = 0; v < count; v++) {
+        const struct cs_criterion *criterion = &evaluator->criteria[v];
+        evaluation->values[v] =
+            criterion->is_downtime
+                ? combination->downtimes[criterion->subject].value
+                : it->judged.excess[criterion->goal - goals->list][criterion->type];
         combination->meets_all = combination->meets_all &&
-                                 evaluation->values[g] <= evaluator->problem.limits[g];
+                                 evaluation->values[v] <= evaluator->problem.limits[v];
     }
-    *evaluator->end = evaluation;
-    evaluator->end = &evaluation->next;
-    evaluator->count++;
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        evaluation->values[count] += combination->downtimes[s].value;
+    }
+    return evaluation;
+}
+
+const struct cs_evaluation *cs_evaluate_with(const struct cs_evaluator *evaluator,
+                                             cs_upgrade_set set, struct cs_change change,
+                                             bool *interrupted)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_changes own = cs_changes_of_set(arena, evaluator, set);
+    struct cs_change *list = CS_NEW_ARRAY(arena, struct cs_change, own.count + 1);
+    for (size_t i = 0; i <= own.count; i++) {
+        list[i] = i < own.count ? own.list[i] : change;
+    }
+    const struct cs_changes changes = {list, own.count + 1};
+    const struct cs_evaluation *evaluation = NULL;
+    if (cs_source_campaign(arena, evaluator->request->source, changes, NULL) != NULL) {
+        const struct simulated *it = simulate(arena, evaluator, changes,
+                                              &evaluator->request->workers);
+        *interrupted = it == NULL;
+        evaluation = it == NULL ? NULL : evaluation_of(evaluator, set, it);
+    }
+    cs_arena_free(arena);
+    return evaluation;
 }
 
 /* ---- Several ---- */
@@ -258,13 +228,19 @@ struct round {
 static const void *run_job(void *context, size_t job, struct cs_arena *arena)
 {
     const struct round *round = context;
-    return simulate(arena, round->evaluator, round->sets[job], &cs_serial_workers);
+    return simulate(arena, round->evaluator,
+                    cs_changes_of_set(arena, round->evaluator, round->sets[job]),
+                    &cs_serial_workers);
 }
 
 static bool take_job(void *context, size_t job, const void *result)
 {
     const struct round *round = context;
-    keep(round->evaluator, round->sets[job], result);
+    struct cs_evaluator *evaluator = round->evaluator;
+    struct cs_evaluation *evaluation = evaluation_of(evaluator, round->sets[job], result);
+    *evaluator->end = evaluation;
+    evaluator->end = &evaluation->next;
+    evaluator->count++;
     return true;
 }
 
@@ -277,7 +253,9 @@ static bool run_round(struct round *round, size_t count)
         return !cs_batch_run(workers, &batch).interrupted;
     }
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    const struct simulated *it = simulate(arena, round->evaluator, round->sets[0], workers);
+    const struct simulated *it = simulate(
+        arena, round->evaluator, cs_changes_of_set(arena, round->evaluator, round->sets[0]),
+        workers);
     bool is_whole = it != NULL && take_job(round, 0, it);
     cs_arena_free(arena);
     return is_whole;
@@ -305,25 +283,68 @@ static bool evaluate(void *context, const cs_upgrade_set *sets, size_t count, do
 
 /* ---- The evaluator ---- */
 
-static struct cs_search_problem problem_of(struct cs_evaluator *evaluator)
+/* Returns their number. */
+static size_t list_criteria(const struct cs_goals *goals, struct cs_criterion *criteria)
+{
+    size_t count = 0;
+    for (size_t s = 0; goals->count == 0 && s < goals->n_subjects; s++) {
+        criteria[count++] = (struct cs_criterion){NULL, s, true, CS_AFTER_OTHER};
+    }
+    for (const struct cs_goal *goal = goals->list; goal < goals->list + goals->count; goal++) {
+        for (int type = 0; type < CS_AFTER_TYPES; type++) {
+            if (goal->types == 0 ? type == CS_AFTER_OTHER : (goal->types >> type & 1) != 0) {
+                criteria[count++] = (struct cs_criterion){goal, goal->subject,
+                                                          goal->kind == CS_GOAL_AVAILABILITY,
+                                                          (enum cs_failure_type)type};
+            }
+        }
+    }
+    return count;
+}
+
+/* While a target stays missed, a purchase must save 20 s a year, as a recommendation must. It must
+ * also remove a hundredth of the design's downtime, or a third of what a type of failure exceeds
+ * a limit by. These shares are assumed to be what customers would pay for. */
+static void add_criteria(struct cs_evaluator *evaluator)
+{
+    const double least_gain = 20.0 * CS_SECOND;
+    const double of_downtime = 0.01;
+    const double of_excess = 1.0 / 3.0;
+    const struct cs_goals *goals = &evaluator->goals;
+    size_t room = goals->count * CS_AFTER_TYPES + goals->n_subjects + 1;
+    struct cs_criterion *criteria = CS_NEW_ARRAY(evaluator->arena, struct cs_criterion, room);
+    struct cs_goal_terms *terms = CS_NEW_ARRAY(evaluator->arena, struct cs_goal_terms, room);
+    double *limits = CS_NEW_ARRAY(evaluator->arena, double, room);
+    evaluator->problem.n_goals = list_criteria(goals, criteria);
+    for (size_t v = 0; v < evaluator->problem.n_goals; v++) {
+        const struct cs_goal *goal = criteria[v].goal;
+        limits[v] = goal == NULL ? -1.0 : criteria[v].is_downtime ? (double)goal->allowed : 0.0;
+        terms[v] = (struct cs_goal_terms){goal == NULL ? v : (size_t)(goal - goals->list),
+                                          least_gain,
+                                          criteria[v].is_downtime ? of_downtime : of_excess};
+    }
+    evaluator->criteria = criteria;
+    evaluator->problem.terms = terms;
+    evaluator->problem.limits = limits;
+}
+
+static void add_problem(struct cs_evaluator *evaluator)
 {
     const struct cs_upgrades *upgrades = &evaluator->request->upgrades;
-    const struct cs_goals *goals = &evaluator->goals;
     struct cs_price *prices = CS_NEW_ARRAY(evaluator->arena, struct cs_price, upgrades->count + 1);
-    double *limits = CS_NEW_ARRAY(evaluator->arena, double, goals->count + 1);
-    bool *is_strict = CS_NEW_ARRAY(evaluator->arena, bool, goals->count + 1);
-    cs_upgrade_set all = 0;
+    struct cs_search_problem *problem = &evaluator->problem;
+    *problem = (struct cs_search_problem){
+        .prices = prices, .allows = allows, .evaluate = evaluate, .context = evaluator};
     for (size_t i = 0; i < upgrades->count; i++) {
-        prices[i] = upgrades->list[i].price;
-        all |= upgrades->list[i].excluded == NULL ? cs_only(i) : 0;
+        const struct cs_upgrade *upgrade = &upgrades->list[i];
+        bool is_free = upgrade->price.purchases == 0 && upgrade->price.cents == 0;
+        prices[i] = upgrade->price;
+        if (upgrade->excluded == NULL) {
+            problem->upgrades |= cs_only(i);
+            problem->corrections |= upgrade->is_correction && is_free ? cs_only(i) : 0;
+        }
     }
-    for (size_t g = 0; g < goals->count; g++) {
-        is_strict[g] = goals->tests[g] != CS_TEST_YEARS;
-        limits[g] = is_strict[g] ? 0.0 : (double)goals->list[g].allowed;
-    }
-    return (struct cs_search_problem){all,       prices,   goals->count > 0 ? goals->count : 1,
-                                      limits,    allows,   evaluate,
-                                      evaluator, is_strict};
+    add_criteria(evaluator);
 }
 
 struct cs_evaluator *cs_evaluator_new(struct cs_arena *arena,
@@ -344,7 +365,7 @@ struct cs_evaluator *cs_evaluator_new(struct cs_arena *arena,
     cs_plan_of_years_fit(&evaluator->plan, evaluator->scenario);
     evaluator->is_glance = true;
     evaluator->end = &evaluator->first;
-    evaluator->problem = problem_of(evaluator);
+    add_problem(evaluator);
     return evaluator;
 }
 
@@ -354,29 +375,4 @@ void cs_evaluator_look_closer(struct cs_evaluator *evaluator)
     evaluator->first = NULL;
     evaluator->end = &evaluator->first;
     evaluator->count = 0;
-}
-
-bool cs_evaluator_find_headline(struct cs_evaluator *evaluator)
-{
-    struct cs_goals *goals = &evaluator->goals;
-    size_t count = 0;
-    for (size_t g = 0; g < goals->count; g++) {
-        count += goals->tests[g] == CS_TEST_YEARS;
-    }
-    if (count < 2) {
-        return true;
-    }
-    const struct cs_sizing *sizing = cs_short_campaign(
-        evaluator->arena, evaluator, evaluator->scenario, &evaluator->request->workers);
-    double most = 1.0;
-    for (size_t g = 0; sizing != NULL && g < goals->count; g++) {
-        const struct cs_goal *goal = &goals->list[g];
-        const struct cs_sizing_service *service = cs_service_in(sizing, goal->service);
-        if (goals->tests[g] == CS_TEST_YEARS && service != NULL &&
-            service->downtime_us.value > most * (double)goal->allowed) {
-            most = service->downtime_us.value / (double)goal->allowed;
-            evaluator->plan.options.about = goals->headline = goal->service;
-        }
-    }
-    return sizing != NULL;
 }

@@ -4,25 +4,24 @@
 #define CS_STUDY_ASSESS_EVALUATION_H
 
 #include "study/assess/assess.h"
+#include "study/assess/causes.h"
 #include "study/assess/goals.h"
 #include "study/assess/space.h"
 #include "study/years/years.h"
 
-/* The downtime a year that began with one kind of failure whose rate is assumed. */
-struct cs_assumed_share {
-    const char *title; /* "storage failure" */
-    size_t value;      /* the place of the value that it is part of */
-    double downtime_us;
+/* What one value of the search measures: a goal, or its part for one type of failure. */
+struct cs_criterion {
+    const struct cs_goal *goal; /* NULL: the design has no targets */
+    size_t subject;
+    bool is_downtime;          /* a year; else the `excess` of single failures */
+    enum cs_failure_type type; /* of those failures */
 };
 
 struct cs_evaluation {
     cs_upgrade_set set;
     struct cs_combination *combination;
-    /* For the space. Of availability the downtime; else the single failures that miss the goal,
-     * twice if their outage lasts. */
-    double *values;
-    struct cs_assumed_share *shares;
-    size_t n_shares;
+    double *values;                 /* by criterion, then the sum of the subjects' downtimes */
+    const struct cs_causes *causes; /* by subject */
     struct cs_evaluation *next;
 };
 
@@ -36,15 +35,12 @@ struct cs_evaluator {
     bool is_glance; /* at single failures; see cs_weak_search_glance */
     struct cs_evaluation *first, **end;
     size_t count;
-    struct cs_search_problem problem; /* without goals it has one: no downtime */
+    const struct cs_criterion *criteria; /* the goals of `problem` */
+    struct cs_search_problem problem;    /* without goals, no downtime of a subject is enough */
 };
 
 struct cs_evaluator *cs_evaluator_new(struct cs_arena *arena,
                                       const struct cs_assess_request *request);
-
-/* Makes the service that misses its availability by the greatest factor the headline, if any does.
- * Call it before any evaluation. False when the user interrupted it. */
-CS_MUST_USE bool cs_evaluator_find_headline(struct cs_evaluator *evaluator);
 
 /* From now on targets must be met in all runs of a single failure. Forgets all evaluations. */
 void cs_evaluator_look_closer(struct cs_evaluator *evaluator);
@@ -52,6 +48,12 @@ void cs_evaluator_look_closer(struct cs_evaluator *evaluator);
 /* NULL: the set was not evaluated. */
 const struct cs_evaluation *cs_evaluation_of(const struct cs_evaluator *evaluator,
                                              cs_upgrade_set set);
+
+/* Evaluates a possible set with a further change, and doesn't remember it. NULL: the change is not
+ * possible, or the user interrupted it. */
+const struct cs_evaluation *cs_evaluate_with(const struct cs_evaluator *evaluator,
+                                             cs_upgrade_set set, struct cs_change change,
+                                             bool *interrupted);
 
 /* The changes of a set that is possible. */
 struct cs_changes cs_changes_of_set(struct cs_arena *arena, const struct cs_evaluator *evaluator,
@@ -62,7 +64,7 @@ const struct cs_scenario *cs_scenario_for_failures(struct cs_arena *arena,
                                                    const struct cs_evaluator *evaluator,
                                                    struct cs_changes changes);
 
-/* The plan of `campaign --years --seed`, for the headline. It still needs cs_plan_of_years_fit. */
+/* The plan of `campaign --years --seed`. It still needs cs_plan_of_years_fit. */
 struct cs_plan_of_years cs_plan_for_assessing(const struct cs_evaluator *evaluator, uint64_t years,
                                               uint64_t seed);
 
@@ -75,11 +77,5 @@ const struct cs_sizing *cs_short_campaign(struct cs_arena *arena,
 /* The upgrades of the set and their price, without figures. */
 struct cs_combination *cs_combination_new(struct cs_arena *arena,
                                           const struct cs_upgrades *upgrades, cs_upgrade_set set);
-
-/* The service whose downtime a value of the problem is; NULL: it counts single failures. */
-const char *cs_service_of_value(const struct cs_evaluator *evaluator, size_t value);
-
-/* Whether the failure's rate is assumed. Planned work is no failure. */
-bool cs_is_rate_assumed(const struct cs_hazard *hazard);
 
 #endif

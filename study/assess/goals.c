@@ -1,11 +1,7 @@
 /* Lists the goals of a design, and words them. */
 #include "study/assess/goals.h"
 
-#include "campaign/campaign.h"
-#include "campaign/measure.h"
-#include "reports/language/language.h"
 #include "reports/language/numbers.h"
-#include "reports/story/story.h"
 
 enum { MILLION = 1000000, PER_PERCENT = 10000, PER_TARGET = CS_AFTER_TYPES + 4 };
 
@@ -15,43 +11,32 @@ static void add(struct cs_goals *goals, struct cs_goal goal, enum cs_goal_test t
     goals->list[goals->count++] = goal;
 }
 
-/* "node failure or storage failure": the types with this limit; NULL if an earlier type has it. */
-static const char *types_like(struct cs_arena *arena, const struct cs_service_target *target,
-                              int type)
+/* The types of failure after which the limit that was given for `type` applies. */
+static unsigned types_under(const struct cs_service_target *target, enum cs_failure_type type)
 {
-    const char *titles = NULL;
-    for (int other = CS_AFTER_NODE; other < CS_AFTER_MAINTENANCE; other++) {
-        const char *title = cs_failure_types[other].title;
-        if (target->after[other] != target->after[type]) {
-            continue;
-        }
-        if (other < type) {
-            return NULL;
-        }
-        titles = titles == NULL ? title : cs_arena_printf(arena, "%s or %s", titles, title);
+    unsigned types = 0;
+    for (int other = 0; other < CS_AFTER_MAINTENANCE; other++) {
+        types |= cs_outage_limit_type(target, (enum cs_failure_type)other) == type ? 1U << other
+                                                                                   : 0;
     }
-    return titles;
+    return types;
 }
 
 static void add_outages(struct cs_arena *arena, const struct cs_service_target *target,
                         struct cs_goal goal, struct cs_goals *goals)
 {
     goal.kind = CS_GOAL_OUTAGE;
-    if (target->longest_outage > 0) {
-        goal.allowed = target->longest_outage;
+    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+        bool is_planned = type == CS_AFTER_MAINTENANCE;
+        goal.allowed = type == CS_AFTER_OTHER ? target->longest_outage : target->after[type];
+        goal.types = is_planned ? 1U << type : types_under(target, (enum cs_failure_type)type);
         goal.text = cs_say_span(arena, (double)goal.allowed);
-        add(goals, goal, CS_TEST_FAILURES);
-    }
-    for (int type = CS_AFTER_NODE; type < CS_AFTER_TYPES; type++) {
-        goal.allowed = target->after[type];
-        const char *span = cs_say_span(arena, (double)goal.allowed);
-        const char *types = types_like(arena, target, type);
-        if (goal.allowed > 0 && type == CS_AFTER_MAINTENANCE) {
-            goal.text = cs_arena_printf(arena, "%s in %s", span, cs_failure_types[type].title);
-            add(goals, goal, CS_TEST_MAINTENANCE);
-        } else if (goal.allowed > 0 && goal.allowed != target->longest_outage && types != NULL) {
-            goal.text = cs_arena_printf(arena, "%s after a %s", span, types);
-            add(goals, goal, CS_TEST_FAILURES);
+        if (type != CS_AFTER_OTHER) {
+            goal.text = cs_arena_printf(arena, "%s %s %s", goal.text, is_planned ? "in" : "after a",
+                                        cs_failure_types[type].title);
+        }
+        if (goal.allowed > 0) {
+            add(goals, goal, is_planned ? CS_TEST_MAINTENANCE : CS_TEST_FAILURES);
         }
     }
 }
@@ -59,8 +44,7 @@ static void add_outages(struct cs_arena *arena, const struct cs_service_target *
 static void add_target(struct cs_arena *arena, const struct cs_service_target *target,
                        struct cs_goals *goals)
 {
-    struct cs_goal goal = {.service = target->subject,
-                           .name = cs_service_name(arena, cs_languages[0], target->subject)};
+    struct cs_goal goal = {.subject = goals->n_subjects};
     if (target->availability > 0) {
         goal.kind = CS_GOAL_AVAILABILITY;
         goal.allowed = (MILLION - target->availability) * (CS_YEAR / MILLION);
@@ -78,6 +62,7 @@ static void add_target(struct cs_arena *arena, const struct cs_service_target *t
         if (target->unstored != NULL) {
             goal.text = cs_arena_printf(arena, "%s of %s", goal.text, target->unstored);
             goal.unstored = target->unstored;
+            goal.types = (1U << CS_AFTER_MAINTENANCE) - 1;
             add(goals, goal, CS_TEST_UNSTORED);
         }
     }
@@ -85,16 +70,23 @@ static void add_target(struct cs_arena *arena, const struct cs_service_target *t
 
 struct cs_goals cs_goals_of(struct cs_arena *arena, const struct cs_scenario *scenario)
 {
-    const struct cs_design *design = scenario->design;
-    const struct cs_campaign *campaign = cs_campaign_new(arena, scenario,
-                                                         &(const struct cs_campaign_options){0});
-    size_t room = (size_t)design->n_targets * PER_TARGET + 1;
-    struct cs_goals goals = {
-        .list = CS_NEW_ARRAY(arena, struct cs_goal, room),
-        .tests = CS_NEW_ARRAY(arena, enum cs_goal_test, room),
-        .headline = campaign->measures->subjects[cs_campaign_headline(campaign)]};
-    for (int i = 0; i < design->n_targets; i++) {
-        add_target(arena, &design->targets[i], &goals);
+    const struct cs_subject_list all = cs_subjects_of(arena, scenario);
+    struct cs_subject *subjects = CS_NEW_ARRAY(arena, struct cs_subject, all.count + 1);
+    size_t room = all.count * PER_TARGET + 1;
+    struct cs_goals goals = {.list = CS_NEW_ARRAY(arena, struct cs_goal, room),
+                             .tests = CS_NEW_ARRAY(arena, enum cs_goal_test, room),
+                             .subjects = subjects};
+    for (size_t i = 0; i < all.count; i++) {
+        size_t count = goals.count;
+        if (all.list[i].target != NULL) {
+            add_target(arena, all.list[i].target, &goals);
+        }
+        subjects[goals.n_subjects] = all.list[i];
+        goals.n_subjects += goals.count > count;
+    }
+    if (goals.count == 0) {
+        goals.subjects = all.list;
+        goals.n_subjects = all.count;
     }
     return goals;
 }
@@ -106,4 +98,18 @@ bool cs_goals_have(const struct cs_goals *goals, enum cs_goal_test test)
         any = any || goals->tests[g] == test;
     }
     return any;
+}
+
+size_t cs_tightest_subject(const struct cs_goals *goals, const struct cs_estimate *downtimes)
+{
+    size_t tightest = 0;
+    double most = -1.0;
+    for (const struct cs_goal *goal = goals->list; goal < goals->list + goals->count; goal++) {
+        double factor = downtimes[goal->subject].value / (double)goal->allowed;
+        if (goal->kind == CS_GOAL_AVAILABILITY && factor > most) {
+            tightest = goal->subject;
+            most = factor;
+        }
+    }
+    return tightest;
 }

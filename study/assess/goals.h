@@ -18,12 +18,16 @@ struct cs_goals {
     struct cs_goal *list;
     enum cs_goal_test *tests; /* by goal */
     size_t count;
-    const char *headline; /* the service of the campaign's answer: "client/Log in" */
+    const struct cs_subject *subjects; /* those with a goal; without goals the usual ones */
+    size_t n_subjects;
 };
 
-/* Limits of a service that are equal, and are judged alike, are one goal. All is the arena's. */
+/* One goal for each limit that was given. All is the arena's. */
 struct cs_goals cs_goals_of(struct cs_arena *arena, const struct cs_scenario *scenario);
 
 bool cs_goals_have(const struct cs_goals *goals, enum cs_goal_test test);
+
+/* The subject with the most downtime for what its availability allows; 0 without such a goal. */
+size_t cs_tightest_subject(const struct cs_goals *goals, const struct cs_estimate *downtimes);
 
 #endif

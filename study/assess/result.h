@@ -5,6 +5,8 @@
 #define CS_STUDY_ASSESS_RESULT_H
 
 #include "campaign/sizing.h"
+#include "campaign/subjects.h"
+#include "study/weak_points/result.h"
 
 /* What changes cost. Prices are the user's, and never assumed. */
 struct cs_price {
@@ -45,23 +47,35 @@ enum cs_goal_kind {
     CS_GOAL_KINDS
 };
 
-/* One target of one service. */
+/* One limit of one subject, as it was given. */
 struct cs_goal {
     enum cs_goal_kind kind;
-    const char *service, *name; /* "client/Log in", "Log in" */
-    const char *text;           /* "99.98 %", "5 min after a node failure" */
-    cs_time allowed;            /* downtime a year, length of an outage, or lost time */
-    const char *unstored;       /* "footage", which an outage keeps from being stored; else NULL */
+    size_t subject;       /* its place among the assessment's */
+    const char *text;     /* "99.98 %", "5 min after a node failure" */
+    cs_time allowed;      /* downtime a year, length of an outage, or lost time */
+    const char *unstored; /* "footage", which an outage keeps from being stored; else NULL */
+    unsigned types;       /* 1 << t for each type of failure whose outages it limits */
+};
+
+/* How a design stands with a goal after the single failures of one type, or after all. */
+struct cs_single_standing {
+    enum cs_target_result result; /* NONE: the design has no such failure */
+    const char *worst;            /* the title of the worst failure; NULL: none has an effect */
+    cs_time value;                /* its longest outage, or its loss of data */
+    bool lasts;                   /* that outage lasts until somebody acts; all data is lost */
+    enum cs_recovery recovery;    /* of that outage */
+    size_t n_missed_by;           /* failures that miss the limit */
+    double misses;                /* a year, after those of them that have a rate */
 };
 
 /* How a design stands with a goal. */
 struct cs_goal_standing {
     enum cs_target_result result; /* MET, MISSED or UNDECIDED; NONE: nothing tests it */
     struct cs_estimate value;     /* in the unit of `allowed`; of single failures the worst */
-    bool lasts;                   /* that outage lasts until a repair */
-    const char *const *missed_by; /* titles of single failures, the worst first */
+    /* The rest is not for availability. `after` is for the goal's `types`. */
+    struct cs_single_standing all, after[CS_AFTER_TYPES];
+    const char *const *missed_by; /* titles of the failures that were simulated, the worst first */
     size_t n_missed_by;
-    size_t n_lasting; /* those of them whose outage lasts until a repair */
 };
 
 /* The design with some upgrades. */
@@ -69,7 +83,7 @@ struct cs_combination {
     const struct cs_upgrade *const *upgrades;
     size_t n_upgrades;
     struct cs_price price;
-    struct cs_estimate downtime_us;           /* of the headline service, a year */
+    const struct cs_estimate *downtimes;      /* by subject, a year */
     const struct cs_goal_standing *standings; /* by goal */
     bool meets_all;                           /* false without goals */
 };
@@ -80,33 +94,51 @@ struct cs_upgrade_step {
     size_t n_upgrades;
     struct cs_price price;
     const struct cs_combination *reached; /* with all steps so far */
-    double gain_us;                       /* of the headline service, a year */
+    const bool *is_same;                  /* by subject: its downtime changes by chance at most */
+    /* The kinds of failure that cause less downtime, "storage failure": the largest gain first. */
+    const char *const *removes;
+    size_t n_removes;
 };
 
 /* The design as it is, or as it is recommended, examined in full. */
 struct cs_examined {
     const struct cs_combination *combination; /* with the figures of `sizing` */
     const struct cs_sizing *sizing;           /* from fresh seeds, as `campaign --years --seed` */
-    const struct cs_weak_points *points;      /* as it is: with pairs; else single failures */
+    const struct cs_weak_points *points;      /* as it is: with pairs, if they were asked for */
     const struct cs_review *review;
+    const char *method; /* that --method needs to repeat `sizing`; NULL: the default */
 };
 
 /* The answer if all assumed failure rates, or those of one kind, are wrong by a factor. */
 struct cs_doubt_case {
-    const char *title;          /* "storage failure"; NULL: all assumed rates */
-    double factor;              /* 3 or 1/3 */
-    double before_us, after_us; /* headline downtime a year, without and with the steps */
-    bool meets_all;             /* with the steps */
-    /* The combination that would meet all targets then; NULL: the same one, or none does. Without
-     * targets it is NULL. Its figures are those of the search, with the rates as assumed. */
+    const char *title;                  /* "storage failure"; NULL: all assumed rates */
+    double factor;                      /* 3 or 1/3 */
+    const double *before_us, *after_us; /* by subject: downtime a year without and with the steps */
+    bool meets_availability, meets_all; /* with the steps; both false without such targets */
+    /* The combination that would meet all targets for availability then, and do as well for the
+     * others; NULL: the same one, or none does. It has its price, and no figures. */
     const struct cs_combination *other_choice;
+};
+
+/* A place of the operators that changes the answer, where the design gives them none. */
+struct cs_operator_case {
+    const char *computer, *domain; /* "OPS1", "Room B" */
+    size_t subject;                /* that suffers, with the steps */
+    const struct cs_goal *goal;    /* NULL: there are no targets */
+    bool is_lost;                  /* it is no longer met; else it is missed by notably more */
+};
+
+/* A design for more money than the budget, compared with the recommended one. */
+struct cs_offer {
+    const struct cs_combination *combination; /* NULL: there is none */
+    const bool *is_same;                      /* as in a step */
 };
 
 enum cs_assess_verdict {
     CS_ASSESS_NO_TARGETS,   /* the steps are the most effective ones */
-    CS_ASSESS_MET,          /* as designed: there are no steps */
+    CS_ASSESS_MET,          /* as designed: steps only correct harmful settings */
     CS_ASSESS_REACHABLE,    /* the steps meet every target */
-    CS_ASSESS_OUT_OF_REACH, /* the steps lead to the best that was found */
+    CS_ASSESS_OUT_OF_REACH, /* the steps are those that help, within the budget */
     CS_ASSESS_UNDECIDED,    /* with the steps, if any, a target is inside the confidence interval */
     CS_ASSESS_VERDICTS
 };
@@ -114,26 +146,34 @@ enum cs_assess_verdict {
 struct cs_assessment {
     const char *title, *file; /* of the design */
     enum cs_assess_verdict verdict;
-    const char *service, *service_name; /* the headline: "client/Log in", "Log in" */
+    const struct cs_subject *subjects; /* those of the goals; without goals the usual ones */
+    size_t n_subjects;
+    size_t lead; /* the subject with the most downtime for what is allowed; else 0 */
     const struct cs_goal *goals;
     size_t n_goals;
     const struct cs_upgrade *upgrades; /* all that were considered */
     size_t n_upgrades;
     const struct cs_not_tried *not_tried; /* beside the upgrades that are excluded */
     size_t n_not_tried;
+    const char *unused_prices; /* a sentence about prices that no upgrade has; NULL: none */
     /* Else the fewest purchases decided. A purchase without a price ranks above any sum. */
     bool by_price;
     bool is_cut_short; /* the search reached its limit: a cheaper combination may exist */
-    const struct cs_upgrade_step *steps; /* the greatest gain first */
+    const struct cs_upgrade_step *steps; /* corrections, then the greatest gain first */
     size_t n_steps;
     /* `after` is `before` if there are no steps. The causes that remain are in its sizing. */
     struct cs_examined before, after;
-    const struct cs_combination *const *tried; /* with the search's figures, for the chart */
+    /* For the chart: with the search's figures, scaled to the confirmed ones of the design. */
+    const struct cs_combination *const *tried;
     size_t n_tried;
     double combinations; /* that are possible, at most */
     double search_years; /* simulated for each that was tried */
     const struct cs_doubt_case *doubts;
     size_t n_doubts;
+    const struct cs_operator_case *operators; /* NULL: their place is known, or decides nothing */
+    const struct cs_price *budget;            /* NULL: there is none */
+    /* If the budget limits the answer: what the next money buys, and the answer without a limit. */
+    struct cs_offer next, unlimited;
 };
 
 #endif

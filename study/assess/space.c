@@ -152,3 +152,16 @@ int cs_space_compare_costs(const struct cs_space *space, cs_upgrade_set a, cs_up
     }
     return 0;
 }
+
+int64_t cs_space_cents(const struct cs_space *space, cs_upgrade_set set)
+{
+    int64_t sum = 0;
+    for (; set != 0; set &= set - 1) {
+        const struct cs_price *price = &space->problem.prices[cs_first_upgrade(set)];
+        if (price->unpriced > 0) {
+            return INT64_MAX;
+        }
+        sum += price->cents;
+    }
+    return sum;
+}

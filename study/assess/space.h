@@ -5,6 +5,13 @@
 
 #include "study/assess/upgrades.h"
 
+/* What a goal is part of, and what coming closer to it is worth while that target stays missed. */
+struct cs_goal_terms {
+    size_t target;      /* goals of one target follow each other; it is met if all of them are */
+    double least_gain;  /* a smaller one is negligible */
+    double least_share; /* of the value without upgrades: a smaller gain is worth no purchase */
+};
+
 /* What a search needs to know. Values are never negative, and less is better. */
 struct cs_search_problem {
     cs_upgrade_set upgrades;       /* that take part */
@@ -17,8 +24,8 @@ struct cs_search_problem {
     bool (*evaluate)(void *context, const cs_upgrade_set *sets, size_t count,
                      double *const *values);
     void *context;
-    /* By goal: unless it is met, coming closer is worth a setting, but no purchase. May be NULL. */
-    const bool *is_strict;
+    const struct cs_goal_terms *terms; /* by goal */
+    cs_upgrade_set corrections;        /* free upgrades that are made unless they do harm */
 };
 
 struct cs_point {
@@ -59,6 +66,12 @@ static inline bool cs_has_upgrade(cs_upgrade_set set, size_t upgrade)
 
 size_t cs_count_upgrades(cs_upgrade_set set);
 
+/* The place of the first upgrade of a set that has one. */
+static inline size_t cs_first_upgrade(cs_upgrade_set set)
+{
+    return cs_count_upgrades(set ^ (set - 1)) - 1;
+}
+
 struct cs_space *cs_space_new(struct cs_arena *arena, const struct cs_search_problem *problem);
 
 bool cs_space_allows(struct cs_space *space, cs_upgrade_set set);
@@ -78,6 +91,9 @@ struct cs_point *cs_space_point(struct cs_space *space, cs_upgrade_set set);
 /* Below 0 if `a` is cheaper than `b`. A purchase without a price is never free: the set with fewer
  * of them is cheaper. Then the sum of the prices decides, the purchases, and the upgrades. */
 int cs_space_compare_costs(const struct cs_space *space, cs_upgrade_set a, cs_upgrade_set b);
+
+/* The sum of the prices; INT64_MAX with a purchase that has none. 0: the set is free. */
+int64_t cs_space_cents(const struct cs_space *space, cs_upgrade_set set);
 
 /* Whether a value is lower than another by more than the chance in a short campaign. */
 bool cs_is_clearly_less(double value, double other);

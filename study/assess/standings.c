@@ -3,27 +3,30 @@
 
 #include <string.h>
 
+#include "models/actions/hazards.h"
 #include "study/weak_points/search.h"
 
-const struct cs_sizing_service *cs_service_in(const struct cs_sizing *sizing, const char *subject)
+/* For the excess, both assumed: a failure without a rate is rarer than nearly all that have one,
+ * and an outage that lasts is as long as a typical repair. */
+#define UNRATED_PER_YEAR 0.002
+#define LASTING          (12 * CS_HOUR)
+
+struct cs_judged cs_judged_new(struct cs_arena *arena, const struct cs_goals *goals)
 {
-    for (size_t i = 0; i < sizing->n_services; i++) {
-        if (strcmp(sizing->services[i].subject, subject) == 0) {
-            return &sizing->services[i];
-        }
-    }
-    return NULL;
+    struct cs_judged judged = {CS_NEW_ARRAY(arena, struct cs_goal_standing, goals->count + 1),
+                               NULL};
+    judged.excess = (void *)CS_NEW_ARRAY(arena, double, (goals->count + 1) * CS_AFTER_TYPES);
+    return judged;
 }
 
-void cs_stand_in_years(const struct cs_goals *goals, const struct cs_sizing *sizing,
+void cs_stand_in_years(const struct cs_goals *goals, const struct cs_estimate *downtimes,
                        struct cs_goal_standing *standings)
 {
     for (size_t g = 0; g < goals->count; g++) {
-        const struct cs_sizing_service *service = cs_service_in(sizing, goals->list[g].service);
-        if (goals->tests[g] != CS_TEST_YEARS || service == NULL) {
+        if (goals->tests[g] != CS_TEST_YEARS) {
             continue;
         }
-        const struct cs_estimate value = service->downtime_us;
+        const struct cs_estimate value = downtimes[goals->list[g].subject];
         double allowed = (double)goals->list[g].allowed;
         standings[g] = (struct cs_goal_standing){.value = value,
                                                  .result = !value.known ? CS_TARGET_UNDECIDED
@@ -36,24 +39,30 @@ void cs_stand_in_years(const struct cs_goals *goals, const struct cs_sizing *siz
 
 /* ---- The worst of the single failures ---- */
 
+/* What one failure does to a subject. */
 struct mark {
     const char *title; /* of the failure */
+    enum cs_failure_type type;
     cs_time value;
     bool lasts, missed;
+    enum cs_recovery recovery;
+    size_t count;    /* of the failures that it stands for */
+    double per_year; /* misses by all of them; 0: they have no rate */
+    double cost;     /* downtime a year; 0: unknown */
 };
 
+/* In the order of cs_weak_verdict. */
 static bool is_worse(const struct mark *a, const struct mark *b)
 {
     return a->missed != b->missed ? a->missed
            : a->lasts != b->lasts ? a->lasts
-                                  : a->value > b->value;
+           : !a->lasts            ? a->value > b->value
+           : a->cost != b->cost   ? a->cost > b->cost
+                                  : a->recovery > b->recovery;
 }
 
-/* Sorts the marks, the worst first. */
-static struct cs_goal_standing standing_of(struct cs_arena *arena, struct mark *marks, size_t count)
+static void sort(struct mark *marks, size_t count)
 {
-    struct cs_goal_standing standing = {.result = CS_TARGET_MET, .value.known = true};
-    const char **titles = CS_NEW_ARRAY(arena, const char *, count + 1);
     for (size_t i = 1; i < count; i++) {
         const struct mark mark = marks[i];
         size_t at = i;
@@ -62,82 +71,121 @@ static struct cs_goal_standing standing_of(struct cs_arena *arena, struct mark *
         }
         marks[at] = mark;
     }
-    for (size_t i = 0; i < count && marks[i].missed; i++) {
-        titles[standing.n_missed_by++] = marks[i].title;
-        standing.n_lasting += marks[i].lasts;
-        standing.result = CS_TARGET_MISSED;
+}
+
+/* The worst comes first. */
+static void add_mark(struct cs_single_standing *standing, const struct mark *mark)
+{
+    if (standing->result == CS_TARGET_NONE) {
+        *standing = (struct cs_single_standing){.result = mark->missed ? CS_TARGET_MISSED
+                                                                       : CS_TARGET_MET,
+                                                .worst = mark->value > 0 ? mark->title : NULL,
+                                                .value = mark->value,
+                                                .lasts = mark->lasts,
+                                                .recovery = mark->recovery};
     }
-    if (count > 0) {
-        standing.value.value = standing.value.low = standing.value.high = (double)marks[0].value;
-        standing.lasts = marks[0].lasts;
+    standing->n_missed_by += mark->missed ? mark->count : 0;
+    standing->misses += mark->missed ? mark->per_year : 0.0;
+}
+
+/* Without a mark, nothing tests the goal. */
+static void judge(struct cs_arena *arena, const struct cs_goals *goals, size_t goal,
+                  struct mark *marks, size_t count, struct cs_judged judged)
+{
+    struct cs_goal_standing *standing = &judged.standings[goal];
+    const char **titles = CS_NEW_ARRAY(arena, const char *, count + 1);
+    sort(marks, count);
+    for (const struct mark *mark = marks; mark < marks + count; mark++) {
+        add_mark(&standing->all, mark);
+        add_mark(&standing->after[mark->type], mark);
+        if (mark->missed) {
+            double rate = mark->per_year > 0.0 ? mark->per_year
+                                               : UNRATED_PER_YEAR * (double)mark->count;
+            cs_time over = mark->lasts ? LASTING : mark->value - goals->list[goal].allowed;
+            judged.excess[goal][mark->type] += rate * (double)(over > 0 ? over : 1);
+            titles[standing->n_missed_by++] = mark->title;
+        }
     }
-    standing.missed_by = titles;
-    return standing;
+    double value = (double)standing->all.value;
+    standing->result = standing->all.result;
+    standing->value = (struct cs_estimate){value, value, value, true};
+    standing->missed_by = titles;
 }
 
 /* ---- Outages ---- */
 
-/* Of identical recording servers, only two fail. The others stand as the first one does. */
-static const char *simulated_for(struct cs_arena *arena, const struct cs_design *design,
-                                 const struct cs_class_member *classes, const char *service)
+/* Planned work is judged by the outages that end by themselves. */
+static struct mark mark_of(const struct cs_weak_failure *failure, const struct cs_subject *subject,
+                           cs_time allowed)
 {
-    const char *comma = strstr(service, ", ");
-    int first = CS_NONE;
-    for (int i = 0; comma != NULL && i < design->n_components; i++) {
-        const struct cs_component *it = &design->components[i];
-        if (it->computer != CS_NONE && strcmp(it->name, comma + strlen(", ")) == 0 &&
-            classes[it->computer].stands_for == 0) {
-            first = classes[it->computer].first;
+    const struct mark none = {.title = failure->title,
+                              .type = failure->planned ? CS_AFTER_MAINTENANCE : failure->after,
+                              .count = failure->stands_for};
+    struct mark worst = none;
+    double per_year = 0.0;
+    for (const struct cs_weak_outage *it = failure->outages;
+         it < failure->outages + failure->n_outages; it++) {
+        if ((failure->planned && it->lasts) ||
+            !cs_is_one_of(it->service->id, subject->services, subject->n_services)) {
+            continue;
         }
+        struct mark mark = none;
+        mark.value = it->longest;
+        mark.lasts = it->lasts;
+        mark.missed = failure->planned ? it->longest > allowed : it->missed;
+        mark.recovery = it->recovery;
+        mark.cost = it->downtime_per_year;
+        mark.per_year = failure->per_year * (double)failure->stands_for *
+                        (failure->planned ? 0.0 : it->missed_share);
+        per_year = mark.per_year > per_year ? mark.per_year : per_year;
+        worst = is_worse(&mark, &worst) ? mark : worst;
     }
-    for (int i = 0; first != CS_NONE && i < design->n_components; i++) {
-        if (design->components[i].computer == first) {
-            return cs_arena_printf(arena, "%.*s, %s", (int)(comma - service), service,
-                                   design->components[i].name);
-        }
-    }
-    return service;
+    worst.per_year = per_year;
+    return worst;
 }
 
-static size_t mark_outages(const struct cs_weak_search *search, const char *service,
-                           cs_time allowed, bool is_planned, struct mark *marks)
+static size_t mark_outages(const struct cs_weak_search *search, const struct cs_subject *subject,
+                           const struct cs_goal *goal, struct mark *marks)
 {
     size_t count = 0;
-    for (size_t i = 0; i < search->count; i++) {
-        const struct cs_weak_failure *failure = &search->failures[i];
-        for (size_t k = 0; failure->planned == is_planned && k < failure->n_outages; k++) {
-            const struct cs_weak_outage *outage = &failure->outages[k];
-            if (strcmp(outage->service->id, service) == 0 &&
-                (is_planned ? !outage->lasts : outage->limit == allowed)) {
-                marks[count++] = (struct mark){failure->title, outage->longest, outage->lasts,
-                                               is_planned ? outage->longest > allowed
-                                                          : outage->missed};
-            }
+    bool is_served = false;
+    bool is_always_out = false;
+    for (size_t s = 0; s < search->n_services; s++) {
+        if (cs_is_one_of(search->services[s].id, subject->services, subject->n_services)) {
+            is_served = true;
+            is_always_out = is_always_out || search->services[s].is_always_out;
         }
+    }
+    for (size_t i = 0; is_served && i < search->count; i++) {
+        const struct cs_weak_failure *failure = &search->failures[i];
+        marks[count] = mark_of(failure, subject, goal->allowed);
+        if (is_always_out) {
+            marks[count] = (struct mark){"No failure",
+                                         marks[count].type,
+                                         CS_PAIR_WATCH,
+                                         true,
+                                         true,
+                                         CS_RECOVERY_NONE,
+                                         1,
+                                         0.0,
+                                         0.0};
+        }
+        count += failure->stands_for > 0 && (goal->types >> marks[count].type & 1) != 0 &&
+                 (failure->planned || failure->after != CS_AFTER_MAINTENANCE);
     }
     return count;
 }
 
 static void stand_in_outages(struct cs_arena *arena, const struct cs_goals *goals,
                              const struct cs_weak_search *search, enum cs_goal_test test,
-                             struct cs_goal_standing *standings)
+                             struct cs_judged judged)
 {
-    const struct cs_design *design = search->scenario->design;
-    const struct cs_class_member *classes = cs_classes_of(arena, design);
     struct mark *marks = CS_NEW_ARRAY(arena, struct mark, search->count + 1);
     for (size_t g = 0; g < goals->count; g++) {
-        const char *service = simulated_for(arena, design, classes, goals->list[g].service);
-        for (size_t s = 0; goals->tests[g] == test && s < search->n_services; s++) {
-            if (strcmp(search->services[s].id, service) != 0) {
-                continue;
-            }
-            size_t count = mark_outages(search, service, goals->list[g].allowed,
-                                        test == CS_TEST_MAINTENANCE, marks);
-            if (search->services[s].is_always_out) {
-                marks[0] = (struct mark){"No failure", CS_PAIR_WATCH, true, true};
-                count = 1;
-            }
-            standings[g] = standing_of(arena, marks, count);
+        const struct cs_goal *goal = &goals->list[g];
+        if (goals->tests[g] == test) {
+            size_t count = mark_outages(search, &goals->subjects[goal->subject], goal, marks);
+            judge(arena, goals, g, marks, count, judged);
         }
     }
 }
@@ -233,8 +281,15 @@ static struct losses *find_losses(struct cs_arena *arena, const struct cs_scenar
     return all;
 }
 
+static double rate_of(const struct cs_hazard *hazard)
+{
+    return hazard == NULL || hazard->never
+               ? 0.0
+               : (double)CS_YEAR / ((double)cs_dist_mean(&hazard->every.dist) + 1.0);
+}
+
 static void stand_in_backups(struct cs_arena *arena, const struct cs_goals *goals,
-                             const struct cs_scenario *scenario, struct cs_goal_standing *standings)
+                             const struct cs_scenario *scenario, struct cs_judged judged)
 {
     const struct cs_catalogue *catalogue = cs_catalogue_of(arena, scenario->design);
     const struct losses *losses = find_losses(arena, scenario, catalogue);
@@ -245,15 +300,24 @@ static void stand_in_backups(struct cs_arena *arena, const struct cs_goals *goal
             continue;
         }
         for (size_t i = 0; i < catalogue->count; i++) {
-            cs_time lost = loss_of(scenario->design, &losses[i], goals->list[g].service,
+            const struct cs_failure *failure = &catalogue->list[i];
+            cs_time lost = loss_of(scenario->design, &losses[i],
+                                   goals->subjects[goals->list[g].subject].services[0],
                                    &is_unknown);
-            marks[i] = (struct mark){catalogue->list[i].title, lost, lost == CS_TIME_MAX,
-                                     lost > goals->list[g].allowed};
+            marks[i] = (struct mark){.title = failure->title,
+                                     .value = lost,
+                                     .lasts = lost == CS_TIME_MAX,
+                                     .missed = lost > goals->list[g].allowed,
+                                     .count = 1,
+                                     .per_year = rate_of(failure->hazard)};
         }
-        standings[g] = standing_of(arena, marks, catalogue->count);
-        if (is_unknown && standings[g].result == CS_TARGET_MET) {
-            standings[g].result = CS_TARGET_UNDECIDED;
-            standings[g].value.known = false;
+        judge(arena, goals, g, marks, catalogue->count, judged);
+        struct cs_goal_standing *standing = &judged.standings[g];
+        if (is_unknown && standing->result == CS_TARGET_MET) {
+            standing->all.result = standing->after[CS_AFTER_OTHER].result = CS_TARGET_UNDECIDED;
+            standing->result = CS_TARGET_UNDECIDED;
+            standing->value.known = false;
+            judged.excess[g][CS_AFTER_OTHER] = 1.0;
         }
     }
 }
@@ -268,7 +332,7 @@ static const struct cs_weak_search *search_of(struct cs_arena *arena, struct cs_
 }
 
 bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
-                          struct cs_single_trial trial, struct cs_goal_standing *standings)
+                          struct cs_single_trial trial, struct cs_judged judged)
 {
     if (cs_goals_have(goals, CS_TEST_FAILURES) || cs_goals_have(goals, CS_TEST_MAINTENANCE)) {
         const struct cs_weak_search *search = trial.search != NULL
@@ -277,8 +341,8 @@ bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
         if (search == NULL) {
             return false;
         }
-        stand_in_outages(arena, goals, search, CS_TEST_FAILURES, standings);
-        stand_in_outages(arena, goals, search, CS_TEST_MAINTENANCE, standings);
+        stand_in_outages(arena, goals, search, CS_TEST_FAILURES, judged);
+        stand_in_outages(arena, goals, search, CS_TEST_MAINTENANCE, judged);
     }
     if (cs_goals_have(goals, CS_TEST_UNSTORED)) {
         const struct cs_weak_search *search = search_of(arena, trial,
@@ -286,10 +350,10 @@ bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
         if (search == NULL) {
             return false;
         }
-        stand_in_outages(arena, goals, search, CS_TEST_UNSTORED, standings);
+        stand_in_outages(arena, goals, search, CS_TEST_UNSTORED, judged);
     }
     if (cs_goals_have(goals, CS_TEST_BACKUPS)) {
-        stand_in_backups(arena, goals, trial.scenario, standings);
+        stand_in_backups(arena, goals, trial.scenario, judged);
     }
     return true;
 }
@@ -305,6 +369,11 @@ struct cs_goal_standing *cs_standings_copy(struct cs_arena *arena,
         }
         copy[g] = standings[g];
         copy[g].missed_by = titles;
+        for (int type = 0; type <= CS_AFTER_TYPES; type++) {
+            const char **worst = type < CS_AFTER_TYPES ? &copy[g].after[type].worst
+                                                       : &copy[g].all.worst;
+            *worst = *worst == NULL ? NULL : cs_arena_printf(arena, "%s", *worst);
+        }
     }
     return copy;
 }

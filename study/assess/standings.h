@@ -6,12 +6,19 @@
 #include "study/assess/goals.h"
 #include "study/weak_points/weak_points.h"
 
-/* The service of a campaign's result; NULL: it has none of that name. */
-const struct cs_sizing_service *cs_service_in(const struct cs_sizing *sizing, const char *subject);
-
-/* Availability, by the confidence interval, as `campaign` judges it. */
-void cs_stand_in_years(const struct cs_goals *goals, const struct cs_sizing *sizing,
+/* Availability, by the confidence interval of each subject's downtime, as `campaign` judges it. */
+void cs_stand_in_years(const struct cs_goals *goals, const struct cs_estimate *downtimes,
                        struct cs_goal_standing *standings);
+
+/* By goal. */
+struct cs_judged {
+    struct cs_goal_standing *standings;
+    /* By type of failure (CS_AFTER_OTHER for data in a database): about how many microseconds a
+     * year the limit is exceeded by. It only ranks designs, and is 0 exactly if nothing misses. */
+    double (*excess)[CS_AFTER_TYPES];
+};
+
+struct cs_judged cs_judged_new(struct cs_arena *arena, const struct cs_goals *goals);
 
 struct cs_single_trial {
     const struct cs_scenario *scenario;  /* of cs_source_scenario, with the seed */
@@ -22,8 +29,7 @@ struct cs_single_trial {
 
 /* Outages and data loss after each single failure. False when the user interrupted it. */
 CS_MUST_USE bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
-                                      struct cs_single_trial trial,
-                                      struct cs_goal_standing *standings);
+                                      struct cs_single_trial trial, struct cs_judged judged);
 
 /* A copy that refers to nothing else. */
 struct cs_goal_standing *cs_standings_copy(struct cs_arena *arena,

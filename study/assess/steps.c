@@ -3,8 +3,6 @@
 
 #include <float.h>
 
-#include "study/advice/trials.h"
-
 struct unit {
     cs_upgrade_set set;
     double gain;         /* when it was last measured */
@@ -37,22 +35,23 @@ static struct unit measured(struct cs_space *space, cs_upgrade_set from, cs_upgr
 }
 
 /* Joins upgrades that don't help alone to pairs that do. Returns the number of units. */
-static size_t find_units(struct cs_space *space, cs_upgrade_set set, struct unit *units)
+static size_t find_units(struct cs_space *space, cs_upgrade_set from, cs_upgrade_set set,
+                         struct unit *units)
 {
     cs_upgrade_set idle = 0;
     size_t count = 0;
     for (size_t i = 0; i < CS_UPGRADES_MAX; i++) {
-        idle |= cs_has_upgrade(set, i) && !helps(space, 0, cs_only(i)) ? cs_only(i) : 0;
+        idle |= cs_has_upgrade(set, i) && !helps(space, from, cs_only(i)) ? cs_only(i) : 0;
     }
     for (size_t i = 0; i < CS_UPGRADES_MAX; i++) {
         cs_upgrade_set unit = set & cs_only(i);
         for (size_t j = i + 1; (unit & idle) == cs_only(i) && j < CS_UPGRADES_MAX; j++) {
-            if (cs_has_upgrade(idle & set, j) && helps(space, 0, unit | cs_only(j))) {
+            if (cs_has_upgrade(idle & set, j) && helps(space, from, unit | cs_only(j))) {
                 unit |= cs_only(j);
             }
         }
         if (unit != 0) {
-            units[count++] = measured(space, 0, unit);
+            units[count++] = measured(space, from, unit);
             set &= ~unit;
         }
     }
@@ -80,26 +79,19 @@ struct cs_steps cs_steps_of(struct cs_space *space, cs_upgrade_set set)
 {
     struct unit units[CS_UPGRADES_MAX] = {{0}};
     struct cs_steps steps = {.count = 0};
-    size_t count = find_units(space, set, units);
-    for (cs_upgrade_set from = 0; from != set && !space->interrupted;) {
+    cs_upgrade_set from = 0;
+    for (cs_upgrade_set left = set & space->problem.corrections; left != 0; left &= left - 1) {
+        if (cs_space_point(space, from | cs_only(cs_first_upgrade(left))) != NULL) {
+            from |= cs_only(cs_first_upgrade(left));
+            steps.reached[steps.count++] = from;
+        }
+    }
+    size_t count = find_units(space, from, set & ~from, units);
+    while (from != set && !space->interrupted) {
         size_t top = greatest(space, from, units, count);
         from = units[top].gain > -DBL_MAX / 2 ? from | units[top].set : set;
         steps.reached[steps.count++] = from;
         units[top] = units[--count];
-    }
-    return steps;
-}
-
-struct cs_steps cs_steps_notable(const struct cs_space *space, struct cs_steps steps)
-{
-    size_t downtime = space->problem.n_goals;
-    double before = cs_space_find(space, 0)->values[downtime];
-    for (size_t i = 0; i < steps.count; i++) {
-        double after = cs_space_find(space, steps.reached[i])->values[downtime];
-        if (!cs_is_notable((cs_time)(before - after), (cs_time)before)) {
-            steps.count = i;
-        }
-        before = after;
     }
     return steps;
 }

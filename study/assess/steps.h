@@ -1,4 +1,4 @@
-/* study/assess/steps.h: divides a set of upgrades into steps, the greatest gain first. */
+/* study/assess/steps.h: divides a set of upgrades into steps: corrections first, then by gain. */
 #ifndef CS_STUDY_ASSESS_STEPS_H
 #define CS_STUDY_ASSESS_STEPS_H
 
@@ -12,8 +12,5 @@ struct cs_steps {
 
 /* The set and the empty one are points of the space. Incomplete after an interruption. */
 struct cs_steps cs_steps_of(struct cs_space *space, cs_upgrade_set set);
-
-/* The first of the steps, as long as each saves a notable part of the downtime before it. */
-struct cs_steps cs_steps_notable(const struct cs_space *space, struct cs_steps steps);
 
 #endif

@@ -9,6 +9,13 @@
 #define ASSESS "@ assess d.json --years 100 --jobs 1 "
 #define FEW    "--forbid node "
 
+#define XPROTECT                                                                                   \
+    "@ init design d.json --template xprotect --recording-servers 3 --failover-recording-servers " \
+    "0 >o; "
+#define ONLY_STANDBY                                                                               \
+    "$(@ assess d.json --list --json | jq -r '.changes[].id | select(. != \"standby:1\") | "       \
+    "\"--forbid=\" + .') "
+
 static void expect_verdict(const char *options, const char *want)
 {
     struct cs_text line = {0};
@@ -64,13 +71,117 @@ Test(assess, the_cheapest_choice_names_the_purchases_without_a_price)
 
 Test(assess, footage_that_is_not_recorded_is_not_destroyed)
 {
+    expect("@ init design d.json --template xprotect >o; @ assess d.json --years 1 --jobs "
+           "1 " ONLY_STANDBY
+           "--target 'Recording=data loss 5m' --json | jq -r '.summary | .sentence, "
+           ".targets[0].before' | grep -o -e 'all data' -e 'no footage can be stored' -e 'until "
+           "repair'",
+           0, "no footage can be stored\nuntil repair\n");
+}
+
+Test(assess, each_step_has_a_figure_for_each_target_as_given)
+{
     expect(
-        "@ init design d.json --template xprotect >o; @ assess d.json --years 1 --jobs 1 --target "
-        "'Recording=data loss 5m' "
-        "--json | jq -r '.summary | .sentence, .targets[0].before, .remaining' | grep -o -e "
-        "'all data' "
-        "-e 'no footage can be stored' -e 'until repair' -e 'no purchase'",
-        0, "no footage can be stored\nuntil repair\nno purchase\n");
+        XPROTECT "@ assess d.json --years 300 --jobs 1 " ONLY_STANDBY "--target 'Log in=99.9%' "
+                 "--target Recording=99.99% --report r.md --json >a; "
+                 "jq -r '(.targets | length), (.summary | .headline, .subjects[].name, "
+                 "(.steps[] | .figures[0], .reason))' a",
+        0,
+        "2\nThe design misses 1 of 2 targets. With 1 change, both targets are met.\nLog in\n"
+        "Recording (each of 3 servers)\nthe same\nLess downtime from computer hardware failure.\n");
+    expect("grep -c '^#.*Causes as designed' r.md; grep -c REC2.*misses r.md; "
+           "for side in before after; do c=$(jq -r .$side.campaign a); eval \"@ ${c#clustersim} "
+           "--json\" | "
+           "jq --slurpfile a a --arg s $side '.services[] | select(.id == \"client/Log in\") | "
+           ".downtimeYear_us.value - $a[0][$s].downtimes_us[0].value | fabs < 2'; done",
+           0, "2\n0\ntrue\ntrue\n");
+    /* The hardware causes about 116 min of the recording's downtime, and no coincidence matters. */
+    expect("jq '.before.downtimes_us[1].value as $all | .sensitivity[] | "
+           "select(.failure == \"computer hardware failure\" and .factor == 3) | "
+           "(.subjects[1].before_us - $all) / 2 / 6e7 | . > 105 and . < 127' a",
+           0, "true\n");
+}
+
+Test(assess, progress_counts_and_each_type_of_failure_has_a_verdict)
+{
+    expect(XPROTECT
+           "@ assess d.json --years 10 --jobs 1 " ONLY_STANDBY "--target Recording=5m --json >a; "
+           "echo $?; jq -r '.verdict, .after.changes[], ((.before, .after).targets[0].types[] | "
+           "select(.type == \"node\" or .type == \"site\") | .result), "
+           "(.summary.targets[0].types[] | select(.label == \"Site\").after)' a",
+           0,
+           "1\nout of reach\nstandby:1\nmissed\nmissed\nmet\nmissed\n"
+           "Missed: until repair, once in 20 years\n");
+    expect("jq -r '.summary | .headline, .steps[0].reason' a | grep -c -e 'With 1 change, it is "
+           "met except "
+           "after a .*site failure' -e 'Recording after a server failure: 1 min .* (before: until "
+           "repair'",
+           0, "2\n");
+}
+
+Test(assess, a_limit_that_is_narrowly_missed_says_by_how_much_and_how_often)
+{
+    expect(DESIGN "for limit in 1s 2s; do @ assess d.json --years 1 --jobs 1 " FEW
+                  "--target \"App=node $limit\" --json >$limit; done; "
+                  "jq .before.targets[0].value_us.value 1s 2s | uniq | wc -l; "
+                  "jq -r .summary.remaining 1s | grep -c ': by up to .* s, .* year'",
+           0, "1\n1\n");
+}
+
+#define PRICES "--price 'switch=EUR 2,500' --price 'monitoring=EUR 4,000' --target App=99.992% "
+
+Test(assess, a_budget_buys_the_best_that_fits_and_names_what_more_would_buy)
+{
+    expect(DESIGN
+           "for b in 0 'EUR 3,000' 6500; do " ASSESS PRICES "--budget \"$b\" --json >\"$b\"; "
+           "jq -c '[.verdict, .after.price.cents, .budget.unlimited.price.cents]' \"$b\"; done",
+           0,
+           "[\"out of reach\",0,650000]\n[\"out of "
+           "reach\",250000,650000]\n[\"reachable\",650000,null]\n");
+    expect("jq .budget.next.price.cents 0; jq -r '.summary | .headline, .budget' 'EUR 3,000' | "
+           "grep -o "
+           "-e 'out of reach for EUR 3,000' -e 'next better one costs' -e 'may not fit: .*node'",
+           0, "250000\nout of reach for EUR 3,000\nnext better one costs\nmay not fit: ");
+    expect(ASSESS PRICES "--set Assessment.Budget=3000 --json | jq .after.price.cents", 0,
+           "250000\n");
+}
+
+Test(assess, a_harmful_setting_is_corrected_although_the_target_is_met)
+{
+    expect(DESIGN ASSESS FEW
+           "--target App=99% --set 'Groups[App].Resources[App Service].RestartDelay=600000' --json "
+           ">a; "
+           "echo $?; jq -r '.verdict, .after.changes[], .after.price.purchases' a",
+           0, "0\nmet\ndefault:RestartDelay\n0\n");
+}
+
+Test(assess, the_screen_has_the_warnings_and_assumptions_that_decide)
+{
+    expect("@ init design d.json --template xprotect --rooms 2 >o; "
+           "@ assess d.json --years 10 --jobs 1 --width 1000 --target 'Log in=node 10m' "
+           "--set 'Computers[FILES1].FaultDomain=Room A' | grep -c '^Warning: .*Room A, so the "
+           "cluster stops'",
+           0, "1\n");
+    expect("for set in Title=Unplaced 'Computers[OPS1].FaultDomain=Room C'; do @ assess d.json "
+           "--years 10 --jobs 1 --target 'Log in=room 10m' "
+           "--set \"$set\" --json | jq '.summary.operators | tostring | "
+           "test(\"OPS1.*In Room A, Log in would miss\")'; done",
+           0, "true\nfalse\n");
+}
+
+Test(assess, a_choice_that_other_rates_reverse_is_too_close_to_call)
+{
+    expect(DESIGN ASSESS FEW
+           "--target App=99.987% --price monitoring=100 --json | jq -r .summary.robustness | "
+           "grep -c 'No. 1 is too close to call: .*Measure first: MTBF of '",
+           0, "1\n");
+}
+
+Test(assess, remedies_that_were_not_tried_are_named)
+{
+    expect(DESIGN ASSESS "--forbid switch --forbid node --target App=99.9999% --width 1000 | "
+                         "grep -c 'Excluded on request: .*second switch'",
+           0, "1\n");
 }
 
 Test(assess, the_saved_design_has_the_printed_downtime_and_needs_no_change)
@@ -168,6 +279,7 @@ Test(assess, invalid_input_is_refused_before_the_search_and_writes_nothing)
         {"--test-plan t.svg", 2, "--test-plan \"t.svg\": unknown format"},
         {"--list", 2, "--report cannot be used with --list"},
         {"--forbid mirrror", 2, "Did you mean \"mirror\"?"},
+        {"--budget much", 2, "--budget"},
         {"--price node", 2, "an id and an amount"},
         {"--try 'More: Nodez=1'", 2, "Nodez"},
         {"--target Ap=5m", 2, "\"App\""},

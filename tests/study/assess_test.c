@@ -49,6 +49,7 @@ static struct cs_assess_request *request_of(struct task task)
                                        task.design);
     request->source = cs_source_open(arena, path, CS_SOURCE_DESIGN, options);
     request->seed = 1;
+    request->wants_pairs = true;
     request->years = task.years;
     request->workers = cs_serial_workers;
     cr_assert(cs_upgrades_find(arena, request->source, &wishes, &request->upgrades, &diags));
@@ -133,17 +134,22 @@ Test(assessing, campaigns_confirm_the_figures_of_the_steps)
     cr_assert_eq(it->n_steps, 2);
     cr_expect_str_eq(it->steps[0].upgrades[0]->id, "controller");
     cr_expect_str_eq(it->steps[1].upgrades[0]->id, "monitoring");
-    cr_expect(it->steps[0].gain_us > it->steps[1].gain_us && it->steps[1].gain_us > 0.0);
+    cr_expect(!it->steps[0].is_same[0] && !it->steps[1].is_same[0]);
+    cr_expect_gt(it->before.combination->downtimes[0].value +
+                     it->after.combination->downtimes[0].value,
+                 2 * it->steps[0].reached->downtimes[0].value, "the greater gain comes first");
+    cr_expect_str_eq(it->steps[0].removes[0], "storage failure");
+    cr_expect_str_eq(it->steps[1].removes[0], "service hang");
     cr_expect(it->before.points->n_pairs > 0 && it->after.points->is_single_only);
-    const struct cs_estimate printed = it->after.combination->downtime_us;
+    const struct cs_estimate printed = it->after.combination->downtimes[0];
     const struct cs_estimate other = campaign_of(request, it, 7);
     cr_expect_eq(campaign_of(request, it, 1).value, printed.value);
     cr_expect(other.low <= printed.value && printed.value <= other.high);
 
     cr_assert_geq(it->n_doubts, 4);
     cr_expect(it->doubts[0].title == NULL && !it->doubts[0].meets_all);
-    cr_expect_float_eq(it->doubts[0].after_us / printed.value, 3.0, 0.3);
-    cr_expect(it->doubts[1].meets_all && it->doubts[1].other_choice->n_upgrades == 0);
+    cr_expect_float_eq(it->doubts[0].after_us[0] / printed.value, 3.0, 0.3);
+    cr_expect(it->doubts[1].meets_all && it->doubts[1].other_choice->price.purchases == 0);
 }
 
 Test(assessing, outages_are_judged_by_the_failures_of_their_type)
@@ -156,10 +162,13 @@ Test(assessing, outages_are_judged_by_the_failures_of_their_type)
         cs_weak_search_new(arena, cs_source_scenario(arena, request->source, CS_NO_CHANGES, NULL),
                            &cs_serial_workers),
         &cs_serial_workers);
-    cr_expect(standings[0].result == CS_TARGET_MISSED && standings[0].lasts);
+    cr_expect(standings[0].result == CS_TARGET_MISSED && standings[0].all.lasts);
     cr_expect_eq(standings[1].result, CS_TARGET_MISSED);
     cr_expect_eq(standings[0].n_missed_by + standings[1].n_missed_by + standings[2].n_missed_by,
                  points->n_missed);
+    cr_expect_eq(standings[0].after[CS_AFTER_NODE].result, CS_TARGET_NONE, "it has its own limit");
+    cr_expect_eq(standings[0].after[CS_AFTER_SITE].result, CS_TARGET_MISSED);
+    cr_expect_float_eq(standings[0].after[CS_AFTER_SITE].misses, 1.0 / 20, 0.001);
 }
 
 Test(assessing, backups_meet_a_target_for_data_loss)
@@ -172,15 +181,17 @@ Test(assessing, backups_meet_a_target_for_data_loss)
     cr_expect_eq(after->value.value, (double)(2 * CS_HOUR));
 }
 
-Test(assessing, a_recorder_that_is_not_simulated_stands_as_its_equal)
+Test(assessing, all_recorders_are_one_goal_whose_misses_are_those_of_any)
 {
     struct cs_evaluator *evaluator = cs_evaluator_new(
-        arena, request_of((struct task){"airport", "Recording=1s", .years = 1}));
+        arena,
+        request_of((struct task){"airport", NULL, "Targets={Recording:{Node:1s}}", .years = 1}));
     cr_assert_not_null(cs_space_point(cs_space_new(arena, &evaluator->problem), 0));
-    const struct cs_goal_standing *standings = evaluator->first->combination->standings;
-    size_t last = evaluator->goals.count - 1;
-    cr_assert_geq(last, 39);
-    cr_expect_eq(standings[last].n_missed_by, standings[last - 38].n_missed_by);
+    const struct cs_goal_standing *standing = evaluator->first->combination->standings;
+    cr_assert_eq(evaluator->goals.count, 1);
+    cr_expect_eq(evaluator->goals.subjects[0].n_services, 40);
+    cr_expect_geq(standing->all.n_missed_by, 40);
+    cr_expect_geq(standing->all.misses, 3.9, "the hardware of each fails once in 10 years");
 }
 
 static bool is_eligible(const char *set, const char *tried, const char *id)
@@ -221,15 +232,34 @@ Test(assessing, without_targets_it_takes_notable_steps_unless_it_is_interrupted)
     cr_expect_str_eq(it->steps[0].upgrades[0]->id, "controller");
 }
 
-Test(assessing, the_headline_is_the_service_that_misses_by_most)
+static struct cs_causes causes_of(double storage_s, double seen, double rest_s)
 {
-    struct cs_evaluator *evaluator = cs_evaluator_new(
-        arena,
-        request_of((struct task){"airport", "Recording=99.99%; Log in=99.989%", .years = 5}));
-    const char *strictest = evaluator->goals.headline;
-    cr_assert(cs_evaluator_find_headline(evaluator));
-    const struct cs_sizing *sizing = cs_short_campaign(arena, evaluator, evaluator->scenario,
-                                                       &cs_serial_workers);
-    cr_expect_gt(cs_service_in(sizing, evaluator->goals.headline)->downtime_us.value,
-                 cs_service_in(sizing, strictest)->downtime_us.value);
+    struct cs_cause_kind *kinds = CS_NEW_ARRAY(arena, struct cs_cause_kind, 2);
+    kinds[0] = (struct cs_cause_kind){"storage", storage_s * CS_SECOND, 0.0, seen};
+    kinds[1] = (struct cs_cause_kind){"rest", rest_s * CS_SECOND, 0.0, 1000.0};
+    return (struct cs_causes){{.value = kinds[0].us + kinds[1].us}, kinds, 2};
+}
+
+static bool is_same(struct cs_causes from, struct cs_causes to)
+{
+    return cs_is_same_downtime(&from, &to);
+}
+
+Test(assessing, a_difference_is_the_same_if_it_is_negligible_or_rests_on_few_outages)
+{
+    cr_expect(is_same(causes_of(100, 500, 500), causes_of(104, 500, 500)));
+    cr_expect(is_same(causes_of(100, 500, 500), causes_of(92, 500, 500)));
+    cr_expect(is_same(causes_of(300, 2, 6000), causes_of(0, 0, 6000)));
+    cr_expect_not(is_same(causes_of(300, 50, 6000), causes_of(0, 0, 6000)));
+    cr_expect_not(is_same(causes_of(0, 0, 6000), causes_of(300, 50, 6000)));
+    cr_expect_not(is_same(causes_of(3000, 2, 6000), causes_of(0, 0, 6000)));
+}
+
+Test(assessing, the_search_is_scaled_by_kind_to_the_confirmed_design)
+{
+    const struct cs_causes rough = causes_of(150, 20, 50);
+    const struct cs_causes exact = causes_of(100, 200, 50);
+    const struct cs_causes cured = causes_of(0, 0, 50);
+    cr_expect_float_eq(cs_causes_factor(&rough, &rough, &exact), 0.75, 1e-9);
+    cr_expect_float_eq(cs_causes_factor(&cured, &rough, &exact), 1.0, 1e-9);
 }

@@ -3,6 +3,7 @@
 
 #include <criterion/criterion.h>
 
+#include "study/assess/progress.h"
 #include "study/assess/steps.h"
 
 enum { UPGRADES = 8, SETS = 1 << UPGRADES, CAUSES = 7, GOALS = 2, SPACES = 2000, PLENTY = 1000 };
@@ -17,7 +18,9 @@ struct world {
     cs_upgrade_set exclusive, needy, needed;
     struct cs_price prices[UPGRADES];
     double limits[GOALS];
-    bool is_strict[GOALS];
+    struct cs_goal_terms terms[GOALS];
+    bool is_one_target;
+    cs_upgrade_set corrections;
     size_t evaluations, interrupt_at;
 };
 
@@ -81,8 +84,10 @@ static bool evaluate(void *context, const cs_upgrade_set *sets, size_t count, do
 
 static struct cs_space *screened(struct world *world)
 {
-    const struct cs_search_problem problem = {SETS - 1, world->prices, GOALS, world->limits,
-                                              allows,   evaluate,      world, world->is_strict};
+    const struct cs_search_problem problem = {SETS - 1,      world->prices, GOALS,
+                                              world->limits, allows,        evaluate,
+                                              world,         world->terms,  world->corrections};
+    world->terms[1].target = !world->is_one_target;
     struct cs_space *space = cs_space_new(arena, &problem);
     cs_choice_screen(space);
     return space;
@@ -224,7 +229,6 @@ Test(choice, steps_come_by_gain_and_keep_a_pair_together)
     cr_assert_eq(steps.count, 4);
     cr_expect_arr_eq(steps.reached, ((cs_upgrade_set[]){0x03, 0x07, 0x0F, 0x2F}),
                      4 * sizeof *steps.reached);
-    cr_expect_eq(cs_steps_notable(space, steps).count, 3);
 }
 
 Test(choice, a_search_that_is_cut_short_says_so_and_has_nothing_to_spare)
@@ -244,10 +248,104 @@ Test(choice, an_interruption_leaves_no_choice)
     cr_expect_eq(world.evaluations, world.interrupt_at);
 }
 
-Test(choice, a_strict_goal_that_stays_missed_is_worth_a_setting_but_no_purchase)
+/* Of 251, upgrade 3 saves 30 and the three before it 160. */
+Test(choice, a_small_share_of_a_missed_goal_is_worth_a_setting_but_no_purchase)
 {
     struct world world = plain_world(20.0);
-    world.is_strict[0] = true;
-    world.prices[3] = (struct cs_price){0};
-    cr_expect_eq(cs_choose(screened(&world), PLENTY).point->set, 0x28);
+    world.terms[0].least_share = 0.2;
+    cr_expect_eq(cs_choose(screened(&world), PLENTY).point->set, 0x27);
+    world.prices[3] = world.prices[4] = (struct cs_price){0};
+    cr_expect_eq(cs_choose(screened(&world), PLENTY).point->set, 0x2F);
+}
+
+/* Upgrade 5 meets the second goal by saving 5. */
+Test(choice, a_negligible_gain_is_bought_only_to_meet_a_whole_target)
+{
+    struct world world = plain_world(20.0);
+    world.terms[1].least_gain = 6.0;
+    cr_expect_eq(cs_choose(screened(&world), PLENTY).point->set, 0x2F);
+    world.is_one_target = true;
+    cr_expect_eq(cs_choose(screened(&world), PLENTY).point->set, 0x0F);
+}
+
+Test(choice, harmless_corrections_are_made_and_come_first)
+{
+    struct world world = plain_world(195.0);
+    world.corrections = 0xD0;
+    world.prices[4] = world.prices[6] = world.prices[7] = (struct cs_price){0};
+    world.harm[7][1] = 1.0;
+    struct cs_space *space = screened(&world);
+    const struct cs_point *point = cs_with_corrections(space, cs_choose(space, PLENTY).point);
+    const struct cs_steps steps = cs_steps_of(space, point->set);
+    cr_assert_eq(steps.count, 4);
+    cr_expect_arr_eq(steps.reached, ((cs_upgrade_set[]){0x10, 0x50, 0x54, 0x74}),
+                     4 * sizeof *steps.reached);
+}
+
+static struct cs_progress best_for(struct world *world, struct cs_space *space, int64_t cents)
+{
+    struct cs_progress best = cs_progress_of(space, space->points[0]->values);
+    for (cs_upgrade_set set = 1; set < SETS; set++) {
+        const double values[GOALS] = {value_of(world, set, 0), value_of(world, set, 1)};
+        const struct cs_progress own = cs_progress_of(space, values);
+        if (allows(world, set) && cs_space_cents(space, set) <= cents &&
+            cs_is_further(own, best, 0.0)) {
+            best = own;
+        }
+    }
+    return best;
+}
+
+Test(choice, a_budget_buys_what_trying_all_combinations_finds)
+{
+    for (uint64_t seed = 2; seed <= SPACES / 4; seed += 2) {
+        struct world world = world_of(seed);
+        for (int64_t cents = 0; cents <= 4000; cents += 800) {
+            struct cs_space *space = screened(&world);
+            const struct cs_progress best = best_for(&world, space, cents);
+            const struct cs_point *found = cs_best_affordable(space, cents, PLENTY).point;
+            const struct cs_point *chosen = cs_choose_within(space, cents, PLENTY).point;
+            cr_expect_not(cs_is_further(best, cs_progress_of(space, found->values), 0.01),
+                          "space %d for %d", (int)seed, (int)cents);
+            cr_expect_eq(goals_met(&world, chosen->set), GOALS - best.missed);
+            cr_expect_leq(cs_space_cents(space, chosen->set), cents);
+        }
+        end();
+        begin();
+    }
+}
+
+Test(choice, the_next_budget_skips_what_gains_little_or_has_no_price)
+{
+    struct world world = plain_world(20.0);
+    static const int64_t cents[] = {400, 400, 500, 0, 10};
+    for (size_t i = 0; i < CS_LEN(cents); i++) {
+        world.prices[i] = (struct cs_price){1, cents[i] == 0, cents[i], NULL};
+    }
+    struct cs_space *space = screened(&world);
+    const struct cs_point *point = cs_choose_within(space, 505, PLENTY).point;
+    cr_expect_eq(point->set, 0x04);
+    cr_expect_eq(cs_choose_within(space, 799, PLENTY).point->set, 0x04);
+    cr_expect_eq(cs_choose_within(space, 800, PLENTY).point->set, 0x03);
+    cr_expect_eq(cs_next_budget(space, point, 505), 800);
+}
+
+Test(choice, a_lower_price_or_a_looser_limit_never_costs_more_for_the_same_verdicts)
+{
+    for (uint64_t seed = 2; seed <= SPACES / 2; seed += 2) {
+        struct world world = world_of(seed);
+        struct cs_space *space = screened(&world);
+        const cs_upgrade_set first = cs_choose(space, PLENTY).point->set;
+        const int64_t cents = cs_space_cents(space, first);
+        const size_t met = goals_met(&world, first);
+        world.prices[seed / 2 % UPGRADES].cents /= 2;
+        world.limits[0] *= seed % 4 == 0 ? 1.2 : 1.0;
+        space = screened(&world);
+        const cs_upgrade_set second = cs_choose(space, PLENTY).point->set;
+        cr_expect_geq(goals_met(&world, second), met, "space %d", (int)seed);
+        cr_expect(goals_met(&world, second) > met || cs_space_cents(space, second) <= cents,
+                  "space %d", (int)seed);
+        end();
+        begin();
+    }
 }

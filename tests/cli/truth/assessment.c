@@ -107,13 +107,22 @@ static void check_row(struct evidence *evidence, const cJSON *row, const cJSON *
                       const cJSON *data)
 {
     const char *downtime = text_in(row, "downtime"), *gain = text_in(row, "gain");
+    for (int s = 0; s < cJSON_GetArraySize(member(data, "downtimes_us")); s++) {
+        const char *figure = item(row, "figures", s)->valuestring;
+        require(evidence,
+                is(figure, "the same") ||
+                    states_downtime(figure, number_in(item(data, "downtimes_us", s), "value")),
+                "figure: %s is not that of its subject", figure);
+    }
     require(evidence, states_downtime(downtime, downtime_of(data)),
             "figure: %s is not the downtime", downtime);
     if (above != NULL) {
         int64_t saved = stated_span(text_in(above, "downtime")) - stated_span(downtime);
         require(evidence,
                 begins(downtime, "<") ||
-                    (gain[0] == '-' ? -stated_span(gain + 1) : stated_span(gain)) == saved,
+                    (is(gain, "the same") ? llabs(saved) * 10 <= downtime_of(data)
+                                          : stated_span(gain) == llabs(saved) &&
+                                                (strstr(gain, "more") != NULL) == (saved < 0)),
                 "figure: %s is not the difference", gain);
         check_cost(evidence, row, member(data, "price"));
     }
@@ -186,9 +195,12 @@ static void check_verdict(struct evidence *evidence)
     } claims[] = {{" misses ", count_results(evidence, 0, "missed") > 0},
                   {" meets ", is(due, "met")},
                   {" met.", is(due, "reachable")},
-                  {"out of reach", is(due, "out of reach")},
                   {" error", number_in(member(evidence->json, "before"), "errors") > 0}};
     require(evidence, is(verdict, due), "verdict: %s, but the results make it %s", verdict, due);
+    require(evidence,
+            (strstr(headline, "out of reach") != NULL || strstr(headline, " met except ") != NULL ||
+             strstr(headline, " met after ") != NULL) == is(due, "out of reach"),
+            "verdict: the headline is wrong about what stays missed");
     for (size_t i = 0; i < CS_LEN(claims); i++) {
         require(evidence, (strstr(headline, claims[i].words) != NULL) == claims[i].is_due,
                 "verdict: the headline is wrong about \"%s\"", claims[i].words);
@@ -302,9 +314,12 @@ static void check_texts(struct evidence *evidence)
     }
     cJSON_ArrayForEach(row, member(summary, "steps"))
     {
-        require_in_formats(evidence, cs_arena_printf(arena, "%s %s %s %s", text_in(row, "title"),
-                                                     text_in(row, "gain"), text_in(row, "downtime"),
-                                                     text_in(row, "cost")));
+        const char *line = text_in(row, "title");
+        for (const cJSON *it = member(row, "figures")->child; it != NULL; it = it->next) {
+            line = cs_arena_printf(arena, "%s %s", line, it->valuestring);
+        }
+        require_in_formats(evidence, cs_arena_printf(arena, "%s %s", line, text_in(row, "cost")));
+        require_in_formats(evidence, text_in(row, "reason"));
     }
 }
 

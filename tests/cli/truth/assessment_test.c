@@ -67,11 +67,16 @@ static cJSON *first_change(void)
 
 static void doctor_steps(void)
 {
+    const char *id = cs_arena_printf(arena, "changes: %s", text_in(first_change(), "id"));
     expect_for_text(first(top("summary"), "steps"), "downtime", "9 h", "figure: 9 h is not the d");
     expect_for_text(first(top("summary"), "steps"), "gain", "9 h", "figure: 9 h is not the diff");
+    expect_finding(first(top("summary"), "steps"), "figures", cJSON_Parse("[\"9 h\"]"),
+                   "figure: 9 h is not that of its subject");
     expect_for_text(first(top("summary"), "steps"), "cost", "EUR 1", "cost: EUR 1");
-    expect_for_text(first(top("summary"), "steps"), "title", "Pray", "changes: controller is not");
-    expect_for_text(first_change(), "excluded", "forbidden", "changes: controller is excluded");
+    expect_for_text(first(top("summary"), "steps"), "title", "Pray",
+                    cs_arena_printf(arena, "%s is not", id));
+    expect_for_text(first_change(), "excluded", "forbidden",
+                    cs_arena_printf(arena, "%s is excluded", id));
     expect_finding(top("after"), "changes", cJSON_CreateArray(), "changes: the steps");
     expect_finding(member(top("after"), "price"), "cents", cJSON_CreateNumber(1),
                    "cost: the total");

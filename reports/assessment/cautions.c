@@ -1,0 +1,92 @@
+/* What a reader must know beside the verdict: findings of the review, and assumptions that decide.
+ */
+#include <string.h>
+
+#include "reports/assessment/summary.h"
+#include "reports/document/review.h"
+
+enum {
+    GRAVE = 5, /* the impact of a finding that can stop every service for long */
+    MOST_GRAVE = 3
+};
+
+static bool has_check(const struct cs_design_review *review, const struct cs_design_check *check)
+{
+    for (size_t i = 0; i < review->n_findings; i++) {
+        if (strcmp(review->findings[i].check->id, check->id) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The first warning of each check that the changes add, or that is grave and that they leave. */
+static void tell_warnings(struct cs_document *draft, const struct cs_design_review *before,
+                          const struct cs_design_review *after)
+{
+    size_t grave = 0;
+    for (size_t i = 0; i < after->n_findings; i++) {
+        const struct cs_design_finding *it = &after->findings[i];
+        if (it->check->priority != CS_PRIORITY_WARNING || (i > 0 && it[-1].check == it->check)) {
+            continue;
+        }
+        bool is_new = !has_check(before, it->check);
+        if (is_new || (it->check->impact >= GRAVE && grave++ < MOST_GRAVE)) {
+            cs_doc_text(draft, CS_INK_DOUBT,
+                        CS_SAID(draft, is_new ? CS_T_ASSESS_REVIEW_NEW : CS_T_ASSESS_WARNING,
+                                {"finding", it->plain}));
+        }
+    }
+    if (grave > MOST_GRAVE) {
+        cs_doc_text(draft, CS_INK_DOUBT,
+                    CS_SAID(draft, CS_T_ASSESS_MORE_WARNINGS,
+                            {"count", cs_doc_number(draft, grave - MOST_GRAVE)}));
+    }
+}
+
+static void select_warnings(struct cs_assessment_summary *summary)
+{
+    const struct cs_design_review *review = summary->report->review;
+    const struct cs_sizing *sizing = summary->assessment->before.sizing;
+    struct cs_document draft = cs_draft(summary->words);
+    size_t errors = review == NULL ? 0 : review->of[CS_PRIORITY_ERROR];
+    if (errors > 0) {
+        const struct cs_design_review *after = summary->report->review_after;
+        bool is_corrected = after != NULL && after->of[CS_PRIORITY_ERROR] == 0;
+        enum cs_fixed_text one = is_corrected ? CS_T_ASSESS_ERROR_CORRECTED
+                                              : CS_T_ASSESS_ERROR_FIRST;
+        enum cs_fixed_text many = is_corrected ? CS_T_ASSESS_ERRORS_CORRECTED
+                                               : CS_T_ASSESS_ERRORS_FIRST;
+        cs_doc_text(
+            &draft, CS_INK_BAD,
+            CS_SAID(&draft, errors == 1 ? one : many, {"error", review->findings[0].plain}));
+    }
+    if (review != NULL && summary->report->review_after != NULL) {
+        tell_warnings(&draft, review, summary->report->review_after);
+    }
+    if (!cs_tell_nothing_fails(&draft, &sizing, 1) && !cs_tell_check(&draft, sizing, NULL) &&
+        summary->assessment->n_steps > 0) {
+        (void)cs_tell_check(&draft, summary->assessment->after.sizing,
+                            cs_doc_fixed(&draft, CS_T_ASSESS_AFTER));
+    }
+    summary->warnings = cs_paragraphs_of(&draft);
+}
+
+static const char *say_operators(const struct cs_assessment_summary *summary)
+{
+    const struct cs_document *words = summary->words;
+    const struct cs_operator_case *it = summary->assessment->operators;
+    enum cs_fixed_text text = it->goal == NULL ? CS_T_ASSESS_OPERATORS_DOWNTIME
+                              : it->is_lost    ? CS_T_ASSESS_OPERATORS_MISS
+                                               : CS_T_ASSESS_OPERATORS_WORSE;
+    return cs_join(words, CS_SAID(words, CS_T_ASSESS_OPERATORS, {"computer", it->computer}), " ",
+                   CS_SAID(words, text, {"domain", it->domain},
+                           {"name", summary->subjects[it->subject].in_text},
+                           {"target", it->goal == NULL ? "" : cs_say_goal(words, it->goal)}));
+}
+
+void cs_select_cautions(struct cs_assessment_summary *summary)
+{
+    select_warnings(summary);
+    summary->operators = summary->assessment->operators == NULL ? NULL : say_operators(summary);
+}

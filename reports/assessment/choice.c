@@ -1,0 +1,205 @@
+/* Why an assessment chose its changes, what became of the others, and what more money would buy. */
+#include <string.h>
+
+#include "reports/assessment/summary.h"
+#include "reports/weak_points/summary.h"
+
+enum { MOST_NOT_CHOSEN = 8 };
+
+static const char *say_names(const struct cs_document *words, enum cs_fixed_text text,
+                             const char *const *names, size_t count, const char *between)
+{
+    const struct cs_weak_words weak = {words->arena, words->cover->language};
+    return count == 0
+               ? NULL
+               : CS_SAID(words, text,
+                         {"names", cs_weak_join(&weak, names, count, MOST_NOT_CHOSEN, between)});
+}
+
+/* The ids of the purchases without a price that took part. */
+static const char *say_unpriced(const struct cs_assessment_summary *summary,
+                                enum cs_fixed_text text)
+{
+    const struct cs_assessment *assessment = summary->assessment;
+    const char **ids = CS_NEW_ARRAY(summary->words->arena, const char *,
+                                    assessment->n_upgrades + 1);
+    size_t count = 0;
+    for (size_t i = 0; i < assessment->n_upgrades; i++) {
+        const struct cs_upgrade *upgrade = &assessment->upgrades[i];
+        ids[count] = upgrade->id;
+        count += upgrade->excluded == NULL && upgrade->price.unpriced > 0;
+    }
+    return say_names(summary->words, text, ids, count, ", ");
+}
+
+/* The search avoids purchases without a price, so it can't tell whether they are cheaper. */
+static const char *say_by_price(const struct cs_assessment_summary *summary)
+{
+    const struct cs_price *price = &summary->assessment->after.combination->price;
+    if (price->unpriced > 0) {
+        return cs_doc_fixed(summary->words, CS_T_ASSESS_FEWEST_UNPRICED);
+    }
+    const char *text = price->cents == 0 ? NULL : say_unpriced(summary, CS_T_ASSESS_AMONG_PRICED);
+    return text != NULL ? text : cs_doc_fixed(summary->words, CS_T_ASSESS_BY_PRICE);
+}
+
+static const char *say_choice(const struct cs_assessment_summary *summary)
+{
+    const struct cs_assessment *assessment = summary->assessment;
+    const struct cs_document *words = summary->words;
+    const char *why = NULL;
+    bool has_prices = false;
+    for (size_t i = 0; i < assessment->n_upgrades; i++) {
+        has_prices = has_prices || assessment->upgrades[i].price.text != NULL;
+    }
+    if (assessment->verdict == CS_ASSESS_REACHABLE) {
+        why = assessment->by_price ? say_by_price(summary)
+                                   : cs_doc_fixed(words, CS_T_ASSESS_BY_COUNT);
+    }
+    if (assessment->verdict == CS_ASSESS_OUT_OF_REACH &&
+        assessment->unlimited.combination == NULL) {
+        why = cs_doc_fixed(words, assessment->n_steps > 0 ? CS_T_ASSESS_ALL_THAT_HELP
+                                                          : CS_T_ASSESS_NO_HELP);
+    }
+    why = cs_join(words, why, " ",
+                  assessment->is_cut_short ? cs_doc_fixed(words, CS_T_ASSESS_CUT_SHORT) : NULL);
+    const struct cs_price *price = &assessment->after.combination->price;
+    if (price->purchases == 0 || (assessment->by_price && price->unpriced == 0)) {
+        return why;
+    }
+    return cs_join(
+        words, why, " ",
+        cs_doc_fixed(words, has_prices ? CS_T_ASSESS_SOME_PRICES : CS_T_ASSESS_NO_PRICES));
+}
+
+static void select_others(struct cs_assessment_summary *summary)
+{
+    enum { CONSIDERED, FORBIDDEN, UNTRIED, LISTS };
+    const struct cs_document *words = summary->words;
+    const struct cs_assessment *assessment = summary->assessment;
+    const char **lists[LISTS];
+    size_t counts[LISTS] = {0};
+    for (size_t i = 0; i < LISTS; i++) {
+        lists[i] = CS_NEW_ARRAY(words->arena, const char *,
+                                assessment->n_upgrades + assessment->n_not_tried + 1);
+    }
+    for (size_t i = 0; i < assessment->n_not_tried; i++) {
+        const struct cs_not_tried *it = &assessment->not_tried[i];
+        lists[UNTRIED][counts[UNTRIED]++] = CS_SAID(words, CS_T_ASSESS_WITH, {"title", it->title},
+                                                    {"detail", it->reason});
+    }
+    for (size_t i = assessment->n_upgrades; i > 0; i--) { /* the user's are the last */
+        const struct cs_upgrade *it = &assessment->upgrades[i - 1];
+        if (it->excluded == NULL) {
+            lists[CONSIDERED][counts[CONSIDERED]] = it->title;
+            counts[CONSIDERED] += !cs_combination_has(assessment->after.combination, it);
+        } else if (strcmp(it->excluded, "forbidden") == 0) {
+            lists[FORBIDDEN][counts[FORBIDDEN]++] = it->title;
+        } else {
+            lists[UNTRIED][counts[UNTRIED]++] = CS_SAID(
+                words, CS_T_ASSESS_WITH, {"title", it->title}, {"detail", it->excluded});
+        }
+    }
+    summary->excluded = say_names(words, CS_T_ASSESS_EXCLUDED, lists[FORBIDDEN], counts[FORBIDDEN],
+                                  "; ");
+    if (assessment->verdict != CS_ASSESS_MET) {
+        summary->not_tried = say_names(words, CS_T_ASSESS_NOT_TRIED, lists[UNTRIED],
+                                       counts[UNTRIED], "; ");
+    }
+    summary->not_chosen = say_names(words, CS_T_ASSESS_NOT_CHOSEN, lists[CONSIDERED],
+                                    counts[CONSIDERED], "; ");
+}
+
+/* ---- The budget ---- */
+
+const char *cs_say_difference(const struct cs_assessment_summary *summary,
+                              const struct cs_combination *other)
+{
+    const struct cs_document *words = summary->words;
+    const struct cs_assessment *assessment = summary->assessment;
+    const char **titles = CS_NEW_ARRAY(words->arena, const char *, other->n_upgrades + 1);
+    size_t count = 0;
+    for (size_t i = 0; i < other->n_upgrades; i++) {
+        titles[count] = other->upgrades[i]->title;
+        count += !cs_combination_has(assessment->after.combination, other->upgrades[i]);
+    }
+    const char *dropped = cs_say_dropped(summary, other);
+    return cs_join(words,
+                   dropped == NULL ? NULL : CS_SAID(words, CS_T_ASSESS_DROP, {"numbers", dropped}),
+                   ". ", say_names(words, CS_T_ASSESS_ADD, titles, count, "; "));
+}
+
+const char *cs_say_dropped(const struct cs_assessment_summary *summary,
+                           const struct cs_combination *other)
+{
+    const char *numbers = NULL;
+    for (size_t i = 0; i < summary->assessment->n_steps; i++) {
+        const struct cs_upgrade_step *step = &summary->assessment->steps[i];
+        bool is_kept = true;
+        for (size_t k = 0; k < step->n_upgrades; k++) {
+            is_kept = is_kept && cs_combination_has(other, step->upgrades[k]);
+        }
+        numbers = cs_join(summary->words, numbers, ", ", is_kept ? NULL : summary->steps[i].number);
+    }
+    return numbers;
+}
+
+static const char *say_next(const struct cs_assessment_summary *summary)
+{
+    const struct cs_document *words = summary->words;
+    const struct cs_assessment *assessment = summary->assessment;
+    const struct cs_combination *from = assessment->after.combination;
+    const struct cs_combination *next = assessment->next.combination;
+    const char *text = CS_SAID(words, CS_T_ASSESS_NEXT,
+                               {"price", cs_say_price(words, &next->price)},
+                               {"changes", cs_say_difference(summary, next)});
+    for (size_t s = 0; s < assessment->n_subjects; s++) {
+        if (!assessment->next.is_same[s]) {
+            text = cs_join(
+                words, text, " ",
+                cs_doc_sentence(words,
+                                CS_SAID(words, CS_T_ASSESS_NEXT_LEAVES,
+                                        {"name", summary->subjects[s].in_text},
+                                        {"span", cs_say_downtime(words, &next->downtimes[s])},
+                                        {"before", cs_say_downtime(words, &from->downtimes[s])})));
+        }
+    }
+    text = cs_join(words, text, " ", cs_say_single_gains(summary, from, next));
+    return cs_join(words, text, " ",
+                   next->meets_all ? cs_doc_fixed(words, CS_T_ASSESS_NEXT_MEETS_ALL)
+                                   : cs_say_now_met(summary, from, next));
+}
+
+static const char *say_budget(const struct cs_assessment_summary *summary)
+{
+    const struct cs_document *words = summary->words;
+    const struct cs_assessment *assessment = summary->assessment;
+    const struct cs_combination *next = assessment->next.combination;
+    const struct cs_combination *all = assessment->unlimited.combination;
+    const char *amount = cs_say_amount(words, assessment->budget);
+    if (all == NULL) {
+        return CS_SAID(words, CS_T_ASSESS_BUDGET_ENOUGH, {"budget", amount});
+    }
+    const char *text = CS_SAID(words, CS_T_ASSESS_BUDGET_BEST, {"budget", amount});
+    text = cs_join(words, text, " ", next == NULL ? NULL : say_next(summary));
+    if (all != next) {
+        size_t met = cs_count_goals(assessment, all, CS_TARGET_MET);
+        text = cs_join(words, text, " ",
+                       CS_SAID(words,
+                               all->meets_all ? CS_T_ASSESS_UNLIMITED_MEETS
+                               : met > 0      ? CS_T_ASSESS_UNLIMITED_SOME
+                                              : CS_T_ASSESS_UNLIMITED_COSTS,
+                               {"price", cs_say_price(words, &all->price)},
+                               {"count", cs_doc_number(words, met)},
+                               {"total", cs_doc_number(words, assessment->n_goals)}));
+    }
+    return cs_join(words, text, " ", say_unpriced(summary, CS_T_ASSESS_BUDGET_UNPRICED));
+}
+
+void cs_select_choice(struct cs_assessment_summary *summary)
+{
+    summary->choice = cs_join(summary->words, say_choice(summary), " ",
+                              summary->assessment->unused_prices);
+    summary->budget = summary->assessment->budget == NULL ? NULL : say_budget(summary);
+    select_others(summary);
+}

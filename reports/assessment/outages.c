@@ -1,0 +1,200 @@
+/* Limits for outages and data loss in words: the verdict for each type of failure, what still
+ * misses, and what a change gains. */
+#include <math.h>
+#include <string.h>
+
+#include "reports/assessment/summary.h"
+#include "reports/weak_points/summary.h"
+
+enum { MOST_GAINS = 3 };
+
+static struct cs_weak_words weak_words(const struct cs_document *words)
+{
+    return (struct cs_weak_words){words->arena, words->cover->language};
+}
+
+const char *cs_say_worst(const struct cs_document *words, const struct cs_goal *goal,
+                         const struct cs_single_standing *standing)
+{
+    static const enum cs_fixed_text ends[CS_RECOVERIES] = {
+        CS_T_WEAK_AT_LEAST, CS_T_WEAK_UNTIL_MANUAL, CS_T_WEAK_UNTIL_REPAIR, CS_T_WEAK_UNTIL_NONE};
+    const struct cs_weak_words weak = weak_words(words);
+    if (goal->types == 0 && standing->lasts) {
+        return cs_doc_fixed(words, CS_T_ASSESS_UNLIMITED);
+    }
+    if (standing->value == 0) {
+        return cs_doc_fixed(words, CS_T_FRONT_NO_DOWNTIME);
+    }
+    const char *span = cs_weak_span(&weak, standing->value);
+    return standing->lasts ? CS_SAID(words, ends[standing->recovery], {"span", span}) : span;
+}
+
+/* Adds how often the limit is missed, if that is known. */
+static const char *with_frequency(const struct cs_document *words, const char *worst,
+                                  const struct cs_single_standing *standing)
+{
+    double rate = standing->misses;
+    const char *frequency =
+        rate > 0 ? CS_SAID(words, rate < 1 ? CS_T_FRONT_ONCE_IN_YEARS : CS_T_FRONT_TIMES_A_YEAR,
+                           {"count", cs_say_count(words->arena, rate < 1 ? 1 / rate : rate)})
+                 : NULL;
+    return standing->misses > 0
+               ? CS_SAID(words, CS_T_ASSESS_HOW_OFTEN, {"worst", worst}, {"frequency", frequency})
+               : worst;
+}
+
+static const char *say_outcome(const struct cs_document *words, const struct cs_goal *goal,
+                               const struct cs_single_standing *standing)
+{
+    return standing->value == 0 && goal->types != 0
+               ? cs_doc_fixed(words, CS_T_ASSESS_NO_OUTAGE)
+               : with_frequency(words, cs_say_worst(words, goal, standing), standing);
+}
+
+/* The types in the order of tables: what is miscellaneous comes last. */
+static enum cs_failure_type type_at(int place)
+{
+    return (enum cs_failure_type)((place + 1) % CS_AFTER_TYPES);
+}
+
+void cs_select_types(const struct cs_document *words, struct cs_goal_row *row)
+{
+    row->types = CS_NEW_ARRAY(words->arena, struct cs_type_row, CS_AFTER_TYPES);
+    for (int i = 0; row->goal->types != 0 && i < CS_AFTER_TYPES; i++) {
+        struct cs_type_row type = {.type = type_at(i)};
+        bool exists = false;
+        for (int side = 0; side < CS_BOTH; side++) {
+            const struct cs_single_standing *it = &row->standings[side]->after[type.type];
+            exists = exists || it->result != CS_TARGET_NONE;
+            type.has_outage = type.has_outage || it->value > 0 || it->result == CS_TARGET_NONE;
+            type.texts[side] = cs_say_result(words, it->result, say_outcome(words, row->goal, it));
+        }
+        row->types[row->n_types] = type;
+        row->n_types += exists;
+    }
+}
+
+/* "a storage or site failure" */
+static const char *say_types(const struct cs_document *words, unsigned types)
+{
+    const char *names[CS_AFTER_TYPES];
+    size_t count = 0;
+    if (types == 1U << CS_AFTER_MAINTENANCE) {
+        return cs_failure_types[CS_AFTER_MAINTENANCE].title;
+    }
+    for (int i = 0; i < CS_AFTER_TYPES; i++) {
+        enum cs_failure_type type = type_at(i);
+        if ((types >> type & 1) != 0) {
+            names[count++] = type == CS_AFTER_OTHER  ? cs_doc_fixed(words, CS_T_ASSESS_OTHER_TYPE)
+                             : type == CS_AFTER_NODE ? cs_doc_fixed(words, CS_T_ASSESS_SERVER_TYPE)
+                                                     : cs_failure_types[type].wire;
+        }
+    }
+    return CS_SAID(words, CS_T_ASSESS_A_FAILURE,
+                   {"types", cs_say_series(words, names, count, CS_T_ASSESS_OR)});
+}
+
+/* It names the fewer. Types that never interrupt the subject are no news by themselves. */
+const char *cs_say_exception(const struct cs_document *words, const struct cs_goal_row *row,
+                             int side)
+{
+    unsigned met = 0, missed = 0;
+    int balance = 0;
+    for (const struct cs_type_row *it = row->types; it < row->types + row->n_types; it++) {
+        enum cs_target_result result = row->standings[side]->after[it->type].result;
+        met |= result == CS_TARGET_MET && it->has_outage ? 1U << it->type : 0;
+        missed |= result == CS_TARGET_MISSED ? 1U << it->type : 0;
+        balance += (result == CS_TARGET_MET) - (result == CS_TARGET_MISSED);
+    }
+    return missed == 0 || met == 0
+               ? NULL
+               : CS_SAID(words, balance >= 0 ? CS_T_ASSESS_EXCEPT_AFTER : CS_T_ASSESS_ONLY_AFTER,
+                         {"failure", say_types(words, balance >= 0 ? missed : met)});
+}
+
+const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
+                             const struct cs_goal_row *row, int side)
+{
+    const struct cs_single_standing *all = &row->standings[side]->all;
+    const struct cs_document *words = summary->words;
+    const struct cs_weak_words weak = weak_words(words);
+    const char *failures = CS_SAID(
+        words, all->n_missed_by == 1 ? CS_T_ASSESS_FAILURE_ONE : CS_T_ASSESS_FAILURES_SUCH,
+        {"count", cs_doc_number(words, all->n_missed_by)},
+        {"title",
+         cs_say_failure(summary->designs[side]->points, row->standings[side]->missed_by[0])});
+    const char *extent = all->lasts || all->value <= row->goal->allowed
+                             ? row->values[side]
+                             : CS_SAID(
+                                   words, CS_T_ASSESS_MISSED_BY,
+                                   {"span", cs_weak_span(&weak, all->value - row->goal->allowed)});
+    bool is_later = side == CS_AFTER && summary->assessment->n_steps > 0;
+    return cs_doc_sentence(
+        words, CS_SAID(words, is_later ? CS_T_ASSESS_STILL_MISSED_OF : CS_T_ASSESS_MISSED_AFTER,
+                       {"name", row->in_text}, {"target", cs_say_goal(words, row->goal)},
+                       {"failures", failures}, {"extent", with_frequency(words, extent, all)}));
+}
+
+/* ---- Gains ---- */
+
+static bool differ(double one, double other)
+{
+    enum { NOTABLE_PART = 10 };
+    return fabs(one - other) * NOTABLE_PART > fmax(one, other);
+}
+
+/* NULL: the limit is met in both, or missed about alike. */
+static const char *say_gain(const struct cs_assessment_summary *summary, const struct cs_goal *goal,
+                            enum cs_failure_type type, const struct cs_single_standing *from,
+                            const struct cs_single_standing *to)
+{
+    const struct cs_document *words = summary->words;
+    const struct cs_single_standing *const both[CS_BOTH] = {from, to};
+    bool is_notable = from->result != to->result || from->lasts != to->lasts ||
+                      (!to->lasts && differ((double)from->value, (double)to->value)) ||
+                      differ(from->misses, to->misses);
+    bool by_count = !is_notable && from->n_missed_by > to->n_missed_by && from->misses == 0;
+    if ((!is_notable && !by_count) || (from->result == to->result && to->n_missed_by == 0) ||
+        (from->result == CS_TARGET_NONE && to->result == CS_TARGET_MET)) {
+        return NULL;
+    }
+    const char *texts[CS_BOTH];
+    for (int side = 0; side < CS_BOTH; side++) {
+        texts[side] = by_count ? CS_SAID(words, CS_T_ASSESS_MISSING_COUNT,
+                                         {"count", cs_doc_number(words, both[side]->n_missed_by)})
+                      : both[side]->result == CS_TARGET_UNDECIDED
+                          ? cs_doc_fixed(words, CS_T_ASSESS_NOT_KNOWN)
+                          : say_outcome(words, goal, both[side]);
+    }
+    return cs_doc_sentence(
+        words, CS_SAID(words, goal->types == 0 ? CS_T_ASSESS_GAIN_OF : CS_T_ASSESS_GAIN_AFTER,
+                       {"name", summary->subjects[goal->subject].in_text},
+                       {"failure", say_types(words, 1U << type)}, {"before", texts[CS_BEFORE]},
+                       {"after", texts[CS_AFTER]}));
+}
+
+/* Verdicts that change come first. */
+const char *cs_say_single_gains(const struct cs_assessment_summary *summary,
+                                const struct cs_combination *from, const struct cs_combination *to)
+{
+    const struct cs_assessment *assessment = summary->assessment;
+    const char *text = NULL;
+    size_t count = 0;
+    for (int pass = 0; pass < 2; pass++) {
+        for (size_t i = 0; i < assessment->n_goals * CS_AFTER_TYPES && count < MOST_GAINS; i++) {
+            size_t g = i / CS_AFTER_TYPES;
+            const struct cs_goal *goal = &assessment->goals[g];
+            enum cs_failure_type type = type_at((int)(i % CS_AFTER_TYPES));
+            const struct cs_single_standing *before = &from->standings[g].after[type];
+            const struct cs_single_standing *after = &to->standings[g].after[type];
+            const char *gain = (before->result == after->result) == (pass > 0)
+                                   ? say_gain(summary, goal, type, before, after)
+                                   : NULL;
+            if (gain != NULL && (text == NULL || strstr(text, gain) == NULL)) {
+                text = cs_join(summary->words, text, " ", gain);
+                count++;
+            }
+        }
+    }
+    return text;
+}

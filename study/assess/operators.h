@@ -1,0 +1,13 @@
+/* study/assess/operators.h: whether the answer depends on where the operators sit. */
+#ifndef CS_STUDY_ASSESS_OPERATORS_H
+#define CS_STUDY_ASSESS_OPERATORS_H
+
+#include "study/assess/evaluation.h"
+
+/* If the nodes are in several rooms or sites and the operators' computer is in none, tries it in
+ * each, and sets `operators` of an assessment that has its steps. False: the user interrupted it.
+ */
+CS_MUST_USE bool cs_operators_try(const struct cs_evaluator *evaluator,
+                                  const struct cs_space *space, struct cs_assessment *assessment);
+
+#endif

@@ -1,0 +1,137 @@
+/* Measures progress towards targets that are missed. */
+#include "study/assess/progress.h"
+
+/* A gain below a tenth of what is left is negligible, as for recommendations (cs_is_notable). */
+enum { NOTABLE_PART = 10 };
+
+/* The goals of one target: from `first` to before `end`. */
+struct span {
+    size_t first, end;
+};
+
+static struct span target_of(const struct cs_space *space, size_t goal)
+{
+    const struct cs_goal_terms *terms = space->problem.terms;
+    struct span span = {goal, goal + 1};
+    while (span.first > 0 && terms[span.first - 1].target == terms[goal].target) {
+        span.first--;
+    }
+    while (span.end < space->problem.n_goals && terms[span.end].target == terms[goal].target) {
+        span.end++;
+    }
+    return span;
+}
+
+static bool misses(const struct cs_space *space, const double *values, size_t goal)
+{
+    return values[goal] > space->problem.limits[goal];
+}
+
+bool cs_meets_target_of(const struct cs_space *space, const double *values, size_t goal)
+{
+    const struct span span = target_of(space, goal);
+    for (size_t g = span.first; g < span.end; g++) {
+        if (misses(space, values, g)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The mean of what is left of each goal that was missed at first. A goal that is small beside the
+ * others of its target, or that was met, counts as a tenth of their sum. */
+static double shortfall_of(const struct cs_space *space, const double *values, struct span span)
+{
+    const double *original = space->points[0]->values;
+    double whole = 0.0;
+    double sum = 0.0;
+    size_t count = 0;
+    for (size_t g = span.first; g < span.end; g++) {
+        whole += original[g];
+        count += misses(space, original, g);
+    }
+    for (size_t g = span.first; g < span.end; g++) {
+        double scale = original[g] > whole / NOTABLE_PART ? original[g] : whole / NOTABLE_PART;
+        if (misses(space, values, g)) {
+            sum += (values[g] - space->problem.limits[g]) /
+                   (scale + space->problem.terms[g].least_gain + 1.0);
+        }
+    }
+    return sum / (double)(count > 0 ? count : 1);
+}
+
+struct cs_progress cs_progress_of(const struct cs_space *space, const double *values)
+{
+    struct cs_progress progress = {0, 0.0};
+    for (size_t g = 0; g < space->problem.n_goals; g = target_of(space, g).end) {
+        progress.missed += !cs_meets_target_of(space, values, g);
+        progress.shortfall += shortfall_of(space, values, target_of(space, g));
+    }
+    return progress;
+}
+
+bool cs_is_further(struct cs_progress one, struct cs_progress other, double margin)
+{
+    return one.missed != other.missed ? one.missed < other.missed
+                                      : one.shortfall + margin < other.shortfall;
+}
+
+struct cs_point *cs_furthest_point(const struct cs_space *space, int64_t cents)
+{
+    struct cs_point *best = space->points[0];
+    struct cs_progress most = cs_progress_of(space, best->values);
+    for (size_t i = 1; i < space->count; i++) {
+        const struct cs_progress own = cs_progress_of(space, space->points[i]->values);
+        if (cs_space_cents(space, space->points[i]->set) <= cents &&
+            cs_is_further(own, most, 0.0)) {
+            best = space->points[i];
+            most = own;
+        }
+    }
+    return best;
+}
+
+double cs_negligible_gain(const struct cs_space *space, size_t goal, double value, bool is_free)
+{
+    const struct cs_goal_terms *terms = &space->problem.terms[goal];
+    double gain = is_free ? 0.0 : terms->least_share * space->points[0]->values[goal];
+    gain = terms->least_gain > gain ? terms->least_gain : gain;
+    return value / NOTABLE_PART > gain ? value / NOTABLE_PART : gain;
+}
+
+bool cs_has_advantage(const struct cs_space *space, const struct cs_point *one,
+                      const struct cs_point *other, bool is_free)
+{
+    for (size_t g = 0; g < space->problem.n_goals; g++) {
+        double value = other->values[g];
+        if (misses(space, other->values, g) &&
+            ((is_free ? !misses(space, one->values, g)
+                      : cs_meets_target_of(space, one->values, g)) ||
+             value - one->values[g] > cs_negligible_gain(space, g, value, is_free))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool cs_may_help(const struct cs_space *space, const struct cs_point *point, size_t upgrade)
+{
+    for (size_t g = 0; g < space->problem.n_goals; g++) {
+        double value = point->values[g];
+        if (misses(space, point->values, g) &&
+            cs_is_clearly_less(value - space->effects[g].of[upgrade].gain, value)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool cs_may_hinder(const struct cs_space *space, const struct cs_point *point, size_t upgrade)
+{
+    for (size_t g = 0; g < space->problem.n_goals; g++) {
+        if (misses(space, point->values, g) && space->effects[g].of[upgrade].harms) {
+            return true;
+        }
+    }
+    return false;
+}

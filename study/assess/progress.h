@@ -1,0 +1,37 @@
+/* study/assess/progress.h: how close the values of a set come to the goals of a space, and which
+ * gains are worth an upgrade. The space has the point of the empty set. */
+#ifndef CS_STUDY_ASSESS_PROGRESS_H
+#define CS_STUDY_ASSESS_PROGRESS_H
+
+#include "study/assess/space.h"
+
+struct cs_progress {
+    size_t missed;    /* targets */
+    double shortfall; /* what is missing; about 1 for a target that is as far away as at first */
+};
+
+/* `values` are by goal. */
+struct cs_progress cs_progress_of(const struct cs_space *space, const double *values);
+
+/* Whether `one` misses fewer targets or, with as many, lacks more than `margin` less. */
+bool cs_is_further(struct cs_progress one, struct cs_progress other, double margin);
+
+/* Of the evaluated points that cost at most `cents`. */
+struct cs_point *cs_furthest_point(const struct cs_space *space, int64_t cents);
+
+/* Whether the values meet all goals of the target that this goal is part of. */
+bool cs_meets_target_of(const struct cs_space *space, const double *values, size_t goal);
+
+/* The greatest gain from `value` that is not worth a purchase or, if `is_free`, a setting. */
+double cs_negligible_gain(const struct cs_space *space, size_t goal, double value, bool is_free);
+
+/* Whether `one` is notably better than `other` for any target that `other` misses: it meets it, or
+ * its gain is not negligible. If that `is_free`, meeting one more of its goals will do. */
+bool cs_has_advantage(const struct cs_space *space, const struct cs_point *one,
+                      const struct cs_point *other, bool is_free);
+
+/* Whether the upgrade was seen to help, or to harm, a goal that the point misses. */
+bool cs_may_help(const struct cs_space *space, const struct cs_point *point, size_t upgrade);
+bool cs_may_hinder(const struct cs_space *space, const struct cs_point *point, size_t upgrade);
+
+#endif
