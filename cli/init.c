@@ -385,6 +385,9 @@ static const struct cs_option options[] = {
     {"witness-in", "PLACE",
      "site, room or rack of the file share and of the mirror's witness: A, B, or C, a third place "
      "(default: C)"},
+    {"control-room", "PLACES",
+     "site, room or rack of the operators: A, B, C, or several such as A,B (default: none, so they "
+     "reach all)"},
     {"hosts", "N", "the nodes are virtual machines on 1 to 64 hosts (default: 0, physical nodes)"},
     {"hypervisor", "PRODUCT", "vsphere or hyper-v (default: vsphere)"},
     {"hypervisor-ha", NULL,

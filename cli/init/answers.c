@@ -211,7 +211,9 @@ static const char *misfit(const struct cs_first *first)
                : first->failover_recorders > first->recorders
                    ? "each failover recording server replaces one recording server: increase "
                      "--recording-servers"
-               : first->recorders + first->failover_recorders + first->pool > CS_FIRST_RECORDERS
+               : first->recorders + first->failover_recorders + first->pool +
+                           cs_first_more_workstations(first) >
+                       CS_FIRST_RECORDERS
                    ? "a design has room for 250 recording servers and failover recording servers "
                      "together: choose fewer"
                    : NULL;
@@ -243,9 +245,8 @@ static void complete(struct cs_first *first)
     }
 }
 
-/* Makes `tried` the choice, if its parts fit together and each has a name of its own. */
-static const char *adopt(struct cs_arena *arena, struct cs_first *first,
-                         const struct cs_first *tried)
+const char *cs_first_adopt(struct cs_arena *arena, struct cs_first *first,
+                           const struct cs_first *tried)
 {
     const char *wrong = misfit(tried);
     for (int i = -1; wrong == NULL && i < tried->n_nodes; i++) {
@@ -268,7 +269,7 @@ static const char *take_roles(struct cs_arena *arena, struct cs_first *first, co
     struct cs_first tried = *first;
     const char *wrong = cs_first_choose(arena, roles, CS_LEN(roles), answer, &tried.roles);
     complete(&tried);
-    return wrong != NULL ? wrong : adopt(arena, first, &tried);
+    return wrong != NULL ? wrong : cs_first_adopt(arena, first, &tried);
 }
 
 /* The dialogue asks for them when it knows the roles. */
@@ -283,7 +284,7 @@ static const char *take_recorders_later(struct cs_arena *arena, struct cs_first 
     if (wrong != NULL || tried.recorders == first->recorders) {
         return wrong;
     }
-    return adopt(arena, first, &tried);
+    return cs_first_adopt(arena, first, &tried);
 }
 
 static const char *take_pool(struct cs_arena *arena, struct cs_first *first, const char *answer)
@@ -294,7 +295,7 @@ static const char *take_pool(struct cs_arena *arena, struct cs_first *first, con
     if (wrong == NULL && tried.pool > 0 && tried.recorders == 0) {
         return "a pool requires a recording server: choose --template xprotect with at least one";
     }
-    return wrong != NULL ? wrong : adopt(arena, first, &tried);
+    return wrong != NULL ? wrong : cs_first_adopt(arena, first, &tried);
 }
 
 static const char *take_sql_version(struct cs_arena *arena, struct cs_first *first,
@@ -529,6 +530,11 @@ static bool may_place_witness(const struct cs_first *first)
     return first->places > 1 && (first->witness == CS_FIRST_FILE_SHARE || first->mirror);
 }
 
+static bool may_place_operators(const struct cs_first *first)
+{
+    return first->places > 1 && first->roles == CS_FIRST_XPROTECT;
+}
+
 /* A disk is in one of the two places, or fails with their mirror. */
 static const char *usual_witness(const struct cs_first *first)
 {
@@ -605,6 +611,8 @@ const struct cs_question cs_questions[CS_QUESTIONS] = {
     {"no-mirror", .take = cs_first_take_no_mirror},
     {"witness-in", "Place of the witnesses: A, B, or C for a third place", NULL,
      cs_first_take_witness_in, may_place_witness, usual_witness_place},
+    {"control-room", "Place of the control room: A, B, C, several such as A,B, or none", "none",
+     cs_first_take_control_rooms, .is_asked = may_place_operators},
     {"switches", "Switches of each network, or 0 to leave them out", "0", cs_first_take_switches,
      .is_asked = is_detailed},
     {"routes", "Independent routes between the sites or rooms: 1 or 2", "1", cs_first_take_routes,

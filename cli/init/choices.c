@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scenarios/reader/reader.h"
+#include "sim/base/spelling.h"
 
 /* ---- Kinds of answers ---- */
 
@@ -144,26 +145,62 @@ const char *cs_first_take_no_mirror(struct cs_arena *arena, struct cs_first *fir
 }
 
 /* "b", or as the design spells it: "Room B". */
+static const char *take_place(struct cs_arena *arena, const struct cs_first *first,
+                              const char *answer, int *place)
+{
+    static const char *const letters[] = {"A", "B", "C"};
+    const char *type = cs_domain_type_name((enum cs_domain_type)first->place_type);
+    for (int i = 0; i < (int)CS_LEN(letters); i++) {
+        const char *name = cs_arena_printf(arena, "%s %s", type, letters[i]);
+        if (cs_compare_names(answer, letters[i]) == 0 || cs_compare_names(answer, name) == 0) {
+            *place = i;
+            return NULL;
+        }
+    }
+    return cs_first_choose(arena, letters, CS_LEN(letters), answer, place);
+}
+
+static const char one_place[] = "the design has one place: add --rooms 2 or --sites 2";
+
 const char *cs_first_take_witness_in(struct cs_arena *arena, struct cs_first *first,
                                      const char *answer)
 {
-    static const char *const letters[] = {"A", "B", "C"};
     if (first->places == 1) {
-        return "the design has one place: add --rooms 2 or --sites 2";
+        return one_place;
     }
     if (first->witness != CS_FIRST_FILE_SHARE && !first->mirror) {
         return "only a file share and the witness of a mirror have a place: choose --witness "
                "file-share";
     }
-    const char *type = cs_domain_type_name((enum cs_domain_type)first->place_type);
-    for (int i = 0; i < (int)CS_LEN(letters); i++) {
-        const char *name = cs_arena_printf(arena, "%s %s", type, letters[i]);
-        if (cs_compare_names(answer, letters[i]) == 0 || cs_compare_names(answer, name) == 0) {
-            first->witness_in = i;
-            return NULL;
-        }
+    return take_place(arena, first, answer, &first->witness_in);
+}
+
+/* "A", "A,B" or "none". */
+const char *cs_first_take_control_rooms(struct cs_arena *arena, struct cs_first *first,
+                                        const char *answer)
+{
+    first->control_rooms = 0;
+    if (strcmp(answer, "none") == 0) {
+        return NULL;
     }
-    return cs_first_choose(arena, letters, CS_LEN(letters), answer, &first->witness_in);
+    if (first->roles != CS_FIRST_XPROTECT) {
+        return "only XProtect has operators: choose --template xprotect";
+    }
+    if (first->places == 1) {
+        return one_place;
+    }
+    struct cs_first tried = *first;
+    for (const char *at = answer; at != NULL; at = strchr(at, ',') ? strchr(at, ',') + 1 : NULL) {
+        char *word = cs_arena_printf(arena, "%.*s", (int)strcspn(at, ","), at);
+        int place = 0;
+        cs_spelling_fold(word); /* "A, B" */
+        const char *wrong = take_place(arena, first, word, &place);
+        if (wrong != NULL) {
+            return wrong;
+        }
+        tried.control_rooms |= 1U << place;
+    }
+    return cs_first_adopt(arena, first, &tried);
 }
 
 const char *cs_first_take_switches(struct cs_arena *arena, struct cs_first *first,

@@ -15,10 +15,16 @@ const char *cs_first_count(struct cs_arena *arena, int least, int most, const ch
 /* "yes", "no", or "" for an option that is given. */
 const char *cs_first_yes(struct cs_arena *arena, const char *wanted, bool *yes);
 
+/* Makes `tried` the choice, if its parts fit together and each has a name of its own (answers.c).
+ */
+const char *cs_first_adopt(struct cs_arena *arena, struct cs_first *first,
+                           const struct cs_first *tried);
+
 /* The answers about infrastructure: choices.c. */
 cs_first_take cs_first_take_detailed, cs_first_take_sites, cs_first_take_rooms, cs_first_take_racks,
     cs_first_take_hosts, cs_first_take_hypervisor, cs_first_take_hypervisor_ha,
     cs_first_take_mirror, cs_first_take_no_mirror, cs_first_take_witness_in, cs_first_take_switches,
-    cs_first_take_routes, cs_first_take_cameras, cs_first_take_monitoring;
+    cs_first_take_routes, cs_first_take_control_rooms, cs_first_take_cameras,
+    cs_first_take_monitoring;
 
 #endif

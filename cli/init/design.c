@@ -159,9 +159,11 @@ enum {
     ISCSI = 40,
     ISCSI_2 = 50,
     CAMERAS = 60,
-    PUBLIC_C = 70
+    PUBLIC_C = 70,
+    PUBLIC_D = 80
 };
 enum { NODES = 11, CLUSTER = 50, SQL1, FILES1 = 59, BACKUP1, REC1, OPS1, ADM1, MOB1, MORE_NODES };
+enum { OPS2 = 5 }; /* and the next */
 enum { RECORDERS = 100, FAILOVER_RECORDERS = 200, LAST = 254 };
 
 static const char *address(char text[32], int subnet, int last)
@@ -185,33 +187,47 @@ static int address_of_recorder(int number)
 
 const char *cs_first_public(const struct cs_first *first, int site)
 {
-    static const char *const names[] = {"Public A", "Public B", "Public C"};
+    static const char *const names[] = {"Public A", "Public B", "Public C", "Public D"};
     return first->sites == 1 ? "Public" : names[site];
 }
 
 static int subnet_of_site(int site)
 {
-    return site == CS_FIRST_A ? PUBLIC : site == CS_FIRST_B ? PUBLIC_B : PUBLIC_C;
-}
-
-/* The subnet of what is in a place, or in none. */
-static int site_for(const struct cs_first *first, int place)
-{
-    return first->sites == 1 ? 0 : place == CS_FIRST_NOWHERE ? CS_FIRST_C : place;
+    static const int subnets[] = {PUBLIC, PUBLIC_B, PUBLIC_C, PUBLIC_D};
+    return subnets[site];
 }
 
 static int site_of_witness(const struct cs_first *first)
 {
-    return site_for(first, first->witness == CS_FIRST_CLOUD ? CS_FIRST_NOWHERE : first->witness_in);
+    return first->sites == 1                  ? 0
+           : first->witness == CS_FIRST_CLOUD ? CS_FIRST_C
+                                              : first->witness_in;
 }
 
-/* Witness and clients have a third subnet, so that they depend on neither site. */
+static bool has_witness_subnet(const struct cs_first *first)
+{
+    return (first->witness == CS_FIRST_FILE_SHARE || first->witness == CS_FIRST_CLOUD) &&
+           site_of_witness(first) == CS_FIRST_C;
+}
+
+/* The subnet of what is in a place. Clients in none get the next free one, so that they depend
+ * neither on a site nor on the network of the witness. */
+static int site_for(const struct cs_first *first, int place)
+{
+    return first->sites == 1           ? 0
+           : place != CS_FIRST_NOWHERE ? place
+                                       : CS_FIRST_C + has_witness_subnet(first);
+}
+
 static int count_public(const struct cs_first *first)
 {
-    bool is_remote = first->witness == CS_FIRST_FILE_SHARE || first->witness == CS_FIRST_CLOUD;
-    bool has_third = first->roles == CS_FIRST_XPROTECT ||
-                     (is_remote && site_of_witness(first) == CS_FIRST_C);
-    return first->sites + (first->sites > 1 && has_third);
+    if (first->sites == 1) {
+        return 1;
+    }
+    if (first->roles == CS_FIRST_XPROTECT && first->control_rooms == 0) {
+        return site_for(first, CS_FIRST_NOWHERE) + 1;
+    }
+    return first->sites + (has_witness_subnet(first) || cs_first_has_operators(first, CS_FIRST_C));
 }
 
 /* ---- Computers outside the cluster ---- */
@@ -226,7 +242,7 @@ struct computer {
     int place; /* enum cs_first_place */
 };
 
-enum { COMPUTERS = CS_FIRST_RECORDERS + CS_FIRST_FAILOVER_RECORDERS + 6 };
+enum { COMPUTERS = CS_FIRST_RECORDERS + CS_FIRST_FAILOVER_RECORDERS + 8 };
 
 /* Each failover recording server is in the other place than the recording server with its number.
  * Returns how many computers it has set. */
@@ -252,6 +268,23 @@ static int list_recorders(const struct cs_first *first, struct computer *list)
     return n;
 }
 
+/* One for each control room, and the administrators' in the first. Returns how many. */
+static int list_workstations(const struct cs_first *first, struct computer *list)
+{
+    int n = 0;
+    for (int place = CS_FIRST_NOWHERE; place <= CS_FIRST_C; place++) {
+        if (place == CS_FIRST_NOWHERE ? first->control_rooms == 0
+                                      : cs_first_has_operators(first, place)) {
+            list[n] = (struct computer){"", "Control room", n == 0 ? OPS1 : OPS2 + n - 1, place};
+            (void)snprintf(list[n].name, sizeof list[n].name, "OPS%d", n + 1);
+            n++;
+        }
+    }
+    CS_ASSERT(n > 0);
+    list[n] = (struct computer){"ADM1", "Administration", ADM1, list[0].place};
+    return n + 1;
+}
+
 /* Sets the computers, without a single server; returns how many. */
 static int list_computers(const struct cs_first *first, struct computer list[COMPUTERS])
 {
@@ -273,9 +306,7 @@ static int list_computers(const struct cs_first *first, struct computer list[COM
     if (first->mobile) {
         list[n++] = (struct computer){"MOB1", "Mobile server", MOB1, CS_FIRST_A};
     }
-    list[n++] = (struct computer){"OPS1", "Control room", OPS1, CS_FIRST_NOWHERE};
-    list[n++] = (struct computer){"ADM1", "Administration", ADM1, CS_FIRST_NOWHERE};
-    return n;
+    return n + list_workstations(first, list + n);
 }
 
 static const char *sql_computer(const struct cs_first *first)
@@ -398,7 +429,7 @@ static void put_network(const struct cs_first *first, const char *name, int role
     bool public = role == 3;
     bool many = first->failover_recorders + first->pool > LAST - FAILOVER_RECORDERS ||
                 address_of_recorder(first->recorders) > LAST;
-    bool wide = public && site != CS_FIRST_C && many;
+    bool wide = public && site < CS_FIRST_C && many;
     cs_json_begin(out, NULL, "{");
     cs_json_text(out, "Name", name);
     cs_json_integer(out, "Role", role);
@@ -659,7 +690,10 @@ static void put_xprotect(const struct cs_first *first, struct cs_text *out)
     if (first->mobile) {
         put_component(first, "Mobile Server", "MOB1", NULL, out);
     }
-    put_component(first, "Smart Client", "OPS1", NULL, out);
+    for (int i = 0; i <= cs_first_more_workstations(first); i++) {
+        (void)snprintf(name, sizeof name, "OPS%d", i + 1);
+        put_component(first, "Smart Client", name, NULL, out);
+    }
     put_component(first, "Management Client", "ADM1", NULL, out);
     cs_text_puts(out, "],");
     put(first, xprotect_services, out);

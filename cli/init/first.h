@@ -45,13 +45,14 @@ struct cs_first {
     int storage;     /* enum cs_first_storage */
     int controllers; /* of the storage; 0: not described */
 
-    bool detailed;  /* the dialogue asks for the following too */
-    int places;     /* 1: not described */
-    int place_type; /* enum cs_domain_type */
-    int sites;      /* `places` if they are sites, else 1; each has a public subnet */
-    int witness_in; /* enum cs_first_place */
-    int hosts;      /* 0: the nodes are physical */
-    int hypervisor; /* enum cs_hypervisor_product */
+    bool detailed;          /* the dialogue asks for the following too */
+    int places;             /* 1: not described */
+    int place_type;         /* enum cs_domain_type */
+    int sites;              /* `places` if they are sites, else 1; each has a public subnet */
+    int witness_in;         /* enum cs_first_place */
+    unsigned control_rooms; /* a bit for each enum cs_first_place that has one; 0: in no place */
+    int hosts;              /* 0: the nodes are physical */
+    int hypervisor;         /* enum cs_hypervisor_product */
     bool hypervisor_ha, mirror;
     int routes;     /* of each link between sites or rooms: 1 or 2 */
     int switches;   /* of each network; 0: not described */
@@ -89,7 +90,7 @@ struct cs_question {
 };
 
 /* The questions, in the order in which they depend on one another; `kind` before them. */
-enum { CS_QUESTIONS = 32 };
+enum { CS_QUESTIONS = 33 };
 extern const struct cs_question cs_question_kind, cs_questions[CS_QUESTIONS];
 
 /* Sets everything to what nobody has asked for. */
@@ -107,6 +108,18 @@ const char *cs_first_answer(struct cs_arena *arena, const struct cs_question *qu
 static inline bool cs_first_is_single(const struct cs_first *first)
 {
     return first->n_nodes == 1;
+}
+
+static inline bool cs_first_has_operators(const struct cs_first *first, int place)
+{
+    return (first->control_rooms >> place & 1U) != 0;
+}
+
+/* Of operators, besides OPS1. */
+static inline int cs_first_more_workstations(const struct cs_first *first)
+{
+    int count = __builtin_popcount(first->control_rooms);
+    return count > 1 ? count - 1 : 0;
 }
 
 static inline bool cs_first_has_links(const struct cs_first *first)

@@ -57,9 +57,9 @@ void cs_first_put_node_domain(const struct cs_first *first, int node, struct cs_
 static int count_places(const struct cs_first *first)
 {
     bool has_witness = first->witness == CS_FIRST_FILE_SHARE || first->mirror;
-    return first->places == 1                               ? 0
-           : has_witness && first->witness_in == CS_FIRST_C ? 3
-                                                            : first->places;
+    bool has_third = (has_witness && first->witness_in == CS_FIRST_C) ||
+                     cs_first_has_operators(first, CS_FIRST_C);
+    return first->places == 1 ? 0 : has_third ? 3 : first->places;
 }
 
 void cs_first_put_domains(const struct cs_first *first, struct cs_text *out)
@@ -97,7 +97,7 @@ void cs_first_put_domains(const struct cs_first *first, struct cs_text *out)
 
 /* ---- The remedies ---- */
 
-/* The switches of subnet C are in no fault domain, as the clients that use it. */
+/* The switches of subnets C and D are in no fault domain, as what uses them may be. */
 void cs_first_put_switches(const struct cs_first *first, const char *network, int site,
                            struct cs_text *out)
 {
@@ -109,7 +109,7 @@ void cs_first_put_switches(const struct cs_first *first, const char *network, in
         cs_json_begin(out, NULL, "{");
         cs_text_printf(out, "\"Name\":\"%s SW%d\"", network, i + 1);
         cs_first_put_place(first, "FaultDomain",
-                           site == CS_FIRST_C         ? CS_FIRST_NOWHERE
+                           site >= CS_FIRST_C         ? CS_FIRST_NOWHERE
                            : site != CS_FIRST_NOWHERE ? site
                                                       : i % first->places,
                            out);

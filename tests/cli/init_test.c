@@ -541,13 +541,14 @@ Test(init, at_a_terminal_all_can_be_chosen)
 Test(init, at_a_terminal_rooms_and_hosts_can_be_chosen)
 {
     static const char *const answers[] = {
-        "\n",    "\n",  "2025\n",     "yes\n",     "\n",  "2\n",      "2\n",
-        "yes\n", "\n",  "xprotect\n", "40\n",      "8\n", "yes\n",    "no\n",
-        "B\n",   "2\n", "2\n",        "restart\n", "\n",  "d.json\n", NULL};
+        "\n",  "\n",         "2025\n",    "yes\n", "\n",       "2\n",  "2\n", "yes\n",
+        "\n",  "xprotect\n", "40\n",      "8\n",   "yes\n",    "no\n", "B\n", "A,B\n",
+        "2\n", "2\n",        "restart\n", "\n",    "d.json\n", NULL};
     expect_talk("design", answers, 0);
     expect("@ init design flags.json --windows 2025 --rooms 2 --hosts 2 --hypervisor-ha "
            "--template xprotect --recording-servers 40 --standby-pool 8 --camera-network "
-           "--no-mirror --witness-in B --switches 2 --routes 2 --monitoring restart && "
+           "--no-mirror --witness-in B --control-room A,B --switches 2 --routes 2 --monitoring "
+           "restart && "
            "r() { jq 'del(.Description)' $1; } && [ \"$(r d.json)\" = \"$(r flags.json)\" ] && "
            "c=$(jq -r '.Description | sub(\".*: clustersim \"; \"\")' d.json) && "
            "eval \"@ $c again.json\" && cmp again.json flags.json",
