@@ -5,6 +5,7 @@
 #include "cli/cli.h"
 #include "reports/campaigns/files.h"
 #include "reports/formats/format.h"
+#include "reports/formats/terminal.h"
 #include "reports/review/review_report.h"
 
 /* What the command line says of reports. */
@@ -55,12 +56,12 @@ CS_MUST_USE bool cs_review_wish_read(const struct cs_args *args, const char *opt
                                      struct cs_report_wish *wish, int *status);
 
 /* Makes every report of the wish, and writes them with the command's other results
- * (cs_outputs_write). `spread`, `advice` and `review` may be NULL. Returns `status`, or what is
- * worse. */
+ * (cs_outputs_write). Of `options` it takes the advice, the control rooms and the command.
+ * `spread` and `review` may be NULL. Returns `status`, or what is worse. */
 int cs_report_write(const struct cs_report_wish *wish, const struct cs_trace *trace,
                     const struct cs_judgement *judgement, const struct cs_spread *spread,
-                    const struct cs_advice_list *advice, const struct cs_design_review *review,
-                    const char *replay, int status);
+                    const struct cs_report_options *options, const struct cs_design_review *review,
+                    int status);
 
 /* The same of runs side by side, in documents. `labels`: what they are called; NULL for one alone.
  */

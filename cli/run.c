@@ -13,6 +13,7 @@
 #include "reports/document/spread.h"
 #include "reports/document/targets.h"
 #include "study/advice/advice.h"
+#include "study/control_room.h"
 #include "study/repeat.h"
 
 /* ---- Repetitions ---- */
@@ -133,6 +134,9 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
         strcmp(path, "-") != 0) {
         whole = advise(&run, judgement, &options.advice);
     }
+    if (whole && (prints_range(args) || cs_args_has(args, "report"))) {
+        options.control_rooms = cs_control_rooms_try(arena, run.scenario, run.options, trace);
+    }
     bool requires = cs_args_has(args, "require-targets");
     if (requires) {
         require_targets(judgement, spread);
@@ -142,8 +146,7 @@ static int run_one(const struct cs_args *args, struct cs_arena *arena, const cha
     const struct cs_design_review *review = wish->n_files == 0
                                                 ? NULL
                                                 : cs_review_for_run(arena, run.source);
-    done = cs_report_write(wish, trace, judgement, spread, options.advice, review, options.replay,
-                           done);
+    done = cs_report_write(wish, trace, judgement, spread, &options, review, done);
     bool unwritten = done == CS_EXIT_ENVIRONMENT && wish->n_files == 0;
     if (unwritten || cs_same_text(file, "-")) {
         return done;

@@ -129,13 +129,13 @@ struct cs_report cs_report_to_send(const struct cs_report *report)
 
 int cs_report_write(const struct cs_report_wish *wish, const struct cs_trace *trace,
                     const struct cs_judgement *judgement, const struct cs_spread *spread,
-                    const struct cs_advice_list *advice, const struct cs_design_review *review,
-                    const char *replay, int status)
+                    const struct cs_report_options *options, const struct cs_design_review *review,
+                    int status)
 {
     if (wish->n_files == 0) {
         return cs_outputs_write(status);
     }
-    struct cs_report report = cs_report_of_run(trace, &wish->cover, judgement, replay);
+    struct cs_report report = cs_report_of_run(trace, &wish->cover, judgement, options->replay);
     struct cs_report sent = cs_report_to_send(&report);
     struct cs_spread sent_spread;
     if (spread != NULL) {
@@ -144,8 +144,8 @@ int cs_report_write(const struct cs_report_wish *wish, const struct cs_trace *tr
         sent.spread = &sent_spread;
     }
     report.spread = spread;
-    report.advice = advice;
-    sent.advice = advice;
+    report.advice = sent.advice = options->advice;
+    report.control_rooms = sent.control_rooms = options->control_rooms;
     report.review = review;
     sent.review = review;
     const struct content content = {trace->arena, cs_run_result(&report), cs_run_result(&sent)};

@@ -27,6 +27,7 @@ struct cs_cover {
 };
 
 struct cs_advice_list;
+struct cs_control_rooms;
 struct cs_design_review;
 struct cs_spread;
 struct cs_spread_end;
@@ -46,6 +47,7 @@ struct cs_report {
     const struct cs_spread *spread; /* the same run with other draws; NULL: it was not repeated */
     const struct cs_advice_list *advice;   /* reports/document/advice.h; NULL: nothing was tried */
     const struct cs_design_review *review; /* reports/document/review.h; NULL: not reviewed */
+    const struct cs_control_rooms *control_rooms; /* reports/story/control_room.h; may be NULL */
     bool has_all; /* every record and every rule, also those that tell nothing new */
 };
 

@@ -187,6 +187,18 @@ void cs_spread_close(struct cs_spread *spread, size_t count)
     }
 }
 
+const struct cs_spread_time *cs_spread_longest(struct cs_arena *arena,
+                                               const struct cs_spread *spread,
+                                               const struct cs_spread_service *service)
+{
+    struct cs_spread_time *times = CS_COPY_ARRAY(arena, service->times, spread->count);
+    for (size_t i = 0; i < spread->count; i++) {
+        times[i].out = times[i].longest;
+    }
+    qsort(times, spread->count, sizeof *times, by_time);
+    return times;
+}
+
 size_t cs_spread_tail(const struct cs_spread *spread)
 {
     enum { ONE_OF = 20 };

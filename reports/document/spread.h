@@ -59,6 +59,11 @@ void cs_spread_take(struct cs_spread *spread, size_t number, const struct cs_rep
 /* Counts the first `count` runs, at least 2: the others were not made. */
 void cs_spread_close(struct cs_spread *spread, size_t count);
 
+/* The service's `times` in the arena, with the longest outage of each run as `out`, sorted. */
+const struct cs_spread_time *cs_spread_longest(struct cs_arena *arena,
+                                               const struct cs_spread *spread,
+                                               const struct cs_spread_service *service);
+
 /* So many of the shortest, and of the longest, runs are left out so that at least 90 of 100 are
  * left; 0 below 20 runs, which are too few to leave one out. */
 size_t cs_spread_tail(const struct cs_spread *spread);
@@ -79,5 +84,9 @@ const struct cs_spread_service *cs_spread_find(const struct cs_spread *spread, c
 
 /* The total outage of most runs, "1 min 30 s to 2 min 28 s"; of all of them when there are few. */
 const char *cs_doc_range(const struct cs_report *report, const struct cs_spread_service *service);
+
+/* The same of the longest single outage, which is what a target limits. */
+const char *cs_doc_longest_range(const struct cs_report *report,
+                                 const struct cs_spread_service *service);
 
 #endif

@@ -33,12 +33,13 @@ static const char *length_text(const struct cs_report *report, struct cs_spread_
     return cs_text_keep(story->arena, &span);
 }
 
-const char *cs_doc_range(const struct cs_report *report, const struct cs_spread_service *service)
+/* Of sorted times. */
+static const char *range_of(const struct cs_report *report, const struct cs_spread_time *times)
 {
     const struct cs_story *story = report->story;
     size_t tail = cs_spread_tail(report->spread);
-    const struct cs_spread_time from = service->times[tail];
-    const struct cs_spread_time to = service->times[report->spread->count - 1 - tail];
+    const struct cs_spread_time from = times[tail];
+    const struct cs_spread_time to = times[report->spread->count - 1 - tail];
     const char *texts[] = {length_text(report, from), length_text(report, to)};
     if (strcmp(texts[0], texts[1]) == 0) {
         return texts[0];
@@ -49,6 +50,17 @@ const char *cs_doc_range(const struct cs_report *report, const struct cs_spread_
     return CS_FILLED(story->arena, story->language,
                      from.out == 0 ? CS_T_FIRST_UP_TO : CS_T_FIRST_TO, {"from", texts[0]},
                      {"to", texts[1]});
+}
+
+const char *cs_doc_range(const struct cs_report *report, const struct cs_spread_service *service)
+{
+    return range_of(report, service->times);
+}
+
+const char *cs_doc_longest_range(const struct cs_report *report,
+                                 const struct cs_spread_service *service)
+{
+    return range_of(report, cs_spread_longest(report->story->arena, report->spread, service));
 }
 
 const struct cs_spread_service *cs_spread_find(const struct cs_spread *spread, const char *id)
@@ -115,7 +127,7 @@ static void begin_table(struct cs_document *document)
                                  {"count", count});
     const struct cs_column what = {cs_doc_fixed(document, CS_T_WHAT), CS_ALIGN_START, 1};
     const struct cs_column own = {cs_doc_fixed(document, CS_T_SPREAD_OWN), CS_ALIGN_END, 0};
-    const struct cs_column longest = {cs_doc_fixed(document, CS_T_LONGEST), CS_ALIGN_END, 0};
+    const struct cs_column longest = {cs_doc_fixed(document, CS_T_SPREAD_LONGEST), CS_ALIGN_END, 0};
     const struct cs_column many[] = {what,
                                      own,
                                      {cs_doc_fixed(document, CS_T_SPREAD_MEDIAN), CS_ALIGN_END, 0},

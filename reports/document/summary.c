@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "reports/document/summary_quorum.h"
+#include "reports/story/control_room.h"
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
+#include "reports/story/until.h"
 #include "sim/trace/failure_type.h"
 
 #define FILLED(report, text, ...)                                                                  \
@@ -113,31 +115,12 @@ bool cs_phase_is_measured(const struct cs_phase *phase)
 
 /* ---- How it ended ---- */
 
-/* Whether what was waited for has changed its state since, by itself or by somebody. */
-static bool is_over(const struct cs_story *story, size_t wait)
-{
-    const struct cs_record *records = story->trace->records;
-    for (size_t i = wait + 1; i < story->trace->count; i++) {
-        if (records[i].kind == CS_KIND_STATE &&
-            strcmp(records[i].subject, records[wait].subject) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* What is out in the end; and whether the cluster would try again what it has given up. */
 static const char *still_out_text(const struct cs_report *report, const char *names)
 {
-    const struct cs_story *story = report->story;
     const char *text = FILLED(report, CS_T_SUMMARY_STILL, {"names", names});
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *wait = &story->trace->records[i];
-        if (cs_story_is_retry(wait) && wait->value > story->horizon && !is_over(story, i)) {
-            return FILLED(report, CS_T_SUMMARY_RETRY, {"still", text});
-        }
-    }
-    return text;
+    return cs_retry_is_pending(report->story) ? FILLED(report, CS_T_SUMMARY_RETRY, {"still", text})
+                                              : text;
 }
 
 /* The repair or action that an outage waited for although it was the cluster's retry that ended it.
@@ -291,6 +274,13 @@ static const char *fate_of(const struct cs_summary *summary, size_t place)
         return FILLED(report, CS_T_HEAD_LATE,
                       {"name", cs_summary_name(report, &summary->services, served, count)},
                       {"span", cs_doc_span(report, last->from - summary->zero)});
+    }
+    const char *until = cs_outage_until(report->story, served, last);
+    if (until != NULL) { /* its length would only be that of the run */
+        const char *name = cs_summary_name(report, &summary->services, served, count);
+        bool for_all = service->rank == CS_SERVICE_LOG_IN && strcmp(name, served->told->name) == 0;
+        return FILLED(report, for_all ? CS_T_HEAD_LOG_IN_UNTIL : CS_T_HEAD_UNTIL, {"name", name},
+                      {"until", until});
     }
     const char *span = cs_doc_span(report, last->lasts ? last->to - last->from : served->total);
     size_t form = last->lasts ? 2 : served->n_outages > 1;
@@ -530,6 +520,7 @@ static const char *explanation_of(const struct cs_summary *summary)
     } else {
         say_standby(summary, &text);
     }
+    say(&text, summary->pool.delay);
     if (is_by_token(report->story, summary->outage)) {
         say(&text, fixed(report, CS_T_HEAD_TOKENS));
     }
@@ -603,9 +594,15 @@ static void find_statements(struct cs_summary *summary)
     const struct cs_notices *caveats = cs_caveats_find(report->story, report->outages);
     const struct cs_notices *risks = cs_risks_find(report->story, report->outages);
     summary->notices.list = CS_NEW_ARRAY(arena, struct cs_statement,
-                                         report->notices->count + caveats->count + 1);
+                                         report->notices->count + caveats->count + 2);
     summary->risks.list = CS_NEW_ARRAY(arena, struct cs_statement, risks->count + 1);
     add_notices(report, report->notices, "notice", &summary->notices);
+    const char *operators = cs_control_rooms_text(report->story, report->outages, report->judgement,
+                                                  report->control_rooms);
+    if (operators != NULL) {
+        summary->notices.list[summary->notices.count++] = (struct cs_statement){"caveat", operators,
+                                                                                0};
+    }
     add_notices(report, caveats, "caveat", &summary->notices);
     if (!report->story->is_real) { /* else the state at the end is unknown */
         add_notices(report, risks, "risk", &summary->risks);

@@ -28,6 +28,7 @@ struct cs_summary_row {
     const struct cs_target *target;         /* NULL: none */
     const struct cs_spread_service *spread; /* NULL: not repeated, or not of what the target is */
     size_t count;                           /* of the services that share it */
+    cs_time longest;                        /* single outage of any of them */
     bool differs;                           /* some of them had less downtime */
 };
 
@@ -51,6 +52,9 @@ struct cs_summary_services cs_summary_services(const struct cs_report *report);
 
 /* What a row came to in this run: its downtime, or what its target is about. */
 const char *cs_summary_figure(const struct cs_report *report, const struct cs_summary_row *row);
+
+/* The same with the longest single outage in place of the downtime. */
+const char *cs_summary_longest(const struct cs_report *report, const struct cs_summary_row *row);
 
 /* The name of so many services like `served`: "Log in", "Recording (16 of 40)". */
 const char *cs_summary_name(const struct cs_report *report,

@@ -8,26 +8,34 @@
 
 /* ---- Services and targets ---- */
 
-enum column { NAME, TARGET, FIGURE, LONGEST, RANGE, RESULT, COLUMNS };
+/* Targets limit single outages. With them, FIGURE and RANGE are those of the longest outage, and
+ * TOTAL adds the downtime; without, they are those of the downtime, and LONGEST adds that outage.
+ */
+enum column { NAME, TARGET, FIGURE, LONGEST, RANGE, TOTAL, RESULT, COLUMNS };
 
-static const char *cell_of(const struct cs_document *document, const struct cs_summary_row *row,
-                           enum column column)
+static const char *cell_of(const struct cs_document *document, const struct cs_summary *summary,
+                           const struct cs_summary_row *row, enum column column)
 {
     const struct cs_report *report = document->report;
     const struct cs_target *target = row->target;
+    bool is_judged = summary->services.targets->count > 0;
     switch (column) {
     case NAME:
         return row->name;
     case TARGET:
         return target == NULL ? "" : cs_target_limit(report, target);
     case FIGURE:
-        return cs_summary_figure(report, row);
+        return is_judged ? cs_summary_longest(report, row) : cs_summary_figure(report, row);
     case LONGEST:
-        return target != NULL
-                   ? (target->kind == CS_TARGET_DATA ? "" : cs_target_found(report, target))
-                   : cs_doc_span(report, row->served->longest);
+        return cs_doc_span(report, row->longest);
     case RANGE:
-        return row->spread == NULL ? "" : cs_doc_range(report, row->spread);
+        return row->spread == NULL ? ""
+               : is_judged         ? cs_doc_longest_range(report, row->spread)
+                                   : cs_doc_range(report, row->spread);
+    case TOTAL:
+        return row->served == NULL || (target != NULL && target->kind == CS_TARGET_DATA)
+                   ? ""
+                   : cs_doc_downtime(report, row->served);
     case RESULT:
     case COLUMNS:
         break;
@@ -47,12 +55,22 @@ static enum cs_ink ink_of(const struct cs_summary_row *row, enum column column)
     return column == RESULT && row->target != NULL ? inks[row->target->overall] : CS_INK_PLAIN;
 }
 
+static bool has_several_outages(const struct cs_summary_services *services)
+{
+    for (size_t i = 0; i < services->n_main; i++) {
+        if (services->rows[i].served != NULL && services->rows[i].served->n_outages > 1) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const char *title_of(const struct cs_document *document, const struct cs_summary *summary,
                             enum column column, bool is_page)
 {
-    static const enum cs_fixed_text titles[COLUMNS] = {CS_T_FIRST_SERVICE, CS_T_TARGET,
-                                                       CS_T_FIRST_OWN,     CS_T_LONGEST,
-                                                       CS_T_FIRST_RANGE,   CS_T_LEAD_RESULT};
+    static const enum cs_fixed_text titles[COLUMNS] = {
+        CS_T_FIRST_SERVICE, CS_T_TARGET,      CS_T_FIRST_OWN,  CS_T_LONGEST,
+        CS_T_FIRST_RANGE,   CS_T_FIRST_TOTAL, CS_T_LEAD_RESULT};
     const struct cs_spread *spread = document->report->spread;
     if (column == RANGE && spread != NULL && cs_spread_tail(spread) == 0) {
         return FILLED(document, CS_T_LEAD_RANGE_ALL,
@@ -60,6 +78,10 @@ static const char *title_of(const struct cs_document *document, const struct cs_
     }
     if (column == RANGE && is_page) {
         return cs_doc_fixed(document, CS_T_LEAD_RANGE);
+    }
+    if (column == FIGURE && summary->services.targets->count > 0 &&
+        has_several_outages(&summary->services)) {
+        return cs_doc_fixed(document, CS_T_FIRST_LONGEST);
     }
     bool of_roles = column == NAME && summary->services.kind == CS_SERVED_ROLE;
     return cs_doc_fixed(document, of_roles ? CS_T_FIRST_ROLE : titles[column]);
@@ -74,7 +96,8 @@ static unsigned width_of(const struct cs_document *document, const struct cs_sum
     for (enum column column = NAME; column < COLUMNS; column++) {
         unsigned widest = cs_paper_columns(title_of(document, summary, column, false));
         for (size_t i = 0; shown[column] && i < summary->services.n_main; i++) {
-            unsigned own = cs_paper_columns(cell_of(document, &summary->services.rows[i], column));
+            unsigned own = cs_paper_columns(
+                cell_of(document, summary, &summary->services.rows[i], column));
             widest = own > widest ? own : widest;
         }
         total += shown[column] ? widest + GAP : 0;
@@ -96,12 +119,14 @@ static void add_table(struct cs_document *document, const struct cs_summary *sum
 {
     const struct cs_summary_services *services = &summary->services;
     bool targets = services->targets->count > 0;
-    bool shown[COLUMNS] = {true, targets, true, false, document->report->spread != NULL, targets};
-    for (size_t i = 0; i < services->n_main; i++) { /* a target is for a single outage */
-        const struct cs_served *served = services->rows[i].served;
-        shown[LONGEST] = shown[LONGEST] ||
-                         ((targets || width == 0) && served != NULL && served->n_outages > 1);
-    }
+    bool several = has_several_outages(services);
+    bool shown[COLUMNS] = {[NAME] = true,
+                           [TARGET] = targets,
+                           [FIGURE] = true,
+                           [LONGEST] = several && !targets && width == 0,
+                           [RANGE] = document->report->spread != NULL,
+                           [TOTAL] = several && targets,
+                           [RESULT] = targets};
     if (targets && width > 0 && width_of(document, summary, shown) > width) {
         shown[RANGE] = false; /* the results say what the repetitions came to */
     }
@@ -119,7 +144,9 @@ static void add_table(struct cs_document *document, const struct cs_summary *sum
     cs_doc_table(document, NULL, columns, count);
     for (size_t i = 0; i < services->n_main; i++) {
         for (enum column column = NAME, place = 0; column < COLUMNS; column++) {
-            const char *text = shown[column] ? cell_of(document, &services->rows[i], column) : NULL;
+            const char *text = shown[column]
+                                   ? cell_of(document, summary, &services->rows[i], column)
+                                   : NULL;
             if (text == NULL) {
                 continue;
             }

@@ -110,6 +110,11 @@ const char *cs_summary_name(const struct cs_report *report,
     }
     const char *name = cs_story_name(
         cs_arena_text(report->story->arena, id, cs_service_family_length(id)));
+    if (total > 1 && count == 1 && served->told->container != NULL &&
+        cs_service_class_of(id) != CS_SERVICE_RECORDING) { /* one of several control rooms */
+        return FILLED(report, CS_T_FIRST_AT, {"name", name},
+                      {"machine", cs_machine_name_of(report->story, served->told->container)});
+    }
     /* "Recording (1 of 3)" above "Recording (2 of 3)" would read as the first and the second. */
     bool some_servers = count < total &&
                         cs_service_class_of(served->told->id) == CS_SERVICE_RECORDING;
@@ -163,6 +168,7 @@ static void add_row(const struct cs_report *report, struct cs_summary_services *
         struct cs_summary_row *row = &services->rows[i];
         if (shares_row(report, row, served, target)) {
             row->count++;
+            row->longest = served->longest > row->longest ? served->longest : row->longest;
             row->differs = row->differs || served->total != row->served->total;
             return;
         }
@@ -173,6 +179,7 @@ static void add_row(const struct cs_report *report, struct cs_summary_services *
         .served = served,
         .target = target,
         .spread = has_range ? cs_spread_find(report->spread, served->told->id) : NULL,
+        .longest = served == NULL ? 0 : served->longest,
         .count = 1};
 }
 
@@ -274,6 +281,20 @@ const char *cs_summary_figure(const struct cs_report *report, const struct cs_su
     }
     const char *text = cs_doc_downtime(report, row->served);
     return row->differs ? FILLED(report, CS_T_HEAD_UP_TO, {"span", text}) : text;
+}
+
+const char *cs_summary_longest(const struct cs_report *report, const struct cs_summary_row *row)
+{
+    const struct cs_target *target = row->target;
+    const struct cs_served *served = row->served;
+    if ((target != NULL && (served == NULL || !is_for_all_outages(target))) ||
+        (served->n_outages < 2 && row->longest == served->total)) {
+        return cs_summary_figure(report, row);
+    }
+    const char *span = cs_doc_span(report, row->longest);
+    return cs_doc_is_still_out(served) && cs_doc_longest(served)->lasts
+               ? FILLED(report, CS_T_FIRST_ONGOING, {"span", span})
+               : span;
 }
 
 /* ---- What has no line in the table ---- */

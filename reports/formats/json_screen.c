@@ -65,6 +65,14 @@ static void put_events(struct cs_text *out, const struct cs_summary *summary)
     cs_text_puts(out, "]");
 }
 
+static void put_longest(struct cs_text *out, const struct cs_report *report,
+                        const struct cs_summary_row *row)
+{
+    cs_json_text(out, "longest", cs_summary_longest(report, row));
+    cs_json_text(out, "longestRange",
+                 row->spread == NULL ? NULL : cs_doc_longest_range(report, row->spread));
+}
+
 static void put_rows(struct cs_text *out, const struct cs_summary *summary)
 {
     const struct cs_report *report = summary->report;
@@ -78,6 +86,7 @@ static void put_rows(struct cs_text *out, const struct cs_summary *summary)
         cs_json_integer(out, "count", (int64_t)row->count);
         cs_json_text(out, "thisRun", cs_summary_figure(report, row));
         cs_json_text(out, "range", row->spread == NULL ? NULL : cs_doc_range(report, row->spread));
+        put_longest(out, report, row);
         cs_json_text(out, "target",
                      row->target == NULL ? NULL : cs_target_limit(report, row->target));
         cs_json_text(out, "result",
@@ -154,6 +163,10 @@ static void put_table(struct cs_text *out, const struct cs_summary *summary)
         cs_json_text(out, "target", target == NULL ? NULL : cs_target_limit(report, target));
         cs_json_text(out, "thisRun", cs_doc_downtime(report, row->served));
         cs_json_text(out, "range", row->spread == NULL ? NULL : cs_doc_range(report, row->spread));
+        put_longest(out, report,
+                    &(struct cs_summary_row){.served = row->served,
+                                             .spread = row->spread,
+                                             .longest = row->served->longest});
         cs_json_text(out, "result", target == NULL ? NULL : cs_target_verdict(report, target));
         cs_json_text(out, "tone",
                      tone_name(bad                            ? CS_INK_BAD

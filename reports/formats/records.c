@@ -33,7 +33,8 @@ bool cs_format_json(const struct cs_report *report, const struct cs_report_tools
     const struct cs_report_options options = {.detail = CS_DETAIL_ALL,
                                               .replay = report->replay,
                                               .spread = report->spread,
-                                              .advice = report->advice};
+                                              .advice = report->advice,
+                                              .control_rooms = report->control_rooms};
     (void)tools;
     (void)why;
     cs_report_json(out, report->story, report->judgement, &options);

@@ -154,6 +154,7 @@ void cs_report_text(struct cs_paper *paper, const struct cs_story *story,
     struct cs_report report = cs_report_make(story, judgement, &cover, replay);
     report.spread = options->spread;
     report.advice = options->advice;
+    report.control_rooms = options->control_rooms;
     report.has_all = options->detail == CS_DETAIL_ALL;
     if (options->parts != 0) {
         for (size_t i = 0; i < CS_LEN(parts); i++) {

@@ -7,6 +7,7 @@
 #include "reports/story/story.h"
 
 struct cs_advice_list;
+struct cs_control_rooms;
 struct cs_spread;
 
 enum cs_detail {
@@ -31,6 +32,7 @@ struct cs_report_options {
     const char *more;   /* the command that prints the whole result; NULL: unknown */
     const struct cs_spread *spread; /* the same run with other draws; NULL: it was not repeated */
     const struct cs_advice_list *advice; /* reports/document/advice.h; NULL: nothing was tried */
+    const struct cs_control_rooms *control_rooms; /* reports/story/control_room.h; may be NULL */
 };
 
 /* The result, as a first screen or a document. */

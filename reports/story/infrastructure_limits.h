@@ -10,10 +10,10 @@
 void cs_infrastructure_obstacles(const struct cs_needs *needs, const struct cs_outage *outage,
                                  struct cs_obstacle by_kind[CS_OBSTACLE_KINDS]);
 
-enum { CS_INFRASTRUCTURE_RISKS = 7 };
+enum { CS_INFRASTRUCTURE_RISKS = 8 };
 
-/* Adds at most so many risks: lost redundancy of the mirror, switches, hosts and the pool, and
- * evicted nodes. */
+/* Adds at most so many risks: lost redundancy of the mirror, switches, hosts and the pool, evicted
+ * nodes, and recording servers without the Management Server. */
 void cs_infrastructure_risks(const struct cs_story *story, struct cs_notices *found);
 
 /* Whether Remove-ClusterNode has evicted the node; the action, or NULL. */

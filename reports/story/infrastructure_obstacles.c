@@ -167,6 +167,15 @@ static bool matters(const struct search *search, const char *machine)
     return cs_is_needed(search->needs, machine);
 }
 
+/* Whether the hypervisor has restarted the machine on another host since the record. */
+static bool is_restarted(const struct search *search, const struct cs_record *loss)
+{
+    const struct cs_records repairs = cs_records_after(
+        cs_records_about(search->story, CS_KIND_REPAIR, loss->subject), loss);
+    return repairs.count > 0 &&
+           cs_reaction_of(search->story, repairs.list[0]) == CS_REACTION_VM_RESTART;
+}
+
 static void see_wait(const struct search *search, const struct cs_record *wait)
 {
     static const struct {
@@ -188,8 +197,9 @@ static void see_power_loss(const struct search *search, const struct cs_record *
 {
     const struct cs_story *story = search->story;
     if (cs_story_is(loss->from, "target")) {
-        if (cs_story_is(loss->subject, "host") ? needs_cluster(search)
-                                               : matters(search, loss->subject)) {
+        bool is_needed = cs_story_is(loss->subject, "host") ? needs_cluster(search)
+                                                            : matters(search, loss->subject);
+        if (is_needed && !is_restarted(search, loss)) {
             note(search, CS_OBSTACLE_DATASTORE, loss, CS_T_OBSTACLE_DATASTORE, NULL);
         }
         return;

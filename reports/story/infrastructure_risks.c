@@ -137,29 +137,75 @@ static void add_switches(const struct cs_story *story, struct cs_notices *found)
     }
 }
 
-/* Nodes that are planned on one host are a matter for the design review. */
-static void add_host(const struct cs_story *story, struct cs_notices *found)
+static bool has_all_nodes(const struct cs_story *story, const char *domain, cs_time at)
 {
-    const char *host = NULL;
+    for (size_t i = 0; i < story->n_told; i++) {
+        if (cs_story_is(story->told[i].id, "node") &&
+            !cs_is_in_domain(story, story->told[i].id, domain, at)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The innermost fault domain in which the hypervisor has gathered all nodes. Nodes that are planned
+ * in one are a matter for the design review. */
+static void add_gathered(const struct cs_story *story, struct cs_notices *found)
+{
+    enum { DEPTH = 4 }; /* a damaged trace may have a loop */
+    const cs_time end = story->horizon;
     const struct cs_record *move = NULL;
     size_t nodes = 0;
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
-        if (!cs_story_is(id, "node")) {
-            continue;
-        }
-        const char *own = cs_domain_at(story, id, story->horizon);
-        if (own == NULL || (nodes++ > 0 && strcmp(own, host) != 0)) {
-            return;
-        }
-        host = own;
-        if (!cs_same_text(own, cs_domain_at(story, id, 0))) {
-            move = cs_last_record(story, CS_KIND_LINK, id, story->horizon);
+        nodes += cs_story_is(id, "node");
+        if (cs_story_is(id, "node") &&
+            !cs_same_text(cs_domain_at(story, id, end), cs_domain_at(story, id, 0)) &&
+            cs_domain_at(story, id, end) != NULL) {
+            move = cs_last_record(story, CS_KIND_LINK, id, end);
         }
     }
-    if (move != NULL && nodes > 1 &&
-        cs_standing_fault(story, host, "FailDomain", story->horizon) == NULL) {
-        add(story, found, CS_T_RISK_ONE_HOST, cs_story_name(host), move);
+    const char *domain = move == NULL || nodes < 2 ? NULL : move->subject;
+    for (int depth = 0; domain != NULL && depth < DEPTH; depth++) {
+        domain = cs_domain_at(story, domain, end);
+        if (domain == NULL || !has_all_nodes(story, domain, end)) {
+            continue;
+        }
+        if (!has_all_nodes(story, domain, 0) &&
+            cs_standing_fault(story, domain, "FailDomain", end) == NULL) {
+            add(story, found, depth == 0 ? CS_T_RISK_ONE_HOST : CS_T_RISK_ONE_PLACE,
+                cs_story_name(domain), move);
+        }
+        return;
+    }
+}
+
+/* Recording servers that a cut link keeps from a Management Server that works. */
+static void add_unmanaged(const struct cs_story *story, struct cs_notices *found)
+{
+    const cs_time end = story->horizon;
+    const char *manager = NULL;
+    const struct cs_record *on = NULL;
+    bool has_domains = cs_first_of_type(story, "domain") != NULL;
+    while (has_domains && (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL) {
+        if (cs_is_component(story, on->subject, "Management Server") &&
+            cs_is_in_state(story, on->subject, "Running", end)) {
+            manager = on->object;
+        }
+    }
+    struct cs_few_names names = {0};
+    const struct cs_record *first = NULL;
+    while (manager != NULL && (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL) {
+        if (cs_is_component(story, on->subject, "Recording Server") &&
+            cs_is_in_state(story, on->subject, "Waiting", end) &&
+            cs_cut_between(story, on->object, manager, end) != NULL) {
+            cs_few_names_add(&names, cs_story_name(on->object));
+            first = first == NULL ? cs_last_record(story, CS_KIND_STATE, on->subject, end) : first;
+        }
+    }
+    if (first != NULL) {
+        add(story, found, names.count == 1 ? CS_T_RISK_UNMANAGED_ONE : CS_T_RISK_UNMANAGED,
+            cs_few_names_text(story, &names, ", "), first);
     }
 }
 
@@ -213,7 +259,8 @@ static void add_evicted(const struct cs_story *story, struct cs_notices *found)
 
 void cs_infrastructure_risks(const struct cs_story *story, struct cs_notices *found)
 {
-    add_host(story, found);
+    add_gathered(story, found);
+    add_unmanaged(story, found);
     add_mirror(story, found);
     add_switches(story, found);
     add_pool(story, found);

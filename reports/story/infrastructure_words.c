@@ -186,15 +186,40 @@ static const char *switches_text(const struct cs_story *story)
     return cs_few_names_text(story, &networks, "; ");
 }
 
+/* The recording servers that failover recording servers are reserved for; none if one of them
+ * stands in for any. */
+static struct cs_few_names reserved_for(const struct cs_story *story, size_t standbys)
+{
+    struct cs_few_names names = {0};
+    struct cs_map *seen = cs_map_new(story->arena, 0);
+    size_t reserved = 0;
+    const struct cs_record *link = NULL;
+    while ((link = cs_next_link(story, link, NULL, "stands-in-for", NULL)) != NULL) {
+        reserved += cs_map_get(seen, link->subject, strlen(link->subject), 0) == 0;
+        if (cs_map_get(seen, link->object, strlen(link->object), 0) == 0) {
+            cs_few_names_add(&names, cs_machine_name_of(story, link->object));
+        }
+        cs_map_put(seen, link->subject, 1);
+        cs_map_put(seen, link->object, 1);
+    }
+    return reserved < standbys ? (struct cs_few_names){0} : names;
+}
+
 /* A single failover recording server is no pool. */
 static const char *pool_text(const struct cs_story *story)
 {
     size_t standbys = cs_count_components(story, "Failover Recording Server");
-    return standbys < 2
-               ? NULL
-               : FILLED(story, CS_T_FACT_POOL_OF, {"standbys", cs_count_text(story, standbys)},
-                        {"recorders",
-                         cs_count_text(story, cs_count_components(story, "Recording Server"))});
+    if (standbys < 2) {
+        return NULL;
+    }
+    size_t recorders = cs_count_components(story, "Recording Server");
+    const struct cs_few_names covered = reserved_for(story, standbys);
+    bool for_all = covered.count == 0 || covered.count == recorders;
+    return FILLED(story, for_all ? CS_T_FACT_POOL_OF : CS_T_FACT_POOL_SOME,
+                  {"standbys", cs_count_text(story, standbys)},
+                  {"recorders", cs_count_text(story, recorders)},
+                  {"covered", cs_count_text(story, covered.count)},
+                  {"names", cs_few_names_text(story, &covered, ", ")});
 }
 
 struct cs_design_facts cs_infrastructure_facts(const struct cs_story *story)

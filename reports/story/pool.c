@@ -171,6 +171,7 @@ struct tally {
     const char *standby;  /* one that took over */
     size_t left[REASONS]; /* those that are not replaced */
     size_t waited;        /* of those that are replaced: no standby was free at first */
+    cs_time unmanaged;    /* the shortest wait of a takeover for the Management Server */
 };
 
 static const char *all_replaced_text(const struct tally *tally)
@@ -244,6 +245,18 @@ static enum reason reason_for(const struct tally *tally, const struct cs_outage 
                                                                                     : reason;
 }
 
+/* How long the outage had lasted when its standby last got the Management Server back; 0: it had
+ * it all the time. */
+static cs_time wait_for_manager(const struct cs_story *story, const struct cs_outage *outage,
+                                const struct cs_record *takeover)
+{
+    const struct cs_record *ready = cs_last_record(story, CS_KIND_STATE, takeover->subject,
+                                                   takeover->t_us - 1);
+    return ready != NULL && cs_same_text(ready->from, "Waiting") && ready->t_us > outage->from
+               ? ready->t_us - outage->from
+               : 0;
+}
+
 static void count_recorder(struct tally *tally, const struct cs_served *recording,
                            const struct recorder *recorder)
 {
@@ -260,6 +273,10 @@ static void count_recorder(struct tally *tally, const struct cs_served *recordin
         tally->left[reason_for(tally, outage, recorder->copy)]++;
     } else if (takeover != NULL) {
         tally->waited += reason_in(&tally->periods, outage->from, outage->from + 1) == EXHAUSTED;
+        cs_time wait = wait_for_manager(story, outage, takeover);
+        if (wait > 0 && (tally->unmanaged == 0 || wait < tally->unmanaged)) {
+            tally->unmanaged = wait;
+        }
     }
 }
 
@@ -290,6 +307,10 @@ struct cs_pool_result cs_pool_find(const struct cs_story *story, const struct cs
     }
     if (pool->failed > 1 || (pool->failed == 1 && pool->standbys > 1)) {
         pool->text = pool->not_replaced == 0 ? all_replaced_text(&tally) : some_left_text(&tally);
+    }
+    if (tally.unmanaged > 0) {
+        pool->delay = FILLED(story, CS_T_POOL_DELAYED,
+                             {"span", cs_span_text(story, tally.unmanaged)});
     }
     return *pool;
 }

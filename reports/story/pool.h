@@ -13,6 +13,8 @@ struct cs_pool_result {
     /* In a sentence, the story's arena's. NULL: nothing failed, or one server did and the design
      * has one standby, which the summary names anyway. */
     const char *text;
+    /* A sentence: a takeover had to wait for the Management Server. NULL: none had to. */
+    const char *delay;
 };
 
 struct cs_pool_result cs_pool_find(const struct cs_story *story, const struct cs_outages *outages);

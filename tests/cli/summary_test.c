@@ -170,3 +170,46 @@ Test(summary, a_lost_workstation_is_not_taken_for_a_server)
 {
     expect_of(0, "OPS1 runs the Smart Client", GUIDE "--fault 'PowerLoss OPS1'");
 }
+
+Test(summary, shows_the_figure_that_is_judged)
+{
+    expect_of(0, "\"Log in\",\"1 min 44 s\",\"3 min 19 s\"",
+              MAIN("xp-node-restart") "--runs 2 --json | jq -c '.summary.rows[0] | [.name, "
+                                      ".longest, .thisRun]'");
+    expect_of(0, "Log in 3 min 1 min 44 s 1 min 44 s to 2 min 19 s 3 min 19 s Met",
+              MAIN("xp-node-restart") "--runs 2 --width 300 --target 'Log in=3m' | tr -s ' '");
+    expect_of(0, "Target Longest outage Total Result\n Log in 3 min 1 min 44 s 3 min 19 s Met\n",
+              MAIN("xp-node-restart") "--runs 1 --target 'Log in=3m' | tr -s ' '");
+}
+
+Test(summary, says_what_a_lasting_outage_waits_for)
+{
+    expect_of(0, "Nobody can log in until the fault is repaired.", GUIDE "--fault FailStorage");
+    expect_of(0, "unavailable until REC2 has power again.", GUIDE "--fault 'PowerLoss REC2'");
+    expect_of(0, "Log in still unavailable after 1 min, when the run ends.", /* it will fail over */
+              GUIDE "--fault 'PowerLoss Cluster1' --until 11m");
+}
+
+#define ROOMS(more)                                                                                \
+    "@ init design d.json --force --template xprotect --rooms 2 --switches 2 --recording-servers " \
+    "4 " more " && @ run d.json --runs 1 --width 400 "
+
+Test(summary, says_what_failover_recording_servers_wait_for_and_cover)
+{
+    expect_of(0, "A takeover needs the Management Server, so it could only begin after ",
+              ROOMS("--standby-pool 4") "--fault 'FailDomain Room A'");
+    expect_of(0, "",
+              ROOMS("--standby-pool 4") "--fault 'FailDomain Room B' | (! grep 'takeover needs')");
+    expect_of(0, "2 for 2 of 4 recording servers (REC1, REC2)",
+              ROOMS("--failover-recording-servers 2") "--fault 'PowerLoss REC1' --details");
+    expect_of(0, "3 for 4 recording servers",
+              ROOMS("--failover-recording-servers 2 --standby-pool 1") "--fault 'PowerLoss REC1' "
+                                                                       "--details");
+}
+
+Test(summary, tells_a_hang_on_a_single_server_as_a_hang)
+{
+    expect_of(0, "hangs. Windows reports a hung service as running",
+              "@ run " CS_SOURCE_DIR
+              "/scenarios/infrastructure/single-server-hangs.json --runs 1 --width 300");
+}

@@ -234,9 +234,10 @@ Test(document, the_answer_says_at_a_glance_what_came_of_it)
     outages->served[0].outages[1].lasts = true;
     document = cs_document_make(&report);
     cr_expect_str_eq(at_a_glance(document, "Final state"), "Still unavailable: Door 0");
-    cr_expect_str_eq(at_a_glance(document, "Impact"), "Door 0 still unavailable after 1 min 40 s.");
+    cr_expect_str_eq(at_a_glance(document, "Impact"),
+                     "Door 0 still unavailable after 1 min 40 s, when the run ends.");
     cr_expect_str_eq(document->blocks[0].words[0].text,
-                     "Door 0 still unavailable after 1 min 40 s.");
+                     "Door 0 still unavailable after 1 min 40 s, when the run ends.");
     cs_arena_free(arena);
 }
 

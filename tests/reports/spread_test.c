@@ -78,7 +78,7 @@ Test(spread, ranks_are_those_of_the_runs)
     cr_expect_eq(service->times[5].out, 6 * CS_SECOND);
     cr_expect_eq(cs_spread_median(spread, service).out, 50 * CS_SECOND);
     cr_expect_eq(service->times[99].out, 100 * CS_SECOND);
-    expect_said(printed(bench, spread), "Median     90 of 100 runs     Longest");
+    expect_said(printed(bench, spread), "Median     90 of 100 runs     Maximum");
     expect_said(printed(bench, spread),
                 "X 0        1 min 40 s        50 s   6 s – 1 min 35 s  1 min 40 s");
     cs_arena_free(bench->arena);
@@ -101,9 +101,9 @@ Test(spread, few_runs_have_a_shortest_and_a_longest_and_no_more)
     set(bench, 3 * CS_SECOND, 0);
     const char *text = printed(bench, in_disorder(bench, 2));
     expect_said(text, "Total outage in 2 runs with different random draws");
-    expect_said(text, "Shortest  Longest");
-    expect_said(text, "X 0         3 s       1 s      2 s");
-    expect_said(text, "X 1        none       2 s      4 s");
+    expect_said(text, "Minimum  Maximum");
+    expect_said(text, "X 0         3 s      1 s      2 s");
+    expect_said(text, "X 1        none      2 s      4 s");
     cr_expect(strstr(text, "Median") == NULL && strstr(text, "of 2 runs  ") == NULL, "%s", text);
     cs_arena_free(bench->arena);
 }
@@ -248,7 +248,7 @@ Test(spread, a_report_says_that_it_is_one_run_or_of_how_many)
     cr_assert(cs_format_markdown(&bench->report, &tools, &out, &why));
     expect_said(out.bytes, "The range covers 40 runs");
     expect_said(out.bytes, "**Total outage in 40 runs with different random draws**");
-    expect_said(out.bytes, "| Component | This run | Median | 36 of 40 runs | Longest |");
+    expect_said(out.bytes, "| Component | This run | Median | 36 of 40 runs | Maximum |");
     cr_expect(strstr(out.bytes, "based on one run") == NULL);
     cs_text_free(&out);
     cs_text_free(&why);

@@ -93,7 +93,7 @@ Test(people, each_cause_is_told_once_and_what_was_lost_or_logged_stands_in_the_a
         "  API        0.4 s        1    0.4 s  00:00:00\xe2\x80\x93"
         "00:00:00: from the start\n"
         "  Result\n"
-        "  Impact       Log in still unavailable after 4 s.\n"
+        "  Impact       Log in still unavailable after 4 s, when the run ends.\n"
         "  Final state  Still unavailable: Log in\n"
         "  Times        Hours:minutes:seconds since the start of the run. Durations are rounded, "
         "so totals\n"

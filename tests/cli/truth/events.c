@@ -35,10 +35,10 @@ static const char *reaction_of(const struct fact *fact)
                    ? "mirror-switch"
                    : NULL;
     }
-    return begins(fact->from, "hypervisor/") && is(fact->what, "PowerOn")    ? "vm-restart"
-           : begins(fact->from, "monitor/") && is(fact->what, "KillService") ? "monitoring"
-           : begins(fact->from, "target/") && begins(fact->what, "Power")    ? "datastore"
-                                                                             : NULL;
+    return begins(fact->from, "hypervisor/") && is(fact->what, "PowerOn") ? "vm-restart"
+           : begins(fact->from, "monitor/") && begins(fact->what, "Kill") ? "monitoring"
+           : begins(fact->from, "target/") && begins(fact->what, "Power") ? "datastore"
+                                                                          : NULL;
 }
 
 static bool all_are_available(const struct facts *facts, int64_t at)
@@ -224,6 +224,10 @@ static void check_statements(struct evidence *evidence, const cJSON *statements)
                 is_shown = fact != NULL && is(fact->kind, evidences[i][1]) &&
                            is(fact->to, evidences[i][2]);
             }
+        }
+        if (fact != NULL && is(text_in(statement, "kind"), "unseen-hang") &&
+            is(fact->kind, "fault")) { /* no resource tells of a hang outside the cluster */
+            is_shown = begins(fact->what, "Hang") && !begins(fact->subject, "resource/");
         }
         /* A state that is said to be a risk is the last one. */
         if (is_shown && fact != NULL && is(text_in(statement, "kind"), "risk") &&

@@ -61,7 +61,7 @@ void require_in_formats(struct evidence *evidence, const char *text)
  * NULL: it does not. */
 static const char *pass_cell(const char *at, const char *cell, bool may_skip)
 {
-    size_t most = may_skip ? strspn(at, "0123456789.dhminsog") : 0;
+    size_t most = may_skip ? strspn(at, "0123456789.dehminsog") : 0;
     for (size_t skipped = 0; skipped <= most; skipped++) {
         if (begins(at + skipped, cell) && (skipped == 0 || isalpha(at[skipped - 1]))) {
             return at + skipped + strlen(cell);
@@ -71,9 +71,10 @@ static const char *pass_cell(const char *at, const char *cell, bool may_skip)
 }
 
 /* The cells follow each other in the order of the columns. */
-static void require_row(const struct view *view, const cJSON *row)
+static void require_row(const struct view *view, const cJSON *row, bool has_targets)
 {
-    static const char *const columns[] = {"target", "thisRun", "range", "result"};
+    const char *const columns[] = {"target", has_targets ? "longest" : "thisRun",
+                                   has_targets ? "longestRange" : "range", "result"};
     struct cs_arena *arena = view->evidence->facts->arena;
     const char *name = essence(arena, text_in(row, "name"), false);
     const char *end = NULL;
@@ -86,7 +87,7 @@ static void require_row(const struct view *view, const cJSON *row)
     }
     require(view->evidence, end != NULL, "formats: %s lacks: %s | %s | %s | %s | %s",
             names[view->format], text_in(row, "name"), text_in(row, "target"),
-            text_in(row, "thisRun"), text_in(row, "range"), text_in(row, "result"));
+            text_in(row, columns[1]), text_in(row, columns[2]), text_in(row, "result"));
 }
 
 /* A terminal does without context, and without a clock for a story of one step. */
@@ -115,7 +116,7 @@ static void check_format(const struct view *view, const cJSON *summary)
     }
     cJSON_ArrayForEach(item, member(summary, "rows"))
     {
-        require_row(view, item);
+        require_row(view, item, cJSON_GetArraySize(member(view->evidence->json, "targets")) > 0);
     }
     for (size_t i = 0; i < CS_LEN(lists); i++) {
         cJSON_ArrayForEach(item, member(summary, lists[i]))

@@ -130,7 +130,7 @@ Test(told, why_recorders_are_not_replaced)
         {ROOM_A_RETURNS,
          {"12 are not replaced, because no failover recording server is free",
           "up to 20 of 40 recording servers were missing at a time", "8 takeovers in all"},
-         "needs the Management Server",
+         "because a takeover needs the Management Server",
          "\"takeover\""},
         {DESIGN("airport") FAULT("PowerLoss Room B"),
          {"Recording (4 of 40, replaced)"},

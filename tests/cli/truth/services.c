@@ -126,6 +126,9 @@ static void check_row(struct evidence *evidence, const cJSON *row)
                 (is_of_target && states_span(figure, service->longest)),
             "time: %s was unavailable for %lld us, not %s", service->id, (long long)service->total,
             figure);
+    require(evidence,
+            number_in(row, "count") > 1 || states_span(text_in(row, "longest"), service->longest),
+            "time: the longest outage of %s is not %s", service->id, text_in(row, "longest"));
     require(evidence, (strstr(figure, "ongoing") != NULL) == service->lasts, "return: %s: %s",
             service->id, figure);
 }
@@ -165,7 +168,8 @@ static void check_headline(struct evidence *evidence, const cJSON *summary)
     int64_t start = facts->end - span - number_in(summary, "zero_us"); /* of a lasting outage */
     require(evidence,
             lead->lasts ? says_for(headline, "still unavailable after ", span) ||
-                              says_for(headline, " stops after ", start)
+                              says_for(headline, " stops after ", start) ||
+                              (strstr(headline, " until ") != NULL && span >= INT64_C(60000000))
                         : says_for(headline, "unavailable for ", span) ||
                               says_for(headline, "log in for ", span),
             "time: the headline lacks %lld us: %s", (long long)span, headline);

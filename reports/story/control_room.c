@@ -1,0 +1,110 @@
+/* reports/story/control_room.c: see control_room.h. */
+#include "reports/story/control_room.h"
+
+#include <string.h>
+
+#include "reports/language/language.h"
+#include "reports/story/index.h"
+#include "reports/story/infrastructure.h"
+#include "reports/story/lookup.h"
+#include "reports/story/pool.h"
+
+#define FILLED(story, text, ...) CS_FILLED((story)->arena, (story)->language, (text), __VA_ARGS__)
+
+static bool is_seen_at(const struct cs_story *story, const struct cs_served *served,
+                       const char *name, const char *workstation)
+{
+    return cs_is_client(served, name) && served->told->container != NULL &&
+           strcmp(cs_machine_name_of(story, served->told->container), workstation) == 0;
+}
+
+struct cs_control_room cs_control_room_of(const struct cs_story *story,
+                                          const struct cs_outages *outages,
+                                          const struct cs_judgement *judgement,
+                                          const char *workstation)
+{
+    struct cs_control_room room = {0};
+    for (const struct cs_served *it = outages->served; it < outages->served + outages->count;
+         it++) {
+        if (is_seen_at(story, it, "Log in", workstation) && it->n_outages > 0) {
+            room.log_in = it->total;
+            room.lasts = it->outages[it->n_outages - 1].lasts;
+        } else if (is_seen_at(story, it, "Live and playback", workstation) && it->partial != NULL) {
+            room.unseen = it->partial->most;
+            room.servers = it->partial->servers;
+        }
+    }
+    for (size_t i = 0; i < judgement->expectation_count; i++) {
+        const struct cs_expect_verdict *it = &judgement->expectations[i];
+        room.missed += it->verdict == CS_VERDICT_FAIL && it->expect != NULL &&
+                       strcmp(it->expect->what, "target-outage") == 0;
+    }
+    return room;
+}
+
+/* What is worse there than in the run itself; NULL: nothing. */
+static const char *difference(const struct cs_story *story, const struct cs_control_room *own,
+                              const struct cs_control_room *there)
+{
+    bool misses = there->missed > own->missed;
+    const char *text = NULL;
+    if (there->lasts && !own->lasts) {
+        text = FILLED(story, CS_T_OPERATORS_LOCKED_OUT, {"place", there->place});
+    } else if (there->log_in > own->log_in + (misses ? 0 : CS_MINUTE)) {
+        text = FILLED(story, CS_T_OPERATORS_WAIT, {"place", there->place},
+                      {"span", cs_span_text(story, there->log_in)});
+    } else if (there->unseen > own->unseen) {
+        text = FILLED(story, CS_T_OPERATORS_BLIND, {"place", there->place},
+                      {"count", cs_count_text(story, there->unseen)},
+                      {"servers", cs_count_text(story, there->servers)});
+    } else if (misses) {
+        return FILLED(story, CS_T_OPERATORS_MISS_ONLY, {"place", there->place});
+    }
+    return text == NULL
+               ? NULL
+               : FILLED(story, misses ? CS_T_OPERATORS_MISS : CS_T_SENTENCE, {"text", text});
+}
+
+/* The computer of a Smart Client that is in no fault domain while a link between two is cut. */
+static const char *beside_cut(const struct cs_story *story)
+{
+    const struct cs_records faults = cs_records_of(story, CS_KIND_FAULT);
+    bool is_cut = false;
+    for (size_t i = 0; i < faults.count; i++) {
+        is_cut = is_cut ||
+                 (strcmp(faults.list[i]->what, "CutLink") == 0 && faults.list[i]->object != NULL);
+    }
+    const struct cs_record *on = NULL;
+    while (is_cut && (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL) {
+        if (cs_is_component(story, on->subject, "Smart Client") &&
+            cs_domain_at(story, on->object, 0) == NULL) {
+            return cs_story_name(on->object);
+        }
+    }
+    return NULL;
+}
+
+const char *cs_control_rooms_text(const struct cs_story *story, const struct cs_outages *outages,
+                                  const struct cs_judgement *judgement,
+                                  const struct cs_control_rooms *rooms)
+{
+    if (rooms == NULL) {
+        const char *workstation = beside_cut(story);
+        return workstation == NULL
+                   ? NULL
+                   : FILLED(story, CS_T_OPERATORS_BOTH_SIDES, {"name", workstation});
+    }
+    const struct cs_control_room own = cs_control_room_of(story, outages, judgement,
+                                                          rooms->workstation);
+    const char *text = FILLED(story, CS_T_OPERATORS_UNPLACED, {"name", rooms->workstation});
+    bool matters = false;
+    for (size_t i = 0; i < rooms->count; i++) {
+        const char *there = difference(story, &own, &rooms->list[i]);
+        matters = matters || there != NULL;
+        text = cs_arena_printf(
+            story->arena, "%s %s", text,
+            there != NULL ? there
+                          : FILLED(story, CS_T_OPERATORS_SAME, {"place", rooms->list[i].place}));
+    }
+    return matters ? text : NULL;
+}

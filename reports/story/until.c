@@ -1,0 +1,96 @@
+/* reports/story/until.c: see until.h. */
+#include "reports/story/until.h"
+
+#include <string.h>
+
+#include "reports/language/language.h"
+#include "reports/story/index.h"
+#include "reports/story/infrastructure.h"
+#include "reports/story/lookup.h"
+
+/* Assumed: no failover, restart or takeover takes longer, unless the trace announces its end. */
+#define SETTLED (30 * CS_MINUTE)
+
+/* Whether the wait ends after the run, and its subject hasn't changed its state since. */
+static bool is_pending(const struct cs_story *story, const struct cs_record *wait)
+{
+    bool is = wait->value > story->horizon;
+    for (const struct cs_record *at = wait; is && at < story->end; at++) {
+        is = at->kind != CS_KIND_STATE || strcmp(at->subject, wait->subject) != 0;
+    }
+    return is;
+}
+
+static bool has_pending(const struct cs_story *story, bool retry)
+{
+    const struct cs_records waits = cs_records_of(story, CS_KIND_WAIT);
+    for (size_t i = 0; i < waits.count; i++) {
+        if (cs_story_is_retry(waits.list[i]) == retry && is_pending(story, waits.list[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool cs_retry_is_pending(const struct cs_story *story)
+{
+    return has_pending(story, true);
+}
+
+/* Whether no node could run the role, so that a retry fails, too. */
+static bool is_hopeless(const struct cs_story *story, const struct cs_served *served,
+                        const struct cs_outage *outage)
+{
+    const struct cs_obstacles *obstacles = cs_obstacles_find(story, served, outage);
+    for (size_t i = 0; i < obstacles->count; i++) {
+        enum cs_obstacle_kind kind = obstacles->list[i].kind;
+        if (kind == CS_OBSTACLE_SHARED_STORAGE || kind == CS_OBSTACLE_SHARED_NETWORK ||
+            kind == CS_OBSTACLE_STORAGE_CUT) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* CS_FIXED_TEXTS: the fault is over, or it isn't known what ends it. */
+static enum cs_fixed_text repair_of(const struct cs_story *story, const struct cs_record *fault)
+{
+    const struct cs_records faults = cs_records_of(story, CS_KIND_FAULT);
+    const struct cs_records actions = cs_records_of(story, CS_KIND_ACTION);
+    /* With further faults or work, this one's repair may not be enough. */
+    for (size_t i = 0; i < faults.count; i++) {
+        if (cs_origin(story, faults.list[i]) != fault && !cs_is_consequence(faults.list[i])) {
+            return CS_FIXED_TEXTS;
+        }
+    }
+    if (actions.count > 1) {
+        return CS_FIXED_TEXTS;
+    }
+    if (cs_fault_stands(story, fault, story->horizon)) {
+        return strcmp(fault->what, "FailDomain") == 0 ? CS_T_UNTIL_POWER
+               : strcmp(fault->what, "CutLink") == 0  ? CS_T_UNTIL_LINK
+                                                      : CS_T_UNTIL_REPAIR;
+    }
+    if (strcmp(fault->what, "PowerLoss") == 0) {
+        return CS_T_UNTIL_POWER;
+    }
+    bool hangs = strcmp(fault->what, "HangService") == 0 ||
+                 strcmp(fault->what, "HangComponent") == 0;
+    return hangs && cs_monitoring_id(story) == NULL ? CS_T_UNTIL_RESTART : CS_FIXED_TEXTS;
+}
+
+const char *cs_outage_until(const struct cs_story *story, const struct cs_served *served,
+                            const struct cs_outage *outage)
+{
+    const struct cs_record *fault = outage->root;
+    if (story->is_real || !outage->lasts || fault == NULL || fault->kind != CS_KIND_FAULT ||
+        story->horizon - fault->t_us < SETTLED || has_pending(story, false)) {
+        return NULL;
+    }
+    enum cs_fixed_text text = repair_of(story, fault);
+    if (text == CS_FIXED_TEXTS ||
+        (cs_retry_is_pending(story) && !is_hopeless(story, served, outage))) {
+        return NULL;
+    }
+    return CS_FILLED(story->arena, story->language, text, {"name", cs_story_name(fault->subject)});
+}
