@@ -1,7 +1,7 @@
 /* study/control_room.c: see control_room.h. */
 #include "study/control_room.h"
 
-#include "models/design/operators.h"
+#include "models/design/workstations.h"
 #include "oracle/oracle.h"
 #include "reports/language/language.h"
 

@@ -1,5 +1,5 @@
-/* models/design/operators.c: see operators.h. */
-#include "models/design/operators.h"
+/* models/design/workstations.c: see workstations.h. */
+#include "models/design/workstations.h"
 
 static int domain_of(const struct cs_design *design, int computer)
 {

@@ -1,6 +1,6 @@
-/* models/design/operators.h: where the operators sit, if a design leaves that open. */
-#ifndef CS_DESIGN_OPERATORS_H
-#define CS_DESIGN_OPERATORS_H
+/* models/design/workstations.h: where the operators sit, if a design leaves that open. */
+#ifndef CS_DESIGN_WORKSTATIONS_H
+#define CS_DESIGN_WORKSTATIONS_H
 
 #include "models/design/design.h"
 
