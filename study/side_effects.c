@@ -1,5 +1,6 @@
 /* Simulates the single failures of changed designs, and of the baseline only those that interrupt a
- * service there. A failure counts as worse if it also is in most other replications. */
+ * service there. A failure counts as worse if it also is in most other replications, and
+ * no service that matters as much gains more in it. */
 #include "study/side_effects.h"
 
 #include <stdlib.h>
@@ -296,6 +297,34 @@ static const char *keep(struct cs_arena *arena, const char *text)
     return cs_arena_text(arena, text, strlen(text));
 }
 
+/* The service of the changed design in the baseline; CS_NONE. */
+static int baseline_service(const struct bench *baseline, const struct bench *bench, int service)
+{
+    const char *id = bench->measures->subjects[service];
+    return service < baseline->measures->n_services &&
+                   strcmp(baseline->measures->subjects[service], id) == 0
+               ? service
+               : cs_measures_find(baseline->measures, id);
+}
+
+/* Whether, in the same failure, a service that is at least as important gains more than is lost. */
+static bool is_outweighed(const struct bench *baseline, const struct bench *bench,
+                          const struct suspect *suspect, const struct cs_side_effect *effect)
+{
+    const struct cs_downtime *before = baseline->outcomes[suspect->failure[0]];
+    const struct cs_downtime *after = bench->outcomes[suspect->failure[1]];
+    for (int i = 0; !effect->lasts && i < bench->measures->n_services; i++) {
+        int same = is_reported(bench, i) ? baseline_service(baseline, bench, i) : CS_NONE;
+        if (same != CS_NONE &&
+            cs_service_class_of(bench->measures->subjects[i]) <=
+                cs_service_class_of(effect->service) &&
+            before[same].total - after[i].total > effect->after - effect->before) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether the changed design's failure is worse for any service; `effect` is then the gravest. */
 static bool find_effect(struct cs_side_effect_tests *tests, struct changed *changed, size_t failure,
                         struct cs_side_effect *effect)
@@ -314,10 +343,7 @@ static bool find_effect(struct cs_side_effect_tests *tests, struct changed *chan
         }
         const struct cs_downtime *before = outcome_of(tests->arena, baseline, suspect.failure[0]);
         const char *id = bench->measures->subjects[i];
-        int same = i < baseline->measures->n_services &&
-                           strcmp(baseline->measures->subjects[i], id) == 0
-                       ? i
-                       : cs_measures_find(baseline->measures, id);
+        int same = baseline_service(baseline, bench, i);
         if (same == CS_NONE || !is_worse(before[same].total, after.total)) {
             continue;
         }
@@ -329,7 +355,8 @@ static bool find_effect(struct cs_side_effect_tests *tests, struct changed *chan
             suspect.service[1] = i;
         }
     }
-    if (suspect.service[1] == CS_NONE || !is_confirmed(tests, changed, &suspect)) {
+    if (suspect.service[1] == CS_NONE || is_outweighed(baseline, bench, &suspect, effect) ||
+        !is_confirmed(tests, changed, &suspect)) {
         return false;
     }
     effect->fault = keep(tests->arena, effect->fault);

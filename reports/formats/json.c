@@ -431,7 +431,8 @@ void cs_report_json(struct cs_text *out, const struct cs_story *story,
                                      .notices = cs_notices_find(story, outages),
                                      .cover = &cover,
                                      .spread = options->spread,
-                                     .advice = options->advice};
+                                     .advice = options->advice,
+                                     .control_rooms = options->control_rooms};
     cs_screen_json(out, &report);
     targets_of(out, &report);
     notices_of(out, report.notices);

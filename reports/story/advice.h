@@ -47,7 +47,7 @@ struct cs_advice {
     const char *const *announces;
     size_t n_announces;
     /* "client/Log in": the most important service (without XProtect: role) that a change helps.
-     * The same in all of a list. */
+     * The same in all of a run's list. Of a campaign, the id of a subject: "client/Recording". */
     const char *service;
     cs_time before, after; /* its total downtime in the run (campaign: a year) */
     cs_time saved;         /* the same for all services or roles together */

@@ -41,7 +41,8 @@ CS_MUST_USE bool cs_advise_run(const struct cs_advised_run *run, const struct cs
 
 /* ---- Campaigns ---- */
 
-/* Finds what shortens the headline's downtime significantly. Each recommendation was a campaign of
+/* Finds what significantly shortens the downtime of each subject that misses its target, or else
+ * of the headline. Each recommendation was a campaign of
  * the same years, with the same failures. `years` is of the source, is complete, came to `sizing`,
  * and follows its replications (cs_plan_of_years.followed). The list is its arena's; *advice is
  * NULL if the campaign is too long. */

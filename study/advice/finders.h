@@ -76,6 +76,10 @@ void cs_add_computer(const struct cs_evidence *e, const char *name, int domain, 
 /* The network of the machines in or around the fault domain, preferably that of computer `like`. */
 int cs_network_at(const struct cs_design *design, int domain, int like);
 
+/* The next free IPv4 address on the network after `last`; NULL if there is none, or no `last`. */
+const char *cs_next_address(const struct cs_evidence *e, const struct cs_network *network,
+                            const char *last);
+
 /* "in Room B", "on HOST2"; NULL for CS_NONE. */
 const char *cs_where(const struct cs_evidence *e, int domain);
 

@@ -52,7 +52,7 @@ static void try_candidate(const struct choice *choice, const struct cs_source *s
     struct cs_advice *advice = NULL;
     for (size_t i = 0; !change.adds_error && i < e->review->n_findings; i++) {
         const struct cs_candidate *rival = choice->candidates[i];
-        if ((rival != NULL && (design->n_costs == 0 || !cs_is_cheaper(design, candidate, rival))) ||
+        if ((rival != NULL && !cs_is_cheaper(design, candidate, rival)) ||
             e->review->sorted[i]->check == CS_K_ASSUMED_UNSAID ||
             !removes(e->review, changed, e->review->sorted[i])) {
             continue;

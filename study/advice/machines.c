@@ -127,12 +127,11 @@ static bool is_address_used(const struct cs_design *design, const struct cs_netw
     return is;
 }
 
-/* The next free IPv4 address after that of the last node; NULL if there is none. */
-static const char *next_address(const struct cs_evidence *e, const struct cs_network *network)
+const char *cs_next_address(const struct cs_evidence *e, const struct cs_network *network,
+                            const char *last)
 {
     enum { HIGHEST = 253 }; /* the one above is often the gateway */
     const struct cs_design *design = e->scenario->design;
-    const char *last = network->addresses[design->n_nodes - 1];
     const char *point = last == NULL ? NULL : strrchr(last, '.');
     for (int number = point == NULL ? HIGHEST : (int)strtol(point + 1, NULL, 10);
          number++ < HIGHEST;) {
@@ -161,7 +160,8 @@ static void connect_node(const struct cs_evidence *e, const char *name, struct c
         } else if (cs_has(network->nodes, last)) {
             struct cs_text interface = {0};
             cs_member_add(&interface, "Node", name);
-            cs_member_add(&interface, "Address", next_address(e, network));
+            cs_member_add(&interface, "Address",
+                          cs_next_address(e, network, network->addresses[last]));
             cs_text_puts(&interface, cs_interface_settings(e->arena, e->source, network->name,
                                                            design->nodes[last].name));
             cs_candidate_set(e->arena, c, cs_object_end(e->arena, &interface),

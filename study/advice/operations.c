@@ -218,9 +218,12 @@ bool cs_propose_faster_repair(const struct cs_evidence *e, const struct cs_sizin
     half.c /= 2;
     struct cs_text text = {0};
     cs_text_dist(&text, &half);
-    c->words.other = cause->title;
+    /* A failure of a server's own machine stands for that of each server. */
+    bool is_of_all = hazard->kind != CS_NONE &&
+                     strcmp(cause->title, cs_hazard_title(e->arena, hazard)) != 0;
+    c->detail = is_of_all ? cs_hazard_kinds[hazard->kind].name : hazard->name;
+    c->words.other = is_of_all ? cs_hazard_kind_title(hazard) : cause->title;
     c->words.now = cs_say_span(e->arena, (double)cs_dist_mean(&hazard->repair.dist));
-    cs_candidate_set(e->arena, c, cs_text_keep(e->arena, &text), "Failures[%s].Repair",
-                     hazard->name);
+    cs_candidate_set(e->arena, c, cs_text_keep(e->arena, &text), "Failures[%s].Repair", c->detail);
     return true;
 }

@@ -70,10 +70,19 @@ static int64_t rank_of(const struct cs_design *design, const struct cs_candidate
     return cents == 0 && candidate->purchases > 0 ? INT64_MAX : cents;
 }
 
+/* A hot standby is the same computer as another. */
+static enum cs_remedy_id goods_of(const struct cs_candidate *candidate)
+{
+    return candidate->remedy == CS_R_HOT_STANDBY ? CS_R_STANDBY : candidate->remedy;
+}
+
 bool cs_is_cheaper(const struct cs_design *design, const struct cs_candidate *left,
                    const struct cs_candidate *right)
 {
-    return rank_of(design, left) < rank_of(design, right);
+    int64_t ranks[2] = {rank_of(design, left), rank_of(design, right)};
+    return design->n_costs > 0 && ranks[0] != ranks[1]
+               ? ranks[0] < ranks[1]
+               : goods_of(left) == goods_of(right) && left->purchases < right->purchases;
 }
 
 const char *cs_price_text(struct cs_arena *arena, const struct cs_change_cost *like, int64_t cents)

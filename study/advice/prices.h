@@ -16,7 +16,8 @@ const struct cs_change_cost *cs_cost_of(const struct cs_design *design,
 /* Hundredths of the currency for all of the candidate's purchases; 0 if `cost` is NULL. */
 int64_t cs_cents_of(const struct cs_change_cost *cost, const struct cs_candidate *candidate);
 
-/* Whether `left` is known to cost less. A purchase without a price ranks above any sum. */
+/* Whether `left` is known to cost less. A purchase without a price ranks above any sum. Without
+ * prices, it is only known of fewer purchases of the same thing. */
 bool cs_is_cheaper(const struct cs_design *design, const struct cs_candidate *left,
                    const struct cs_candidate *right);
 

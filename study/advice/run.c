@@ -94,12 +94,7 @@ static const void *run_trial(void *context, size_t job, struct cs_arena *arena)
                                                   options.replication);
     trial->saved = advisor->total - add_up(advisor, story, trial->downtime);
     if (trial->saved > 0) {
-        const struct cs_judgement *judgement = cs_oracle_judge(arena, story->trace);
-        compare_verdicts(advisor->run->judgement, judgement, trial);
-        for (size_t i = 0; i < advisor->services.count; i++) {
-            trial->misses[i] =
-                cs_importance_in(judgement, advisor->services.list[i].served).misses_target;
-        }
+        compare_verdicts(advisor->run->judgement, cs_oracle_judge(arena, story->trace), trial);
     }
     return NULL;
 }
@@ -114,7 +109,6 @@ static bool run_trials(struct advisor *advisor, size_t room)
         trials->list[trials->count] = (struct cs_trial){
             .candidate = &candidates.list[i],
             .scenario = cs_changed_run(arena, advisor->run, candidates.list[i].changes),
-            .misses = CS_NEW_ARRAY(arena, bool, advisor->services.count),
             .downtime = CS_NEW_ARRAY(arena, struct cs_downtime, advisor->services.count)};
         trials->count += trials->list[trials->count].scenario != NULL;
     }
@@ -255,10 +249,6 @@ static void recommend(struct advisor *advisor, const struct cs_trial *trial, siz
     advice.after = trial->downtime[place].total;
     advice.saved = trial->saved;
     advice.effect = effect_on(advisor, service, trial->downtime[place]);
-    if (trial->misses[place]) {
-        advice.effect = CS_FILLED(advisor->arena, cs_advice_language(), CS_T_ADVICE_STILL_MISSED,
-                                  {"effect", advice.effect});
-    }
     cs_advice_announce(advisor->arena, &trial->review, &advice);
     cs_advice_add_price(advisor->arena, advisor->run->scenario->design, trial->candidate,
                         CS_T_ADVICE_COST, &advice);

@@ -68,6 +68,11 @@ static const char *add_network_name(const struct cs_evidence *e, const char *rol
             const char *name = add_resource(
                 e, role, cs_arena_printf(e->arena, "SQL IP %d", ++count), CS_TYPE_IP_ADDRESS,
                 "Network", design->networks[it->network].name, c);
+            const char *address = cs_next_address(e, &design->networks[it->network], it->address);
+            if (address != NULL) {
+                cs_candidate_set(e->arena, c, address, "Groups[%s].Resources[%s].Address", role,
+                                 name);
+            }
             addresses = count == 1 ? cs_arena_printf(e->arena, "[%s]", name)
                                    : cs_arena_printf(e->arena, "%s or [%s]", addresses, name);
         }

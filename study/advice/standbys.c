@@ -236,10 +236,11 @@ static int size_for_run(const struct siting *s)
     return exposed > 0 ? exposed : lost - count_type(s->design, CS_C_FAILOVER_RECORDING_SERVER);
 }
 
-/* Without a run: one, two and three more while they can have work, then enough for any domain. */
+/* Without a run: one, two and three more while they can have work, then enough for any domain. A
+ * campaign, which simulates each for years, tries only the first and the last. */
 static int size_for_design(const struct siting *s, int place)
 {
-    int useful = count_type(s->design, CS_C_RECORDING_SERVER);
+    int useful = s->e->sizing != NULL ? 1 : count_type(s->design, CS_C_RECORDING_SERVER);
     return place == CS_POOL_SIZES - 1 ? size_for_domains(*s) : place < useful ? place + 1 : 0;
 }
 

@@ -16,7 +16,7 @@ static int by_use(const void *a, const void *b)
     if (left->gain != right->gain) {
         return left->gain < right->gain ? 1 : -1;
     }
-    return (left->candidate > right->candidate) - (left->candidate < right->candidate);
+    return (left->order > right->order) - (left->order < right->order);
 }
 
 static bool is_about_equal(const struct cs_trial *trial, const struct cs_trial *best)
@@ -26,8 +26,11 @@ static bool is_about_equal(const struct cs_trial *trial, const struct cs_trial *
 
 void cs_trials_rank(const struct cs_design *design, struct cs_trials trials)
 {
+    for (size_t i = 0; i < trials.count; i++) {
+        trials.list[i].order = i;
+    }
     qsort(trials.list, trials.count, sizeof *trials.list, by_use);
-    for (size_t i = 0; design->n_costs > 0 && i < trials.count; i++) {
+    for (size_t i = 0; i < trials.count; i++) {
         size_t cheapest = i;
         for (size_t j = i + 1; j < trials.count && is_about_equal(&trials.list[j], &trials.list[i]);
              j++) {
@@ -135,8 +138,8 @@ bool cs_is_outage_target(const struct cs_expect_verdict *verdict)
     return verdict->expect != NULL && strcmp(verdict->expect->what, "target-outage") == 0;
 }
 
-struct cs_importance cs_importance_in(const struct cs_judgement *judgement,
-                                      const struct cs_served *served)
+static struct cs_importance importance_of(const struct cs_served *served,
+                                          const struct cs_judgement *judgement)
 {
     struct cs_importance importance = {.served = served};
     for (size_t i = 0; judgement != NULL && i < judgement->expectation_count; i++) {
@@ -167,7 +170,7 @@ struct cs_ranked_services cs_services_rank(struct cs_arena *arena, const struct 
         for (size_t i = 0; i < outages->count; i++) {
             const struct cs_served *served = &outages->served[i];
             if (served->kind == kinds[k] && served->known && !served->told->is_core_group) {
-                services.list[services.count++] = cs_importance_in(judgement, served);
+                services.list[services.count++] = importance_of(served, judgement);
             }
         }
     }

@@ -26,8 +26,8 @@ struct cs_trial {
     cs_time gain, saved;            /* less downtime of the measured service; of all */
     struct cs_downtime *downtime;   /* of a run, by service */
     const struct cs_sizing *sizing; /* of a campaign of full length */
+    size_t order;                   /* decides between equal ones; cs_trials_rank sets it */
     struct cs_review_change review;
-    bool *misses; /* of a run, by service: a limit for its outages is still missed */
 };
 
 struct cs_trials {
@@ -35,8 +35,8 @@ struct cs_trials {
     size_t count;
 };
 
-/* What fixes most comes first, then the largest gain; else as in advice.def. If the design has
- * prices, the cheapest of those with about the same gain comes first. */
+/* What fixes most comes first, then the largest gain; else the order stays. Of those with about
+ * the same gain, one that is known to be cheaper comes first. */
 void cs_trials_rank(const struct cs_design *design, struct cs_trials trials);
 
 /* Whether a difference to a downtime is worth a change, or speaks against one. */
@@ -64,10 +64,6 @@ const struct cs_story *cs_trial_story(struct cs_arena *arena, const struct cs_sc
 
 /* Whether it is a target for the longest outage. */
 bool cs_is_outage_target(const struct cs_expect_verdict *verdict);
-
-/* Whether the service has such a target in the judgement, which may be NULL, and misses it. */
-struct cs_importance cs_importance_in(const struct cs_judgement *judgement,
-                                      const struct cs_served *served);
 
 /* What people use or, in a cluster without such services, its roles. */
 struct cs_ranked_services {

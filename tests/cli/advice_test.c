@@ -58,6 +58,12 @@ static double service_has(const cJSON *result, const char *id, const char *key)
             return number_of(service, key);
         }
     }
+    cJSON_ArrayForEach(service, cJSON_GetObjectItem(result, "subjects"))
+    {
+        if (strcmp(text_of(service, "id"), id) == 0) {
+            return number_of(service, key);
+        }
+    }
     cr_assert_fail("%s is not there", id);
     return 0;
 }
@@ -96,7 +102,8 @@ static int check_each(const char *command, const cJSON *result, const char *key)
         const char *option = text_of(advice, "option");
         cr_expect_null(strstr(text_of(advice, "title"), "..."), "%s", text_of(advice, "title"));
         cr_expect_null(strstr(text_of(advice, "effect"), "..."), "%s", text_of(advice, "effect"));
-        cr_expect_str_eq(id, text_of(list->child, "service"), "%s", command);
+        bool is_of_first = strcmp(id, text_of(list->child, "service")) == 0;
+        cr_expect(is_of_first || cJSON_HasObjectItem(result, "subjects"), "%s", command);
         cr_expect_null(strstr(option, "SameSubnetThreshold=10"), "%s", command);
         if (option[0] == '\0') {
             continue;
@@ -114,10 +121,12 @@ static int check_each(const char *command, const cJSON *result, const char *key)
         cr_expect(saved >= before - after ||
                       (saved > 0 && saved + harm_of(result, changed, key) >= before - after),
                   "%s", repeated);
-        cr_expect(number_of(advice, "targetsFixed") < fixes || before - after <= last,
-                  "%s: the best is not first", repeated);
-        last = before - after;
-        fixes = number_of(advice, "targetsFixed");
+        if (is_of_first) {
+            cr_expect(number_of(advice, "targetsFixed") < fixes || before - after <= last,
+                      "%s: the best is not first", repeated);
+            last = before - after;
+            fixes = number_of(advice, "targetsFixed");
+        }
         cJSON_Delete(changed);
     }
     return cJSON_GetArraySize(list);

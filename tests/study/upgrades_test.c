@@ -148,6 +148,24 @@ Test(upgrades, take_the_users_changes_and_prohibitions)
     cr_expect_null(all.list[place_of(&all, "mirror")].excluded);
 }
 
+Test(upgrades, say_which_prices_are_not_used_and_which_remedies_are_not_tried)
+{
+    static const char *const prices[] = {"link=EUR 9,000", "mirror=EUR 5"};
+    const struct cs_upgrades all = find(
+        "virtual-server", "Costs={node:EUR 9,link:EUR 1}",
+        (struct cs_upgrade_wishes){.prices = prices, .n_prices = 2, .budget = "0"});
+    cr_expect_not_null(strstr(all.unused_prices, "are not used: link, node."), "%s",
+                       all.unused_prices);
+    cr_assert_eq(all.n_not_tried, 1);
+    cr_expect_str_eq(all.not_tried[0].id, "cluster");
+    cr_expect_not_null(strstr(all.not_tried[0].reason, "clustersim init design"));
+    cr_expect(all.has_budget);
+    cr_expect_str_eq(all.budget.text, "EUR 0");
+    cr_expect_eq(
+        find(GUIDE, "Costs={node:EUR 9}", (struct cs_upgrade_wishes){.budget = "USD 5"}).count, 0);
+    cr_expect_eq(find(GUIDE, NULL, (struct cs_upgrade_wishes){.budget = "plenty"}).count, 0);
+}
+
 Test(upgrades, refuse_invalid_wishes)
 {
     static const struct {

@@ -1,0 +1,215 @@
+/* The catalogue of remedies: every command has the same ids and prices, and each remedy does what
+ * its title says. */
+#include <criterion/criterion.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tests/cli/support.h"
+
+#define INIT     "@ init design d.json --force --template xprotect --windows 2022 "
+#define LIST     "@ assess d.json --list --json "
+#define MANAGER  "Groups[Management Server].Resources[Milestone XProtect Management Server]."
+#define FINDINGS "jq -r '[.findings[] | select(.severity != \"advice\") | .check] | join(\" \")'"
+
+/* `sets ID | xargs -0 COMMAND` runs the command with the changes of that remedy in l.json. */
+#define WITH                                                                                       \
+    "sets() { jq -j --arg id \"$1\" '.changes[] | select(.id == $id) | .set[] | "                  \
+    "\"--set\\u0000\\(.)\\u0000\"' l.json; }; "
+
+static void expect(const char *command, const char *out)
+{
+    struct outcome *outcome = shell(command);
+    cr_expect_str_eq(outcome->out, out, "%s\nprints\n%s%s", command, outcome->out, outcome->err);
+    free(outcome);
+}
+
+Test(remedies, new_standbys_are_on_the_network_of_their_site_and_replace_a_whole_site)
+{
+    expect(INIT "--sites 2 --recording-servers 4 --switches 2 >o; " LIST ">l.json; jq -r "
+                "'.changes[] | select(.id == \"standby:4\") | .title, "
+                "(.set[] | select(startswith(\"Computers\"))[13:] | fromjson | "
+                "\"\\(.FaultDomain): \\(.Network)\")' l.json",
+           "Add a pool of 4 failover recording servers, 2 in Site A and 2 in Site B\n"
+           "Site A: Public A\nSite B: Public B\nSite A: Public A\nSite B: Public B\n");
+    expect(WITH "for site in A B; do sets standby:4 | xargs -r0 @ run d.json --fault \"FailDomain "
+                "Site $site\" "
+                "--target 'Recording=site 10m' --runs 1 >o; echo $?; done",
+           "0\n0\n");
+}
+
+Test(remedies, a_run_simulates_the_pool_for_a_lost_room)
+{
+    expect(INIT "--rooms 3 --nodes A,B,C --recording-servers 6 >o; "
+                "@ run d.json --fault 'FailDomain Room B' --runs 2 --json | "
+                "jq -c '.recommendations[0] | [.id, .purchases, .simulated, .after_us < 600e6]'",
+           "[\"standby:3\",3,true,true]\n");
+}
+
+Test(remedies, add_no_error_and_only_the_warnings_that_they_announce)
+{
+    static const char *const designs[] = {
+        "--sql outside --nodes A,B,C", "--sites 2 --sql outside --recording-servers 3",
+        "--rooms 2 --hosts 2 --witness-in A", "--nodes SERVER", "--storage iscsi --witness none"};
+    for (size_t i = 0; i < sizeof designs / sizeof *designs; i++) {
+        char command[2000];
+        (void)snprintf(
+            command, sizeof command,
+            "%s" INIT "%s >o; sed -i s/Enterprise/Standard/ d.json; " LIST ">l.json; "
+            "@ check d.json --json >before; jq -r '.changes[].id' l.json | while read -r id; do "
+            "sets \"$id\" | xargs -r0 @ check d.json --json | jq -nr --arg id \"$id\" --slurpfile "
+            "b before "
+            "--slurpfile l l.json 'input | ($l[0].changes[] | select(.id == $id).drawback) as "
+            "$said | "
+            "[.findings[] | select(.severity != \"advice\").check] - [$b[0].findings[].check] | "
+            ".[] | select(. as $check | $said | contains($check) | not) | \"\\($id) \\(.)\"' 2>&1; "
+            "done; jq '.changes | length > 3' l.json",
+            WITH, designs[i]);
+        expect(command, "true\n");
+    }
+}
+
+Test(remedies, a_third_node_is_wired_like_the_second_and_keeps_the_licence)
+{
+    expect(WITH INIT ">o; sed -i s/Enterprise/Standard/ d.json; " LIST ">l.json; "
+                     "sets node | xargs -r0 @ check d.json --json | " FINDINGS,
+           "\n");
+}
+
+Test(remedies, clustered_sql_server_survives_a_node)
+{
+    expect(WITH INIT "--sql outside >o; " LIST ">l.json; for lost in N1 N2 SQL1; do "
+                     "sets sql-cluster | xargs -r0 @ run d.json --fault \"PowerLoss $lost\" "
+                     "--target 'Log in=10m' --runs 1 >o; echo $?; done",
+           "0\n0\n0\n");
+}
+
+Test(remedies, a_single_server_gets_hosts_and_a_datastore_gets_a_controller)
+{
+    expect(WITH INIT "--nodes SERVER >o; " LIST
+                     ">l.json; sets virtual-machine | xargs -r0 @ run d.json "
+                     "--fault 'PowerLoss HOST1' --target 'Log in=10m' --runs 1 >o; echo $?; "
+                     "@ check d.json --json | jq -c '.findings[] | "
+                     "select(.check == \"CHK-SERVER-SINGLE\") | [.id, .changes]'",
+           "0\n[\"cluster\",[]]\n");
+    expect(WITH INIT "--nodes SERVER --hosts 2 --hypervisor-ha >o; " LIST ">l.json; "
+                     "sets controller | xargs -r0 @ run d.json --fault 'FailController A' "
+                     "--target 'Log in=1s' --runs 1 >o; echo $?",
+           "0\n");
+}
+
+Test(remedies, a_second_link_and_failback_remove_the_outage_of_a_cut_link)
+{
+    expect(INIT "--rooms 2 >o; @ run d.json --fault 'Crash N1' "
+                "--fault 'CutLink Room A Room B after 1d' --until 26h --runs 2 --json | "
+                "jq -c '[.recommendations[] | select(.after_us < 600e6).id] | sort'",
+           "[\"failback\",\"link:Room A-Room B\"]\n");
+    expect(INIT "--rooms 2 --routes 2 >o; " LIST "| grep -c '\"link'", "0\n");
+}
+
+Test(remedies, backups_follow_a_limit_below_an_hour_also_of_a_role)
+{
+    expect("@ init design d.json --force --template sql >o; " LIST
+           "--target 'SQL Server=data loss 15m' | jq -r '.changes[] | select(.id == \"backups\") | "
+           ".title'",
+           "Back up the databases every 15 min\n");
+}
+
+Test(remedies, hot_standbys_are_offered_for_a_limit_that_cold_ones_miss)
+{
+    expect(WITH INIT
+           "--recording-servers 2 --failover-recording-servers 1 >o; " LIST
+           "--target 'Recording=node 5m' | grep -c hot-standby; " LIST
+           "--target 'Recording=node 30s' --price 'standby=EUR 7,000' >l.json; "
+           "jq -c '.changes[] | select(.id | startswith(\"hot\")) | [.id, .price]' l.json; "
+           "for lost in REC1 REC2; do sets hot-standby:1 | xargs -r0 @ run d.json --runs 1 "
+           "--fault \"PowerLoss $lost\" --target 'Recording=node 21s' >o; echo $?; done",
+           "0\n[\"hot-standby:1\",\"EUR 7,000\"]\n0\n0\n");
+}
+
+Test(remedies, harmful_settings_come_first_in_check_and_are_returned_to_their_defaults)
+{
+#define FLAWS "--set '" MANAGER "RestartDelay=120000' --set Cluster.HangRecoveryAction=0 "
+    expect(WITH INIT ">o; @ check d.json " FLAWS "--json | jq -r '.findings[:3][].id'; "
+                     "@ check d.json " FLAWS "| grep -c 'default:RestartDelay'; " LIST FLAWS
+                     ">l.json; sets default:RestartDelay | xargs -r0 @ check d.json " FLAWS
+                     "--json | " FINDINGS,
+           "default:RestartDelay\ndefault:HangRecoveryAction\nmirror\n1\nCHK-POLICY-HANG\n");
+    expect("@ run d.json --set '" MANAGER "RestartDelay=50000' --runs 2 --json "
+           "--fault 'KillService Milestone XProtect Management Server' | "
+           "jq -r '.recommendations[0].title'",
+           "Return RestartDelay of Management Server from 50000 ms to its default, 500 ms\n");
+}
+
+#define COSTS                                                                                      \
+    "--set 'Costs={\"controller\":\"EUR 6,000\",\"mirror\":\"EUR 45,000\","                        \
+    "\"standby\":\"EUR 7,000\",\"hypervisor-ha\":\"EUR 900\"}' "
+
+Test(remedies, have_the_same_id_and_price_in_every_command)
+{
+#define STANDBY " | select(.id == \"standby:1\") | .price'"
+    expect(INIT "--target 'Log in=99.97%' --target 'Recording=99.99%' >o; "
+                "@ check d.json " COSTS "--json | jq -r '.findings[]" STANDBY "; "
+                "@ run d.json " COSTS "--fault 'PowerLoss REC1' --runs 2 --json | "
+                "jq -r '.recommendations[]" STANDBY "; " LIST COSTS "| jq -r '.changes[]" STANDBY,
+           "EUR 7,000\nEUR 7,000\nEUR 7,000\n");
+    expect("@ weak-points d.json " COSTS "--single-only | tr '\\n' ' ' | "
+           "grep -o -e 'second storage *controller' -e 'Mirror the' | head -1",
+           "second storage controller\n");
+}
+
+Test(remedies, a_campaign_advises_on_each_target_that_is_missed)
+{
+    expect(INIT "--recording-servers 2 --target 'Log in=99.97%' --target 'Recording=99.99%' >o; "
+                "@ campaign d.json " COSTS "--years 200 --report r.json >o; "
+                "jq -r '.recommendations[:2][] | \"\\(.service) \\(.id) \\(.price)\"' r.json",
+           "client/Recording standby:1 EUR 7,000\nclient/Log in mirror EUR 45,000\n");
+}
+
+Test(remedies, stored_prohibitions_apply_in_every_command)
+{
+#define FORBID "--set 'Assessment.Forbid=[standby,mirror]' "
+    expect(INIT
+           ">o; jq '.Assessment = {}' d.json >e.json; mv e.json d.json; "
+           "@ check d.json " FORBID "--json | grep -c -e '\"standby' -e '\"mirror'; "
+           "for fault in 'PowerLoss REC1' FailStorage; do @ run d.json " FORBID
+           "--fault \"$fault\" --runs 2 --json | jq '.recommendations | length'; done; " LIST FORBID
+           "| jq -c '[.changes[] | select(.excluded).id]'",
+           "0\n0\n0\n[\"standby:1\",\"mirror\"]\n");
+    expect("@ check d.json --set 'Assessment.Forbid=[miror]' 2>&1 | grep -c 'mean \"mirror\"'",
+           "1\n");
+}
+
+Test(remedies, own_changes_can_be_stored_and_their_titles_can_have_any_sign)
+{
+    expect(INIT ">o; jq '.Assessment.Try = [\"On site: OperatorReaction=10m\"] | "
+                ".Costs = {\"try:1\": 500}' d.json >e.json; mv e.json d.json; " LIST
+                "--try 'RTO=5 min: plan B: Cluster.SameSubnetThreshold=10' "
+                "--try 'XProtect.ServiceAddress=http://VMS/?a=b' | "
+                "jq -c '.changes[-3:][] | [.id, .title, .price]'",
+           "[\"try:1\",\"On site\",\"500\"]\n[\"try:2\",\"RTO=5 min: plan B\",null]\n"
+           "[\"try:3\",\"XProtect.ServiceAddress=http://VMS/?a=b\",null]\n");
+    expect(LIST "--try 'x: Cluster.Foo=1' 2>&1 | cut -c1-6; "
+                "sed -i s/OperatorReaction/OperatorReactoin/ d.json; " LIST
+                "2>&1 | grep -c '^d.json:[0-9]*:[0-9]*: .*OperatorReaction'",
+           "--try:\n1\n");
+}
+
+Test(remedies, what_is_not_simulated_promises_no_effect)
+{
+    expect("@ run " CS_SOURCE_DIR "/scenarios/*/xp-configuration-unpaused.json --runs 2 --json | "
+           "jq -r '.recommendations[0] | .title, (.effect | test(\"should|shorten|prevent\"))'",
+           "Take the services of the role offline before you run the Server Configurator\nfalse\n");
+    expect(INIT "--mirror >o; @ run d.json --fault 'FailDisk Data' --runs 2 --json | "
+                "jq -r '.recommendations[].id'",
+           "restore\n");
+}
+
+/* Without the move, log-in stops for good after the same cut link. */
+Test(remedies, a_failure_that_improves_more_than_it_worsens_is_no_side_effect)
+{
+    expect(INIT "--rooms 2 --hosts 2 --witness-in A >o; "
+                "@ run d.json --fault 'FailDomain Room A' --runs 2 --json | "
+                "jq -c '.recommendations[0] | [.id, .sideEffects.worse]'",
+           "[\"witness-place\",[]]\n");
+}
