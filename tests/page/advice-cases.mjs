@@ -29,6 +29,12 @@ const lose = domain => on('10m', 'FailDomain', { domain });
 const network = (name, repair) =>
     [on('10m', 'FailNetwork', { network: name }), on(repair, 'RepairNetwork', { network: name })];
 
+const cutAfterFailover = {
+    ...made('airport', {}, on('10m', 'Crash', { node: 'N1' }),
+        on('24h', 'CutLink', { domain: 'Room A', toDomain: 'Room B' })),
+    until: '26h',
+};
+
 export const CASES = {
     WITNESS: made('quorum-2', { 'Cluster.LowerQuorumPriorityNodeID': 2 }, LOSE_N1),
     WITNESS_OUTSIDE: library('quorum/witness-share-on-a-node'),
@@ -98,15 +104,22 @@ export const CASES = {
     MONITOR: library('services/monitor-deadlock'),
     RECORD_TTL: library('names/old-address'),
     STRETCHED: made('two-subnets', {}, on('10m', 'PullCable', { node: 'N2', network: 'Public B' })),
+    DEFAULT: small({ [`${APP}RestartDelay`]: 600000 }, KILL),
+    HOT_STANDBY: { ...made('xprotect', {}, on('10m', 'PowerLoss', { computer: 'REC2' })),
+        targets: { Recording: { LongestOutage: '21s' } } },
+    SECOND_LINK: cutAfterFailover,
+    FAILBACK_ON: cutAfterFailover,
 };
 
-// Those of campaigns (YEARS) are only in reports.
+// Those of campaigns (YEARS) are only in reports, and no run can show the gain of these.
+const NOT_FOR_RUNS = ['SQL_CLUSTER', 'VIRTUAL_MACHINE', 'BACKUPS', 'NODE'];
 export const KINDS = [...new Set([...readFileSync('study/advice/advice.def', 'utf8')
-    .matchAll(/^(?!YEARS)[A-Z]+\((\w+),/gm)].map(([, name]) => name))];
+    .matchAll(/^(?!YEARS|NAMED)[A-Z]+\((\w+),/gm)].map(([, name]) => name))]
+    .filter(name => !NOT_FOR_RUNS.includes(name));
 
 // What the titles of a kind look like.
 export function titleOf(kind) {
     const texts = readFileSync('reports/language/english_advice.def', 'utf8');
     const [, title] = new RegExp(`^TEXT\\(ADVICE_${kind}, "(.*)"\\)`, 'm').exec(texts);
-    return new RegExp(`^${title.replaceAll(/[().]/g, '\\$&').replaceAll(/\{\w+\}/g, '.+')}$`);
+    return new RegExp(`^${title.replaceAll(/[().]/g, '\\$&').replaceAll(/\{\w+\}/g, '.+')}(, .+)?$`);
 }
