@@ -256,6 +256,7 @@ struct cs_sizing {
     const char *const *errors;
     size_t n_errors;
     const char *review_command;
+    const char *operators; /* what is assumed about their place, in sentences; NULL: nothing */
     const char **notes; /* what a reader must know: what was left out, what is assumed */
     size_t n_notes;
 };

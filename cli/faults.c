@@ -6,6 +6,7 @@
 #include "cli/paths.h"
 #include "cli/warnings.h"
 #include "reports/language/screen.h"
+#include "scenarios/reader/design/targets.h"
 #include "sim/base/json_writer.h"
 #include "study/faults/catalogue.h"
 #include "study/faults/duration.h"
@@ -157,6 +158,9 @@ static void put_list(struct cs_text *out, struct cs_arena *arena,
         cs_json_text(out, "id", list->services[i].id);
         cs_json_text(out, "name", list->services[i].name);
         cs_json_text(out, "users", list->services[i].users);
+        struct cs_service_target target = {.subject = list->services[i].id};
+        cs_target_find_data(arena, design, &target);
+        cs_json_flag(out, "storesData", target.n_databases > 0 || target.unstored != NULL);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");

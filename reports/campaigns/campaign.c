@@ -270,6 +270,7 @@ static void tell_answer(struct cs_document *document, const struct cs_sizing *si
         cs_tell_computed(document, service);
         tell_doubt(document, sizing);
         tell_advice(document, sizing);
+        cs_tell_operators(document, &sizing, 1);
     }
 }
 

@@ -287,7 +287,7 @@ void cs_draw_influences(struct cs_canvas *canvas)
     enum { FIGURES = 60 * CS_PIXEL, ROUGHLY = 50 };
     struct cs_drawing *drawing = &canvas->drawing;
     const struct cs_sizing *sizing = cs_picture_sizing(canvas->picture);
-    size_t count = sizing->n_influences < MOST_ROWS ? sizing->n_influences : MOST_ROWS;
+    size_t count = cs_count_influences(sizing, MOST_ROWS);
     struct cs_row *rows = CS_NEW_ARRAY(drawing->arena, struct cs_row, count + 1);
     for (size_t i = 0; i < count; i++) {
         rows[i].label = sizing->influences[i].title;

@@ -396,6 +396,7 @@ static void put_sizing(struct cs_text *out, const char *name, const struct cs_si
     put_worst(out, sizing);
     strings(out, "designErrors", sizing->errors, sizing->n_errors);
     string(out, "reviewCommand", sizing->review_command);
+    string(out, "operators", sizing->operators);
     strings(out, "notes", sizing->notes, sizing->n_notes);
     string(out, "replay", sizing->command);
     cs_text_puts(out, "}");

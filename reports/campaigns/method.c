@@ -30,6 +30,16 @@ static double largest_influence(const struct cs_sizing *sizing)
     return largest;
 }
 
+size_t cs_count_influences(const struct cs_sizing *sizing, size_t most)
+{
+    const double least = largest_influence(sizing) / 1000;
+    size_t count = sizing->n_influences < most ? sizing->n_influences : most;
+    while (count > 1 && fabs(sizing->influences[count - 1].without_us) < least) {
+        count--;
+    }
+    return count;
+}
+
 /* The numbers that are in doubt, as far as they matter: by a hundredth of the downtime or more. */
 static void tell_guesses(struct cs_document *document, const struct cs_sizing *sizing, bool all)
 {
@@ -81,7 +91,8 @@ static void tell_influences(struct cs_document *document, const struct cs_sizing
                         {"name", cs_sizing_name(document, first->subject)}));
     cs_tell_picture(document, wish, CS_DRAWING_INFLUENCES);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < sizing->n_influences && (all || i < MOST_INFLUENCES); i++) {
+    size_t count = all ? sizing->n_influences : cs_count_influences(sizing, MOST_INFLUENCES);
+    for (size_t i = 0; i < count; i++) {
         const struct cs_sizing_influence *influence = &sizing->influences[i];
         cs_tell_cell(document, influence->title);
         cs_tell_cell(document, cs_say_change(document, -influence->without_us, unit));

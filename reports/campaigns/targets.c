@@ -224,9 +224,14 @@ void cs_tell_sweep_target(struct cs_document *document, const struct cs_sizing_s
                               : in_a_row && last + 1 == sweep->n_steps ? CS_T_SIZE_TARGET_FROM
                               : in_a_row && first == 0                 ? CS_T_SIZE_TARGET_UP_TO
                                                                        : CS_T_SIZE_TARGET_SOME;
+    /* Of servers that differ, the worst class decides. */
+    const struct cs_sizing_service *judged = find_judged(sweep->steps[last].sizing, subject);
+    const char *name = judged != cs_sizing_find(sweep->steps[last].sizing, subject)
+                           ? judged->name
+                           : cs_sizing_name(document, subject);
     size_t edge = text == CS_T_SIZE_TARGET_FROM ? first : last;
     const char *said = CS_SAID(
-        document, text, {"name", cs_sizing_name(document, subject)},
+        document, text, {"name", name},
         {"target", cs_say_target(document->arena, first_service->target.availability)},
         {"value", sweep->steps[edge].values[0]}, {"count", cs_say_whole(document->arena, count)},
         {"total", cs_say_whole(document->arena, sweep->n_steps)});

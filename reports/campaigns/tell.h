@@ -202,6 +202,9 @@ enum { CS_BUDGET_LINES = 10, CS_BUDGET_LINES_REPORT = 40 };
 const struct cs_budget *cs_budget_make(const struct cs_document *document,
                                        const struct cs_sizing_service *service, size_t most);
 
+/* How many of the first influences are worth a row: not those below a thousandth of the largest. */
+size_t cs_count_influences(const struct cs_sizing *sizing, size_t most);
+
 /* Sections of a campaign. */
 void cs_tell_services(struct cs_document *document, const struct cs_sizing *sizing,
                       const struct cs_sizing_wish *wish);

@@ -9,6 +9,8 @@
 #include "campaign/opinion.h"
 #include "campaign/pooling.h"
 #include "campaign/states.h"
+#include "reports/story/story.h"
+#include "study/control_room.h"
 #include "study/faults/unrated.h"
 #include "study/years/replications.h"
 
@@ -202,16 +204,33 @@ static bool goes_on(void *context)
     return !cs_years_is_enough(years);
 }
 
+static bool is_rare(const struct cs_plan_of_years *plan, const struct cs_campaign *campaign,
+                    const struct cs_tally *tally, int service, int place)
+{
+    double years = plan->is_open_ended ? CS_YEARS_USUAL : years_of(plan, plan->replications);
+    return !cs_single_failures_dominate(campaign, service) &&
+           (cs_tally_seen(tally, place) < FEW_OUTAGES ||
+            cs_campaign_hides(campaign, tally, place, years));
+}
+
+/* Splitting makes the figures of frequent outages less precise. So a service with a target gets it
+ * only if all other availability targets need it, too, or if its own precision is asked for. */
 bool cs_pilot_is_rare(const struct cs_plan_of_years *plan, const struct cs_campaign *campaign,
                       const struct cs_tally *tally)
 {
-    int headline = cs_campaign_subject(campaign);
-    double years = plan->is_open_ended ? CS_YEARS_USUAL : years_of(plan, plan->replications);
-    return !plan->is_method_given && !cs_campaign_is_weighted(campaign) &&
-           tally->replications >= PILOT &&
-           !cs_single_failures_dominate(campaign, cs_campaign_headline(campaign)) &&
-           (cs_tally_seen(tally, headline) < FEW_OUTAGES ||
-            cs_campaign_hides(campaign, tally, headline, years));
+    const struct cs_measures *m = campaign->measures;
+    int headline = cs_campaign_headline(campaign);
+    bool rare = !plan->is_method_given && !cs_campaign_is_weighted(campaign) &&
+                tally->replications >= PILOT &&
+                is_rare(plan, campaign, tally, headline, cs_campaign_subject(campaign));
+    bool is_shared = m->targets[headline] != NULL && plan->precision_ppm == 0;
+    for (int s = 0; rare && is_shared && s < m->n_services; s++) {
+        bool is_other = !cs_is_same_service_family(m->subjects[s], m->subjects[headline]);
+        if (is_other && m->targets[s] != NULL && m->targets[s]->availability > 0) {
+            rare = is_rare(plan, campaign, tally, s, s);
+        }
+    }
+    return rare;
 }
 
 static struct cs_years_batch replications_of(const struct cs_years *years, uint64_t first,
@@ -318,7 +337,9 @@ const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_
                                PILOT, subject);
     }
     if (cs_tally_seen(tally, headline) < FEW_OUTAGES) {
-        return cs_arena_printf(arena, "outages of %s are rare, but not for lack of coincidences",
+        return cs_arena_printf(arena,
+                               "outages of %s are rare, but not for lack of coincidences, or "
+                               "those of another target are frequent",
                                subject);
     }
     return cs_arena_printf(arena,
@@ -326,8 +347,10 @@ const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_
                            cs_tally_seen(tally, headline), subject);
 }
 
-static void add_review(const struct cs_scenario *scenario, struct cs_sizing *sizing)
+static void add_review(struct cs_arena *arena, const struct cs_scenario *scenario,
+                       struct cs_sizing *sizing)
 {
+    sizing->operators = cs_operators_assumption(arena, scenario->design);
     sizing->errors = scenario->errors;
     sizing->n_errors = (size_t)scenario->n_errors;
     sizing->review_command = scenario->review_command;
@@ -336,7 +359,7 @@ static void add_review(const struct cs_scenario *scenario, struct cs_sizing *siz
 bool cs_years_judge(struct cs_arena *arena, const struct cs_campaign *campaign,
                     struct cs_sizing *sizing)
 {
-    add_review(campaign->scenario, sizing);
+    add_review(arena, campaign->scenario, sizing);
     if (sizing->partial) { /* whoever has pressed Ctrl-C does not wait for it */
         cs_targets_judge(sizing);
         return true;
@@ -376,7 +399,7 @@ struct cs_sizing *cs_years_result(const struct cs_years *years, bool *agree)
             cs_sizing_note(years->arena, sizing,
                            "That version did not save whether the design has changed since.");
         }
-        add_review(years->scenario, sizing);
+        add_review(years->arena, years->scenario, sizing);
         cs_targets_judge(sizing);
     } else {
         *agree = cs_years_judge(years->arena, years->campaign, sizing);

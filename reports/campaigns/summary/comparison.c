@@ -184,6 +184,7 @@ static struct cs_paragraphs find_warnings(const struct cs_document *words,
     cs_tell_missed(&draft, &comparison->missed, comparison->designs[0]->years,
                    count == 2 ? CS_T_SIZE_MISSED_CHANGE : CS_T_SIZE_MISSED_CHANGES);
     cs_tell_warnings(&draft, comparison->designs, titles, count);
+    cs_tell_operators(&draft, comparison->designs, count);
     return cs_paragraphs_of(&draft);
 }
 
@@ -217,6 +218,7 @@ cs_summarize_comparison(const struct cs_document *words,
     summary->targets = cs_select_targets(words, pair->designs, CS_SIZING_AVAILABILITY);
     summary->unit = cs_say_unit(words, comparison->designs, count);
     summary->services = cs_pair_services(words, pair);
+    summary->subjects = cs_pair_subjects(words, pair);
     summary->not_compared = say_not_compared(words, pair);
     summary->causes = cs_select_causes(words, pair->designs, pair->services,
                                        cs_is_significant(pair->means));

@@ -214,12 +214,11 @@ static void put_designs(struct cs_text *out, const struct cs_document *words,
     cs_text_puts(out, "]");
 }
 
-static void put_pair(struct cs_text *out, const struct cs_document *words,
-                     const struct cs_comparison_summary *summary)
+static void put_pair_rows(struct cs_text *out, const char *name, const struct cs_service_rows *rows)
 {
-    cs_json_begin(out, "table", "[");
-    for (size_t i = 0; i < summary->services.count; i++) {
-        const struct cs_service_row *row = &summary->services.list[i];
+    cs_json_begin(out, name, "[");
+    for (size_t i = 0; i < rows->count; i++) {
+        const struct cs_service_row *row = &rows->list[i];
         begin_row(out, row);
         put_text(out, "first", row->downtimes[0]);
         put_text(out, "other", row->downtimes[1]);
@@ -231,6 +230,13 @@ static void put_pair(struct cs_text *out, const struct cs_document *words,
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
+}
+
+static void put_pair(struct cs_text *out, const struct cs_document *words,
+                     const struct cs_comparison_summary *summary)
+{
+    put_pair_rows(out, "table", &summary->services);
+    put_pair_rows(out, "subjects", &summary->subjects);
     put_text(out, "notCompared", summary->not_compared);
     cs_json_begin(out, "causes", "[");
     for (size_t i = 0; i < summary->causes.count; i++) {

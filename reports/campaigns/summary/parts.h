@@ -54,6 +54,10 @@ struct cs_paragraphs cs_paragraphs_of(const struct cs_document *draft);
 void cs_tell_warnings(struct cs_document *draft, const struct cs_sizing *const *sizings,
                       const char *const *names, size_t count);
 
+/* What the first design that doesn't place its operators assumes about them; else nothing. */
+void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
+                       size_t count);
+
 /* Whether planned maintenance was simulated in any of them. */
 bool cs_has_planned(const struct cs_sizing *const *sizings, size_t count);
 
@@ -85,6 +89,10 @@ struct cs_service_rows cs_campaign_services(const struct cs_document *words,
                                             const struct cs_sizing *sizing,
                                             const struct cs_sizing_service *headline);
 struct cs_service_rows cs_pair_services(const struct cs_document *words,
+                                        const struct cs_pair *pair);
+
+/* A row for the service that is compared, and one for each other subject. */
+struct cs_service_rows cs_pair_subjects(const struct cs_document *words,
                                         const struct cs_pair *pair);
 
 /* Every service that users see in both designs, as a row of its own, by importance. Only

@@ -270,6 +270,17 @@ static const struct cs_sizing_service *find_highest(const struct cs_service_rows
     return highest;
 }
 
+static void add_figures(const struct cs_document *words, struct cs_service_row *row)
+{
+    row->downtimes[0] = cs_service_downtime(words, row->services[0]);
+    row->downtimes[1] = cs_service_downtime(words, row->services[1]);
+    row->availability = cs_service_availability(words, row->services[0]);
+    row->outages = cs_service_outages(words, row->services[0]);
+    row->standing = cs_target_standing(row->services[0], CS_SIZING_AVAILABILITY);
+    row->result = cs_say_standing(words, row->services[0], CS_SIZING_AVAILABILITY);
+    row->difference = cs_service_difference(words, row->services, row->means);
+}
+
 /* The rows that a summary shows, with their figures, and a last one for all others. */
 static struct cs_service_rows select_rows(const struct cs_document *words,
                                           const struct cs_sizing *sizing,
@@ -277,14 +288,7 @@ static struct cs_service_rows select_rows(const struct cs_document *words,
 {
     struct cs_service_rows rows = group(words, sizing, all);
     for (size_t i = 0; i < rows.count; i++) {
-        struct cs_service_row *row = &rows.list[i];
-        row->downtimes[0] = cs_service_downtime(words, row->services[0]);
-        row->downtimes[1] = cs_service_downtime(words, row->services[1]);
-        row->availability = cs_service_availability(words, row->services[0]);
-        row->outages = cs_service_outages(words, row->services[0]);
-        row->standing = cs_target_standing(row->services[0], CS_SIZING_AVAILABILITY);
-        row->result = cs_say_standing(words, row->services[0], CS_SIZING_AVAILABILITY);
-        row->difference = cs_service_difference(words, row->services, row->means);
+        add_figures(words, &rows.list[i]);
     }
     size_t shown = count_shown(&rows);
     if (shown == rows.count) {
@@ -361,4 +365,21 @@ struct cs_service_rows cs_pair_services(const struct cs_document *words, const s
 {
     const struct cs_service_rows all = cs_pair_all_services(words, pair);
     return select_rows(words, pair->designs[0], &all);
+}
+
+struct cs_service_rows cs_pair_subjects(const struct cs_document *words, const struct cs_pair *pair)
+{
+    const struct cs_service_rows all = cs_pair_all_services(words, pair);
+    struct cs_service_rows rows = {CS_NEW_ARRAY(words->arena, struct cs_service_row, all.count + 1),
+                                   1};
+    for (const struct cs_service_row *one = all.list; one < all.list + all.count; one++) {
+        if (one->is_headline || cs_is_subject(pair->designs[0], one->services[0])) {
+            struct cs_service_row *row = &rows.list[one->is_headline ? 0 : rows.count++];
+            *row = *one;
+            row->name = cs_service_label(words, one->services[0]->subject);
+            row->count = 1;
+            add_figures(words, row);
+        }
+    }
+    return rows;
 }

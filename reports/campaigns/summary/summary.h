@@ -178,7 +178,8 @@ struct cs_comparison_summary {
     struct cs_target_rows targets;
     const char *unit;
     struct cs_service_rows services;
-    const char *not_compared; /* the services that not all designs have; NULL */
+    struct cs_service_rows subjects; /* and the service that is compared, which is first */
+    const char *not_compared;        /* the services that not all designs have; NULL */
     struct cs_cause_rows causes;
     struct cs_dependency dependencies[CS_MOST_DEPENDENCIES];
     size_t n_dependencies;

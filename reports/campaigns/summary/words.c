@@ -182,6 +182,17 @@ void cs_tell_warnings(struct cs_document *draft, const struct cs_sizing *const *
     }
 }
 
+void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
+                       size_t count)
+{
+    for (size_t i = 0; i < count; i++) {
+        if (sizings[i]->operators != NULL) {
+            cs_doc_text(draft, CS_INK_PLAIN, sizings[i]->operators);
+            return;
+        }
+    }
+}
+
 bool cs_has_planned(const struct cs_sizing *const *sizings, size_t count)
 {
     bool planned = false;

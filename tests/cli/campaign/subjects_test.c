@@ -75,6 +75,24 @@ Test(subjects, parts_of_version_1_1_0_merge_with_the_widest_interval)
            "clustersim 1.1.0\nRecording (each of 3 servers)\ntrue\n");
 }
 
+Test(subjects, one_rare_target_does_not_blur_the_others)
+{
+#define METHOD "@ campaign d.json --years 100 --json --target Recording=99.99%"
+    EXPECT(INIT("d.json", "--recording-servers 2 --failover-recording-servers 2") METHOD
+           " | jq -r .method",
+           "splitting");
+    EXPECT(METHOD " --target 'Log in=99.9%' | jq -r .method", "control variates");
+}
+
+Test(subjects, operators_in_no_room_are_named_as_an_assumption)
+{
+    EXPECT(INIT("d.json", "--rooms 2") "@ campaign d.json --years 1 --width 999",
+           "The operators (OPS1) are in no site or room");
+    EXPECT("@ campaign d.json --years 1 --set 'Computers[OPS1].FaultDomain=Room A' --json | "
+           "jq .operators",
+           "null");
+}
+
 Test(subjects, recording_is_compared_for_any_numbers_of_servers)
 {
     EXPECT(INIT("a.json", "--recording-servers 1")
