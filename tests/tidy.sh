@@ -14,7 +14,7 @@ sources() { # PATTERN…
         names+=(-o -name "$pattern")
     done
     # shellcheck disable=SC2086
-    find $folders -type f \( "${names[@]:1}" \) | sort
+    find $folders -name node_modules -prune -o -type f \( "${names[@]:1}" \) -print | sort
 }
 
 # forbid WHAT REGULAR-EXPRESSION FILE…
@@ -128,7 +128,7 @@ echo "clang-tidy: $(grep -cx unchanged <<<"$found") files are unchanged since th
 
 # Scripts are without warnings.
 mapfile -t scripts < <(grep -dskip -lE '^#!/bin/bash' clustersim run-tests .ci/run tools/* tests/*.sh \
-    tests/{browser,page,collector}/run tests/browser/install)
+    tests/{browser,page,collector}/run tests/browser/install tests/conclusions/lint)
 shellcheck -x -S style "${scripts[@]}" || bad=1
 
 # JSON files are JSON. Each is a text of its own: jq would read its input files as one stream.

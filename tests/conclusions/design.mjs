@@ -68,13 +68,12 @@ export class Design {
     }
 
     /**
-     * The first screen, with each sentence in one line.
+     * The first screen.
      * @param {string} command
      * @param {string[]} options
      */
     screen(command, ...options) {
-        const { text, ...output } = this.program.text(this.#line(command, options));
-        return { ...output, text: text.replace(/\s+/g, ' ') };
+        return this.program.text(this.#line(command, options));
     }
 
     check() {

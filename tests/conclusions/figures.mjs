@@ -41,7 +41,7 @@ export const subjectOf = id => id.replace(/^\w+\//, '').replace(/, .*/, '');
  * @returns {Estimate}
  */
 export function downtimeOf(campaign, id) {
-    const found = [...campaign.services, ...campaign.averages].find(service => service.id === id);
+    const found = [...campaign.services, ...campaign.subjects ?? []].find(service => service.id === id);
     if (!found) {
         throw new Error(`${campaign.command} has no figure for ${id}`);
     }

@@ -3,6 +3,7 @@ import { accessSync, constants, existsSync, mkdirSync, mkdtempSync, rmSync } fro
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { DOCTORS } from './doctored.mjs';
 import { generate, initArguments } from './generator.mjs';
 import { CommandError, Program } from './program.mjs';
 import { PROPERTIES } from './property.mjs';
@@ -18,7 +19,7 @@ const USAGE = `Usage: node tests/conclusions/main.mjs [options]
   --designs N      the number of designs (default: 1)
   --only PROPERTY  test only this one; may be repeated
   --keep FOLDER    keep the files of each design in FOLDER/SEED
-  --require-all    fail if a check applied to no design
+  --require-all    fail unless each check has applied, and has noticed a falsified result
 Properties: ${Object.keys(PROPERTIES).join(', ')}
 Exit status: 0 all hold, 1 a violation, 2 invalid options`;
 
@@ -96,6 +97,24 @@ function apply(check, sample) {
 }
 
 /**
+ * Whether a check fails if the results are falsified for it. An exception doesn't count.
+ * @param {Check} check
+ * @param {Sample} sample
+ */
+function noticesFalsehood(check, sample) {
+    const { program } = sample.design;
+    let noticed = false;
+    program.doctor = DOCTORS[check.name];
+    try {
+        check(sample, holds => { noticed ||= !holds; });
+    } catch {
+        // Falsified results needn't fit together.
+    }
+    program.doctor = undefined;
+    return noticed;
+}
+
+/**
  * @param {Settings} settings
  * @param {number} seed
  * @param {string} folder
@@ -108,7 +127,8 @@ function testDesign(settings, seed, folder, tally) {
     for (const [property, checks] of settings.properties) {
         for (const check of checks) {
             const { comparisons, violations } = apply(check, sample);
-            tally.add(check, comparisons, violations.length);
+            const row = tally.add(check, comparisons, violations.length);
+            row.canFail ||= violations.length > 0 || (comparisons > 0 && noticesFalsehood(check, sample));
             for (const lines of violations.slice(0, MOST_SHOWN)) {
                 console.log(`  VIOLATED ${property} (${check.name}): ${lines.join('\n      ')}`);
             }
@@ -143,9 +163,9 @@ function testAll(settings) {
         rmSync(root, { recursive: true });
     }
     console.log(`\n${tally.table()}`);
-    const idle = settings['require-all'] ? tally.neverApplied() : [];
+    const idle = settings['require-all'] ? tally.unproven() : [];
     if (idle.length > 0) {
-        console.log(`NEVER APPLIED: ${idle.join(', ')}`);
+        console.log(`NOT SEEN TO APPLY AND FAIL: ${idle.join(', ')}`);
     }
     return generated && idle.length === 0 && !tally.violated();
 }

@@ -40,6 +40,9 @@ export class Program {
     /** @type {Map<string, {command: string, text: string}>} */
     #outputs = new Map();
 
+    /** Falsifies each result while it is set. @type {((result: Json) => void) | undefined} */
+    doctor;
+
     /**
      * @param {string} path absolute
      * @param {string} folder exists, and is empty
@@ -50,10 +53,9 @@ export class Program {
     }
 
     /**
-     * What the command prints. Throws a CommandError.
      * @param {string[]} args
      */
-    text(args) {
+    #output(args) {
         const command = ['clustersim', ...args].map(quoted).join(' ');
         const known = this.#outputs.get(command);
         if (known) {
@@ -71,12 +73,25 @@ export class Program {
     }
 
     /**
+     * What the command prints. Throws a CommandError.
+     * @param {string[]} args
+     */
+    text(args) {
+        const result = { ...this.#output(args) };
+        this.doctor?.(result);
+        return result;
+    }
+
+    /**
+     * The same with --json.
      * @param {string[]} args
      * @returns {Json}
      */
     json(args) {
-        const { command, text } = this.text([...args, '--json']);
-        return { ...JSON.parse(text), command };
+        const { command, text } = this.#output([...args, '--json']);
+        const result = { ...JSON.parse(text), command };
+        this.doctor?.(result);
+        return result;
     }
 
     /**

@@ -1,0 +1,90 @@
+// For each check, a falsified result that it must notice. That proves that the check can fail.
+
+/** @import { Json } from './program.mjs' */
+/** @typedef {(result: Json) => void} Doctor */
+
+const SECOND_US = 1e6;
+
+/**
+ * Edits the results of the commands that match.
+ * @param {RegExp} command
+ * @param {Doctor} edit
+ * @returns {Doctor}
+ */
+const of = (command, edit) => result => command.test(result.command) && edit(result);
+
+/**
+ * The same for each element of one of their lists.
+ * @param {RegExp} command
+ * @param {string} list
+ * @param {Doctor} edit
+ */
+const ofEach = (command, list, edit) => of(command, result => result[list]?.forEach(edit));
+
+/** Half as much downtime again. @param {RegExp} command */
+const moreDowntime = command => of(command, ({ services, subjects }) => {
+    for (const { downtimeYear_us: downtime } of [...services, ...subjects]) {
+        const more = downtime.value / 2;
+        Object.keys(downtime).forEach(name => { downtime[name] += more; });
+    }
+});
+
+/** @param {RegExp} command */
+const shorterOutages = command => ofEach(command, 'failures', failure => {
+    for (const outage of failure.outages) {
+        outage.longest_us *= 0.9;
+        outage.downtime_us *= 0.9;
+    }
+});
+
+/** @param {RegExp} command */
+const dearer = command => of(command, ({ after }) => { after.price.cents += 1e8; });
+
+/** @param {string} command */
+const inPlan = command => of(/ assess /, ({ testPlan }) => testPlan?.tests.push({ steps: [{ command }] }));
+
+/** By the name of the check. @type {Record<string, Doctor>} */
+export const DOCTORS = {
+    downtimeAsDesigned: moreDowntime(/ campaign /),
+    downtimeOfSavedDesign: moreDowntime(/ campaign /),
+    downtimeOfSteps: moreDowntime(/ campaign /),
+    replayOfRows: ofEach(/ weak-points /, 'findings', row => { row.outages[0].longest_us += SECOND_US; }),
+    printedEffect: ofEach(/ run /, 'services', service => { service.total_us += SECOND_US; }),
+    stepsHelp: ofEach(/ assess /, 'changes', change => { change.set = []; }),
+    noNewFindings: of(/ check .*--set/, ({ findings }) => findings.push({ severity: 'warning', check: 'X' })),
+    nothingThatExists: of(/ --list/, ({ changes }) => changes.push({ id: 'mirror' }, { id: 'monitoring' })),
+    wiredLikeNeighbours: ofEach(/ --list/, 'changes', change => {
+        change.set = ['Computers[+]={"Name": "NEW", "Network": "Elsewhere"}'];
+    }),
+    causesHaveRows: of(/ weak-points /, ({ findings }) => findings.shift()),
+    rowsHaveTheirDowntime: ofEach(/ weak-points /, 'findings', row => { row.downtimePerYear_us *= 2; }),
+    namedByCheck: ofEach(/ check /, 'findings', finding => { finding.number *= -1; }),
+    namedByWeakPoints: of(/ weak-points /, result => { result.text = ''; }),
+    remedyRemovesIt: of(/ --list/, result => { result.changes = []; }),
+    noOptionMeetsIt: of(/ assess /, ({ after }) => {
+        after?.targets.forEach((/** @type {Json} */ target) => { target.result = 'missed'; });
+    }),
+    remediesAreSearched: of(/ assess /, result => { result.changes = []; }),
+    namesAndOrder: moreDowntime(/ campaign renamed/),
+    defaultsAndLimits: moreDowntime(/ campaign defaults/),
+    looserTarget: dearer(/ assess looser/),
+    lowerPrice: dearer(/ --price /),
+    largerBudget: dearer(/ --budget /),
+    commandsSpareData: inPlan("Test-ClusterResourceFailure -Name 'Cluster Disk 1'"),
+    commandsSpareRiskyParts: inPlan("Move-ClusterGroup -Name 'AG1'; Restart-Computer 'ASSUMED-VMS'"),
+    scenarioSparesData: ofEach(/ run /, 'services', ({ outages }) =>
+        outages.push({ cause: 'PowerLoss of N1', phases: [{ phase: 'detection' }] })),
+    runNeverExceedsIt: shorterOutages(/ weak-points /),
+    weakPointsIgnoresLimit: shorterOutages(/ weak-points looser/),
+    assessIgnoresLimit: of(/ assess looser/, ({ before }) => {
+        before.targets.forEach((/** @type {Json} */ target) => { target.value_us.value *= 0.9; });
+    }),
+    targetsCountAsGiven: of(/ assess /, ({ targets }) => targets.push(targets[0])),
+    downtimeInAssess: moreDowntime(/ campaign /),
+    outageInAssess: shorterOutages(/ weak-points /),
+    noNegativeGain: of(/ assess /, ({ summary }) => { summary.steps[0].gain = '-4 s'; }),
+    describingChangesNothing: ofEach(/ compare /, 'differences', ({ designs }) => {
+        const change = designs[1].downtimeYearChange_us;
+        Object.keys(change).forEach(name => { change[name] += 1200 * SECOND_US; });
+    }),
+};
