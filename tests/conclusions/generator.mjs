@@ -61,6 +61,7 @@ const FEATURES = [
     ['storage', ['iscsi', 'mpio'], 0.25, o => hasDisks(o) && !o.sites],
     ['controllers', [1, 2], 0.3, hasDisks],
     ['switches', [2], 0.3, () => true],
+    ['routes', [2], 0.25, o => Boolean(o.rooms ?? o.sites)],
     ['monitoring', ['restart', 'alert'], 0.3, () => true],
     ['hypervisor-ha', [true], 0.5, o => Boolean(o.hosts)],
     ['recording-servers', [2, 3], 0.7, isXProtect],
@@ -73,6 +74,7 @@ const FEATURES = [
  * @type {[string, string, string, (subject: string, options: Options) => boolean][]}
  */
 const LIMITS = [
+    ['availability', '99.9%', '99.5%', () => true],
     ['availability', '99.95%', '99.9%', () => true],
     ['availability', '99.97%', '99.94%', () => true],
     ['availability', '99.99%', '99.96%', () => true],
@@ -81,6 +83,11 @@ const LIMITS = [
     ['outage', '10m', '30m', () => true],
     ['outage', 'storage 10m', 'storage 30m', (subject, o) => hasDisks(o) && subject !== 'Recording'],
     ['outage', 'site 10m', 'site 30m', (_, o) => Boolean(o.sites)],
+    ['outage', 'room 5m', 'room 20m', (_, o) => Boolean(o.rooms)],
+    ['outage', 'rack 5m', 'rack 20m', (_, o) => Boolean(o.racks)],
+    ['outage', 'host 5m', 'host 20m', (_, o) => Boolean(o.hosts)],
+    ['outage', 'network 5m', 'network 20m', () => true],
+    ['outage', 'software 10m', 'software 30m', () => true],
     ['data loss', 'data loss 1h', 'data loss 24h', subject => subject === 'SQL Server'],
 ];
 

@@ -24,6 +24,7 @@ const UPGRADES = [
     ['storage-path', () => ({ storage: 'mpio' }), o => o.storage === 'iscsi'],
     ['mirror', () => ({ 'mirror': true, 'no-mirror': false }), hasDisks],
     ['switch', () => ({ switches: 2 }), () => true],
+    ['route', () => ({ routes: 2 }), o => Boolean(o.rooms ?? o.sites)],
     ['monitoring', () => ({ monitoring: 'restart' }), () => true],
     ['standby', o => ({
         'standby-pool': Number(o['recording-servers'] ?? 1) * (isSpread(o) ? 2 : 1),
