@@ -34,6 +34,9 @@ export const range = ({ value, low, high }) => `${time(value)} (${time(low)} to 
  */
 export const subjectOf = id => id.replace(/^\w+\//, '').replace(/, .*/, '');
 
+/** The same text for each recording server. @param {string} text */
+export const anyRecorder = text => text.replace(/\bREC-?\w+/g, 'REC');
+
 /**
  * The downtime a year of a service, or of identical recording servers.
  * @param {Json} campaign

@@ -64,6 +64,7 @@ const FEATURES = [
     ['routes', [2], 0.25, o => Boolean(o.rooms ?? o.sites)],
     ['monitoring', ['restart', 'alert'], 0.3, () => true],
     ['hypervisor-ha', [true], 0.5, o => Boolean(o.hosts)],
+    ['control-room', ['A', 'B', 'A,B'], 0.5, o => isXProtect(o) && isSpread(o)],
     ['recording-servers', [2, 3], 0.7, isXProtect],
     ['standby-pool', [1], 0.3, isXProtect],
     ['failover-recording-servers', [1], 0.15, o => isXProtect(o) && !o['standby-pool']],

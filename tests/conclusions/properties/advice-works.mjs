@@ -27,6 +27,7 @@ const EXISTS = {
 /** What fails in place of a part that advice has doubled. @type {Record<string, RegExp>} */
 const HALVES = {
     FailNetwork: /^FailSwitch /,
+    CutLink: /^CutRoute /,
     PullCable: /^FailAdapter /,
     FailStorage: /^Fail(Array|Controller) /,
 };
@@ -83,7 +84,11 @@ function adviceOf(sample) {
  * @param {Json} advice
  */
 function replaysWith(design, advice) {
-    const args = [...argumentsOf(advice.row.replay), ...each('--set', advice.changes)];
+    // Roles that fail back are no longer found on the other node.
+    const failsBack = advice.changes.some((/** @type {string} */ v) => v.endsWith('AutoFailbackType=1'));
+    const replay = advice.row.replay.replace(/ --set "[^"]*\.OwnerNode=[^"]*"/g,
+        (/** @type {string} */ placement) => (failsBack ? '' : placement));
+    const args = [...argumentsOf(replay), ...each('--set', advice.changes)];
     const failure = advice.row.faults.at(-1);
     const halves = HALVES[failure.split(' ')[0]];
     /** @type {(which: Design) => string[]} */

@@ -1,7 +1,7 @@
 // A cause with more than 5 % of a service's downtime in `campaign` has a row in `weak-points` with a
 // compatible figure.
 import { LONG_YEARS } from '../design.mjs';
-import { noise, outagesOf, subjectOf, time } from '../figures.mjs';
+import { anyRecorder, noise, subjectOf, time } from '../figures.mjs';
 
 /** @import { Check } from '../property.mjs' */
 /** @import { Json } from '../program.mjs' */
@@ -29,19 +29,21 @@ function largeCauses({ design, targets }) {
     const campaign = design.campaign(LONG_YEARS);
     const weakPoints = design.weakPoints();
     const failureOf = failuresOfCauses(campaign, design.ask('faults').failures);
+    /** @type {Json[]} */
+    const simulated = weakPoints.failures;
     // Of identical recording servers, weak-points lets two stand for all.
-    const represented = (/** @type {string} */ id) => id.includes(', ') &&
-        !outagesOf(weakPoints, subjectOf(id)).some(outage => outage.service === id) &&
-        outagesOf(weakPoints, subjectOf(id)).some(outage => outage.failure.standsFor > 1);
+    const represented = (/** @type {string} */ failure) => !simulated.some(({ name }) => name === failure) &&
+        simulated.some(({ name, standsFor }) => standsFor > 1 && anyRecorder(name) === anyRecorder(failure));
     /** @type {Json[]} */
     const services = campaign.services.filter((/** @type {Json} */ { id }) =>
-        targets.some(({ subject }) => subject === subjectOf(id)) && !represented(id));
+        targets.some(({ subject }) => subject === subjectOf(id)));
     const causes = services.flatMap(service => {
         const { value, high } = service.downtimeYear_us;
         // A cause that is smaller than the interval may be one rare coincidence.
         return /** @type {Json[]} */ (service.causes)
             .filter(cause => !cause.planned && cause.downtimeYear_us > Math.max(LARGE * value, high - value))
-            .map(cause => ({ service, cause, failure: failureOf.get(cause.name) }));
+            .map(cause => ({ service, cause, failure: failureOf.get(cause.name) }))
+            .filter(({ failure }) => !failure || !represented(failure));
     });
     return { campaign, weakPoints, failureOf, causes };
 }

@@ -1,7 +1,7 @@
 // Renaming, reordering, writing down a default, or changing a target's limit changes no figure beyond
 // its interval.
 import { LONG_YEARS, SHORT_YEARS } from '../design.mjs';
-import { agree, downtimeOf, range } from '../figures.mjs';
+import { agree, anyRecorder, downtimeOf, range } from '../figures.mjs';
 import { looser } from '../variants.mjs';
 
 /** @import { Check } from '../property.mjs' */
@@ -10,7 +10,7 @@ import { looser } from '../variants.mjs';
 /** @import { Expect } from '../property.mjs' */
 
 // In the opposite alphabetical order.
-const NAMES = { N1: 'Zeus', N2: 'Hera', REC1: 'CAM-WEST', REC2: 'CAM-EAST', HOST1: 'ESX9', HOST2: 'ESX8',
+const NAMES = { N1: 'Zeus', N2: 'Hera', REC1: 'REC-WEST', REC2: 'REC-EAST', HOST1: 'ESX9', HOST2: 'ESX8',
     Heartbeat: 'Private' };
 
 /** @param {string} text */
@@ -72,7 +72,6 @@ function namesAndOrder({ design }, expect) {
             .map((/** @type {Json} */ outage) => `${failure.name} stops ${outage.service}`));
     const results = [design.weakPoints(), variant.weakPoints()];
     // The order decides which recording servers stand for the others.
-    const anyRecorder = (/** @type {string} */ text) => text.replace(/\b(REC\d+|CAM-\w+)/g, 'REC');
     const before = lasting(results[0]).map(renamed).map(anyRecorder);
     const after = lasting(results[1]).map(anyRecorder);
     const odd = [...before, ...after].filter(text => before.includes(text) !== after.includes(text));

@@ -22,7 +22,7 @@ const answerOf = assessment => `[${assessment.after.changes}] for ` +
     `${assessment.after.price.text ?? `${assessment.after.price.purchases} purchases`}`;
 
 /**
- * Prices are compared only if the harder task is solved: an answer that meets more may cost more.
+ * An answer may cost more if it meets more targets.
  * @param {Json} harder
  * @param {Json} easier
  * @param {Expect} expect
@@ -30,7 +30,7 @@ const answerOf = assessment => `[${assessment.after.changes}] for ` +
 function noWorse(harder, easier, expect) {
     expect(targetsMet(easier) >= targetsMet(harder), `the easier task meets ${targetsMet(easier)} ` +
         `targets, the harder ${targetsMet(harder)}`, easier, harder);
-    if (harder.after.meetsAll) {
+    if (targetsMet(easier) === targetsMet(harder)) {
         expect(!isDearer(easier.after.price, harder.after.price),
             `the easier task needs ${answerOf(easier)}, the harder ${answerOf(harder)}`, easier, harder);
     }
@@ -70,8 +70,13 @@ function largerBudget(sample, expect) {
             `${answerOf(assessment)} exceeds the budget`, assessment);
         return assessment;
     });
-    noWorse(half, whole, expect);
-    noWorse(whole, unlimited, expect);
+    if (half.after.meetsAll) {
+        noWorse(half, whole, expect);
+    } else {
+        // More money may buy progress towards a target that stays missed.
+        expect(targetsMet(whole) >= targetsMet(half), 'the larger budget meets fewer targets', whole, half);
+    }
+    expect(targetsMet(unlimited) >= targetsMet(whole), 'a budget meets more than none', whole, unlimited);
     expect(targetsMet(whole) >= targetsMet(unlimited),
         `the budget pays for ${answerOf(unlimited)}, which meets more targets`, whole, unlimited);
 }

@@ -1,6 +1,6 @@
 // A quantity has one figure in every command, and a difference inside the noise is "the same".
-import { SHORT_YEARS } from '../design.mjs';
 import { downtimeOf, outagesOf, subjectOf, time } from '../figures.mjs';
+import { argumentsOf } from '../program.mjs';
 import { assessed } from '../variants.mjs';
 
 /** @import { Check } from '../property.mjs' */
@@ -12,10 +12,10 @@ function targetsCountAsGiven(sample, expect) {
         `${sample.targets.length} targets are counted as ${assessment.targets.length}`, assessment);
 }
 
-/** With the same years and seed. @type {Check} */
+/** With the command that assess gives for it. @type {Check} */
 function downtimeInAssess(sample, expect) {
     const assessment = assessed(sample);
-    const campaign = sample.design.campaign(SHORT_YEARS);
+    const campaign = sample.design.program.json([...argumentsOf(assessment.before.campaign), '--jobs', '1']);
     for (const [i, { kind, service }] of assessment.targets.entries()) {
         if (kind === 'availability') {
             const [a, b] = [assessment.before.targets[i].value_us.value, downtimeOf(campaign, service).value];

@@ -16,7 +16,7 @@ import { assessed } from '../variants.mjs';
  */
 const UPGRADES = [
     ['cluster', () => ({ nodes: 'N1,N2' }), o => !isCluster(o)],
-    ['cluster-sql', () => ({ sql: 'cluster' }), o => o.sql === 'outside'],
+    ['sql-cluster', () => ({ sql: 'cluster' }), o => o.sql === 'outside'],
     ['hypervisor-ha', () => ({ 'hypervisor-ha': true }), o => Boolean(o.hosts)],
     ['witness', () => ({ witness: 'file-share' }), o => o.witness === 'none'],
     ['witness-place', () => ({ 'witness-in': 'C' }), o => Boolean(o['witness-in'])],
@@ -24,7 +24,7 @@ const UPGRADES = [
     ['storage-path', () => ({ storage: 'mpio' }), o => o.storage === 'iscsi'],
     ['mirror', () => ({ 'mirror': true, 'no-mirror': false }), hasDisks],
     ['switch', () => ({ switches: 2 }), () => true],
-    ['route', () => ({ routes: 2 }), o => Boolean(o.rooms ?? o.sites)],
+    ['link', () => ({ routes: 2 }), o => Boolean(o.rooms ?? o.sites)],
     ['monitoring', () => ({ monitoring: 'restart' }), () => true],
     ['standby', o => ({
         'standby-pool': Number(o['recording-servers'] ?? 1) * (isSpread(o) ? 2 : 1),

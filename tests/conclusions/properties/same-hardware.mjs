@@ -4,10 +4,11 @@ import { noise, range } from '../figures.mjs';
 
 /** @import { Check } from '../property.mjs' */
 /** @import { Json } from '../program.mjs' */
+/** @import { Random } from '../random.mjs' */
 
 /**
  * Each writes down a part that a design has anyway, unless the design describes it already.
- * @type {((content: Json) => void)[]}
+ * @type {((content: Json, random: Random) => void)[]}
  */
 const DESCRIPTIONS = [
     function controller(content) {
@@ -20,20 +21,21 @@ const DESCRIPTIONS = [
             network.Switches ??= [`${network.Name} switch`];
         }
     },
-    function site(content) {
+    function place(content, random) {
         if (!content.FaultDomains) {
-            content.FaultDomains = [{ Name: 'Main site', Type: 'Site' }];
+            content.FaultDomains = [{ Name: 'Main', Type: random.pick('place', ['Site', 'Room', 'Rack']) }];
             const arrays = content.Storage?.Mirror?.Arrays ?? (content.Storage ? [content.Storage] : []);
             for (const part of [...content.Nodes, ...content.Computers ?? [], ...arrays]) {
-                part.FaultDomain = 'Main site';
+                part.FaultDomain = 'Main';
             }
         }
     },
 ];
 
 /** @type {Check} */
-function describingChangesNothing({ design }, expect) {
-    const described = design.edited('described', content => DESCRIPTIONS.forEach(write => write(content)));
+function describingChangesNothing({ design, random }, expect) {
+    const described = design.edited('described',
+        content => DESCRIPTIONS.forEach(write => write(content, random)));
     if (JSON.stringify(described.content()) === JSON.stringify(design.content())) {
         return;
     }
