@@ -5,6 +5,7 @@
 #include "models/cluster/network.h"
 #include "models/cluster/route.h"
 #include "models/cluster/storage.h"
+#include "models/infrastructure/links.h"
 #include "models/xprotect/computer.h"
 #include "tests/models/outline.h"
 
@@ -192,5 +193,25 @@ Test(links, one_of_two_routes_is_cut_without_an_effect)
     const struct cs_world *w = cs_outline_world(
         arena, TWO_ROUTES, "10 CutRoute domain:A toDomain:B, 10 CutLink domain:S2 toDomain:C");
     cr_expect_str_eq(out_of_reach(arena, w), "2c 2w ");
+    cs_arena_free(arena);
+}
+
+Test(links, each_route_and_each_link_has_a_bit_of_its_own)
+{
+    struct cs_arena *arena = cs_arena_new((size_t)1 << 26);
+    struct cs_world *w = cs_outline_world(arena, TWO_ROUTES, "10 MendLink domain:A");
+    int count = w->design->infrastructure.n_domains;
+    for (int a = 0; a < count; a++) {
+        for (int b = 0; b < a; b++) {
+            cs_link_toggle_route(w, a, b);
+            cr_expect(cs_link_lacks_route(w, b, a) && !cs_link_is_cut(w, a, b));
+            cs_link_toggle(w, a, b);
+        }
+    }
+    int bits = 0;
+    for (int i = 0; i < (count * count + 7) / 8; i++) {
+        bits += __builtin_popcount(w->cut_pairs[i]);
+    }
+    cr_expect_eq(bits, count * (count - 1));
     cs_arena_free(arena);
 }
