@@ -303,6 +303,7 @@ static const char *others_of(const struct cs_report *report,
                              const struct cs_summary_services *services)
 {
     struct cs_name_list names = {0};
+    struct cs_name_list lasting = {0}; /* their downtime is only the length of the run */
     size_t targets = 0;
     size_t missed = 0;
     cs_time most = 0;
@@ -310,7 +311,9 @@ static const char *others_of(const struct cs_report *report,
         const struct cs_summary_row *row = &services->rows[i];
         targets += row->target != NULL;
         missed += row->target != NULL && row->target->overall == CS_VERDICT_FAIL;
-        if (row->served != NULL && row->served->n_outages > 0) {
+        if (row->served != NULL && cs_doc_is_still_out(row->served)) {
+            cs_name_list_add(&lasting, row->name);
+        } else if (row->served != NULL && row->served->n_outages > 0) {
             cs_name_list_add(&names, row->name);
             most = row->served->total > most ? row->served->total : most;
         }
@@ -319,6 +322,11 @@ static const char *others_of(const struct cs_report *report,
                                         : FILLED(report, CS_T_FIRST_REST,
                                                  {"names", cs_name_list_text(report, &names)},
                                                  {"span", cs_doc_span(report, most)});
+    if (lasting.count > 0) {
+        text = cs_arena_printf(report->story->arena, "%s%s%s", text, text[0] == '\0' ? "" : ". ",
+                               FILLED(report, CS_T_FIRST_REST_LASTING,
+                                      {"names", cs_name_list_text(report, &lasting)}));
+    }
     if (targets == 0) {
         return text;
     }

@@ -185,6 +185,7 @@ Test(summary, shows_the_figure_that_is_judged)
 Test(summary, says_what_a_lasting_outage_waits_for)
 {
     expect_of(0, "Nobody can log in until the fault is repaired.", GUIDE "--fault FailStorage");
+    expect_of(0, "\nAlso interrupted, and not restored: ", GUIDE "--fault FailStorage");
     expect_of(0, "unavailable until REC2 has power again.", GUIDE "--fault 'PowerLoss REC2'");
     expect_of(0, "Log in still unavailable after 1 min, when the run ends.", /* it will fail over */
               GUIDE "--fault 'PowerLoss Cluster1' --until 11m");
