@@ -162,8 +162,7 @@ static void check_units(struct cs_checking *c, const cJSON *item, enum cs_scope 
         }
         bool is_time = value > 0 && value != CS_UNLIMITED;
         bool is_small = is_time && than.smaller > 0 && value <= usual / than.smaller;
-        bool is_large = is_time && than.larger > 0 && value >= usual * than.larger &&
-                        i != CS_P_RESTART_DELAY; /* which has a check of its own */
+        bool is_large = is_time && than.larger > 0 && value >= usual * than.larger;
         CS_FIND_IF(is_small || is_large, c, CS_K_POLICY_UNIT, place,
                    "%s of %s is %lld %s; the default is %lld", prop->name, name, (long long)value,
                    cs_unit_text(prop->unit), (long long)usual);
@@ -259,7 +258,9 @@ static void check_restarts(struct cs_checking *c, int r)
                "The first failure of %s causes a failover of its role", resource->name);
     enum { LONGEST_DELAY = 60000 }; /* assumed: about as long as a failover takes */
     int64_t delay = prop(resource->props, CS_P_RESTART_DELAY);
-    CS_FIND_IF(delay > LONGEST_DELAY, c, CS_K_POLICY_RESTART_DELAY,
+    int64_t usual = cs_props[CS_P_RESTART_DELAY].defaults[c->design->windows];
+    bool is_other_unit = delay != CS_UNLIMITED && delay >= usual * suspicions[CS_UNIT_MS].larger;
+    CS_FIND_IF(delay > LONGEST_DELAY && !is_other_unit, c, CS_K_POLICY_RESTART_DELAY,
                cs_place_of(item, "RestartDelay"), "%s is restarted only after %s (RestartDelay)",
                resource->name, milliseconds(c, delay));
     bool is_short = threshold > 0 && threshold < MANY && delay <= LONGEST_DELAY &&

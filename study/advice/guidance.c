@@ -328,8 +328,11 @@ static bool found_no_host(struct incident *it)
 /* It had all nodes, the only array or all switches of a network. */
 static bool lost_domain(struct incident *it)
 {
-    return name_domain(it, CS_V_FAIL_DOMAIN) != NULL && it->design->n_nodes > 1 &&
-           (obstacle(it, CS_OBSTACLE_ONE_DOMAIN) != NULL ||
+    const struct cs_action_spec *fault = name_domain(it, CS_V_FAIL_DOMAIN);
+    return fault != NULL && it->design->n_nodes > 1 &&
+           ((shares_data(it->design) && !is_recording(it) &&
+             cs_domain_within(it->design, cs_storage_domain(it->design), fault->domain)) ||
+            obstacle(it, CS_OBSTACLE_ONE_DOMAIN) != NULL ||
             obstacle(it, CS_OBSTACLE_SHARED_STORAGE) != NULL ||
             obstacle(it, CS_OBSTACLE_SHARED_NETWORK) != NULL);
 }

@@ -54,6 +54,51 @@ const char *cs_add_domain(const struct cs_evidence *e, enum cs_domain_type type,
     return name;
 }
 
+static int outermost(const struct cs_design *design, int domain)
+{
+    while (domain != CS_NONE && design->infrastructure.domains[domain].parent != CS_NONE) {
+        domain = design->infrastructure.domains[domain].parent;
+    }
+    return domain;
+}
+
+static bool has_node_or_array(const struct cs_design *design, int domain)
+{
+    const struct cs_mirror *mirror = &design->infrastructure.mirror;
+    bool has = cs_domain_within(design, cs_storage_domain(design), domain);
+    for (int i = 0; mirror->present && i < 2; i++) {
+        has = has || cs_domain_within(design, mirror->arrays[i].domain, domain);
+    }
+    for (int node = 0; node < design->n_nodes; node++) {
+        has = has || cs_domain_within(design, cs_machine_domain(design, node), domain);
+    }
+    return has;
+}
+
+/* The name of a room beside all others for a witness, or of a site if it is in one now. One is
+ * added unless the design has it. */
+static const char *third_place(const struct cs_evidence *e, int now, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    const struct cs_domain *all = design->infrastructure.domains;
+    enum cs_domain_type type = all[outermost(design, now)].type == CS_DOMAIN_SITE ? CS_DOMAIN_SITE
+                                                                                  : CS_DOMAIN_ROOM;
+    c->words.name = all[now].name;
+    for (int i = 0; i < design->infrastructure.n_domains; i++) {
+        if (all[i].type == type && all[i].parent == CS_NONE && !has_node_or_array(design, i)) {
+            return all[i].name;
+        }
+    }
+    return cs_add_domain(e, type, CS_NONE, c);
+}
+
+/* Whether the network is the subnet of the site: it has nodes, and all of them are there. */
+static bool is_subnet_of(const struct cs_design *design, int network, int site)
+{
+    cs_nodes nodes = network == CS_NONE ? 0 : design->networks[network].nodes;
+    return nodes != 0 && (nodes & ~cs_nodes_in_domain(design, site)) == 0;
+}
+
 /* ---- A second array and a second switch ---- */
 
 /* Returns whether the scenario has the failure, or is a campaign's. */
@@ -85,8 +130,14 @@ bool cs_propose_mirror(const struct cs_evidence *e, int place, struct cs_candida
     int domain = cs_storage_domain(design);
     const char *mirror = "{}";
     if (domain != CS_NONE) {
-        mirror = cs_arena_printf(e->arena, "{\"Arrays\":[%s,%s]}", part(e, "Array 1", domain),
-                                 part(e, "Array 2", cs_twin_domain(design, domain)));
+        int twin = cs_twin_domain(design, domain);
+        const char *witness = twin == domain ? domain_name(e, domain) : third_place(e, domain, c);
+        mirror = cs_arena_printf(e->arena, "{\"Arrays\":[%s,%s],\"WitnessFaultDomain\":%s}",
+                                 part(e, "Array 1", domain), part(e, "Array 2", twin),
+                                 cs_as_json(e->arena, witness));
+        c->title = twin == domain ? CS_T_ADVICE_MIRROR : CS_T_ADVICE_MIRROR_APART;
+        c->words.where = twin == domain ? cs_where(e, domain) : NULL;
+        c->words.other = cs_where(e, twin);
         cs_candidate_set(e->arena, c, "null", "Storage.FaultDomain");
     }
     cs_candidate_set(e->arena, c, mirror, "Storage.Mirror");
@@ -152,8 +203,10 @@ bool cs_propose_switch(const struct cs_evidence *e, int place, struct cs_candida
     const char *second = cs_unused_name(e, prefix, 2);
     if (first != CS_NONE) {
         const struct cs_switch *only = &design->infrastructure.switches[first];
-        cs_candidate_set(e->arena, c, part(e, second, cs_twin_domain(design, only->domain)),
-                         "Networks[%s].Switches[+]", network);
+        bool is_local = only->domain != CS_NONE && is_subnet_of(design, place, only->domain);
+        int domain = is_local ? only->domain : cs_twin_domain(design, only->domain);
+        c->words.where = cs_where(e, domain);
+        cs_candidate_set(e->arena, c, part(e, second, domain), "Networks[%s].Switches[+]", network);
         return fail_switch_instead(e, place, only->name, c);
     }
     const char *name = cs_arena_printf(e->arena, "%s1", prefix);
@@ -201,19 +254,6 @@ bool cs_propose_hypervisor_ha(const struct cs_evidence *e, int place, struct cs_
 }
 
 /* ---- A second route between two sites or rooms ---- */
-
-static bool has_node_or_array(const struct cs_design *design, int domain)
-{
-    const struct cs_mirror *mirror = &design->infrastructure.mirror;
-    bool has = cs_domain_within(design, cs_storage_domain(design), domain);
-    for (int i = 0; mirror->present && i < 2; i++) {
-        has = has || cs_domain_within(design, mirror->arrays[i].domain, domain);
-    }
-    for (int node = 0; node < design->n_nodes; node++) {
-        has = has || cs_domain_within(design, cs_machine_domain(design, node), domain);
-    }
-    return has;
-}
 
 /* Whether more than a witness is there. */
 static bool has_servers(const struct cs_design *design, int domain)
@@ -283,29 +323,55 @@ bool cs_propose_route(const struct cs_evidence *e, int place, struct cs_candidat
 
 /* ---- Things that fail together ---- */
 
-static int outermost(const struct cs_design *design, int domain)
-{
-    while (domain != CS_NONE && design->infrastructure.domains[domain].parent != CS_NONE) {
-        domain = design->infrastructure.domains[domain].parent;
-    }
-    return domain;
-}
-
-/* The name of a room beside all others for a witness, or of a site if it is in one now. One is
- * added unless the design has it. */
-static const char *third_place(const struct cs_evidence *e, int now, struct cs_candidate *c)
+/* The name of a routed network without nodes. One is added unless the design has it. */
+static const char *third_network(const struct cs_evidence *e, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    const struct cs_domain *all = design->infrastructure.domains;
-    enum cs_domain_type type = all[outermost(design, now)].type == CS_DOMAIN_SITE ? CS_DOMAIN_SITE
-                                                                                  : CS_DOMAIN_ROOM;
-    c->words.name = all[now].name;
-    for (int i = 0; i < design->infrastructure.n_domains; i++) {
-        if (all[i].type == type && all[i].parent == CS_NONE && !has_node_or_array(design, i)) {
-            return all[i].name;
+    struct cs_text routes = {0};
+    for (int i = 0; i < design->n_networks; i++) {
+        const struct cs_network *network = &design->networks[i];
+        if (network->routed_to != 0 && network->nodes == 0) {
+            cs_text_free(&routes);
+            return network->name;
+        }
+        if (network->routed_to != 0) {
+            cs_text_puts(&routes, routes.length == 0 ? "" : ",");
+            cs_text_json(&routes, network->name);
         }
     }
-    return cs_add_domain(e, type, CS_NONE, c);
+    const char *name = cs_unused_name(e, "Witness network ", 1);
+    cs_candidate_set(e->arena, c,
+                     cs_arena_printf(e->arena,
+                                     "{\"Name\":\"%s\",\"Role\":3,\"RoutedTo\":[%s],"
+                                     "\"Interfaces\":[]}",
+                                     name, cs_text_keep(e->arena, &routes)),
+                     "Networks[+]");
+    for (int i = 0; i < design->n_networks; i++) {
+        if (design->networks[i].routed_to != 0) {
+            cs_candidate_set(e->arena, c, name, "Networks[%s].RoutedTo[+]",
+                             design->networks[i].name);
+        }
+    }
+    return name;
+}
+
+/* A share that leaves a site also leaves its subnet. `computer` has it; NULL: none is known. */
+static void leave_subnet(const struct cs_evidence *e, int site, const struct cs_computer *computer,
+                         struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    int network = design->witness_network;
+    if (!is_subnet_of(design, network, site) || design->networks[network].routed_to == 0) {
+        return;
+    }
+    const char *third = third_network(e, c);
+    cs_candidate_set(e->arena, c, third, "Quorum.Network");
+    if (computer != NULL) {
+        cs_candidate_set(e->arena, c, third, "Computers[%s].Network", computer->name);
+    }
+    if (computer != NULL && computer->address != NULL) {
+        cs_candidate_set(e->arena, c, "null", "Computers[%s].Address", computer->name);
+    }
 }
 
 bool cs_propose_witness_apart(const struct cs_evidence *e, int place, struct cs_candidate *c)
@@ -316,9 +382,13 @@ bool cs_propose_witness_apart(const struct cs_evidence *e, int place, struct cs_
         return false;
     }
     const char *third = third_place(e, now, c);
-    if (design->witness_host > design->n_nodes) {
-        cs_candidate_set(e->arena, c, third, "Computers[%s].FaultDomain",
-                         design->computers[design->witness_host - design->n_nodes - 1].name);
+    const struct cs_computer *computer =
+        design->witness_host > design->n_nodes
+            ? &design->computers[design->witness_host - design->n_nodes - 1]
+            : NULL;
+    leave_subnet(e, outermost(design, now), computer, c);
+    if (computer != NULL) {
+        cs_candidate_set(e->arena, c, third, "Computers[%s].FaultDomain", computer->name);
     } else if (design->witness_host != 0) {
         cs_candidate_set(e->arena, c, "null", "Quorum.SharePath");
     }

@@ -97,19 +97,12 @@ bool cs_propose_failback(const struct cs_evidence *e, int place, struct cs_candi
     const struct cs_design *design = e->scenario->design;
     int home = place == 0 && cs_may_happen(e, CS_V_CUT_LINK) ? node_beside_storage(design)
                                                              : CS_NONE;
-    bool is_implied = design->witness_disk != CS_NONE || design->witness_network != CS_NONE;
     for (int i = 0; home != CS_NONE && i < design->n_groups; i++) {
         const struct cs_group *role = &design->groups[i];
         if (role->props[CS_P_AUTO_FAILBACK_TYPE].value == 1) {
             continue;
         }
         c->words.name = design->nodes[home].name;
-        if (role->is_core && is_implied) {
-            cs_candidate_set(
-                e->arena, c,
-                cs_arena_printf(e->arena, "{\"Name\":%s}", cs_as_json(e->arena, role->name)),
-                "Groups[+]");
-        }
         cs_candidate_set(e->arena, c,
                          cs_arena_printf(e->arena, "[%s]", cs_as_json(e->arena, c->words.name)),
                          "Groups[%s].PreferredOwners", role->name);

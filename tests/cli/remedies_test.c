@@ -107,6 +107,30 @@ Test(remedies, a_second_link_and_failback_remove_the_outage_of_a_cut_link)
     expect(INIT "--rooms 2 --routes 2 >o; " LIST "| grep -c '\"link'", "0\n");
 }
 
+Test(remedies, a_witness_that_leaves_a_site_leaves_its_subnet)
+{
+    expect(INIT
+           "--sites 2 --switches 2 --witness-in A >o; jq 'del(.Networks[2]) | "
+           ".Networks[].RoutedTo -= [\"Public C\"] | (.Computers[] | select(.Network == "
+           "\"Public C\")) |= (.Network = \"Public B\" | del(.Address))' d.json >e.json; "
+           "for file in d e; do @ run $file.json --fault 'FailDomain Site A' --runs 2 --json | "
+           "jq -c '[.recommendations[] | select(.id == \"witness-place\").after_us < 600e6]'; "
+           "done",
+           "[true]\n[true]\n");
+}
+
+Test(remedies, the_room_with_the_only_array_is_not_cured_by_a_witness_or_a_host)
+{
+    expect(INIT "--rooms 2 --no-mirror --witness-in A --hosts 2 --hypervisor-ha "
+                "--recording-servers 0 >o; @ run d.json --fault 'FailDomain Room A' --runs 2 "
+                "--json | jq -r '.recommendations[].title'",
+           "Mirror the shared storage to a second array in Room B, with a witness in a third "
+           "place\n");
+    expect("jq '.Assessment.Forbid = [\"mirror\"]' d.json >e.json; @ run e.json --runs 2 --json "
+           "--fault 'FailDomain Room A' | jq -r '.recommendations[].id'",
+           "spread\n");
+}
+
 Test(remedies, backups_follow_a_limit_below_an_hour_also_of_a_role)
 {
     expect("@ init design d.json --force --template sql >o; " LIST
