@@ -209,7 +209,8 @@ static void check_actions(struct cs_checking *c, int r)
     int64_t action = prop(resource->props, CS_P_RESTART_ACTION);
     if (is_main(c, r)) {
         CS_FIND_IF(action != 2, c, CS_K_POLICY_MAIN_STAYS, place,
-                   "A failure of %s does not cause a failover of its role", resource->name);
+                   "A failure of %s does not cause %s of its role", resource->name,
+                   action == 0 ? "a restart, nor a failover" : "a failover");
     } else if (cs_types[resource->type].class == CS_CLASS_SERVICE) {
         CS_FIND_IF(action == 0, c, CS_K_POLICY_RESTART_NONE, place,
                    "%s is not restarted after a failure", resource->name);

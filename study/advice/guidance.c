@@ -340,7 +340,9 @@ static bool lost_domain(struct incident *it)
 static bool link_was_cut(struct incident *it)
 {
     const struct cs_action_spec *fault = name_domain(it, CS_V_CUT_LINK);
-    return fault != NULL && !it->design->infrastructure.domains[fault->domain].two_routes;
+    const struct cs_domain *domains = it->design->infrastructure.domains;
+    return fault != NULL && domains[fault->domain].type != CS_DOMAIN_HOST &&
+           !domains[fault->domain].two_routes;
 }
 
 static bool log_was_full(struct incident *it)

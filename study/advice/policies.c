@@ -18,6 +18,18 @@ static void set_resource(const struct cs_evidence *e, const char *property, cons
                      c->words.resource, property);
 }
 
+/* Whether the resource runs a service that nothing else of XProtect or SQL Server needs. */
+static bool is_auxiliary(const struct cs_design *design, int resource)
+{
+    for (int i = 0; i < design->n_components; i++) {
+        const struct cs_component *it = &design->components[i];
+        if (it->resource == resource) {
+            return it->type == CS_C_LOG_SERVER || it->type == CS_C_DATA_COLLECTOR;
+        }
+    }
+    return design->resources[resource].type == CS_TYPE_SQL_SERVER_AGENT;
+}
+
 /* ---- Reasons in a trace ---- */
 
 /* The property of the record's subject at that time; -1: it has none. */
@@ -41,11 +53,20 @@ static bool replace(const struct cs_evidence *e, const struct cs_record *record,
     return true;
 }
 
+/* With a failover if restarts don't help, the default; but not for an auxiliary service. */
 bool cs_propose_restart(const struct cs_evidence *e, const struct cs_record *record,
                         struct cs_candidate *c)
 {
-    return record->kind == CS_KIND_STATE && strcmp(record->to, "Failed") == 0 &&
-           replace(e, record, "RestartAction", 0, 1, c);
+    const struct cs_design *design = e->scenario->design;
+    if (record->kind != CS_KIND_STATE || strcmp(record->to, "Failed") != 0) {
+        return false;
+    }
+    bool stays = false;
+    for (int i = 0; i < design->n_resources; i++) {
+        stays = stays || (strcmp(design->resources[i].name, cs_story_name(record->subject)) == 0 &&
+                          is_auxiliary(design, i));
+    }
+    return replace(e, record, "RestartAction", 0, stays ? 1 : 2, c);
 }
 
 bool cs_propose_failover(const struct cs_evidence *e, const struct cs_record *record,
@@ -155,18 +176,6 @@ bool cs_propose_short_ttl(const struct cs_evidence *e, const struct cs_record *r
 }
 
 /* ---- Dependencies and owners ---- */
-
-/* Whether the resource runs a service that nothing else of XProtect or SQL Server needs. */
-static bool is_auxiliary(const struct cs_design *design, int resource)
-{
-    for (int i = 0; i < design->n_components; i++) {
-        const struct cs_component *it = &design->components[i];
-        if (it->resource == resource) {
-            return it->type == CS_C_LOG_SERVER || it->type == CS_C_DATA_COLLECTOR;
-        }
-    }
-    return design->resources[resource].type == CS_TYPE_SQL_SERVER_AGENT;
-}
 
 /* The resource's dependency expression without a provider; NULL: nothing is left. */
 static const char *expression_without(const struct cs_evidence *e,

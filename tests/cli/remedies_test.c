@@ -165,6 +165,14 @@ Test(remedies, harmful_settings_come_first_in_check_and_are_returned_to_their_de
            "Return RestartDelay of Management Server from 50000 ms to its default, 500 ms\n");
 }
 
+Test(remedies, the_restart_of_a_main_service_removes_the_finding_of_check)
+{
+    expect(INIT ">o; @ run d.json --set '" MANAGER "RestartAction=0' --runs 2 --json "
+                "--fault 'KillService Milestone XProtect Management Server' | "
+                "jq -r '.recommendations[0].changes[]'",
+           MANAGER "RestartAction=2\n");
+}
+
 #define COSTS                                                                                      \
     "--set 'Costs={\"controller\":\"EUR 6,000\",\"mirror\":\"EUR 45,000\","                        \
     "\"standby\":\"EUR 7,000\",\"hypervisor-ha\":\"EUR 900\"}' "
