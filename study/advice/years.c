@@ -48,12 +48,19 @@ struct advisor {
 
 /* ---- Subjects ---- */
 
+/* On the availability, with the failure rates as they are: never CS_TARGET_UNCERTAIN. */
+static enum cs_target_result verdict_of(const struct cs_sizing_service *subject)
+{
+    return subject->target.result != CS_TARGET_UNCERTAIN                ? subject->target.result
+           : subject->availability.value < subject->target.availability ? CS_TARGET_MISSED
+                                                                        : CS_TARGET_MET;
+}
+
 /* Whether the subject misses a target with the failure rates as they are, or may do so. */
 static bool is_open(const struct cs_sizing_service *subject)
 {
     const struct cs_sizing_target *target = &subject->target;
-    return target->result == CS_TARGET_UNDECIDED ||
-           subject->availability.value < target->availability ||
+    return target->result == CS_TARGET_UNDECIDED || verdict_of(subject) == CS_TARGET_MISSED ||
            (target->limits_outages && target->longer > 0) ||
            (target->data_us > 0 && target->losses > 0);
 }
@@ -249,10 +256,10 @@ static void compare_services(const struct advisor *advisor, struct cs_trial *tri
         const struct cs_sizing_service *before = cs_sizing_subject(own, id);
         const struct cs_sizing_service *after = cs_sizing_subject(trial->sizing, id);
         if (before != NULL && after != NULL) {
-            trial->spoils = before->target.result == CS_TARGET_MET &&
-                            after->target.result == CS_TARGET_MISSED;
-            trial->fixes += before->target.result == CS_TARGET_MISSED &&
-                            after->target.result == CS_TARGET_MET;
+            trial->spoils = verdict_of(before) == CS_TARGET_MET &&
+                            verdict_of(after) == CS_TARGET_MISSED;
+            trial->fixes += verdict_of(before) == CS_TARGET_MISSED &&
+                            verdict_of(after) == CS_TARGET_MET;
         }
     }
 }

@@ -194,8 +194,9 @@ Test(remedies, a_campaign_advises_on_each_target_that_is_missed)
 {
     expect(INIT "--recording-servers 2 --target 'Log in=99.97%' --target 'Recording=99.99%' >o; "
                 "@ campaign d.json " COSTS "--years 200 --report r.json >o; "
-                "jq -r '.recommendations[:2][] | \"\\(.service) \\(.id) \\(.price)\"' r.json",
-           "client/Recording standby:1 EUR 7,000\nclient/Log in mirror EUR 45,000\n");
+                "jq -r '.recommendations[:2][] | \"\\(.service) \\(.id) \\(.price) "
+                "\\(.targetsFixed)\"' r.json",
+           "client/Recording standby:1 EUR 7,000 1\nclient/Log in mirror EUR 45,000 1\n");
 }
 
 Test(remedies, stored_prohibitions_apply_in_every_command)
