@@ -4,7 +4,7 @@
 #include "reports/assessment/summary.h"
 #include "reports/weak_points/summary.h"
 
-enum { MOST_NOT_CHOSEN = 8 };
+enum { MOST_NOT_CHOSEN = 8, MOST_NOT_TRIED = 2 };
 
 static const char *say_names(const struct cs_document *words, enum cs_fixed_text text,
                              const char *const *names, size_t count, const char *between)
@@ -72,42 +72,60 @@ static const char *say_choice(const struct cs_assessment_summary *summary)
         cs_doc_fixed(words, has_prices ? CS_T_ASSESS_SOME_PRICES : CS_T_ASSESS_NO_PRICES));
 }
 
+/* A sentence for each reason, with at most so many remedies. */
+static const char *say_not_tried(const struct cs_document *words, const struct cs_not_tried *list,
+                                 size_t count, size_t most)
+{
+    const struct cs_weak_words weak = {words->arena, words->cover->language};
+    const char **titles = CS_NEW_ARRAY(words->arena, const char *, count + 1);
+    const char *text = NULL;
+    for (size_t i = 0; i < count; i++) {
+        size_t alike = 0;
+        bool is_first = true;
+        for (size_t k = 0; k < count; k++) {
+            if (strcmp(list[k].reason, list[i].reason) == 0) {
+                titles[alike++] = list[k].title;
+                is_first = is_first && k >= i;
+            }
+        }
+        if (is_first) {
+            text = cs_join(words, text, " ",
+                           CS_SAID(words, CS_T_ASSESS_NOT_TRIED, {"reason", list[i].reason},
+                                   {"names", cs_weak_join(&weak, titles, alike, most, "; ")}));
+        }
+    }
+    return text;
+}
+
 static void select_others(struct cs_assessment_summary *summary)
 {
-    enum { CONSIDERED, FORBIDDEN, UNTRIED, LISTS };
     const struct cs_document *words = summary->words;
     const struct cs_assessment *assessment = summary->assessment;
-    const char **lists[LISTS];
-    size_t counts[LISTS] = {0};
-    for (size_t i = 0; i < LISTS; i++) {
-        lists[i] = CS_NEW_ARRAY(words->arena, const char *,
-                                assessment->n_upgrades + assessment->n_not_tried + 1);
-    }
-    for (size_t i = 0; i < assessment->n_not_tried; i++) {
-        const struct cs_not_tried *it = &assessment->not_tried[i];
-        lists[UNTRIED][counts[UNTRIED]++] = CS_SAID(words, CS_T_ASSESS_WITH, {"title", it->title},
-                                                    {"detail", it->reason});
-    }
+    size_t room = assessment->n_upgrades + assessment->n_not_tried + 1;
+    const char **considered = CS_NEW_ARRAY(words->arena, const char *, room);
+    const char **forbidden = CS_NEW_ARRAY(words->arena, const char *, room);
+    struct cs_not_tried *untried = CS_NEW_ARRAY(words->arena, struct cs_not_tried, room);
+    size_t n_considered = 0, n_forbidden = 0, n_untried = 0;
     for (size_t i = assessment->n_upgrades; i > 0; i--) { /* the user's are the last */
         const struct cs_upgrade *it = &assessment->upgrades[i - 1];
         if (it->excluded == NULL) {
-            lists[CONSIDERED][counts[CONSIDERED]] = it->title;
-            counts[CONSIDERED] += !cs_combination_has(assessment->after.combination, it);
+            considered[n_considered] = it->title;
+            n_considered += !cs_combination_has(assessment->after.combination, it);
         } else if (strcmp(it->excluded, "forbidden") == 0) {
-            lists[FORBIDDEN][counts[FORBIDDEN]++] = it->title;
+            forbidden[n_forbidden++] = it->title;
         } else {
-            lists[UNTRIED][counts[UNTRIED]++] = CS_SAID(
-                words, CS_T_ASSESS_WITH, {"title", it->title}, {"detail", it->excluded});
+            untried[n_untried++] = (struct cs_not_tried){it->id, it->title, it->excluded};
         }
     }
-    summary->excluded = say_names(words, CS_T_ASSESS_EXCLUDED, lists[FORBIDDEN], counts[FORBIDDEN],
-                                  "; ");
-    if (assessment->verdict != CS_ASSESS_MET) {
-        summary->not_tried = say_names(words, CS_T_ASSESS_NOT_TRIED, lists[UNTRIED],
-                                       counts[UNTRIED], "; ");
+    for (size_t i = 0; i < assessment->n_not_tried; i++) {
+        untried[n_untried++] = assessment->not_tried[i];
     }
-    summary->not_chosen = say_names(words, CS_T_ASSESS_NOT_CHOSEN, lists[CONSIDERED],
-                                    counts[CONSIDERED], "; ");
+    summary->excluded = say_names(words, CS_T_ASSESS_EXCLUDED, forbidden, n_forbidden, "; ");
+    summary->not_chosen = say_names(words, CS_T_ASSESS_NOT_CHOSEN, considered, n_considered, "; ");
+    if (assessment->verdict != CS_ASSESS_MET) {
+        summary->not_tried = say_not_tried(words, untried, n_untried, MOST_NOT_TRIED);
+    }
+    summary->all_not_tried = say_not_tried(words, untried, n_untried, room);
 }
 
 /* ---- The budget ---- */

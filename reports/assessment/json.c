@@ -205,7 +205,7 @@ static void put_goals(struct cs_text *out, const struct cs_assessment *assessmen
         const struct cs_goal *goal = &assessment->goals[i];
         cs_json_begin(out, NULL, "{");
         cs_json_text(out, "kind", kinds[goal->kind]);
-        cs_json_text(out, "service", assessment->subjects[goal->subject].services[0]);
+        cs_json_text(out, "service", assessment->subjects[goal->subject].id);
         cs_json_text(out, "text", goal->text);
         cs_json_integer(out, "allowed_us", goal->allowed);
         cs_json_count(out, "subject", goal->subject);
@@ -454,7 +454,7 @@ void cs_assessment_json(struct cs_text *out, const struct cs_assessment_report *
     cs_json_text(out, "replay", report->command);
     cs_json_text(out, "title", assessment->title);
     cs_json_text(out, "verdict", verdicts[assessment->verdict]);
-    cs_json_text(out, "service", assessment->subjects[assessment->lead].services[0]);
+    cs_json_text(out, "service", assessment->subjects[assessment->lead].id);
     put_summary(out, summary);
     put_subjects(out, summary);
     put_goals(out, assessment);

@@ -106,7 +106,8 @@ const char *cs_say_exception(const struct cs_document *words, const struct cs_go
         missed |= result == CS_TARGET_MISSED ? 1U << it->type : 0;
         balance += (result == CS_TARGET_MET) - (result == CS_TARGET_MISSED);
     }
-    return missed == 0 || met == 0
+    bool misses_own = row->goal->given != CS_AFTER_OTHER && (missed >> row->goal->given & 1) != 0;
+    return missed == 0 || met == 0 || misses_own
                ? NULL
                : CS_SAID(words, balance >= 0 ? CS_T_ASSESS_EXCEPT_AFTER : CS_T_ASSESS_ONLY_AFTER,
                          {"failure", say_types(words, balance >= 0 ? missed : met)});

@@ -113,6 +113,7 @@ static void add_costs(const struct cs_assessment_layout *layout)
     }
     (void)cs_doc_drop_if_empty(document);
     cs_tell_optional(document, CS_INK_FAINT, summary->not_chosen);
+    cs_tell_optional(document, CS_INK_FAINT, summary->all_not_tried);
 }
 
 static const char *say_review(const struct cs_document *words, int side,

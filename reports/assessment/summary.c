@@ -7,12 +7,16 @@
 
 enum { CAUSES_NAMED = 3, MISSES_TOLD = 3 };
 
-/* Where its servers differ, the figures are those of the worst. */
+/* Where its servers differ, the figures are those of the worst, which changes may make others. */
 static const char *name_of(const struct cs_document *words, const struct cs_subject *subject,
                            const struct cs_subject_row *row)
 {
     if (subject->n_services == 1) {
         return cs_service_in_text(words, subject->services[0]);
+    }
+    const char *worst = row->services[CS_BEFORE]->name;
+    if (worst != NULL && cs_same_text(worst, row->services[CS_AFTER]->name)) {
+        return worst;
     }
     for (int side = 0; side < CS_BOTH; side++) {
         if (row->services[side]->n_members < subject->n_services) {
@@ -53,7 +57,7 @@ static struct cs_subject_row subject_row(const struct cs_assessment_summary *sum
     }
     row.name = name_of(words, subject, &row);
     row.in_text = is_unique ? subject->short_name : row.name;
-    row.brief = is_unique && row.name == subject->name
+    row.brief = is_unique && strcmp(row.name, subject->name) == 0
                     ? CS_SAID(words, CS_T_ASSESS_EACH_OF, {"name", subject->short_name},
                               {"count", cs_doc_number(words, subject->n_services)})
                     : cs_doc_sentence(words, row.name);

@@ -81,6 +81,7 @@ struct cs_assessment_summary {
     const char *choice;          /* why these steps; may be NULL */
     const char *excluded;        /* the changes that the user has forbidden; may be NULL */
     const char *not_tried;       /* other remedies that took no part; may be NULL */
+    const char *all_not_tried;   /* the same, with none left out */
     const char *not_chosen;      /* may be NULL */
     const char *budget;          /* what more money would buy; may be NULL */
     size_t focus; /* the subject that is nearest to its limit with the changes, or beyond it */

@@ -225,32 +225,67 @@ static bool keep_budget(struct assessing *it)
 
 /* ---- The result ---- */
 
-/* Ends at an earlier step if that proves to meet all targets. False: the user interrupted it. */
+/* What the confirmed figures show to be needless, although the search's didn't: the steps after all
+ * targets are met, or the first that gains nothing in more years than the search had. Corrections
+ * stay. */
+static cs_upgrade_set needless(const struct assessing *it, const struct cs_steps *steps,
+                               const struct cs_upgrade_step *list)
+{
+    const cs_upgrade_set others = ~it->space->problem.corrections;
+    const struct cs_combination *from = it->before->combination;
+    uint64_t years = it->evaluator->request->years;
+    bool knows_more = years == 0 || years > it->evaluator->plan.replications;
+    cs_upgrade_set made = 0;
+    for (size_t i = 0; i < steps->count; i++) {
+        cs_upgrade_set own = steps->reached[i] & ~made & others;
+        if (own != 0 && from->meets_all) {
+            return steps->reached[steps->count - 1] & ~made & others;
+        }
+        if (own != 0 && knows_more &&
+            !cs_has_gain(it->evaluator, from, list[i].reached, list[i].is_same)) {
+            return own;
+        }
+        from = list[i].reached;
+        made = steps->reached[i];
+    }
+    return 0;
+}
+
+/* Does without those upgrades if nothing is lost. False when the user interrupted it. */
+static bool try_without(struct assessing *it, cs_upgrade_set upgrades)
+{
+    const cs_upgrade_set rest = set_of(it, it->after) & ~upgrades;
+    if (upgrades == 0 || !cs_space_allows(it->space, rest)) {
+        return true;
+    }
+    const struct cs_confirmation *less = confirm(it, rest);
+    struct cs_offer more;
+    if (less == NULL || !cs_offer_make(it->evaluator, less, it->after, &more)) {
+        return false;
+    }
+    if (less->result == CS_TARGET_MET ||
+        !cs_has_gain(it->evaluator, less->combination, more.combination, more.is_same)) {
+        it->after = less;
+    }
+    return true;
+}
+
+/* False when the user interrupted it. */
 static bool add_steps(struct assessing *it, struct cs_assessment *assessment)
 {
     for (const struct cs_confirmation *last = NULL; last != it->after;) {
         last = it->after;
-        (void)cs_space_point(it->space, set_of(it, last));
-        const struct cs_steps steps = it->space->interrupted
-                                          ? (struct cs_steps){.count = 0}
-                                          : cs_steps_of(it->space, set_of(it, last));
+        if (cs_space_point(it->space, set_of(it, last)) == NULL) {
+            return false;
+        }
+        const struct cs_steps steps = cs_steps_of(it->space, set_of(it, last));
         assessment->n_steps = steps.count;
         assessment->steps = it->space->interrupted
                                 ? NULL
                                 : cs_stages_between(it->evaluator, it->before, last, &steps);
-        if (assessment->steps == NULL) {
+        if (assessment->steps == NULL ||
+            !try_without(it, needless(it, &steps, assessment->steps))) {
             return false;
-        }
-        for (size_t i = 0; i + 1 < steps.count && it->after == last; i++) {
-            cs_upgrade_set rest = set_of(it, last) & ~steps.reached[i];
-            if (assessment->steps[i].reached->meets_all &&
-                (rest & it->space->problem.corrections) == 0) {
-                const struct cs_confirmation *shorter = confirm(it, steps.reached[i]);
-                if (shorter == NULL) {
-                    return false;
-                }
-                it->after = shorter->result == CS_TARGET_MET ? shorter : last;
-            }
         }
     }
     return true;

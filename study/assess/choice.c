@@ -102,14 +102,16 @@ static struct cs_point *climb(struct cs_space *space)
     return best;
 }
 
-/* The limits of the targets that the point meets; for the others, negligibly more than it has. */
-static const double *limits_near(struct cs_space *space, const struct cs_point *best)
+/* The limits of the targets that the point meets; for the others what it has, and this part of a
+ * negligible gain more. */
+static const double *limits_near(struct cs_space *space, const struct cs_point *best, double part)
 {
     const struct cs_search_problem *problem = &space->problem;
     double *limits = CS_COPY_ARRAY(space->arena, problem->limits, problem->n_goals);
     for (size_t g = 0; g < problem->n_goals; g++) {
         if (!cs_meets_target_of(space, best->values, g)) {
-            limits[g] = best->values[g] + cs_negligible_gain(space, g, best->values[g], false);
+            limits[g] = best->values[g] +
+                        part * cs_negligible_gain(space, g, best->values[g], false);
         }
     }
     return limits;
@@ -145,18 +147,33 @@ static struct cs_point *without_needless(struct cs_space *space, struct cs_point
     return point;
 }
 
-/* The cheapest set that is about as good as the best one. */
-static struct cs_chosen settle(struct cs_space *space, struct cs_point *best, size_t most)
+static struct cs_chosen cheapest_near(struct cs_space *space, const struct cs_point *best,
+                                      double part, size_t most)
 {
     if (space->interrupted) {
         return (struct cs_chosen){0};
     }
-    struct cs_chosen choice = cs_choose_cheapest(space, limits_near(space, best), most);
+    struct cs_chosen choice = cs_choose_cheapest(space, limits_near(space, best, part), most);
     if (choice.point != NULL) {
         choice.point = without_needless(space, with_settings(space, choice.point));
         choice.meets_all = cs_progress_of(space, choice.point->values).missed == 0;
     }
     return space->interrupted ? (struct cs_chosen){0} : choice;
+}
+
+/* The cheapest set that is about as good as the best one. It may get there by small gains, which
+ * are then removed; so it is compared with what is left of the best without such gains. */
+static struct cs_chosen settle(struct cs_space *space, struct cs_point *best, size_t most)
+{
+    const double noise = 0.1;
+    const struct cs_chosen choice = cheapest_near(space, best, 1.0, most);
+    if (choice.point == NULL || !cs_has_advantage(space, best, choice.point, false)) {
+        return choice;
+    }
+    const struct cs_point *core = without_needless(space, best);
+    return space->interrupted || cs_has_advantage(space, core, choice.point, false)
+               ? cheapest_near(space, core, noise, most)
+               : choice;
 }
 
 struct cs_chosen cs_choose(struct cs_space *space, size_t most)

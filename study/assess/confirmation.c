@@ -123,6 +123,26 @@ bool cs_confirmation_examine(const struct cs_evaluator *evaluator,
     return true;
 }
 
+/* Whether the finding interrupts a subject in a way that counts for one of its goals. */
+static bool concerns(const struct cs_goals *goals, const struct cs_weak_finding *finding)
+{
+    unsigned type = 1U << finding->steps[0].failure->after;
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        const struct cs_subject *subject = &goals->subjects[s];
+        bool counts = goals->count == 0;
+        for (const struct cs_goal *it = goals->list; it < goals->list + goals->count; it++) {
+            counts = counts || (it->subject == s && (it->types == 0 || (it->types & type) != 0));
+        }
+        for (size_t i = 0; counts && i < finding->n_outages; i++) {
+            if (cs_is_one_of(finding->outages[i].service->id, subject->services,
+                             subject->n_services)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 bool cs_confirmation_find_untried(const struct cs_evaluator *evaluator,
                                   const struct cs_confirmation *original,
                                   struct cs_assessment *assessment)
@@ -131,6 +151,12 @@ bool cs_confirmation_find_untried(const struct cs_evaluator *evaluator,
     struct cs_weak_points *points = cs_weak_search_result(original->search, &request->workers);
     points->is_single_only = true;
     points->is_partial = false;
+    size_t count = 0;
+    for (size_t i = 0; i < points->in_list[CS_WEAK_SINGLE]; i++) {
+        points->findings[count] = points->findings[i];
+        count += concerns(&evaluator->goals, &points->findings[i]);
+    }
+    points->n_findings = points->in_list[CS_WEAK_SINGLE] = count;
     if (!cs_advise_weak_points(evaluator->arena, request->source, original->search, points,
                                &request->workers)) {
         return false;
@@ -151,6 +177,11 @@ const struct cs_causes *cs_first_years_of(const struct cs_evaluator *evaluator,
 
 const struct cs_causes *cs_first_years(const struct cs_evaluator *evaluator, cs_upgrade_set set)
 {
+    for (const struct cs_known_years *it = *evaluator->known; it != NULL; it = it->next) {
+        if (it->set == set) {
+            return it->causes;
+        }
+    }
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
     struct cs_years years;
     const struct cs_sizing *sizing = run_years(scratch, evaluator,
@@ -160,6 +191,8 @@ const struct cs_causes *cs_first_years(const struct cs_evaluator *evaluator, cs_
                                          ? NULL
                                          : cs_causes_of(evaluator->arena, &evaluator->goals,
                                                         years.scenario->design, sizing);
+    const struct cs_known_years known = {set, causes, *evaluator->known};
+    *evaluator->known = CS_COPY_ARRAY(evaluator->arena, &known, 1);
     cs_arena_free(scratch);
     return causes;
 }

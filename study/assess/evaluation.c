@@ -364,6 +364,7 @@ struct cs_evaluator *cs_evaluator_new(struct cs_arena *arena,
     evaluator->plan.is_method_given = true;
     cs_plan_of_years_fit(&evaluator->plan, evaluator->scenario);
     evaluator->is_glance = true;
+    evaluator->known = CS_NEW(arena, const struct cs_known_years *);
     evaluator->end = &evaluator->first;
     add_problem(evaluator);
     return evaluator;

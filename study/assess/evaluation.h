@@ -25,6 +25,13 @@ struct cs_evaluation {
     struct cs_evaluation *next;
 };
 
+/* A result of cs_first_years (confirmation.h), which simulates each set once. */
+struct cs_known_years {
+    cs_upgrade_set set;
+    const struct cs_causes *causes;
+    const struct cs_known_years *next;
+};
+
 struct cs_evaluator {
     struct cs_arena *arena;
     const struct cs_assess_request *request;
@@ -35,6 +42,7 @@ struct cs_evaluator {
     bool is_glance; /* at single failures; see cs_weak_search_glance */
     struct cs_evaluation *first, **end;
     size_t count;
+    const struct cs_known_years **known; /* the head of their list */
     const struct cs_criterion *criteria; /* the goals of `problem` */
     struct cs_search_problem problem;    /* without goals, no downtime of a subject is enough */
 };

@@ -29,7 +29,8 @@ static void add_outages(struct cs_arena *arena, const struct cs_service_target *
     for (int type = 0; type < CS_AFTER_TYPES; type++) {
         bool is_planned = type == CS_AFTER_MAINTENANCE;
         goal.allowed = type == CS_AFTER_OTHER ? target->longest_outage : target->after[type];
-        goal.types = is_planned ? 1U << type : types_under(target, (enum cs_failure_type)type);
+        goal.given = (enum cs_failure_type)type;
+        goal.types = is_planned ? 1U << type : types_under(target, goal.given);
         goal.text = cs_say_span(arena, (double)goal.allowed);
         if (type != CS_AFTER_OTHER) {
             goal.text = cs_arena_printf(arena, "%s %s %s", goal.text, is_planned ? "in" : "after a",

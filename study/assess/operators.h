@@ -4,7 +4,7 @@
 
 #include "study/assess/evaluation.h"
 
-/* If the nodes are in several rooms or sites and the operators' computer is in none, tries it in
+/* If the servers are in several rooms or sites and the operators' computer is in none, tries it in
  * each, and sets `operators` of an assessment that has its steps. False: the user interrupted it.
  */
 CS_MUST_USE bool cs_operators_try(const struct cs_evaluator *evaluator,

@@ -50,11 +50,12 @@ enum cs_goal_kind {
 /* One limit of one subject, as it was given. */
 struct cs_goal {
     enum cs_goal_kind kind;
-    size_t subject;       /* its place among the assessment's */
-    const char *text;     /* "99.98 %", "5 min after a node failure" */
-    cs_time allowed;      /* downtime a year, length of an outage, or lost time */
-    const char *unstored; /* "footage", which an outage keeps from being stored; else NULL */
-    unsigned types;       /* 1 << t for each type of failure whose outages it limits */
+    size_t subject;             /* its place among the assessment's */
+    const char *text;           /* "99.98 %", "5 min after a node failure" */
+    cs_time allowed;            /* downtime a year, length of an outage, or lost time */
+    const char *unstored;       /* "footage", which an outage keeps from being stored; else NULL */
+    enum cs_failure_type given; /* for which the limit was given; CS_AFTER_OTHER: for all */
+    unsigned types;             /* 1 << t for each type of failure whose outages it limits */
 };
 
 /* How a design stands with a goal after the single failures of one type, or after all. */
@@ -122,10 +123,11 @@ struct cs_doubt_case {
 
 /* A place of the operators that changes the answer, where the design gives them none. */
 struct cs_operator_case {
-    const char *computer, *domain; /* "OPS1", "Room B" */
-    size_t subject;                /* that suffers, with the steps */
-    const struct cs_goal *goal;    /* NULL: there are no targets */
-    bool is_lost;                  /* it is no longer met; else it is missed by notably more */
+    const char *assumption;     /* sentences: that the place is unknown, and how to give it */
+    const char *domain;         /* "Room B" */
+    size_t subject;             /* that suffers, with the steps */
+    const struct cs_goal *goal; /* NULL: there are no targets */
+    bool is_lost;               /* it is no longer met; else it is missed by notably more */
 };
 
 /* A design for more money than the budget, compared with the recommended one. */

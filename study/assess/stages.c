@@ -36,6 +36,37 @@ bool cs_offer_make(const struct cs_evaluator *evaluator, const struct cs_confirm
     return to != NULL;
 }
 
+static bool is_nearer(const struct cs_single_standing *from, const struct cs_single_standing *to)
+{
+    return from->result == CS_TARGET_MISSED &&
+           (to->n_missed_by < from->n_missed_by || to->misses < from->misses ||
+            (from->lasts ? !to->lasts : to->value < from->value));
+}
+
+bool cs_has_gain(const struct cs_evaluator *evaluator, const struct cs_combination *from,
+                 const struct cs_combination *to, const bool *is_same)
+{
+    const struct cs_goals *goals = &evaluator->goals;
+    bool any = false;
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        bool falls = !is_same[s] && to->downtimes[s].value < from->downtimes[s].value;
+        any = any || (goals->count == 0 && falls);
+        for (size_t g = 0; g < goals->count; g++) {
+            const struct cs_goal_standing *own = &from->standings[g];
+            enum cs_target_result result = to->standings[g].result;
+            if (goals->list[g].subject != s || own->result == CS_TARGET_MET) {
+                continue;
+            }
+            any = any || (result != own->result && result != CS_TARGET_MISSED) ||
+                  (goals->tests[g] == CS_TEST_YEARS && falls);
+            for (int type = 0; type < CS_AFTER_TYPES; type++) {
+                any = any || is_nearer(&own->after[type], &to->standings[g].after[type]);
+            }
+        }
+    }
+    return any;
+}
+
 /* ---- Downtime ---- */
 
 /* An estimate of the first years, moved as more years have moved those of the two ends. */

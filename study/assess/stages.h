@@ -18,4 +18,9 @@ CS_MUST_USE bool cs_offer_make(const struct cs_evaluator *evaluator,
                                const struct cs_confirmation *recommended,
                                const struct cs_confirmation *other, struct cs_offer *offer);
 
+/* Whether the second design is better for a goal that the first doesn't meet or, without goals, for
+ * a subject. `is_same` is as in a step. */
+bool cs_has_gain(const struct cs_evaluator *evaluator, const struct cs_combination *from,
+                 const struct cs_combination *to, const bool *is_same);
+
 #endif

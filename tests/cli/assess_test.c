@@ -82,12 +82,14 @@ Test(assess, footage_that_is_not_recorded_is_not_destroyed)
 Test(assess, each_step_has_a_figure_for_each_target_as_given)
 {
     expect(
-        XPROTECT "@ assess d.json --years 300 --jobs 1 " ONLY_STANDBY "--target 'Log in=99.9%' "
-                 "--target Recording=99.99% --report r.md --json >a; "
-                 "jq -r '(.targets | length), (.summary | .headline, .subjects[].name, "
-                 "(.steps[] | .figures[0], .reason))' a",
+        XPROTECT
+        "@ assess d.json --years 300 --jobs 1 " ONLY_STANDBY "--target 'Log in=99.9%' "
+        "--target Recording=99.99% --report r.md --json >a; "
+        "jq -r '(.targets | length, .[1].service), (.summary | .headline, .subjects[].name, "
+        "(.steps[] | .figures[0], .reason))' a",
         0,
-        "2\nThe design misses 1 of 2 targets. With 1 change, both targets are met.\nLog in\n"
+        "2\nclient/Recording\nThe design misses 1 of 2 targets. With 1 change, both targets are "
+        "met.\nLog in\n"
         "Recording (each of 3 servers)\nthe same\nLess downtime from computer hardware failure.\n");
     expect("grep -c '^#.*Causes as designed' r.md; grep -c REC2.*misses r.md; "
            "for side in before after; do c=$(jq -r .$side.campaign a); eval \"@ ${c#clustersim} "
@@ -165,7 +167,7 @@ Test(assess, the_screen_has_the_warnings_and_assumptions_that_decide)
     expect("for set in Title=Unplaced 'Computers[OPS1].FaultDomain=Room C'; do @ assess d.json "
            "--years 10 --jobs 1 --target 'Log in=room 10m' "
            "--set \"$set\" --json | jq '.summary.operators | tostring | "
-           "test(\"OPS1.*In Room A, Log in would miss\")'; done",
+           "test(\"OPS1.*operators in Room A, Log in would miss\")'; done",
            0, "true\nfalse\n");
 }
 
@@ -173,7 +175,7 @@ Test(assess, a_choice_that_other_rates_reverse_is_too_close_to_call)
 {
     expect(DESIGN ASSESS FEW
            "--target App=99.987% --price monitoring=100 --json | jq -r .summary.robustness | "
-           "grep -c 'No. 1 is too close to call: .*Measure first: MTBF of '",
+           "grep -c 'too close to call: .* without no. 1. Measure first: MTBF of '",
            0, "1\n");
 }
 
@@ -182,6 +184,11 @@ Test(assess, remedies_that_were_not_tried_are_named)
     expect(DESIGN ASSESS "--forbid switch --forbid node --target App=99.9999% --width 1000 | "
                          "grep -c 'Excluded on request: .*second switch'",
            0, "1\n");
+    expect("@ init design s.json --template xprotect --nodes SERVER >o; @ assess s.json --years 10 "
+           "--jobs 1 "
+           "--target 'Log in=node 1m' --json | jq -r '.summary.notTried' | "
+           "grep -o -e 'Add a second node' -e 'transaction logs' | xargs echo named:",
+           0, "named: Add a second node\n");
 }
 
 Test(assess, the_saved_design_has_the_printed_downtime_and_needs_no_change)

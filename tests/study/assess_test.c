@@ -7,6 +7,7 @@
 #include "scenarios/reader/design/targets.h"
 #include "study/assess/choice.h"
 #include "study/assess/evaluation.h"
+#include "study/assess/stages.h"
 #include "study/assess/standings.h"
 
 #define LIST(...) ((const char *const[]){__VA_ARGS__, NULL})
@@ -230,6 +231,24 @@ Test(assessing, without_targets_it_takes_notable_steps_unless_it_is_interrupted)
     cr_expect_eq(it->verdict, CS_ASSESS_NO_TARGETS);
     cr_assert_eq(it->n_steps, 1);
     cr_expect_str_eq(it->steps[0].upgrades[0]->id, "controller");
+}
+
+Test(assessing, a_change_gains_only_for_a_goal_that_is_not_met)
+{
+    const struct cs_evaluator *evaluator = cs_evaluator_new(
+        arena, request_of((struct task){"xprotect", "Log in=99.99%", .years = 1}));
+    const struct cs_estimate much = {.value = 2.0 * CS_HOUR};
+    const struct cs_estimate less = {.value = 1.0 * CS_HOUR};
+    const struct cs_goal_standing missed = {.result = CS_TARGET_MISSED};
+    const struct cs_goal_standing met = {.result = CS_TARGET_MET};
+    const struct cs_combination worse = {.downtimes = &much, .standings = &missed};
+    const struct cs_combination better = {.downtimes = &less, .standings = &missed};
+    const struct cs_combination enough = {.downtimes = &much, .standings = &met};
+    cr_expect(cs_has_gain(evaluator, &worse, &better, &(bool){false}));
+    cr_expect_not(cs_has_gain(evaluator, &worse, &better, &(bool){true}));
+    cr_expect_not(cs_has_gain(evaluator, &better, &worse, &(bool){false}));
+    cr_expect_not(cs_has_gain(evaluator, &enough, &better, &(bool){false}));
+    cr_expect(cs_has_gain(evaluator, &worse, &enough, &(bool){true}));
 }
 
 static struct cs_causes causes_of(double storage_s, double seen, double rest_s)

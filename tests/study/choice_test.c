@@ -315,6 +315,17 @@ Test(choice, a_budget_buys_what_trying_all_combinations_finds)
     }
 }
 
+/* Upgrade 1 is the best for the money. The cheaper 2 is nearly as good, but itself negligible. */
+Test(choice, two_negligible_differences_do_not_hide_a_notable_gain)
+{
+    struct world world = {.causes = {{{32.0}, {0x02}}, {{16.0}, {0x04}}, {{220.0}, {0}}},
+                          .limits = {20.0, 10.0}};
+    for (size_t i = 0; i < UPGRADES; i++) {
+        world.prices[i] = (struct cs_price){.purchases = 1, .cents = i == 2 ? 250 : 400};
+    }
+    cr_expect_eq(cs_choose_within(screened(&world), 500, PLENTY).point->set, 0x02);
+}
+
 Test(choice, the_next_budget_skips_what_gains_little_or_has_no_price)
 {
     struct world world = plain_world(20.0);
