@@ -91,8 +91,11 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
                                        ". ");
     enum cs_fixed_text yearly = row->finding->n_steps == 2 ? CS_T_WEAK_YEARLY_BOTH
                                                            : CS_T_WEAK_YEARLY;
+    yearly = row->downtime == NULL ? CS_T_WEAK_YEARLY_ENDLESS : yearly;
+    const struct cs_placement *placement = row->finding->placement;
     const struct fact facts[] = {
         {CS_T_WEAK_UNAVAILABLE, layout->paper == NULL ? outages : NULL},
+        {CS_T_WEAK_WHEN, placement == NULL ? NULL : placement->condition},
         {CS_T_WEAK_COMPARED, row->alone},
         {CS_T_WEAK_TIMING, row->timing},
         {CS_T_WEAK_ENDS, row->ending},
@@ -105,8 +108,9 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
     if (layout->paper != NULL) {
         cs_doc_facts(document);
         cs_doc_fact(document, CS_T_WEAK_REASON, row->finding->reason);
+        cs_doc_fact(document, CS_T_WEAK_WORST, row->finding->n_steps == 1 ? row->brief : NULL);
         for (size_t i = 0; i < row->n_services; i++) {
-            cs_doc_add(document, i == 0 ? cs_doc_fixed(document, CS_T_WEAK_OUTAGE) : "",
+            cs_doc_add(document, i == 0 ? cs_doc_fixed(document, CS_T_WEAK_IN_REPLAY) : "",
                        CS_INK_FAINT, 0);
             cs_doc_add(document, row->services[i], CS_INK_PLAIN, 0);
         }
@@ -122,6 +126,7 @@ static void add_advice(const struct cs_weak_layout *layout, const struct cs_weak
                                    .option = ""};
     const struct cs_advice *advice = row->advice != NULL ? row->advice : &none;
     const struct fact facts[] = {{CS_T_ADVICE_EFFECT, advice->effect},
+                                 {CS_T_WEAK_PRICE, advice->price},
                                  {CS_T_WEAK_SIDE_EFFECTS, cs_weak_side_effects(advice)},
                                  {CS_T_ADVICE_DRAWBACK, advice->drawback},
                                  {CS_T_WEAK_ALSO, row->alert == NULL ? NULL : row->alert->title}};
@@ -134,9 +139,7 @@ static void add_advice(const struct cs_weak_layout *layout, const struct cs_weak
                           {"label", cs_doc_fixed(document, CS_T_WEAK_CHANGE)},
                           {"text", advice->title}),
               facts, CS_LEN(facts));
-    if (advice->option[0] != '\0') {
-        cs_doc_command(document, advice->option);
-    }
+    cs_doc_advice_option(document, advice);
 }
 
 void cs_weak_add_finding(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
@@ -154,6 +157,15 @@ void cs_weak_add_finding(const struct cs_weak_layout *layout, const struct cs_we
     }
     add_effects(layout, row);
     add_command(layout, row->replay);
+    for (size_t i = 1; i < row->n_lines; i++) {
+        const struct cs_weak_line *line = &row->lines[i];
+        if (line->is_named && line->missed && strcmp(line->replay, row->replay) != 0) {
+            cs_doc_text(document, CS_INK_FAINT,
+                        CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_WORST_FOR,
+                                    {"service", line->service}));
+            add_command(layout, line->replay);
+        }
+    }
     if (finding->advice != NULL) {
         add_advice(layout, row);
     }
@@ -166,23 +178,27 @@ static void add_miss(const struct cs_weak_layout *layout, const struct cs_weak_f
     const struct cs_weak_words *words = &layout->summary->words;
     const struct cs_weak_outage *first = NULL;
     size_t count = 0;
-    for (size_t i = 0; i < failure->n_outages; i++) {
-        if (failure->outages[i].missed && count++ == 0) {
-            first = &failure->outages[i];
+    for (const struct cs_weak_outage *it = failure->outages;
+         it < failure->outages + failure->n_outages; it++) {
+        const struct cs_weak_outage *same = failure->outages;
+        while (same < it && (!same->missed || same->service->subject != it->service->subject)) {
+            same++;
+        }
+        if (it->missed && same == it && count++ == 0) {
+            first = it;
         }
     }
     if (first == NULL) {
         return;
     }
-    const char *name = first->service->name;
-    cs_doc_add(layout->document, cs_weak_label(words, failure->title, failure->stands_for),
-               CS_INK_PLAIN, 0);
+    const char *name = cs_weak_affected(words, first->service, first->servers);
+    cs_doc_add(layout->document, cs_weak_failure_label(words, failure), CS_INK_PLAIN, 0);
     cs_doc_add(layout->document,
                count == 1 ? name
                           : CS_WEAK_SAY(words, CS_T_WEAK_AND_MORE, {"list", name},
                                         {"count", cs_say_whole(words->arena, count - 1)}),
                CS_INK_PLAIN, 0);
-    cs_doc_add(layout->document, cs_weak_longest(words, failure, first), CS_INK_BOLD, 0);
+    cs_doc_add(layout->document, cs_weak_worst(words, first), CS_INK_BOLD, 0);
     cs_doc_add(layout->document, cs_weak_span(words, first->limit), CS_INK_PLAIN, 0);
 }
 
@@ -227,8 +243,10 @@ void cs_weak_add_method(const struct cs_weak_layout *layout)
             ? NULL
             : CS_WEAK_SAY(words, CS_T_WEAK_METHOD_CLASS,
                           {"count", cs_say_whole(arena, points->simulated.represented)}),
+        points->simulated.placed == 0 ? NULL : cs_doc_fixed(document, CS_T_WEAK_METHOD_PLACEMENTS),
         cs_doc_fixed(document, CS_T_WEAK_METHOD_ROWS),
         cs_doc_fixed(document, CS_T_WEAK_METHOD_RANK),
+        layout->paper != NULL ? points->operators : NULL,
         cs_doc_fixed(document, CS_T_WEAK_METHOD_RATES),
         cs_doc_fixed(document, CS_T_WEAK_METHOD_REPLAY),
         CS_WEAK_SAY(words, CS_T_WEAK_METHOD_SEED,

@@ -25,9 +25,12 @@ static void put_rates(struct cs_text *out, const struct cs_weak_finding *finding
     char text[40];
     if (finding->per_year > 0) {
         cs_csv_plain(out, cs_say_exactly(finding->per_year, text, sizeof text));
-        cs_csv_seconds(out, (cs_time)round(fmin(finding->downtime_per_year, CS_LONGEST_US)));
     } else {
         cs_csv_text(out, NULL);
+    }
+    if (cs_weak_has_yearly(finding, finding->downtime_per_year)) {
+        cs_csv_seconds(out, (cs_time)round(fmin(finding->downtime_per_year, CS_LONGEST_US)));
+    } else {
         cs_csv_text(out, NULL);
     }
 }

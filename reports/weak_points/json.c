@@ -24,19 +24,37 @@ static void put_texts(struct cs_text *out, const char *name, const char *const *
     cs_text_puts(out, "]");
 }
 
-static void put_numbers(struct cs_text *out, const char *name, const struct cs_weak_list *list,
-                        size_t count)
+static void put_numbers(struct cs_text *out, const char *name,
+                        const struct cs_weak_row *const *rows, size_t count)
 {
     cs_json_begin(out, name, "[");
     for (size_t i = 0; i < count; i++) {
-        cs_json_count(out, NULL, list->rows[i]->finding->number);
+        cs_json_count(out, NULL, rows[i]->finding->number);
     }
     cs_text_puts(out, "]");
 }
 
-static void put_outage(struct cs_text *out, const char *name, const struct cs_weak_outage *outage)
+static const char *type_name(enum cs_failure_type type)
 {
-    cs_json_begin(out, name, "{");
+    return type == CS_AFTER_OTHER ? "other" : cs_failure_types[type].wire;
+}
+
+static void put_placement(struct cs_text *out, const struct cs_placement *placement)
+{
+    cs_json_begin(out, "placement", placement == NULL ? "null" : "{");
+    if (placement == NULL) {
+        return;
+    }
+    cs_json_text(out, "condition", placement->condition);
+    cs_json_begin(out, "sets", "[");
+    for (size_t i = 0; i < placement->count; i++) {
+        cs_json_text(out, NULL, placement->moved[i].change);
+    }
+    cs_text_puts(out, "]}");
+}
+
+static void put_lengths(struct cs_text *out, const struct cs_weak_outage *outage)
+{
     cs_json_text(out, "service", outage->service->id);
     cs_json_integer(out, "downtime_us", outage->downtime);
     cs_json_integer(out, "longest_us", outage->longest);
@@ -45,6 +63,31 @@ static void put_outage(struct cs_text *out, const char *name, const struct cs_we
         cs_json_integer(out, "limit_us", outage->limit);
         cs_json_flag(out, "missed", outage->missed);
     }
+}
+
+static void put_outage(struct cs_text *out, const char *name, const struct cs_weak_outage *outage)
+{
+    cs_json_begin(out, name, "{");
+    put_lengths(out, outage);
+    cs_text_puts(out, "}");
+}
+
+/* One of the failure's outages, which is the worst of all runs; may be NULL. */
+static void put_worst(struct cs_text *out, const char *name, const struct cs_weak_failure *failure,
+                      const struct cs_weak_outage *outage)
+{
+    cs_json_begin(out, name, outage == NULL ? "null" : "{");
+    if (outage == NULL) {
+        return;
+    }
+    put_lengths(out, outage);
+    cs_json_text(out, "recovery", cs_recovery_names[outage->recovery]);
+    put_real(out, "downtimePerYear_us", round(outage->downtime_per_year),
+             failure->per_year > 0 && !failure->planned &&
+                 (outage->downtime_per_year > 0 || !outage->lasts));
+    cs_json_integer(out, "until_us", outage->until);
+    cs_json_count(out, "replication", outage->replication);
+    put_placement(out, outage->placement);
     cs_text_puts(out, "}");
 }
 
@@ -96,7 +139,35 @@ static void put_replay(struct cs_text *out, const struct cs_weak_row *row)
     cs_json_text(out, "until", row->until);
     cs_json_integer(out, "until_us", finding->until);
     cs_json_count(out, "replication", finding->replication);
+    put_placement(out, finding->placement);
     cs_json_text(out, "replay", row->replay);
+}
+
+static void put_effects(struct cs_text *out, const struct cs_weak_row *row)
+{
+    const struct cs_weak_finding *finding = row->finding;
+    cs_json_begin(out, "subjects", "[");
+    for (size_t i = 0; i < finding->n_effects; i++) {
+        const struct cs_weak_effect *effect = &finding->effects[i];
+        const struct cs_weak_subject *subject = effect->outage->service->subject;
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "id", subject->id);
+        cs_json_text(out, "name", subject->name);
+        cs_json_text(out, "text", row->lines[i].brief);
+        cs_json_flag(out, "named", row->lines[i].is_named);
+        cs_json_count(out, "servers", effect->outage->servers);
+        cs_json_count(out, "of", subject->n_services);
+        cs_json_text(out, "failure", effect->failure->name);
+        cs_json_integer(out, "longest_us", effect->outage->longest);
+        cs_json_flag(out, "ongoing", effect->outage->lasts);
+        cs_json_flag(out, "missed", effect->missed);
+        put_real(out, "downtimePerYear_us", round(effect->downtime_per_year),
+                 row->lines[i].downtime != NULL);
+        cs_json_text(out, "downtimePerYear", row->lines[i].downtime);
+        cs_json_text(out, "replay", row->lines[i].replay);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
 }
 
 static void put_finding(struct cs_text *out, const struct cs_weak_row *row)
@@ -113,12 +184,14 @@ static void put_finding(struct cs_text *out, const struct cs_weak_row *row)
     cs_json_text(out, "phase", is_pair ? cs_failure_phase_names[finding->phase] : NULL);
     put_real(out, "alone_us", (double)finding->alone, is_pair);
     cs_json_flag(out, "missed", finding->missed);
+    cs_json_flag(out, "flaw", row->is_flaw);
     cs_json_flag(out, "minor", finding->is_minor);
     cs_json_flag(out, "new", finding->is_new);
     cs_json_flag(out, "worse", finding->is_worse);
     cs_json_flag(out, "better", finding->is_better);
     put_real(out, "perYear", finding->per_year, finding->per_year > 0);
-    put_real(out, "downtimePerYear_us", round(finding->downtime_per_year), finding->per_year > 0);
+    put_real(out, "downtimePerYear_us", round(finding->downtime_per_year), row->downtime != NULL);
+    put_effects(out, row);
     put_outages(out, finding->outages, finding->n_outages);
     cs_json_begin(out, "failures", "[");
     for (size_t i = 0; i < finding->n_failures; i++) {
@@ -142,6 +215,8 @@ static void put_changes(struct cs_text *out, const struct cs_weak_summary *summa
         cs_json_begin(out, NULL, "{");
         cs_json_count(out, "finding", change->row->finding->number);
         cs_json_text(out, "title", change->title);
+        cs_json_flag(out, "flaw", change->row->is_flaw);
+        cs_remedy_json(out, change->advice);
         cs_json_text(out, "effect", change->advice->effect);
         cs_json_text(out, "sideEffects", cs_weak_side_effects(change->advice));
         cs_json_text(out, "drawback", change->advice->drawback);
@@ -153,11 +228,47 @@ static void put_changes(struct cs_text *out, const struct cs_weak_summary *summa
     cs_json_text(out, "noChanges", summary->no_changes);
 }
 
+static const char *const verdicts[] = {[CS_WEAK_NO_TARGETS] = "no targets",
+                                       [CS_WEAK_TARGETS_MET] = "met",
+                                       [CS_WEAK_TARGETS_MISSED] = "missed"};
+
+static void put_verdict(struct cs_text *out, const struct cs_weak_subject *subject,
+                        const struct cs_weak_judgement *it)
+{
+    const struct cs_outage_verdict *verdict = it->verdict;
+    cs_json_begin(out, NULL, "{");
+    cs_json_text(out, "subject", subject->id);
+    cs_json_text(out, "name", subject->name);
+    cs_json_text(out, "type", type_name(verdict->type));
+    cs_json_text(out, "label", cs_failure_types[verdict->type].label);
+    cs_json_text(out, "verdict", verdicts[it->result]);
+    cs_json_text(out, "text", it->text);
+    put_real(out, "limit_us", (double)verdict->limit, verdict->limit > 0);
+    cs_json_count(out, "failures", verdict->n_failures);
+    cs_json_count(out, "missedBy", verdict->n_missed);
+    put_real(out, "missedPerYear", verdict->missed_per_year, it->frequency != NULL);
+    cs_json_text(out, "frequency", it->frequency);
+    cs_json_text(out, "failure", verdict->failure == NULL ? NULL : verdict->failure->name);
+    put_real(out, "finding", it->row == NULL ? 0 : (double)it->row->finding->number,
+             it->row != NULL);
+    put_worst(out, "outage", verdict->failure, verdict->outage);
+    cs_json_text(out, "replay", it->replay);
+    cs_text_puts(out, "}");
+}
+
+static void put_verdicts(struct cs_text *out, const struct cs_weak_summary *summary)
+{
+    cs_json_begin(out, "verdicts", "[");
+    for (size_t i = 0; i < summary->n_judged; i++) {
+        for (size_t t = 0; t < summary->judged[i].n_types; t++) {
+            put_verdict(out, summary->judged[i].subject, &summary->judged[i].types[t]);
+        }
+    }
+    cs_text_puts(out, "]");
+}
+
 static void put_summary(struct cs_text *out, const struct cs_weak_summary *summary)
 {
-    static const char *const verdicts[] = {[CS_WEAK_NO_TARGETS] = "no targets",
-                                           [CS_WEAK_TARGETS_MET] = "met",
-                                           [CS_WEAK_TARGETS_MISSED] = "missed"};
     cs_json_begin(out, "summary", "{");
     cs_json_text(out, "partial", summary->partial);
     cs_json_text(out, "failsCheck", summary->fails_check);
@@ -176,11 +287,12 @@ static void put_summary(struct cs_text *out, const struct cs_weak_summary *summa
         cs_json_text(out, "meaning", list->meaning);
         cs_json_text(out, "extent", list->extent);
         cs_json_count(out, "count", list->count);
-        put_numbers(out, "shown", list, list->n_shown);
+        put_numbers(out, "shown", list->shown, list->n_shown);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
     put_changes(out, summary);
+    cs_json_text(out, "operators", summary->points->operators);
     cs_json_text(out, "basis", summary->basis);
     cs_json_text(out, "leftOut", summary->left_out);
     cs_text_puts(out, "}");
@@ -195,14 +307,14 @@ static void put_against(struct cs_text *out, const struct cs_weak_summary *summa
     }
     cs_json_text(out, "file", earlier->file);
     cs_json_text(out, "title", earlier->title);
-    put_numbers(out, "new", &summary->added, summary->added.count);
+    put_numbers(out, "new", summary->added.rows, summary->added.count);
     cs_json_begin(out, "gone", "[");
     for (size_t i = 0; i < summary->gone.count; i++) {
         put_finding(out, summary->gone.rows[i]);
     }
     cs_text_puts(out, "]");
-    put_numbers(out, "worse", &summary->worse, summary->worse.count);
-    put_numbers(out, "better", &summary->better, summary->better.count);
+    put_numbers(out, "worse", summary->worse.rows, summary->worse.count);
+    put_numbers(out, "better", summary->better.rows, summary->better.count);
     cs_text_puts(out, "}");
 }
 
@@ -215,6 +327,7 @@ static void put_services(struct cs_text *out, const struct cs_weak_points *point
         cs_json_begin(out, NULL, "{");
         cs_json_text(out, "id", points->services[i].id);
         cs_json_text(out, "name", points->services[i].name);
+        cs_json_text(out, "subject", points->services[i].subject->id);
         cs_json_flag(out, "hasTarget", points->services[i].has_target);
         cs_json_flag(out, "alwaysOut", points->services[i].is_always_out);
         cs_text_puts(out, "}");
@@ -233,6 +346,8 @@ static void put_failures(struct cs_text *out, const struct cs_weak_points *point
         cs_json_begin(out, NULL, "{");
         cs_json_text(out, "name", failure->name);
         cs_json_text(out, "title", failure->title);
+        cs_json_text(out, "cause", failure->cause);
+        cs_json_text(out, "type", type_name(failure->after));
         cs_json_text(out, "group", failure->group);
         cs_json_flag(out, "planned", failure->planned);
         cs_json_count(out, "standsFor", failure->stands_for);
@@ -240,8 +355,11 @@ static void put_failures(struct cs_text *out, const struct cs_weak_points *point
         cs_json_text(out, "recovery",
                      failure->n_outages > 0 ? cs_recovery_names[failure->recovery] : NULL);
         cs_json_flag(out, "missed", failure->missed);
-        put_outages(out, failure->outages, failure->n_outages);
-        cs_text_puts(out, "}");
+        cs_json_begin(out, "outages", "[");
+        for (size_t k = 0; k < failure->n_outages; k++) {
+            put_worst(out, NULL, failure, &failure->outages[k]);
+        }
+        cs_text_puts(out, "]}");
     }
     cs_text_puts(out, "]");
 }
@@ -303,6 +421,7 @@ void cs_weak_json(struct cs_text *out, const struct cs_weak_report *report)
     cs_json_flag(out, "partial", points->is_partial);
     cs_json_flag(out, "singleOnly", points->is_single_only);
     put_summary(out, summary);
+    put_verdicts(out, summary);
     put_counts(out, points);
     put_against(out, summary);
     put_services(out, points);

@@ -33,16 +33,19 @@ static void tell_miss(const struct cs_weak_summary *summary, const struct cs_wea
 {
     const struct cs_weak_words *words = &summary->words;
     const char **lines = CS_NEW_ARRAY(words->arena, const char *, failure->n_outages + 1);
+    const struct cs_weak_outage *first = NULL;
     size_t count = 0;
     for (size_t i = 0; i < failure->n_outages; i++) {
         const struct cs_weak_outage *outage = &failure->outages[i];
         if (outage->missed) {
-            lines[count++] = cs_arena_printf(
-                words->arena, "Outage of %s: %s; the target allows %s", outage->service->name,
-                cs_weak_longest(words, failure, outage), cs_weak_span(words, outage->limit));
+            first = first == NULL ? outage : first;
+            lines[count++] = cs_arena_printf(words->arena, "Outage of %s: %s; the target allows %s",
+                                             outage->service->name, cs_weak_worst(words, outage),
+                                             cs_weak_span(words, outage->limit));
         }
     }
-    lines[count++] = cs_weak_failure_replay(summary, failure);
+    CS_ASSERT(first != NULL);
+    lines[count++] = cs_weak_outage_replay(summary, failure, first);
     test->outcome = CS_JUNIT_FAILURE;
     test->type = "target";
     test->message = lines[0];

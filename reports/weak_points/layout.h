@@ -31,6 +31,12 @@ void cs_weak_add_finding(const struct cs_weak_layout *layout, const struct cs_we
 void cs_weak_add_missed(const struct cs_weak_layout *layout);
 void cs_weak_add_method(const struct cs_weak_layout *layout);
 
+/* ---- verdicts.c ---- */
+
+/* If targets limit outages: one table of a few of them; a section with a table for each. */
+void cs_weak_add_verdicts(const struct cs_weak_layout *layout);
+void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout);
+
 /* ---- table.c ---- */
 
 /* The rows of the summary: those of the three lists; those that have changed, if any have. */

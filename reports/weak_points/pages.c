@@ -17,7 +17,8 @@ static void add_changes(const struct cs_weak_layout *layout)
         const struct cs_advice *advice = summary->changes[i].advice;
 
         cs_doc_add(document,
-                   CS_WEAK_SAY(&summary->words, CS_T_WEAK_CHANGE_OF, {"title", advice->title},
+                   CS_WEAK_SAY(&summary->words, CS_T_WEAK_CHANGE_OF,
+                               {"title", summary->changes[i].what},
                                {"numbers", summary->changes[i].numbers}),
                    CS_INK_BOLD, 0);
         cs_doc_add(document, advice->effect, CS_INK_PLAIN, 0);
@@ -39,6 +40,7 @@ static void add_summary(const struct cs_weak_layout *layout)
     cs_doc_headline(layout->document, CS_INK_BOLD, headline, sentence[0] == '\0' ? NULL : sentence);
     cs_weak_add_text(layout, CS_INK_DOUBT, summary->partial);
     cs_weak_add_verdict(layout);
+    cs_weak_add_verdicts(layout);
     if (summary->added.count + summary->worse.count + summary->gone.count + summary->better.count >
         0) {
         cs_doc_section(layout->document, "differences", CS_T_WEAK_DIFFERENCES);
@@ -52,6 +54,7 @@ static void add_summary(const struct cs_weak_layout *layout)
                     cs_doc_fixed(layout->document, CS_T_WEAK_KINDS_ARE));
     }
     add_changes(layout);
+    cs_weak_add_text(layout, CS_INK_DOUBT, summary->points->operators);
     cs_doc_text(layout->document, CS_INK_FAINT, summary->basis);
     cs_weak_add_text(layout, CS_INK_FAINT, summary->left_out);
 }
@@ -126,6 +129,7 @@ struct cs_document *cs_weak_document(const struct cs_weak_summary *summary)
     add_summary(&layout);
     cs_doc_part(layout.document,
                 is_short ? "" : cs_doc_fixed(layout.document, CS_T_FRONT_APPENDIX));
+    cs_weak_add_all_verdicts(&layout);
     add_design(&layout);
     cs_weak_add_method(&layout);
     add_heat_map(&layout);

@@ -33,22 +33,6 @@ const char *cs_weak_join(const struct cs_weak_words *words, const char *const *i
 
 /* ---- Outages ---- */
 
-/* How long an outage is that lasts when the replay ends. */
-static const enum cs_fixed_text ends[CS_RECOVERIES] = {
-    CS_T_WEAK_AT_LEAST, CS_T_WEAK_UNTIL_MANUAL, CS_T_WEAK_UNTIL_REPAIR, CS_T_WEAK_UNTIL_NONE};
-
-const char *cs_weak_longest(const struct cs_weak_words *words,
-                            const struct cs_weak_failure *failure,
-                            const struct cs_weak_outage *outage)
-{
-    const char *span = cs_weak_span(words, outage->longest);
-    bool is_known = outage == failure->outages; /* the recovery is that of the first service */
-    return outage->lasts
-               ? CS_WEAK_SAY(words, is_known ? ends[failure->recovery] : CS_T_WEAK_AT_LEAST,
-                             {"span", span})
-               : span;
-}
-
 static const char *say_downtime(const struct cs_weak_words *words,
                                 const struct cs_weak_outage *outage)
 {
@@ -118,44 +102,20 @@ static void add_services(const struct cs_weak_words *words, struct cs_weak_row *
     }
 }
 
-static void add_outage(const struct cs_weak_words *words, struct cs_weak_row *row)
-{
-    static const enum cs_fixed_text endings[CS_RECOVERIES] = {
-        CS_T_WEAK_ENDS_AUTOMATIC, CS_T_WEAK_ENDS_MANUAL, CS_T_WEAK_ENDS_REPAIR,
-        CS_T_WEAK_ENDS_NONE};
-    const struct cs_weak_finding *finding = row->finding;
-    const struct cs_weak_outage *first = &finding->outages[0];
-    const char *span = cs_weak_span(words, first->downtime);
-    bool is_span = !first->lasts || finding->recovery == CS_RECOVERY_AUTOMATIC;
-    size_t more = finding->n_outages - 1;
-    row->service = first->service->name;
-    row->ending = words->language->texts[endings[finding->recovery]];
-    row->outage = first->lasts ? CS_WEAK_SAY(words, ends[finding->recovery], {"span", span}) : span;
-    row->brief = CS_WEAK_SAY(words, CS_T_WEAK_OF_SERVICE, {"service", row->service},
-                             {"outage", row->outage});
-
-    const char *how_long = is_span ? CS_WEAK_SAY(words, CS_T_WEAK_FOR, {"span", row->outage})
-                                   : row->outage;
-    enum cs_fixed_text several = more == 1 ? CS_T_WEAK_IMPACT_ONE_MORE : CS_T_WEAK_IMPACT_MORE;
-    row->impact = CS_WEAK_SAY(words, more == 0 ? CS_T_WEAK_IMPACT : several,
-                              {"service", row->service}, {"outage", how_long},
-                              {"count", cs_say_whole(words->arena, more)});
-}
-
 static const char *say_target(const struct cs_weak_words *words,
                               const struct cs_weak_finding *finding)
 {
-    const char **missed = CS_NEW_ARRAY(words->arena, const char *, finding->n_outages);
+    const char **missed = CS_NEW_ARRAY(words->arena, const char *, finding->n_effects);
     size_t count = 0;
-    for (size_t i = 0; i < finding->n_outages; i++) {
-        const struct cs_weak_outage *outage = &finding->outages[i];
-        if (outage->missed) {
+    for (size_t i = 0; i < finding->n_effects; i++) {
+        const struct cs_weak_outage *outage = finding->effects[i].outage;
+        if (finding->effects[i].missed) {
             missed[count++] = CS_WEAK_SAY(words, CS_T_WEAK_MISSES_LIMIT,
-                                          {"service", outage->service->name},
+                                          {"service", outage->service->subject->short_name},
                                           {"span", cs_weak_span(words, outage->limit)});
         }
     }
-    return CS_WEAK_SAY(words, count > 0 ? CS_T_WEAK_MISSES : CS_T_WEAK_MISSES_OTHER,
+    return CS_WEAK_SAY(words, CS_T_WEAK_MISSES,
                        {"list", cs_weak_join(words, missed, count, FEW, ", ")});
 }
 
@@ -175,7 +135,7 @@ static const char *say_digits(struct cs_arena *arena, double number)
     return cs_say_whole(arena, (uint64_t)llround(number / (double)unit) * unit);
 }
 
-static const char *say_frequency(const struct cs_weak_words *words, double per_year)
+const char *cs_weak_frequency(const struct cs_weak_words *words, double per_year)
 {
     if (per_year < 1e-6) {
         return words->language->texts[CS_T_WEAK_RARER];
@@ -228,47 +188,57 @@ const char *cs_weak_label(const struct cs_weak_words *words, const char *title, 
                                    {"count", cs_say_whole(words->arena, count - 1)});
 }
 
-static size_t count_members(const struct cs_weak_finding *finding)
+/* "N2" of "IIS on N2" after "IIS on N1". */
+static const char *without_same_words(const char *first, const char *second)
 {
+    const char *rest = second;
+    for (size_t i = 0; second != NULL && first[i] != '\0' && first[i] == second[i]; i++) {
+        bool ends_part = first[i] == ' ' && i > 0 &&
+                         (first[i - 1] == ',' || (i > 2 && strncmp(&first[i - 3], " on", 3) == 0));
+        rest = ends_part ? &second[i + 1] : rest;
+    }
+    return rest;
+}
+
+/* Of `count` parts that fail in this way; `other` is the second of two, or NULL. */
+static const char *say_any(const struct cs_weak_words *words, const struct cs_weak_failure *failure,
+                           const char *other, size_t count)
+{
+    if (count < 2 || failure->subject == NULL) {
+        return cs_weak_label(words, failure->title, count);
+    }
+    return CS_WEAK_SAY(words, count == 2 && other != NULL ? CS_T_WEAK_EITHER : CS_T_WEAK_ANY,
+                       {"kind", failure->kind}, {"first", failure->subject},
+                       {"second", without_same_words(failure->subject, other)},
+                       {"count", cs_say_whole(words->arena, count - 1)});
+}
+
+const char *cs_weak_failure_label(const struct cs_weak_words *words,
+                                  const struct cs_weak_failure *failure)
+{
+    return say_any(words, failure, NULL, failure->stands_for);
+}
+
+/* The failures of a row are of one kind. If some have a rate, those without only repeat them. */
+static const char *say_label(const struct cs_weak_words *words,
+                             const struct cs_weak_finding *finding)
+{
+    const struct cs_weak_failure *first = NULL;
+    const char *second = NULL;
     size_t count = 0;
     for (size_t i = 0; i < finding->n_failures; i++) {
-        count += finding->failures[i]->stands_for;
-    }
-    return finding->kind == CS_WEAK_PAIR ? finding->n_pairs : count;
-}
-
-/* How many recording servers a row of single failures is about, one at a time. */
-static size_t count_recorders(const struct cs_weak_finding *finding)
-{
-    size_t count = 0;
-    for (size_t i = 0; finding->kind == CS_WEAK_SINGLE && i < finding->n_failures; i++) {
-        const struct cs_weak_service *service = finding->failures[i]->outages->service;
-        size_t first = 0;
-        while (finding->failures[first]->outages->service != service) {
-            first++;
-        }
-        if (first == i && service->rank == CS_SERVICE_RECORDING) {
-            count += finding->failures[i]->stands_for;
+        const struct cs_weak_failure *failure = finding->failures[i];
+        if (finding->kind != CS_WEAK_SINGLE || failure->per_year > 0 || finding->per_year <= 0) {
+            second = first != NULL ? failure->subject : NULL;
+            first = first != NULL ? first : failure;
+            count += failure->stands_for;
         }
     }
-    return count;
-}
-
-/* The figures of such a row are sums, and must not seem to be those of the server in its title. */
-static void add_recorders(const struct cs_weak_words *words, struct cs_weak_row *row)
-{
-    size_t servers = count_recorders(row->finding), members = count_members(row->finding);
-    if (servers < 2) {
-        return;
+    if (finding->kind != CS_WEAK_SINGLE || count < 2 || finding->names_placement) {
+        return cs_weak_label(words, finding->title,
+                             finding->kind == CS_WEAK_PAIR ? finding->n_pairs : count);
     }
-    const char *count = cs_say_whole(words->arena, servers);
-    row->label = CS_WEAK_SAY(words, members == servers ? CS_T_WEAK_SUM : CS_T_WEAK_SIMILAR_SUM,
-                             {"title", row->finding->title}, {"servers", count},
-                             {"count", cs_say_whole(words->arena, members - 1)});
-    row->brief = CS_WEAK_SAY(
-        words, CS_T_WEAK_OF_SERVICE,
-        {"service", CS_WEAK_SAY(words, CS_T_WEAK_ONE_RECORDER, {"count", count})},
-        {"outage", row->outage});
+    return say_any(words, first, second, count);
 }
 
 static const char *say_included(const struct cs_weak_words *words,
@@ -277,8 +247,7 @@ static const char *say_included(const struct cs_weak_words *words,
     if (finding->n_failures > 1) {
         const char **titles = CS_NEW_ARRAY(words->arena, const char *, finding->n_failures);
         for (size_t i = 0; i < finding->n_failures; i++) {
-            titles[i] = cs_weak_label(words, finding->failures[i]->title,
-                                      finding->failures[i]->stands_for);
+            titles[i] = cs_weak_failure_label(words, finding->failures[i]);
         }
         return cs_weak_join(words, titles, finding->n_failures, MOST_FAILURES, "; ");
     }
@@ -308,34 +277,32 @@ static void begin_replay(struct cs_text *out, const char *file, const char *opti
     cs_text_free(&operand);
 }
 
+/* `run` has the placement, replication and end; `faults` are the values of --fault. */
 static const char *replay_of(struct cs_arena *arena, const char *file, const char *options,
-                             const struct cs_weak_row *row)
+                             const struct cs_weak_outage *run, const char *const faults[2])
 {
     struct cs_text out = {0};
-    const struct cs_placement *placement = row->finding->placement;
     begin_replay(&out, file, options);
-    for (size_t i = 0; placement != NULL && i < placement->count; i++) {
-        cs_shell_option(&out, "set", placement->moved[i].change);
+    for (size_t i = 0; run->placement != NULL && i < run->placement->count; i++) {
+        cs_shell_option(&out, "set", run->placement->moved[i].change);
     }
-    for (size_t i = 0; i < row->finding->n_steps; i++) {
-        cs_shell_option(&out, "fault", row->faults[i]);
+    for (size_t i = 0; i < 2 && faults[i] != NULL; i++) {
+        cs_shell_option(&out, "fault", faults[i]);
     }
-    cs_shell_option(&out, "until", row->until);
-    if (row->finding->replication > 0) {
-        cs_shell_option(&out, "replication",
-                        cs_arena_printf(arena, "%" PRIu32, row->finding->replication));
+    cs_shell_option(&out, "until", option_time(arena, run->until));
+    if (run->replication > 0) {
+        cs_shell_option(&out, "replication", cs_arena_printf(arena, "%" PRIu32, run->replication));
     }
     cs_shell_option(&out, "runs", "1");
     return cs_text_keep(arena, &out);
 }
 
-const char *cs_weak_failure_replay(const struct cs_weak_summary *summary,
-                                   const struct cs_weak_failure *failure)
+const char *cs_weak_outage_replay(const struct cs_weak_summary *summary,
+                                  const struct cs_weak_failure *failure,
+                                  const struct cs_weak_outage *outage)
 {
-    struct cs_text out = {0};
-    begin_replay(&out, summary->points->file, summary->report->options);
-    cs_shell_option(&out, "fault", failure->name);
-    return cs_text_keep(summary->words.arena, &out);
+    return replay_of(summary->words.arena, summary->points->file, summary->report->options, outage,
+                     (const char *const[]){failure->name, NULL});
 }
 
 /* ---- The recommendation ---- */
@@ -344,6 +311,11 @@ static const struct cs_advice *best_advice(const struct cs_advice_list *list)
 {
     if (list == NULL || list->count == 0) {
         return NULL;
+    }
+    for (size_t i = 0; i < list->count; i++) {
+        if (list->list[i].corrects_flaw && list->list[i].purchases == 0) {
+            return &list->list[i];
+        }
     }
     for (size_t i = 0; i < list->count; i++) {
         if (list->list[i].option[0] != '\0') {
@@ -362,35 +334,44 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
                                     const struct cs_weak_points *points, const char *options,
                                     const struct cs_weak_finding *finding)
 {
+    static const enum cs_fixed_text endings[CS_RECOVERIES] = {
+        CS_T_WEAK_ENDS_AUTOMATIC, CS_T_WEAK_ENDS_MANUAL, CS_T_WEAK_ENDS_REPAIR,
+        CS_T_WEAK_ENDS_NONE};
     struct cs_arena *arena = words->arena;
     const struct cs_weak_step *steps = finding->steps;
     struct cs_weak_row row = {.finding = finding,
                               .number = cs_arena_printf(arena, "%zu", finding->number),
-                              .label = cs_weak_label(words, finding->title, count_members(finding)),
+                              .label = say_label(words, finding),
                               .target = finding->missed ? say_target(words, finding) : NULL,
                               .includes = say_included(words, finding),
                               .faults = {steps[0].failure->name},
                               .until = option_time(arena, finding->until),
                               .advice = best_advice(finding->advice)};
-    add_outage(words, &row);
+    row.ending = words->language->texts[endings[finding->recovery]];
+    row.is_flaw = row.advice != NULL && row.advice->corrects_flaw && row.advice->purchases == 0;
+    cs_weak_add_effects(words, &row);
     add_services(words, &row);
-    add_recorders(words, &row);
     if (finding->kind == CS_WEAK_LATENT && row.advice != NULL) {
         const struct cs_advice *last = &finding->advice->list[finding->advice->count - 1];
         row.alert = last == row.advice ? NULL : last;
     }
     if (finding->per_year > 0) {
-        row.frequency = say_frequency(words, finding->per_year);
+        row.frequency = cs_weak_frequency(words, finding->per_year);
         row.period = say_period(words, finding->per_year);
-        row.downtime = finding->downtime_per_year < (double)CS_SECOND
-                           ? words->language->texts[CS_T_WEAK_BELOW_SECOND]
-                           : cs_say_roughly(arena, finding->downtime_per_year);
     }
     if (finding->n_steps == 2) {
         add_pair(words, &row);
         row.faults[1] = cs_arena_printf(arena, "%s after %s", steps[1].failure->name,
                                         option_time(arena, steps[1].at - steps[0].at));
     }
-    row.replay = replay_of(arena, points->file, options, &row);
+    const struct cs_weak_outage run = {.placement = finding->placement,
+                                       .replication = finding->replication,
+                                       .until = finding->until};
+    row.replay = replay_of(arena, points->file, options, &run, row.faults);
+    for (size_t i = 0; i < finding->n_effects; i++) {
+        const struct cs_weak_effect *effect = &finding->effects[i];
+        row.lines[i].replay = replay_of(arena, points->file, options, effect->outage,
+                                        (const char *const[]){effect->failure->name, NULL});
+    }
     return row;
 }

@@ -8,7 +8,7 @@
 
 /* The summary has three single failures and the first row of the other lists, and more while their
  * table stays within so many lines at 80 columns. A comparison needs that room for its own rows. */
-enum { SCREEN_LINES = 9, PAGE_LINES = 13, TITLE_COLUMNS = 36, OUTAGE_COLUMNS = 24 };
+enum { SCREEN_LINES = 9, PAGE_LINES = 13, TITLE_COLUMNS = 33, OUTAGE_COLUMNS = 28 };
 enum { MOST_DIFFERENCES = 3, MOST_NAMED = 4, MOST_LEFT_OUT = 3 };
 
 static const char *fixed(const struct cs_weak_summary *summary, enum cs_fixed_text text)
@@ -34,13 +34,13 @@ static struct cs_weak_list list_new(const struct cs_weak_summary *summary, const
     return (struct cs_weak_list){
         .id = id,
         .title = fixed(summary, title),
-        .rows = CS_NEW_ARRAY(summary->words.arena, const struct cs_weak_row *, room + 1)};
+        .rows = CS_NEW_ARRAY(summary->words.arena, const struct cs_weak_row *, room + 1),
+        .shown = CS_NEW_ARRAY(summary->words.arena, const struct cs_weak_row *, room + 1)};
 }
 
-static void list_end(const struct cs_weak_summary *summary, struct cs_weak_list *list, size_t most,
+static void list_end(const struct cs_weak_summary *summary, struct cs_weak_list *list,
                      enum cs_fixed_text if_empty)
 {
-    list->n_shown = list->count < most ? list->count : most;
     list->extent = whole(summary, list->count);
     if (list->count == 0) {
         list->extent = fixed(summary, if_empty);
@@ -53,24 +53,98 @@ static void list_end(const struct cs_weak_summary *summary, struct cs_weak_list 
 static size_t lines_of(const struct cs_weak_row *row)
 {
     size_t title = (cs_paper_columns(row->label) + TITLE_COLUMNS - 1) / TITLE_COLUMNS;
-    size_t outage = (cs_paper_columns(row->brief) + OUTAGE_COLUMNS - 1) / OUTAGE_COLUMNS;
-    return title > outage ? title : outage;
+    size_t lines = 0;
+    for (size_t i = 0; i < row->n_lines; i++) {
+        size_t outage = (cs_paper_columns(row->lines[i].brief) + OUTAGE_COLUMNS - 1) /
+                        OUTAGE_COLUMNS;
+        lines += !row->lines[i].is_named ? 0 : i == 0 && title > outage ? title : outage;
+    }
+    return lines;
 }
 
-static void choose_shown(const struct cs_weak_summary *summary, size_t room,
-                         size_t shown[CS_WEAK_KINDS])
+static bool is_same_change(const struct cs_advice *a, const struct cs_advice *b)
+{
+    return a != NULL && strcmp(a->title, b->title) == 0 && strcmp(a->option, b->option) == 0;
+}
+
+/* Returns the lines that this adds. */
+static size_t show(struct cs_weak_summary *summary, const struct cs_weak_row *row)
+{
+    size_t lines = row->is_shown ? 0 : lines_of(row);
+    summary->rows[row - summary->rows].is_shown = true;
+    return lines;
+}
+
+/* The first row of each flaw, however low it ranks. */
+static size_t show_flaws(struct cs_weak_summary *summary)
+{
+    size_t lines = 0;
+    for (size_t i = 0; i < summary->points->n_findings; i++) {
+        const struct cs_weak_row *row = &summary->rows[i];
+        bool is_new = row->is_flaw && summary->n_flaws < CS_WEAK_MOST_FLAWS;
+        for (size_t k = 0; is_new && k < summary->n_flaws; k++) {
+            is_new = !is_same_change(summary->changes[k].advice, row->advice);
+        }
+        if (is_new) {
+            struct cs_weak_list *list = &summary->lists[row->finding->kind];
+            summary->changes[summary->n_flaws++] = (struct cs_weak_change){.advice = row->advice,
+                                                                           .row = row};
+            list->shown[list->n_shown++] = row;
+            lines += show(summary, row);
+        }
+    }
+    return lines;
+}
+
+/* The first single failure that is mainly about each of the first targets. */
+static size_t show_subjects(struct cs_weak_summary *summary)
+{
+    const struct cs_weak_list *list = &summary->lists[CS_WEAK_SINGLE];
+    size_t lines = 0;
+    for (size_t k = 0; k < summary->points->n_subjects && k < MOST_NAMED; k++) {
+        const struct cs_weak_subject *subject = &summary->points->subjects[k];
+        for (size_t i = 0; subject->is_asked && i < list->count; i++) {
+            const struct cs_weak_finding *finding = list->rows[i]->finding;
+            if (finding->outages->service->subject == subject &&
+                strcmp(finding->cause, "site-power") != 0) { /* which is about everything */
+                lines += show(summary, list->rows[i]);
+                break;
+            }
+        }
+    }
+    return lines;
+}
+
+static void choose_shown(struct cs_weak_summary *summary, size_t room)
 {
     static const enum cs_weak_kind turns[] = {
         CS_WEAK_SINGLE, CS_WEAK_SINGLE, CS_WEAK_SINGLE, CS_WEAK_PAIR,   CS_WEAK_LATENT,
         CS_WEAK_SINGLE, CS_WEAK_PAIR,   CS_WEAK_SINGLE, CS_WEAK_LATENT, CS_WEAK_PAIR};
     enum { ALWAYS = 5 }; /* the first turns */
-    size_t lines = 0;
+    size_t next[CS_WEAK_KINDS] = {0};
+    size_t lines = show_flaws(summary);
+    lines += show_subjects(summary);
     for (size_t i = 0; i < CS_LEN(turns); i++) {
-        enum cs_weak_kind kind = turns[i];
-        const struct cs_weak_list *list = &summary->lists[kind];
-        size_t *count = &shown[kind];
-        if (*count < list->count && (i < ALWAYS || lines + lines_of(list->rows[*count]) <= room)) {
-            lines += lines_of(list->rows[(*count)++]);
+        const struct cs_weak_list *list = &summary->lists[turns[i]];
+        const struct cs_weak_row *row = list->rows[next[turns[i]]]; /* NULL after the last */
+        if (row != NULL && (i < ALWAYS || row->is_shown || lines + lines_of(row) <= room)) {
+            lines += show(summary, row);
+            next[turns[i]]++;
+        }
+    }
+}
+
+/* Adds the rows that are shown behind the flaws, which the list has already. */
+static void list_shown(struct cs_weak_list *list)
+{
+    const size_t flaws = list->n_shown;
+    for (size_t i = 0; i < list->count; i++) {
+        bool is_new = list->rows[i]->is_shown;
+        for (size_t k = 0; k < flaws; k++) {
+            is_new = is_new && list->shown[k] != list->rows[i];
+        }
+        if (is_new) {
+            list->shown[list->n_shown++] = list->rows[i];
         }
     }
 }
@@ -106,7 +180,6 @@ static void select_lists(struct cs_weak_summary *summary, size_t room)
         {CS_T_WEAK_LATENTS, CS_T_WEAK_LATENTS_ARE}};
     const struct cs_weak_points *points = summary->points;
     enum cs_fixed_text no_pairs = points->is_partial ? CS_T_WEAK_NONE_YET : CS_T_WEAK_NONE;
-    size_t shown[CS_WEAK_KINDS] = {0};
     no_pairs = points->is_single_only ? CS_T_WEAK_NOT_SIMULATED : no_pairs;
     for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
         struct cs_weak_list *list = &summary->lists[kind];
@@ -118,13 +191,11 @@ static void select_lists(struct cs_weak_summary *summary, size_t room)
             }
         }
     }
-    choose_shown(summary, points->against == NULL ? room : 0, shown);
+    choose_shown(summary, points->against == NULL ? room : 0);
     for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
-        list_end(summary, &summary->lists[kind], shown[kind],
+        list_shown(&summary->lists[kind]);
+        list_end(summary, &summary->lists[kind],
                  kind == CS_WEAK_SINGLE ? CS_T_WEAK_NONE : no_pairs);
-        for (size_t i = 0; i < shown[kind]; i++) {
-            summary->rows[summary->lists[kind].rows[i] - summary->rows].is_shown = true;
-        }
     }
 }
 
@@ -185,23 +256,42 @@ static void select_differences(struct cs_weak_summary *summary)
             gone->rows[gone->count++] = row;
         }
     }
-    list_end(summary, &summary->added, MOST_DIFFERENCES, CS_T_WEAK_NONE);
-    list_end(summary, &summary->worse, MOST_DIFFERENCES, CS_T_WEAK_NONE);
-    list_end(summary, &summary->better, MOST_DIFFERENCES, CS_T_WEAK_NONE);
-    list_end(summary, gone, MOST_DIFFERENCES, CS_T_WEAK_NONE);
+    struct cs_weak_list *const lists[] = {&summary->added, &summary->worse, &summary->better, gone};
+    for (size_t i = 0; i < CS_LEN(lists); i++) {
+        lists[i]->shown = lists[i]->rows;
+        lists[i]->n_shown = lists[i]->count < MOST_DIFFERENCES ? lists[i]->count : MOST_DIFFERENCES;
+        list_end(summary, lists[i], CS_T_WEAK_NONE);
+    }
     summary->against = say_differences(summary);
 }
 
 /* ---- What to change ---- */
 
-static bool is_same_change(const struct cs_advice *a, const struct cs_advice *b)
+/* Flaws leave a place for the largest weak point. */
+static size_t most_changes(const struct cs_weak_summary *summary)
 {
-    return a != NULL && strcmp(a->title, b->title) == 0 && strcmp(a->option, b->option) == 0;
+    return summary->n_flaws < CS_WEAK_MOST_CHANGES ? CS_WEAK_MOST_CHANGES : summary->n_flaws + 1;
+}
+
+/* Whether the row's remedy must be bought, and saves less than a hundredth of what the largest row
+ * costs. */
+static bool is_not_worth_it(const struct cs_weak_summary *summary, const struct cs_weak_row *row)
+{
+    const double least_share = 0.01;
+    const struct cs_weak_finding *finding = row->finding;
+    double largest = 0.0;
+    for (size_t i = 0; i < summary->points->n_findings; i++) {
+        double downtime = summary->points->findings[i].downtime_per_year;
+        largest = downtime > largest ? downtime : largest;
+    }
+    return row->advice->purchases > 0 && row->downtime != NULL && !finding->missed &&
+           !finding->defeats_domains && finding->downtime_per_year < least_share * largest;
 }
 
 static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row *row)
 {
-    if (row->advice == NULL || summary->n_changes == CS_WEAK_MOST_CHANGES) {
+    if (row->advice == NULL || summary->n_changes == most_changes(summary) ||
+        is_not_worth_it(summary, row)) {
         return;
     }
     for (size_t i = 0; i < summary->n_changes; i++) {
@@ -220,9 +310,14 @@ static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row
         }
     }
     const char *list = say_numbers(summary, rows, count);
+    const char *what = row->advice->price == NULL
+                           ? row->advice->title
+                           : CS_WEAK_SAY(words, CS_T_WEAK_PRICED, {"title", row->advice->title},
+                                         {"price", row->advice->price});
     summary->changes[summary->n_changes++] = (struct cs_weak_change){
-        row->advice, row, list,
-        CS_WEAK_SAY(words, CS_T_WEAK_CHANGE_FOR, {"numbers", list}, {"title", row->advice->title})};
+        row->advice, row, what, list,
+        CS_WEAK_SAY(words, row->is_flaw ? CS_T_WEAK_FLAW_FOR : CS_T_WEAK_CHANGE_FOR,
+                    {"numbers", list}, {"title", what})};
 }
 
 /* Single failures are far more frequent than pairs, so they get all places but the last. */
@@ -230,15 +325,19 @@ static void select_changes(struct cs_weak_summary *summary)
 {
     const struct cs_weak_list *singles = &summary->lists[CS_WEAK_SINGLE];
     bool were_tried = false;
-    for (size_t i = 0; i < singles->n_shown && summary->n_changes + 1 < CS_WEAK_MOST_CHANGES; i++) {
-        add_change(summary, singles->rows[i]);
+    for (size_t i = 0; i < summary->n_flaws; i++) {
+        add_change(summary, summary->changes[i].row);
+    }
+    size_t most = most_changes(summary) - (summary->n_flaws == 0);
+    for (size_t i = 0; i < singles->n_shown && summary->n_changes < most; i++) {
+        add_change(summary, singles->shown[i]);
     }
     for (size_t place = 0; place < PAGE_LINES; place++) {
         for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
             const struct cs_weak_list *list = &summary->lists[kind];
             if (place < list->n_shown) {
-                were_tried = were_tried || list->rows[place]->finding->advice != NULL;
-                add_change(summary, list->rows[place]);
+                were_tried = were_tried || list->shown[place]->finding->advice != NULL;
+                add_change(summary, list->shown[place]);
             }
         }
     }
@@ -262,7 +361,8 @@ static void select_headline(struct cs_weak_summary *summary)
     summary->sentence = cs_arena_printf(words->arena, "%s %s", summary->rows[0].impact,
                                         worst->reason);
     if (worst->kind == CS_WEAK_SINGLE) {
-        summary->headline = CS_WEAK_SAY(words, CS_T_WEAK_WORST_SINGLE, {"title", worst->title});
+        summary->headline = CS_WEAK_SAY(words, CS_T_WEAK_WORST_SINGLE,
+                                        {"title", summary->rows[0].label});
         return;
     }
     const char *lead = CS_WEAK_SAY(
@@ -389,6 +489,7 @@ static const struct cs_weak_summary *make(struct cs_arena *arena,
         summary->rows[i] = cs_weak_row_make(&summary->words, points, report->options,
                                             &points->findings[i]);
     }
+    cs_weak_select_verdicts(summary);
     select_lists(summary, room);
     if (points->against != NULL) {
         select_differences(summary);

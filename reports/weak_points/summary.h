@@ -15,15 +15,31 @@ struct cs_weak_words {
 #define CS_WEAK_SAY(words, text, ...)                                                              \
     CS_FILLED((words)->arena, (words)->language, text, __VA_ARGS__)
 
+/* What a row does to one subject. */
+struct cs_weak_line {
+    const char *service;  /* "Log in", "Recording on 11 of 24 servers" */
+    const char *outage;   /* the worst: "2 min 3 s", "until repair" */
+    const char *how_long; /* the same in a sentence: "for 2 min 3 s" */
+    const char *brief;    /* "Log in: until repair" */
+    const char *downtime; /* a year, of one server: "1 h 52 min"; NULL: unknown */
+    const char *replay;   /* of that outage; NULL in a row of two failures */
+    bool missed;
+    bool is_named; /* in tables and in the row's `impact` */
+};
+
+enum { CS_WEAK_MOST_LINES = 3 }; /* that are named */
+
 /* A finding in words. */
 struct cs_weak_row {
     const struct cs_weak_finding *finding;
     const char *number;
-    const char
-        *label; /* its title beside figures of the whole row: "REC1 loses power (+99 similar)" */
-    const char *service;   /* the most important one that is affected: "Log in" */
+    /* Its title beside figures of the whole row: "Power loss (REC1 or 99 more)". */
+    const char *label;
+    struct cs_weak_line *lines; /* of single failures by effect; else one */
+    size_t n_lines, n_named;
+    const char *service;   /* the first that is affected: "Log in" */
     const char *outage;    /* of that: "2 min 3 s", "until repair" */
-    const char *brief;     /* both for a table: "Log in: until repair" */
+    const char *brief;     /* the lines that are named, for one cell */
     const char *impact;    /* "This interrupts Log in until repair, and affects 8 more services." */
     const char *ending;    /* "automatically", "after repair" */
     const char *frequency; /* "once in 5 years"; NULL: no rate is known */
@@ -39,15 +55,16 @@ struct cs_weak_row {
     const char *replay;         /* the whole command */
     const struct cs_advice *advice; /* the best recommendation; NULL: none */
     const struct cs_advice *alert;  /* of a latent failure, unless it is `advice`; else NULL */
+    bool is_flaw;                   /* `advice` is free, and undoes a peculiarity of the design */
     bool is_shown;                  /* in the summary */
 };
 
-/* Rows under one title. The summary has the first `n_shown`. */
+/* Rows under one title. The summary has some of them. */
 struct cs_weak_list {
     const char *id, *title; /* "single", "Single failures" */
     const char *meaning;    /* a sentence; NULL in a comparison */
     const char *extent;     /* of the summary: "4 of 18", "3", "none" */
-    const struct cs_weak_row **rows;
+    const struct cs_weak_row **rows, **shown;
     size_t count, n_shown;
 };
 
@@ -55,13 +72,34 @@ struct cs_weak_list {
 struct cs_weak_change {
     const struct cs_advice *advice; /* as it is for the first row that it helps */
     const struct cs_weak_row *row;  /* that one */
+    const char *what;               /* its title, with its price */
     const char *numbers;            /* of all that it helps: "1, 4" */
     const char *title;              /* "Recommended for no. 1, 4: Add a second controller" */
 };
 
-enum { CS_WEAK_MOST_CHANGES = 3 };
+enum { CS_WEAK_MOST_CHANGES = 3, CS_WEAK_MOST_FLAWS = 4 };
 
 enum cs_weak_verdict { CS_WEAK_NO_TARGETS, CS_WEAK_TARGETS_MET, CS_WEAK_TARGETS_MISSED };
+
+/* The verdict on a target after one type of failure. */
+struct cs_weak_judgement {
+    const struct cs_outage_verdict *verdict;
+    enum cs_weak_verdict result;
+    const char *outage;            /* "2 min 3 s", "no outage" */
+    const char *text;              /* "Met: 2 min 3 s" */
+    const char *frequency;         /* of misses; NULL: none has a rate */
+    const struct cs_weak_row *row; /* that has the worst failure; NULL: there is no outage */
+    const char *replay;            /* of that outage; NULL as well */
+};
+
+/* A target that limits outages. */
+struct cs_weak_judged {
+    const struct cs_weak_subject *subject;
+    cs_time limit; /* if all that apply are the same; else 0 */
+    bool missed;
+    struct cs_weak_judgement types[CS_AFTER_TYPES]; /* those that the design has */
+    size_t n_types;
+};
 
 struct cs_weak_summary {
     struct cs_weak_words words;
@@ -74,13 +112,15 @@ struct cs_weak_summary {
     const char *always_out;  /* services that never work, and are in no list; NULL: none */
     const char *fails_check; /* NULL: the design has no errors */
     enum cs_weak_verdict verdict;
-    const char *targets;      /* the same in words, with the targets that were not checked */
+    const char *targets; /* the same in words, with the targets that were not checked */
+    struct cs_weak_judged *judged;
+    size_t n_judged;
     struct cs_weak_row *rows; /* one for each finding */
     struct cs_weak_list lists[CS_WEAK_KINDS];
     const char *against; /* a sentence; NULL: there is no earlier design, and four empty lists */
     struct cs_weak_list added, worse, gone, better;
-    struct cs_weak_change changes[CS_WEAK_MOST_CHANGES];
-    size_t n_changes;
+    struct cs_weak_change changes[CS_WEAK_MOST_FLAWS + 1];
+    size_t n_changes, n_flaws;  /* the first `n_flaws` correct a flaw */
     const char *no_changes;     /* that some were tried in vain; else NULL */
     const char *basis;          /* what was simulated, and that rates are assumed */
     const char *left_out;       /* what was not; NULL: nothing */
@@ -105,21 +145,23 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
                                     const struct cs_weak_points *points, const char *options,
                                     const struct cs_weak_finding *finding);
 
-/* The command that simulates one failure in all the runs in which targets must be met. */
-const char *cs_weak_failure_replay(const struct cs_weak_summary *summary,
-                                   const struct cs_weak_failure *failure);
+/* The command that replays one of a failure's worst outages. */
+const char *cs_weak_outage_replay(const struct cs_weak_summary *summary,
+                                  const struct cs_weak_failure *failure,
+                                  const struct cs_weak_outage *outage);
+
+/* "once in 25 years", "3 times a year". */
+const char *cs_weak_frequency(const struct cs_weak_words *words, double per_year);
 
 /* The title of what stands for `count` failures or pairs, itself included. */
 const char *cs_weak_label(const struct cs_weak_words *words, const char *title, size_t count);
 
+/* The failure's title, with the identical recording servers that it stands for. */
+const char *cs_weak_failure_label(const struct cs_weak_words *words,
+                                  const struct cs_weak_failure *failure);
+
 /* Rounded as `run` prints it. */
 const char *cs_weak_span(const struct cs_weak_words *words, cs_time span);
-
-/* The longest of a failure's outages of one service, which a target limits: "3 min", "until
- * repair". */
-const char *cs_weak_longest(const struct cs_weak_words *words,
-                            const struct cs_weak_failure *failure,
-                            const struct cs_weak_outage *outage);
 
 /* The first `most` items with `between` them, and how many more there are. */
 const char *cs_weak_join(const struct cs_weak_words *words, const char *const *items, size_t count,
@@ -127,5 +169,27 @@ const char *cs_weak_join(const struct cs_weak_words *words, const char *const *i
 
 /* What a recommendation makes worse; NULL: that was not tested. */
 const char *cs_weak_side_effects(const struct cs_advice *advice);
+
+/* ---- effects.c ---- */
+
+/* Sets what the row says about outages and downtime a year, from its finding. */
+void cs_weak_add_effects(const struct cs_weak_words *words, struct cs_weak_row *row);
+
+/* One of a failure's worst outages: "3 min", "until repair". */
+const char *cs_weak_worst(const struct cs_weak_words *words, const struct cs_weak_outage *outage);
+
+#define cs_weak_longest(words, failure, outage) ((void)(failure), cs_weak_worst(words, outage))
+
+/* The service, or so many servers of its subject: "Recording on 11 of 24 servers". */
+const char *cs_weak_affected(const struct cs_weak_words *words,
+                             const struct cs_weak_service *service, size_t servers);
+
+/* Whether that downtime of the row is known: it has a rate, and the usual repair ends it. */
+bool cs_weak_has_yearly(const struct cs_weak_finding *finding, double downtime_per_year);
+
+/* ---- verdicts.c ---- */
+
+/* Sets `judged` of a summary that has its rows. */
+void cs_weak_select_verdicts(struct cs_weak_summary *summary);
 
 #endif

@@ -13,7 +13,7 @@ static void begin_table(const struct cs_weak_layout *layout, const char *caption
     static const enum cs_fixed_text titles[COLUMNS] = {CS_T_WEAK_NUMBER, CS_T_WEAK_FAILURE,
                                                        CS_T_WEAK_OUTAGE, CS_T_FRONT_ONCE_IN,
                                                        CS_T_WEAK_PER_YEAR};
-    static const unsigned weights[COLUMNS] = {[TITLE] = 3, [OUTAGE] = 2};
+    static const unsigned weights[COLUMNS] = {[TITLE] = 8, [OUTAGE] = 7};
     struct cs_column columns[COLUMNS];
     size_t count = 0;
     for (size_t i = 0; i < COLUMNS; i++) {
@@ -29,20 +29,31 @@ static void begin_table(const struct cs_weak_layout *layout, const char *caption
     cs_doc_table(layout->document, caption, columns, count);
 }
 
-static void add_row(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
+static void add_line(const struct cs_weak_layout *layout, const struct cs_weak_row *row,
+                     const struct cs_weak_line *line)
 {
-    bool missed = row->finding->missed;
+    bool is_first = line == row->lines;
+    enum cs_fixed_text unknown = row->period == NULL ? CS_T_WEAK_NO_RATE : CS_T_WEAK_UNKNOWN;
     const char *const cells[COLUMNS] = {
-        row->number, row->label,
-        missed && layout->paper == NULL
-            ? CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_MARK_MISSED, {"outage", row->brief})
-            : row->brief,
-        row->period != NULL ? row->period : "",
-        row->downtime != NULL ? row->downtime : cs_doc_fixed(layout->document, CS_T_WEAK_NO_RATE)};
+        is_first ? row->number : "", is_first ? row->label : "",
+        line->missed && layout->paper == NULL
+            ? CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_MARK_MISSED, {"outage", line->brief})
+            : line->brief,
+        is_first && row->period != NULL ? row->period : "",
+        line->downtime != NULL ? line->downtime : cs_doc_fixed(layout->document, unknown)};
     for (size_t i = 0; i < COLUMNS; i++) {
         if (has_column(layout, i)) {
-            bool is_red = i == OUTAGE && missed && layout->paper != NULL;
+            bool is_red = i == OUTAGE && line->missed && layout->paper != NULL;
             cs_doc_add(layout->document, cells[i], is_red ? CS_INK_BAD : CS_INK_PLAIN, 0);
+        }
+    }
+}
+
+static void add_row(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
+{
+    for (size_t i = 0; i < row->n_lines; i++) {
+        if (row->lines[i].is_named) {
+            add_line(layout, row, &row->lines[i]);
         }
     }
 }
@@ -70,7 +81,7 @@ static void add_lists(const struct cs_weak_layout *layout, const struct cs_weak_
             }
         }
         for (size_t k = 0; k < list->n_shown; k++) {
-            add_row(layout, list->rows[k]);
+            add_row(layout, list->shown[k]);
         }
     }
 }

@@ -30,10 +30,10 @@ static void add_answer(const struct cs_weak_layout *layout)
     cs_weak_add_verdict(layout);
 }
 
-static void add_changes(const struct cs_weak_layout *layout)
+static void add_changes(const struct cs_weak_layout *layout, size_t from, size_t to)
 {
     const struct cs_weak_summary *summary = layout->summary;
-    for (size_t i = 0; i < summary->n_changes; i++) {
+    for (size_t i = from; i < to; i++) {
         const struct cs_advice *advice = summary->changes[i].advice;
         const char *worse = advice->kind == CS_ADVICE_NOT_SIMULATED
                                 ? cs_doc_fixed(layout->document, CS_T_WEAK_NOT_TRIED)
@@ -42,7 +42,6 @@ static void add_changes(const struct cs_weak_layout *layout)
                     cs_arena_printf(summary->words.arena, "%s.%s%s", summary->changes[i].title,
                                     worse == NULL ? "" : " ", worse == NULL ? "" : worse));
     }
-    cs_weak_add_text(layout, CS_INK_PLAIN, summary->no_changes);
 }
 
 void cs_weak_print_answer(struct cs_paper *paper, const struct cs_weak_report *report)
@@ -58,12 +57,19 @@ void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *
     const struct cs_weak_summary *summary = layout.summary;
     size_t count = report->points->n_findings;
     add_answer(&layout);
+    add_changes(&layout, 0, summary->n_flaws);
     cs_doc_gap(layout.document);
+    if (summary->n_judged > 0) {
+        cs_weak_add_verdicts(&layout);
+        cs_doc_gap(layout.document);
+    }
     if (count > 0) {
         cs_weak_add_first_rows(&layout);
         cs_doc_gap(layout.document);
     }
-    add_changes(&layout);
+    add_changes(&layout, summary->n_flaws, summary->n_changes);
+    cs_weak_add_text(&layout, CS_INK_PLAIN, summary->no_changes);
+    cs_weak_add_text(&layout, CS_INK_DOUBT, report->points->operators);
     cs_doc_text(layout.document, CS_INK_FAINT, summary->basis);
     cs_weak_add_text(&layout, CS_INK_FAINT, summary->left_out_brief);
     if (count > 0) {
@@ -109,6 +115,7 @@ void cs_weak_print_details(struct cs_paper *paper, const struct cs_weak_report *
     for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
         add_findings(&layout, &summary->lists[kind]);
     }
+    cs_weak_add_all_verdicts(&layout);
     cs_weak_add_missed(&layout);
     cs_weak_add_method(&layout);
     end(paper, &layout);

@@ -1,7 +1,7 @@
 /* Makes the result: replays each group, merges those with the same cause, and ranks them. */
 #include <string.h>
 
-#include "reports/language/language.h"
+#include "study/control_room.h"
 #include "study/weak_points/groups.h"
 
 struct merging {
@@ -48,19 +48,17 @@ static void replay_all(struct merging *merging, const struct cs_workers *workers
 
 /* ---- Merging ---- */
 
-/* Whether the cause says all, so that it doesn't matter which parts failed. */
+/* Whether the cause of a pair says all, so that it doesn't matter which parts failed. */
 static bool is_general(const struct cs_weak_finding *finding)
 {
-    static const char *const singles[] = {"failover", "restart"};
     static const char *const pairs[] = {"failover-limit", "node-paused", "unmonitored",
                                         "standby-without-management-server"};
-    return finding->kind == CS_WEAK_SINGLE
-               ? cs_is_one_of(finding->cause, singles, CS_LEN(singles))
-               : !finding->outages->lasts || cs_is_one_of(finding->cause, pairs, CS_LEN(pairs));
+    return !finding->outages->lasts || cs_is_one_of(finding->cause, pairs, CS_LEN(pairs));
 }
 
-/* A row of single failures has one service and one cause. Pairs are many: those that end by
- * themselves are merged by their cause, the others by the parts that fail. */
+/* Single failures share a row only if one remedy is for all: they are the same failure of equal
+ * parts, with the same consequence. Pairs are many: those that end by themselves are merged by
+ * their cause, the others by the parts that fail. */
 static bool belong_together(const struct cs_weak_group *one, const struct cs_weak_group *other)
 {
     const struct cs_weak_finding *a = &one->finding;
@@ -79,9 +77,9 @@ static bool belong_together(const struct cs_weak_group *one, const struct cs_wea
     bool alike = a->outages->lasts ||
                  (a->outages->downtime <= 2 * b->outages->downtime + CS_MINUTE &&
                   b->outages->downtime <= 2 * a->outages->downtime + CS_MINUTE);
-    return alike && same_cause && (same_parts || is_general(a)) && a->missed == b->missed &&
-           a->defeats_domains == b->defeats_domains && a->recovery == b->recovery &&
-           cs_is_same_service_family(a->outages->service->id, b->outages->service->id);
+    return alike && same_cause && same_parts && a->defeats_domains == b->defeats_domains &&
+           a->recovery == b->recovery &&
+           a->outages->service->subject == b->outages->service->subject;
 }
 
 static void merge_into(struct cs_weak_group *leader, const struct cs_weak_group *group)
@@ -91,6 +89,7 @@ static void merge_into(struct cs_weak_group *leader, const struct cs_weak_group 
     if (cs_shows_better(group, leader)) {
         *leader = *group;
     }
+    leader->finding.missed = sums.missed || added.missed;
     leader->finding.per_year = sums.per_year + added.per_year;
     leader->finding.downtime_per_year = sums.downtime_per_year + added.downtime_per_year;
     leader->finding.n_pairs = sums.n_pairs + added.n_pairs;
@@ -128,6 +127,16 @@ static void list_failures(const struct merging *merging, size_t leader,
         }
     }
     finding->failures = failures;
+    if (finding->kind != CS_WEAK_SINGLE) {
+        return;
+    }
+    cs_effects_find(search, finding);
+    /* The row's figures a year are those of causes that a campaign knows by name. */
+    for (size_t i = finding->n_failures; finding->steps->failure->cause == NULL && i-- > 0;) {
+        if (failures[i]->cause != NULL && !finding->names_placement) {
+            finding->title = failures[i]->title;
+        }
+    }
 }
 
 static void add_list(struct merging *merging, enum cs_weak_kind kind, struct cs_weak_points *points)
@@ -155,6 +164,8 @@ static void count_work(const struct cs_weak_search *search, struct cs_weak_point
         points->simulated.failures += cs_can_be_second(failure);
         points->simulated.planned += failure->planned && failure->stands_for > 0;
         points->simulated.represented += !failure->planned && failure->stands_for == 0;
+        points->simulated.placed += cs_can_be_second(failure) &&
+                                    search->singles[i].placements->count > 1;
         points->n_missed += failure->missed ? failure->stands_for : 0;
     }
     uint64_t seconds = points->simulated.failures;
@@ -165,33 +176,7 @@ static void count_work(const struct cs_weak_search *search, struct cs_weak_point
             points->simulated.runs += search->singles[i].phases.gap[phase] > 0 ? seconds : 0;
         }
     }
-    for (size_t s = 0; s < search->n_services; s++) {
-        points->n_targets += search->services[s].has_target;
-    }
     points->is_partial = points->simulated.pairs < points->simulated.all_pairs;
-}
-
-static void list_unchecked(const struct cs_weak_search *search, struct cs_weak_points *points)
-{
-    static const enum cs_fixed_text texts[] = {CS_T_FINDING_AVAILABILITY, CS_T_FINDING_DATA_LOSS,
-                                               CS_T_FINDING_MAINTENANCE};
-    struct cs_arena *arena = search->arena;
-    const struct cs_design *design = search->scenario->design;
-    const char **list = CS_NEW_ARRAY(arena, const char *,
-                                     CS_LEN(texts) * (size_t)design->n_targets + 1);
-    for (int i = 0; i < design->n_targets; i++) {
-        const struct cs_service_target *target = &design->targets[i];
-        const int64_t limits[] = {target->availability, target->data_loss,
-                                  target->after[CS_AFTER_MAINTENANCE]};
-        for (size_t k = 0; k < CS_LEN(limits); k++) {
-            if (limits[k] > 0) {
-                list[points->n_unchecked++] = CS_FILLED(
-                    arena, cs_languages[0], texts[k],
-                    {"name", cs_service_name(arena, cs_languages[0], target->subject)});
-            }
-        }
-    }
-    points->unchecked = list;
 }
 
 struct cs_weak_points *cs_weak_search_result(const struct cs_weak_search *search,
@@ -218,6 +203,7 @@ struct cs_weak_points *cs_weak_search_result(const struct cs_weak_search *search
         .pairs = merging.groups.pairs,
         .n_pairs = merging.groups.n_pairs,
         .findings = CS_NEW_ARRAY(arena, struct cs_weak_finding, merging.groups.count + 1),
+        .operators = cs_operators_assumption(arena, design),
         .watch = CS_PAIR_WATCH,
         .left_out = search->left_out,
         .n_left_out = search->n_left_out};
@@ -228,6 +214,6 @@ struct cs_weak_points *cs_weak_search_result(const struct cs_weak_search *search
         points->pairs[i].finding = merging.number[merging.leader[points->pairs[i].finding]];
     }
     count_work(search, points);
-    list_unchecked(search, points);
+    cs_verdicts_find(search, points);
     return points;
 }

@@ -1,6 +1,7 @@
 /* Sorts single failures and pairs into groups, and adds up how often they happen. */
 #include "study/weak_points/groups.h"
 #include "campaign/sizing.h"
+#include "models/actions/hazards.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -21,6 +22,9 @@ bool cs_shows_better(const struct cs_weak_group *a, const struct cs_weak_group *
     if (b->worst.service == NULL) {
         return true;
     }
+    if (a->finding.kind == CS_WEAK_SINGLE) {
+        return cs_is_worse_alone(&a->worst, &b->worst);
+    }
     int order = cs_outage_gravity(&a->worst, &b->worst);
     bool both_last = a->worst.lasts && b->worst.lasts &&
                      cs_weak_is_main(a->worst.service) == cs_weak_is_main(b->worst.service);
@@ -32,9 +36,6 @@ bool cs_shows_better(const struct cs_weak_group *a, const struct cs_weak_group *
     }
     bool are_alike = !a->worst.lasts && !b->worst.lasts &&
                      cs_weak_is_main(a->worst.service) == cs_weak_is_main(b->worst.service);
-    if (are_alike && a->finding.kind == CS_WEAK_SINGLE && a->worst_per_year != b->worst_per_year) {
-        return a->worst_per_year > b->worst_per_year;
-    }
     return are_alike ? a->worst.downtime > b->worst.downtime + b->worst.downtime / 4 : order > 0;
 }
 
@@ -124,6 +125,31 @@ static void describe_failures(struct grouping *g)
 /* ---- Single failures ---- */
 
 /* Each is a group of its own: there are few, and their causes tell which belong together. */
+/* What fails and how. A process of the design that imitates a failure is that failure. */
+static const char *likeness_of(const struct grouping *g, size_t place)
+{
+    const struct cs_single *single = &g->search->singles[place];
+    const struct cs_failure *failure = single->failure;
+    const struct cs_weak_failure *named = &g->search->failures[place];
+    const char *kind = failure->hazard == NULL ? NULL : cs_hazard_kind_title(failure->hazard);
+    enum cs_verb_id verb = failure->fault.steps->verb;
+    if (kind != NULL && kind == failure->hazard->name) {
+        return kind;
+    }
+    for (int k = 0; k < CS_HAZARD_KINDS; k++) {
+        verb = cs_hazard_kinds[k].title == kind ? cs_hazard_kinds[k].strike : verb;
+    }
+    bool is_recorder = single->member != NULL &&
+                       cs_service_server(named->outages->service->id) != NULL;
+    bool is_host = failure->after == CS_AFTER_HOST;
+    return cs_arena_printf(g->arena, "%d %d %d %s", (int)verb,
+                           is_recorder ? CS_NONE : failure->fault.steps->component,
+                           failure->hazard != NULL && cs_hazard_is_pause(failure->hazard),
+                           is_recorder ? "recorder"
+                           : is_host   ? "host"
+                                       : g->parts[place]);
+}
+
 static void add_singles(struct grouping *g)
 {
     const struct cs_weak_search *search = g->search;
@@ -134,18 +160,15 @@ static void add_singles(struct grouping *g)
             continue;
         }
         double per_year = failure->per_year * (double)failure->stands_for;
-        double downtime = failure->downtime_per_year * (double)failure->stands_for;
         g->groups.of_single[i] = add(
             g, &(struct cs_weak_group){.key = cs_arena_printf(g->arena, "single %zu", i),
-                                       .parts = g->parts[i],
+                                       .parts = likeness_of(g, i),
                                        .finding = {.kind = CS_WEAK_SINGLE,
                                                    .steps = {{failure, CS_FIRST_FAULT}},
                                                    .n_steps = 1,
                                                    .missed = failure->missed,
-                                                   .per_year = per_year,
-                                                   .downtime_per_year = downtime},
-                                       .worst = failure->outages[0],
-                                       .worst_per_year = downtime});
+                                                   .per_year = per_year},
+                                       .worst = failure->outages[0]});
     }
 }
 
@@ -184,6 +207,12 @@ static void add_rate(const struct cs_weak_search *search, size_t first,
     double per_year = rates * window / (double)CS_YEAR *
                       pairs_represented(search, first, pair->second);
     sums->per_year += per_year;
+    /* A pair with a recording server interrupts that one, and the unit is one server. */
+    const struct cs_weak_service *service = &search->services[pair->service];
+    if (cs_service_server(service->id) != NULL &&
+        (a->member != NULL || search->singles[pair->second].member != NULL)) {
+        per_year /= (double)service->subject->n_services;
+    }
     sums->downtime_per_year += per_year * (pair->lasts ? repair * other / (repair + other + 1.0)
                                                        : (double)pair->downtime);
 }

@@ -7,7 +7,8 @@
 
 struct cs_weak_group {
     const char *key;
-    const char *parts; /* what fails, without the names of nodes and identical computers */
+    const char *parts; /* what fails, without the names of nodes and identical computers; of a
+                          single failure also how */
     /* Its kind, the steps of its worst member, and its sums. `failures` stays empty. */
     struct cs_weak_finding finding;
     struct cs_weak_outage worst; /* of that member; no service: it has none yet */
@@ -28,8 +29,8 @@ struct cs_weak_groups {
 struct cs_weak_groups cs_weak_groups_find(const struct cs_weak_search *search);
 
 /* Whether `a` shows a group or finding better than `b`: it has a clearly graver outage, or of two
- * single failures, or two that last, the larger downtime a year. Otherwise the earlier one stays:
- * the catalogue lists the most common failure of a part first. */
+ * that last, the larger downtime a year. Otherwise the earlier one stays: the catalogue lists the
+ * most common failure of a part first. */
 bool cs_shows_better(const struct cs_weak_group *a, const struct cs_weak_group *b);
 
 #endif

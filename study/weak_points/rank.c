@@ -33,10 +33,14 @@ static int by_outage(const struct cs_weak_finding *a, const struct cs_weak_findi
                                            : compare(a->outages->downtime, b->outages->downtime);
 }
 
-/* Findings for the main services come first; in each half those with a rate. */
+enum { TIERS = 3 };
+
+/* Findings for what the user asks about come first, then those for the other main services; in each
+ * tier those with a rate. */
 static int section_of(const struct cs_weak_finding *finding)
 {
-    return 2 * finding->is_minor + (finding->downtime_per_year <= 0.0);
+    int tier = finding->outages->service->subject->is_asked ? 0 : 1 + finding->is_minor;
+    return 2 * tier + (finding->downtime_per_year <= 0.0);
 }
 
 static int by_section(const void *left, const void *right)
@@ -100,13 +104,15 @@ static void put_flaws_first(struct cs_weak_finding *findings, size_t count)
 void cs_findings_rank(struct cs_arena *arena, struct cs_weak_finding *findings, size_t count)
 {
     struct cs_weak_finding *sorted = CS_COPY_ARRAY(arena, findings, count);
-    size_t sizes[4] = {0};
+    size_t sizes[2 * TIERS] = {0};
     qsort(sorted, count, sizeof *sorted, by_section);
     for (size_t i = 0; i < count; i++) {
         sizes[section_of(&sorted[i])]++;
     }
-    size_t minor = sizes[0] + sizes[1];
-    interleave(sorted, sizes[0], minor, findings);
-    interleave(sorted + minor, sizes[2], count - minor, findings + minor);
+    for (size_t tier = 0, begin = 0; tier < TIERS; tier++) {
+        size_t size = sizes[2 * tier] + sizes[2 * tier + 1];
+        interleave(sorted + begin, sizes[2 * tier], size, findings + begin);
+        begin += size;
+    }
     put_flaws_first(findings, count);
 }

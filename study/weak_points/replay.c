@@ -111,58 +111,25 @@ static bool is_bad_update(const struct cs_failure *failure)
            failure->part != NULL;
 }
 
-/* What happens in a step, as the timeline says it; the catalogue's title if that takes several, or
- * if the design has named it: its action may only imitate the failure. */
-static const char *deed_of(const struct cs_story *story, const struct cs_failure *failure,
-                           size_t action, bool begins_sentence)
+static const char *title_of(struct cs_arena *arena, const struct cs_weak_search *search,
+                            struct cs_weak_finding *finding)
 {
-    if (is_bad_update(failure)) {
-        return CS_FILLED(story->arena, story->language,
-                         begins_sentence ? CS_T_FINDING_UPDATE : CS_T_FINDING_THEN_UPDATE,
-                         {"name", failure->part->name});
+    const struct cs_weak_failure *first = finding->steps[0].failure;
+    if (finding->kind != CS_WEAK_SINGLE) {
+        return CS_FILLED(arena, cs_languages[0],
+                         finding->kind == CS_WEAK_PAIR ? CS_T_FINDING_THEN : CS_T_FINDING_UNNOTICED,
+                         {"first", first->title},
+                         {"second", single_of(search, &finding->steps[1])->words});
     }
-    if (is_pause(failure) && failure->hazard->target != NULL) {
-        return CS_FILLED(story->arena, story->language, CS_T_WEAK_MACHINE_PAUSE,
-                         {"name", failure->hazard->target});
-    }
-    if (is_pause(failure)) {
-        return story->language
-            ->texts[begins_sentence ? CS_T_WEAK_NETWORK_PAUSE : CS_T_WEAK_THEN_NETWORK_PAUSE];
-    }
-    if (failure->type == NULL && failure->hazard != NULL && failure->hazard->kind == CS_NONE) {
-        return failure->title;
-    }
-    const char *id = cs_arena_printf(story->arena, "action/%s",
-                                     cs_injected_id(story->arena, action));
-    for (size_t i = 0; failure->fault.n_steps == 1 && i < story->trace->count; i++) {
-        const struct cs_record *record = &story->trace->records[i];
-        if (record->kind == CS_KIND_ACTION && strcmp(record->subject, id) == 0) {
-            struct cs_text text = {0};
-            (begins_sentence ? cs_story_deed_alone : cs_story_deed)(story, record, &text);
-            return cs_text_keep(story->arena, &text);
-        }
-    }
-    return failure->title;
-}
-
-static const char *title_of(const struct cs_weak_search *search, const struct cs_story *story,
-                            const struct cs_weak_finding *finding)
-{
-    const struct cs_failure *first = single_of(search, &finding->steps[0])->failure;
-    const char *title = deed_of(story, first, 0, true);
-    if (finding->kind == CS_WEAK_SINGLE) {
-        bool is_implied = first->fault.steps->node != CS_NONE || first->after == CS_AFTER_HOST ||
-                          first->fault.steps->verb == CS_V_FAIL_DOMAIN;
-        return is_implied || !finding->steps[0].failure->outages->needs_placement
-                   ? title
-                   : CS_FILLED(story->arena, story->language, CS_T_FINDING_PLACED, {"title", title},
-                               {"condition", finding->placement->condition});
-    }
-    const struct cs_failure *second = single_of(search, &finding->steps[1])->failure;
-    return CS_FILLED(story->arena, story->language,
-                     finding->kind == CS_WEAK_PAIR ? CS_T_FINDING_THEN : CS_T_FINDING_UNNOTICED,
-                     {"first", title},
-                     {"second", deed_of(story, second, first->fault.n_steps, false)});
+    /* That a node has the roles when its failure interrupts them goes without saying. */
+    const struct cs_action_spec *step = single_of(search, &finding->steps[0])->failure->fault.steps;
+    bool is_implied = !finding->outages->lasts &&
+                      (step->node != CS_NONE || step->domain != CS_NONE);
+    finding->names_placement = !is_implied && first->outages->needs_placement;
+    return !finding->names_placement
+               ? first->title
+               : CS_FILLED(arena, cs_languages[0], CS_T_FINDING_PLACED, {"title", first->title},
+                           {"condition", finding->placement->condition});
 }
 
 /* The ongoing outage of the service, else its longest. */
@@ -317,6 +284,22 @@ static void explain_common_cause(const struct cs_story *story, const struct cs_f
     }
 }
 
+/* Moving the witness doesn't help if the only array is lost with it. */
+static void explain_lost_storage(const struct cs_design *design, const struct cs_story *story,
+                                 const struct cs_failure *failure, struct cs_weak_finding *finding)
+{
+    const struct cs_action_spec *step = failure->fault.steps;
+    if (step->verb == CS_V_FAIL_DOMAIN && finding->defeats_domains && design->n_disks > 0 &&
+        cs_domain_within(design, cs_storage_domain(design), step->domain)) {
+        bool has_witness = strcmp(finding->cause, "witness-in-domain") == 0;
+        finding->cause = "storage-in-domain";
+        finding->reason = CS_FILLED(story->arena, story->language,
+                                    has_witness ? CS_T_FINDING_STORAGE_AND_WITNESS
+                                                : CS_T_FINDING_STORAGE_THERE,
+                                    {"name", design->infrastructure.domains[step->domain].name});
+    }
+}
+
 /* A failover that leaves a lesser service behind is a weak point of the whole cluster. */
 static bool is_minor(const struct cs_weak_finding *finding, const struct cs_failure *first)
 {
@@ -355,12 +338,13 @@ void cs_finding_replay(struct cs_arena *arena, const struct cs_weak_search *sear
     CS_ASSERT(finding->n_outages > 0);
     const struct cs_variant variant = cs_weak_replay(arena, search, finding);
     const struct cs_story *story = cs_variant_story(arena, &variant);
-    finding->title = title_of(search, story, finding);
+    finding->title = title_of(arena, search, finding);
     const struct cs_failure *first = single_of(search, &finding->steps[0])->failure;
     finding->is_minor = !finding->missed && is_minor(finding, first);
     explain(search, story, finding);
     if (finding->kind == CS_WEAK_SINGLE) {
         explain_common_cause(story, first, finding);
+        explain_lost_storage(search->scenario->design, story, first, finding);
     } else if (finding->kind == CS_WEAK_LATENT) {
         explain_risk(arena, variant, finding);
     }

@@ -7,6 +7,7 @@
 #include "sim/trace/failure_type.h"
 
 struct cs_advice_list;
+struct cs_weak_subject;
 
 enum cs_weak_kind {
     CS_WEAK_SINGLE, /* one failure interrupts a service */
@@ -43,6 +44,7 @@ extern const char *const cs_failure_phase_names[CS_FAILURE_PHASES];
 struct cs_weak_service {
     const char *id, *name; /* "client/Log in", "Log in" */
     enum cs_service_class rank;
+    const struct cs_weak_subject *subject;
     bool has_target;                /* for the length of its outages */
     bool is_always_out;             /* also without a failure: it is in no list */
     cs_time limits[CS_AFTER_TYPES]; /* for one outage after such a failure; 0: none */
@@ -72,6 +74,7 @@ struct cs_weak_outage {
     uint32_t replication;
     cs_time until;
     bool needs_placement; /* with the roles as designed there is no outage, or none that lasts */
+    size_t servers;       /* of its subject that the replay interrupts; if it lasts: for good */
     enum cs_recovery recovery;
     double missed_share;      /* of the times that the failure happens: 0 to 1 */
     double downtime_per_year; /* with repair times, in all placements; 0: unknown */
@@ -79,10 +82,13 @@ struct cs_weak_outage {
 
 /* A failure, or planned maintenance, that was simulated. */
 struct cs_weak_failure {
-    const char *name;  /* as --fault takes it: "PowerLoss Cluster1" */
-    const char *title; /* "Cluster1: Power loss" */
-    const char *part;  /* the name of what fails; NULL: several things do */
-    const char *group; /* of the heat map: "Cluster1", "Storage", "SQL Server" */
+    const char *name; /* as --fault takes it: "PowerLoss Cluster1" */
+    /* "Server hardware failure (Cluster1)": with a rate, as campaigns call the cause. */
+    const char *title;
+    const char *kind, *subject; /* its two parts; the second may be NULL */
+    const char *cause;          /* the name of its failure process; NULL: it has none */
+    const char *part;           /* the name of what fails; NULL: several things do */
+    const char *group;          /* of the heat map: "Cluster1", "Storage", "SQL Server" */
     bool planned;
     enum cs_failure_type after;
     size_t stands_for; /* 1, or more for identical recording servers; 0: another stands for it */
@@ -108,6 +114,24 @@ struct cs_outage_verdict {
     bool is_always_out;     /* also without a failure, so the rest says nothing */
 };
 
+/* What conclusions are about: a service, or all servers of a service that have the same target. */
+struct cs_weak_subject {
+    const char *id, *name, *short_name; /* as in campaign/subjects.h */
+    size_t n_services;
+    bool is_asked;  /* a target; without any: recording, log-in, or a role */
+    bool has_limit; /* for outages after failures */
+    /* Of one that is asked, in a result. That for planned maintenance stays empty. */
+    struct cs_outage_verdict verdicts[CS_AFTER_TYPES];
+};
+
+/* What the single failures of a row do to one subject. */
+struct cs_weak_effect {
+    const struct cs_weak_failure *failure; /* the worst for it */
+    const struct cs_weak_outage *outage;   /* of that */
+    double downtime_per_year; /* from all of them, of the server that has the most; 0: unknown */
+    bool missed;
+};
+
 /* Two failures that are worse than each alone, in the phase in which they are worst. */
 struct cs_weak_pair {
     const struct cs_weak_failure *first, *second;
@@ -124,12 +148,12 @@ struct cs_weak_step {
     cs_time at; /* since the start of the run; the first is at the default time of --fault */
 };
 
-/* A row: failures or pairs that are symmetric or have the same cause. Its figures are those of its
- * replay, which is the worst of them. */
+/* A row: one kind of failure of equal parts, or pairs that are symmetric or have the same cause.
+ * Its outages are those of its replay, which is the worst of them. */
 struct cs_weak_finding {
     size_t number; /* from 1, through all three lists */
     enum cs_weak_kind kind;
-    const char *title;  /* no full stop: "Cluster1 loses power, then disk Quorum fails" */
+    const char *title;  /* no full stop: "Disk failure (Quorum), then disk full (Data)" */
     const char *reason; /* one sentence */
     const char *cause;  /* for programs: "quorum-lost", "failover" */
     struct cs_weak_step steps[2];
@@ -139,6 +163,7 @@ struct cs_weak_finding {
     /* Of the replay. That of a single failure is the worst for the first service. */
     uint32_t replication;
     const struct cs_placement *placement;
+    bool names_placement; /* the title ends with its condition */
     /* At least one, the most important first. Of two steps: first what is worse than alone. */
     const struct cs_weak_outage *outages;
     size_t n_outages;
@@ -150,10 +175,13 @@ struct cs_weak_finding {
      * for good. The design is spread in vain, so the row comes first. */
     bool defeats_domains;
     /* Of those of its failures or pairs that have rates; both 0: none has. The downtime is that of
-     * outages[0].service (of recording: while any server is out), with the repair times. */
+     * outages[0].service (of recording: of one server), with the repair times. */
     double per_year, downtime_per_year;
     const struct cs_weak_failure *const *failures; /* single or latent: all that the row has */
     size_t n_failures;
+    /* Of single failures, by subject. The first is that of outages[0]. */
+    const struct cs_weak_effect *effects;
+    size_t n_effects;
     size_t n_pairs; /* that it has; of a single failure those that only repeat it on another node */
     bool is_new, is_gone; /* after cs_weak_points_compare */
     /* The same, of a row that is not new: compared with its failures in the earlier design, its
@@ -170,6 +198,8 @@ struct cs_weak_points {
     const struct cs_story *calm; /* of a run without failures, for the design's diagram */
     struct cs_weak_service *services;
     size_t n_services;
+    const struct cs_weak_subject *subjects; /* first those that are asked */
+    size_t n_subjects;
     struct cs_weak_failure *failures;
     size_t n_failures;
     struct cs_weak_pair *pairs; /* by first, then second failure */
@@ -180,6 +210,7 @@ struct cs_weak_points {
     struct {
         size_t failures, planned; /* simulated alone */
         size_t represented;       /* further failures, of identical recording servers */
+        size_t placed;            /* failures that were tried from several placements */
         uint64_t pairs, runs;     /* ordered pairs, and their runs in all phases */
         uint64_t all_pairs;       /* more than `pairs` in a partial result */
     } simulated;
@@ -189,6 +220,7 @@ struct cs_weak_points {
     size_t n_targets, n_missed; /* services with an outage target; single failures that miss one */
     const char *const *unchecked; /* the other targets, as noun phrases */
     size_t n_unchecked;
+    const char *operators; /* where they are assumed to sit, in sentences; NULL: that is known */
     const char *const *left_out; /* failures that were not simulated, as noun phrases */
     size_t n_left_out;
     /* After cs_weak_points_compare the earlier design, whose findings may be gone; else NULL. */

@@ -24,7 +24,7 @@ struct cs_simulator *cs_weak_simulator(struct cs_arena *arena, const struct cs_w
 
 bool cs_weak_is_main(const struct cs_weak_service *service)
 {
-    return service->has_target || service->rank != CS_SERVICE_OTHER ||
+    return service->subject->is_asked || service->rank != CS_SERVICE_OTHER ||
            !cs_story_is(service->id, "client");
 }
 
@@ -56,6 +56,8 @@ static void list_services(struct cs_weak_search *search)
     struct cs_arena *arena = search->arena;
     struct cs_simulator *simulator = cs_weak_simulator(arena, search);
     const struct cs_measures *measures = cs_simulator_measures(simulator);
+    const struct cs_subject_list asked = cs_subjects_measured(arena, search->scenario->design,
+                                                              measures);
     size_t most = (size_t)measures->n_services + 1;
     search->services = CS_NEW_ARRAY(arena, struct cs_weak_service, most);
     search->measured = CS_NEW_ARRAY(arena, int, most);
@@ -65,7 +67,7 @@ static void list_services(struct cs_weak_search *search)
     for (int s = 0; s < measures->n_services; s++) {
         const char *id = measures->subjects[s];
         bool has_target = cs_weak_judges(measures->targets[s]);
-        if (!has_target && !is_used(search->scenario->design, measures, s)) {
+        if (cs_subject_with(asked, id) == NULL && !is_used(search->scenario->design, measures, s)) {
             continue;
         }
         if (cs_simulator_downtime(simulator, s).lasts) {
@@ -87,6 +89,7 @@ static void list_services(struct cs_weak_search *search)
     for (size_t i = 0; i < search->catalogue->n_left_out; i++) {
         search->left_out[search->n_left_out++] = search->catalogue->left_out[i];
     }
+    cs_subjects_list(search, asked);
     cs_simulator_free(simulator);
 }
 
@@ -170,7 +173,7 @@ static const char *heat_map_group(struct cs_arena *arena, const struct cs_design
     return failure->part->name;
 }
 
-static double rate_of(const struct cs_design *design, const struct cs_failure *failure)
+double cs_failure_rate(const struct cs_design *design, const struct cs_failure *failure)
 {
     const struct cs_hazard *hazard = failure->hazard;
     if (hazard == NULL || hazard->never) {
@@ -203,13 +206,13 @@ static void list_failures(struct cs_weak_search *search)
             .placements = cs_placements_for(placements, failure)};
         search->failures[i] = (struct cs_weak_failure){
             .name = failure->fault.name,
-            .title = failure->title,
             .part = failure->part == NULL ? NULL : failure->part->name,
             .group = heat_map_group(arena, design, failure, member),
             .planned = failure->planned,
             .after = failure->after,
             .stands_for = member == NULL ? 1 : member->stands_for,
-            .per_year = rate_of(design, failure)};
+            .per_year = cs_failure_rate(design, failure)};
+        cs_failure_name(arena, &search->singles[i], &search->failures[i]);
     }
     if (search->count < most) {
         search->left_out[search->n_left_out++] = cs_languages[0]->texts[CS_T_FINDING_WORKSTATIONS];

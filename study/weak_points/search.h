@@ -6,6 +6,7 @@
 #ifndef CS_STUDY_WEAK_POINTS_SEARCH_H
 #define CS_STUDY_WEAK_POINTS_SEARCH_H
 
+#include "campaign/subjects.h"
 #include "study/weak_points/classes.h"
 #include "study/weak_points/phases.h"
 #include "study/weak_points/placements.h"
@@ -17,6 +18,7 @@
 /* One failure, alone. Arrays are by service of the search. */
 struct cs_single {
     const struct cs_failure *failure;
+    const char *words;                    /* its title within a sentence */
     const struct cs_class_member *member; /* NULL: it is not a computer's */
     struct cs_failure_phases phases;
     const struct cs_placement_choice *placements;
@@ -54,6 +56,9 @@ struct cs_weak_search {
     struct cs_weak_service *services;
     int *measured; /* by service: its place in the simulator's measures */
     size_t n_services;
+    struct cs_weak_subject *subjects; /* the first are those of `asked` */
+    size_t n_subjects;
+    struct cs_subject_list asked;
     int cluster; /* the cluster's place there; CS_NONE: it has none */
     const char **left_out;
     size_t n_left_out;
@@ -70,6 +75,9 @@ struct cs_weak_search {
 /* A simulator with room for two failures and for what ends them. */
 struct cs_simulator *cs_weak_simulator(struct cs_arena *arena, const struct cs_weak_search *search);
 
+/* How often a year the failure happens; 0: no rate is known. */
+double cs_failure_rate(const struct cs_design *design, const struct cs_failure *failure);
+
 /* Whether the service is important enough to be ranked before the others. */
 bool cs_weak_is_main(const struct cs_weak_service *service);
 
@@ -79,6 +87,28 @@ void cs_weak_outages_sort(struct cs_weak_outage *outages, size_t count);
 /* The outages of the simulator's run so far, in that order; the arena's. */
 struct cs_weak_outage *cs_weak_outages(struct cs_arena *arena, const struct cs_weak_search *search,
                                        const struct cs_simulator *simulator, size_t *count);
+
+/* ---- names.c ---- */
+
+/* Sets the `words` of the one, and title, kind, subject and cause of the other. */
+void cs_failure_name(struct cs_arena *arena, struct cs_single *single,
+                     struct cs_weak_failure *named);
+
+/* ---- subjects.c ---- */
+
+/* Gives each service of the search its subject. It has all services of `asked`. */
+void cs_subjects_list(struct cs_weak_search *search, struct cs_subject_list asked);
+
+/* Whether `a` is clearly the worse of two outages after single failures. */
+bool cs_is_worse_alone(const struct cs_weak_outage *a, const struct cs_weak_outage *b);
+
+/* Sets the effects and the downtime a year of a row of single failures, from its `failures`. */
+void cs_effects_find(const struct cs_weak_search *search, struct cs_weak_finding *finding);
+
+/* ---- verdicts.c ---- */
+
+/* Sets the subjects of the result with their verdicts, and what it says about targets. */
+void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points *points);
 
 /* ---- singles.c ---- */
 

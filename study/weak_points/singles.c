@@ -22,19 +22,54 @@ static bool is_between_nodes(const struct cs_design *design, const struct cs_fai
     return inside != 0 && inside != cs_first_nodes(design->n_nodes);
 }
 
+static void move_up(struct cs_weak_outage *outages, size_t from, size_t to)
+{
+    const struct cs_weak_outage outage = outages[from];
+    memmove(&outages[to + 1], &outages[to], (from - to) * sizeof outage);
+    outages[to] = outage;
+}
+
+/* What the user asks about comes first. Of that, an outage leads that costs clearly more a year;
+ * and of its subject the worst. */
+static void find_lead(struct cs_weak_outage *outages, size_t count)
+{
+    const double clearly = 1.5;
+    size_t asked = 0, lead = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (outages[i].service->subject->is_asked) {
+            move_up(outages, i, asked++);
+        }
+    }
+    for (size_t i = 1; i < asked; i++) {
+        bool has_figure = outages[lead].downtime_per_year > 0.0;
+        if (has_figure &&
+            outages[i].downtime_per_year > clearly * outages[lead].downtime_per_year) {
+            lead = i;
+        }
+    }
+    for (size_t i = 0; i < count; i++) {
+        if (outages[i].service->subject == outages[lead].service->subject &&
+            cs_is_worse_alone(&outages[i], &outages[lead])) {
+            lead = i;
+        }
+    }
+    move_up(outages, lead, 0);
+}
+
 /* If such a failure stops the cluster's work for good, that outage leads: recorders that are lost
- * with their room are no news. */
+ * with their room are no news. A cut link that matters only after a failover is not so grave. */
 static void find_flaw(struct alone *alone)
 {
-    if (!is_between_nodes(alone->search->scenario->design, alone->single->failure)) {
+    const struct cs_failure *failure = alone->single->failure;
+    if (!is_between_nodes(alone->search->scenario->design, failure)) {
         return;
     }
     for (size_t i = 0; i < alone->failure.n_outages; i++) {
-        const struct cs_weak_outage outage = alone->outages[i];
-        if (outage.lasts && (outage.service->rank == CS_SERVICE_LOG_IN ||
-                             cs_story_is(outage.service->id, "group"))) {
-            memmove(&alone->outages[1], &alone->outages[0], i * sizeof outage);
-            alone->outages[0] = outage;
+        const struct cs_weak_outage *outage = &alone->outages[i];
+        if (outage->lasts && (!outage->needs_placement || failure->after != CS_AFTER_NETWORK) &&
+            (outage->service->rank == CS_SERVICE_LOG_IN ||
+             cs_story_is(outage->service->id, "group"))) {
+            move_up(alone->outages, i, 0);
             alone->single->defeats_domains = true;
             return;
         }
@@ -54,8 +89,9 @@ static void find_outages(struct alone *alone, cs_time until)
         }
     }
     cs_weak_outages_sort(alone->outages, failure->n_outages);
-    find_flaw(alone);
     if (failure->n_outages > 0) {
+        find_lead(alone->outages, failure->n_outages);
+        find_flaw(alone);
         failure->recovery = alone->outages->recovery;
         failure->downtime_per_year = alone->outages->downtime_per_year;
     }

@@ -1,20 +1,10 @@
 /* Judges services against the single failures of one type. */
-#include <string.h>
-
+#include "reports/language/language.h"
 #include "study/weak_points/search.h"
 
 static bool is_worse(const struct cs_weak_outage *a, const struct cs_weak_outage *b)
 {
-    if (a->missed != b->missed || a->lasts != b->lasts) {
-        return a->missed != b->missed ? a->missed : a->lasts;
-    }
-    if (!a->lasts) {
-        return a->longest > b->longest;
-    }
-    /* Of those that last, what costs most a year is the best example. */
-    return a->downtime_per_year != b->downtime_per_year
-               ? a->downtime_per_year > b->downtime_per_year
-               : a->recovery > b->recovery;
+    return a->missed != b->missed ? a->missed : cs_is_worse_alone(a, b);
 }
 
 static void judge(const struct cs_weak_search *search, const struct cs_weak_failure *failure,
@@ -61,4 +51,66 @@ struct cs_outage_verdict cs_weak_verdict(const struct cs_weak_search *search,
         }
     }
     return verdict;
+}
+
+/* ---- Of a result ---- */
+
+/* Whether the limit that was given for `given` applies to any failure of the design. */
+static bool is_tested(const struct cs_weak_subject *subject, const struct cs_service_target *target,
+                      enum cs_failure_type given)
+{
+    bool any = false;
+    for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
+        any = any || (subject->verdicts[type].n_failures > 0 && subject->verdicts[type].limit > 0 &&
+                      cs_outage_limit_type(target, type) == given);
+    }
+    return any;
+}
+
+/* Adds the subject's limits that no single failure tests; returns whether one tests any. */
+static bool list_unchecked(struct cs_arena *arena, const struct cs_weak_subject *subject,
+                           const struct cs_service_target *target, const char **list, size_t *count)
+{
+    static const enum cs_fixed_text texts[] = {CS_T_FINDING_AVAILABILITY, CS_T_FINDING_DATA_LOSS,
+                                               CS_T_FINDING_MAINTENANCE};
+    const int64_t limits[] = {target->availability, target->data_loss,
+                              target->after[CS_AFTER_MAINTENANCE]};
+    bool any = is_tested(subject, target, CS_AFTER_OTHER);
+    for (size_t k = 0; k < CS_LEN(limits); k++) {
+        if (limits[k] > 0) {
+            list[(*count)++] = CS_FILLED(arena, cs_languages[0], texts[k], {"name", subject->name});
+        }
+    }
+    for (enum cs_failure_type type = CS_AFTER_OTHER + 1; type < CS_AFTER_MAINTENANCE; type++) {
+        if (is_tested(subject, target, type)) {
+            any = true;
+        } else if (target->after[type] > 0) {
+            list[(*count)++] = CS_FILLED(arena, cs_languages[0], CS_T_FINDING_NO_SUCH_FAILURE,
+                                         {"name", subject->name},
+                                         {"type", cs_failure_types[type].title});
+        }
+    }
+    return any;
+}
+
+void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points *points)
+{
+    enum { OTHER_LIMITS = 2 }; /* availability and data loss */
+    const char **unchecked = CS_NEW_ARRAY(
+        search->arena, const char *, (CS_AFTER_TYPES + OTHER_LIMITS) * search->asked.count + 1);
+    for (size_t i = 0; i < search->asked.count; i++) {
+        const struct cs_subject *asked = &search->asked.list[i];
+        struct cs_weak_subject *subject = &search->subjects[i];
+        for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
+            subject->verdicts[type] = cs_weak_verdict(search, asked->services, asked->n_services,
+                                                      type);
+        }
+        if (asked->target != NULL && list_unchecked(search->arena, subject, asked->target,
+                                                    unchecked, &points->n_unchecked)) {
+            points->n_targets += asked->n_services;
+        }
+    }
+    points->unchecked = unchecked;
+    points->subjects = search->subjects;
+    points->n_subjects = search->n_subjects;
 }

@@ -1,6 +1,8 @@
 /* Repeats a failure in each placement, then with its repair, and sums up what services suffer. */
 #include "study/weak_points/worst.h"
 
+#include <string.h>
+
 #include "campaign/single_costs.h"
 #include "study/faults/duration.h"
 
@@ -13,6 +15,7 @@ enum {
 /* What the repetitions in one placement do to one service. */
 struct tally {
     struct cs_downtime worst;
+    size_t servers;       /* as in struct cs_weak_outage */
     uint32_t replication; /* of that */
     /* Numbers of runs: whose outage lasts; with an outage beyond the limit; with both. */
     uint32_t lasting, too_long, lasting_too_long;
@@ -37,6 +40,9 @@ struct trying {
     const struct cs_single *single;
     const struct cs_weak_failure *failure;
     struct cs_weak_outage *outages; /* by service */
+    struct servers {
+        size_t interrupted, lost;
+    } * servers; /* by subject, in the present run */
 };
 
 cs_time cs_end_of_replay(struct cs_arena *arena, const struct cs_weak_search *search,
@@ -61,23 +67,41 @@ static struct cs_downtime downtime_of(const struct trying *t, size_t service)
 /* ---- Repetitions ---- */
 
 /* The lengths of outages that last say only when the replay ends. */
-static bool is_worse(struct cs_downtime a, struct cs_downtime b)
+static bool is_worse(struct cs_downtime a, struct cs_downtime b, bool has_more_servers)
 {
     if (a.lasts || b.lasts) {
-        return !b.lasts;
+        return a.lasts && (!b.lasts || has_more_servers);
     }
     return a.longest > b.longest || (a.longest == b.longest && a.total > b.total);
+}
+
+static struct servers *servers_of(const struct trying *t, size_t service)
+{
+    return &t->servers[t->search->services[service].subject - t->search->subjects];
+}
+
+static void count_servers(const struct trying *t)
+{
+    memset(t->servers, 0, t->search->n_subjects * sizeof *t->servers);
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        const struct cs_downtime downtime = downtime_of(t, s);
+        servers_of(t, s)->interrupted += downtime.total > 0;
+        servers_of(t, s)->lost += downtime.lasts;
+    }
 }
 
 static void repeat(const struct trying *t, struct trial *trial)
 {
     static const uint64_t FNV_PRIME = 1099511628211U;
     cs_run_alone(t->simulator, t->single->failure, trial->runs, trial->until);
+    count_servers(t);
     for (size_t s = 0; s < t->search->n_services; s++) {
         const struct cs_downtime downtime = downtime_of(t, s);
         struct tally *tally = &trial->tallies[s];
         bool too_long = t->outages[s].limit > 0 && downtime.longest > t->outages[s].limit;
-        if (is_worse(downtime, tally->worst)) {
+        size_t servers = downtime.lasts ? servers_of(t, s)->lost : servers_of(t, s)->interrupted;
+        if (is_worse(downtime, tally->worst, servers > tally->servers)) {
+            tally->servers = servers;
             tally->worst = downtime;
             tally->replication = trial->runs;
         }
@@ -131,13 +155,16 @@ static size_t gravest(const struct trying *t, const struct trial *trial)
     return best;
 }
 
-/* The repair ends an outage that lasts. To one that passes it may add another, as by a failback. */
-static void set_mean(struct tally *tally, uint32_t runs, struct cs_downtime alone, double repaired)
+/* The repair ends an outage that lasts. To one that passes it may add another, as by a failback.
+ * `alone` and `repaired` are of one run; if the outage lasts only in others, it is as long there
+ * as that of the gravest service. */
+static void set_mean(struct tally *tally, uint32_t runs, struct cs_downtime alone, double repaired,
+                     double gravest)
 {
     double lasting = (double)tally->lasting / (double)runs;
     double added = alone.lasts ? 0.0 : repaired - (double)alone.total;
-    tally->mean = tally->passing / (double)runs + (alone.lasts ? lasting * repaired : added);
-    tally->mean = tally->mean < 0.0 ? 0.0 : tally->mean;
+    tally->mean = tally->passing / (double)runs + lasting * (alone.lasts ? repaired : gravest) +
+                  (added > 0.0 ? added : 0.0);
 }
 
 static void find_costs(const struct trying *t, struct trial *trial)
@@ -173,7 +200,7 @@ static void find_costs(const struct trying *t, struct trial *trial)
     }
     for (size_t s = 0; s < services; s++) {
         struct tally *tally = &trial->tallies[s];
-        set_mean(tally, trial->runs, alone[s], repaired[s]);
+        set_mean(tally, trial->runs, alone[s], repaired[s], repaired[lead]);
         tally->mean = tally->repaired == CS_TIME_MAX ? -1.0 : tally->mean;
         tally->repaired = tally->lasting > 0 && !alone[s].lasts ? CS_TIME_MAX : tally->repaired;
     }
@@ -213,8 +240,8 @@ static const struct trial *try_in(const struct trying *t, const struct cs_placem
         trial->tallies[s].repaired = CS_TIME_MAX;
     }
     repeat_until(t, trial, FIRST_RUNS);
-    if (designed != NULL && designed->digest == trial->digest && !t->single->phases.noticed &&
-        trial->durations_matter) {
+    if (designed != NULL && designed->digest == trial->digest && trial->durations_matter &&
+        (!t->single->phases.noticed || t->failure->after == CS_AFTER_SOFTWARE)) {
         return designed;
     }
     repeat_until(t, trial, STEADY_RUNS);
@@ -240,10 +267,11 @@ static void add_trial(const struct trying *t, const struct trial *trial, double 
         struct cs_weak_outage *outage = &t->outages[s];
         const struct cs_downtime before = {
             .total = outage->downtime, .longest = outage->longest, .lasts = outage->lasts};
-        if (is_worse(tally->worst, before)) {
+        if (is_worse(tally->worst, before, tally->servers > outage->servers)) {
+            outage->servers = tally->servers;
             outage->needs_placement = trial->placement != NULL &&
                                       (outage->needs_placement || before.total == 0 ||
-                                       tally->worst.lasts);
+                                       (tally->worst.lasts && !before.lasts));
             outage->downtime = tally->worst.total;
             outage->longest = tally->worst.longest;
             outage->lasts = tally->worst.lasts;
@@ -291,9 +319,13 @@ struct cs_weak_outage *cs_worst_outages(struct cs_arena *arena, const struct cs_
                                         const struct cs_single *single,
                                         const struct cs_weak_failure *failure, cs_time until)
 {
-    const struct trying t = {
-        arena,  search,  simulator,
-        single, failure, CS_NEW_ARRAY(arena, struct cs_weak_outage, search->n_services + 1)};
+    const struct trying t = {arena,
+                             search,
+                             simulator,
+                             single,
+                             failure,
+                             CS_NEW_ARRAY(arena, struct cs_weak_outage, search->n_services + 1),
+                             CS_NEW_ARRAY(arena, struct servers, search->n_subjects + 1)};
     const struct cs_placement_choice *choice = t.single->placements;
     for (size_t s = 0; s < search->n_services; s++) {
         t.outages[s].service = &search->services[s];

@@ -9,7 +9,9 @@
 enum { SINGLES = 6, FINDINGS = SINGLES + 2, FAILURES = 40 };
 
 static struct cs_weak_service services[2];
+static struct cs_weak_subject subjects[2];
 static struct cs_weak_outage lasting[2], brief;
+static struct cs_weak_effect effects[SINGLES][2];
 static struct cs_weak_failure failures[FAILURES];
 static struct cs_weak_pair pairs[3];
 static struct cs_weak_finding findings[FINDINGS];
@@ -36,8 +38,19 @@ static void make_failures(void)
     services[1] = (struct cs_weak_service){
         .id = "client/Alarms", .name = "Alarms", .rank = CS_SERVICE_ALARMS};
     for (size_t i = 0; i < 2; i++) {
-        lasting[i] = (struct cs_weak_outage){
-            .service = &services[i], .downtime = CS_HOUR, .longest = CS_HOUR, .lasts = true};
+        const char *name = services[i].name;
+        subjects[i] = (struct cs_weak_subject){.id = services[i].id,
+                                               .name = name,
+                                               .short_name = name,
+                                               .n_services = 1,
+                                               .is_asked = i == 0};
+        services[i].subject = &subjects[i];
+        lasting[i] = (struct cs_weak_outage){.service = &services[i],
+                                             .downtime = CS_HOUR,
+                                             .longest = CS_HOUR,
+                                             .lasts = true,
+                                             .until = CS_HOUR,
+                                             .recovery = CS_RECOVERY_REPAIR};
     }
     brief = (struct cs_weak_outage){
         .service = services, .downtime = 123400 * CS_MS, .longest = 123400 * CS_MS};
@@ -74,8 +87,16 @@ static void make_findings(void)
             .n_outages = lasts ? 2 : 1,
             .recovery = lasts ? CS_RECOVERY_REPAIR : CS_RECOVERY_AUTOMATIC};
     }
+    for (size_t i = 0; i < SINGLES; i++) {
+        for (size_t k = 0; k < findings[i].n_outages; k++) {
+            effects[i][k] = (struct cs_weak_effect){.failure = &failures[i],
+                                                    .outage = &findings[i].outages[k]};
+        }
+        findings[i].effects = effects[i];
+        findings[i].n_effects = findings[i].n_outages;
+    }
     findings[0].per_year = 0.2;
-    findings[0].downtime_per_year = 112.0 * (double)CS_MINUTE;
+    findings[0].downtime_per_year = effects[0]->downtime_per_year = 112.0 * (double)CS_MINUTE;
     findings[0].advice = findings[2].advice = &advice;
     findings[SINGLES].title = "N6 loses power, then N39";
     for (size_t i = 0; i < CS_LEN(pairs); i++) {
@@ -171,7 +192,7 @@ static void miss_target(void)
 {
     services[0].has_target = true;
     lasting[0].limit = brief.limit = 5 * CS_MINUTE;
-    lasting[0].missed = failures[0].missed = findings[0].missed = true;
+    lasting[0].missed = failures[0].missed = findings[0].missed = effects[0]->missed = true;
     points.n_targets = points.n_missed = 1;
 }
 
@@ -368,20 +389,30 @@ Test(weak_report, a_short_report_has_the_summary_and_the_heat_map_but_no_lists)
 Test(weak_report, a_row_of_identical_recording_servers_says_how_many_it_has)
 {
     const struct cs_weak_failure *const members[] = {&failures[0], &failures[1]};
-    const struct cs_weak_service recording = {
-        .id = "client/Recording", .name = "Recording on R", .rank = CS_SERVICE_RECORDING};
+    const struct cs_weak_subject servers = {
+        .id = "client/Recording", .name = "", .short_name = "Recording", .n_services = 100};
+    const struct cs_weak_service recording = {.id = "client/Recording",
+                                              .name = "Recording on R",
+                                              .rank = CS_SERVICE_RECORDING,
+                                              .subject = &servers};
     struct cs_weak_outage outages[30];
     for (size_t i = 0; i < CS_LEN(outages); i++) {
         outages[i] = lasting[0];
         outages[i].service = i + 1 < CS_LEN(outages) ? &recording : services;
     }
+    outages[0].servers = 29;
+    effects[0][1].outage = outages;
+    failures[0].kind = "Power loss";
+    failures[0].subject = "N0";
+    failures[0].per_year = failures[1].per_year = 0.1;
     failures[1].stands_for = 99;
     points.simulated.represented = 98;
     findings[0].failures = members;
     findings[0].n_failures = CS_LEN(members);
     findings[0].outages = outages;
     findings[0].n_outages = CS_LEN(outages);
-    has(screen(), "1  N0 loses power (+99 similar)");
+    has(screen(), "1  Power loss (N0 or 99 more)");
+    has(screen(), "This interrupts Log in and Recording on 29 of 100 servers until repair.");
     has(screen(), "40 failures, which stand for 138");
     has(details(), "Recording on 29 servers, Log in: 1 h, ongoing");
 }

@@ -76,7 +76,7 @@ Test(weak_search, single_failures_say_how_they_end_and_what_they_cost)
     /* Once in five years for 9 h 40 min on average, and the time to start again. */
     cr_expect_float_eq(storage->downtime_per_year / (double)CS_MINUTE, 0.2 * 580 + 2, 3);
     cr_expect_eq(node->recovery, CS_RECOVERY_AUTOMATIC);
-    cr_expect_eq(row_of(points, CS_WEAK_SINGLE, "Crash Cluster1"), node);
+    cr_expect_neq(row_of(points, CS_WEAK_SINGLE, "Crash Cluster1"), node, "another cause");
     cr_expect_eq(row_of(points, CS_WEAK_SINGLE, "HangService Milestone XProtect Management Server")
                      ->recovery,
                  CS_RECOVERY_MANUAL);
@@ -97,7 +97,8 @@ Test(weak_search, pairs_and_latent_failures_of_the_guide)
     const struct cs_weak_finding *latent = row_of(points, CS_WEAK_LATENT, password);
     cr_assert_not_null(latent);
     cr_expect_eq(pair_of(points, password, "PowerLoss Cluster1")->finding, latent->number);
-    cr_expect(points->n_pairs > 1000 && points->n_findings < 100 && !points->is_partial);
+    cr_expect(points->n_pairs > 1000 && points->n_findings - points->in_list[CS_WEAK_SINGLE] < 70 &&
+              !points->is_partial);
 }
 
 static const struct cs_weak_outage *worst_of(const struct cs_weak_points *points,
@@ -255,8 +256,7 @@ Test(weak_search, no_room_or_link_stops_the_airports_log_in_unless_the_witness_i
     cr_expect_eq(tried, 9);
     cr_expect_eq(row_of(points, CS_WEAK_SINGLE, "PowerLoss REC1"),
                  row_of(points, CS_WEAK_SINGLE, "PowerLoss REC2"), "in different rooms");
-    cr_expect_str_eq(row_of(points, CS_WEAK_SINGLE, "NetworkPause")->title,
-                     "The cluster networks pause briefly");
+    cr_expect_str_eq(row_of(points, CS_WEAK_SINGLE, "NetworkPause")->title, "Network pause");
     points = points_of(AIRPORT, CHANGES("Computers[FILES1].FaultDomain=Room A"), false);
     const struct cs_weak_finding *room = row_of(points, CS_WEAK_SINGLE, "FailDomain Room A");
     cr_expect_eq(room->number, 1);

@@ -85,7 +85,8 @@ Test(weak_points, a_node_that_is_no_possible_owner_is_named_and_recommended)
     expect("@ init design d.json --nodes N1,N2,N3 --witness none >o\n"
            "@ weak-points d.json --set 'Groups[App].Resources[App Service].PossibleOwners=[N1,N2]' "
            "--json >j\n"
-           "jq -r '.findings[] | select(.title == \"N1 loses power, then N2 loses power\") | "
+           "jq -r '.findings[] | select(.faults[0] == \"PowerLoss N1\" and (.title | "
+           "endswith(\", then server hardware failure (N2)\"))) | "
            ".reason, .text.recommendation' j",
            0,
            "N3 was up, but could not take over: it is not a possible owner of App Service.\n"
@@ -109,11 +110,11 @@ Test(weak_points, a_class_of_recorders_a_short_ttl_and_sql_server_outside)
            "--recording-servers 4 >o\n" QUICK " --target 'Log in=5m' --json >j\n"
            "jq -r '.findings[].text | .label, .recommendation' j",
            0,
-           "REC2 loses power (sum of 2 recording servers)\n" /* those on the subnet of one site */
-           "Add a failover recording server as a cold standby for all 4 ");
-    expect("jq -r '.findings[:2][].text.label' j", 0, "Site A loses power"); /* it has SQL1 */
+           "Computer hardware failure (REC1 or 3 more)\n"
+           "Add a failover recording server for all recording servers, in Site A");
+    expect("jq -r '.findings[0].text.label' j", 0, "Site power failure (Site A)"); /* it has SQL1 */
     expect("jq -r '.findings[].text.recommendation' j", 0, "HostRecordTTL of VMS from 300 to 60 s");
-    expect("jq -c '[.failures[] | select(.title | test(\"SQL Server hangs|SQL1.*crash\")) | "
+    expect("jq -c '[.failures[] | select(.title | test(\"hang .SQL Server|crash .SQL1\")) | "
            ".perYear > 0]' j",
            0, "[true,true]");
 }

@@ -1,0 +1,155 @@
+/* What a row does to the subjects that matter, in words: a line for each, and one sentence. */
+#include <string.h>
+
+#include "reports/language/numbers.h"
+#include "reports/weak_points/summary.h"
+
+static const char *say_length(const struct cs_weak_words *words, cs_time span, bool lasts,
+                              enum cs_recovery recovery)
+{
+    static const enum cs_fixed_text ends[CS_RECOVERIES] = {
+        CS_T_WEAK_AT_LEAST, CS_T_WEAK_UNTIL_MANUAL, CS_T_WEAK_UNTIL_REPAIR, CS_T_WEAK_UNTIL_NONE};
+    const char *text = cs_weak_span(words, span);
+    return lasts ? CS_WEAK_SAY(words, ends[recovery], {"span", text}) : text;
+}
+
+const char *cs_weak_worst(const struct cs_weak_words *words, const struct cs_weak_outage *outage)
+{
+    return say_length(words, outage->longest, outage->lasts, outage->recovery);
+}
+
+const char *cs_weak_affected(const struct cs_weak_words *words,
+                             const struct cs_weak_service *service, size_t servers)
+{
+    const struct cs_weak_subject *subject = service->subject;
+    if (subject->n_services < 2) {
+        return service->name;
+    }
+    return CS_WEAK_SAY(words,
+                       servers < subject->n_services ? CS_T_WEAK_SOME_SERVERS
+                       : servers == 2                ? CS_T_WEAK_BOTH_SERVERS
+                                                     : CS_T_WEAK_ALL_SERVERS,
+                       {"name", subject->short_name},
+                       {"count", cs_say_whole(words->arena, servers)},
+                       {"all", cs_say_whole(words->arena, subject->n_services)});
+}
+
+bool cs_weak_has_yearly(const struct cs_weak_finding *finding, double downtime_per_year)
+{
+    return finding->per_year > 0 && (downtime_per_year > 0 || !finding->outages->lasts);
+}
+
+static struct cs_weak_line line_of(const struct cs_weak_words *words,
+                                   const struct cs_weak_finding *finding,
+                                   const struct cs_weak_outage *outage, double downtime_per_year)
+{
+    struct cs_weak_line line = {
+        .service = cs_weak_affected(words, outage->service, outage->servers),
+        .outage = cs_weak_worst(words, outage)};
+    bool is_span = !outage->lasts || outage->recovery == CS_RECOVERY_AUTOMATIC;
+    line.how_long = is_span ? CS_WEAK_SAY(words, CS_T_WEAK_FOR, {"span", line.outage})
+                            : line.outage;
+    line.brief = CS_WEAK_SAY(words, CS_T_WEAK_OF_SERVICE, {"service", line.service},
+                             {"outage", line.outage});
+    if (cs_weak_has_yearly(finding, downtime_per_year)) {
+        line.downtime = downtime_per_year < (double)CS_SECOND
+                            ? words->language->texts[CS_T_WEAK_BELOW_SECOND]
+                            : cs_say_roughly(words->arena, downtime_per_year);
+    }
+    return line;
+}
+
+/* What the user asks about; recording and log-in if they stay down; else the first that does. */
+static bool matters(const struct cs_weak_outage *outage, bool names_lasting)
+{
+    enum cs_service_class rank = outage->service->rank;
+    return outage->service->subject->is_asked ||
+           (outage->lasts &&
+            (!names_lasting || rank == CS_SERVICE_RECORDING || rank == CS_SERVICE_LOG_IN));
+}
+
+/* Returns the number of subjects that are affected. */
+static size_t add_single(const struct cs_weak_words *words, struct cs_weak_row *row)
+{
+    const struct cs_weak_finding *finding = row->finding;
+    bool names_lasting = false;
+    row->lines = CS_NEW_ARRAY(words->arena, struct cs_weak_line, finding->n_effects);
+    for (size_t i = 0; i < finding->n_effects; i++) {
+        const struct cs_weak_effect *effect = &finding->effects[i];
+        struct cs_weak_line *line = &row->lines[i];
+        *line = line_of(words, finding, effect->outage, effect->downtime_per_year);
+        line->missed = effect->missed;
+        line->is_named = i == 0 || (row->n_named < CS_WEAK_MOST_LINES &&
+                                    matters(effect->outage, names_lasting));
+        row->n_named += line->is_named;
+        names_lasting = names_lasting || (line->is_named && effect->outage->lasts);
+    }
+    return row->n_lines = finding->n_effects;
+}
+
+/* Of two failures only the first service is known to be worse off than after each. */
+static size_t add_pair(const struct cs_weak_words *words, struct cs_weak_row *row)
+{
+    const struct cs_weak_finding *finding = row->finding;
+    struct cs_weak_outage first = finding->outages[0];
+    size_t subjects = 0;
+    for (size_t i = 0; i < finding->n_outages; i++) {
+        const struct cs_weak_outage *outage = &finding->outages[i];
+        size_t same = 0;
+        while (finding->outages[same].service->subject != outage->service->subject) {
+            same++;
+        }
+        subjects += same == i;
+        first.servers += same == 0 && outage->lasts >= first.lasts;
+    }
+    first.longest = first.downtime;
+    first.recovery = finding->recovery;
+    row->lines = CS_NEW(words->arena, struct cs_weak_line);
+    *row->lines = line_of(words, finding, &first, finding->downtime_per_year);
+    row->lines->is_named = true;
+    row->n_lines = row->n_named = 1;
+    return subjects;
+}
+
+/* "Log in and Recording until repair", "Log in for 2 min and Recording until repair". */
+static const char *say_named(const struct cs_weak_words *words, const struct cs_weak_row *row)
+{
+    const char *text = NULL;
+    const struct cs_weak_line *later = NULL;
+    for (size_t i = row->n_lines, said = 0; i-- > 0;) {
+        const struct cs_weak_line *line = &row->lines[i];
+        if (!line->is_named) {
+            continue;
+        }
+        const char *part = later != NULL && strcmp(later->how_long, line->how_long) == 0
+                               ? line->service
+                               : cs_arena_printf(words->arena, "%s %s", line->service,
+                                                 line->how_long);
+        text = said == 0 ? part
+                         : CS_WEAK_SAY(words, said == 1 ? CS_T_WEAK_AND : CS_T_WEAK_COMMA,
+                                       {"first", part}, {"second", text});
+        later = line;
+        said++;
+    }
+    return text;
+}
+
+void cs_weak_add_effects(const struct cs_weak_words *words, struct cs_weak_row *row)
+{
+    size_t subjects = row->finding->n_steps == 1 ? add_single(words, row) : add_pair(words, row);
+    size_t more = subjects - row->n_named, count = 0;
+    const char *briefs[CS_WEAK_MOST_LINES];
+    for (size_t i = 0; i < row->n_lines; i++) {
+        if (row->lines[i].is_named) {
+            briefs[count++] = row->lines[i].brief;
+        }
+    }
+    row->service = row->finding->outages->service->name;
+    row->outage = row->lines->outage;
+    row->downtime = row->lines->downtime;
+    row->brief = cs_weak_join(words, briefs, count, count, "; ");
+    enum cs_fixed_text several = more == 1 ? CS_T_WEAK_IMPACT_ONE_MORE : CS_T_WEAK_IMPACT_MORE;
+    row->impact = CS_WEAK_SAY(words, more == 0 ? CS_T_WEAK_IMPACT : several,
+                              {"list", say_named(words, row)},
+                              {"count", cs_say_whole(words->arena, more)});
+}

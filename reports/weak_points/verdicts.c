@@ -1,0 +1,206 @@
+/* The verdicts on outage limits by type of failure: in words, and as tables. */
+#include "reports/weak_points/layout.h"
+
+enum { MOST_COLUMNS = 3 }; /* of subjects in one table */
+
+/* ---- Words ---- */
+
+/* The row that has the failure; NULL: none. */
+static const struct cs_weak_row *row_with(const struct cs_weak_summary *summary,
+                                          const struct cs_weak_failure *failure)
+{
+    for (size_t i = 0; i < summary->points->in_list[CS_WEAK_SINGLE]; i++) {
+        for (size_t k = 0; k < summary->rows[i].finding->n_failures; k++) {
+            if (summary->rows[i].finding->failures[k] == failure) {
+                return &summary->rows[i];
+            }
+        }
+    }
+    return NULL;
+}
+
+static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summary,
+                                             const struct cs_outage_verdict *verdict)
+{
+    const struct cs_weak_words *words = &summary->words;
+    struct cs_weak_judgement it = {
+        .verdict = verdict,
+        .result = verdict->limit == 0 || verdict->is_always_out ? CS_WEAK_NO_TARGETS
+                  : verdict->n_missed > 0                       ? CS_WEAK_TARGETS_MISSED
+                                                                : CS_WEAK_TARGETS_MET,
+        .outage = words->language->texts[verdict->is_always_out ? CS_T_WEAK_NEVER_WORKS
+                                                                : CS_T_WEAK_NO_OUTAGE]};
+    if (verdict->outage != NULL) {
+        it.outage = cs_weak_worst(words, verdict->outage);
+        it.row = row_with(summary, verdict->failure);
+        it.replay = cs_weak_outage_replay(summary, verdict->failure, verdict->outage);
+    }
+    if (verdict->missed_per_year > 0) {
+        it.frequency = cs_weak_frequency(words, verdict->missed_per_year);
+    }
+    static const enum cs_fixed_text texts[] = {[CS_WEAK_NO_TARGETS] = CS_T_WEAK_IS_NOT_JUDGED,
+                                               [CS_WEAK_TARGETS_MET] = CS_T_WEAK_IS_MET,
+                                               [CS_WEAK_TARGETS_MISSED] = CS_T_WEAK_IS_MISSED};
+    it.text = CS_WEAK_SAY(words, texts[it.result], {"outage", it.outage});
+    return it;
+}
+
+static void judge(const struct cs_weak_summary *summary, struct cs_weak_judged *judged)
+{
+    bool is_uniform = true;
+    /* "Other" comes last. */
+    for (size_t i = 1; i <= CS_AFTER_MAINTENANCE; i++) {
+        const struct cs_outage_verdict *verdict =
+            &judged->subject->verdicts[i % CS_AFTER_MAINTENANCE];
+        if (verdict->n_failures > 0) {
+            judged->types[judged->n_types++] = judgement_of(summary, verdict);
+            is_uniform = is_uniform && (verdict->limit == 0 || judged->limit == 0 ||
+                                        verdict->limit == judged->limit);
+            judged->limit = verdict->limit > 0 ? verdict->limit : judged->limit;
+            judged->missed = judged->missed || verdict->n_missed > 0;
+        }
+    }
+    judged->limit = is_uniform ? judged->limit : 0;
+}
+
+void cs_weak_select_verdicts(struct cs_weak_summary *summary)
+{
+    const struct cs_weak_points *points = summary->points;
+    summary->judged = CS_NEW_ARRAY(summary->words.arena, struct cs_weak_judged,
+                                   points->n_subjects + 1);
+    for (size_t i = 0; i < points->n_subjects; i++) {
+        if (points->subjects[i].has_limit) {
+            struct cs_weak_judged *judged = &summary->judged[summary->n_judged++];
+            judged->subject = &points->subjects[i];
+            judge(summary, judged);
+        }
+    }
+}
+
+/* ---- The overview: a column for each target ---- */
+
+static enum cs_ink ink_of(const struct cs_weak_judgement *judgement)
+{
+    static const enum cs_ink inks[] = {[CS_WEAK_NO_TARGETS] = CS_INK_FAINT,
+                                       [CS_WEAK_TARGETS_MET] = CS_INK_GOOD,
+                                       [CS_WEAK_TARGETS_MISSED] = CS_INK_BAD};
+    return inks[judgement->result];
+}
+
+static const char *with_limit(const struct cs_weak_words *words, const char *text, cs_time limit)
+{
+    return limit == 0 ? text
+                      : CS_WEAK_SAY(words, CS_T_WEAK_WITH_LIMIT, {"text", text},
+                                    {"span", cs_weak_span(words, limit)});
+}
+
+/* Those that are missed have precedence; the order stays. */
+static size_t choose_columns(const struct cs_weak_summary *summary,
+                             const struct cs_weak_judged **chosen)
+{
+    size_t missed = 0, count = 0;
+    for (size_t i = 0; i < summary->n_judged; i++) {
+        missed += summary->judged[i].missed;
+    }
+    for (size_t i = 0; i < summary->n_judged && count < MOST_COLUMNS; i++) {
+        if (summary->judged[i].missed || count + missed < MOST_COLUMNS) {
+            chosen[count++] = &summary->judged[i];
+        }
+        missed -= summary->judged[i].missed;
+    }
+    return count;
+}
+
+/* "Other" needs a line only if it interrupts something. */
+static bool is_harmless_rest(const struct cs_weak_judged *const *chosen, size_t count, size_t place)
+{
+    bool is_harmless = true;
+    for (size_t k = 0; k < count; k++) {
+        const struct cs_outage_verdict *verdict = chosen[k]->types[place].verdict;
+        is_harmless = is_harmless && verdict->type == CS_AFTER_OTHER && verdict->outage == NULL;
+    }
+    return is_harmless;
+}
+
+void cs_weak_add_verdicts(const struct cs_weak_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_weak_words *words = &layout->summary->words;
+    const struct cs_weak_judged *chosen[MOST_COLUMNS];
+    struct cs_column columns[1 + MOST_COLUMNS] = {
+        {cs_doc_fixed(document, CS_T_WEAK_WORST_AFTER), CS_ALIGN_START, 0}};
+    size_t count = choose_columns(layout->summary, chosen);
+    if (count == 0) {
+        return;
+    }
+    for (size_t k = 0; k < count; k++) {
+        columns[1 + k] = (struct cs_column){
+            with_limit(words, chosen[k]->subject->name, chosen[k]->limit), CS_ALIGN_START, 1};
+    }
+    cs_doc_table(document, NULL, columns, 1 + count);
+    for (size_t t = 0; t < chosen[0]->n_types; t++) {
+        if (is_harmless_rest(chosen, count, t)) {
+            continue;
+        }
+        cs_doc_add(document, cs_failure_types[chosen[0]->types[t].verdict->type].label,
+                   CS_INK_PLAIN, 0);
+        for (size_t k = 0; k < count; k++) {
+            const struct cs_weak_judgement *it = &chosen[k]->types[t];
+            const char *text = with_limit(words, it->text,
+                                          chosen[k]->limit > 0 ? 0 : it->verdict->limit);
+            if (it->frequency != NULL && count == 1) {
+                text = CS_WEAK_SAY(words, CS_T_WEAK_HOW_OFTEN, {"text", text},
+                                   {"frequency", it->frequency});
+            }
+            cs_doc_add(document, text, ink_of(it), 0);
+        }
+    }
+    if (count < layout->summary->n_judged) {
+        cs_doc_text(document, CS_INK_FAINT,
+                    CS_WEAK_SAY(words, CS_T_WEAK_MORE_TARGETS,
+                                {"count", cs_doc_number(document, count)},
+                                {"all", cs_doc_number(document, layout->summary->n_judged)}));
+    }
+}
+
+/* ---- In full: a table for each target ---- */
+
+static const char *say_worst(const struct cs_weak_words *words, const struct cs_weak_judgement *it)
+{
+    return it->row == NULL
+               ? ""
+               : CS_WEAK_SAY(words, CS_T_WEAK_IN_ROW, {"title", it->verdict->failure->title},
+                             {"number", it->row->number});
+}
+
+void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_weak_summary *summary = layout->summary;
+    const struct cs_weak_words *words = &summary->words;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_WEAK_TYPE), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_WEAK_WORST_FAILURE), CS_ALIGN_START, 5},
+        {cs_doc_fixed(document, CS_T_WEAK_OUTAGE), CS_ALIGN_START, 4},
+        {cs_doc_fixed(document, CS_T_WEAK_HOW_OFTEN_MISSED), CS_ALIGN_START, 3}};
+    if (summary->n_judged > 0) {
+        cs_doc_section(document, "verdicts", CS_T_WEAK_VERDICTS);
+    }
+    for (const struct cs_weak_judged *judged = summary->judged;
+         judged < summary->judged + summary->n_judged; judged++) {
+        cs_doc_heading(document, with_limit(words, judged->subject->name, judged->limit));
+        cs_doc_table(document, NULL, columns, CS_LEN(columns));
+        for (const struct cs_weak_judgement *it = judged->types;
+             it < judged->types + judged->n_types; it++) {
+            const char *unrated = it->result == CS_WEAK_TARGETS_MISSED
+                                      ? cs_doc_fixed(document, CS_T_WEAK_NO_RATE)
+                                      : "";
+            cs_doc_add(document, cs_failure_types[it->verdict->type].label, CS_INK_PLAIN, 0);
+            cs_doc_add(document, say_worst(words, it), CS_INK_PLAIN, 0);
+            cs_doc_add(document,
+                       with_limit(words, it->text, judged->limit > 0 ? 0 : it->verdict->limit),
+                       ink_of(it), 0);
+            cs_doc_add(document, it->frequency != NULL ? it->frequency : unrated, CS_INK_PLAIN, 0);
+        }
+    }
+}

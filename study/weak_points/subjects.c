@@ -1,0 +1,129 @@
+/* Groups the services of a search into subjects, and finds what a row does to each of those. */
+#include <string.h>
+
+#include "campaign/subjects.h"
+#include "reports/language/language.h"
+#include "reports/language/numbers.h"
+#include "study/weak_points/search.h"
+
+/* ---- Subjects ---- */
+
+/* The servers of a family that nobody has asked about are one subject, too. */
+static void add_family(struct cs_weak_search *search, size_t first)
+{
+    struct cs_weak_subject *subject = &search->subjects[search->n_subjects++];
+    const struct cs_weak_service *service = &search->services[first];
+    *subject = (struct cs_weak_subject){
+        .id = service->id, .name = service->name, .short_name = service->name};
+    for (size_t s = first; s < search->n_services; s++) {
+        if (search->services[s].subject == NULL &&
+            cs_is_same_service_family(search->services[s].id, service->id)) {
+            search->services[s].subject = subject;
+            subject->n_services++;
+        }
+    }
+    if (subject->n_services > 1) {
+        subject->id = cs_arena_text(search->arena, service->id,
+                                    cs_service_family_length(service->id));
+        subject->short_name = cs_story_name(subject->id);
+        subject->name = CS_FILLED(search->arena, cs_languages[0], CS_T_FINDING_EACH_SERVER,
+                                  {"name", subject->short_name},
+                                  {"count", cs_say_whole(search->arena, subject->n_services)});
+    }
+}
+
+void cs_subjects_list(struct cs_weak_search *search, struct cs_subject_list asked)
+{
+    search->subjects = CS_NEW_ARRAY(search->arena, struct cs_weak_subject,
+                                    search->n_services + asked.count + 1);
+    for (const struct cs_subject *it = asked.list; it < asked.list + asked.count; it++) {
+        struct cs_weak_subject *subject = &search->subjects[search->n_subjects++];
+        *subject = (struct cs_weak_subject){.id = it->id,
+                                            .name = it->name,
+                                            .short_name = it->short_name,
+                                            .n_services = it->n_services,
+                                            .is_asked = true,
+                                            .has_limit = cs_weak_judges(it->target)};
+        for (size_t s = 0; s < search->n_services; s++) {
+            if (cs_is_one_of(search->services[s].id, it->services, it->n_services)) {
+                search->services[s].subject = subject;
+            }
+        }
+    }
+    for (size_t s = 0; s < search->n_services; s++) {
+        if (search->services[s].subject == NULL) {
+            add_family(search, s);
+        }
+    }
+    search->asked = asked;
+}
+
+/* ---- What a row does to them ---- */
+
+bool cs_is_worse_alone(const struct cs_weak_outage *a, const struct cs_weak_outage *b)
+{
+    if (!a->lasts || !b->lasts) {
+        return a->lasts || (!b->lasts && a->longest > b->longest);
+    }
+    if (a->servers != b->servers) {
+        return a->servers > b->servers;
+    }
+    /* Of those that last, what costs most a year is the best example. */
+    const double clearly = 1.25;
+    if (a->downtime_per_year > clearly * b->downtime_per_year ||
+        b->downtime_per_year > clearly * a->downtime_per_year) {
+        return a->downtime_per_year > b->downtime_per_year;
+    }
+    return a->recovery != b->recovery ? a->recovery > b->recovery
+                                      : b->needs_placement && !a->needs_placement;
+}
+
+static struct cs_weak_effect *effect_on(struct cs_weak_effect *effects, size_t *count,
+                                        const struct cs_weak_failure *failure,
+                                        const struct cs_weak_outage *outage)
+{
+    for (size_t i = 0; i < *count; i++) {
+        if (effects[i].outage->service->subject == outage->service->subject) {
+            return &effects[i];
+        }
+    }
+    effects[*count] = (struct cs_weak_effect){.failure = failure, .outage = outage};
+    return &effects[(*count)++];
+}
+
+/* `yearly` has the sums so far, by service. */
+static void add_failure(const struct cs_weak_search *search, const struct cs_weak_failure *failure,
+                        struct cs_weak_effect *effects, size_t *count, double *yearly)
+{
+    for (size_t i = 0; i < failure->n_outages; i++) {
+        const struct cs_weak_outage *outage = &failure->outages[i];
+        struct cs_weak_effect *effect = effect_on(effects, count, failure, outage);
+        if (effect != effects && cs_is_worse_alone(outage, effect->outage)) {
+            effect->failure = failure;
+            effect->outage = outage;
+        }
+        /* The equals of a recording server interrupt their own recording, not this one. */
+        size_t times = cs_service_server(outage->service->id) != NULL ? 1 : failure->stands_for;
+        double *sum = &yearly[outage->service - search->services];
+        *sum += (double)times * outage->downtime_per_year;
+        effect->downtime_per_year = *sum > effect->downtime_per_year ? *sum
+                                                                     : effect->downtime_per_year;
+        effect->missed = effect->missed || outage->missed;
+    }
+}
+
+void cs_effects_find(const struct cs_weak_search *search, struct cs_weak_finding *finding)
+{
+    const struct cs_weak_failure *shown = finding->steps[0].failure;
+    struct cs_weak_effect *effects = CS_NEW_ARRAY(search->arena, struct cs_weak_effect,
+                                                  search->n_subjects);
+    double *yearly = CS_NEW_ARRAY(search->arena, double, search->n_services);
+    add_failure(search, shown, effects, &finding->n_effects, yearly);
+    for (size_t i = 0; i < finding->n_failures; i++) {
+        if (finding->failures[i] != shown) {
+            add_failure(search, finding->failures[i], effects, &finding->n_effects, yearly);
+        }
+    }
+    finding->effects = effects;
+    finding->downtime_per_year = effects->downtime_per_year;
+}

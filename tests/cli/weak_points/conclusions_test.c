@@ -1,0 +1,123 @@
+/* What weak-points concludes: from every placement and run, in one unit, for each target. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/weak_points/support.h"
+
+#define QUICK "@ weak-points d.json --single-only --width 300"
+
+/* A node and an array in each of two rooms; the operators sit in Room A. */
+#define ROOMS                                                                                      \
+    "@ init design d.json --template xprotect --rooms 2 --mirror --recording-servers 4 >o\n"       \
+    "mkdir -p bin; ln -sf @ bin/clustersim; PATH=$PWD/bin:$PATH\n"
+
+#define CUT_LINK "first(.findings[] | select(.failures | index(\"CutLink Room A Room B\")))"
+
+Test(weak_conclusions, a_cut_link_costs_half_its_repairs_unless_the_roles_fail_back)
+{
+    /* Once in ten years for 9.5 h, during half of the time. */
+    expect(ROOMS QUICK " --target 'Log in=5m' --json >j\n"
+                       "jq -r '" CUT_LINK " | .title, .missed, .text.outage,\n"
+                       "  (.downtimePerYear_us / 6e7 | . > 26 and . < 31)' j",
+           0, "Cut link (Room A - Room B) while the roles run in Room B\ntrue\nuntil repair\ntrue");
+    expect("PATH=$PWD/bin:$PATH; sh -c \"$(jq -r '" CUT_LINK ".replay' j) --json\" |\n"
+           "jq '.services[] | select(.id == \"client/Log in\") | .outages[-1].lasts'",
+           0, "true");
+    expect("jq '.Groups += [{Name: \"Cluster Group\"}] |\n"
+           "  .Groups[] += {PreferredOwners: [\"N1\"], AutoFailbackType: 1}' d.json >back.json\n"
+           "@ weak-points back.json --single-only --json |\n"
+           "jq -c '[.findings[].placement] | unique'",
+           0, "[null]");
+}
+
+Test(weak_conclusions, the_worst_outage_is_the_longest_that_run_finds)
+{
+    expect("@ init design d.json --nodes N1,N2 >o\n"
+           "for limit in 1s 1h; do " QUICK " --target App=$limit --json |\n"
+           "  jq '.failures[] | select(.name == \"PowerLoss N1\") | .outages[0].longest_us'\n"
+           "done >worst\n"
+           "@ run d.json --fault 'PowerLoss N1' --runs 100 --json |\n"
+           "  jq '.spread.services[0].longest_us' >>worst\n"
+           "echo $(wc -l <worst) $(grep '^[0-9]' worst | uniq -c | awk '{print $1}')",
+           0, "3 3\n");
+}
+
+Test(weak_conclusions, a_role_is_tried_on_each_node_of_a_large_cluster)
+{
+    expect("@ init design d.json --nodes N1,N2,N3,N4,N5,N6 >o\n" QUICK " --json >j\n"
+           "jq -r '.findings[] | select(.failures | index(\"PowerLoss N1\")) | .text.label' j",
+           0, "Server hardware failure (N1 or 5 more)");
+    /* It is on one of them at any time, so the six shares add up to one failure in ten years. */
+    expect("jq '[.failures[] | select(.name | test(\"^PowerLoss N\")) | .outages[0] |\n"
+           "  .downtimePerYear_us / .downtime_us] | add | . > 0.04 and . < 0.1' j",
+           0, "true");
+}
+
+Test(weak_conclusions, each_target_has_a_verdict_for_each_type_of_failure)
+{
+    expect(ROOMS QUICK
+           " --target 'Log in=10m' --target 'Recording=room 1m' --json --report r.md >j\n"
+           "jq -r '.verdicts[] | \"\\(.name) \\(.type) \\(.verdict)\"' j | tr '\\n' ';'",
+           0,
+           "Log in node met;Log in storage missed;Log in network missed;Log in software missed;"
+           "Log in room met;Log in site missed;Log in other met;"
+           "Recording (each of 4 servers) node no targets;");
+    expect("grep -c '^| Room .*Met: .*Missed: until repair' r.md", 0, "1\n");
+    expect(
+        "jq -r '.findings[] | select(.failures | index(\"FailDomain Room A\")) | .text.impact' j",
+        0, "This interrupts Recording on 2 of 4 servers until repair and Log in for ");
+    expect(QUICK " --target 'Log in=storage 10m'", 1, "Missed: until repair (exceeded once in ");
+}
+
+Test(weak_conclusions, a_limit_for_a_failure_that_the_design_lacks_is_not_met)
+{
+    expect(DESIGN QUICK " --target 'App=room 1s' --json | jq -r '.summary | .verdict, .targets'", 0,
+           "no targets\nTargets: none were checked");
+    expect(QUICK " --target 'App=room 1s'", 0, "outage of App after a room failure, which this");
+}
+
+Test(weak_conclusions, recording_is_counted_for_one_server_and_causes_keep_their_names)
+{
+    /* Once in ten years for 19 h 20 min, however many servers there are. */
+    expect("@ init design d.json --template xprotect --recording-servers 6 >o\n" QUICK
+           " --json >j\n"
+           "jq -r '.findings[] | select(.failures | index(\"PowerLoss REC1\")) |\n"
+           "  .text.label, .text.brief, (.downtimePerYear_us / 6e7 | round)' j",
+           0,
+           "Computer hardware failure (REC1 or 5 more)\nRecording on 1 of 6 servers: until repair\n"
+           "116\n");
+    expect(
+        "@ campaign d.json --years 50 --width 300 >c\n"
+        "jq -r '.findings[].title' j | grep -iFf - c | grep -c 'service hang (Management Server)'",
+        0, "1\n");
+}
+
+Test(weak_conclusions, failures_of_one_server_with_other_remedies_have_their_own_rows)
+{
+    expect(
+        "cp " CS_SOURCE_DIR "/scenarios/designs/virtual-server.json d.json\n" QUICK " --json >j\n"
+        "jq -c '[.failures[] | select(.cause != null) | {key: .name, value: .cause}] as $all\n"
+        "  | ($all | from_entries) as $causes\n"
+        "  | [.findings[] | [$causes[.failures[]] // empty | sub(\" of .*(HOST|REC).*\"; \"\")]\n"
+        "     | unique | length] | max' j",
+        0, "1\n");
+}
+
+Test(weak_conclusions, the_witness_is_not_blamed_alone_if_the_only_array_is_with_it)
+{
+    expect("@ init design d.json --nodes N1,N2 --rooms 2 --witness file-share >o\n"
+           "jq '.Storage += {Name: \"Array\", FaultDomain: \"Room A\"} | .Computers[].FaultDomain "
+           "= \"Room A\"' d.json |\n"
+           "@ weak-points - --single-only --json |\n"
+           "jq -r '.findings[] | select(.failures | index(\"FailDomain Room A\")) | .reason'",
+           0, "The only storage array and the witness were in Room A");
+}
+
+Test(weak_conclusions, a_harmful_setting_is_named_before_the_larger_rows)
+{
+    expect("@ init design d.json --template xprotect >o\n" QUICK
+           " --set 'Groups[SQL Server].Resources[SQL Server].RestartDelay=600000' >s\n"
+           "sed '/Single failures (/q' s | grep -c '^Free to correct.*RestartDelay'\n"
+           "grep -A1 'Single failures (' s | tail -n 1 | grep -c 'SQL Server'",
+           0, "1\n1\n");
+    expect(QUICK " | grep -c 'Free to correct'", 1, "0\n");
+}
