@@ -41,19 +41,25 @@ void cs_weak_print_finding(struct cs_paper *paper, const struct cs_weak_report *
  *   summary    partial, failsCheck, alwaysOut, against, headline, sentence,
  *              verdict ("met", "missed", "no targets"),
  *              targets, lists [kind, title, meaning, extent, count, shown (numbers of findings)],
- *              changes [finding, title, flaw, effect, sideEffects, drawback, option, changes],
- * noChanges, basis, leftOut verdicts   [subject (an id), name, type, label, verdict (as above),
- * text, limit_us, failures and missedBy (counts), missedPerYear, frequency, failure, finding,
- * outage (a worst one), replay] simulated  failures, planned, represented, pairs, allPairs, runs,
- * watch_us targets    services, missedBy, notChecked [texts] leftOut    [texts] against    file,
- * title, new (numbers), gone [findings of the earlier design], worse, better (numbers) services
- * [id, name, subject, hasTarget, alwaysOut] findings   [number, kind, title, reason, cause,
- * recovery, phase, alone_us, missed, flaw, minor, new, worse, better, perYear, downtimePerYear_us,
+ *              changes [finding, title, flaw, the members of cs_remedy_json, effect, sideEffects,
+ *              drawback, option, changes], noChanges, operators, basis, leftOut
+ *   verdicts   [subject (an id), name, type, label, verdict (as above), text, limit_us, failures
+ *              and missedBy (counts), missedPerYear, frequency, failure, finding,
+ *              outage (a worst one), replay]
+ *   simulated  failures, planned, represented, pairs, allPairs, runs, watch_us
+ *   targets    services, missedBy, notChecked [texts]
+ *   leftOut    [texts]
+ *   against    file, title, new (numbers), gone [findings of the earlier design],
+ *              worse, better (numbers)
+ *   services   [id, name, subject, hasTarget, alwaysOut]
+ *   findings   [number, kind, title, reason, cause, recovery, phase, alone_us, missed, flaw, minor,
+ *              new, worse, better, perYear, downtimePerYear_us,
  *              subjects [id, name, text, named, servers, of, failure, longest_us, ongoing, missed,
- *              downtimePerYear_us, downtimePerYear, replay], outages (of the replay), failures
- * (names), pairs (a count), text {label, service, outage, brief, impact, ending, frequency,
- *              downtimePerYear, services, timing, alone, target, includes, recommendation,
- *              sideEffects}, steps [failure, at_us], faults (values of --fault), until, until_us,
+ *              downtimePerYear_us, downtimePerYear, replay],
+ *              outages (of the replay), failures (names), pairs (a count),
+ *              text {label, service, outage, brief, impact, ending, frequency, downtimePerYear,
+ *              services, timing, alone, target, includes, recommendation, sideEffects},
+ *              steps [failure, at_us], faults (values of --fault), until, until_us,
  *              replication (for --replication, unless it is 0),
  *              placement {condition, sets (values of --set)}, replay,
  *              recommendations (as `run` has them; missing if none was looked for)]

@@ -104,12 +104,12 @@ Test(weak_conclusions, failures_of_one_server_with_other_remedies_have_their_own
 
 Test(weak_conclusions, the_witness_is_not_blamed_alone_if_the_only_array_is_with_it)
 {
-    expect("@ init design d.json --nodes N1,N2 --rooms 2 --witness file-share >o\n"
-           "jq '.Storage += {Name: \"Array\", FaultDomain: \"Room A\"} | .Computers[].FaultDomain "
-           "= \"Room A\"' d.json |\n"
-           "@ weak-points - --single-only --json |\n"
-           "jq -r '.findings[] | select(.failures | index(\"FailDomain Room A\")) | .reason'",
-           0, "The only storage array and the witness were in Room A");
+    expect(ROOMS "jq '.Computers[].FaultDomain = \"Room A\"' d.json >a.json\n"
+                 "jq 'del(.Storage.Mirror) | .Storage.FaultDomain = \"Room A\"' a.json >b.json\n"
+                 "for f in a b; do @ weak-points $f.json --single-only --json |\n"
+                 "  jq -r '.findings[] | select(.failures | index(\"FailDomain Room A\")).cause'\n"
+                 "done",
+           0, "witness-in-domain\nstorage-in-domain\n");
 }
 
 Test(weak_conclusions, a_harmful_setting_is_named_before_the_larger_rows)
