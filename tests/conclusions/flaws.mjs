@@ -64,7 +64,7 @@ export const FLAWS = [
         name: 'no restart',
         fits: isCluster,
         plant: content => { mainOf(content).service.RestartAction = 0; },
-        check: 'CHK-POLICY-RESTART-NONE',
+        check: 'CHK-POLICY-MAIN-STAYS',
         words: /RestartAction/,
     },
     {

@@ -32,6 +32,9 @@ const HALVES = {
     FailStorage: /^Fail(Array|Controller) /,
 };
 
+/** The advice of `run` may also change its fault. @param {string[]} changes */
+const ofDesign = changes => changes.filter(value => !value.startsWith('actions['));
+
 /**
  * The simulated recommendations of weak-points, each once and with its `row`, and those of `run` for
  * the first row.
@@ -88,13 +91,13 @@ function replaysWith(design, advice) {
     const failsBack = advice.changes.some((/** @type {string} */ v) => v.endsWith('AutoFailbackType=1'));
     const replay = advice.row.replay.replace(/ --set "[^"]*\.OwnerNode=[^"]*"/g,
         (/** @type {string} */ placement) => (failsBack ? '' : placement));
-    const args = [...argumentsOf(replay), ...each('--set', advice.changes)];
+    const args = [...argumentsOf(replay), ...each('--set', ofDesign(advice.changes))];
     const failure = advice.row.faults.at(-1);
     const halves = HALVES[failure.split(' ')[0]];
     /** @type {(which: Design) => string[]} */
     const names = which => which.ask('faults').failures.map((/** @type {Json} */ { name }) => name);
     const known = names(design);
-    const added = names(design.changed(advice.changes))
+    const added = names(design.changed(ofDesign(advice.changes)))
         .filter(name => halves?.test(name) && !known.includes(name));
     const timing = failure.match(/ (at|after) \d\w*$/)?.[0] ?? '';
     const lines = added.map(name => args.map(arg => (arg === failure ? name + timing : arg)));
@@ -112,7 +115,7 @@ function printedEffect({ design }, expect) {
 }
 
 /**
- * Whether a target's subject has less downtime, or a shorter outage after some failure.
+ * Whether a target's subject has less downtime, or an outage that is shorter or at most half as frequent.
  * @param {Json} target of assess
  * @param {Design} before
  * @param {Design} after
@@ -127,7 +130,8 @@ function gains(target, before, after) {
         outagesOf(design.weakPoints(), subjectOf(target.service));
     const left = outages(after);
     return outages(before).some(old => !left.some(outage => outage.service === old.service &&
-        outage.failure.name === old.failure.name && outage.longest_us >= old.longest_us));
+        outage.failure.name === old.failure.name && outage.longest_us >= old.longest_us &&
+        !(outage.failure.perYear < old.failure.perYear / 2)));
 }
 
 /** @type {Check} */
@@ -156,7 +160,7 @@ function noNewFindings(sample, expect) {
         .map((/** @type {Json} */ finding) => finding.check);
     const known = problems(sample.design.check());
     for (const advice of adviceOf(sample)) {
-        const check = sample.design.changed(advice.changes).check();
+        const check = sample.design.changed(ofDesign(advice.changes)).check();
         const added = problems(check).filter(id => !known.includes(id) && !advice.announces?.includes(id));
         expect(added.length === 0, `"${advice.title}" adds ${[...new Set(added)]}`, advice, check);
     }
