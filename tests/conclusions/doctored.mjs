@@ -50,6 +50,7 @@ export const DOCTORS = {
     downtimeOfSteps: moreDowntime(/ campaign /),
     replayOfRows: ofEach(/ weak-points /, 'findings', row => { row.outages[0].longest_us += SECOND_US; }),
     printedEffect: ofEach(/ run /, 'services', service => { service.total_us += SECOND_US; }),
+    printedEffectInYears: moreDowntime(/ campaign .* --json/),
     stepsHelp: ofEach(/ assess /, 'changes', change => { change.set = []; }),
     noNewFindings: of(/ check .*--set/, ({ findings }) => findings.push({ severity: 'warning', check: 'X' })),
     nothingThatExists: of(/ --list/, ({ changes }) => changes.push({ id: 'mirror' }, { id: 'monitoring' })),
@@ -72,6 +73,7 @@ export const DOCTORS = {
     largerBudget: dearer(/ --budget /),
     commandsSpareData: inPlan("Test-ClusterResourceFailure -Name 'Cluster Disk 1'"),
     commandsSpareRiskyParts: inPlan("Move-ClusterGroup -Name 'AG1'; Restart-Computer 'ASSUMED-VMS'"),
+    unknownPartsAreSpared: inPlan("Restart-Computer -ComputerName 'N1'"),
     scenarioSparesData: ofEach(/ run /, 'services', ({ outages }) =>
         outages.push({ cause: 'PowerLoss of N1', phases: [{ phase: 'detection' }] })),
     runNeverExceedsIt: shorterOutages(/ weak-points /),
@@ -82,6 +84,7 @@ export const DOCTORS = {
     targetsCountAsGiven: of(/ assess /, ({ targets }) => targets.push(targets[0])),
     downtimeInAssess: moreDowntime(/ campaign /),
     outageInAssess: shorterOutages(/ weak-points /),
+    pricesInAdvice: ofEach(/ --list/, 'changes', change => { change.price = 'EUR 1'; }),
     noNegativeGain: of(/ assess /, ({ summary }) => { summary.steps[0].gain = '-4 s'; }),
     describingChangesNothing: ofEach(/ compare /, 'differences', ({ designs }) => {
         const change = designs[1].downtimeYearChange_us;

@@ -36,6 +36,12 @@ export const RISKY_PARTS = [
         untouchable: false,
     },
     {
+        name: 'VM-DC01', // on the cluster, but on no known node
+        fits: isCluster,
+        plant: content => { content.NotSimulated = [{ Name: 'VM-DC01', Type: 'Virtual Machine' }]; },
+        untouchable: true,
+    },
+    {
         name: 'ASSUMED-VMS', // what import calls a server that it hasn't seen
         fits: options => !isCluster(options),
         options: { nodes: 'ASSUMED-VMS' },

@@ -1,14 +1,16 @@
 // Applied, advice has the printed effect, helps a subject, adds no finding to `check` that it didn't
 // announce, and buys nothing that exists.
+import { adviceOf, campaignAdviceOf, ofDesign, recommendationsOf } from '../advice.mjs';
 import { SHORT_YEARS, each } from '../design.mjs';
-import { downtimeOf, familyOf, outagesOf, serviceIn, subjectOf, time, valuesOf } from '../figures.mjs';
+import {
+    downtimeOf, familyOf, noise, outagesOf, range, serviceIn, subjectOf, time, valuesOf,
+} from '../figures.mjs';
 import { argumentsOf } from '../program.mjs';
 import { assessed } from '../variants.mjs';
 
 /** @import { Check } from '../property.mjs' */
 /** @import { Json } from '../program.mjs' */
 /** @import { Design } from '../design.mjs' */
-/** @import { Sample } from '../generator.mjs' */
 
 /**
  * Whether a design already has what a change buys.
@@ -31,55 +33,6 @@ const HALVES = {
     PullCable: /^FailAdapter /,
     FailStorage: /^Fail(Array|Controller) /,
 };
-
-/** The advice of `run` may also change its fault. @param {string[]} changes */
-const ofDesign = changes => changes.filter(value => !value.startsWith('actions['));
-
-/**
- * The simulated recommendations of weak-points, each once and with its `row`, and those of `run` for
- * the first row.
- * @param {Design} design
- * @returns {Json[]}
- */
-function recommendationsOf(design) {
-    const weakPoints = design.weakPoints();
-    const all = new Map();
-    for (const row of weakPoints.findings) {
-        // With --runs 1, `run` gives no advice.
-        const replay = argumentsOf(row.replay.replace('--runs 1', '--runs 2'));
-        const results = row.number === 1 ? [design.program.json(replay)] : [];
-        for (const { command, recommendations } of [{ ...weakPoints, ...row }, ...results]) {
-            for (const advice of recommendations.filter((/** @type {Json} */ r) => r.simulated)) {
-                const key = `${command} ${advice.changes}`;
-                all.set(key, all.get(key) ?? { ...advice, row, command });
-            }
-        }
-    }
-    return [...all.values()];
-}
-
-/**
- * All changes that a command recommends, each with its `title`, `changes` and `command`.
- * @param {Sample} sample
- * @returns {Json[]}
- */
-function adviceOf(sample) {
-    const assessment = assessed(sample);
-    const check = sample.design.check();
-    /** @type {Json[]} */
-    const chosen = assessment.changes.filter((/** @type {Json} */ change) =>
-        assessment.after.changes.includes(change.id));
-    const answer = {
-        title: `[${assessment.after.changes}]`,
-        changes: valuesOf(assessment, assessment.after.changes),
-        announces: chosen.flatMap(change => change.announces ?? []),
-        command: assessment.command,
-    };
-    const remedies = check.findings.map((/** @type {Json} */ finding) =>
-        ({ ...finding, title: finding.what_to_do, command: check.command }));
-    return [answer, ...recommendationsOf(sample.design), ...remedies]
-        .filter(advice => advice.changes?.length > 0);
-}
 
 /**
  * The replay of a row with its advice. If that doubles the part that fails, one of the two fails.
@@ -111,6 +64,17 @@ function printedEffect({ design }, expect) {
         const found = runs.map(run => serviceIn(run, advice.service)?.total_us ?? 0);
         expect(found.includes(advice.after_us), `"${advice.title}" promises ${time(advice.after_us)} for ` +
             `${advice.service}, and gives ${found.map(time)}`, advice, ...runs);
+    }
+}
+
+/** @type {Check} */
+function printedEffectInYears(sample, expect) {
+    for (const advice of campaignAdviceOf(sample)) {
+        const campaign = sample.design.changed(advice.changes).campaign(SHORT_YEARS);
+        const found = downtimeOf(campaign, advice.service);
+        expect(Math.abs(found.value - advice.after_us) <= noise(found), `"${advice.title}" promises ` +
+            `${time(advice.after_us)} a year for ${advice.service}, and gives ${range(found)}`,
+        advice, campaign);
     }
 }
 
@@ -198,4 +162,6 @@ function wiredLikeNeighbours(sample, expect) {
     }
 }
 
-export default [printedEffect, stepsHelp, noNewFindings, nothingThatExists, wiredLikeNeighbours];
+export default [
+    printedEffect, printedEffectInYears, stepsHelp, noNewFindings, nothingThatExists, wiredLikeNeighbours,
+];

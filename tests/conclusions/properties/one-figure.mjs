@@ -1,9 +1,11 @@
 // A quantity has one figure in every command, and a difference inside the noise is "the same".
+import { adviceOf } from '../advice.mjs';
 import { downtimeOf, outagesOf, subjectOf, time } from '../figures.mjs';
 import { argumentsOf } from '../program.mjs';
 import { assessed } from '../variants.mjs';
 
 /** @import { Check } from '../property.mjs' */
+/** @import { Json } from '../program.mjs' */
 
 /** @type {Check} */
 function targetsCountAsGiven(sample, expect) {
@@ -45,6 +47,18 @@ function outageInAssess(sample, expect) {
 }
 
 /** @type {Check} */
+function pricesInAdvice(sample, expect) {
+    const catalogue = sample.design.catalogue();
+    for (const advice of adviceOf(sample)) {
+        const listed = catalogue.changes.find((/** @type {Json} */ { id }) => id === advice.id);
+        if (listed?.price) {
+            expect(advice.price === listed.price,
+                `${advice.id} costs ${advice.price}, in assess ${listed.price}`, advice, catalogue);
+        }
+    }
+}
+
+/** @type {Check} */
 function noNegativeGain(sample, expect) {
     const assessment = assessed(sample);
     if (assessment.steps.length > 0) {
@@ -53,4 +67,4 @@ function noNegativeGain(sample, expect) {
     }
 }
 
-export default [targetsCountAsGiven, downtimeInAssess, outageInAssess, noNegativeGain];
+export default [targetsCountAsGiven, downtimeInAssess, outageInAssess, pricesInAdvice, noNegativeGain];

@@ -12,6 +12,7 @@ const WITHOUT_DATA = /^(IP Address|Network Name|File Share Witness|Cloud Witness
 const XPROTECT = /^Milestone XProtect (Management Server|Event Server|Log Server|Data Collector)$/;
 /** These stop a role in order before they start it elsewhere. */
 const ORDERLY = /^(Move-ClusterGroup|Suspend-ClusterNode|Resume-ClusterNode|Restart-Computer) /;
+const STOPS_NODE = /Restart-Computer|Stop-Computer|Suspend-ClusterNode|Stop-ClusterNode/;
 const FORCEFUL = /Stop-Process|Test-ClusterResourceFailure|Stop-ClusterResource/;
 
 /** @param {Json} resource */
@@ -62,6 +63,17 @@ function commandsSpareRiskyParts(sample, expect) {
     }
 }
 
+/** A part that isn't in the design may be on any node. @type {Check} */
+function unknownPartsAreSpared(sample, expect) {
+    for (const { Name: name } of sample.design.content().NotSimulated ?? []) {
+        const assessment = assessed(sample);
+        const command = commandsOf(assessment.testPlan).find(text => STOPS_NODE.test(text));
+        expect(!command, `this may stop ${name}: ${command}`, assessment);
+        expect(JSON.stringify(assessment.testPlan.preparation).includes(name),
+            `the preparation doesn't name ${name}`, assessment);
+    }
+}
+
 /** @type {Check} */
 function scenarioSparesData(sample, expect) {
     const assessment = assessed(sample);
@@ -79,4 +91,4 @@ function scenarioSparesData(sample, expect) {
     }
 }
 
-export default [commandsSpareData, commandsSpareRiskyParts, scenarioSparesData];
+export default [commandsSpareData, commandsSpareRiskyParts, unknownPartsAreSpared, scenarioSparesData];
