@@ -36,17 +36,15 @@ enum cs_failure_type cs_failure_type_named(const char *wire)
     return CS_AFTER_OTHER;
 }
 
-/* Failure processes whose steps are what an administrator does by mistake. */
-static bool is_mistake(const char *action)
-{
-    static const char *const mistakes[] = {"action/MistakenRestart", "action/ConfigurationError"};
-    for (size_t i = 0; action != NULL && i < CS_LEN(mistakes); i++) {
-        if (strncmp(action, mistakes[i], strlen(mistakes[i])) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
+/* Failure processes whose steps look like another type: what an administrator does by mistake, and
+ * what the design of a single server imitates with a power loss. */
+static const struct {
+    const char *action; /* how its subject begins */
+    enum cs_failure_type type;
+} named_processes[] = {{"action/MistakenRestart", CS_AFTER_OTHER},
+                       {"action/ConfigurationError", CS_AFTER_OTHER},
+                       {"action/BadUpdate of ", CS_AFTER_SOFTWARE},
+                       {"action/Volume of ", CS_AFTER_STORAGE}};
 
 bool cs_is_repair(const char *verb)
 {
@@ -111,6 +109,11 @@ enum cs_failure_type cs_failure_type_of(const char *verb, const char *action)
                  {CS_AFTER_STORAGE, storage, CS_LEN(storage)},
                  {CS_AFTER_NETWORK, network, CS_LEN(network)},
                  {CS_AFTER_SOFTWARE, software, CS_LEN(software)}};
+    for (size_t i = 0; action != NULL && i < CS_LEN(named_processes); i++) {
+        if (strncmp(action, named_processes[i].action, strlen(named_processes[i].action)) == 0) {
+            return named_processes[i].type;
+        }
+    }
     for (size_t i = 0; i < CS_LEN(types); i++) {
         if (cs_is_one_of(verb, types[i].verbs, types[i].count)) {
             return types[i].type;
@@ -118,6 +121,5 @@ enum cs_failure_type cs_failure_type_of(const char *verb, const char *action)
     }
     /* Cmdlets, and what people do at a console, have a hyphen: "Suspend-ClusterNode". */
     bool is_work = strchr(verb, '-') != NULL;
-    return is_work && !cs_is_repair(verb) && !is_mistake(action) ? CS_AFTER_MAINTENANCE
-                                                                 : CS_AFTER_OTHER;
+    return is_work && !cs_is_repair(verb) ? CS_AFTER_MAINTENANCE : CS_AFTER_OTHER;
 }

@@ -44,7 +44,7 @@ bool cs_is_repair(const char *verb);
 
 /* The type of what an action such as "PowerLoss" causes, by itself: that all nodes lose power at
  * once, and the type of a fault domain that fails, are for the caller to find out. `action` is its
- * subject in the trace, by which errors that people make are told from maintenance; NULL: unknown.
+ * subject in the trace, which names the failure process, if it is of one; NULL: unknown.
  */
 enum cs_failure_type cs_failure_type_of(const char *verb, const char *action);
 

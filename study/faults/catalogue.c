@@ -365,15 +365,19 @@ bool cs_takes_all_machines(const struct cs_failure *failure)
            (failure->hazard == NULL || failure->hazard->kind == CS_HZ_SITE_POWER);
 }
 
-static enum cs_failure_type type_of(const struct cs_design *design,
+static enum cs_failure_type type_of(struct cs_arena *arena, const struct cs_design *design,
                                     const struct cs_failure *failure)
 {
     const struct cs_action_spec *step = failure->fault.steps;
     if (step->verb == CS_V_FAIL_DOMAIN) {
         return cs_domain_failure_type(design, step->domain);
     }
+    const struct cs_hazard *own = failure->hazard != NULL && failure->hazard->kind == CS_NONE
+                                      ? failure->hazard
+                                      : NULL;
+    const char *action = own == NULL ? NULL : cs_arena_printf(arena, "action/%s", own->name);
     return cs_takes_all_machines(failure) ? CS_AFTER_SITE
-                                          : cs_failure_type_of(cs_verbs[step->verb].name, NULL);
+                                          : cs_failure_type_of(cs_verbs[step->verb].name, action);
 }
 
 const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct cs_design *design)
@@ -400,7 +404,7 @@ const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct 
     cover_by_others(&m);
     add_remedies(&m);
     for (size_t i = 0; i < catalogue->count; i++) {
-        catalogue->list[i].after = type_of(design, &catalogue->list[i]);
+        catalogue->list[i].after = type_of(arena, design, &catalogue->list[i]);
     }
     catalogue->left_out = cs_left_out_of(arena, design, &catalogue->n_left_out);
     return catalogue;

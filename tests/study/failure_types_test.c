@@ -1,5 +1,6 @@
 /* No failure escapes the limits for types of failure. */
 #include <criterion/criterion.h>
+#include <string.h>
 
 #include "study/faults/catalogue.h"
 #include "tests/study/support.h"
@@ -21,5 +22,23 @@ Test(failure_types, every_fault_but_the_loss_of_the_witness_has_one)
                          it->fault.steps->verb == CS_V_FAIL_WITNESS, "%s", it->fault.name);
         }
     }
+    cs_arena_free(arena);
+}
+
+Test(failure_types, an_imitated_failure_has_that_of_the_real_one)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_catalogue *all = cs_catalogue_of(
+        arena, cs_test_calm(arena, "scenarios/designs/xprotect-standalone.json", NULL)->design);
+    int updates = 0;
+    int volumes = 0;
+    for (const struct cs_failure *it = all->list; it < all->list + all->count; it++) {
+        const char *name = it->hazard == NULL ? "" : it->hazard->name;
+        updates += strcmp(name, "BadUpdate of SQL Server") == 0 && it->after == CS_AFTER_SOFTWARE;
+        volumes += strncmp(name, "Volume of", strlen("Volume of")) == 0 &&
+                   it->after == CS_AFTER_STORAGE;
+    }
+    cr_expect_eq(updates, 1);
+    cr_expect_eq(volumes, 1);
     cs_arena_free(arena);
 }
