@@ -111,13 +111,17 @@ static int node_beside_storage(const struct cs_design *design)
     return is_spread ? beside : CS_NONE;
 }
 
-/* The owner of the cluster's own role wins the witness after a cut link, so it returns, too. */
+/* The owner of the cluster's own role wins the witness after a cut link, so it returns, too. A
+ * mirror doesn't switch back, so over the years its other array serves as often: failback then
+ * removes no weak point, but only exchanges it for its mirror image. */
 bool cs_propose_failback(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     enum { FROM = 2, UNTIL = 4 }; /* o'clock, as ADVICE_FAILBACK_ON_BUT says; assumed to be quiet */
     const struct cs_design *design = e->scenario->design;
-    int home = place == 0 && cs_may_happen(e, CS_V_CUT_LINK) ? node_beside_storage(design)
-                                                             : CS_NONE;
+    bool is_in_vain = e->is_example && design->infrastructure.mirror.present;
+    int home = place == 0 && !is_in_vain && cs_may_happen(e, CS_V_CUT_LINK)
+                   ? node_beside_storage(design)
+                   : CS_NONE;
     for (int i = 0; home != CS_NONE && i < design->n_groups; i++) {
         const struct cs_group *role = &design->groups[i];
         if (role->props[CS_P_AUTO_FAILBACK_TYPE].value == 1) {

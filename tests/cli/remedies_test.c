@@ -107,6 +107,16 @@ Test(remedies, a_second_link_and_failback_remove_the_outage_of_a_cut_link)
     expect(INIT "--rooms 2 --routes 2 >o; " LIST "| grep -c '\"link'", "0\n");
 }
 
+/* The other array serves half of the time, whichever node has the roles. */
+Test(remedies, weak_points_promise_nothing_of_failback_beside_a_mirror)
+{
+    expect("@ init design d.json --force --template sql --rooms 2 >o; @ weak-points d.json "
+           "--single-only --json | "
+           "jq -c '[.findings[].recommendations[].id | select(test(\"^(link|failback)\"))[:4]] "
+           "| unique'",
+           "[\"link\"]\n");
+}
+
 Test(remedies, a_witness_that_leaves_a_site_leaves_its_subnet)
 {
     expect(INIT
