@@ -146,6 +146,10 @@ struct cs_sizing *cs_campaign_size(struct cs_arena *arena, const struct cs_campa
 void cs_target_find(const struct cs_service_target *target, const struct cs_tally_service *from,
                     double years, struct cs_sizing_service *service);
 
+/* Gives each limit for outages its own figures. `from` must have them by type. */
+void cs_target_split(const struct cs_campaign *campaign, const struct cs_service_target *target,
+                     const struct cs_tally_service *from, struct cs_sizing_target *own);
+
 /* The scenario with the targets of another design for those services that have none. */
 const struct cs_scenario *cs_targets_take_over(struct cs_arena *arena,
                                                const struct cs_scenario *scenario,

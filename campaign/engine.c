@@ -100,6 +100,7 @@ struct cs_tally *cs_campaign_tally(struct cs_arena *arena, const struct cs_campa
     struct cs_tally *tally = cs_tally_new(arena, campaign->measures->n_services,
                                           campaign->measures->n_causes);
     cs_tally_use_pools(arena, tally, &campaign->measures->pools);
+    tally->has_types = campaign->measures->has_typed_limits;
     tally->listed = cs_campaign_subject(campaign);
     tally->is_weighted = cs_campaign_is_weighted(campaign);
     return tally;

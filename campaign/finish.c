@@ -528,6 +528,9 @@ static void add_service(const struct finish *f, int place)
         describe_pool(f, pool, service);
     }
     cs_target_find(service->n_classes > 0 ? NULL : m->targets[s], from, f->sizing->years, service);
+    if (service->target.limits_outages && m->has_typed_limits && f->tally->knows_types) {
+        cs_target_split(f->campaign, m->targets[s], from, &service->target);
+    }
 }
 
 static void add_subjects(const struct finish *f)

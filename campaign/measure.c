@@ -252,14 +252,19 @@ static void over(struct cs_observer *o, int service, cs_time at)
         o->on_outage(o->context, service, at - length, at);
     }
     if (length > 0 && o->counts) {
-        cs_time limit = cs_measures_limit(o->measures, service, run->cause);
-        cs_sample_outage(o->sample, &(struct cs_outage_met){.service = service,
-                                                            .cause = run->cause,
-                                                            .at = at - length,
-                                                            .length = length,
-                                                            .replication = o->replication,
-                                                            .weight = o->weight,
-                                                            .too_long = length > limit});
+        enum cs_failure_type type = o->measures->types[run->cause];
+        cs_time limit = target == NULL ? 0 : cs_outage_limit(target, type);
+        bool too_long = limit > 0 && length > limit;
+        cs_sample_outage(o->sample, &(struct cs_outage_met){
+                                        .service = service,
+                                        .cause = run->cause,
+                                        .at = at - length,
+                                        .length = length,
+                                        .replication = o->replication,
+                                        .weight = o->weight,
+                                        .too_long = too_long,
+                                        .limit = too_long ? cs_outage_limit_type(target, type)
+                                                          : CS_AFTER_OTHER});
     }
 }
 

@@ -24,6 +24,7 @@ struct cs_measures {
     int n_causes;  /* the design's hazards, then CS_CAUSE_OTHERS more */
     const struct cs_service_target **targets; /* by service; NULL: it has none */
     enum cs_failure_type *types;              /* by cause */
+    bool has_typed_limits;                    /* a target has one for a type of failure */
     struct cs_pools pools; /* a "place" is a service, or n_services plus the number of a pool */
 };
 
@@ -46,9 +47,6 @@ const int *cs_measures_members(const struct cs_measures *measures, const int *pl
 /* Adds the targets of the design, and which type of failure each cause is. */
 void cs_targets_measure(struct cs_arena *arena, const struct cs_design *design,
                         struct cs_measures *measures);
-
-/* How long an outage of the service may last after such a failure; CS_TIME_MAX: nobody says. */
-cs_time cs_measures_limit(const struct cs_measures *measures, int service, int cause);
 
 struct cs_observer {
     const struct cs_world *w;

@@ -65,6 +65,9 @@ const struct cs_tally_service *cs_tally_totals(const struct cs_tally *tally, int
         add_part(&room->correction, &member->correction, pool->n_members);
         room->too_long = member->too_long < 0 ? -1
                                               : room->too_long + member->too_long / pool->n_members;
+        for (int type = 0; type < CS_AFTER_TYPES; type++) {
+            room->too_long_after[type] += member->too_long_after[type] / pool->n_members;
+        }
         room->losses += member->losses / pool->n_members;
         room->largest = member->largest > room->largest ? member->largest : room->largest;
         if (member->longest > room->longest) {

@@ -67,6 +67,11 @@ struct cs_sizing_target {
     cs_time after_us[CS_AFTER_TYPES]; /* the same after such a failure; 0: as after all others */
     bool limits_outages; /* one of these at least */
     double longer;      /* the share of all outages that last longer than acceptable */
+    /* Each limit is a target of its own; if not, they are one. Bits and places are the types that
+     * limits were given for, with CS_AFTER_OTHER for `longest_us`. */
+    bool is_split;
+    unsigned limits, untested; /* those that there are; those that no failure with a rate meets */
+    double longer_after[CS_AFTER_TYPES]; /* the parts of `longer` */
     cs_time data_us;    /* most data that may be lost at once; 0: none */
     double losses;      /* so often in a year more is lost */
 };

@@ -9,11 +9,14 @@ static bool has_same_limits(const struct cs_sizing_target *a, const struct cs_si
            a->data_us == b->data_us && memcmp(a->after_us, b->after_us, sizeof a->after_us) == 0;
 }
 
-enum { BY_DOWNTIME, BY_OUTAGES, BY_LOSSES };
+enum { BY_DOWNTIME, BY_OUTAGES, BY_LOSSES, BY_TYPE /* and the type */ };
 
 /* How often in a year a limit is exceeded; 0 for the downtime. */
 static double excess_of(const struct cs_sizing_service *service, int by)
 {
+    if (by >= BY_TYPE) {
+        return service->target.longer_after[by - BY_TYPE] * service->outages.value;
+    }
     return by == BY_OUTAGES  ? service->target.longer * service->outages.value
            : by == BY_LOSSES ? service->target.losses
                              : 0.0;
@@ -100,6 +103,11 @@ static struct cs_sizing_service show(struct cs_arena *arena,
     if (find_worst(service->whole, service, BY_DOWNTIME) != service) {
         target->availability = 0.0;
         target->result = CS_TARGET_NONE;
+    }
+    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+        target->limits &= find_worst(service->whole, service, BY_TYPE + type) == service
+                              ? ~0U
+                              : ~(1U << type);
     }
     target->limits_outages &= find_worst(service->whole, service, BY_OUTAGES) == service;
     target->data_us = find_worst(service->whole, service, BY_LOSSES) == service ? target->data_us

@@ -32,7 +32,7 @@ void cs_tally_use_pools(struct cs_arena *arena, struct cs_tally *tally,
 
 void cs_tally_clear(struct cs_tally *tally)
 {
-    tally->knows_pools = true;
+    tally->knows_pools = tally->knows_types = true;
     for (int p = 0; p < tally->n_pools; p++) {
         tally->pooled[p] = (struct cs_tally_pool){0};
     }
@@ -178,6 +178,7 @@ void cs_sample_outage(struct cs_sample *sample, const struct cs_outage_met *o)
     add_amount(&total->all, &amount);
     add_amount(&total->causes[o->cause], &amount);
     total->too_long += o->too_long ? amount.outages : 0;
+    total->too_long_after[o->limit] += o->too_long ? amount.outages : 0;
     total->seen++;
     cs_histogram_add(&total->lengths, o->length, (cs_uwide)amount.outages);
     if (sample->tally->is_weighted) {
@@ -285,6 +286,9 @@ static void merge_service(struct cs_tally_service *into, const struct cs_tally_s
     }
     into->seen += from->seen;
     into->too_long += from->too_long;
+    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+        into->too_long_after[type] += from->too_long_after[type];
+    }
     into->losses += from->losses;
     into->largest = from->largest > into->largest ? from->largest : into->largest;
     add_amount(&into->all, &from->all);
@@ -319,6 +323,7 @@ void cs_tally_merge(struct cs_tally *tally, const struct cs_tally *other)
     }
     CS_ASSERT(tally->n_pools == other->n_pools);
     tally->knows_pools = tally->knows_pools && other->knows_pools;
+    tally->knows_types = tally->knows_types && other->knows_types;
     for (int p = 0; p < tally->n_pools; p++) {
         struct cs_tally_pool *into = &tally->pooled[p];
         const struct cs_tally_pool *from = &other->pooled[p];
@@ -505,14 +510,12 @@ static void worst_io(struct member_io *io, struct cs_tally *tally)
     }
 }
 
-static const char POOLS[] = "pools ";
-
 /* Only tallies with control variates have these. */
 static void corrections_io(struct member_io *io, struct cs_tally *tally)
 {
     if (io->in != NULL) {
         tally->is_corrected = !io->without_targets && io->in->at != NULL &&
-                              io->in->at != io->in->end && *io->in->at != POOLS[0];
+                              io->in->at != io->in->end && *io->in->at < 'a'; /* a section */
     }
     for (int s = 0; tally->is_corrected && s < tally->n_services; s++) {
         struct cs_tally_service *service = &tally->services[s];
@@ -525,27 +528,27 @@ static void corrections_io(struct member_io *io, struct cs_tally *tally)
     }
 }
 
-/* Whether the text goes on with pools. */
-static bool pools_begin(struct member_io *io, const struct cs_tally *tally)
+/* Sections come last, each behind its name, and only where they apply. Whether the text goes on
+ * with this one; `is_wanted` decides that for a text that is written. */
+static bool section_io(struct member_io *io, const char *name, bool is_wanted)
 {
-    size_t length = strlen(POOLS);
+    size_t length = strlen(name);
     if (io->out != NULL) {
-        bool has = tally->n_pools > 0 && tally->knows_pools;
-        cs_text_puts(io->out, has ? POOLS : "");
-        return has;
+        cs_text_puts(io->out, is_wanted ? name : "");
+        return is_wanted;
     }
     const char *at = io->in->at;
-    bool has = at != NULL && (size_t)(io->in->end - at) > length && memcmp(at, POOLS, length) == 0;
+    bool has = at != NULL && (size_t)(io->in->end - at) > length && memcmp(at, name, length) == 0;
     io->in->at = has ? at + length : at;
     return has;
 }
 
-/* These come last, if there are any. Those of a version that pools other servers are skipped. */
+/* Those of a version that pools other servers are skipped. */
 static void pools_io(struct member_io *io, struct cs_tally *tally)
 {
     uint64_t own = tally->n_pools > 0 ? tally->pools->digest : 0, digest = own;
     int count = tally->n_pools;
-    bool has = pools_begin(io, tally);
+    bool has = section_io(io, "pools ", tally->n_pools > 0 && tally->knows_pools);
     if (has) {
         NUMBER(io, uint64_t, digest);
         NUMBER(io, int, count);
@@ -561,6 +564,24 @@ static void pools_io(struct member_io *io, struct cs_tally *tally)
     }
     if (io->in != NULL) {
         tally->knows_pools = has && fits;
+    }
+}
+
+/* Those of a version with other types of failure are skipped. */
+static void types_io(struct member_io *io, struct cs_tally *tally)
+{
+    int count = CS_AFTER_TYPES;
+    bool has = section_io(io, "types ", tally->has_types && tally->knows_types);
+    if (has) {
+        NUMBER(io, int, count);
+    }
+    for (int s = 0; has && s < tally->n_services; s++) {
+        for (int type = 0; type < count && (io->out != NULL || io->in->at != NULL); type++) {
+            NUMBER(io, cs_wide, tally->services[s].too_long_after[type % CS_AFTER_TYPES]);
+        }
+    }
+    if (io->in != NULL) {
+        tally->knows_types = has && count == CS_AFTER_TYPES;
     }
 }
 
@@ -587,6 +608,7 @@ static void tally_io(struct member_io *io, struct cs_tally *tally)
     worst_io(io, tally);
     corrections_io(io, tally);
     pools_io(io, tally);
+    types_io(io, tally);
 }
 
 void cs_tally_write(const struct cs_tally *tally, struct cs_text *out)

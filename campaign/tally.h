@@ -11,6 +11,7 @@
 #include "sim/base/exact.h"
 #include "sim/base/stats.h"
 #include "sim/base/text.h"
+#include "sim/trace/failure_type.h"
 
 /* The units are 2^-60 of an outage and 2^-40 of a microsecond. */
 enum { CS_WEIGHT_BITS = 60, CS_TIME_BITS = 40 };
@@ -57,7 +58,8 @@ struct cs_tally_service {
     struct cs_amount all;
     struct cs_amount *causes; /* which add up to `all` */
     cs_wide too_long;         /* outages that miss their target, 2^-60; negative: unknown */
-    cs_wide losses;           /* the same of data that was lost at once */
+    cs_wide too_long_after[CS_AFTER_TYPES]; /* the same by the type that the limit was given for */
+    cs_wide losses;                         /* the same of data that was lost at once */
     /* Of single events: their squared weights, and their squared downtimes; for few of them. An
      * event is an outage, and where they have weights all that one trouble had in its copies. */
     struct cs_exact weights2, downtimes2;
@@ -92,6 +94,8 @@ struct cs_tally {
     struct cs_tally_pool *pooled;
     int n_pools;
     bool knows_pools; /* `pooled` has all replications: none was read from a text without them */
+    bool has_types;   /* a target has a limit for a type of failure */
+    bool knows_types; /* as `knows_pools`, of `too_long_after` */
     struct cs_stats rates[CS_COUNTED];
     struct cs_worst worst[CS_WORST]; /* the longest first */
     int n_worst;
@@ -116,7 +120,8 @@ struct cs_outage_met {
     cs_time at, length;
     uint32_t replication;
     double weight;
-    bool too_long; /* for its target */
+    bool too_long;              /* for its target … */
+    enum cs_failure_type limit; /* … which was given for this type */
 };
 void cs_sample_outage(struct cs_sample *sample, const struct cs_outage_met *outage);
 

@@ -41,20 +41,13 @@ void cs_targets_measure(struct cs_arena *arena, const struct cs_design *design,
     measures->types = CS_NEW_ARRAY(arena, enum cs_failure_type, causes + 1);
     for (int s = 0; s < measures->n_services; s++) {
         measures->targets[s] = target_of(design, measures->subjects[s]);
+        for (int type = 0; measures->targets[s] != NULL && type < CS_AFTER_TYPES; type++) {
+            measures->has_typed_limits |= measures->targets[s]->after[type] > 0;
+        }
     }
     for (int h = 0; h < design->n_hazards && h < measures->n_causes; h++) {
         measures->types[h] = type_of(arena, design, &design->hazards[h]);
     }
-}
-
-cs_time cs_measures_limit(const struct cs_measures *measures, int service, int cause)
-{
-    const struct cs_service_target *target = measures->targets[service];
-    if (target == NULL) {
-        return CS_TIME_MAX;
-    }
-    cs_time limit = cs_outage_limit(target, measures->types[cause]);
-    return limit > 0 ? limit : CS_TIME_MAX;
 }
 
 void cs_target_find(const struct cs_service_target *target, const struct cs_tally_service *from,
@@ -80,6 +73,27 @@ void cs_target_find(const struct cs_service_target *target, const struct cs_tall
                       : cs_weight_value(from->too_long) / cs_weight_value(from->all.outages);
     own->data_us = target->data_loss;
     own->losses = years > 0.0 ? cs_weight_value(from->losses) / years : 0.0;
+}
+
+void cs_target_split(const struct cs_campaign *campaign, const struct cs_service_target *target,
+                     const struct cs_tally_service *from, struct cs_sizing_target *own)
+{
+    const struct cs_design *design = campaign->scenario->design;
+    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+        cs_time limit = type == CS_AFTER_OTHER ? target->longest_outage : target->after[type];
+        own->limits |= limit > 0 ? 1U << type : 0;
+        own->longer_after[type] = from->too_long_after[type] == 0
+                                      ? 0.0
+                                      : cs_weight_value(from->too_long_after[type]) /
+                                            cs_weight_value(from->all.outages);
+    }
+    own->is_split = true;
+    own->untested = own->limits;
+    for (int h = 0; h < design->n_hazards; h++) {
+        if (!design->hazards[h].never) {
+            own->untested &= ~(1U << cs_outage_limit_type(target, campaign->measures->types[h]));
+        }
+    }
 }
 
 const struct cs_scenario *cs_targets_take_over(struct cs_arena *arena,

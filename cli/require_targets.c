@@ -56,6 +56,15 @@ bool cs_require_outage_targets(const struct cs_args *args, const struct cs_scena
     return any;
 }
 
+static const char *say_kind(struct cs_arena *arena, enum cs_sizing_target_kind kind)
+{
+    const char *type = cs_failure_types[cs_type_of_kind(kind)].title;
+    return type != NULL                     ? cs_arena_printf(arena, "outage target (%s)", type)
+           : kind == CS_SIZING_AVAILABILITY ? "target"
+           : kind == CS_SIZING_OUTAGES      ? "outage target"
+                                            : "data loss target";
+}
+
 int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing,
                       const char *design)
 {
@@ -67,17 +76,14 @@ int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing
     bool any = false;
     sizing = cs_sizing_about(args->arena, sizing, NULL);
     for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
-        static const char *const kinds[CS_SIZING_TARGET_KINDS] = {
-            [CS_SIZING_AVAILABILITY] = "target",
-            [CS_SIZING_OUTAGES] = "outage target",
-            [CS_SIZING_DATA_LOSS] = "data loss target"};
         const struct cs_sizing_service *service = &sizing->services[i / CS_SIZING_TARGET_KINDS];
         enum cs_sizing_target_kind kind = (enum cs_sizing_target_kind)(i % CS_SIZING_TARGET_KINDS);
         enum cs_target_result result = cs_result_of_target(service, kind);
         any = any || result != CS_TARGET_NONE;
         if (result != CS_TARGET_NONE && result != CS_TARGET_MET) {
-            cs_say("--require-targets: the %s of %s%s is %s", kinds[kind],
-                   cs_story_name(service->subject), in, cs_target_words[result]);
+            cs_say("--require-targets: the %s of %s%s is %s", say_kind(args->arena, kind),
+                   cs_story_name(service->subject), in,
+                   cs_is_untested(service, kind) ? "not tested" : cs_target_words[result]);
             status = cs_worse(status,
                               result == CS_TARGET_MISSED ? CS_EXIT_FAILED : CS_EXIT_UNDECIDED);
         }

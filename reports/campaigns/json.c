@@ -262,6 +262,23 @@ static const char *say_result(const struct cs_sizing_service *service,
     return cs_target_words[cs_result_of_target(service, kind)];
 }
 
+/* The verdict on each limit for outages. */
+static void put_limits(struct cs_text *out, const struct cs_sizing_service *const *judged)
+{
+    cs_json_begin(out, "limits", "[");
+    for (enum cs_sizing_target_kind kind = CS_SIZING_OUTAGES; kind < CS_SIZING_DATA_LOSS; kind++) {
+        if (say_result(judged[kind], kind) != NULL) {
+            cs_json_begin(out, NULL, "{");
+            string(out, "type", cs_failure_types[cs_type_of_kind(kind)].wire);
+            string(out, "result", say_result(judged[kind], kind));
+            cs_json_flag(out, "tested", !cs_is_untested(judged[kind], kind));
+            number(out, "longerYear", cs_exceeded(judged[kind], kind));
+            cs_text_puts(out, "}");
+        }
+    }
+    cs_text_puts(out, "]");
+}
+
 /* The members of a target. `judged` has the service that decides, by kind of target. */
 static void put_target(struct cs_text *out, const struct cs_sizing_service *const *judged)
 {
@@ -276,10 +293,16 @@ static void put_target(struct cs_text *out, const struct cs_sizing_service *cons
     }
     put_limits_after(out, target);
     const struct cs_sizing_service *service = judged[CS_SIZING_OUTAGES];
+    for (int kind = CS_SIZING_OUTAGES; kind < CS_SIZING_DATA_LOSS; kind++) {
+        service = judged[kind]->target.longer > service->target.longer ? judged[kind] : service;
+    }
     if (service->target.limits_outages) {
-        string(out, "outageResult", say_result(service, CS_SIZING_OUTAGES));
+        string(out, "outageResult", cs_target_words[cs_result_of_outages(service)]);
         number(out, "longerShare", service->target.longer);
         number(out, "longerYear", service->target.longer * service->outages.value);
+    }
+    if (service->target.is_split) {
+        put_limits(out, judged);
     }
     service = judged[CS_SIZING_DATA_LOSS];
     if (service->target.data_us > 0) {
@@ -303,7 +326,11 @@ static void put_targets(struct cs_text *out, const struct cs_sizing *sizing)
         if (has_target(&service->target)) {
             cs_json_begin(out, NULL, "{");
             string(out, "service", service->subject);
-            put_target(out, (const struct cs_sizing_service *const[]){service, service, service});
+            const struct cs_sizing_service *judged[CS_SIZING_TARGET_KINDS];
+            for (size_t kind = 0; kind < CS_LEN(judged); kind++) {
+                judged[kind] = service;
+            }
+            put_target(out, judged);
             cs_text_puts(out, "}");
         }
     }
@@ -317,8 +344,11 @@ static void put_subject(struct cs_text *out, const struct cs_sizing *sizing, con
     bool is_whole = service->whole != NULL && strcmp(service->whole->subject, id) == 0;
     const struct cs_sizing_service *judged[CS_SIZING_TARGET_KINDS] = {service};
     for (int kind = CS_SIZING_OUTAGES; kind < CS_SIZING_TARGET_KINDS; kind++) {
-        judged[kind] = is_whole ? cs_judged(service->whole, (enum cs_sizing_target_kind)kind)
-                                : service;
+        const struct cs_sizing_service *worst = is_whole
+                                                    ? cs_judged(service->whole,
+                                                                (enum cs_sizing_target_kind)kind)
+                                                    : service;
+        judged[kind] = worst->n_classes > 0 ? service : worst; /* no class has such a target */
     }
     struct cs_sizing own = {0};
     cs_sizing_use_sensitivity(&own, &service->sensitivity);

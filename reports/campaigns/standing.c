@@ -1,10 +1,45 @@
 #include "reports/campaigns/standing.h"
 
+enum cs_failure_type cs_type_of_kind(enum cs_sizing_target_kind kind)
+{
+    return kind > CS_SIZING_OUTAGES && kind < CS_SIZING_DATA_LOSS
+               ? (enum cs_failure_type)(kind - CS_SIZING_OUTAGES)
+               : CS_AFTER_OTHER;
+}
+
+cs_time cs_limit_of(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
+{
+    const struct cs_sizing_target *target = &service->target;
+    return kind == CS_SIZING_DATA_LOSS ? target->data_us
+           : kind > CS_SIZING_OUTAGES  ? target->after_us[cs_type_of_kind(kind)]
+                                       : target->longest_us;
+}
+
+double cs_longer_share(const struct cs_sizing_service *service)
+{
+    const struct cs_sizing_target *target = &service->target;
+    return target->is_split ? target->longer_after[CS_AFTER_OTHER] : target->longer;
+}
+
+double cs_exceeded(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
+{
+    const struct cs_sizing_target *target = &service->target;
+    return kind == CS_SIZING_DATA_LOSS
+               ? target->losses
+               : service->outages.value * (kind > CS_SIZING_OUTAGES
+                                               ? target->longer_after[cs_type_of_kind(kind)]
+                                               : cs_longer_share(service));
+}
+
+bool cs_is_untested(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
+{
+    return kind >= CS_SIZING_OUTAGES && kind < CS_SIZING_DATA_LOSS &&
+           (service->target.untested >> cs_type_of_kind(kind) & 1) != 0;
+}
+
 static double excess_of(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
 {
-    return kind == CS_SIZING_AVAILABILITY ? service->downtime_us.value
-           : kind == CS_SIZING_OUTAGES    ? service->target.longer * service->outages.value
-                                          : service->target.losses;
+    return kind == CS_SIZING_AVAILABILITY ? service->downtime_us.value : cs_exceeded(service, kind);
 }
 
 const struct cs_sizing_service *cs_judged(const struct cs_sizing_service *service,
@@ -32,12 +67,26 @@ enum cs_target_result cs_result_of_target(const struct cs_sizing_service *servic
     if (kind == CS_SIZING_AVAILABILITY) {
         return target->result;
     }
-    bool has = kind == CS_SIZING_OUTAGES ? target->limits_outages : target->data_us > 0;
-    double exceeded = kind == CS_SIZING_OUTAGES ? target->longer : target->losses;
-    return !has                         ? CS_TARGET_NONE
-           : exceeded > 0               ? CS_TARGET_MISSED
-           : service->downtime_us.known ? CS_TARGET_MET
-                                        : CS_TARGET_UNDECIDED;
+    enum cs_failure_type type = cs_type_of_kind(kind);
+    bool has = kind == CS_SIZING_DATA_LOSS ? target->data_us > 0
+               : target->is_split          ? (target->limits >> type & 1) != 0
+                                           : kind == CS_SIZING_OUTAGES && target->limits_outages;
+    double exceeded = kind == CS_SIZING_DATA_LOSS ? target->losses
+                      : target->is_split          ? target->longer_after[type]
+                                                  : target->longer;
+    return !has                                                           ? CS_TARGET_NONE
+           : exceeded > 0                                                 ? CS_TARGET_MISSED
+           : service->downtime_us.known && !cs_is_untested(service, kind) ? CS_TARGET_MET
+                                                                          : CS_TARGET_UNDECIDED;
+}
+
+enum cs_target_result cs_result_of_outages(const struct cs_sizing_service *service)
+{
+    const struct cs_sizing_target *target = &service->target;
+    return !target->limits_outages                               ? CS_TARGET_NONE
+           : target->longer > 0                                  ? CS_TARGET_MISSED
+           : service->downtime_us.known && target->untested == 0 ? CS_TARGET_MET
+                                                                 : CS_TARGET_UNDECIDED;
 }
 
 double cs_allowed_downtime(const struct cs_sizing_service *service)
@@ -118,6 +167,15 @@ const char *cs_say_demand(const struct cs_document *document,
                        {"share", cs_say_target(arena, target->availability)},
                        {"span", cs_say_roughly(arena, cs_allowed_downtime(service))});
     }
+    if (target->is_split && kind != CS_SIZING_DATA_LOSS) {
+        const char *span = cs_say_span(arena, (double)cs_limit_of(service, kind));
+        return CS_SAID(
+            document, CS_T_SIZE_TARGET_LONGEST,
+            {"span", kind == CS_SIZING_OUTAGES
+                         ? span
+                         : CS_SAID(document, CS_T_SIZE_TARGET_LIMIT_AFTER, {"span", span},
+                                   {"failure", cs_failure_types[cs_type_of_kind(kind)].title})});
+    }
     return kind == CS_SIZING_OUTAGES
                ? CS_SAID(document, CS_T_SIZE_TARGET_LONGEST, {"span", say_limits(document, target)})
                : CS_SAID(document, CS_T_SIZE_TARGET_LOSS,
@@ -139,11 +197,11 @@ static const char *say_missed(const struct cs_document *document,
     const struct cs_sizing_target *target = &service->target;
     if (kind == CS_SIZING_OUTAGES) {
         return CS_SAID(document, CS_T_FRONT_MISSED_IN,
-                       {"share", cs_say_share(arena, target->longer)});
+                       {"share", cs_say_share(arena, cs_longer_share(service))});
     }
-    if (kind == CS_SIZING_DATA_LOSS) {
+    if (kind != CS_SIZING_AVAILABILITY) {
         return CS_SAID(document, CS_T_FRONT_MISSED_OFTEN,
-                       {"often", cs_say_frequency(document, target->losses)});
+                       {"often", cs_say_frequency(document, cs_exceeded(service, kind))});
     }
     const char *span = cs_say_apart(arena, service->downtime_us.value,
                                     cs_allowed_downtime(service));
@@ -164,7 +222,8 @@ const char *cs_say_standing(const struct cs_document *document,
     case CS_STANDING_MET_UNCERTAIN:
         return cs_doc_fixed(document, CS_T_FRONT_IS_MET_IF);
     case CS_STANDING_UNDECIDED:
-        return cs_doc_fixed(document, CS_T_FRONT_IS_OPEN);
+        return cs_doc_fixed(document,
+                            cs_is_untested(judged, kind) ? CS_T_SIZE_UNTESTED : CS_T_FRONT_IS_OPEN);
     case CS_STANDING_MISSED:
         return judged == service ? say_missed(document, service, kind)
                                  : CS_SAID(document, CS_T_SIZE_MISSED_FOR, {"name", judged->name},

@@ -7,10 +7,26 @@
 
 enum cs_sizing_target_kind {
     CS_SIZING_AVAILABILITY,
-    CS_SIZING_OUTAGES,   /* the longest acceptable outage, also by type of failure */
-    CS_SIZING_DATA_LOSS, /* the most data that may be lost at once */
+    CS_SIZING_OUTAGES, /* the longest acceptable outage; plus a type of failure: after that */
+    CS_SIZING_DATA_LOSS = CS_SIZING_OUTAGES + CS_AFTER_TYPES, /* the most that is lost at once */
     CS_SIZING_TARGET_KINDS
 };
+
+/* The type of failure that a kind is for; CS_AFTER_OTHER for all but those after OUTAGES. */
+enum cs_failure_type cs_type_of_kind(enum cs_sizing_target_kind kind);
+
+/* The limit for outages or data loss, in microseconds, and how often it is exceeded in a year. */
+cs_time cs_limit_of(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind);
+double cs_exceeded(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind);
+
+/* The share of all outages that exceed the limit of CS_SIZING_OUTAGES. */
+double cs_longer_share(const struct cs_sizing_service *service);
+
+/* Whether it limits outages after failures that the campaign doesn't have. It is undecided then. */
+bool cs_is_untested(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind);
+
+/* The worst result of all its limits for outages. */
+enum cs_target_result cs_result_of_outages(const struct cs_sizing_service *service);
 
 /* Whose figures decide about the target: of the mean of servers that differ, those of the worst
  * class; else the service's own. NULL for NULL. The standings and texts below go by it. */

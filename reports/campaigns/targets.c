@@ -32,7 +32,7 @@ const struct cs_sizing_guess *cs_sizing_decisive(const struct cs_sizing *sizing)
 
 bool cs_sizing_has_one_limit(const struct cs_sizing_target *target)
 {
-    for (int type = 0; type < CS_AFTER_TYPES; type++) {
+    for (int type = 0; !target->is_split && type < CS_AFTER_TYPES; type++) {
         if (target->after_us[type] > 0) {
             return false;
         }
@@ -45,7 +45,6 @@ static const char *say_found(const struct cs_document *document,
                              const struct cs_sizing_service *service,
                              enum cs_sizing_target_kind kind)
 {
-    const struct cs_sizing_target *target = &service->target;
     if (kind == CS_SIZING_AVAILABILITY) {
         const struct cs_said share = cs_say_shares(document->arena, &service->availability);
         return share.low == NULL ? "?"
@@ -56,8 +55,10 @@ static const char *say_found(const struct cs_document *document,
                    : CS_SAID(document, CS_T_SIZE_MORE_BETWEEN, {"value", share.value},
                              {"low", share.low}, {"high", share.high});
     }
-    double yearly = kind == CS_SIZING_OUTAGES ? target->longer * service->outages.value
-                                              : target->losses;
+    double yearly = cs_exceeded(service, kind);
+    if (cs_is_untested(service, kind)) {
+        return cs_doc_fixed(document, CS_T_SIZE_UNTESTED_WHY);
+    }
     return yearly > 0 ? CS_SAID(document, CS_T_SIZE_TARGET_EXCEEDED,
                                 {"often", cs_say_frequency(document, yearly)})
                       : cs_doc_fixed(document, CS_T_SIZE_TARGET_KEPT);
@@ -83,7 +84,8 @@ void cs_tell_targets(struct cs_document *document, const struct cs_sizing *sizin
             cs_doc_table(document, NULL, columns, CS_LEN(columns));
         }
         any = true;
-        open = open || result == CS_TARGET_UNDECIDED || result == CS_TARGET_UNCERTAIN;
+        open = open || (result == CS_TARGET_UNDECIDED && !cs_is_untested(service, kind)) ||
+               result == CS_TARGET_UNCERTAIN;
         cs_tell_cell(document, cs_sizing_name(document, service->subject));
         cs_tell_cell(document, cs_say_demand(document, service, kind));
         cs_doc_add(document, cs_say_standing(document, service, kind),

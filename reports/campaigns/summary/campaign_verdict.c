@@ -18,10 +18,10 @@ struct score {
 static double excess_of(const struct target *target)
 {
     const struct cs_sizing_service *service = target->service;
-    return target->kind == CS_SIZING_OUTAGES ? service->target.longer
-           : target->kind == CS_SIZING_DATA_LOSS
-               ? service->target.losses
-               : service->downtime_us.value - cs_allowed_downtime(service);
+    return target->kind == CS_SIZING_AVAILABILITY
+               ? service->downtime_us.value - cs_allowed_downtime(service)
+           : target->kind == CS_SIZING_OUTAGES ? cs_longer_share(service)
+                                               : cs_exceeded(service, target->kind);
 }
 
 /* The worse verdict; then the availability; the more important service if it is missed, else the
@@ -87,11 +87,17 @@ static enum cs_fixed_text headline_of(const struct target *target)
     if (target->kind == CS_SIZING_DATA_LOSS && missed) {
         return CS_T_FRONT_LOSES;
     }
+    if (cs_is_untested(target->service, target->kind)) {
+        return CS_T_SIZE_UNTESTED_HEAD;
+    }
     if (target->service->seen == 0) {
         return CS_T_FRONT_NEVER;
     }
     if (target->kind == CS_SIZING_DATA_LOSS) {
         return CS_T_FRONT_LOSES_NOT;
+    }
+    if (target->kind > CS_SIZING_OUTAGES) {
+        return missed ? CS_T_SIZE_LASTS_AFTER : CS_T_SIZE_LASTS_NOT_AFTER;
     }
     if (target->kind == CS_SIZING_OUTAGES) {
         return cs_sizing_has_one_limit(&target->service->target)
@@ -106,21 +112,28 @@ static enum cs_fixed_text headline_of(const struct target *target)
     return texts[target->standing];
 }
 
+/* "storage failure"; "" for a target that is for no type of failure. */
+static const char *say_type(enum cs_sizing_target_kind kind)
+{
+    const char *title = cs_failure_types[cs_type_of_kind(kind)].title;
+    return title == NULL ? "" : title;
+}
+
 static const char *say_headline(const struct cs_document *words, const struct cs_sizing *sizing,
                                 const struct target *first)
 {
     struct cs_arena *arena = words->arena;
     const struct cs_sizing_service *service = first->service;
     const struct cs_sizing_target *target = &service->target;
-    cs_time limit = first->kind == CS_SIZING_DATA_LOSS ? target->data_us : target->longest_us;
     return CS_SAID(
         words, headline_of(first), {"name", cs_service_in_text(words, service->subject)},
         {"span", cs_service_downtime(words, service)},
         {"target", cs_say_target(arena, target->availability)},
         {"excess", cs_say_apart(arena, service->downtime_us.value, cs_allowed_downtime(service))},
-        {"limit", cs_say_span(arena, (double)limit)},
-        {"share", cs_say_share(arena, target->longer)},
-        {"often", cs_say_frequency(words, target->losses)},
+        {"limit", cs_say_span(arena, (double)cs_limit_of(service, first->kind))},
+        {"failure", say_type(first->kind)},
+        {"share", cs_say_share(arena, cs_longer_share(service))},
+        {"often", cs_say_frequency(words, cs_exceeded(service, first->kind))},
         {"years", cs_say_simulated_years(arena, sizing->years)});
 }
 
@@ -173,7 +186,11 @@ static const char *say_others(const struct cs_document *words, const struct cs_s
         met += target.standing == CS_STANDING_MET || target.standing == CS_STANDING_MET_UNCERTAIN;
         if (target.standing == CS_STANDING_MISSED) {
             const char *name = cs_service_in_text(words, target.service->subject);
-            cs_short_list_add(words, &missed, CS_SAID(words, kinds[target.kind], {"name", name}));
+            bool is_typed = cs_type_of_kind(target.kind) != CS_AFTER_OTHER;
+            cs_short_list_add(words, &missed,
+                              CS_SAID(words,
+                                      is_typed ? CS_T_SIZE_OF_OUTAGES_AFTER : kinds[target.kind],
+                                      {"name", name}, {"failure", say_type(target.kind)}));
         }
     }
     if (missed.count > 0) {

@@ -23,8 +23,8 @@ static double excess_of(const struct cs_target_row *row)
 {
     const struct cs_sizing_service *service = cs_judged(owner_of(row), row->kind);
     return row->kind == CS_SIZING_AVAILABILITY ? service->downtime_us.value
-           : row->kind == CS_SIZING_OUTAGES    ? service->target.longer
-                                               : service->target.losses;
+           : row->kind == CS_SIZING_OUTAGES    ? cs_longer_share(service)
+                                               : cs_exceeded(service, row->kind);
 }
 
 static int by_importance(const void *a, const void *b)

@@ -50,6 +50,21 @@ Test(subjects, servers_that_differ_are_judged_by_the_worse_class)
            "Recording (average of 5 servers)", ": Recording (each of 4 servers without a standby)");
 }
 
+Test(subjects, each_limit_for_a_type_of_failure_has_its_own_verdict)
+{
+#define TYPED "@ campaign d.json --years 100 --target 'Log in=host 1m, storage 1h, network 30d'"
+    EXPECT(INIT("d.json", "") TYPED " --json >r; jq -r '.screen | .targets, .headline, "
+                                    "(.limits.rows[] | .target + \": \" + .result)' r; "
+                                    "jq -c '[.targets[0].limits[] | [.type, .result]]' r",
+           "1 of 3 targets missed\nAn outage of Log in from storage failure exceeds the target of "
+           "1 h once in ",
+           "1 min (host failure): Not tested\n", "30 d (network failure): Met\n",
+           "[[\"host\",\"undecided\"],[\"storage\",\"missed\"],[\"network\",\"met\"]]");
+    EXPECT(TYPED " --shard 1/2 --part a; " TYPED
+                 " --shard 2/2 --part b; @ merge a b --json | cmp - r && echo same",
+           "same\n");
+}
+
 /* The mean of 16 independent servers varies a quarter as much as one does. If all fail together, it
  * varies just as much. */
 Test(subjects, the_interval_knows_how_servers_fail_together)

@@ -67,7 +67,7 @@ Test(years_targets, of_both_kinds_stand_together)
 Test(years_targets, can_differ_by_type_of_failure)
 {
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=5m, storage 1d' --details --width 999",
-           "  outages up to 5 min, 1 d (storage failure)  ");
+           "  outages up to 5 min  ", "  outages up to 1 d (storage failure)  ");
     struct outcome *outcome = shell(
         "share() { @ campaign " GUIDE " --years 1000 --json --target \"$1\" | "
         "jq -c '.targets[0] | [.longerShare, .longestOutageAfter_us.storage, .dataLoss_us, "
