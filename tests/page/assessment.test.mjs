@@ -27,7 +27,7 @@ const ASSESSMENT = /^assess .* --test-plan /;
 const withYears = years => ({
     fragment: '#assessment',
     held: ASSESSMENT,
-    edited: `args => (args.includes('--test-plan') ? [...args, '--years', '${years}'] : args)`,
+    edited: `args => args.map((arg, at) => (args[at - 1] === '--years' ? '${years}' : arg))`,
 });
 
 async function fitsAndIsAccessible(page) {
@@ -41,10 +41,14 @@ test('an assessment is that of the command line', context => opening(async page 
         await allowed(page, id).uncheck();
     }
     await enter(page.getByRole('group', { name: 'Targets: availability' }).getByRole('spinbutton').first(), '99.999');
+    await page.getByRole('radio', { name: 'Longest outage' }).check();
+    await page.getByLabel('Applies to').selectOption('Storage');
+    await enter(page.getByRole('spinbutton', { name: 'Log in', exact: true }), '10');
     await enter(price(page, 'mirror'), 'EUR 18,000');
     await enter(price(page, 'switch:Public'), 'EUR 2,500');
     const { design } = await stateOf(page);
     assert.deepEqual(Object.keys(design.Costs), ALLOWED);
+    assert.deepEqual(design.Targets, { 'Log in': { Availability: 99.999, Storage: '10m' } });
     const { out, cwd } = await run('assess', design, ...OPTIONS, '--json', '--save', 'improved.json');
     const { summary } = JSON.parse(out);
     const improved = await readFile(join(cwd, 'improved.json'), 'utf8');
@@ -55,11 +59,13 @@ test('an assessment is that of the command line', context => opening(async page 
     await context.test('it shows the verdict, the steps and the targets', async () => {
         assert.equal(await headline(page).textContent(), summary.headline);
         const steps = (await tableIn(region(page, 'Steps'))).slice(1, 1 + summary.steps.length);
-        assert.deepEqual(steps.map(row => [row.Saves, row['Downtime a year'], row.Cost]),
-            summary.steps.map(({ gain, downtime, cost }) => [gain, downtime, cost]));
+        assert.deepEqual(steps.map(row => [summary.subjects.map(({ name }) => row[name]), row.Cost]),
+            summary.steps.map(({ figures, cost }) => [figures, cost]));
         assert.ok(steps.some(({ Cost }) => Cost.includes('EUR')));
-        const [target] = await tableIn(region(page, 'Targets'));
-        assert.equal(target[summary.start.title], `✕ ${summary.targets[0].before}`);
+        const rows = await tableIn(region(page, 'Targets'));
+        assert.equal(rows[0][summary.start.title], `✕ ${summary.targets[0].before}`);
+        assert.deepEqual(rows.map(({ Target }) => Target), summary.targets.flatMap(
+            ({ name, target, types }) => [`${name}: ${target}`, ...(types.length > 1 ? types : []).map(({ label }) => label)]));
         assert.equal(await region(page, 'What remains').locator('p').textContent(), summary.remaining);
         assert.equal(await region(page, 'How sure it is').locator('p').textContent(), summary.robustness);
     });
@@ -126,4 +132,20 @@ test('a wrong price stays out of the design; prices and forbidden changes are ke
     assert.equal(await allowed(page, 'switch:Public').isChecked(), false);
     await enter(price(page, 'mirror'), '');
     assert.equal((await stateOf(page)).design.Costs, undefined);
+}, withYears(YEARS)));
+
+test('data loss, the budget and the price of one standby go into the design', () => opening(async page => {
+    await page.getByRole('radio', { name: 'Data loss' }).check();
+    const losses = page.getByRole('group', { name: 'Targets: data loss' });
+    assert.equal(await losses.getByLabel('Live and playback').count(), 0, 'it stores nothing');
+    await enter(losses.getByLabel('Configuration', { exact: true }), '15');
+    await enter(page.getByRole('textbox', { name: 'Budget' }), 'EUR 15,000');
+    await enter(page.getByRole('textbox', { name: /^Price.*failover recording server/ }).first(), 'EUR 7,000');
+    const { design } = await stateOf(page);
+    const { Targets, Assessment, Costs } = design;
+    const { changes } = await told('assess', design, '--list');
+    assert.deepEqual([Targets, Assessment, Costs],
+        [{ Configuration: { DataLoss: '15m' } }, { Budget: 'EUR 15,000' }, { standby: 'EUR 7,000' }]);
+    assert.equal(await page.getByRole('textbox', { name: /^Price/ }).count(),
+        new Set(changes.map(({ priceKey }) => priceKey)).size);
 }, withYears(YEARS)));

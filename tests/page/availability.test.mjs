@@ -24,9 +24,11 @@ test('a simulation shows its progress, can be cancelled and goes on', () => open
 test('a target is typed while results arrive', () => opening(async page => {
     const target = page.getByRole('spinbutton', { name: 'Target' });
     await target.fill('99.99');
-    await hold(page, /--years 5000/);
-    await page.getByText('Simulating 5,000 years').waitFor();
+    await release(page);
+    await page.locator('.availability[aria-busy=false]').waitFor();
+    assert.equal(await target.inputValue(), '99.99');
     await hold(page, /^campaign/);
+    await target.press('Enter');
     await click(page, 'Cancel');
     await progress(page).waitFor({ state: 'detached' });
     assert.equal(await target.inputValue(), '99.99');
@@ -45,6 +47,20 @@ test('designs are compared', () => opening(async page => {
     assert.equal(causes.filter(cause => cause.startsWith('Service hang')).length, 1, causes.join());
 }, EARLY));
 
+test('a single server has the recording servers of the design, and targets count as given', () =>
+    opening(async page => {
+        const targets = page.getByRole('group', { name: /^Targets/ });
+        await enter(page.getByLabel('Recording servers', { exact: true }), '5');
+        await enter(page.getByLabel('Failover recording servers', { exact: true }), '0');
+        assert.deepEqual((await targets.locator('label').allTextContents()).slice(1, 3), ['Log in', 'Recording']);
+        await enter(targets.getByLabel('Recording', { exact: true }), '2');
+        await tab(page, 'Availability');
+        await services(page).getByRole('heading', { name: 'The target is missed' }).waitFor();
+        const comparison = page.getByRole('region', { name: 'Comparison' });
+        await comparison.getByLabel('Compare with').selectOption('One server, no cluster');
+        await comparison.getByRole('rowheader', { name: 'Recording (each of 5 servers)', exact: true }).waitFor();
+    }, { ...EARLY, fragment: '#design' }));
+
 test('a design has one figure on all tabs and in its report', () => opening(async page => {
     await release(page);
     await page.locator('.availability[aria-busy=false]').waitFor();
@@ -58,19 +74,19 @@ test('a design has one figure on all tabs and in its report', () => opening(asyn
     assert.ok(report.replaceAll(/&nbsp;|&#160;|\s/g, ' ').includes(downtime), downtime);
 }, EARLY));
 
-test('"Before" is the design before the last change', () => opening(async page => {
+test('the last change is compared like with like', () => opening(async page => {
     const below = page.locator('h1 + p');
     const controllers = page.getByRole('group', { name: 'Storage controllers' });
     await controllers.getByRole('radio', { name: '2', exact: true }).check();
     await idle(page);
-    await below.filter({ hasText: /^Before: .* per year/ }).waitFor();
+    await below.filter({ hasText: /^Log in: .* per year instead of / }).waitFor();
     await page.getByRole('radio', { name: 'JSON' }).check();
     const text = page.getByRole('textbox', { name: 'Design as JSON' });
     const larger = (await text.inputValue()).replace('8 GB', '16 GB');
     await changing(page, () => paste(text, larger));
-    await below.filter({ hasText: /^No change/ }).waitFor();
+    await below.filter({ hasText: /^No significant change for Log in or Recording/ }).waitFor();
     await page.getByRole('radio', { name: 'Essentials' }).check();
-    await hold(page, /^campaign/);
+    await hold(page, /^(campaign|compare)/);
     await enter(page.getByRole('group', { name: /^Targets/ }).getByLabel('Log in', { exact: true }), '3');
-    await below.filter({ hasText: /^Targets do not change the downtime/ }).waitFor();
-}, { fragment: '#design', held: /--years 5000/ }));
+    await below.filter({ hasText: /^Targets and prices do not change the downtime/ }).waitFor();
+}, { fragment: '#design', held: MORE_YEARS, edited: args => args }));

@@ -12,7 +12,7 @@ export const browser = await launch();
 after(() => browser.close());
 
 // Repeated runs and campaigns come later than what most tests look at, and would take most of the time.
-export const REPEATED = /^(campaign|run)(?!.* --(runs|report) )/;
+export const REPEATED = /^(campaign|compare|run)(?!.* --(runs|report) )/;
 
 // With these held, a campaign has its first result and still runs.
 export const MORE_YEARS = /--years (?!200 )/;
@@ -163,6 +163,9 @@ export async function told(name, content, ...options) {
 
 const MARKS = { good: '✓ ', bad: '✕ ', plain: '' };
 
+export const figureOf = ({ target, longest, thisRun }) =>
+    (target === null || longest === thisRun ? thisRun : `${longest} (total: ${thisRun})`);
+
 // The services of a result as the page lists them: without targets, there are no columns for them.
 export function tableOf({ table }) {
     const hasTarget = table.some(({ target }) => target !== null);
@@ -170,8 +173,8 @@ export function tableOf({ table }) {
     return table.map(row => ({
         Service: row.name,
         ...(hasTarget && { Target: row.target ?? '–' }),
-        'This run': row.thisRun,
-        ...(hasRange && { 'Typical (90 %)': row.range ?? '–' }),
+        'This run': figureOf(row),
+        ...(hasRange && { 'Typical (90 %)': (row.target && row.longestRange) ?? row.range ?? '–' }),
         ...(hasTarget && { Result: row.result === null ? '–' : MARKS[row.tone] + row.result }),
     }));
 }

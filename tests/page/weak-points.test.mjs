@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { look } from '../browser/browser.mjs';
 import { hold } from './commands.mjs';
-import { button, click, headline, open, opening, REPEATED, run, saved, services, stateOf, tab, tableIn, told }
+import { button, choose, click, figureOf, headline, open, opening, REPEATED, run, saved, services, stateOf, tab, tableIn, told }
     from './page.mjs';
 
 // Some failures miss this target in only some runs.
@@ -16,7 +16,7 @@ const DESIGN = {
 const [singles, whole] = await Promise.all(
     [told('weak-points', DESIGN, '--single-only'), told('weak-points', DESIGN)]);
 
-const PAIRS = /--shard|^campaign/;
+const PAIRS = /--shard|^campaign|^compare/;
 
 async function search(page) {
     await open(page, { 'design.json': JSON.stringify(DESIGN) });
@@ -29,17 +29,22 @@ const show = (page, { number }) => rows(page).nth(number - 1).getByRole('button'
 const progress = page => page.getByRole('progressbar', { name: 'Simulation' });
 const ended = page => page.getByText(whole.summary.basis).waitFor();
 
-async function shows(page, { summary, findings }) {
+async function shows(page, { summary, findings, verdicts }) {
+    assert.deepEqual(
+        (await tableIn(page.getByRole('region', { name: 'Longest outage by type of failure' })))
+            .map((row, at) => [row['Type of failure'], row[verdicts[at].name].includes(verdicts[at].text)]),
+        verdicts.map(({ label }) => [label, true]));
     const all = await page.getByRole('main').textContent();
     for (const text of [summary.headline, summary.sentence, summary.targets, summary.leftOut]) {
         assert.ok(all.includes(text), text);
     }
     const shown = await rows(page).allTextContents();
     assert.equal(shown.length, findings.length);
-    for (const [index, { number, title, reason, text }] of findings.entries()) {
-        const { service, outage, impact, services: affected, ...others } = text;
-        assert.ok(shown[index].startsWith(number + title), title);
-        for (const one of [reason, ...affected, ...Object.values(others)].filter(Boolean)) {
+    for (const [index, { number, title, reason, text, subjects }] of findings.entries()) {
+        const { service, outage, impact, brief, downtimePerYear, services: affected, ...others } = text;
+        const named = subjects.filter(one => one.named).flatMap(one => [one.text, one.downtimePerYear]);
+        assert.ok(shown[index].startsWith(number + text.label), title);
+        for (const one of [reason, ...(named.length ? named : [brief, downtimePerYear]), ...affected, ...Object.values(others)].filter(Boolean)) {
             assert.ok(shown[index].includes(one), `${title}: ${one}`);
         }
     }
@@ -59,6 +64,7 @@ function samples() {
 async function replays(page, row) {
     const options = [...row.faults.flatMap(fault => ['--fault', fault]), '--until', row.until,
         '--replication', String(row.replication), '--runs', '1'];
+    options.unshift(...(row.placement?.sets ?? []).flatMap(set => ['--set', set]));
     const result = await told('run', DESIGN, ...options);
     await tab(page, 'Weak points');
     await ended(page);
@@ -69,7 +75,7 @@ async function replays(page, row) {
     await services(page).waitFor();
     assert.equal(await headline(page).textContent(), result.summary.headline);
     assert.deepEqual((await tableIn(services(page))).map(one => [one.Service, one['This run']]),
-        result.summary.rows.map(({ name, thisRun }) => [name, thisRun]));
+        result.summary.rows.map(row => [row.name, figureOf(row)]));
     assert.equal(await page.getByRole('button', { name: /^Remove: / }).count(), row.steps.length);
     assert.equal(await page.getByText(`(--replication ${row.replication})`).count(), row.replication ? 1 : 0);
     const own = await told('run', await stateOf(page), ...options.slice(-4));
@@ -153,3 +159,24 @@ test('after a recommendation is applied, the result before is marked until there
         await button(page, 'Take back').waitFor({ state: 'detached' });
         await shows(page, singles);
     }));
+
+test('rows are filtered by service, and replayed from where the roles were left', () => opening(async page => {
+    await choose(page, 'Two rooms');
+    const { design } = await stateOf(page);
+    await tab(page, 'Weak points');
+    const { findings } = await told('weak-points', design, '--single-only');
+    const ofRecording = findings.filter(({ subjects }) => subjects.some(({ id }) => id === 'client/Recording'));
+    assert.ok(ofRecording.length > 0 && ofRecording.length < findings.length);
+    await page.getByRole('combobox', { name: 'Service' }).selectOption('client/Recording');
+    assert.deepEqual((await rows(page).locator('.number').allTextContents()).map(Number).sort(),
+        ofRecording.map(({ number }) => number).sort());
+    await page.getByRole('combobox', { name: 'Service' }).selectOption('');
+    const moved = findings.find(({ placement, title }) => placement && /link/i.test(title));
+    await page.locator('section.single').getByRole('button', { name: /^Show all/ }).click();
+    await show(page, moved).click();
+    await page.getByText('This run starts with the roles where a failover can leave them').waitFor();
+    assert.match(await headline(page).textContent(), /log.in/i);
+    await page.reload();
+    const replay = await stateOf(page);
+    assert.deepEqual([replay.design, Object.keys(replay.changes).length], [design, moved.placement.sets.length]);
+}, { fragment: '#design', held: PAIRS }));

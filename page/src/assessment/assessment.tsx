@@ -76,7 +76,8 @@ export function Assessment(view: View) {
 }
 
 function Answer({ result, children }: { readonly result: Result; children: ComponentChildren }) {
-    const { warnings, steps, excluded, targets, remaining, causes, robustness } = result.summary;
+    const { warnings, steps, excluded, targets, remaining, subjects, robustness } = result.summary;
+    const { budget, operators, notTried } = result.summary;
     return (
         <div class="answer">
             {warnings.map((text) => (
@@ -88,8 +89,14 @@ function Answer({ result, children }: { readonly result: Result; children: Compo
             {children}
             {targets.length > 0 && <Standings result={result} />}
             <Statement heading="What remains" text={remaining} />
-            {causes.length > 0 && <Causes screen={{ causes }} of={result.summary.causesOf} />}
+            <Statement heading="Beyond the budget" text={budget} />
+            {subjects.map(
+                ({ name, causes }) =>
+                    causes.length > 0 && <Causes key={name} screen={{ causes }} of={name} />,
+            )}
+            <Statement heading="Where the operators are" text={operators} />
             <Statement heading="How sure it is" text={robustness} />
+            {notTried && <p class="rest">{notTried}</p>}
             {excluded && <p class="rest">{excluded}</p>}
         </div>
     );

@@ -5,32 +5,54 @@ import type { Cause } from '../availability/screen';
 export interface Upgrade {
     readonly id: string;
     readonly title: string;
+    /** Of all that it buys. */
+    readonly price: string | null;
+    /** The member of "Costs" with its price. Changes that differ in a number share that of one. */
+    readonly priceKey: string;
     /** 0 for a setting. */
     readonly purchases: number;
-    readonly price: string | null;
+    /** Why it takes no part, whatever the page allows. */
+    readonly excluded: string | null;
 }
 
 /** A line of the table of changes. What doesn't apply is empty. */
 export interface ChangeRow {
     readonly number: string;
     readonly title: string;
-    readonly gain: string;
-    readonly downtime: string;
+    /** The downtime of each subject, or "the same". */
+    readonly figures: readonly string[];
     readonly cost: string;
     readonly targetsMet: string;
+    /** The cause that it removes, and what it does for single failures. */
+    readonly reason: string;
+    /** The targets that it meets, and its drawbacks. */
     readonly effect: string;
 }
 
 /** Null if nothing tests the target. */
-export type Standing = 'met' | 'missed' | 'undecided' | null;
+export type Standing = 'met' | 'missed' | 'undecided' | 'uncertain' | null;
 
-export interface TargetRow {
-    readonly name: string;
-    readonly target: string;
+export interface Results {
     readonly before: string;
     readonly after: string;
     readonly beforeResult: Standing;
     readonly afterResult: Standing;
+}
+
+export interface TargetRow extends Results {
+    readonly name: string;
+    readonly target: string;
+    /** Of a limit for outages: after each type of failure. */
+    readonly types: readonly (Results & { readonly label: string })[];
+}
+
+/** A service with a target, or all servers that provide it. */
+export interface Subject {
+    readonly name: string;
+    /** The downtime that its availability allows; empty without one. */
+    readonly allowed: string;
+    /** With the steps. */
+    readonly causes: readonly Cause[];
 }
 
 /** The first screen of the command. */
@@ -38,29 +60,24 @@ export interface Summary {
     readonly headline: string;
     readonly sentence: string;
     readonly warnings: readonly string[];
-    /** Of the service whose downtime the steps have. */
-    readonly name: string;
+    readonly subjects: readonly Subject[];
     readonly start: ChangeRow;
     readonly steps: readonly ChangeRow[];
     readonly total: ChangeRow;
     readonly targets: readonly TargetRow[];
     readonly targetsLeftOut: string | null;
     readonly remaining: string | null;
-    /** With the steps, of the service `causesOf`. */
-    readonly causes: readonly Cause[];
-    readonly causesOf: string | null;
+    /** What more money would buy. */
+    readonly budget: string | null;
+    /** That their place decides the answer. */
+    readonly operators: string | null;
+    readonly notTried: string | null;
     readonly robustness: string | null;
     readonly choice: string | null;
     readonly excluded: string | null;
     readonly basis: string;
 }
 
-interface Reached {
-    readonly downtime_us: { readonly value: number | null };
-}
-
 export interface Result {
     readonly summary: Summary;
-    readonly before: Reached;
-    readonly steps: readonly Reached[];
 }

@@ -2,7 +2,7 @@
 import { MARKS } from '../failures/services';
 import { Unbroken } from '../parts/unbroken';
 import type { Tone } from '../program/result';
-import type { ChangeRow, Result, Standing } from './result';
+import type { ChangeRow, Result, Results, Standing, TargetRow } from './result';
 
 function Headings({ names }: { readonly names: readonly string[] }) {
     return (
@@ -33,26 +33,27 @@ function Cell({ label, text, tone = 'plain' }: CellProps) {
 }
 
 const CELLS = [
-    ['gain', 'Saves'],
-    ['downtime', 'Downtime a year'],
     ['cost', 'Cost'],
     ['targetsMet', 'Targets met'],
 ] as const;
 
-/** Each row includes the steps above it. The bars are the downtimes. */
-export function Steps({ result: { summary, before, steps } }: { readonly result: Result }) {
-    const cells = CELLS.filter(([member]) => summary.total[member]);
-    const downtimes = [before, ...steps].map(({ downtime_us }) => downtime_us.value ?? 0);
-    const longest = Math.max(...downtimes, 1);
-    const line = (row: ChangeRow, downtime?: number) => (
-        <tr key={row.title} class={row === summary.total ? 'total' : undefined}>
+/** Each row includes the steps above it. */
+export function Steps({ result: { summary } }: { readonly result: Result }) {
+    const { subjects, start, steps, total } = summary;
+    const cells = CELLS.filter(([member]) => total[member]);
+    const names = subjects.map(({ name }) => name);
+    const figures = subjects.map(({ allowed }) => allowed);
+    const allowed = { ...start, title: 'Allowed', figures, cost: '', targetsMet: '' };
+    const line = (row: ChangeRow) => (
+        <tr key={row.title} class={row === total ? 'total' : undefined}>
             <th scope="row">
                 {row.number ? <b>{`${row.number}. ${row.title}`}</b> : row.title}
+                {row.reason && <small>{row.reason}</small>}
                 {row.effect && <small>{row.effect}</small>}
-                {downtime !== undefined && (
-                    <i style={{ width: `${(downtime / longest) * 100}%` }} />
-                )}
             </th>
+            {names.map((name, at) => (
+                <Cell key={name} label={name} text={row.figures[at] ?? ''} />
+            ))}
             {cells.map(([member, label]) => (
                 <Cell key={member} label={label} text={row[member]} />
             ))}
@@ -60,12 +61,13 @@ export function Steps({ result: { summary, before, steps } }: { readonly result:
     );
     return (
         <section class="steps" aria-label="Steps">
-            <h2>Steps: {summary.name}</h2>
+            <h2>Steps: downtime a year</h2>
             <table>
-                <Headings names={['Change', ...cells.map(([, label]) => label)]} />
+                <Headings names={['Change', ...names, ...cells.map(([, label]) => label)]} />
                 <tbody>
-                    {[summary.start, ...summary.steps].map((row, at) => line(row, downtimes[at]))}
-                    {steps.length > 1 && line(summary.total)}
+                    {[start, ...steps].map(line)}
+                    {steps.length > 1 && line(total)}
+                    {figures.some(Boolean) && line(allowed)}
                 </tbody>
             </table>
             {summary.choice && <p class="rest">{summary.choice}</p>}
@@ -77,30 +79,35 @@ function toneOf(standing: Standing): Tone {
     return standing === 'met' ? 'good' : standing === 'missed' ? 'bad' : 'plain';
 }
 
+/** A target for one type of failure has that verdict in its own row. */
+function typesOf({ types }: TargetRow) {
+    return types.length > 1 ? types : [];
+}
+
 export function Standings({ result: { summary } }: { readonly result: Result }) {
     const [now, then] = [summary.start.title, summary.total.title];
     const hasSteps = summary.steps.length > 0;
+    const line = (title: string, results: Results, of?: TargetRow) => (
+        <tr key={[of?.name, of?.target, title].join()} class={of && 'type'}>
+            <th scope="row">
+                <Unbroken text={title} />
+            </th>
+            <Cell label={now} text={results.before} tone={toneOf(results.beforeResult)} />
+            {hasSteps && (
+                <Cell label={then} text={results.after} tone={toneOf(results.afterResult)} />
+            )}
+        </tr>
+    );
     return (
         <section aria-label="Targets">
             <h2>Targets</h2>
             <table>
                 <Headings names={['Target', now, ...(hasSteps ? [then] : [])]} />
                 <tbody>
-                    {summary.targets.map((row, index) => (
-                        <tr key={index}>
-                            <th scope="row">
-                                {row.name}: <Unbroken text={row.target} />
-                            </th>
-                            <Cell label={now} text={row.before} tone={toneOf(row.beforeResult)} />
-                            {hasSteps && (
-                                <Cell
-                                    label={then}
-                                    text={row.after}
-                                    tone={toneOf(row.afterResult)}
-                                />
-                            )}
-                        </tr>
-                    ))}
+                    {summary.targets.flatMap((row) => [
+                        line(`${row.name}: ${row.target}`, row),
+                        ...typesOf(row).map((one) => line(one.label, one, row)),
+                    ])}
                 </tbody>
             </table>
             {summary.targetsLeftOut && <p class="rest">{summary.targetsLeftOut}</p>}

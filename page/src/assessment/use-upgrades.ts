@@ -5,7 +5,7 @@ import { useLast } from '../parts/use-last';
 import { errorsOf } from '../program/errors';
 import { useCommand } from '../program/use-command';
 import { loadForbidden, saveForbidden } from '../state/saved';
-import { type Design, DESIGN_FILE, fileOf, objectOf } from '../state/scenario';
+import { type Design, DESIGN_FILE, fileOf, objectOf, textOf } from '../state/scenario';
 import type { View } from '../view';
 import type { Question } from './job';
 import type { Upgrade } from './result';
@@ -41,8 +41,18 @@ export function useUpgrades({ program, scenario: { design } }: View) {
     return { upgrades: useLast(listed), forbidden, allow, question, error };
 }
 
-function withPrice(design: Design, id: string, text: string): Design {
-    return withMember(design, 'Costs', withMember(objectOf(design.Costs), id, text || undefined));
+/** The key of the budget among those of prices. */
+export const BUDGET = '';
+
+export function amountOf(design: Design, key: string): string {
+    const { Assessment, Costs } = design;
+    return textOf(key === BUDGET ? objectOf(Assessment).Budget : objectOf(Costs)[key]);
+}
+
+function withPrice(design: Design, key: string, text: string): Design {
+    const [object, member] = key === BUDGET ? ['Assessment', 'Budget'] : ['Costs', key];
+    const amounts = withMember(objectOf(design[object]), member, text || undefined);
+    return withMember(design, object, amounts);
 }
 
 /** A price that is not in the design: the program has yet to read it, or has refused it. */
@@ -51,7 +61,7 @@ interface Entered {
     readonly error?: string | undefined;
 }
 
-/** Prices are "Costs" of the design. Only those that the program takes get there. */
+/** Prices and the budget are in the design. Only those that the program takes get there. */
 export function usePrices(view: View) {
     const [entered, setEntered] = useState<Readonly<Record<string, Entered | undefined>>>({});
     const latest = useRef(view);

@@ -4,12 +4,15 @@ import { Choice, Problem } from '../design/fields';
 import { type Limit, Targets } from '../design/targets';
 import { useCluster } from '../failures/use-results';
 import { TextField } from '../parts/field';
-import { objectOf, textOf } from '../state/scenario';
 import type { View } from '../view';
 import type { Upgrade } from './result';
-import { usePrices } from './use-upgrades';
+import { amountOf, BUDGET, usePrices } from './use-upgrades';
 
-const LIMITS = { Availability: 'Availability', LongestOutage: 'Longest outage' };
+const LIMITS = {
+    Availability: 'Availability',
+    LongestOutage: 'Longest outage',
+    DataLoss: 'Data loss',
+};
 
 export function WantedTargets(view: View) {
     const { cluster } = useCluster(view.program, view.scenario.design);
@@ -36,47 +39,83 @@ interface Props extends View {
     readonly allow: (id: string, isAllowed: boolean) => void;
 }
 
+interface AmountProps {
+    readonly name: string;
+    readonly text: string;
+    readonly error: string | undefined;
+    readonly placeholder: string;
+    readonly onEnter: (text: string) => void;
+}
+
+function Amount({ name, text, error, placeholder, onEnter }: AmountProps) {
+    const problem = useId();
+    return (
+        <>
+            <span class="entry">
+                <TextField
+                    aria-label={name}
+                    aria-invalid={error !== undefined}
+                    aria-describedby={error && problem}
+                    placeholder={placeholder}
+                    value={text}
+                    onChange={({ value }) => {
+                        onEnter(value.trim());
+                    }}
+                />
+            </span>
+            <Problem id={problem} text={error} />
+        </>
+    );
+}
+
 export function Upgrades({ upgrades, forbidden, allow, ...view }: Props) {
     const { entered, enter } = usePrices(view);
-    const costs = objectOf(view.scenario.design.Costs);
-    const name = useId();
+    const { design } = view.scenario;
+    const amount = (key: string, name: string, placeholder: string) => {
+        const { text = amountOf(design, key), error } = entered[key] ?? {};
+        return <Amount {...{ name, text, error, placeholder }} onEnter={enter.bind(null, key)} />;
+    };
+    // A price that names the change itself goes before the one that it shares with others.
+    const keyOf = ({ id, priceKey }: Upgrade) => (amountOf(design, id) ? id : priceKey);
+    const priceOf = (upgrade: Upgrade) => {
+        const { id, title, price, purchases } = upgrade;
+        const key = keyOf(upgrade);
+        const sharing = upgrades.filter((one) => keyOf(one) === key);
+        if (sharing[0] !== upgrade) {
+            return <span class="entry">{price ?? '–'}</span>;
+        }
+        return key === id && sharing.length === 1
+            ? amount(key, `Price: ${title}`, price ?? (purchases ? '–' : 'setting'))
+            : amount(key, `Price per server: ${title}`, 'per server');
+    };
     return (
         <fieldset class="upgrades">
             <legend>Allowed changes and their prices</legend>
-            <p>Enter prices in one currency, such as EUR 6,000.</p>
-            {upgrades.map(({ id, title, purchases, price }, index) => {
-                const { text = textOf(costs[id]), error } = entered[id] ?? {};
-                const problem = `${name}-${index}`;
-                return (
-                    <div key={id} class="row">
-                        <label>
-                            <input
-                                type="checkbox"
-                                checked={!forbidden.includes(id)}
-                                onChange={({ currentTarget }) => {
-                                    allow(id, currentTarget.checked);
-                                }}
-                            />
-                            {title}
-                        </label>
-                        <span class="entry">
-                            {purchases > 0 && (
-                                <TextField
-                                    aria-label={`Price: ${title}`}
-                                    aria-invalid={error !== undefined}
-                                    aria-describedby={error && problem}
-                                    placeholder={price ?? '–'}
-                                    value={text}
-                                    onChange={({ value }) => {
-                                        enter(id, value.trim());
-                                    }}
-                                />
-                            )}
-                        </span>
-                        <Problem id={problem} text={error} />
-                    </div>
-                );
-            })}
+            <p>
+                Enter prices in one currency, such as EUR 6,000. With a budget, the result is the
+                best design for that money.
+            </p>
+            <div class="row budget">
+                <span>Budget</span>
+                {amount(BUDGET, 'Budget', 'no limit')}
+            </div>
+            {upgrades.map((upgrade) => (
+                <div key={upgrade.id} class="row">
+                    <label>
+                        <input
+                            type="checkbox"
+                            checked={!upgrade.excluded && !forbidden.includes(upgrade.id)}
+                            disabled={upgrade.excluded !== null}
+                            onChange={({ currentTarget }) => {
+                                allow(upgrade.id, currentTarget.checked);
+                            }}
+                        />
+                        {upgrade.title}
+                        {upgrade.excluded !== null && ` (${upgrade.excluded} by the design)`}
+                    </label>
+                    {priceOf(upgrade)}
+                </div>
+            ))}
         </fieldset>
     );
 }

@@ -43,7 +43,7 @@ export function Availability(view: View) {
                 <div class="columns">
                     <div>
                         <Figure service={screen.service} />
-                        <Target {...view} service={screen.service.id.replace(/^.*?\//, '')} />
+                        <Target {...view} id={screen.service.id} />
                         <Services screen={screen} />
                         <Limits limits={screen.limits} headings={['Result']} />
                     </div>

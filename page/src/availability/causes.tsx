@@ -9,11 +9,12 @@ interface Props {
 /** What the downtime comes from, and which value is worth measuring. */
 export function Causes({ screen, of }: Props) {
     const { causes = [], measureFirst } = screen;
+    const heading = `Downtime by cause${of ? `: ${of}` : ''}`;
     return (
-        <section class="causes" aria-label="Downtime by cause">
+        <section class="causes" aria-label={heading}>
             {causes.length > 0 && (
                 <>
-                    <h2>Downtime by cause{of && `: ${of}`}</h2>
+                    <h2>{heading}</h2>
                     <dl>
                         {causes.map(({ title, onceIn, downtime, part }) => (
                             <div key={title}>

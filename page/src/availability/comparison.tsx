@@ -1,20 +1,15 @@
 /** The current design against another one, under the same failures. */
 import { useMemo, useState } from 'preact/hooks';
-import { ignoreCancelled } from '../design/plan';
 import { ErrorNote } from '../parts/error-note';
 import { Unbroken } from '../parts/unbroken';
-import { type Design, fileOf } from '../state/scenario';
+import { Cancelled } from '../program/lane';
+import type { Design } from '../state/scenario';
 import type { View } from '../view';
 import { Limits } from './limits';
 import { Progress } from './progress';
 import { namesOf, rivalOf } from './rivals';
 import type { ComparisonScreen } from './screen';
-import { useEstimate } from './use-estimate';
-import { STEPS, withoutEvents } from './years';
-
-const OWN = 'own.json';
-const OTHER = 'other.json';
-const ARGS = ['compare', OWN, OTHER];
+import { useComparison } from './years';
 
 interface Named {
     readonly name: string;
@@ -23,10 +18,18 @@ interface Named {
 
 export function Comparison({ program, scenario, past }: View) {
     const [rival, setRival] = useState<Named>();
+    const [refusal, setRefusal] = useState<string>();
     const names = useMemo(() => namesOf(scenario, past), [scenario, past]);
     const choose = async (name: string) => {
         const found = await rivalOf(program, name, scenario, past);
         setRival(found && { name, plan: found });
+        setRefusal(undefined);
+    };
+    const refuse = (reason: unknown) => {
+        if (reason instanceof Error && !(reason instanceof Cancelled)) {
+            setRival(undefined);
+            setRefusal(reason.message);
+        }
     };
     return (
         <section class="comparison" aria-label="Comparison">
@@ -35,7 +38,7 @@ export function Comparison({ program, scenario, past }: View) {
                 <select
                     value={rival?.name ?? ''}
                     onChange={({ currentTarget: { value } }) => {
-                        choose(value).catch(ignoreCancelled);
+                        choose(value).catch(refuse);
                     }}
                 >
                     <option value="">Choose a design</option>
@@ -44,6 +47,7 @@ export function Comparison({ program, scenario, past }: View) {
                     ))}
                 </select>
             </label>
+            {refusal && <ErrorNote title="That design can't be made." text={refusal} />}
             {rival && <Pair program={program} scenario={scenario} rival={rival} />}
         </section>
     );
@@ -55,14 +59,7 @@ interface Props extends Pick<View, 'program' | 'scenario'> {
 
 function Pair({ program, scenario: { design }, rival }: Props) {
     const { name, plan } = rival;
-    const files = useMemo(
-        () => ({
-            [OWN]: fileOf(withoutEvents(design, 'this design')),
-            [OTHER]: fileOf(withoutEvents(plan, name)),
-        }),
-        [design, name, plan],
-    );
-    const estimate = useEstimate<ComparisonScreen>(program, 'compare', ARGS, files, STEPS);
+    const estimate = useComparison(program, design, plan, name);
     const { screen, error, isRunning } = estimate;
     if (error !== undefined) {
         return <ErrorNote title="These designs can't be compared." text={error} />;

@@ -1,15 +1,44 @@
 /** Designs that the current one can be compared with. */
-import { GUIDE, TEMPLATES } from '../design/options';
-import { edited } from '../design/plan';
+import { GUIDE, type Options, optionsOf, TEMPLATES } from '../design/options';
+import { edited, make } from '../design/plan';
 import type { Program } from '../program/program';
 import { appliedTo } from '../state/changes';
-import { libraryDesign } from '../state/library';
 import { type Design, FIRST, isEqual, type Scenario } from '../state/scenario';
 
-const SINGLE_SERVERS: Readonly<Record<string, string>> = {
-    'One server, no cluster': 'designs/xprotect-standalone.json',
-    'One virtual server with HA': 'designs/virtual-server.json',
+const SINGLE_SERVERS: Readonly<Record<string, Options>> = {
+    'One server, no cluster': {},
+    'One virtual server with HA': { hosts: '2', 'hypervisor-ha': 'vsphere' },
 };
+
+/** Another design for the same cameras has the user's recording servers. */
+const RECORDING = [
+    'recording-servers',
+    'failover-recording-servers',
+    'standby-pool',
+    'camera-network',
+];
+/** A single server also has what else surrounds the cluster. */
+const SURROUNDINGS = ['template', 'windows', 'mobile-server', 'switches', 'monitoring'];
+
+function keptOf(design: Design, names: readonly string[]): Options {
+    const all = design.XProtect ? Object.entries(optionsOf(design)) : [];
+    return Object.fromEntries(all.filter(([name]) => names.includes(name)));
+}
+
+/** It can't span sites: the recording servers are then in one place. */
+async function singleServer(program: Program, design: Design, options: Options): Promise<Design> {
+    const { places = 'none' } = optionsOf(design);
+    const made = await make(program, {
+        ...keptOf(design, [...RECORDING, ...SURROUNDINGS]),
+        ...options,
+        nodes: 'SERVER',
+        places: places === 'Site' ? 'none' : places,
+    });
+    if ('error' in made) {
+        throw new Error(made.error);
+    }
+    return made.design;
+}
 
 /** Earlier states of the design, by name. */
 function ownRivals(scenario: Scenario, past: readonly Scenario[]): Record<string, Design> {
@@ -32,12 +61,13 @@ export async function rivalOf(
     scenario: Scenario,
     past: readonly Scenario[],
 ): Promise<Design | undefined> {
-    const path = SINGLE_SERVERS[name];
-    if (path) {
-        return libraryDesign(path);
+    const single = SINGLE_SERVERS[name];
+    if (single) {
+        return singleServer(program, scenario.design, single);
     }
     const template = TEMPLATES[name];
+    const kept = keptOf(scenario.design, RECORDING);
     return template
-        ? edited(program, FIRST.design, { ...GUIDE, ...template })
+        ? edited(program, FIRST.design, { ...GUIDE, ...template, ...kept })
         : ownRivals(scenario, past)[name];
 }

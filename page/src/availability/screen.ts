@@ -88,6 +88,8 @@ export interface ComparisonScreen extends Screen {
     readonly name?: string;
     readonly unit?: string;
     readonly table?: readonly PairRow[];
+    /** The targets as they were given, the one that the verdict is about first. */
+    readonly subjects?: readonly PairRow[];
     readonly notCompared?: string | null;
     readonly targets?: Limits;
     readonly causes?: readonly PairCause[];

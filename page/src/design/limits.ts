@@ -1,9 +1,12 @@
-/** "Targets" of a design: for each service a longest outage, or an object with several limits. */
+/** "Targets" of a design: for each service one limit as a text, or an object with several. */
 import { type Design, type Json, type JsonObject, objectOf } from '../state/scenario';
 
 export function limitsOf(design: Design, service: string): JsonObject {
     const target = objectOf(design.Targets)[service];
-    return typeof target === 'string' ? { LongestOutage: target } : objectOf(target);
+    if (typeof target === 'string') {
+        return target.trim().endsWith('%') ? { Availability: target } : { LongestOutage: target };
+    }
+    return objectOf(target);
 }
 
 /** Without a value, or with an empty object, the member is removed. */

@@ -4,6 +4,7 @@ import { type Cluster, clusterOf } from '../program/cluster';
 import { Cancelled } from '../program/lane';
 import type { Files } from '../program/messages';
 import type { Program } from '../program/program';
+import { withoutPlacement } from '../state/placement';
 import { type Design, FIRST, fileOf, isEqual, type Scenario } from '../state/scenario';
 import { edit } from './edits/edit';
 import { namesOf, renamed, renamings } from './edits/nodes';
@@ -67,7 +68,7 @@ export async function adopt(
     scenario: Scenario,
     design: Design,
 ): Promise<Answer> {
-    const next = { ...scenario, design };
+    const next = { ...withoutPlacement(scenario), design };
     if ('cluster' in (await read(program, 'scenario.json', { 'scenario.json': fileOf(next) }))) {
         return { scenario: next };
     }

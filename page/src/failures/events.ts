@@ -1,6 +1,7 @@
 /** Failures, repairs and planned work on the timeline: the actions of the scenario. */
 import type { Cluster, Component, Fault, Step } from '../program/cluster';
 import type { Result } from '../program/result';
+import { withoutPlacement } from '../state/placement';
 import { type Action, isEqual, type Json, type JsonObject, type Scenario } from '../state/scenario';
 import { duration, seconds } from './duration';
 
@@ -174,7 +175,7 @@ function withEvents(scenario: Scenario, all: readonly Timed[], cluster: Cluster)
     const shift = times.length ? START - Math.min(...times) : 0;
     const last = Math.max(START, ...times.map((time) => time + shift));
     // What the file said and expected of the old events isn't true of the new ones.
-    const { description, expect, ...rest } = scenario;
+    const { description, expect, ...rest } = all.length ? scenario : withoutPlacement(scenario);
     return {
         ...rest,
         title: titleOf(all, cluster),

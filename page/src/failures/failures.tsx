@@ -12,7 +12,7 @@ import { Examples } from './examples';
 import './failures.css';
 import { FaultMenu } from './fault-menu';
 import { Headline } from './headline';
-import { ReplicationNotice } from './replication-notice';
+import { ReplayNotice } from './replay-notice';
 import { Results, rowsOf } from './results';
 import { movedAt, outagesOf, statusesAt } from './statuses';
 import { Notices, Story } from './story';
@@ -94,7 +94,7 @@ function Broken({ program, scenario, change, cluster, shown }: Props) {
             <Headline summary={result?.summary} isPicking={isPicking} />
             {!scenario.actions.length && <Examples change={change} />}
             {result && <Notices summary={result.summary} />}
-            {shown && <ReplicationNotice scenario={shown.scenario} />}
+            {shown && <ReplayNotice scenario={shown.scenario} />}
             {unrepaired && (
                 <Unrepaired
                     event={unrepaired}

@@ -10,6 +10,13 @@ interface Props {
     readonly showsAll: boolean;
 }
 
+/** Beside a target stands what it is about: the longest outage, not the sum of all. */
+function figuresOf({ target, thisRun, range, longest, longestRange }: Row) {
+    return target === null || longest === thisRun
+        ? { figure: thisRun, typical: target === null ? range : (longestRange ?? range) }
+        : { figure: `${longest} (total: ${thisRun})`, typical: longestRange };
+}
+
 /** Each service with its target and outage. */
 export function Services({ result, rows, isComplete, showsAll }: Props) {
     // The column is there before its values, so that nothing moves.
@@ -41,11 +48,11 @@ export function Services({ result, rows, isComplete, showsAll }: Props) {
                             <th scope="row">{row.name}</th>
                             {hasTarget && <td>{row.target ?? '–'}</td>}
                             <td class="now">
-                                <Unbroken text={row.thisRun} />
+                                <Unbroken text={figuresOf(row).figure} />
                             </td>
                             {hasRange && (
                                 <td class="range">
-                                    <Unbroken text={row.range ?? unknown} />
+                                    <Unbroken text={figuresOf(row).typical ?? unknown} />
                                 </td>
                             )}
                             {hasTarget && (

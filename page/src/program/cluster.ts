@@ -60,6 +60,8 @@ export interface Service {
     readonly id: string;
     readonly name: string;
     readonly users: string;
+    /** It can have a target for data loss. */
+    readonly storesData: boolean;
 }
 
 export interface Cluster {

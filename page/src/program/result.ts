@@ -27,6 +27,9 @@ export interface Row {
     readonly target: string | null;
     readonly thisRun: string;
     readonly range: string | null;
+    /** The same of the longest single outage, which is what a target limits. */
+    readonly longest: string;
+    readonly longestRange: string | null;
     readonly result: string | null;
     readonly tone: Tone;
 }

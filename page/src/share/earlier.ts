@@ -3,9 +3,33 @@ import { withPlaces } from '../design/edits/places';
 import { put } from '../design/edits/values';
 import { type Design, listOf, objectOf, textOf } from '../state/scenario';
 
+const AS_A_CRASH: Readonly<Record<string, string>> = {
+    HangComponent: 'KillComponent',
+    RepairComponent: 'Start-Service',
+};
+
+/** Up to version 1.1, clients shared the subnet of the witness, and a hang was a crash. */
+export function asOfVersion11(design: Design): Design {
+    const text = JSON.stringify(design, (key, value: unknown) => {
+        if (Array.isArray(value) && (key === 'Networks' || key === 'RoutedTo')) {
+            return (value as (string | { Name?: string })[]).filter(
+                (one) => (typeof one === 'string' ? one : one.Name) !== 'Public D',
+            );
+        }
+        if (typeof value !== 'string') {
+            return value;
+        }
+        if (key === 'do') {
+            return AS_A_CRASH[value] ?? value;
+        }
+        return value === 'Public D' ? 'Public C' : value.replace(/^192\.168\.80\./, '192.168.70.');
+    });
+    return JSON.parse(text) as Design;
+}
+
 /** Two sites were only two subnets, and all other computers were in the first one. */
 export function withSubnetsOnly(design: Design): Design {
-    const bare = withPlaces(design, undefined);
+    const bare = withPlaces(asOfVersion11(design), undefined);
     const computers = listOf(bare.Computers).map((one) => ({
         ...one,
         Network: 'Public A',

@@ -9,7 +9,7 @@ import type { Program } from '../program/program';
 import { withChangesMade } from '../state/changes';
 import { FIRST, type Json, type Scenario, fileOf } from '../state/scenario';
 import { apply, type Difference, difference } from './difference';
-import { withSubnetsOnly } from './earlier';
+import { asOfVersion11, withSubnetsOnly } from './earlier';
 import { pack, unpack } from './packed';
 
 /** Chat programs cut longer texts. */
@@ -42,6 +42,11 @@ async function templateOf(program: Program, options: Options, base: Base) {
     const ofInit = hasSubnetsOnly ? withSubnetsOnly(made.design) : made.design;
     const design = base === EDITED ? await edited(program, FIRST.design, options) : ofInit;
     return { ...FIRST, design } as unknown as Json;
+}
+
+function earlierOf(template: Json): Json {
+    const scenario = template as unknown as Scenario;
+    return { ...scenario, design: asOfVersion11(scenario.design) } as unknown as Json;
 }
 
 async function encodeOn(program: Program, scenario: Scenario, base: Base): Promise<string> {
@@ -107,8 +112,11 @@ export async function openShared(
     }
     const [changed, sum, change, base] = content;
     const options = apply(GUIDE, changed) as Options;
-    const template = await templateOf(program, options, base);
-    if (template === undefined || checksum(template) !== sum) {
+    const present = await templateOf(program, options, base);
+    const template = [present, present && earlierOf(present)].find(
+        (one) => one !== undefined && checksum(one) === sum,
+    );
+    if (template === undefined) {
         return { error: OTHER_VERSION };
     }
     const shared = apply(template, change) as unknown as Scenario;

@@ -2,6 +2,7 @@
  * Changes of a scenario or its design, as `--set` takes them. The page makes them in place, so that
  * the diagram, the form and all results are about the same design.
  */
+import { placementOf } from './placement';
 import { replicationOf } from './replication';
 import { isList, isObject, type Json, type JsonObject, type Scenario } from './scenario';
 
@@ -81,6 +82,12 @@ function valueOf(text: string): Json {
     }
 }
 
+/** Of PATH=VALUE. */
+export function changeOf(text: string): readonly [path: string, value: Json] {
+    const [, path = '', value = ''] = /^((?:[^=[]|\[[^\]]*\])*)=(.*)$/s.exec(text) ?? [];
+    return [path, valueOf(value)];
+}
+
 /** A recommendation that was applied. */
 export interface Applied {
     readonly title: string;
@@ -107,10 +114,7 @@ function applied(before: Scenario, title: string, make: (kept: Scenario) => Scen
 /** Each change is PATH=VALUE. Throws if a path names nothing. */
 export function applyChanges(before: Scenario, title: string, texts: readonly string[]): Scenario {
     return applied(before, title, (kept) =>
-        texts.reduce<Scenario>((scenario, text) => {
-            const [, path = '', value = ''] = /^((?:[^=[]|\[[^\]]*\])*)=(.*)$/s.exec(text) ?? [];
-            return withChange(scenario, path, valueOf(value));
-        }, kept),
+        texts.reduce<Scenario>((scenario, text) => withChange(scenario, ...changeOf(text)), kept),
     );
 }
 
@@ -119,10 +123,13 @@ export function applyDesign(before: Scenario, title: string, design: JsonObject)
     return applied(before, title, (kept) => ({ ...kept, design }));
 }
 
-/** The same scenario with its "changes" made. If one can't be made, the program will say why. */
+/**
+ * The same scenario with its "changes" made, unless they only place roles. If one can't be made,
+ * the program will say why.
+ */
 export function withChangesMade(scenario: Scenario): Scenario {
     const { changes, ...rest } = scenario;
-    if (!changes) {
+    if (!changes || placementOf(scenario).length) {
         return scenario;
     }
     try {

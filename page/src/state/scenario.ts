@@ -51,7 +51,7 @@ export interface Action {
 export interface Scenario {
     readonly title: string;
     readonly design: Design;
-    /** Only in files and in what earlier versions saved: see `withChangesMade`. */
+    /** Where the roles start; others only in files and old states: see `withChangesMade`. */
     readonly changes?: JsonObject;
     readonly description?: string;
     readonly expect?: Json;

@@ -3,6 +3,7 @@ import { type Answer, read } from '../design/plan';
 import { duration } from '../failures/duration';
 import { actionOf } from '../failures/events';
 import type { Program } from '../program/program';
+import { changeOf } from '../state/changes';
 import { withReplication } from '../state/replication';
 import { type Design, DESIGN_FILE, fileOf } from '../state/scenario';
 import type { Finding } from './result';
@@ -22,5 +23,7 @@ export async function replayOf(program: Program, design: Design, row: Finding): 
         at,
     }));
     const scenario = { title: row.title, design, until: duration(row.until_us / 1e6), actions };
-    return { scenario: withReplication(scenario, row.replication) };
+    const sets = row.placement?.sets.map(changeOf);
+    const changes = sets && { changes: Object.fromEntries(sets) };
+    return { scenario: withReplication({ ...scenario, ...changes }, row.replication) };
 }

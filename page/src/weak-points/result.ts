@@ -3,6 +3,19 @@ import type { Recommendation } from '../program/result';
 
 export type Kind = 'single' | 'pair' | 'latent';
 
+/** What a row does to a service, or to all servers that provide it. */
+export interface Effect {
+    readonly id: string;
+    readonly name: string;
+    /** "Recording on 11 of 24 servers: until repair" */
+    readonly text: string;
+    /** On the first screen. */
+    readonly named: boolean;
+    readonly missed: boolean;
+    readonly downtimePerYear_us: number | null;
+    readonly downtimePerYear: string | null;
+}
+
 /** A row of a list. */
 export interface Finding {
     readonly number: number;
@@ -12,6 +25,8 @@ export interface Finding {
     /** A target. */
     readonly missed: boolean;
     readonly downtimePerYear_us: number | null;
+    readonly subjects: readonly Effect[];
+    readonly outages: readonly { readonly service: string }[];
     readonly text: {
         /** The title, and how many similar failures the row has. */
         readonly label: string;
@@ -39,6 +54,8 @@ export interface Finding {
     readonly steps: readonly { readonly failure: string; readonly at_us: number }[];
     readonly until_us: number;
     readonly replication: number;
+    /** Where the roles start, unless as designed. */
+    readonly placement: { readonly sets: readonly string[] } | null;
 }
 
 export interface List {
@@ -47,6 +64,20 @@ export interface List {
     readonly meaning: string;
     /** Of an empty list: "none", "not simulated". */
     readonly extent: string;
+    /** The numbers of the rows on the first screen. */
+    readonly shown: readonly number[];
+}
+
+/** On a target after one type of failure. */
+export interface Verdict {
+    readonly name: string;
+    readonly label: string;
+    readonly verdict: Summary['verdict'];
+    readonly text: string;
+    /** How often it is missed. */
+    readonly frequency: string | null;
+    /** The number of the row with the worst failure. */
+    readonly finding: number | null;
 }
 
 export interface Summary {
@@ -57,14 +88,27 @@ export interface Summary {
     readonly verdict: 'no targets' | 'met' | 'missed';
     readonly targets: string;
     readonly lists: readonly List[];
+    /** A `flaw` is peculiar to the design, and free to correct. */
+    readonly changes: readonly (Recommendation & { readonly flaw: boolean })[];
+    /** What is assumed about their place. */
+    readonly operators: string | null;
     readonly basis: string;
     readonly leftOut: string | null;
+}
+
+interface Service {
+    readonly id: string;
+    readonly name: string;
+    /** The same for all recording servers. */
+    readonly subject: string;
 }
 
 export interface Result {
     readonly title: string | null;
     readonly summary: Summary;
     readonly findings: readonly Finding[];
+    readonly verdicts: readonly Verdict[];
+    readonly services: readonly Service[];
     /** All that were simulated alone. */
     readonly failures: readonly unknown[];
 }

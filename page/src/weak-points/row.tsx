@@ -1,6 +1,6 @@
 import { Unbroken } from '../parts/unbroken';
 import type { Recommendation } from '../program/result';
-import type { Finding } from './result';
+import type { Effect, Finding } from './result';
 
 export interface Actions {
     /** Both are undefined while the rows are those of an earlier design. */
@@ -10,6 +10,7 @@ export interface Actions {
 
 interface Props extends Actions {
     readonly finding: Finding;
+    readonly subject: string;
     /** The largest downtime per year of all rows. */
     readonly most_us: number;
     /** It is only printed. */
@@ -21,19 +22,47 @@ export function showId({ number }: Finding): string {
     return `show-${number}`;
 }
 
+type Line = Pick<Effect, 'text' | 'missed' | 'downtimePerYear' | 'downtimePerYear_us'>;
+
+/** A line for each subject that the command names, or for the one that is wanted. */
+export function linesOf(finding: Finding, subject: string): readonly Line[] {
+    const { subjects, missed, text, downtimePerYear_us } = finding;
+    const lines = subjects.filter(({ id, named }) => (subject ? id === subject : named));
+    const { brief, downtimePerYear } = text;
+    return lines.length ? lines : [{ text: brief, missed, downtimePerYear, downtimePerYear_us }];
+}
+
+function Outage({ line, most_us }: { readonly line: Line; readonly most_us: number }) {
+    const part = (line.downtimePerYear_us ?? 0) / most_us;
+    return (
+        <>
+            <p class={line.missed ? 'outage bad' : 'outage'}>
+                <Unbroken text={line.text} />
+            </p>
+            {line.downtimePerYear !== null && (
+                <p class="yearly">
+                    <span aria-hidden="true">
+                        <i style={{ width: `${100 * part}%` }} />
+                    </span>
+                    <Unbroken text={`${line.downtimePerYear} per year`} />
+                </p>
+            )}
+        </>
+    );
+}
+
 /** A weak point: what fails, what that does and why, and what to change. */
-export function Row({ finding, most_us, isFolded, show, apply }: Props) {
-    const { number, title, reason, missed, text, downtimePerYear_us } = finding;
-    const { downtimePerYear, frequency } = text;
-    const part = (downtimePerYear_us ?? 0) / most_us;
+export function Row({ finding, subject, most_us, isFolded, show, apply }: Props) {
+    const { number, title, reason, text } = finding;
     return (
         <li class={isFolded ? 'folded' : undefined}>
             <span class="number">{number}</span>
             <div>
                 <h3>{text.label}</h3>
-                <p class={missed ? 'outage bad' : 'outage'}>
-                    <Unbroken text={text.brief} />
-                </p>
+                {text.frequency !== null && <p class="often">{text.frequency}</p>}
+                {linesOf(finding, subject).map((line) => (
+                    <Outage key={line.text} {...{ line, most_us }} />
+                ))}
             </div>
             <button
                 type="button"
@@ -49,14 +78,6 @@ export function Row({ finding, most_us, isFolded, show, apply }: Props) {
                 <p>
                     <Unbroken text={reason} />
                 </p>
-                {downtimePerYear !== null && (
-                    <p class="yearly">
-                        <span aria-hidden="true">
-                            <i style={{ width: `${100 * part}%` }} />
-                        </span>
-                        <Unbroken text={`${downtimePerYear} per year, ${frequency ?? ''}`} />
-                    </p>
-                )}
                 {text.recommendation !== null && (
                     <p>
                         <b>Recommendation:</b> {text.recommendation}

@@ -7,19 +7,24 @@ import { Unbroken } from '../parts/unbroken';
 import type { Recommendation } from '../program/result';
 import { applyChanges } from '../state/changes';
 import type { View } from '../view';
+import { Filter, findingsOf } from './filter';
 import { List } from './list';
 import { Progress } from './progress';
 import { replayOf } from './replay';
 import type { Finding, Summary } from './result';
-import { showId } from './row';
+import { type Actions, showId } from './row';
 import type { Search } from './search';
 import { useSearch } from './use-search';
+import { Verdicts } from './verdicts';
 import './weak-points.css';
 
 /** The last search that had a result. It is shown, and marked, until a changed design has one. */
 let lastShown: Search | undefined;
 /** The row that was replayed last: the user comes back to it. */
 let visit: { readonly search: Search; readonly finding: Finding } | undefined;
+
+/** The filter outlasts a visit to another tab. */
+let lastSubject = '';
 
 export function WeakPoints(view: View) {
     const { program, scenario } = view;
@@ -38,6 +43,9 @@ export function WeakPoints(view: View) {
     lastShown = search.result ? search : lastShown;
     const result = lastShown?.result;
     const isStale = result !== undefined && lastShown !== search;
+    const [wanted, setWanted] = useState(lastSubject);
+    const subject = result?.services.some((one) => one.subject === wanted) ? wanted : '';
+    const { show, apply } = isStale ? { show: undefined, apply: undefined } : actions;
     const waiting = search.isRunning ? 'Looking for weak points …' : 'No result.';
     return (
         <div class={isStale ? 'weak-points stale' : 'weak-points'} aria-busy={search.isRunning}>
@@ -59,18 +67,29 @@ export function WeakPoints(view: View) {
             )}
             <Applied {...view} />
             {result && <Verdict summary={result.summary} />}
+            {result && <Changes summary={result.summary} apply={apply} />}
+            {result && <Verdicts verdicts={result.verdicts} />}
+            {result && (
+                <Filter
+                    {...{ result, subject }}
+                    onChange={(one) => {
+                        setWanted((lastSubject = one));
+                    }}
+                />
+            )}
             <div class="lists">
                 {result?.summary.lists.map((heading) => (
                     <List
                         key={heading.kind}
                         heading={heading}
-                        all={result.findings}
+                        all={findingsOf(result, subject)}
                         visited={visited?.number}
                         isWaiting={search.isRunning && !isStale && heading.kind !== 'single'}
-                        {...(isStale ? { show: undefined, apply: undefined } : actions)}
+                        {...{ subject, show, apply }}
                     />
                 ))}
             </div>
+            {result?.summary.operators && <p class="rest">{result.summary.operators}</p>}
             {result?.summary.leftOut && <p class="rest">{result.summary.leftOut}</p>}
         </div>
     );
@@ -99,6 +118,37 @@ function useActions({ program, scenario, change }: View, search: Search) {
         }
     };
     return { actions: { show, apply }, refusal: refusal?.of === search ? refusal.text : undefined };
+}
+
+/** What the first screen of the command recommends: the correction of flaws comes first. */
+function Changes({ summary, apply }: Pick<Actions, 'apply'> & { readonly summary: Summary }) {
+    return summary.changes.length ? (
+        <section class="advice" aria-label="Recommendations">
+            <ul>
+                {summary.changes.map((one) => (
+                    <li key={one.title}>
+                        <div>
+                            <b>{one.title}</b>
+                            <span>
+                                <Unbroken text={one.effect} />
+                            </span>
+                        </div>
+                        {one.changes.length > 0 && (
+                            <button
+                                type="button"
+                                class="button"
+                                aria-label={`Apply: ${one.title}`}
+                                disabled={!apply}
+                                onClick={() => apply?.(one)}
+                            >
+                                Apply
+                            </button>
+                        )}
+                    </li>
+                ))}
+            </ul>
+        </section>
+    ) : null;
 }
 
 function Verdict({ summary: { alwaysOut, verdict, targets } }: { readonly summary: Summary }) {

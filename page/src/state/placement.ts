@@ -1,0 +1,27 @@
+/**
+ * The replay of a weak point can start with the roles where a failover has left them. That is no
+ * change of the design, so it stays in the scenario's "changes".
+ */
+import { type Scenario, textOf } from './scenario';
+
+const OWNER = /^Groups\[(.*)\]\.OwnerNode$/;
+
+export interface Owner {
+    readonly role: string;
+    readonly node: string;
+}
+
+/** Empty if the scenario has no changes, or also others. */
+export function placementOf({ changes = {} }: Scenario): readonly Owner[] {
+    const all = Object.entries(changes);
+    const owners = all.flatMap(([path, node]) => {
+        const role = OWNER.exec(path)?.[1];
+        return role === undefined ? [] : [{ role, node: textOf(node) }];
+    });
+    return owners.length === all.length ? owners : [];
+}
+
+export function withoutPlacement(scenario: Scenario): Scenario {
+    const { changes, ...rest } = scenario;
+    return placementOf(scenario).length ? rest : scenario;
+}
