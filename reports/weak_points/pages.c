@@ -50,6 +50,10 @@ static void add_summary(const struct cs_weak_layout *layout)
         cs_doc_section(layout->document, "summary", CS_T_WEAK_SUMMARY);
         cs_doc_set_more(layout->document, cs_doc_fixed(layout->document, CS_T_WEAK_SUMMARY_IS));
         cs_weak_add_first_rows(layout);
+        if (summary->points->findings->defeats_domains) {
+            cs_doc_text(layout->document, CS_INK_FAINT,
+                        cs_doc_fixed(layout->document, CS_T_WEAK_DOMAINS_FIRST));
+        }
         cs_doc_text(layout->document, CS_INK_FAINT,
                     cs_doc_fixed(layout->document, CS_T_WEAK_KINDS_ARE));
     }

@@ -313,7 +313,7 @@ static const struct cs_advice *best_advice(const struct cs_advice_list *list)
         return NULL;
     }
     for (size_t i = 0; i < list->count; i++) {
-        if (list->list[i].corrects_flaw && list->list[i].purchases == 0) {
+        if (list->list[i].corrects_flaw) {
             return &list->list[i];
         }
     }
@@ -348,7 +348,7 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
                               .until = option_time(arena, finding->until),
                               .advice = best_advice(finding->advice)};
     row.ending = words->language->texts[endings[finding->recovery]];
-    row.is_flaw = row.advice != NULL && row.advice->corrects_flaw && row.advice->purchases == 0;
+    row.is_flaw = row.advice != NULL && row.advice->corrects_flaw;
     cs_weak_add_effects(words, &row);
     add_services(words, &row);
     if (finding->kind == CS_WEAK_LATENT && row.advice != NULL) {

@@ -273,9 +273,8 @@ static size_t most_changes(const struct cs_weak_summary *summary)
     return summary->n_flaws < CS_WEAK_MOST_CHANGES ? CS_WEAK_MOST_CHANGES : summary->n_flaws + 1;
 }
 
-/* Whether the row's remedy must be bought, and saves less than a hundredth of what the largest row
- * costs. */
-static bool is_not_worth_it(const struct cs_weak_summary *summary, const struct cs_weak_row *row)
+/* Whether the row costs less than a hundredth of what the largest does. */
+static bool is_negligible(const struct cs_weak_summary *summary, const struct cs_weak_row *row)
 {
     const double least_share = 0.01;
     const struct cs_weak_finding *finding = row->finding;
@@ -284,14 +283,13 @@ static bool is_not_worth_it(const struct cs_weak_summary *summary, const struct 
         double downtime = summary->points->findings[i].downtime_per_year;
         largest = downtime > largest ? downtime : largest;
     }
-    return row->advice->purchases > 0 && row->downtime != NULL && !finding->missed &&
-           !finding->defeats_domains && finding->downtime_per_year < least_share * largest;
+    return row->downtime != NULL && !finding->missed && !finding->defeats_domains &&
+           finding->downtime_per_year < least_share * largest;
 }
 
 static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row *row)
 {
-    if (row->advice == NULL || summary->n_changes == most_changes(summary) ||
-        is_not_worth_it(summary, row)) {
+    if (row->advice == NULL || summary->n_changes == most_changes(summary)) {
         return;
     }
     for (size_t i = 0; i < summary->n_changes; i++) {
@@ -314,34 +312,52 @@ static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row
                            ? row->advice->title
                            : CS_WEAK_SAY(words, CS_T_WEAK_PRICED, {"title", row->advice->title},
                                          {"price", row->advice->price});
+    enum cs_fixed_text flaw = row->advice->purchases == 0 ? CS_T_WEAK_FREE_FOR : CS_T_WEAK_FLAW_FOR;
     summary->changes[summary->n_changes++] = (struct cs_weak_change){
         row->advice, row, what, list,
-        CS_WEAK_SAY(words, row->is_flaw ? CS_T_WEAK_FLAW_FOR : CS_T_WEAK_CHANGE_FOR,
-                    {"numbers", list}, {"title", what})};
+        CS_WEAK_SAY(words, row->is_flaw ? flaw : CS_T_WEAK_CHANGE_FOR, {"numbers", list},
+                    {"title", what})};
 }
 
-/* Single failures are far more frequent than pairs, so they get all places but the last. */
+/* The rows of the summary, each list in turn. Nothing is bought for a negligible one. */
+static void add_changes_in_turn(struct cs_weak_summary *summary, bool also_negligible)
+{
+    for (size_t place = 0; place < PAGE_LINES; place++) {
+        for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
+            const struct cs_weak_list *list = &summary->lists[kind];
+            const struct cs_weak_row *row = place < list->n_shown ? list->shown[place] : NULL;
+            if (row != NULL && row->advice != NULL &&
+                (!is_negligible(summary, row) ||
+                 (also_negligible && row->advice->purchases == 0))) {
+                add_change(summary, row);
+            }
+        }
+    }
+}
+
+/* Flaws come first. Single failures are far more frequent than pairs, so they get all other places
+ * but the last. */
 static void select_changes(struct cs_weak_summary *summary)
 {
     const struct cs_weak_list *singles = &summary->lists[CS_WEAK_SINGLE];
-    bool were_tried = false;
     for (size_t i = 0; i < summary->n_flaws; i++) {
         add_change(summary, summary->changes[i].row);
     }
     size_t most = most_changes(summary) - (summary->n_flaws == 0);
     for (size_t i = 0; i < singles->n_shown && summary->n_changes < most; i++) {
-        add_change(summary, singles->shown[i]);
-    }
-    for (size_t place = 0; place < PAGE_LINES; place++) {
-        for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
-            const struct cs_weak_list *list = &summary->lists[kind];
-            if (place < list->n_shown) {
-                were_tried = were_tried || list->shown[place]->finding->advice != NULL;
-                add_change(summary, list->shown[place]);
-            }
+        if (!is_negligible(summary, singles->shown[i])) {
+            add_change(summary, singles->shown[i]);
         }
     }
-    if (were_tried && summary->n_changes == 0) {
+    add_changes_in_turn(summary, false);
+    add_changes_in_turn(summary, true);
+    bool were_tried = false, any_helps = false;
+    for (size_t i = 0; i < summary->points->n_findings; i++) {
+        const struct cs_weak_row *row = &summary->rows[i];
+        were_tried = were_tried || (row->is_shown && row->finding->advice != NULL);
+        any_helps = any_helps || (row->is_shown && row->advice != NULL);
+    }
+    if (were_tried && !any_helps) {
         summary->no_changes = fixed(summary, CS_T_WEAK_NO_CHANGES);
     }
 }

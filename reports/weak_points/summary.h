@@ -55,7 +55,7 @@ struct cs_weak_row {
     const char *replay;         /* the whole command */
     const struct cs_advice *advice; /* the best recommendation; NULL: none */
     const struct cs_advice *alert;  /* of a latent failure, unless it is `advice`; else NULL */
-    bool is_flaw;                   /* `advice` is free, and undoes a peculiarity of the design */
+    bool is_flaw;                   /* `advice` undoes a peculiarity of the design */
     bool is_shown;                  /* in the summary */
 };
 

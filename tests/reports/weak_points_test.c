@@ -253,6 +253,25 @@ Test(weak_report, two_changes_are_for_single_failures_and_one_is_for_the_worst_p
     has(file("a.md"), "It costs money. It makes 2 of 40 single failures worse.");
 }
 
+Test(weak_report, a_flaw_comes_first_and_nothing_is_bought_for_a_negligible_row)
+{
+    struct cs_advice own[] = {ideas[1], ideas[1]};
+    const struct cs_advice_list lists[] = {{&own[0], 1}, {&own[1], 1}};
+    own[0].title = "Undo it";
+    own[0].corrects_flaw = true;
+    own[1].title = "Buy a node";
+    own[1].price = "EUR 9";
+    own[1].purchases = 1;
+    findings[5].advice = &lists[0];
+    findings[SINGLES].advice = &lists[1];
+    has(screen(), "Free to correct, for no. 6: Undo it.");
+    has(screen(), "for no. 7: Buy a node, for EUR 9.");
+    has(file("a.json"), "\"shown\":[6,1,2,3");
+    findings[SINGLES].per_year = 0.001;
+    findings[SINGLES].downtime_per_year = (double)CS_SECOND;
+    lacks(screen(), "Buy a node");
+}
+
 Test(weak_report, a_replay_is_exact_and_reports_name_no_folder)
 {
     findings[1].replication = 17;
