@@ -61,7 +61,7 @@ static void describe(const struct misses *misses, struct miss *miss, int side)
     const struct cs_weak_outage *outage = find_outage(failure, miss->outage->service->id);
     miss->missed[side] = outage != NULL && outage->missed;
     miss->texts[side] = outage == NULL ? cs_doc_fixed(document, CS_T_ASSESS_NO_OUTAGE)
-                                       : cs_weak_longest(&misses->words, failure, outage);
+                                       : cs_weak_worst(&misses->words, outage);
 }
 
 static bool is_alike(const struct miss *a, const struct miss *b)

@@ -178,7 +178,6 @@ void cs_weak_add_effects(const struct cs_weak_words *words, struct cs_weak_row *
 /* One of a failure's worst outages: "3 min", "until repair". */
 const char *cs_weak_worst(const struct cs_weak_words *words, const struct cs_weak_outage *outage);
 
-#define cs_weak_longest(words, failure, outage) ((void)(failure), cs_weak_worst(words, outage))
 
 /* The service, or so many servers of its subject: "Recording on 11 of 24 servers". */
 const char *cs_weak_affected(const struct cs_weak_words *words,
