@@ -159,11 +159,7 @@ static void add_table(const struct cs_assessment_layout *layout)
             left_out += miss->count;
             continue;
         }
-        cs_tell_cell(document,
-                     cs_weak_label(&misses.words,
-                                   cs_say_failure(layout->summary->designs[CS_BEFORE]->points,
-                                                  miss->failure->title),
-                                   miss->count));
+        cs_tell_cell(document, cs_weak_label(&misses.words, miss->failure->title, miss->count));
         cs_tell_cell(document, cs_service_label(document, miss->outage->service->id));
         cs_tell_cell(document, cs_weak_span(&misses.words, miss->outage->limit));
         for (int side = 0; side < sides; side++) {

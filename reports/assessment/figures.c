@@ -76,13 +76,3 @@ const char *cs_scenario_title(const struct cs_report *run)
     const char *title = cs_doc_title(&own);
     return title != NULL ? title : run->story->begin->what;
 }
-
-const char *cs_say_failure(const struct cs_weak_points *points, const char *title)
-{
-    for (size_t i = 0; i < points->in_list[CS_WEAK_SINGLE]; i++) {
-        if (strcmp(points->findings[i].steps[0].failure->title, title) == 0) {
-            return points->findings[i].title;
-        }
-    }
-    return title;
-}

@@ -33,14 +33,10 @@ const char *cs_say_worst(const struct cs_document *words, const struct cs_goal *
 static const char *with_frequency(const struct cs_document *words, const char *worst,
                                   const struct cs_single_standing *standing)
 {
-    double rate = standing->misses;
-    const char *frequency =
-        rate > 0 ? CS_SAID(words, rate < 1 ? CS_T_FRONT_ONCE_IN_YEARS : CS_T_FRONT_TIMES_A_YEAR,
-                           {"count", cs_say_count(words->arena, rate < 1 ? 1 / rate : rate)})
-                 : NULL;
-    return standing->misses > 0
-               ? CS_SAID(words, CS_T_ASSESS_HOW_OFTEN, {"worst", worst}, {"frequency", frequency})
-               : worst;
+    const struct cs_weak_words weak = weak_words(words);
+    return standing->misses > 0 ? CS_SAID(words, CS_T_ASSESS_HOW_OFTEN, {"worst", worst},
+                                          {"frequency", cs_weak_frequency(&weak, standing->misses)})
+                                : worst;
 }
 
 static const char *say_outcome(const struct cs_document *words, const struct cs_goal *goal,
@@ -122,8 +118,7 @@ const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
     const char *failures = CS_SAID(
         words, all->n_missed_by == 1 ? CS_T_ASSESS_FAILURE_ONE : CS_T_ASSESS_FAILURES_SUCH,
         {"count", cs_doc_number(words, all->n_missed_by)},
-        {"title",
-         cs_say_failure(summary->designs[side]->points, row->standings[side]->missed_by[0])});
+        {"title", row->standings[side]->missed_by[0]});
     const char *extent = all->lasts || all->value <= row->goal->allowed
                              ? row->values[side]
                              : CS_SAID(

@@ -122,9 +122,6 @@ const char *cs_say_changes(const struct cs_document *words, const struct cs_comb
 const char *cs_say_series(const struct cs_document *words, const char *const *items, size_t count,
                           enum cs_fixed_text last);
 
-/* The failure of this title as the list of weak points calls it, if it leads a row there. */
-const char *cs_say_failure(const struct cs_weak_points *points, const char *title);
-
 /* Of a run that the user chose. */
 const char *cs_scenario_title(const struct cs_report *run);
 

@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "models/actions/hazards.h"
 #include "study/weak_points/search.h"
 
 /* For the excess, both assumed: a failure without a rate is rarer than nearly all that have one,
@@ -281,13 +280,6 @@ static struct losses *find_losses(struct cs_arena *arena, const struct cs_scenar
     return all;
 }
 
-static double rate_of(const struct cs_hazard *hazard)
-{
-    return hazard == NULL || hazard->never
-               ? 0.0
-               : (double)CS_YEAR / ((double)cs_dist_mean(&hazard->every.dist) + 1.0);
-}
-
 static void stand_in_backups(struct cs_arena *arena, const struct cs_goals *goals,
                              const struct cs_scenario *scenario, struct cs_judged judged)
 {
@@ -309,7 +301,7 @@ static void stand_in_backups(struct cs_arena *arena, const struct cs_goals *goal
                                      .lasts = lost == CS_TIME_MAX,
                                      .missed = lost > goals->list[g].allowed,
                                      .count = 1,
-                                     .per_year = rate_of(failure->hazard)};
+                                     .per_year = cs_failure_rate(scenario->design, failure)};
         }
         judge(arena, goals, g, marks, catalogue->count, judged);
         struct cs_goal_standing *standing = &judged.standings[g];
