@@ -39,7 +39,7 @@ struct cs_evaluator {
     const struct cs_review *review;     /* of it */
     struct cs_goals goals;
     struct cs_plan_of_years plan;
-    bool is_glance; /* at single failures; see cs_weak_search_glance */
+    bool is_glance; /* at single failures; see cs_weak_search_some */
     struct cs_evaluation *first, **end;
     size_t count;
     const struct cs_known_years **known; /* the head of their list */

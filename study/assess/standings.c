@@ -316,11 +316,16 @@ static void stand_in_backups(struct cs_arena *arena, const struct cs_goals *goal
 
 /* ---- All of them ---- */
 
-static const struct cs_weak_search *search_of(struct cs_arena *arena, struct cs_single_trial trial,
+/* Only of the types of failure that a goal covers. */
+static const struct cs_weak_search *search_of(struct cs_arena *arena, const struct cs_goals *goals,
+                                              struct cs_single_trial trial,
                                               const struct cs_scenario *scenario)
 {
-    return trial.is_glance ? cs_weak_search_glance(arena, scenario, trial.workers)
-                           : cs_weak_search_new(arena, scenario, trial.workers);
+    unsigned types = 0;
+    for (size_t g = 0; g < goals->count; g++) {
+        types |= goals->list[g].types;
+    }
+    return cs_weak_search_some(arena, scenario, trial.workers, types, trial.is_glance);
 }
 
 bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
@@ -329,7 +334,7 @@ bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
     if (cs_goals_have(goals, CS_TEST_FAILURES) || cs_goals_have(goals, CS_TEST_MAINTENANCE)) {
         const struct cs_weak_search *search = trial.search != NULL
                                                   ? trial.search
-                                                  : search_of(arena, trial, trial.scenario);
+                                                  : search_of(arena, goals, trial, trial.scenario);
         if (search == NULL) {
             return false;
         }
@@ -337,7 +342,7 @@ bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
         stand_in_outages(arena, goals, search, CS_TEST_MAINTENANCE, judged);
     }
     if (cs_goals_have(goals, CS_TEST_UNSTORED)) {
-        const struct cs_weak_search *search = search_of(arena, trial,
+        const struct cs_weak_search *search = search_of(arena, goals, trial,
                                                         with_loss_as_outage(arena, trial.scenario));
         if (search == NULL) {
             return false;

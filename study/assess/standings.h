@@ -23,7 +23,7 @@ struct cs_judged cs_judged_new(struct cs_arena *arena, const struct cs_goals *go
 struct cs_single_trial {
     const struct cs_scenario *scenario;  /* of cs_source_scenario, with the seed */
     const struct cs_weak_search *search; /* of it; NULL: it is made if a goal needs it */
-    bool is_glance;                      /* see cs_weak_search_glance */
+    bool is_glance;                      /* see cs_weak_search_some */
     const struct cs_workers *workers;
 };
 

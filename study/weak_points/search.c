@@ -219,9 +219,12 @@ static void list_failures(struct cs_weak_search *search)
     }
 }
 
-static struct cs_weak_search *begin(struct cs_arena *arena, const struct cs_scenario *scenario,
-                                    const struct cs_workers *workers, uint32_t runs)
+struct cs_weak_search *cs_weak_search_some(struct cs_arena *arena,
+                                           const struct cs_scenario *scenario,
+                                           const struct cs_workers *workers, unsigned types,
+                                           bool is_glance)
 {
+    enum { RUNS = 100, GLANCE_RUNS = 4 }; /* `run` makes RUNS, too */
     struct cs_scenario *calm = CS_NEW(arena, struct cs_scenario);
     *calm = *scenario;
     calm->n_actions = calm->n_expectations = 0;
@@ -229,10 +232,16 @@ static struct cs_weak_search *begin(struct cs_arena *arena, const struct cs_scen
     struct cs_weak_search *search = CS_NEW(arena, struct cs_weak_search);
     search->arena = arena;
     search->scenario = calm;
-    search->runs = runs;
+    search->runs = is_glance ? GLANCE_RUNS : RUNS;
     search->catalogue = cs_catalogue_of(arena, calm->design);
     list_services(search);
     list_failures(search);
+    for (struct cs_weak_failure *it = search->failures; it < search->failures + search->count;
+         it++) {
+        if ((types >> (it->planned ? CS_AFTER_MAINTENANCE : it->after) & 1) == 0) {
+            it->stands_for = 0;
+        }
+    }
     return cs_singles_simulate(search, workers) ? search : NULL;
 }
 
@@ -240,14 +249,5 @@ struct cs_weak_search *cs_weak_search_new(struct cs_arena *arena,
                                           const struct cs_scenario *scenario,
                                           const struct cs_workers *workers)
 {
-    enum { RUNS = 100 }; /* `run` makes as many */
-    return begin(arena, scenario, workers, RUNS);
-}
-
-struct cs_weak_search *cs_weak_search_glance(struct cs_arena *arena,
-                                             const struct cs_scenario *scenario,
-                                             const struct cs_workers *workers)
-{
-    enum { RUNS = 4 };
-    return begin(arena, scenario, workers, RUNS);
+    return cs_weak_search_some(arena, scenario, workers, ~0U, false);
 }

@@ -15,11 +15,13 @@ struct cs_weak_search *cs_weak_search_new(struct cs_arena *arena,
                                           const struct cs_scenario *scenario,
                                           const struct cs_workers *workers);
 
-/* The same with 4 runs of each failure and placement instead of 100: enough to rank variants of a
- * design. */
-struct cs_weak_search *cs_weak_search_glance(struct cs_arena *arena,
-                                             const struct cs_scenario *scenario,
-                                             const struct cs_workers *workers);
+/* The same for the failures whose type t has the bit 1 << t in `types`; only their outages may be
+ * read. A glance has 4 runs of each failure and placement instead of 100: enough to rank variants
+ * of a design. */
+struct cs_weak_search *cs_weak_search_some(struct cs_arena *arena,
+                                           const struct cs_scenario *scenario,
+                                           const struct cs_workers *workers, unsigned types,
+                                           bool is_glance);
 
 /* The verdict on `count` services, such as "client/Log in" or identical recording servers, after
  * the failures of a type other than planned maintenance. It refers to the search, and uses its
