@@ -157,24 +157,41 @@ struct cs_chosen cs_best_affordable(struct cs_space *space, int64_t cents, size_
                               made > most || it.visits >= VISITS_MOST};
 }
 
-int64_t cs_next_budget(struct cs_space *space, const struct cs_point *point, int64_t cents)
+/* INT64_MAX: no evaluated set for more than `cents` is notably better than the point. */
+static int64_t least_better(const struct cs_space *space, const struct cs_point *point,
+                            int64_t cents)
 {
     const struct cs_progress reached = cs_progress_of(space, point->values);
-    cs_upgrade_set sets[CS_UPGRADES_MAX];
-    size_t count = 0;
     int64_t least = INT64_MAX;
-    for (size_t i = 0; i < CS_UPGRADES_MAX; i++) {
-        if (cs_may_help(space, point, i) && cs_space_cents(space, cs_only(i)) < INT64_MAX) {
-            sets[count++] = (point->set & ~space->conflicts[i]) | cs_only(i);
-        }
-    }
-    cs_space_evaluate(space, sets, count);
     for (size_t k = 0; k < space->count; k++) {
         const struct cs_point *other = space->points[k];
         int64_t price = cs_space_cents(space, other->set);
         if (price > cents && price < least && cs_has_advantage(space, other, point, false) &&
             cs_is_further(cs_progress_of(space, other->values), reached, MARGIN)) {
             least = price;
+        }
+    }
+    return least;
+}
+
+/* Tries each upgrade that may help beside the point's, and then in place of each of them. */
+int64_t cs_next_budget(struct cs_space *space, const struct cs_point *point, int64_t cents)
+{
+    int64_t least = least_better(space, point, cents);
+    for (size_t out = 0; out <= CS_UPGRADES_MAX; out++) {
+        const cs_upgrade_set kept = out == 0 ? point->set : point->set & ~cs_only(out - 1);
+        cs_upgrade_set sets[CS_UPGRADES_MAX];
+        size_t count = 0;
+        for (size_t i = 0; (out == 0 || kept != point->set) && i < CS_UPGRADES_MAX; i++) {
+            if (cs_may_help(space, point, i)) {
+                sets[count] = (kept & ~space->conflicts[i]) | cs_only(i);
+                int64_t price = cs_space_cents(space, sets[count]);
+                count += price > cents && price < least;
+            }
+        }
+        if (count > 0) {
+            cs_space_evaluate(space, sets, count);
+            least = least_better(space, point, cents);
         }
     }
     return least < INT64_MAX ? least : 0;
