@@ -287,6 +287,24 @@ static bool is_negligible(const struct cs_weak_summary *summary, const struct cs
            finding->downtime_per_year < least_share * largest;
 }
 
+/* The recommendation with its price. That for a flaw names the setting, if it is a single one. */
+static const char *say_change(const struct cs_weak_words *words, const struct cs_weak_row *row)
+{
+    const struct cs_advice *advice = row->advice;
+    const char *title = advice->title;
+    if (row->is_flaw && advice->n_changes == 1) {
+        const char *path = cs_arena_text(words->arena, advice->changes[0],
+                                         strcspn(advice->changes[0], "="));
+        const char *dot = strrchr(path, '.');
+        if (dot != NULL && strchr(dot, ']') == NULL && strstr(title, dot + 1) == NULL) {
+            title = CS_WEAK_SAY(words, CS_T_WEAK_BY_SETTING, {"title", title}, {"name", dot + 1});
+        }
+    }
+    return advice->price == NULL
+               ? title
+               : CS_WEAK_SAY(words, CS_T_WEAK_PRICED, {"title", title}, {"price", advice->price});
+}
+
 static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row *row)
 {
     if (row->advice == NULL || summary->n_changes == most_changes(summary)) {
@@ -308,10 +326,7 @@ static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row
         }
     }
     const char *list = say_numbers(summary, rows, count);
-    const char *what = row->advice->price == NULL
-                           ? row->advice->title
-                           : CS_WEAK_SAY(words, CS_T_WEAK_PRICED, {"title", row->advice->title},
-                                         {"price", row->advice->price});
+    const char *what = say_change(words, row);
     enum cs_fixed_text flaw = row->advice->purchases == 0 ? CS_T_WEAK_FREE_FOR : CS_T_WEAK_FLAW_FOR;
     summary->changes[summary->n_changes++] = (struct cs_weak_change){
         row->advice, row, what, list,

@@ -259,12 +259,14 @@ Test(weak_report, a_flaw_comes_first_and_nothing_is_bought_for_a_negligible_row)
     const struct cs_advice_list lists[] = {{&own[0], 1}, {&own[1], 1}};
     own[0].title = "Undo it";
     own[0].corrects_flaw = true;
+    own[0].changes = (const char *const[]){"Groups[A].FailoverThreshold=2"};
+    own[0].n_changes = 1;
     own[1].title = "Buy a node";
     own[1].price = "EUR 9";
     own[1].purchases = 1;
     findings[5].advice = &lists[0];
     findings[SINGLES].advice = &lists[1];
-    has(screen(), "Free to correct, for no. 6: Undo it.");
+    has(screen(), "Free to correct, for no. 6: Undo it (FailoverThreshold).");
     has(screen(), "for no. 7: Buy a node, for EUR 9.");
     has(file("a.json"), "\"shown\":[6,1,2,3");
     findings[SINGLES].per_year = 0.001;
