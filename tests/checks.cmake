@@ -104,6 +104,11 @@ check(browser/reports browsers COST 60 RUN ${TESTS}/browser/run "${BUILD}" "${OT
 check(browser/page    browsers COST 300 ALL_CORES RUN ${TESTS}/page/run "${PROGRAM}" "${OTHER}/page")
 set_tests_properties(browser/reports browser/page PROPERTIES RESOURCE_LOCK node_modules)
 
+# A few designs, chosen so that every check applies to one.
+check(conclusions conclusions COST 90
+      RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 3 --designs 7 --require-all)
+check(lint/conclusions lint COST 15 RUN ${TESTS}/conclusions/lint)
+
 check(collector collector COST 60 RUN ${TESTS}/collector/run "${PROGRAM}" "${OTHER}/collector")
 
 check(windows   windows COST 200 ALL_CORES RUN ${TESTS}/windows.sh "${PROGRAM}" "${OTHER}/windows")

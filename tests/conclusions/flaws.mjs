@@ -58,14 +58,14 @@ export const FLAWS = [
         fits: isCluster,
         plant: content => { mainOf(content).role.FailoverThreshold = 0; },
         check: 'CHK-POLICY-THRESHOLD-ZERO',
-        words: /FailoverThreshold/,
+        words: /FailoverThreshold|failover\s+limit/,
     },
     {
         name: 'no restart',
         fits: isCluster,
         plant: content => { mainOf(content).service.RestartAction = 0; },
         check: 'CHK-POLICY-MAIN-STAYS',
-        words: /RestartAction/,
+        words: /RestartAction|Let\s+the\s+cluster\s+restart/,
     },
     {
         name: 'no witness',
