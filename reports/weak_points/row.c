@@ -25,6 +25,9 @@ const char *cs_weak_join(const struct cs_weak_words *words, const char *const *i
     for (size_t i = 0; i < named; i++) {
         cs_text_printf(&out, "%s%s", i == 0 ? "" : between, items[i]);
     }
+    if (named < count && between[0] == ';') { /* items with commas and "and" of their own */
+        cs_text_puts(&out, ";");
+    }
     const char *list = cs_text_keep(words->arena, &out);
     return named == count ? list
                           : CS_WEAK_SAY(words, CS_T_WEAK_AND_MORE, {"list", list},

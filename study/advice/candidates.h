@@ -43,7 +43,9 @@ struct cs_candidate {
     struct cs_advice_words words;
     struct cs_changes changes;
     bool adds_part; /* that the design lacks; else it corrects what is there */
-    bool is_flaw;   /* the design review has an error or warning about what it changes */
+    /* The design review has an error or warning about what it changes, and that is peculiar to this
+     * design: Windows' own default is no flaw. */
+    bool is_flaw;
 };
 
 struct cs_candidates {

@@ -301,6 +301,9 @@ static bool differs(const struct cs_evidence *e, enum cs_scope scope,
         if (cs_props[p].scope == scope && strcmp(cs_props[p].name, property) == 0) {
             c->words.now = decimal(e, settings[p].value);
             c->words.value = decimal(e, value);
+            const struct cs_setting usual = cs_default_setting((enum cs_prop_id)p,
+                                                               e->scenario->design->windows);
+            c->is_flaw = c->is_flaw && settings[p].value != usual.value;
             if (c->title == CS_T_ADVICE_HEARTBEATS) {
                 return settings[p].value > value;
             }

@@ -320,7 +320,7 @@ Test(advice, a_campaign_does_not_recommend_a_witness_that_cannot_fail)
 Test(advice, names_a_single_point_of_failure)
 {
     expect_titles(LIBRARY "xprotect/xp-disk-lost.json",
-                  "Mirror disk Data, a single point of failure, and keep backups elsewhere\n");
+                  "Protect disk Data with RAID, and keep backups elsewhere\n");
     expect_titles(GUIDE "--fault FailStorage --fault 'RepairStorage after 5m'",
                   "Mirror the shared storage to a second array, with a witness\n"
                   "Start SQL Server (SQLCLUSTER) manually right after the repair\n");

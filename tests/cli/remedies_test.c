@@ -256,3 +256,16 @@ Test(remedies, a_failure_that_improves_more_than_it_worsens_is_no_side_effect)
                 "jq -c '.recommendations[0] | [.id, .sideEffects.worse]'",
            "[\"witness-place\",[]]\n");
 }
+
+/* The guide's auxiliary services have Windows' RestartAction, about which `check` warns. */
+Test(remedies, a_default_of_windows_is_no_flaw_of_the_design)
+{
+    const char *list = "@ assess " CS_SOURCE_DIR "/scenarios/designs/xprotect.json --list --json ";
+    char command[1024];
+    (void)snprintf(
+        command, sizeof command,
+        "for set in Title=T 'Groups[Management Server].FailoverThreshold=0'; do %s --set "
+        "\"$set\" | jq '[.changes[] | select(.correction)] | length'; done",
+        list);
+    expect(command, "0\n1\n");
+}
