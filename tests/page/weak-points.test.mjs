@@ -176,6 +176,7 @@ test('rows are filtered by service, and replayed from where the roles were left'
     await show(page, moved).click();
     await page.getByText('This run starts with the roles where a failover can leave them').waitFor();
     assert.match(await headline(page).textContent(), /log.in/i);
+    assert.equal(await page.getByText('→ Cluster2').count(), 0, 'the roles start there');
     await page.reload();
     const replay = await stateOf(page);
     assert.deepEqual([replay.design, Object.keys(replay.changes).length], [design, moved.placement.sets.length]);

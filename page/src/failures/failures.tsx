@@ -1,9 +1,10 @@
 /** Break components of the cluster, and see who is affected and for how long. */
-import { useState } from 'preact/hooks';
+import { useMemo, useState } from 'preact/hooks';
 import { Diagram } from '../diagram/diagram';
 import { ErrorNote } from '../parts/error-note';
 import type { Cluster, Component } from '../program/cluster';
 import { Cancelled } from '../program/lane';
+import { placedDesignOf } from '../state/changes';
 import type { Scenario } from '../state/scenario';
 import type { View } from '../view';
 import { clock } from './duration';
@@ -28,7 +29,8 @@ interface Opened {
 }
 
 export function Failures({ program, scenario, change }: View) {
-    const { cluster, error } = useCluster(program, scenario.design);
+    const design = useMemo(() => placedDesignOf(scenario), [scenario.design, scenario.changes]);
+    const { cluster, error } = useCluster(program, design);
     const answer = useResult(program, scenario);
     useWarmUp(program, scenario, cluster);
     const message = error ?? answer.error;

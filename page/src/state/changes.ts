@@ -52,6 +52,17 @@ function inList(list: Json | undefined, selector: string, rest: readonly Step[],
         : elements.map((one, at) => (at === index ? changed(one, rest, value) : one));
 }
 
+const CORE_GROUP = 'Cluster Group';
+
+/** Every cluster has it, also if the design doesn't list it. */
+function withCoreGroup(list: Json | undefined, { name, selector }: Step): Json | undefined {
+    const groups = isList(list) ? list : [];
+    const isMeant = name === 'Groups' && selector === CORE_GROUP;
+    return isMeant && !groups.some((one) => isNamed(one, CORE_GROUP))
+        ? [...groups, { Name: CORE_GROUP }]
+        : list;
+}
+
 /** The value null removes what the steps lead to. */
 function changed(before: Json | undefined, [step, ...rest]: readonly Step[], value: Json): Json {
     if (!step) {
@@ -63,7 +74,7 @@ function changed(before: Json | undefined, [step, ...rest]: readonly Step[], val
     const next =
         step.selector === undefined
             ? changed(member, rest, value)
-            : inList(member, step.selector, rest, value);
+            : inList(withCoreGroup(member, step), step.selector, rest, value);
     return next === null ? others : { ...(object as JsonObject), [step.name]: next };
 }
 
@@ -123,13 +134,10 @@ export function applyDesign(before: Scenario, title: string, design: JsonObject)
     return applied(before, title, (kept) => ({ ...kept, design }));
 }
 
-/**
- * The same scenario with its "changes" made, unless they only place roles. If one can't be made,
- * the program will say why.
- */
-export function withChangesMade(scenario: Scenario): Scenario {
+/** If a change can't be made, the program will say why. */
+function withAllChanges(scenario: Scenario): Scenario {
     const { changes, ...rest } = scenario;
-    if (!changes || placementOf(scenario).length) {
+    if (!changes) {
         return scenario;
     }
     try {
@@ -140,4 +148,14 @@ export function withChangesMade(scenario: Scenario): Scenario {
     } catch {
         return scenario;
     }
+}
+
+/** The same scenario with its "changes" made, unless they only place roles. */
+export function withChangesMade(scenario: Scenario): Scenario {
+    return placementOf(scenario).length ? scenario : withAllChanges(scenario);
+}
+
+/** The design with the roles where the scenario starts. */
+export function placedDesignOf(scenario: Scenario): JsonObject {
+    return withAllChanges(scenario).design;
 }

@@ -27,7 +27,9 @@ export function Timeline(props: Props) {
     const { result, rows, events, unrepaired, axis, moment, setMoment, onAdd } = props;
     const isSole = unrepaired?.kind === 'failure' && events.length === 1;
     const broken = unrepaired?.fault?.isShared ? undefined : unrepaired?.component;
-    const until = isSole ? `until ${broken?.name ?? 'it'} is repaired` : undefined;
+    const isLink = unrepaired?.fault?.steps[0]?.action.do === 'CutLink';
+    const what = isLink ? 'the link' : (broken?.name ?? 'it');
+    const until = isSole ? `until ${what} is repaired` : undefined;
     const affected = rows.filter((row) => row.affected);
     const { notAffected } = result.summary;
     const now = Math.min(moment, axis.end);
