@@ -336,6 +336,22 @@ static void round_times(struct shrinking *s)
     }
 }
 
+/* An action that waits for a state gets a time if any will do, so that its followers can, too. */
+static void replace_conditions(struct shrinking *s)
+{
+    for (int i = 0; i < cJSON_GetArraySize(list_at(s->tree, "actions")); i++) {
+        if (!cJSON_HasObjectItem(cJSON_GetArrayItem(list_at(s->tree, "actions"), i), "when")) {
+            continue;
+        }
+        cJSON *copy = copy_of(s->tree);
+        cJSON *action = cJSON_GetArrayItem(list_at(copy, "actions"), i);
+        cJSON_DeleteItemFromObjectCaseSensitive(action, "when");
+        cJSON_DeleteItemFromObjectCaseSensitive(action, "delay");
+        (void)cJSON_AddStringToObject(action, "at", "1m");
+        (void)keep(s, copy);
+    }
+}
+
 /* Actions that follow others get times of their own, so that each can go alone. */
 static void make_absolute(struct shrinking *s)
 {
@@ -397,6 +413,7 @@ bool cs_random_shrink(struct cs_text *text, struct cs_shrink *shrink)
     shrink->actions_before = count_actions(s.tree);
     bool more = true;
     while (more && shrink->tries < shrink->most_tries) {
+        replace_conditions(&s);
         make_absolute(&s); /* may only be possible once other actions are gone */
         more = thin_out(&s, "actions");
         more = thin_out(&s, "expect") || more;
