@@ -245,7 +245,8 @@ bool cs_is_free_to_correct(const struct cs_finding *finding)
         is = is || strcmp(point + 1, cs_props[i].name) == 0;
     }
     for (const struct kind *kind = kinds; kind < kinds + CS_LEN(kinds); kind++) {
-        is = is || (kind->check == finding->check &&
+        /* A finding about a property stands at it, unless the design has Windows' default. */
+        is = is || (kind->check == finding->check && kind->property == NULL &&
                     cs_remedies[kind->remedy].type == CS_REMEDY_CORRECTION);
     }
     const struct cs_check *check = &cs_checks[finding->check];

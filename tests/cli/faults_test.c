@@ -127,8 +127,8 @@ Test(faults, are_listed_on_one_screen_and_as_json)
          "\"parent\":null,\"on\":null,\"nodes\":[],\"faults\":[{\"title\":\"Power loss\","
          "\"meaning\":\"The machine loses power\",\"action\":{\"do\":\"PowerLoss\",\"node\":"
          "\"Cluster2\"},\"repair\":{\"do\":\"PowerOn\",\"node\":\"Cluster2\"}}"},
-        {"@ faults " DESIGN " --json",
-         "{\"id\":\"client/Log in\",\"name\":\"Log in\",\"users\":\"Operators\"}"},
+        {"@ faults " DESIGN " --json", "{\"id\":\"client/Log in\",\"name\":\"Log "
+                                       "in\",\"users\":\"Operators\",\"storesData\":true}"},
         {"@ faults " DESIGN " --json",
          "{\"do\":\"Suspend-ClusterNode\",\"node\":\"Cluster1\",\"drain\":true},"
          "\"repair\":{\"do\":\"Resume-ClusterNode\",\"node\":\"Cluster1\"}}]}"},

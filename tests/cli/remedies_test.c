@@ -264,7 +264,7 @@ Test(remedies, a_default_of_windows_is_no_flaw_of_the_design)
     char command[1024];
     (void)snprintf(
         command, sizeof command,
-        "for set in Title=T 'Groups[Management Server].FailoverThreshold=0'; do %s --set "
+        "for set in Title=T 'Groups[SQL Server (SQLCLUSTER)].FailoverThreshold=0'; do %s --set "
         "\"$set\" | jq '[.changes[] | select(.correction)] | length'; done",
         list);
     expect(command, "0\n1\n");
