@@ -1,4 +1,4 @@
-/* Sets the OwnerNode of roles by name. */
+/* Sets the OwnerNode of roles, and the order of mirrored arrays, by name. */
 #include "study/placement.h"
 
 #include <string.h>
@@ -33,6 +33,28 @@ void cs_place_roles(const struct cs_design *design, const struct cs_placement *p
     }
 }
 
+struct cs_mirror cs_mirror_placed(const struct cs_design *design,
+                                  const struct cs_placement *placement)
+{
+    const struct cs_mirror *designed = &design->infrastructure.mirror;
+    struct cs_mirror mirror = *designed;
+    if (mirror.present && placement != NULL && placement->array != NULL &&
+        strcmp(placement->array, mirror.arrays[1].name) == 0) {
+        mirror.arrays[0] = designed->arrays[1];
+        mirror.arrays[1] = designed->arrays[0];
+    }
+    return mirror;
+}
+
+void cs_place_action(const struct cs_design *design, const struct cs_mirror *placed,
+                     struct cs_action_spec *action)
+{
+    if ((action->verb == CS_V_FAIL_ARRAY || action->verb == CS_V_REPAIR_ARRAY) &&
+        placed->arrays[0].name != design->infrastructure.mirror.arrays[0].name) {
+        action->array = 1 - action->array;
+    }
+}
+
 const struct cs_design *cs_design_placed(struct cs_arena *arena, const struct cs_design *design,
                                          const struct cs_placement *placement)
 {
@@ -42,5 +64,6 @@ const struct cs_design *cs_design_placed(struct cs_arena *arena, const struct cs
     struct cs_design *placed = CS_COPY_ARRAY(arena, design, 1);
     placed->groups = CS_NEW_ARRAY(arena, struct cs_group, (size_t)design->n_groups + 1);
     cs_place_roles(design, placement, placed->groups);
+    placed->infrastructure.mirror = cs_mirror_placed(design, placement);
     return placed;
 }

@@ -9,6 +9,7 @@
 #include "reports/language/language.h"
 #include "study/simulator.h"
 #include "study/weak_points/classes.h"
+#include "study/weak_points/search.h"
 
 enum {
     REPLICATIONS = 5, /* in all but one of which a failure must be worse */
@@ -347,7 +348,7 @@ static bool find_effect(struct cs_side_effect_tests *tests, struct changed *chan
         if (same == CS_NONE || !is_worse(before[same].total, after.total)) {
             continue;
         }
-        const struct cs_side_effect found = {own->fault.name,    own->title,  id,
+        const struct cs_side_effect found = {own->fault.name,    NULL,        id,
                                              before[same].total, after.total, after.lasts};
         if (suspect.service[1] == CS_NONE || by_gravity(&found, effect) < 0) {
             *effect = found;
@@ -360,7 +361,7 @@ static bool find_effect(struct cs_side_effect_tests *tests, struct changed *chan
         return false;
     }
     effect->fault = keep(tests->arena, effect->fault);
-    effect->title = keep(tests->arena, effect->title);
+    effect->title = keep(tests->arena, cs_weak_title(tests->arena, own));
     effect->service = keep(tests->arena, effect->service);
     return true;
 }

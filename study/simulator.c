@@ -100,6 +100,15 @@ void cs_simulator_free(struct cs_simulator *simulator)
 void cs_simulator_place(struct cs_simulator *simulator, const struct cs_placement *placement)
 {
     cs_place_roles(simulator->designed, placement, simulator->placed.groups);
+    struct cs_mirror *mirror = &simulator->placed.infrastructure.mirror;
+    const char *first = mirror->arrays[0].name;
+    *mirror = cs_mirror_placed(simulator->designed, placement);
+    if (mirror->arrays[0].name != first) {
+        const char **names = simulator->world->names.array;
+        const char *name = names[0];
+        names[0] = names[1];
+        names[1] = name;
+    }
     simulator->is_placed = placement != NULL;
 }
 
@@ -129,6 +138,7 @@ void cs_simulator_inject(struct cs_simulator *simulator, struct cs_injection inj
         const char *id = action->id;
         *action = cs_injected_action(&injection, step);
         action->id = id;
+        cs_place_action(simulator->designed, &simulator->placed.infrastructure.mirror, action);
         cs_action_place(simulator->world, (uint32_t)simulator->used++);
     }
 }

@@ -45,6 +45,8 @@ const struct cs_scenario *cs_variant_scenario(struct cs_arena *arena,
         for (size_t step = 0; step < variant->faults[i].operation->n_steps; step++, count++) {
             actions[count] = cs_injected_action(&variant->faults[i], step);
             actions[count].id = cs_injected_id(arena, count - own);
+            cs_place_action(base->design, &scenario->design->infrastructure.mirror,
+                            &actions[count]);
         }
     }
     scenario->actions = actions;

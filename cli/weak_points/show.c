@@ -35,7 +35,7 @@ static int replay(const struct cs_args *args, const struct cs_analysis *analysis
 {
     enum { OWN_WORDS = 8 };
     const struct cs_placement *placement = row->finding->placement;
-    size_t count = 0, moved = placement == NULL ? 0 : placement->count;
+    size_t count = 0, moved = placement == NULL ? 0 : placement->n_changes;
     const struct cs_replay_option *options = cs_analysis_replay_options(analysis, &count);
     struct line line = {
         args->arena, CS_NEW_ARRAY(args->arena, char *, args->n_given + count + moved + OWN_WORDS),
@@ -44,7 +44,7 @@ static int replay(const struct cs_args *args, const struct cs_analysis *analysis
         add(&line, options[i].name, options[i].value);
     }
     for (size_t i = 0; i < moved; i++) {
-        add(&line, "set", placement->moved[i].change);
+        add(&line, "set", placement->changes[i]);
     }
     for (size_t i = 0; i < row->finding->n_steps; i++) {
         add(&line, "fault", row->faults[i]);

@@ -83,6 +83,17 @@ static void add_facts(const struct cs_weak_layout *layout, const char *lead,
     cs_text_free(&rest);
 }
 
+/* Not every failure meets the roles, or the array that serves. */
+static const char *say_frequency(const struct cs_weak_words *words, const struct cs_weak_row *row)
+{
+    const double nearly_all = 0.9;
+    double outages = row->finding->outages_per_year;
+    return outages > 0.0 && outages < nearly_all * row->finding->per_year
+               ? CS_WEAK_SAY(words, CS_T_WEAK_ONLY_SOME, {"frequency", row->frequency},
+                             {"often", cs_weak_frequency(words, outages)})
+               : row->frequency;
+}
+
 static void add_effects(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
 {
     struct cs_document *document = layout->document;
@@ -102,7 +113,7 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
         {CS_T_TARGET, row->target},
         {CS_T_WEAK_FREQUENCY,
          CS_WEAK_SAY(words, row->frequency == NULL ? CS_T_WEAK_YEARLY_UNKNOWN : yearly,
-                     {"frequency", row->frequency}, {"span", row->downtime})},
+                     {"frequency", say_frequency(words, row)}, {"span", row->downtime})},
         {CS_T_WEAK_INCLUDES, row->includes}};
 
     if (layout->paper != NULL) {
@@ -122,8 +133,12 @@ static void add_effects(const struct cs_weak_layout *layout, const struct cs_wea
 static void add_advice(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
 {
     struct cs_document *document = layout->document;
-    const struct cs_advice none = {.title = cs_doc_fixed(document, CS_T_WEAK_NO_CHANGE),
-                                   .option = ""};
+    const char *forbidden = row->finding->forbidden;
+    const struct cs_advice none = {
+        .title = forbidden == NULL ? cs_doc_fixed(document, CS_T_WEAK_NO_CHANGE)
+                                   : CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_ONLY_FORBIDDEN,
+                                                 {"list", forbidden}),
+        .option = ""};
     const struct cs_advice *advice = row->advice != NULL ? row->advice : &none;
     const struct fact facts[] = {{CS_T_ADVICE_EFFECT, advice->effect},
                                  {CS_T_WEAK_PRICE, advice->price},

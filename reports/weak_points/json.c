@@ -47,8 +47,8 @@ static void put_placement(struct cs_text *out, const struct cs_placement *placem
     }
     cs_json_text(out, "condition", placement->condition);
     cs_json_begin(out, "sets", "[");
-    for (size_t i = 0; i < placement->count; i++) {
-        cs_json_text(out, NULL, placement->moved[i].change);
+    for (size_t i = 0; i < placement->n_changes; i++) {
+        cs_json_text(out, NULL, placement->changes[i]);
     }
     cs_text_puts(out, "]}");
 }
@@ -140,6 +140,8 @@ static void put_replay(struct cs_text *out, const struct cs_weak_row *row)
     cs_json_integer(out, "until_us", finding->until);
     cs_json_count(out, "replication", finding->replication);
     put_placement(out, finding->placement);
+    put_real(out, "outagesPerYear", finding->outages_per_year, finding->outages_per_year > 0);
+    cs_json_text(out, "forbidden", finding->forbidden);
     cs_json_text(out, "replay", row->replay);
 }
 
@@ -242,6 +244,7 @@ static void put_verdict(struct cs_text *out, const struct cs_weak_subject *subje
     cs_json_text(out, "type", type_name(verdict->type));
     cs_json_text(out, "label", cs_failure_types[verdict->type].label);
     cs_json_text(out, "verdict", verdicts[it->result]);
+    cs_json_flag(out, "narrow", it->is_narrow);
     cs_json_text(out, "text", it->text);
     put_real(out, "limit_us", (double)verdict->limit, verdict->limit > 0);
     cs_json_count(out, "failures", verdict->n_failures);

@@ -286,8 +286,8 @@ static const char *replay_of(struct cs_arena *arena, const char *file, const cha
 {
     struct cs_text out = {0};
     begin_replay(&out, file, options);
-    for (size_t i = 0; run->placement != NULL && i < run->placement->count; i++) {
-        cs_shell_option(&out, "set", run->placement->moved[i].change);
+    for (size_t i = 0; run->placement != NULL && i < run->placement->n_changes; i++) {
+        cs_shell_option(&out, "set", run->placement->changes[i]);
     }
     for (size_t i = 0; i < 2 && faults[i] != NULL; i++) {
         cs_shell_option(&out, "fault", faults[i]);

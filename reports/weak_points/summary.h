@@ -85,6 +85,7 @@ enum cs_weak_verdict { CS_WEAK_NO_TARGETS, CS_WEAK_TARGETS_MET, CS_WEAK_TARGETS_
 struct cs_weak_judgement {
     const struct cs_outage_verdict *verdict;
     enum cs_weak_verdict result;
+    bool is_narrow;                /* it is met, but a rare run may well miss it */
     const char *outage;            /* "2 min 3 s", "no outage" */
     const char *text;              /* "Met: 2 min 3 s" */
     const char *frequency;         /* of misses; NULL: none has a rate */
@@ -177,7 +178,6 @@ void cs_weak_add_effects(const struct cs_weak_words *words, struct cs_weak_row *
 
 /* One of a failure's worst outages: "3 min", "until repair". */
 const char *cs_weak_worst(const struct cs_weak_words *words, const struct cs_weak_outage *outage);
-
 
 /* The service, or so many servers of its subject: "Recording on 11 of 24 servers". */
 const char *cs_weak_affected(const struct cs_weak_words *words,

@@ -19,6 +19,15 @@ static const struct cs_weak_row *row_with(const struct cs_weak_summary *summary,
     return NULL;
 }
 
+/* The worst of a hundred runs is exceeded by about one further run in a hundred, mostly by little.
+ */
+static bool is_close_to_limit(const struct cs_outage_verdict *verdict)
+{
+    enum { MARGIN = 10 }; /* a tenth of the limit; assumed */
+    return verdict->outage != NULL &&
+           verdict->outage->longest > verdict->limit - verdict->limit / MARGIN;
+}
+
 static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summary,
                                              const struct cs_outage_verdict *verdict)
 {
@@ -41,7 +50,9 @@ static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summa
     static const enum cs_fixed_text texts[] = {[CS_WEAK_NO_TARGETS] = CS_T_WEAK_IS_NOT_JUDGED,
                                                [CS_WEAK_TARGETS_MET] = CS_T_WEAK_IS_MET,
                                                [CS_WEAK_TARGETS_MISSED] = CS_T_WEAK_IS_MISSED};
-    it.text = CS_WEAK_SAY(words, texts[it.result], {"outage", it.outage});
+    it.is_narrow = it.result == CS_WEAK_TARGETS_MET && is_close_to_limit(verdict);
+    it.text = CS_WEAK_SAY(words, it.is_narrow ? CS_T_WEAK_IS_NARROW : texts[it.result],
+                          {"outage", it.outage});
     return it;
 }
 
@@ -193,7 +204,9 @@ void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout)
         for (const struct cs_weak_judgement *it = judged->types;
              it < judged->types + judged->n_types; it++) {
             const char *unrated = it->result == CS_WEAK_TARGETS_MISSED
-                                      ? cs_doc_fixed(document, CS_T_WEAK_NO_RATE)
+                                      ? cs_doc_fixed(document, it->verdict->failure->per_year > 0
+                                                                   ? CS_T_WEAK_REPAIRED_IN_TIME
+                                                                   : CS_T_WEAK_NO_RATE)
                                       : "";
             cs_doc_add(document, cs_failure_types[it->verdict->type].label, CS_INK_PLAIN, 0);
             cs_doc_add(document, say_worst(words, it), CS_INK_PLAIN, 0);

@@ -320,9 +320,12 @@ static const struct cs_action_spec *name_domain(struct incident *it, enum cs_ver
     return fault;
 }
 
+/* A spare host is of use only to a hypervisor that restarts machines, and replaces no witness. */
 static bool found_no_host(struct incident *it)
 {
-    return obstacle(it, CS_OBSTACLE_NO_HOST) != NULL;
+    return it->design->infrastructure.hypervisor.restarts &&
+           obstacle(it, CS_OBSTACLE_NO_HOST) != NULL &&
+           obstacle(it, CS_OBSTACLE_WITNESS_IN_DOMAIN) == NULL;
 }
 
 /* It had all nodes, the only array or all switches of a network. */

@@ -34,6 +34,7 @@ struct advisor {
     struct design own, *changed;
     struct cs_side_effect_tests *tests;
     struct cs_advice_list *lists; /* by finding */
+    const char **forbidden;       /* as well */
 };
 
 /* A row and its replay with a trace. */
@@ -226,7 +227,7 @@ static void put_correction_first(struct cs_trials trials)
     }
 }
 
-/* The changes of the design that help, the best first. */
+/* The changes of the design that help, the best first; `with_forbidden`: only forbidden ones. */
 static struct cs_trials find_trials(struct advisor *advisor, const struct row *row,
                                     const struct cs_evidence *evidence)
 {
@@ -236,6 +237,10 @@ static struct cs_trials find_trials(struct advisor *advisor, const struct row *r
     for (size_t i = 0; i < candidates.count; i++) {
         struct cs_candidate *candidate = &candidates.list[i];
         struct cs_trial *trial = &trials.list[trials.count];
+        if (evidence->with_forbidden &&
+            !cs_is_forbidden(advisor->own.scenario.design, candidate->id)) {
+            continue;
+        }
         candidate->changes = cs_design_changes(advisor->scratch, candidate->changes);
         *trial = (struct cs_trial){.candidate = candidate,
                                    .downtime = CS_NEW(arena, struct cs_downtime)};
@@ -296,29 +301,79 @@ static const void *trace_row(void *context, size_t job, struct cs_arena *arena)
     return row;
 }
 
-/* The changes that help; unless one of them removes the row, also a remedy that isn't simulated. */
-static void advise(struct advisor *advisor, const struct row *row, struct cs_advice_list *advice)
+static struct cs_evidence evidence_of(const struct advisor *advisor, const struct row *row)
 {
-    const struct cs_weak_service *service = row->outage->service;
-    const struct cs_served *served = cs_served_find(row->outages, service->id);
-    struct cs_evidence evidence = {.arena = advisor->scratch,
-                                   .scenario = row->scenario,
-                                   .story = row->story,
-                                   .outages = row->outages,
-                                   .review = advisor->review,
-                                   .is_example = true};
-    const struct cs_trials trials = find_trials(advisor, row, &evidence);
+    return (struct cs_evidence){.arena = advisor->scratch,
+                                .scenario = row->scenario,
+                                .story = row->story,
+                                .outages = row->outages,
+                                .review = advisor->review,
+                                .is_example = true};
+}
+
+static void add_trials(struct advisor *advisor, const struct row *row, struct cs_trials trials,
+                       struct cs_advice_list *advice)
+{
     for (size_t i = 0; i < trials.count && advice->count < CS_ADVICE_SHOWN; i++) {
         if (i == 0 || trials.list[i].saved != trials.list[i - 1].saved ||
             trials.list[i].candidate->purchases > 0) {
             advice->list[advice->count++] = advice_of(advisor, row, &trials.list[i]);
         }
     }
+}
+
+/* Operators who are lost with their room see no gain from any change. The witnesses that are lost
+ * with it are still to be moved, for a service that is observed elsewhere. */
+static void advise_on_witnesses(struct advisor *advisor, struct row row,
+                                struct cs_advice_list *advice)
+{
+    const struct cs_evidence evidence = evidence_of(advisor, &row);
+    const struct cs_candidates candidates = cs_candidates_find(&evidence, CANDIDATES);
+    const struct cs_weak_outage *end = row.finding->outages + row.finding->n_outages;
+    for (struct cs_candidate *it = candidates.list; it < candidates.list + candidates.count; it++) {
+        struct cs_downtime downtime;
+        it->changes = cs_design_changes(advisor->scratch, it->changes);
+        for (row.outage = row.finding->outages;
+             it->remedy == CS_R_WITNESS_APART && row.outage < end; row.outage++) {
+            struct cs_trial trial = {.candidate = it, .downtime = &downtime};
+            if (row.outage->lasts && try_change(advisor, &row, &trial)) {
+                advice->list[advice->count++] = advice_of(advisor, &row, &trial);
+                return;
+            }
+        }
+    }
+}
+
+/* The changes that help; unless one of them removes the row, also a remedy that isn't simulated. */
+static void advise(struct advisor *advisor, const struct row *row, struct cs_advice_list *advice)
+{
+    const struct cs_weak_service *service = row->outage->service;
+    const struct cs_served *served = cs_served_find(row->outages, service->id);
+    struct cs_evidence evidence = evidence_of(advisor, row);
+    const struct cs_trials trials = find_trials(advisor, row, &evidence);
+    add_trials(advisor, row, trials, advice);
+    if (trials.count == 0 && strcmp(row->finding->cause, "witness-in-domain") == 0) {
+        advise_on_witnesses(advisor, *row, advice);
+    }
     evidence.arena = advisor->arena;
     if ((trials.count == 0 || trials.list[0].fixes == 0) && served != NULL &&
-        cs_guidance_find(&evidence, served, trials.count == 0, &advice->list[advice->count])) {
+        cs_guidance_find(&evidence, served, advice->count == 0, &advice->list[advice->count])) {
         advice->list[advice->count++].service = service->id;
     }
+}
+
+/* The ids of the forbidden changes that would help the row; NULL: none. */
+static const char *forbidden_help(struct advisor *advisor, const struct row *row)
+{
+    struct cs_evidence evidence = evidence_of(advisor, row);
+    evidence.with_forbidden = true;
+    const struct cs_trials trials = find_trials(advisor, row, &evidence);
+    const char *ids = NULL;
+    for (size_t i = 0; i < trials.count; i++) {
+        ids = cs_arena_printf(advisor->arena, "%s%s%s", i == 0 ? "" : ids, i == 0 ? "" : ", ",
+                              trials.list[i].candidate->id);
+    }
+    return ids;
 }
 
 /* Whatever else helps, a latent failure does no harm if it is repaired in time. */
@@ -351,6 +406,11 @@ static bool advise_row(void *context, size_t job, const void *result)
     }
     if (advice->count == 0 && row.outage != outages && row.outage->lasts) {
         advise(advisor, &row, advice);
+    }
+    if (advice->count == 0 && row.finding->kind != CS_WEAK_LATENT &&
+        advisor->own.scenario.design->wishes.n_forbidden > 0) {
+        row.outage = outages;
+        advisor->forbidden[job] = forbidden_help(advisor, &row);
     }
     if (row.finding->kind == CS_WEAK_LATENT &&
         !cs_is_forbidden(advisor->own.scenario.design, cs_remedies[CS_R_LATENT].id)) {
@@ -390,7 +450,8 @@ bool cs_advise_weak_points(struct cs_arena *arena, const struct cs_source *sourc
         .points = points,
         .review = cs_source_review(scratch, source, CS_NO_CHANGES, NULL),
         .own = {.scenario = *cs_weak_replay(scratch, search, points->findings).scenario},
-        .lists = CS_NEW_ARRAY(arena, struct cs_advice_list, points->n_findings)};
+        .lists = CS_NEW_ARRAY(arena, struct cs_advice_list, points->n_findings),
+        .forbidden = CS_NEW_ARRAY(scratch, const char *, points->n_findings)};
     advisor.own.simulator = cs_simulator_new(scratch, &advisor.own.scenario, most_steps(&advisor));
     advisor.tests = cs_side_effect_tests_new(arena, &advisor.own.scenario);
     const struct cs_batch batch = {
@@ -399,6 +460,7 @@ bool cs_advise_weak_points(struct cs_arena *arena, const struct cs_source *sourc
                  cs_side_effects_find(advisor.tests, workers);
     for (size_t i = 0; whole && i < points->n_findings; i++) {
         points->findings[i].advice = &advisor.lists[i];
+        points->findings[i].forbidden = advisor.forbidden[i];
     }
     advisor.own.next = advisor.changed;
     for (const struct design *design = &advisor.own; design != NULL; design = design->next) {

@@ -141,13 +141,13 @@ static const char *likeness_of(const struct grouping *g, size_t place)
     }
     bool is_recorder = single->member != NULL &&
                        cs_service_server(named->outages->service->id) != NULL;
-    bool is_host = failure->after == CS_AFTER_HOST;
+    const char *equal = failure->after == CS_AFTER_HOST ? "host"
+                        : verb == CS_V_FAIL_ARRAY       ? "array"
+                                                        : g->parts[place];
     return cs_arena_printf(g->arena, "%d %d %d %s", (int)verb,
                            is_recorder ? CS_NONE : failure->fault.steps->component,
                            failure->hazard != NULL && cs_hazard_is_pause(failure->hazard),
-                           is_recorder ? "recorder"
-                           : is_host   ? "host"
-                                       : g->parts[place]);
+                           is_recorder ? "recorder" : equal);
 }
 
 static void add_singles(struct grouping *g)

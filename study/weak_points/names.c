@@ -60,3 +60,10 @@ void cs_failure_name(struct cs_arena *arena, struct cs_single *single,
     named->title = title_of(arena, named->kind, named->subject);
     single->words = title_of(arena, kind, named->subject);
 }
+
+const char *cs_weak_title(struct cs_arena *arena, const struct cs_failure *failure)
+{
+    struct cs_weak_failure named = {.part = failure->part == NULL ? NULL : failure->part->name};
+    cs_failure_name(arena, &(struct cs_single){.failure = failure}, &named);
+    return named.title;
+}

@@ -7,6 +7,7 @@
 #include "models/run.h"
 #include "models/world.h"
 #include "reports/language/language.h"
+#include "study/weak_points/arrays.h"
 
 enum {
     DRAWS = 1024, /* a share of a half is then right to 3 % of the time (two standard errors) */
@@ -16,12 +17,13 @@ enum {
 struct drawn {
     int8_t *owners; /* by role */
     size_t times;
-    const struct cs_placement *placement; /* NULL until it is chosen */
+    const struct cs_placement *placement, *with_other_array; /* NULL until they are chosen */
 };
 
 /* Failures that tell the same nodes apart share their placements. */
 struct view {
     int kinds[CS_NODES_MAX]; /* by node: the first that is the same to the failure */
+    bool sees_arrays;        /* it matters which of them serves */
     struct cs_placement_choice choice;
     size_t chosen[CS_MOST_PLACEMENTS]; /* places in `drawn` */
     struct view *next;
@@ -33,6 +35,7 @@ struct cs_placements {
     struct drawn *drawn; /* each once; the first is as designed */
     size_t count;
     int classes[CS_NODES_MAX]; /* by node: the first that is identical */
+    double other_array;        /* the share of the time in which it serves */
     struct view *views;
 };
 
@@ -115,6 +118,7 @@ struct cs_placements *cs_placements_of(struct cs_arena *arena, const struct cs_s
         count_owners(all, w, 1);
     }
     cs_arena_free(scratch);
+    all->other_array = cs_other_array_share(design);
     for (int n = 0; n < design->n_nodes; n++) {
         while (all->classes[n] < n && !are_identical(design, all->classes[n], n)) {
             all->classes[n]++;
@@ -176,6 +180,7 @@ static const struct cs_placement *placement_of(const struct cs_placements *all, 
     struct cs_placement *placement = CS_NEW(all->arena, struct cs_placement);
     struct cs_role_owner *moved = CS_NEW_ARRAY(all->arena, struct cs_role_owner,
                                                (size_t)design->n_groups);
+    const char **changes = CS_NEW_ARRAY(all->arena, const char *, (size_t)design->n_groups);
     for (int g = 0; g < design->n_groups; g++) {
         const struct cs_group *group = &design->groups[g];
         if (drawn->owners[g] != all->drawn->owners[g]) {
@@ -187,12 +192,14 @@ static const struct cs_placement *placement_of(const struct cs_placements *all, 
             struct cs_text change = {0};
             cs_text_printf(&change, "Groups[%s].OwnerNode=", role);
             cs_text_printf(&change, strspn(node, "0123456789-") > 0 ? "\"%s\"" : "%s", node);
+            changes[placement->n_changes++] = cs_text_keep(all->arena, &change);
             moved[placement->count++] = (struct cs_role_owner){
-                group->name, node, cs_text_keep(all->arena, &change),
+                group->name, node,
                 group->props[CS_P_AUTO_FAILBACK_TYPE].value == 1 && group->n_preferred > 0};
         }
     }
     placement->moved = moved;
+    placement->changes = changes;
     placement->condition = condition_of(all, drawn->owners);
     return drawn->placement = placement;
 }
@@ -272,6 +279,22 @@ static void choose(const struct cs_placements *all, struct view *view)
     }
 }
 
+/* The mirror changes sides for other reasons than the roles do, so they count as independent. */
+static void add_other_array(const struct cs_placements *all, struct view *view)
+{
+    struct cs_placement_choice *choice = &view->choice;
+    for (size_t i = 0, count = choice->count; i < count; i++) {
+        struct drawn *drawn = &all->drawn[view->chosen[i]];
+        if (drawn->with_other_array == NULL) {
+            drawn->with_other_array = cs_with_other_array(all->arena, all->design,
+                                                          drawn->placement);
+        }
+        choice->list[choice->count++] = (struct cs_tried_placement){
+            drawn->with_other_array, choice->list[i].share * all->other_array};
+        choice->list[i].share *= 1.0 - all->other_array;
+    }
+}
+
 /* Whether the failure does the same to both nodes. A step for each node, as a faulty update has,
  * does. */
 static bool treats_alike(const struct cs_operation *fault, int a, int b)
@@ -303,13 +326,20 @@ const struct cs_placement_choice *cs_placements_for(struct cs_placements *placem
         }
     }
     struct view **view = &placements->views;
-    while (*view != NULL && memcmp((*view)->kinds, kinds, sizeof kinds) != 0) {
+    bool sees_arrays = placements->other_array > 0.0 &&
+                       cs_depends_on_array(placements->design, &failure->fault);
+    while (*view != NULL && ((*view)->sees_arrays != sees_arrays ||
+                             memcmp((*view)->kinds, kinds, sizeof kinds) != 0)) {
         view = &(*view)->next;
     }
     if (*view == NULL) {
         *view = CS_NEW(placements->arena, struct view);
         memcpy((*view)->kinds, kinds, sizeof kinds);
+        (*view)->sees_arrays = sees_arrays;
         choose(placements, *view);
+        if (sees_arrays) {
+            add_other_array(placements, *view);
+        }
     }
     return &(*view)->choice;
 }

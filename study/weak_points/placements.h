@@ -1,19 +1,21 @@
-/* study/weak_points/placements.h: where ordinary failovers leave the roles, and which of those
- * placements a failure is tried from. They are drawn as the years of a campaign begin. */
+/* study/weak_points/placements.h: where ordinary failovers leave the roles and the mirror, and
+ * which of those placements a failure is tried from. They have the shares that a campaign has. */
 #ifndef CS_STUDY_WEAK_POINTS_PLACEMENTS_H
 #define CS_STUDY_WEAK_POINTS_PLACEMENTS_H
 
 #include "study/faults/catalogue.h"
 #include "study/weak_points/result.h"
 
-enum { CS_MOST_PLACEMENTS = 12 }; /* for one failure, whatever the size of the cluster */
+enum {
+    CS_MOST_PLACEMENTS = 12
+}; /* of the roles for one failure, whatever the size of the cluster */
 
 /* The first is the design's own, also if the roles never return there. */
 struct cs_placement_choice {
     struct cs_tried_placement {
         const struct cs_placement *placement; /* NULL: as designed */
         double share; /* of the time, in it or in those that it stands for; 1 in all */
-    } list[CS_MOST_PLACEMENTS];
+    } list[2 * CS_MOST_PLACEMENTS]; /* with each array */
     size_t count;
 };
 

@@ -121,10 +121,12 @@ static const char *title_of(struct cs_arena *arena, const struct cs_weak_search 
                          {"first", first->title},
                          {"second", single_of(search, &finding->steps[1])->words});
     }
-    /* That a node has the roles when its failure interrupts them goes without saying. */
+    /* That a node has the roles, or an array serves, when its failure interrupts them goes without
+     * saying. */
     const struct cs_action_spec *step = single_of(search, &finding->steps[0])->failure->fault.steps;
-    bool is_implied = !finding->outages->lasts &&
-                      (step->node != CS_NONE || step->domain != CS_NONE);
+    bool is_implied = step->verb == CS_V_FAIL_ARRAY ||
+                      (!finding->outages->lasts &&
+                       (step->node != CS_NONE || step->domain != CS_NONE));
     finding->names_placement = !is_implied && first->outages->needs_placement;
     return !finding->names_placement
                ? first->title
@@ -300,6 +302,32 @@ static void explain_lost_storage(const struct cs_design *design, const struct cs
     }
 }
 
+/* Moving the witness doesn't bring back log-in for operators who are lost with it. */
+static void explain_lost_operators(const struct cs_design *design, const struct cs_story *story,
+                                   const struct cs_failure *failure,
+                                   struct cs_weak_finding *finding)
+{
+    const struct cs_action_spec *step = failure->fault.steps;
+    if (step->verb != CS_V_FAIL_DOMAIN || strcmp(finding->cause, "witness-in-domain") != 0 ||
+        finding->outages->service->rank != CS_SERVICE_LOG_IN) {
+        return;
+    }
+    int clients = 0, lost = 0;
+    for (int c = 0; c < design->n_components; c++) {
+        int computer = design->components[c].computer;
+        if (design->components[c].type == CS_C_SMART_CLIENT && computer != CS_NONE) {
+            clients++;
+            lost += cs_domain_within(design, cs_machine_domain(design, design->n_nodes + computer),
+                                     step->domain);
+        }
+    }
+    if (clients > 0 && lost == clients) {
+        finding->reason = CS_FILLED(story->arena, story->language, CS_T_FINDING_OPERATORS_THERE,
+                                    {"reason", finding->reason},
+                                    {"name", design->infrastructure.domains[step->domain].name});
+    }
+}
+
 /* A failover that leaves a lesser service behind is a weak point of the whole cluster. */
 static bool is_minor(const struct cs_weak_finding *finding, const struct cs_failure *first)
 {
@@ -345,6 +373,7 @@ void cs_finding_replay(struct cs_arena *arena, const struct cs_weak_search *sear
     if (finding->kind == CS_WEAK_SINGLE) {
         explain_common_cause(story, first, finding);
         explain_lost_storage(search->scenario->design, story, first, finding);
+        explain_lost_operators(search->scenario->design, story, first, finding);
     } else if (finding->kind == CS_WEAK_LATENT) {
         explain_risk(arena, variant, finding);
     }

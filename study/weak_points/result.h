@@ -50,14 +50,17 @@ struct cs_weak_service {
     cs_time limits[CS_AFTER_TYPES]; /* for one outage after such a failure; 0: none */
 };
 
-/* Where earlier failovers have left the roles. A NULL pointer to one means: as designed. */
+/* Where earlier failovers have left the roles and the mirror. A NULL pointer to one means: as
+ * designed. */
 struct cs_placement {
     const struct cs_role_owner {
         const char *role, *node;
-        const char *change; /* for --set: "Groups[App].OwnerNode=N2" */
-        bool fails_back;    /* to that node */
-    } * moved;              /* the roles that are not where the design has them; at least one */
+        bool fails_back; /* to that node */
+    } * moved;           /* the roles that are not where the design has them */
     size_t count;
+    const char *array;          /* of a mirror, which serves in place of its first; NULL: none */
+    const char *const *changes; /* all that for --set: "Groups[App].OwnerNode=N2"; at least one */
+    size_t n_changes;
     const char *condition; /* "while the roles run in Room B" */
 };
 
@@ -76,7 +79,9 @@ struct cs_weak_outage {
     bool needs_placement; /* with the roles as designed there is no outage, or none that lasts */
     size_t servers;       /* of its subject that the replay interrupts; if it lasts: for good */
     enum cs_recovery recovery;
-    double missed_share;      /* of the times that the failure happens: 0 to 1 */
+    /* Of the times that the failure happens, 0 to 1: those in which it interrupts the service;
+     * does so for good; does so beyond the limit when it is repaired as in a campaign. */
+    double share, lasting_share, missed_share;
     double downtime_per_year; /* with repair times, in all placements; 0: unknown */
 };
 
@@ -177,6 +182,7 @@ struct cs_weak_finding {
     /* Of those of its failures or pairs that have rates; both 0: none has. The downtime is that of
      * outages[0].service (of recording: of one server), with the repair times. */
     double per_year, downtime_per_year;
+    double outages_per_year; /* of single failures: with an outage that ends like the first */
     const struct cs_weak_failure *const *failures; /* single or latent: all that the row has */
     size_t n_failures;
     /* Of single failures, by subject. The first is that of outages[0]. */
@@ -190,6 +196,7 @@ struct cs_weak_finding {
     /* NULL: none was looked for. The first that has an option removes the row, if any does.
      * The last of a latent failure is to alert on it. */
     const struct cs_advice_list *advice;
+    const char *forbidden; /* if that is empty: the ids of forbidden remedies that help; or NULL */
 };
 
 struct cs_weak_points {

@@ -94,6 +94,9 @@ struct cs_weak_outage *cs_weak_outages(struct cs_arena *arena, const struct cs_w
 void cs_failure_name(struct cs_arena *arena, struct cs_single *single,
                      struct cs_weak_failure *named);
 
+/* That title alone: "Faulty update (Event Server)". It is the arena's or the failure's. */
+const char *cs_weak_title(struct cs_arena *arena, const struct cs_failure *failure);
+
 /* ---- subjects.c ---- */
 
 /* Gives each service of the search its subject. It has all services of `asked`. */

@@ -112,6 +112,19 @@ static void add_failure(const struct cs_weak_search *search, const struct cs_wea
     }
 }
 
+/* How often a year the failure interrupts the subject of `shown`; if that lasts: for good. */
+static double outages_per_year(const struct cs_weak_failure *failure,
+                               const struct cs_weak_outage *shown)
+{
+    double most = 0.0;
+    for (size_t i = 0; i < failure->n_outages; i++) {
+        const struct cs_weak_outage *outage = &failure->outages[i];
+        double share = shown->lasts ? outage->lasting_share : outage->share;
+        most = outage->service->subject == shown->service->subject && share > most ? share : most;
+    }
+    return failure->per_year * (double)failure->stands_for * most;
+}
+
 void cs_effects_find(const struct cs_weak_search *search, struct cs_weak_finding *finding)
 {
     const struct cs_weak_failure *shown = finding->steps[0].failure;
@@ -120,6 +133,7 @@ void cs_effects_find(const struct cs_weak_search *search, struct cs_weak_finding
     double *yearly = CS_NEW_ARRAY(search->arena, double, search->n_services);
     add_failure(search, shown, effects, &finding->n_effects, yearly);
     for (size_t i = 0; i < finding->n_failures; i++) {
+        finding->outages_per_year += outages_per_year(finding->failures[i], effects->outage);
         if (finding->failures[i] != shown) {
             add_failure(search, finding->failures[i], effects, &finding->n_effects, yearly);
         }

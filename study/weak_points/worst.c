@@ -17,11 +17,12 @@ struct tally {
     struct cs_downtime worst;
     size_t servers;       /* as in struct cs_weak_outage */
     uint32_t replication; /* of that */
-    /* Numbers of runs: whose outage lasts; with an outage beyond the limit; with both. */
-    uint32_t lasting, too_long, lasting_too_long;
+    /* Numbers of runs: with an outage; with one that lasts; with one beyond the limit; both. */
+    uint32_t out, lasting, too_long, lasting_too_long;
     double passing;   /* the sum of the downtime in the runs in which it doesn't last */
     double mean;      /* downtime with the repair; below 0: no repair ends it */
     cs_time repaired; /* the longest outage with a repair; CS_TIME_MAX: unknown */
+    double in_time;   /* the share of the repairs that end an outage that lasts within the limit */
 };
 
 struct trial {
@@ -105,6 +106,7 @@ static void repeat(const struct trying *t, struct trial *trial)
             tally->worst = downtime;
             tally->replication = trial->runs;
         }
+        tally->out += downtime.total > 0;
         tally->lasting += downtime.lasts;
         tally->too_long += too_long;
         tally->lasting_too_long += too_long && downtime.lasts;
@@ -167,6 +169,40 @@ static void set_mean(struct tally *tally, uint32_t runs, struct cs_downtime alon
                   (added > 0.0 ? added : 0.0);
 }
 
+/* The outage with a repair time, on the line through those with the two nearest `times`. */
+static double outage_with(const cs_time *times, const cs_time *outages, double repair)
+{
+    size_t k = 1;
+    while (k + 1 < REPAIR_TIMES && (double)times[k] < repair) {
+        k++;
+    }
+    double width = (double)(times[k] - times[k - 1]);
+    double slope = width > 0.0 ? (double)(outages[k] - outages[k - 1]) / width : 0.0;
+    return (double)outages[k] + slope * (repair - (double)times[k]);
+}
+
+/* The share of all repair times with an outage within the limit. `outages` are the longest ones
+ * with `count` simulated repair times. */
+static double share_in_time(const struct trying *t, const cs_time *times, const cs_time *outages,
+                            size_t count, cs_time limit)
+{
+    enum { DRAWS = 512 };
+    if (count < REPAIR_TIMES) {
+        return *outages <= limit ? 1.0 : 0.0;
+    }
+    const struct cs_hazard *hazard = t->single->failure->hazard;
+    const double waiting = (double)(cs_mean_repair(t->search->scenario->design,
+                                                   t->single->failure) -
+                                    cs_dist_mean(&hazard->repair.dist)); /* for a crew */
+    struct cs_stream stream = cs_stream_named(0, 0, "repair times");
+    size_t in_time = 0;
+    for (size_t i = 0; i < DRAWS; i++) {
+        double repair = waiting + (double)cs_dist_sample(&hazard->repair.dist, &stream);
+        in_time += outage_with(times, outages, repair) <= (double)limit;
+    }
+    return (double)in_time / DRAWS;
+}
+
 static void find_costs(const struct trying *t, struct trial *trial)
 {
     const struct cs_failure *failure = t->single->failure;
@@ -177,6 +213,7 @@ static void find_costs(const struct trying *t, struct trial *trial)
     const uint32_t replication = trial->tallies[lead].replication;
     struct cs_downtime *alone = CS_NEW_ARRAY(t->arena, struct cs_downtime, services);
     double *repaired = CS_NEW_ARRAY(t->arena, double, services);
+    cs_time *outages = CS_NEW_ARRAY(t->arena, cs_time, services * REPAIR_TIMES);
     cs_run_alone(t->simulator, failure, replication, trial->until);
     for (size_t s = 0; s < services; s++) {
         alone[s] = downtime_of(t, s);
@@ -192,6 +229,7 @@ static void find_costs(const struct trying *t, struct trial *trial)
         for (size_t s = 0; s < services; s++) {
             const struct cs_downtime downtime = downtime_of(t, s);
             cs_time longest = downtime.lasts ? CS_TIME_MAX : downtime.longest;
+            outages[s * REPAIR_TIMES + k] = longest;
             repaired[s] += (double)downtime.total / (double)count;
             if (longest > trial->tallies[s].repaired) {
                 trial->tallies[s].repaired = longest;
@@ -203,6 +241,10 @@ static void find_costs(const struct trying *t, struct trial *trial)
         set_mean(tally, trial->runs, alone[s], repaired[s], repaired[lead]);
         tally->mean = tally->repaired == CS_TIME_MAX ? -1.0 : tally->mean;
         tally->repaired = tally->lasting > 0 && !alone[s].lasts ? CS_TIME_MAX : tally->repaired;
+        if (tally->lasting > 0 && tally->repaired < CS_TIME_MAX && t->outages[s].limit > 0) {
+            tally->in_time = share_in_time(t, times, &outages[s * REPAIR_TIMES], count,
+                                           t->outages[s].limit);
+        }
     }
 }
 
@@ -253,11 +295,16 @@ static const struct trial *try_in(const struct trying *t, const struct cs_placem
 }
 
 /* An outage that lasts, and is still within its limit, is judged by its known repair times. */
-static uint32_t count_misses(const struct tally *tally, cs_time limit)
+static bool misses(const struct tally *tally, cs_time limit)
 {
-    return limit > 0 && tally->repaired > limit
-               ? tally->too_long + tally->lasting - tally->lasting_too_long
-               : tally->too_long;
+    return tally->too_long > 0 || (limit > 0 && tally->lasting > 0 && tally->repaired > limit);
+}
+
+/* In how many of the runs the limit is exceeded, if the failure is repaired. */
+static double count_misses(const struct tally *tally)
+{
+    return (double)(tally->too_long - tally->lasting_too_long) +
+           (double)tally->lasting * (1.0 - tally->in_time);
 }
 
 static void add_trial(const struct trying *t, const struct trial *trial, double share)
@@ -279,9 +326,12 @@ static void add_trial(const struct trying *t, const struct trial *trial, double 
             outage->replication = tally->replication;
             outage->until = trial->until;
         }
-        uint32_t misses = count_misses(tally, outage->limit);
-        outage->missed = outage->missed || misses > 0;
-        outage->missed_share += share * (double)misses / (double)trial->runs;
+        outage->share += share * (double)tally->out / (double)trial->runs;
+        outage->lasting_share += share * (double)tally->lasting / (double)trial->runs;
+        if (misses(tally, outage->limit)) {
+            outage->missed = true;
+            outage->missed_share += share * count_misses(tally) / (double)trial->runs;
+        }
         outage->downtime_per_year = tally->mean < 0.0 || outage->downtime_per_year < 0.0
                                         ? -1.0
                                         : outage->downtime_per_year +

@@ -218,6 +218,9 @@ Test(side_effects, are_the_failures_that_a_change_makes_worse)
         cr_expect_gt(effect->after, effect->before);
         has_crash = has_crash || (strcmp(effect->fault, "KillService App Service") == 0 &&
                                   effect->lasts && strcmp(effect->service, "group/App") == 0);
+        if (strcmp(effect->fault, "KillService App Service") == 0) {
+            cr_expect_str_eq(effect->title, "Service crash (App Service)", "as in weak-points");
+        }
         cr_expect_null(strstr(effect->fault, "PowerLoss"), "%s", effect->fault);
     }
     cr_expect(has_crash);

@@ -12,7 +12,7 @@
 
 #define CUT_LINK "first(.findings[] | select(.failures | index(\"CutLink Room A Room B\")))"
 
-Test(weak_conclusions, a_cut_link_costs_half_its_repairs_unless_the_roles_fail_back)
+Test(weak_conclusions, a_cut_link_costs_half_its_repairs_and_failback_leaves_the_mirror)
 {
     /* Once in ten years for 9.5 h, during half of the time. */
     expect(ROOMS QUICK " --target 'Log in=5m' --json >j\n"
@@ -25,8 +25,8 @@ Test(weak_conclusions, a_cut_link_costs_half_its_repairs_unless_the_roles_fail_b
     expect("jq '.Groups += [{Name: \"Cluster Group\"}] |\n"
            "  .Groups[] += {PreferredOwners: [\"N1\"], AutoFailbackType: 1}' d.json >back.json\n"
            "@ weak-points back.json --single-only --json |\n"
-           "jq -c '[.findings[].placement] | unique'",
-           0, "[null]");
+           "jq -c '[.findings[].placement.condition] | unique'",
+           0, "[null,\"while Array B serves the disks\"]");
 }
 
 Test(weak_conclusions, the_worst_outage_is_the_longest_that_run_finds)
@@ -120,4 +120,67 @@ Test(weak_conclusions, a_harmful_setting_is_named_before_the_larger_rows)
            "grep -A1 'Single failures (' s | tail -n 1 | grep -c 'SQL Server'",
            0, "1\n1\n");
     expect(QUICK " | grep -c 'Free to correct'", 1, "0\n");
+}
+
+Test(weak_conclusions, a_cut_link_is_also_tried_with_the_other_array_serving)
+{
+    /* Once in ten years for 9.5 h. Arrays change sides once in 4.5 years, so the second serves for
+     * 39 % of the first ten. */
+    expect("@ init design d.json --template xprotect --rooms 2 --hosts 2 --hypervisor-ha "
+           "--control-room A >o\n" QUICK " --json >j\n"
+           "jq -r '" CUT_LINK " | .title, .text.outage,\n"
+           "  (.downtimePerYear_us / 6e7 | . > 20 and . < 25)' j",
+           0, "Cut link (Room A - Room B) while Array B serves the disks\nuntil repair\ntrue");
+    expect("mkdir -p bin; ln -sf @ bin/clustersim; PATH=$PWD/bin:$PATH\n"
+           "sh -c \"$(jq -r '" CUT_LINK ".replay' j) --json\" |\n"
+           "jq '.services[] | select(.id == \"client/Log in\") | .outages[-1].lasts'",
+           0, "true");
+}
+
+Test(weak_conclusions, a_limit_is_exceeded_only_by_the_repairs_that_take_longer)
+{
+    /* Once in five years. Of repair times from 1 h over 4 h to 24 h, (24 - 14)^2 / (23 * 20) take
+     * longer than 14 h: 0.043 a year. */
+    expect(
+        "@ init design d.json --template sql >o\n" QUICK
+        " --set 'Failures={DiskFailure:{Every:never},VolumeDamage:{Every:never}}' "
+        "--target 'SQL Server=14h' --json |\n"
+        "jq '.verdicts[] | select(.type == \"storage\").missedPerYear | . > 0.036 and . < 0.052'",
+        0, "true");
+    /* Two components crash once a year each, and are back within minutes. */
+    expect("@ init design x.json --nodes N1 --hosts 2 --hypervisor-ha --monitoring restart >o\n"
+           "@ weak-points x.json --single-only --target 'Log in=15m' --json |\n"
+           "jq '.verdicts[] | select(.type == \"software\").missedPerYear | . > 0.2 and . < 0.3'",
+           0, "true");
+}
+
+Test(weak_conclusions, witnesses_that_are_lost_with_the_operators_are_still_to_be_moved)
+{
+    expect("@ init design d.json --template xprotect --rooms 2 --hosts 2 --witness-in A "
+           "--control-room A >o\n" QUICK " --json |\n"
+           "jq -r '.findings[0] | (.reason | test(\"operators sit in Room A\")),\n"
+           "  ([.recommendations[].id] | tojson)'",
+           0, "true\n[\"witness-place\"]");
+}
+
+Test(weak_conclusions, a_limit_that_is_barely_met_is_narrow)
+{
+    expect("@ init design d.json --nodes N1,N2 >o\n"
+           "node() { " QUICK " --target \"App=node $1ms\" --json | jq -r \".verdicts[0] | $2\"; }\n"
+           "worst=$(node 1 '.outage.longest_us / 1000 | floor')\n"
+           "for limit in $((worst - 1)) $((worst * 21 / 20)) $((worst * 6 / 5)); do\n"
+           "  node $limit '[.verdict, .narrow, (.text | split(\":\")[0])] | tojson'\n"
+           "done",
+           0,
+           "[\"missed\",false,\"Missed\"]\n[\"met\",true,\"Met narrowly\"]\n"
+           "[\"met\",false,\"Met\"]");
+}
+
+Test(weak_conclusions, a_row_says_how_often_its_outage_happens_and_what_is_forbidden)
+{
+    /* Each of two nodes fails once in ten years, and only one of them has the vote. */
+    expect("@ init design d.json --template sql --witness none >o\n" QUICK " --show 2", 0,
+           "once in 5 years, but with such an outage once in 10 years");
+    expect(QUICK " --set 'Assessment={Forbid:[mirror,controller,node]}' --show 1", 0,
+           "none: the design forbids what would help (mirror, controller)");
 }
