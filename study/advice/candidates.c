@@ -15,13 +15,14 @@ static const struct kind {
     cs_cause_finder *in_cause;
     const char *property; /* the setting that removes the finding; NULL: it is none */
     int64_t value;
-    bool is_only_named;
+    bool is_only_named, for_search;
 } kinds[] = {
 #define KIND(name, ...)             {CS_R_##name, __VA_ARGS__},
 #define RECORD(name, finder)        KIND(name, CS_CHECKS, .in_record = (finder))
 #define REVIEW(name, check, finder) KIND(name, CS_K_##check, .in_design = (finder))
 #define PROPERTY(name, finder)      KIND(name, CS_CHECKS, .in_property = (finder))
 #define DESIGN(name, finder)        KIND(name, CS_CHECKS, .in_design = (finder))
+#define SEARCH(name, finder)        KIND(name, CS_CHECKS, .in_design = (finder), .for_search = true)
 #define YEARS(name, finder)         KIND(name, CS_CHECKS, .in_cause = (finder))
 #define NAMED(name, check)          KIND(name, CS_K_##check, .is_only_named = true)
 #define FINDING(name, check, setting, to)                                                          \
@@ -30,6 +31,7 @@ static const struct kind {
 #undef FINDING
 #undef NAMED
 #undef YEARS
+#undef SEARCH
 #undef DESIGN
 #undef PROPERTY
 #undef REVIEW
@@ -95,7 +97,7 @@ static size_t longest_list(const struct cs_design *design)
 /* How many records, places, causes or findings there are for the kind to look at. */
 static size_t count_items(const struct cs_evidence *e, const struct kind *kind)
 {
-    if (kind->is_only_named ||
+    if (kind->is_only_named || (kind->for_search && !e->is_search) ||
         (kind->check != CS_CHECKS && !cs_review_has(e->review, kind->check))) {
         return 0;
     }
@@ -117,7 +119,7 @@ static bool propose(const struct cs_evidence *e, const struct kind *kind, size_t
     *candidate = cs_candidate_of(kind->remedy);
     candidate->finder = kind->in_design;
     candidate->place = (int)item;
-    candidate->adds_part = kind->check == CS_CHECKS && kind->in_design != NULL;
+    candidate->adds_part = kind->check == CS_CHECKS && kind->in_design != NULL && !kind->for_search;
     candidate->is_flaw = kind->check != CS_CHECKS &&
                          cs_checks[kind->check].severity != CS_SEVERITY_ADVICE;
     if (kind->in_property != NULL) {
@@ -223,7 +225,7 @@ struct cs_candidates cs_candidates_find(const struct cs_evidence *evidence, size
             }
         }
     }
-    return evidence->with_forbidden ? found : without_forbidden(evidence->scenario->design, found);
+    return evidence->is_search ? found : without_forbidden(evidence->scenario->design, found);
 }
 
 bool cs_is_simulated(enum cs_remedy_id remedy)

@@ -15,7 +15,7 @@ typedef bool cs_cause_finder(const struct cs_evidence *e, const struct cs_sizing
 
 /* quorum.c */
 cs_record_finder cs_propose_share_for_quorum, cs_propose_share_outside;
-cs_design_finder cs_propose_share, cs_propose_majority;
+cs_design_finder cs_propose_share, cs_propose_majority, cs_offer_share_outside;
 
 /* The disk of the witness; CS_NONE when it is no disk. */
 int cs_disk_of_witness(const struct cs_design *design);
@@ -30,6 +30,8 @@ cs_record_finder cs_propose_restart, cs_propose_failover, cs_propose_no_failover
     cs_propose_more_owners;
 cs_design_finder cs_propose_independence, cs_propose_all_owners, cs_propose_start_timeouts,
     cs_propose_recommended_ttl, cs_propose_failback;
+cs_design_finder cs_offer_restart, cs_offer_failover, cs_offer_no_failover, cs_offer_no_failback,
+    cs_offer_separate_monitors, cs_offer_short_ttl, cs_offer_more_owners;
 
 /* Proposes the value for the property of what a finding at `path` is about. */
 bool cs_propose_setting(const struct cs_evidence *e, const char *path, const char *property,

@@ -247,7 +247,10 @@ bool cs_propose_hypervisor_ha(const struct cs_evidence *e, int place, struct cs_
     if (!infrastructure_of(e)->hypervisor.shared_datastore) {
         if (e->scenario->design->storage == NULL) {
             cs_candidate_set(e->arena, c, "{\"Name\":\"Datastore\"}", "Storage");
+            c->purchases = 1;
         }
+        c->words.where = cs_advice_language()->texts[c->purchases > 0 ? CS_T_ADVICE_NEW_DATASTORE
+                                                                      : CS_T_ADVICE_ON_STORAGE];
         cs_candidate_set(e->arena, c, "Shared", "Hypervisor.Datastore");
     }
     return true;

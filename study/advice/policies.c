@@ -152,21 +152,30 @@ bool cs_propose_separate_monitor(const struct cs_evidence *e, const struct cs_re
 enum { RECOMMENDED = 300, SHORT = 60 };
 
 /* `place`: of a network name with addresses in several subnets. */
-bool cs_propose_recommended_ttl(const struct cs_evidence *e, int place, struct cs_candidate *c)
+static bool lower_ttl(const struct cs_evidence *e, int place, int seconds, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
     const struct cs_resource *name = place < design->n_resources ? &design->resources[place] : NULL;
     if (name == NULL || name->type != CS_TYPE_NETWORK_NAME || name->n_providers < 2 ||
-        design->groups[name->group].is_core ||
-        name->props[CS_P_HOST_RECORD_TTL].value <= RECOMMENDED) {
+        design->groups[name->group].is_core || name->props[CS_P_HOST_RECORD_TTL].value <= seconds) {
         return false;
     }
     c->words.role = design->groups[name->group].name;
     c->words.resource = name->name;
     c->words.now = cs_arena_printf(e->arena, "%" PRId64, name->props[CS_P_HOST_RECORD_TTL].value);
-    c->words.value = cs_arena_printf(e->arena, "%d", RECOMMENDED);
+    c->words.value = cs_arena_printf(e->arena, "%d", seconds);
     set_resource(e, "HostRecordTTL", c->words.value, c);
     return true;
+}
+
+bool cs_propose_recommended_ttl(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    return lower_ttl(e, place, RECOMMENDED, c);
+}
+
+bool cs_offer_short_ttl(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    return lower_ttl(e, place, SHORT, c);
 }
 
 bool cs_propose_short_ttl(const struct cs_evidence *e, const struct cs_record *record,
@@ -275,6 +284,114 @@ bool cs_propose_more_owners(const struct cs_evidence *e, const struct cs_record 
     return c->changes.count > 0;
 }
 
+/* ---- The same changes without a trace ---- */
+
+/* `place`: of a role. */
+bool cs_offer_more_owners(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    if (place < design->n_groups && !design->groups[place].is_core) {
+        (void)allow_all_owners(e, &design->groups[place], c);
+    }
+    return c->changes.count > 0;
+}
+
+/* `place`: of a role. */
+bool cs_offer_no_failback(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    if (place < design->n_groups &&
+        design->groups[place].props[CS_P_AUTO_FAILBACK_TYPE].value == 1) {
+        c->words.role = design->groups[place].name;
+        cs_candidate_set(e->arena, c, "0", "Groups[%s].AutoFailbackType", c->words.role);
+    }
+    return c->changes.count > 0;
+}
+
+/* Whether `place` is that of a role's resource with this RestartAction. If so, names it. */
+static bool has_action(const struct cs_evidence *e, int place, int64_t now, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    const struct cs_resource *it = place < design->n_resources ? &design->resources[place] : NULL;
+    if (it == NULL || design->groups[it->group].is_core ||
+        it->props[CS_P_RESTART_ACTION].value != now) {
+        return false;
+    }
+    c->words.role = design->groups[it->group].name;
+    c->words.resource = it->name;
+    return true;
+}
+
+static bool is_service(const struct cs_design *design, int resource)
+{
+    return cs_types[design->resources[resource].type].class == CS_CLASS_SERVICE;
+}
+
+/* Whether it is a service beside SQL Server or the Management Server, in the same role. */
+static bool is_beside_main(const struct cs_design *design, int resource)
+{
+    int server = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
+    const struct cs_group *role = &design->groups[design->resources[resource].group];
+    bool has_main = false;
+    for (int i = 0; i < role->n_resources; i++) {
+        int other = role->resources[i];
+        if (design->resources[other].type == CS_TYPE_SQL_SERVER ||
+            (server != CS_NONE && design->components[server].resource == other)) {
+            if (other == resource) {
+                return false;
+            }
+            has_main = true;
+        }
+    }
+    return has_main && is_service(design, resource);
+}
+
+bool cs_offer_restart(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    if (has_action(e, place, 0, c)) {
+        set_resource(e, "RestartAction", is_auxiliary(e->scenario->design, place) ? "1" : "2", c);
+    }
+    return c->changes.count > 0;
+}
+
+bool cs_offer_failover(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    if (has_action(e, place, 1, c) && !is_auxiliary(e->scenario->design, place)) {
+        set_resource(e, "RestartAction", "2", c);
+    }
+    return c->changes.count > 0;
+}
+
+bool cs_offer_no_failover(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    if (has_action(e, place, 2, c) && is_beside_main(e->scenario->design, place)) {
+        set_resource(e, "RestartAction", "1", c);
+    }
+    return c->changes.count > 0;
+}
+
+/* One change for all services, because a limit is met only if no hang exceeds it. */
+bool cs_offer_separate_monitors(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    const char *id = cs_remedies[CS_R_MONITOR].id;
+    int sharing = 0;
+    for (int i = 0; place == 0 && i < design->n_resources; i++) {
+        const struct cs_resource *it = &design->resources[i];
+        if (!is_service(design, i) || it->props[CS_P_SEPARATE_MONITOR].value != 0) {
+            continue;
+        }
+        sharing++;
+        if (cs_is_forbidden(design, id) ||
+            !cs_is_forbidden(design, cs_arena_printf(e->arena, "%s:%s", id, it->name))) {
+            cs_candidate_set(e->arena, c, "1", "Groups[%s].Resources[%s].SeparateMonitor",
+                             design->groups[it->group].name, it->name);
+        }
+    }
+    c->title = CS_T_ADVICE_MONITORS;
+    return sharing > 1 && c->changes.count > 0;
+}
+
 /* ---- Settings that a review objects to ---- */
 
 /* The number in "Groups[3]" at the beginning of *path, which is moved behind it; CS_NONE. */
@@ -358,6 +475,13 @@ bool cs_propose_setting(const struct cs_evidence *e, const char *path, const cha
     } else {
         const struct cs_resource *own = &design->resources[role->resources[resource]];
         c->words.resource = own->name;
+        if (c->remedy == CS_R_MOVE && own->props[CS_P_RESTART_ACTION].value == 0) {
+            const struct cs_candidate restart = cs_candidate_of(CS_R_RESTART); /* as in a run */
+            c->remedy = restart.remedy;
+            c->id = restart.id;
+            c->title = restart.title;
+            c->drawback = restart.drawback;
+        }
         if (differs(e, CS_SCOPE_RESOURCE, own->props, property, value, c)) {
             set_resource(e, property, c->words.value, c);
         }

@@ -68,17 +68,21 @@ bool cs_propose_share_for_quorum(const struct cs_evidence *e, const struct cs_re
     return false;
 }
 
-bool cs_propose_share_outside(const struct cs_evidence *e, const struct cs_record *record,
-                              struct cs_candidate *c)
+bool cs_offer_share_outside(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    if (!is_quorum_lost(record) || design->witness_host < 1 ||
-        design->witness_host > design->n_nodes) {
+    if (place > 0 || design->witness_host < 1 || design->witness_host > design->n_nodes) {
         return false;
     }
     c->words.name = design->nodes[design->witness_host - 1].name;
     cs_candidate_set(e->arena, c, "null", "Quorum.SharePath");
     return true;
+}
+
+bool cs_propose_share_outside(const struct cs_evidence *e, const struct cs_record *record,
+                              struct cs_candidate *c)
+{
+    return is_quorum_lost(record) && cs_offer_share_outside(e, 0, c);
 }
 
 bool cs_propose_majority(const struct cs_evidence *e, int place, struct cs_candidate *c)

@@ -25,8 +25,9 @@ struct cs_upgrade {
     const char *const *changes; /* PATH=VALUE, as --set takes them for the original design */
     size_t n_changes;
     struct cs_price price;
-    bool is_users;                /* the user listed it */
-    bool is_correction;           /* it returns a harmful setting to a sound value */
+    bool is_users;      /* the user listed it */
+    bool is_correction; /* it returns a harmful setting to a sound value */
+    const char *flaw;   /* that a correction removes, as the review words it; may be NULL */
     const char *const *announces; /* ids of the checks whose warnings it is known to add */
     size_t n_announces;
     /* Why it was in no combination: "forbidden"; NULL: it took part. */

@@ -15,7 +15,27 @@ struct listing {
     struct cs_upgrade_recipes *recipes;
 };
 
-/* The remedies that need no run as their reason, unless they add an error to the design review. */
+/* The gravest error or warning of the design review that the changes remove; NULL. */
+static const char *flaw_removed_by(const struct listing *listing, struct cs_changes changes)
+{
+    const struct cs_review *own = listing->evidence.review;
+    const struct cs_review *changed = cs_source_review(listing->evidence.arena, listing->source,
+                                                       changes, NULL);
+    for (size_t i = 0; changed != NULL && i < own->n_findings; i++) {
+        const struct cs_finding *it = own->sorted[i];
+        bool stays = cs_checks[it->check].severity == CS_SEVERITY_ADVICE;
+        for (size_t k = 0; !stays && k < changed->n_findings; k++) {
+            stays = changed->sorted[k]->check == it->check &&
+                    strcmp(changed->sorted[k]->path, it->path) == 0;
+        }
+        if (!stays) {
+            return it->found;
+        }
+    }
+    return NULL;
+}
+
+/* The remedies that change the design, unless they add an error to the design review. */
 static void add_remedies(const struct listing *listing)
 {
     const struct cs_evidence *e = &listing->evidence;
@@ -30,6 +50,7 @@ static void add_remedies(const struct listing *listing)
         }
         struct cs_advice advice = cs_advice_of(e->arena, e->scenario->design, it);
         cs_advice_announce(e->arena, &review, &advice);
+        bool corrects = it->is_flaw && cs_remedies[it->remedy].type == CS_REMEDY_CORRECTION;
         recipes->of[recipes->count] = *it;
         recipes->list[recipes->count++] = (struct cs_upgrade){
             .id = advice.id,
@@ -41,7 +62,8 @@ static void add_remedies(const struct listing *listing)
             .announces = advice.announces,
             .n_announces = advice.n_announces,
             .price.purchases = it->purchases,
-            .is_correction = it->is_flaw && cs_remedies[it->remedy].type == CS_REMEDY_CORRECTION};
+            .is_correction = corrects,
+            .flaw = corrects ? flaw_removed_by(listing, it->changes) : NULL};
     }
 }
 
@@ -111,7 +133,7 @@ bool cs_upgrades_find(struct cs_arena *arena, const struct cs_source *source,
          .scenario = cs_source_campaign(arena, source, CS_NO_CHANGES, diags),
          .source = source,
          .review = cs_source_review(arena, source, CS_NO_CHANGES, NULL),
-         .with_forbidden = true},
+         .is_search = true},
         CS_NEW(arena, struct cs_upgrade_recipes)};
     if (listing.evidence.scenario == NULL) {
         return false;
@@ -136,7 +158,15 @@ static bool is_in(cs_upgrade_set set, size_t place)
     return (set >> place & 1) != 0;
 }
 
-/* A cluster has one witness, and pools of several sizes are alternatives. */
+static bool set_same_property(const struct cs_candidate *a, const struct cs_candidate *b)
+{
+    return a->purchases == 0 && b->purchases == 0 && a->changes.count == 1 &&
+           b->changes.count == 1 && strcmp(a->changes.list->path, b->changes.list->path) == 0 &&
+           strstr(a->changes.list->path, "[+]") == NULL;
+}
+
+/* A cluster has one witness. Pools of several sizes are alternatives, as are values of a setting.
+ */
 static bool is_allowed(const struct cs_upgrade_recipes *recipes, cs_upgrade_set set)
 {
     int witnesses = 0;
@@ -144,6 +174,11 @@ static bool is_allowed(const struct cs_upgrade_recipes *recipes, cs_upgrade_set 
     for (size_t i = 0; i < recipes->count; i++) {
         witnesses += is_in(set, i) && recipes->of[i].remedy == CS_R_WITNESS;
         pools += is_in(set, i) && recipes->of[i].remedy == CS_R_STANDBY;
+        for (size_t k = 0; is_in(set, i) && k < i; k++) {
+            if (is_in(set, k) && set_same_property(&recipes->of[i], &recipes->of[k])) {
+                return false;
+            }
+        }
     }
     return witnesses <= 1 && pools <= 1;
 }

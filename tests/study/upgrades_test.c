@@ -102,6 +102,26 @@ Test(upgrades, a_new_node_gets_what_the_other_upgrades_add)
                                       only(&all, "standby:1") | only(&all, "standby:2"), &changes));
 }
 
+Test(upgrades, values_of_one_setting_are_alternatives)
+{
+    const struct cs_upgrades all = find("two-subnets", NULL, (struct cs_upgrade_wishes){0});
+    cs_upgrade_set both = 0;
+    for (size_t i = 0; i < all.count; i++) {
+        both |= (cs_upgrade_set)(strstr(all.list[i].id, "record-ttl") != NULL) << i;
+    }
+    struct cs_changes changes;
+    cr_assert_neq(both & (both - 1), 0);
+    cr_expect_not(cs_upgrades_changes(arena, &all, both, &changes));
+}
+
+Test(upgrades, a_restart_has_the_name_that_a_run_gives_it)
+{
+    const struct cs_upgrades all = find(
+        GUIDE, "Groups[SQL Server (SQLCLUSTER)].Resources[SQL Server].RestartAction=0",
+        (struct cs_upgrade_wishes){0});
+    cr_expect(all.list[place_of(&all, "restart:SQL Server")].is_correction);
+}
+
 Test(upgrades, the_largest_pool_replaces_a_whole_room)
 {
     const struct cs_upgrades all = find("airport", NULL, (struct cs_upgrade_wishes){0});
