@@ -303,13 +303,13 @@ static size_t list_criteria(const struct cs_goals *goals, struct cs_criterion *c
 }
 
 /* While a target stays missed, a purchase must save 20 s a year, as a recommendation must. It must
- * also remove a hundredth of the design's downtime, or a third of what a type of failure exceeds
+ * also remove a hundredth of the design's downtime, or a tenth of what a type of failure exceeds
  * a limit by. These shares are assumed to be what customers would pay for. */
 static void add_criteria(struct cs_evaluator *evaluator)
 {
     const double least_gain = 20.0 * CS_SECOND;
     const double of_downtime = 0.01;
-    const double of_excess = 1.0 / 3.0;
+    const double of_excess = 0.1;
     const struct cs_goals *goals = &evaluator->goals;
     size_t room = goals->count * CS_AFTER_TYPES + goals->n_subjects + 1;
     struct cs_criterion *criteria = CS_NEW_ARRAY(evaluator->arena, struct cs_criterion, room);

@@ -280,6 +280,21 @@ static struct losses *find_losses(struct cs_arena *arena, const struct cs_scenar
     return all;
 }
 
+/* How often the failure loses data in a campaign: a repaired disk or storage has its data back. */
+static double loss_rate(const struct cs_design *design, const struct cs_failure *failure)
+{
+    const double million = 1e6;
+    const struct cs_hazard *hazard = failure->hazard;
+    uint32_t chance_ppm = 0;
+    for (int i = 0; hazard != NULL && i < hazard->n_strikes + hazard->n_repairs; i++) {
+        const struct cs_action_spec *step = &hazard->steps[i];
+        if (step->verb == CS_V_RESTORE_SQLDATABASE && step->chance_ppm > chance_ppm) {
+            chance_ppm = step->chance_ppm;
+        }
+    }
+    return cs_failure_rate(design, failure) * (double)chance_ppm / million;
+}
+
 static void stand_in_backups(struct cs_arena *arena, const struct cs_goals *goals,
                              const struct cs_scenario *scenario, struct cs_judged judged)
 {
@@ -301,7 +316,7 @@ static void stand_in_backups(struct cs_arena *arena, const struct cs_goals *goal
                                      .lasts = lost == CS_TIME_MAX,
                                      .missed = lost > goals->list[g].allowed,
                                      .count = 1,
-                                     .per_year = cs_failure_rate(scenario->design, failure)};
+                                     .per_year = loss_rate(scenario->design, failure)};
         }
         judge(arena, goals, g, marks, catalogue->count, judged);
         struct cs_goal_standing *standing = &judged.standings[g];
