@@ -97,6 +97,20 @@ static const char *say_not_tried(const struct cs_document *words, const struct c
     return text;
 }
 
+static const char *say_titles(const struct cs_document *words, const struct cs_not_tried *list,
+                              size_t count)
+{
+    const struct cs_weak_words weak = {words->arena, words->cover->language};
+    const char **titles = CS_NEW_ARRAY(words->arena, const char *, count + 1);
+    for (size_t i = 0; i < count; i++) {
+        titles[i] = list[i].title;
+    }
+    return count == 0
+               ? NULL
+               : CS_SAID(words, CS_T_ASSESS_NOT_TRIED_BRIEF,
+                         {"names", cs_weak_join(&weak, titles, count, MOST_NOT_TRIED, "; ")});
+}
+
 static void select_others(struct cs_assessment_summary *summary)
 {
     const struct cs_document *words = summary->words;
@@ -124,6 +138,7 @@ static void select_others(struct cs_assessment_summary *summary)
     summary->not_chosen = say_names(words, CS_T_ASSESS_NOT_CHOSEN, considered, n_considered, "; ");
     if (assessment->verdict != CS_ASSESS_MET) {
         summary->not_tried = say_not_tried(words, untried, n_untried, MOST_NOT_TRIED);
+        summary->not_tried_names = say_titles(words, untried, n_untried);
     }
     summary->all_not_tried = say_not_tried(words, untried, n_untried, room);
 }

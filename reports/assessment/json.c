@@ -209,6 +209,8 @@ static void put_goals(struct cs_text *out, const struct cs_assessment *assessmen
         cs_json_text(out, "text", goal->text);
         cs_json_integer(out, "allowed_us", goal->allowed);
         cs_json_count(out, "subject", goal->subject);
+        put_list(out, "services", assessment->subjects[goal->subject].services,
+                 assessment->subjects[goal->subject].n_services);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");

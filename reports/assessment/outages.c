@@ -115,8 +115,13 @@ const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
     const struct cs_single_standing *all = &row->standings[side]->all;
     const struct cs_document *words = summary->words;
     const struct cs_weak_words weak = weak_words(words);
+    bool is_one = all->n_missed_by == 1;
     const char *failures = CS_SAID(
-        words, all->n_missed_by == 1 ? CS_T_ASSESS_FAILURE_ONE : CS_T_ASSESS_FAILURES_SUCH,
+        words,
+        is_one            ? CS_T_ASSESS_FAILURE_ONE
+        : all->misses > 0 ? CS_T_ASSESS_FAILURES_TOGETHER
+                          : CS_T_ASSESS_FAILURES_SUCH,
+        {"frequency", all->misses > 0 ? cs_weak_frequency(&weak, all->misses) : ""},
         {"count", cs_doc_number(words, all->n_missed_by)},
         {"title", row->standings[side]->missed_by[0]});
     const char *extent = all->lasts || all->value <= row->goal->allowed
@@ -128,7 +133,8 @@ const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
     return cs_doc_sentence(
         words, CS_SAID(words, is_later ? CS_T_ASSESS_STILL_MISSED_OF : CS_T_ASSESS_MISSED_AFTER,
                        {"name", row->in_text}, {"target", cs_say_goal(words, row->goal)},
-                       {"failures", failures}, {"extent", with_frequency(words, extent, all)}));
+                       {"failures", failures},
+                       {"extent", is_one ? with_frequency(words, extent, all) : extent}));
 }
 
 /* ---- Gains ---- */
@@ -169,25 +175,43 @@ static const char *say_gain(const struct cs_assessment_summary *summary, const s
                        {"after", texts[CS_AFTER]}));
 }
 
-/* Verdicts that change come first. */
+static bool is_harm(const struct cs_single_standing *from, const struct cs_single_standing *to)
+{
+    if (to->result != CS_TARGET_MISSED || from->result != CS_TARGET_MISSED) {
+        return to->result == CS_TARGET_MISSED;
+    }
+    return from->lasts != to->lasts ? to->lasts
+           : !to->lasts && differ((double)from->value, (double)to->value)
+               ? to->value > from->value
+               : to->misses > from->misses;
+}
+
+/* Verdicts that improve come first. Each harm is told, at the end. */
 const char *cs_say_single_gains(const struct cs_assessment_summary *summary,
                                 const struct cs_combination *from, const struct cs_combination *to)
 {
     const struct cs_assessment *assessment = summary->assessment;
     const char *text = NULL;
     size_t count = 0;
-    for (int pass = 0; pass < 2; pass++) {
-        for (size_t i = 0; i < assessment->n_goals * CS_AFTER_TYPES && count < MOST_GAINS; i++) {
+    enum { VERDICTS, GAINS, HARMS, PASSES };
+    for (int pass = 0; pass < PASSES; pass++) {
+        for (size_t i = 0;
+             i < assessment->n_goals * CS_AFTER_TYPES && (count < MOST_GAINS || pass == HARMS);
+             i++) {
             size_t g = i / CS_AFTER_TYPES;
             const struct cs_goal *goal = &assessment->goals[g];
             enum cs_failure_type type = type_at((int)(i % CS_AFTER_TYPES));
             const struct cs_single_standing *before = &from->standings[g].after[type];
             const struct cs_single_standing *after = &to->standings[g].after[type];
-            const char *gain = (before->result == after->result) == (pass > 0)
-                                   ? say_gain(summary, goal, type, before, after)
-                                   : NULL;
+            int due = is_harm(before, after)            ? HARMS
+                      : before->result == after->result ? GAINS
+                                                        : VERDICTS;
+            const char *gain = due == pass ? say_gain(summary, goal, type, before, after) : NULL;
             if (gain != NULL && (text == NULL || strstr(text, gain) == NULL)) {
-                text = cs_join(summary->words, text, " ", gain);
+                text = cs_join(summary->words, text, " ",
+                               pass == HARMS ? CS_SAID(summary->words, CS_T_ASSESS_HARM_AFTER,
+                                                       {"change", gain})
+                                             : gain);
                 count++;
             }
         }

@@ -7,7 +7,10 @@
 #include "reports/document/pages.h"
 #include "reports/document/review_summary.h"
 
-enum { MOST_FINDINGS = 6 };
+enum {
+    MOST_FINDINGS = 6,
+    HEADLINE_MOST = 100 /* bytes: two lines of a page */
+};
 
 /* ---- Page one ---- */
 
@@ -42,7 +45,14 @@ static void add_first_page(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
     const struct cs_assessment_summary *summary = layout->summary;
-    cs_doc_headline(document, CS_INK_BOLD, summary->headline, summary->sentence);
+    if (layout->is_terminal || summary->answer == NULL ||
+        strlen(summary->headline) <= HEADLINE_MOST) {
+        cs_doc_headline(document, CS_INK_BOLD, summary->headline, summary->sentence);
+    } else {
+        cs_doc_headline(document, CS_INK_BOLD, summary->state,
+                        cs_join(document, summary->answer, " ",
+                                summary->sentence[0] == '\0' ? NULL : summary->sentence));
+    }
     cs_tell_paragraphs(document, &summary->warnings);
     add_conclusion(document);
     if (summary->assessment->n_steps > 0) {
@@ -53,7 +63,8 @@ static void add_first_page(const struct cs_assessment_layout *layout)
     cs_tell_optional(document, CS_INK_PLAIN, summary->budget);
     cs_tell_optional(document, CS_INK_FAINT,
                      cs_join(document, summary->choice, " ", summary->excluded));
-    cs_tell_optional(document, CS_INK_FAINT, summary->not_tried);
+    cs_tell_optional(document, CS_INK_FAINT,
+                     layout->is_terminal ? summary->not_tried : summary->not_tried_names);
     if (summary->goals.count > 0) {
         cs_summary_section(document, "targets", cs_doc_fixed(document, CS_T_TARGETS),
                            cs_doc_fixed(document, CS_T_ASSESS_TARGETS_ARE));
@@ -98,6 +109,7 @@ static void add_costs(const struct cs_assessment_layout *layout)
         {cs_doc_fixed(document, CS_T_ASSESS_CHANGE), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_ASSESS_EFFECT), CS_ALIGN_START, 3}};
     if (summary->assessment->n_tried <= 1) {
+        cs_tell_optional(document, CS_INK_FAINT, summary->all_not_tried);
         return;
     }
     cs_doc_section(document, "costs", CS_T_ASSESS_CHART);

@@ -87,6 +87,41 @@ static const char *say_cause(const struct cs_document *words, const struct cs_up
                        : CS_SAID(words, CS_T_ASSESS_AGAINST, {"cause", upgrade->removes}));
 }
 
+/* A sentence for each subject that the step gives more downtime; NULL: there is none. */
+static const char *say_harm(const struct cs_assessment_summary *summary,
+                            const struct cs_combination *from, const struct cs_upgrade_step *step)
+{
+    const struct cs_document *words = summary->words;
+    const char *text = NULL;
+    for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
+        const struct cs_estimate *before = &from->downtimes[s];
+        const struct cs_estimate *after = &step->reached->downtimes[s];
+        if (!step->is_same[s] && cs_rough(after->value) > cs_rough(before->value)) {
+            text = cs_join(words, text, " ",
+                           CS_SAID(words, CS_T_ASSESS_HARM, {"name", summary->subjects[s].in_text},
+                                   {"span", cs_say_downtime(words, after)},
+                                   {"before", cs_say_downtime(words, before)}));
+        }
+    }
+    return text;
+}
+
+/* Sentences on what the step is for, and whom it harms; NULL: nothing is known. */
+static const char *say_reason(const struct cs_assessment_summary *summary,
+                              const struct cs_combination *from, const struct cs_upgrade_step *step)
+{
+    const struct cs_document *words = summary->words;
+    const char *flaw = step->upgrades[0]->flaw;
+    const char *effects = cs_join(words, cs_say_single_gains(summary, from, step->reached), " ",
+                                  say_harm(summary, from, step));
+    bool is_same = effects == NULL;
+    for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
+        is_same = is_same && step->is_same[s];
+    }
+    return is_same && flaw != NULL ? CS_SAID(words, CS_T_ASSESS_CORRECTS_ONLY, {"flaw", flaw})
+                                   : cs_join(words, say_cause(words, step), " ", effects);
+}
+
 const char *cs_say_now_met(const struct cs_assessment_summary *summary,
                            const struct cs_combination *from, const struct cs_combination *to)
 {
@@ -113,8 +148,7 @@ static struct cs_change_row step_row(const struct cs_assessment_summary *summary
     const struct cs_upgrade_step *step = &summary->assessment->steps[place];
     const struct cs_combination *from = cs_step_reached(summary->assessment, place);
     struct cs_change_row row = row_of(summary, from, step->reached, step->is_same);
-    const char *reason = cs_join(words, say_cause(words, step), " ",
-                                 cs_say_single_gains(summary, from, step->reached));
+    const char *reason = say_reason(summary, from, step);
     const char *effect = cs_say_now_met(summary, from, step->reached);
     for (size_t i = 0; i < step->n_upgrades; i++) {
         const struct cs_upgrade *upgrade = step->upgrades[i];

@@ -74,6 +74,7 @@ struct cs_assessment_summary {
     const char *title;               /* of the document */
     struct cs_subject_row *subjects; /* `assessment->n_subjects` of them */
     const char *headline, *sentence;
+    const char *state, *answer; /* the headline's parts: as designed, and with the steps or NULL */
     struct cs_paragraphs warnings;
     struct cs_goal_rows goals;
     struct cs_change_row start, total;
@@ -82,6 +83,7 @@ struct cs_assessment_summary {
     const char *excluded;        /* the changes that the user has forbidden; may be NULL */
     const char *not_tried;       /* other remedies that took no part; may be NULL */
     const char *all_not_tried;   /* the same, with none left out */
+    const char *not_tried_names; /* the first of them, without reasons and commands */
     const char *not_chosen;      /* may be NULL */
     const char *budget;          /* what more money would buy; may be NULL */
     size_t focus; /* the subject that is nearest to its limit with the changes, or beyond it */

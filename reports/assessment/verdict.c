@@ -214,15 +214,13 @@ static void select_without_targets(struct cs_assessment_summary *summary)
         const char *state = CS_SAID(words, is_known ? CS_T_FRONT_DOWN : CS_T_FRONT_UNKNOWN,
                                     {"name", summary->subjects[count].in_text},
                                     {"span", summary->start.figures[count]});
-        summary->headline = cs_join(words, summary->headline, " ", cs_doc_sentence(words, state));
+        summary->state = cs_join(words, summary->state, " ", cs_doc_sentence(words, state));
         after[count] = summary->total.figures[count];
     }
     if (has_steps) {
-        summary->headline = cs_join(
-            words, summary->headline, " ",
-            CS_SAID(words, CS_T_ASSESS_REDUCES,
-                    {"changes", cs_say_changes(words, assessment->after.combination)},
-                    {"span", cs_say_series(words, after, count, CS_T_ASSESS_AND)}));
+        summary->answer = CS_SAID(words, CS_T_ASSESS_REDUCES,
+                                  {"changes", cs_say_changes(words, assessment->after.combination)},
+                                  {"span", cs_say_series(words, after, count, CS_T_ASSESS_AND)});
     }
     summary->sentence = cs_doc_fixed(words, has_steps ? CS_T_ASSESS_NO_TARGETS
                                                       : CS_T_ASSESS_NO_TARGETS_NO_GAIN);
@@ -236,18 +234,17 @@ void cs_select_verdict(struct cs_assessment_summary *summary)
         select_without_targets(summary);
     } else {
         const struct cs_goal_row *lead = lead_of(&summary->goals);
-        summary->headline = cs_join(words, say_state(summary, lead), " ",
-                                    say_answer(summary, lead));
+        summary->state = say_state(summary, lead);
+        summary->answer = say_answer(summary, lead);
         summary->sentence = cs_join(words, say_figure(summary, lead), " ",
                                     say_outlook(summary, lead));
     }
     if (review != NULL && review->of[CS_PRIORITY_ERROR] > 0) {
         const char *errors = cs_say_counted(words, review->of[CS_PRIORITY_ERROR],
                                             CS_T_REVIEW_ERRORS_ONE, CS_T_REVIEW_ERRORS);
-        summary->headline = cs_join(words,
-                                    CS_SAID(words, CS_T_ASSESS_HAS_ERRORS, {"errors", errors}), " ",
-                                    summary->headline);
+        summary->state = cs_join(words, CS_SAID(words, CS_T_ASSESS_HAS_ERRORS, {"errors", errors}),
+                                 " ", summary->state);
     }
-    summary->headline = cs_doc_sentence(words, summary->headline);
+    summary->headline = cs_join(words, summary->state, " ", summary->answer);
     summary->sentence = summary->sentence == NULL ? "" : cs_doc_sentence(words, summary->sentence);
 }

@@ -12,9 +12,11 @@
 #define XPROTECT                                                                                   \
     "@ init design d.json --template xprotect --recording-servers 3 --failover-recording-servers " \
     "0 >o; "
-#define ONLY_STANDBY                                                                               \
-    "$(@ assess d.json --list --json | jq -r '.changes[].id | select(. != \"standby:1\") | "       \
-    "\"--forbid=\" + .') "
+/* Forbids all other changes; those with a blank in their id by the part before the colon. */
+#define ONLY(id)                                                                                   \
+    "$(@ assess d.json --list --json | jq -r '.changes[].id | select(. != \"" id "\") | "          \
+    "\"--forbid=\" + sub(\":.* .*\"; \"\")') "
+#define ONLY_STANDBY ONLY("standby:1")
 
 static void expect_verdict(const char *options, const char *want)
 {
@@ -126,7 +128,7 @@ Test(assess, a_limit_that_is_narrowly_missed_says_by_how_much_and_how_often)
     expect(DESIGN "for limit in 1s 2s; do @ assess d.json --years 1 --jobs 1 " FEW
                   "--target \"App=node $limit\" --json >$limit; done; "
                   "jq .before.targets[0].value_us.value 1s 2s | uniq | wc -l; "
-                  "jq -r .summary.remaining 1s | grep -c ': by up to .* s, .* year'",
+                  "jq -r .summary.remaining 1s | grep -c '(in all .* year.*: by up to .* s[.]$'",
            0, "1\n1\n");
 }
 
@@ -189,6 +191,46 @@ Test(assess, remedies_that_were_not_tried_are_named)
            "--target 'Log in=node 1m' --json | jq -r '.summary.notTried' | "
            "grep -o -e 'Add a second node' -e 'transaction logs' | xargs echo named:",
            0, "named: Add a second node\n");
+}
+
+Test(assess, the_search_has_the_settings_that_weak_points_suggests)
+{
+    expect("@ init design d.json --template xprotect --sites 2 --recording-servers 1 "
+           "--control-room B >o; @ assess d.json --years 1 --jobs 1 " ONLY(
+               "record-ttl:VMS") "--target 'Log in=server 4m' --json | jq -r '.verdict, "
+                                 ".after.changes[], "
+                                 "([.notTried[] | select(.reason | test(\"single\"))] | length)'",
+           0, "reachable\nrecord-ttl:VMS\n0\n");
+}
+
+Test(assess, data_is_lost_as_often_as_in_a_campaign)
+{
+    /* Only the corruption of the database, once in 100 years, ends with a restore. */
+    expect("@ init design d.json --template sql >o; @ assess d.json --years 1 --jobs 1 " ONLY(
+               "none") "--target 'SQL Server=data loss 1h' --json | "
+                       "jq '1 / .before.targets[0].missesPerYear | round'",
+           0, "100\n");
+}
+
+Test(assess, a_correction_without_a_gain_names_the_risk_that_it_removes)
+{
+    expect(DESIGN
+           "@ assess d.json --years 1 --jobs 1 " FEW "--target 'App=node 1h' "
+           "--set 'Groups[App].Resources[App Service].RetryPeriodOnFailure=4294967295' --json >a; "
+           "jq -r '.summary.steps[0].reason' a | grep -c 'removes a risk.*App Service is not "
+           "started again'; "
+           "jq -c '.targets[0].services' a",
+           0, "1\n[\"group/App\"]\n");
+}
+
+Test(assess, a_step_that_harms_a_target_says_so)
+{
+    expect(DESIGN "@ assess d.json --years 20 --jobs 1 " ONLY(
+               "none") "--target 'App=node 50s' --report r.md "
+                       "--try 'Trade: Cluster.SameSubnetThreshold=5; "
+                       "Failures.ServiceHang.Repair=20h' --width 1000 >o; "
+                       "cat o r.md | grep -c 'Drawback: Role App has more downtime per year'",
+           0, "2\n");
 }
 
 Test(assess, the_saved_design_has_the_printed_downtime_and_needs_no_change)
