@@ -225,7 +225,7 @@ struct cs_candidates cs_candidates_find(const struct cs_evidence *evidence, size
             }
         }
     }
-    return evidence->is_search ? found : without_forbidden(evidence->scenario->design, found);
+    return evidence->with_forbidden ? found : without_forbidden(evidence->scenario->design, found);
 }
 
 bool cs_is_simulated(enum cs_remedy_id remedy)

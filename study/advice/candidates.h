@@ -19,8 +19,9 @@ struct cs_evidence {
     const struct cs_outages *outages; /* of that story */
     const struct cs_review *review;   /* of its design; NULL: it has none */
     const struct cs_sizing *sizing;   /* of the campaign; NULL: there was none */
-    bool is_example; /* the run stands for all failures of its kind, as a weak point does */
-    bool is_search;  /* also find what the design forbids, and what else only a trace suggests */
+    bool is_example;     /* the run stands for all failures of its kind, as a weak point does */
+    bool with_forbidden; /* also find what the design forbids */
+    bool is_search;      /* also find what else only a trace suggests */
 };
 
 /* Fills the placeholders of a recommendation's texts. Names are bare, not "group/…". */

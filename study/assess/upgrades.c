@@ -133,6 +133,7 @@ bool cs_upgrades_find(struct cs_arena *arena, const struct cs_source *source,
          .scenario = cs_source_campaign(arena, source, CS_NO_CHANGES, diags),
          .source = source,
          .review = cs_source_review(arena, source, CS_NO_CHANGES, NULL),
+         .with_forbidden = true,
          .is_search = true},
         CS_NEW(arena, struct cs_upgrade_recipes)};
     if (listing.evidence.scenario == NULL) {
