@@ -1,10 +1,12 @@
 /**
- * The replay of a weak point can start with the roles where a failover has left them. That is no
- * change of the design, so it stays in the scenario's "changes".
+ * The replay of a weak point can start with the roles and the mirror where a failover has left
+ * them. That is no change of the design, so it stays in the scenario's "changes".
  */
-import { type Scenario, textOf } from './scenario';
+import { isList, objectOf, type Scenario, textOf } from './scenario';
 
 const OWNER = /^Groups\[(.*)\]\.OwnerNode$/;
+/** The first of them serves. */
+const ARRAYS = 'Storage.Mirror.Arrays';
 
 export interface Owner {
     readonly role: string;
@@ -15,6 +17,9 @@ export interface Owner {
 export function placementOf({ changes = {} }: Scenario): readonly Owner[] {
     const all = Object.entries(changes);
     const owners = all.flatMap(([path, node]) => {
+        if (path === ARRAYS && isList(node)) {
+            return [{ role: 'the mirrored disks', node: textOf(objectOf(node[0]).Name) }];
+        }
         const role = OWNER.exec(path)?.[1];
         return role === undefined ? [] : [{ role, node: textOf(node) }];
     });

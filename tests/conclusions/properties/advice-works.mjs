@@ -98,6 +98,10 @@ function gains(target, before, after) {
         !(outage.failure.perYear < old.failure.perYear / 2)));
 }
 
+/** The number of errors and warnings. @param {Design} design */
+const problemsOf = design =>
+    design.check().findings.filter((/** @type {Json} */ { severity }) => severity !== 'advice').length;
+
 /** @type {Check} */
 function stepsHelp(sample, expect) {
     const assessment = assessed(sample);
@@ -110,7 +114,10 @@ function stepsHelp(sample, expect) {
         // Data loss is the time since the last backup, which no outage shows.
         const helps = targets.some(({ kind }) => kind === 'data loss') &&
             values.some(value => value.includes('Backup'));
-        expect(helps || targets.some(target => gains(target, before, after)),
+        // A correction may show in no single failure, but then it must remove a finding.
+        const corrects = () => assessment.changes.some((/** @type {Json} */ { id, correction }) =>
+            correction && step.changes.includes(id)) && problemsOf(after) < problemsOf(before);
+        expect(helps || corrects() || targets.some(target => gains(target, before, after)),
             `the step [${step.changes}] helps no target`, assessment);
         before = after;
     }
