@@ -21,7 +21,7 @@ static int places_of(const struct cs_measures *m)
 /* Classes are left out: they differ from design to design. */
 static const char *subject_at(const struct cs_measures *m, int place)
 {
-    const struct cs_pool *pool = cs_measures_pool(m, place);
+    const struct cs_server_pool *pool = cs_measures_pool(m, place);
     return pool == NULL                          ? m->subjects[place]
            : &m->pools.list[pool->whole] == pool ? pool->id
                                                  : NULL;

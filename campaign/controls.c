@@ -216,12 +216,12 @@ static struct cs_unseen unseen_of(const struct cs_campaign *campaign, int servic
 /* Servers that are alike have the same; it is no less for their mean, as they may fail together. */
 struct cs_unseen cs_controls_unseen(const struct cs_campaign *campaign, int service, double years)
 {
-    const struct cs_pool *pool = cs_measures_pool(campaign->measures, service);
+    const struct cs_server_pool *pool = cs_measures_pool(campaign->measures, service);
     if (pool == NULL || pool->n_classes == 0) {
         return unseen_of(campaign, pool == NULL ? service : pool->members[0], years);
     }
     struct cs_unseen mean = {0.0, 0.0};
-    for (const struct cs_pool *class = pool + 1; class <= pool + pool->n_classes; class ++) {
+    for (const struct cs_server_pool *class = pool + 1; class <= pool + pool->n_classes; class ++) {
         struct cs_unseen one = unseen_of(campaign, class->members[0], years);
         mean.downtime += one.downtime * class->n_members / pool->n_members;
         mean.outages += one.outages * class->n_members / pool->n_members;

@@ -35,7 +35,7 @@ static const char *cause_name(const struct finish *f, int cause)
 const char *cs_cause_title(struct cs_arena *arena, const struct cs_campaign *campaign, int place,
                            int cause)
 {
-    const struct cs_pool *pool = cs_measures_pool(campaign->measures, place);
+    const struct cs_server_pool *pool = cs_measures_pool(campaign->measures, place);
     int hazards = campaign->measures->n_causes - CS_CAUSE_OTHERS;
     if (cause >= hazards) {
         return cause - hazards == CS_CAUSE_TIMELINE ? "actions of the scenario"
@@ -462,7 +462,7 @@ int cs_campaign_subject(const struct cs_campaign *campaign)
     if (class == CS_NONE) {
         return headline;
     }
-    const struct cs_pool *whole = &m->pools.list[m->pools.list[class].whole];
+    const struct cs_server_pool *whole = &m->pools.list[m->pools.list[class].whole];
     bool is_whole = !is_about_a_server(campaign);
     for (int i = 0; is_whole && i < whole->n_members; i++) {
         is_whole = cs_is_same_target(m->targets[whole->members[i]], m->targets[headline]);
@@ -490,7 +490,7 @@ struct cs_sizing_missed cs_campaign_missed(const struct cs_campaign *campaign,
                               (double)tally->replications * each, ppm);
 }
 
-static void describe_pool(const struct finish *f, const struct cs_pool *pool,
+static void describe_pool(const struct finish *f, const struct cs_server_pool *pool,
                           struct cs_sizing_service *service)
 {
     struct cs_sizing_service *pools = &f->sizing->services[f->sizing->n_services];
@@ -510,7 +510,7 @@ static void describe_pool(const struct finish *f, const struct cs_pool *pool,
 static void add_service(const struct finish *f, int place)
 {
     const struct cs_measures *m = f->campaign->measures;
-    const struct cs_pool *pool = cs_measures_pool(m, place);
+    const struct cs_server_pool *pool = cs_measures_pool(m, place);
     const struct cs_tally_service *from = cs_tally_counts(f->arena, f->tally, place);
     struct cs_sizing_service *service = &f->sizing->services[place];
     int s = pool == NULL ? place : pool->members[0];

@@ -46,14 +46,14 @@ struct cs_measures *cs_measures_new(struct cs_arena *arena, const struct cs_worl
     return m;
 }
 
-const struct cs_pool *cs_measures_pool(const struct cs_measures *m, int place)
+const struct cs_server_pool *cs_measures_pool(const struct cs_measures *m, int place)
 {
     return place < m->n_services ? NULL : &m->pools.list[place - m->n_services];
 }
 
 const int *cs_measures_members(const struct cs_measures *m, const int *place, int *count)
 {
-    const struct cs_pool *pool = cs_measures_pool(m, *place);
+    const struct cs_server_pool *pool = cs_measures_pool(m, *place);
     *count = pool == NULL ? 1 : pool->n_members;
     return pool == NULL ? place : pool->members;
 }
@@ -90,7 +90,7 @@ int cs_measures_find(const struct cs_measures *m, const char *name)
         }
     }
     for (int p = 0; p < m->pools.count; p++) {
-        const struct cs_pool *pool = &m->pools.list[p];
+        const struct cs_server_pool *pool = &m->pools.list[p];
         if (strcmp(pool->id, name) == 0 || is_said(pool->id, name)) {
             return pool->members[0];
         }

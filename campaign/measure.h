@@ -39,7 +39,7 @@ struct cs_measures *cs_measures_new(struct cs_arena *arena, const struct cs_worl
 int cs_measures_find(const struct cs_measures *measures, const char *name);
 
 /* The pool at a place; NULL for a service. */
-const struct cs_pool *cs_measures_pool(const struct cs_measures *measures, int place);
+const struct cs_server_pool *cs_measures_pool(const struct cs_measures *measures, int place);
 
 /* The services of a place: `*count` of them. `place` must outlive the result. */
 const int *cs_measures_members(const struct cs_measures *measures, const int *place, int *count);

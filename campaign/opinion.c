@@ -287,7 +287,7 @@ static void add_influences(const struct opinion *o, const struct cs_state_parts 
                            struct cs_sizing_sensitivity *to)
 {
     size_t n = (size_t)o->states->n;
-    const struct cs_pool *pool = cs_measures_pool(o->campaign->measures, place);
+    const struct cs_server_pool *pool = cs_measures_pool(o->campaign->measures, place);
     struct stake *stakes = CS_NEW_ARRAY(o->arena, struct stake, n);
     double whole = find_stakes(o, parts, stakes);
     to->influences = CS_NEW_ARRAY(o->arena, struct cs_sizing_influence, n + 1);

@@ -7,7 +7,7 @@
 #include "campaign/pools.h"
 #include "sim/base/real.h"
 
-static const struct cs_pool *pool_at(const struct cs_tally *tally, int place)
+static const struct cs_server_pool *pool_at(const struct cs_tally *tally, int place)
 {
     CS_ASSERT(place >= tally->n_services && place < tally->n_services + tally->n_pools);
     return &tally->pools->list[place - tally->n_services];
@@ -18,7 +18,7 @@ uint64_t cs_tally_seen(const struct cs_tally *tally, int place)
     if (place < tally->n_services) {
         return tally->services[place].seen;
     }
-    const struct cs_pool *pool = pool_at(tally, place);
+    const struct cs_server_pool *pool = pool_at(tally, place);
     uint64_t count = (uint64_t)pool->n_members, seen = count - 1;
     for (int i = 0; i < pool->n_members; i++) {
         seen += tally->services[pool->members[i]].seen;
@@ -34,8 +34,8 @@ static void add_part(struct cs_amount *sum, const struct cs_amount *amount, int 
 
 /* Sets a sum of squares of the mean: to `known` if that is less than it is for members that always
  * fail together (Minkowski's inequality). `known` may be NULL. */
-static void set_squares(const struct cs_tally *tally, const struct cs_pool *pool, size_t offset,
-                        const struct cs_exact *known, struct cs_tally_service *mean)
+static void set_squares(const struct cs_tally *tally, const struct cs_server_pool *pool,
+                        size_t offset, const struct cs_exact *known, struct cs_tally_service *mean)
 {
     double root = 0.0;
     for (int i = 0; i < pool->n_members; i++) {
@@ -55,7 +55,7 @@ const struct cs_tally_service *cs_tally_totals(const struct cs_tally *tally, int
     if (place < tally->n_services) {
         return &tally->services[place];
     }
-    const struct cs_pool *pool = pool_at(tally, place);
+    const struct cs_server_pool *pool = pool_at(tally, place);
     const struct cs_tally_pool *own = &tally->pooled[place - tally->n_services];
     memset(room, 0, sizeof *room);
     room->seen = cs_tally_seen(tally, place);
@@ -91,7 +91,7 @@ const struct cs_tally_service *cs_tally_counts(struct cs_arena *arena, const str
     if (place < tally->n_services) {
         return &tally->services[place];
     }
-    const struct cs_pool *pool = pool_at(tally, place);
+    const struct cs_server_pool *pool = pool_at(tally, place);
     struct cs_tally_service *mean = CS_NEW(arena, struct cs_tally_service);
     cs_tally_totals(tally, place, mean);
     mean->causes = CS_NEW_ARRAY(arena, struct cs_amount, (size_t)tally->n_causes);

@@ -13,7 +13,7 @@ struct finder {
     const struct cs_world *w;
     const struct cs_design *design;
     const struct cs_measures *measures;
-    struct cs_pool *list;
+    struct cs_server_pool *list;
     int count;
     int *class_of;
 };
@@ -138,9 +138,9 @@ static const char *machine_of(const struct finder *f, int service)
 }
 
 /* The outermost fault domain that has the members of a class and no other of the whole pool. */
-static int domain_of_class(const struct finder *f, const struct cs_pool *pool)
+static int domain_of_class(const struct finder *f, const struct cs_server_pool *pool)
 {
-    const struct cs_pool *whole = &f->list[pool->whole];
+    const struct cs_server_pool *whole = &f->list[pool->whole];
     int found = CS_NONE;
     for (int domain = domain_of(f->design, component_of(f, pool->members[0])->computer);
          domain != CS_NONE; domain = f->design->infrastructure.domains[domain].parent) {
@@ -157,9 +157,9 @@ static int domain_of_class(const struct finder *f, const struct cs_pool *pool)
 }
 
 /* Whether the class has all servers with a standby, or all without one. */
-static bool differs_by_standby(const struct finder *f, const struct cs_pool *pool, bool *has)
+static bool differs_by_standby(const struct finder *f, const struct cs_server_pool *pool, bool *has)
 {
-    const struct cs_pool *whole = &f->list[pool->whole];
+    const struct cs_server_pool *whole = &f->list[pool->whole];
     *has = standbys_outside(f->design, f->w->clients[pool->members[0]].component, CS_NONE) != 0;
     int count = 0;
     for (int i = 0; i < whole->n_members; i++) {
@@ -169,7 +169,7 @@ static bool differs_by_standby(const struct finder *f, const struct cs_pool *poo
     return count == pool->n_members;
 }
 
-static const char *name_pool(const struct finder *f, const struct cs_pool *pool)
+static const char *name_pool(const struct finder *f, const struct cs_server_pool *pool)
 {
     const int *members = pool->members;
     const struct cs_client_type *type = &cs_client_types[f->w->clients[members[0]].type];
@@ -196,7 +196,7 @@ static const char *name_pool(const struct finder *f, const struct cs_pool *pool)
 
 /* ---- Pools ---- */
 
-static bool strikes_member(const struct finder *f, const struct cs_pool *pool,
+static bool strikes_member(const struct finder *f, const struct cs_server_pool *pool,
                            const struct cs_hazard *hazard)
 {
     bool is_single = hazard->kind != CS_NONE && hazard->kind != CS_HZ_SITE_POWER &&
@@ -209,7 +209,7 @@ static bool strikes_member(const struct finder *f, const struct cs_pool *pool,
     return false;
 }
 
-static void join_causes(const struct finder *f, struct cs_pool *pool)
+static void join_causes(const struct finder *f, struct cs_server_pool *pool)
 {
     int count = f->measures->n_causes;
     int *causes = CS_NEW_ARRAY(f->arena, int, (size_t)count);
@@ -233,7 +233,7 @@ static void join_causes(const struct finder *f, struct cs_pool *pool)
 static void add_pool(struct finder *f, int first, int end, const int *like, int leader)
 {
     int *members = CS_NEW_ARRAY(f->arena, int, (size_t)(end - first));
-    struct cs_pool *pool = &f->list[f->count];
+    struct cs_server_pool *pool = &f->list[f->count];
     for (int s = first; s < end; s++) {
         if (leader == CS_NONE || like[s] == leader) {
             members[pool->n_members++] = s;
@@ -282,12 +282,13 @@ static void add_type(struct finder *f, int first, int end)
 struct cs_pools cs_pools_find(struct cs_arena *arena, const struct cs_world *w,
                               const struct cs_measures *measures)
 {
-    struct finder f = {.arena = arena,
-                       .w = w,
-                       .design = w->design,
-                       .measures = measures,
-                       .list = CS_NEW_ARRAY(arena, struct cs_pool, 2 * (size_t)w->n_clients + 1),
-                       .class_of = CS_NEW_ARRAY(arena, int, (size_t)measures->n_services + 1)};
+    struct finder f = {
+        .arena = arena,
+        .w = w,
+        .design = w->design,
+        .measures = measures,
+        .list = CS_NEW_ARRAY(arena, struct cs_server_pool, 2 * (size_t)w->n_clients + 1),
+        .class_of = CS_NEW_ARRAY(arena, int, (size_t)measures->n_services + 1)};
     for (int s = 0; s < measures->n_services; s++) {
         f.class_of[s] = CS_NONE;
     }

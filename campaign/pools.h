@@ -9,7 +9,7 @@
 
 #include "models/state.h"
 
-struct cs_pool {
+struct cs_server_pool {
     const char *id;   /* of all of its type "client/Recording"; of some, that of the first member */
     const char *name; /* "Recording (each of 24 servers)", "Recording on REC2 or REC3" */
     const char *machine; /* "server", "workstation" */
@@ -24,7 +24,7 @@ struct cs_pool {
 };
 
 struct cs_pools {
-    const struct cs_pool *list;
+    const struct cs_server_pool *list;
     int count;
     const int *class_of; /* by service: the pool of those that are like it; CS_NONE: it is alone */
     uint64_t digest;     /* of who is in which pool */

@@ -21,9 +21,10 @@ static const char *without_kind(const char *id)
 }
 
 /* Names a subject that has several servers, or one of several. */
-static void name_servers(struct listing *l, const struct cs_pool *class, struct cs_subject *subject)
+static void name_servers(struct listing *l, const struct cs_server_pool *class,
+                         struct cs_subject *subject)
 {
-    const struct cs_pool *whole = &l->measures->pools.list[class->whole];
+    const struct cs_server_pool *whole = &l->measures->pools.list[class->whole];
     int count = (int)subject->n_services;
     subject->short_name = without_kind(whole->id);
     subject->id = count == whole->n_members ? whole->id : subject->id;
@@ -41,8 +42,9 @@ static void add(struct listing *l, int service)
         return;
     }
     int class = m->pools.class_of[service];
-    const struct cs_pool *whole = class == CS_NONE ? NULL
-                                                   : &m->pools.list[m->pools.list[class].whole];
+    const struct cs_server_pool *whole = class == CS_NONE
+                                             ? NULL
+                                             : &m->pools.list[m->pools.list[class].whole];
     int count = whole == NULL ? 1 : whole->n_members;
     const char **services = CS_NEW_ARRAY(l->arena, const char *, (size_t)count);
     struct cs_subject *subject = &l->list[l->count++];

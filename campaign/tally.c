@@ -221,9 +221,8 @@ void cs_sample_loss(struct cs_sample *sample, int service, double weight)
 
 struct cs_amount cs_sample_amount(const struct cs_sample *sample, int place, bool corrected)
 {
-    const struct cs_pool *pool = place < sample->n_services
-                                     ? NULL
-                                     : &sample->tally->pools->list[place - sample->n_services];
+    const struct cs_server_pool *pool =
+        place < sample->n_services ? NULL : &sample->tally->pools->list[place - sample->n_services];
     int count = pool == NULL ? 1 : pool->n_members;
     struct cs_amount sum = {0};
     for (int i = 0; i < count; i++) {

@@ -12,17 +12,17 @@ enum { VISITS_MOST = 20000 }; /* sets that are looked at to find one candidate *
 struct shopping {
     struct cs_space *space;
     int64_t cents;
-    cs_upgrade_set *harmful; /* by goal */
-    double *values;          /* room for one set's */
-    struct cs_progress best; /* of the candidate, else of the best point */
+    cs_upgrade_set *harmful;      /* by goal */
+    double *values;               /* room for one set's */
+    struct cs_progress_made best; /* of the candidate, else of the best point */
     cs_upgrade_set candidate;
     size_t visits;
     bool trusts_gains;
 };
 
 /* The most that a set with all of `sure` and any of `maybe` can achieve. */
-static struct cs_progress promise_of(const struct shopping *it, cs_upgrade_set sure,
-                                     cs_upgrade_set maybe)
+static struct cs_progress_made promise_of(const struct shopping *it, cs_upgrade_set sure,
+                                          cs_upgrade_set maybe)
 {
     const struct cs_space *space = it->space;
     for (size_t g = 0; g < space->problem.n_goals; g++) {
@@ -84,7 +84,7 @@ static bool find_candidate(struct shopping *it, cs_upgrade_set upgrades)
     it->candidate = 0;
     for (it->visits = 0; depth > 0 && it->visits < VISITS_MOST; it->visits++) {
         const struct branch top = stack[--depth];
-        const struct cs_progress promise = promise_of(it, top.set, top.left);
+        const struct cs_progress_made promise = promise_of(it, top.set, top.left);
         if (!cs_is_further(promise, it->best, MARGIN)) {
             continue;
         }
@@ -161,7 +161,7 @@ struct cs_chosen cs_best_affordable(struct cs_space *space, int64_t cents, size_
 static int64_t least_better(const struct cs_space *space, const struct cs_point *point,
                             int64_t cents)
 {
-    const struct cs_progress reached = cs_progress_of(space, point->values);
+    const struct cs_progress_made reached = cs_progress_of(space, point->values);
     int64_t least = INT64_MAX;
     for (size_t k = 0; k < space->count; k++) {
         const struct cs_point *other = space->points[k];

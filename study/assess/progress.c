@@ -60,9 +60,9 @@ static double shortfall_of(const struct cs_space *space, const double *values, s
     return sum / (double)(count > 0 ? count : 1);
 }
 
-struct cs_progress cs_progress_of(const struct cs_space *space, const double *values)
+struct cs_progress_made cs_progress_of(const struct cs_space *space, const double *values)
 {
-    struct cs_progress progress = {0, 0.0};
+    struct cs_progress_made progress = {0, 0.0};
     for (size_t g = 0; g < space->problem.n_goals; g = target_of(space, g).end) {
         progress.missed += !cs_meets_target_of(space, values, g);
         progress.shortfall += shortfall_of(space, values, target_of(space, g));
@@ -70,7 +70,7 @@ struct cs_progress cs_progress_of(const struct cs_space *space, const double *va
     return progress;
 }
 
-bool cs_is_further(struct cs_progress one, struct cs_progress other, double margin)
+bool cs_is_further(struct cs_progress_made one, struct cs_progress_made other, double margin)
 {
     return one.missed != other.missed ? one.missed < other.missed
                                       : one.shortfall + margin < other.shortfall;
@@ -79,9 +79,9 @@ bool cs_is_further(struct cs_progress one, struct cs_progress other, double marg
 struct cs_point *cs_furthest_point(const struct cs_space *space, int64_t cents)
 {
     struct cs_point *best = space->points[0];
-    struct cs_progress most = cs_progress_of(space, best->values);
+    struct cs_progress_made most = cs_progress_of(space, best->values);
     for (size_t i = 1; i < space->count; i++) {
-        const struct cs_progress own = cs_progress_of(space, space->points[i]->values);
+        const struct cs_progress_made own = cs_progress_of(space, space->points[i]->values);
         if (cs_space_cents(space, space->points[i]->set) <= cents &&
             cs_is_further(own, most, 0.0)) {
             best = space->points[i];

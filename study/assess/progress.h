@@ -5,16 +5,16 @@
 
 #include "study/assess/space.h"
 
-struct cs_progress {
+struct cs_progress_made {
     size_t missed;    /* targets */
     double shortfall; /* what is missing; about 1 for a target that is as far away as at first */
 };
 
 /* `values` are by goal. */
-struct cs_progress cs_progress_of(const struct cs_space *space, const double *values);
+struct cs_progress_made cs_progress_of(const struct cs_space *space, const double *values);
 
 /* Whether `one` misses fewer targets or, with as many, lacks more than `margin` less. */
-bool cs_is_further(struct cs_progress one, struct cs_progress other, double margin);
+bool cs_is_further(struct cs_progress_made one, struct cs_progress_made other, double margin);
 
 /* Of the evaluated points that cost at most `cents`. */
 struct cs_point *cs_furthest_point(const struct cs_space *space, int64_t cents);

@@ -302,7 +302,7 @@ const char *cs_reason_of_method(struct cs_arena *arena, const struct cs_plan_of_
                                 uint64_t seen)
 {
     int headline = cs_campaign_subject(campaign);
-    const struct cs_pool *pool = cs_measures_pool(campaign->measures, headline);
+    const struct cs_server_pool *pool = cs_measures_pool(campaign->measures, headline);
     const char *subject = pool != NULL ? pool->name
                                        : strchr(campaign->measures->subjects[headline], '/') + 1;
     if (plan->is_method_given) {

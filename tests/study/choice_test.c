@@ -282,12 +282,12 @@ Test(choice, harmless_corrections_are_made_and_come_first)
                      4 * sizeof *steps.reached);
 }
 
-static struct cs_progress best_for(struct world *world, struct cs_space *space, int64_t cents)
+static struct cs_progress_made best_for(struct world *world, struct cs_space *space, int64_t cents)
 {
-    struct cs_progress best = cs_progress_of(space, space->points[0]->values);
+    struct cs_progress_made best = cs_progress_of(space, space->points[0]->values);
     for (cs_upgrade_set set = 1; set < SETS; set++) {
         const double values[GOALS] = {value_of(world, set, 0), value_of(world, set, 1)};
-        const struct cs_progress own = cs_progress_of(space, values);
+        const struct cs_progress_made own = cs_progress_of(space, values);
         if (allows(world, set) && cs_space_cents(space, set) <= cents &&
             cs_is_further(own, best, 0.0)) {
             best = own;
@@ -302,7 +302,7 @@ Test(choice, a_budget_buys_what_trying_all_combinations_finds)
         struct world world = world_of(seed);
         for (int64_t cents = 0; cents <= 4000; cents += 800) {
             struct cs_space *space = screened(&world);
-            const struct cs_progress best = best_for(&world, space, cents);
+            const struct cs_progress_made best = best_for(&world, space, cents);
             const struct cs_point *found = cs_best_affordable(space, cents, PLENTY).point;
             const struct cs_point *chosen = cs_choose_within(space, cents, PLENTY).point;
             cr_expect_not(cs_is_further(best, cs_progress_of(space, found->values), 0.01),
