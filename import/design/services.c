@@ -69,6 +69,18 @@ static void note_nodes(struct cs_draft *draft, const char *text, const char *nam
     }
 }
 
+/* For the acceptance test plan, which finds the resource and the node by this name. */
+static void list_failing(struct cs_draft *draft, const char *name, uint64_t nodes)
+{
+    for (int i = 0; i < 64; i++) {
+        if ((nodes >> i & 1) != 0) {
+            cs_draft_leave_out(
+                draft, cs_arena_printf(draft->arena, "%s on %s", name, draft->nodes[i].name),
+                "Service that does not start");
+        }
+    }
+}
+
 static void note_accounts(struct cs_draft *draft, const char *name,
                           const struct cs_draft_installation *it)
 {
@@ -105,6 +117,7 @@ static uint64_t compare(struct cs_draft *draft, const struct cs_draft_services *
                "Can't start, because the service is disabled or not installed: {}. Results don't "
                "show that.",
                need->name, (missing | disabled) & ~modelled);
+    list_failing(draft, need->name, missing | disabled);
     if (it->other != NULL) {
         note_accounts(draft, need->name, it);
     }
@@ -188,6 +201,7 @@ static void note_cluster_service(struct cs_draft *draft, const struct cs_export_
                           "The Cluster service doesn't start automatically on {}. In the design, "
                           "every node rejoins after a restart.",
                           draft->nodes[node_of(draft, row)].name);
+            list_failing(draft, "ClusSvc", (uint64_t)1 << node_of(draft, row));
         }
     }
 }

@@ -129,8 +129,9 @@ static void add_expected(const struct layout *layout, const struct cs_acceptance
     if (layout->is_compact && test->n_events > 0) {
         join(&out, " ", SAY(layout, CS_T_PLAN_EVENT_IDS, {"ids", events_of(layout, test)}));
     }
+    const char *label = out.length == 0 ? cs_doc_fixed(layout->document, CS_T_PLAN_EXPECTED) : "";
     add_fact(layout, CS_T_PLAN_EXPECTED, &out);
-    add_instruction(layout, "", test->observation);
+    add_instruction(layout, label, test->observation);
     if (!layout->is_compact) {
         cs_doc_fact(layout->document, CS_T_PLAN_EVENTS, events_of(layout, test));
         cs_doc_fact(layout->document, CS_T_PLAN_TIME, times_of(layout, test));

@@ -9,6 +9,13 @@
 
 /* ---- States and events ---- */
 
+static bool has_failed_back(const struct cs_planner *planner, const struct cs_drill *drill,
+                            int group)
+{
+    return cs_may_fail_back(planner, drill, group) &&
+           drill->sightings[cs_watch_of_group(planner, group)].owner == drill->place;
+}
+
 static struct cs_test_state state_of(const struct cs_planner *planner, const struct cs_drill *drill,
                                      int place)
 {
@@ -19,6 +26,13 @@ static struct cs_test_state state_of(const struct cs_planner *planner, const str
                               : watch->kind == CS_WATCH_INTERFACE ? CS_T_PLAN_INTERFACE_IS
                               : watch->kind == CS_WATCH_RESOURCE  ? CS_T_PLAN_RESOURCE_IS
                                                                   : CS_T_PLAN_IS;
+    if (watch->kind == CS_WATCH_GROUP &&
+        has_failed_back(planner, drill, place - planner->design->n_nodes)) {
+        state.owner = drill->node;
+        state.text = CS_PLAN_FILL(planner, CS_S_HAS_FAILED_BACK, {"name", watch->name},
+                                  {"state", seen->state}, {"node", drill->node});
+        return state;
+    }
     if (watch->kind == CS_WATCH_GROUP) {
         /* Among several other nodes, a real cluster may choose differently. */
         const bool is_certain = !seen->has_left || planner->design->n_nodes == 2 ||
@@ -57,7 +71,9 @@ static bool is_announced(const struct cs_planner *planner, const struct cs_drill
         return design->n_nodes > 1 && !design->groups[group].is_core &&
                planner->tolerances[group] >= CS_TOLERATES_MOVING &&
                drill->start[group] != CS_NONE && drill->kind != CS_DRILL_RECORDER &&
-               (seen->has_left || (group == planner->main_role && drill->kind != CS_DRILL_MOVE));
+               !cs_fails_back_by_the_clock(planner, drill, group) &&
+               (seen->has_left || has_failed_back(planner, drill, group) ||
+                (group == planner->main_role && drill->kind != CS_DRILL_MOVE));
     }
     return watch->kind == CS_WATCH_NODE && !cs_same_text(seen->state, watch->normal);
 }
@@ -154,12 +170,16 @@ static struct cs_test_outage outage_of(const struct cs_planner *planner,
         .target = target_of(planner, drill, id)};
 }
 
-/* The most important service that is interrupted, and the one that takes longest. */
+/* The most important service that is interrupted, and the one that takes longest. Roles stand in
+ * if no client notices the step. */
 static void add_outages(const struct cs_planner *planner, const struct cs_drill *drill,
                         uint32_t repetitions, struct cs_acceptance_test *test)
 {
     struct cs_test_outage *outages = CS_NEW_ARRAY(planner->arena, struct cs_test_outage, 2);
     for (size_t i = 0; i < planner->n_services; i++) {
+        if (i == planner->n_main_services && test->n_outages > 0) {
+            break;
+        }
         cs_time *times = &drill->recoveries[i * repetitions];
         qsort(times, repetitions, sizeof *times, by_time);
         if (times[repetitions - 1] == 0) {
@@ -225,8 +245,8 @@ static const char *caution_of(const struct cs_planner *planner, const struct cs_
 
 /* The moves at the end of a drill that lead back to normal; or the others, which only prepare the
  * next test. */
-static const char *moves_after(const struct cs_planner *planner, const struct cs_drill *drill,
-                               bool is_way_back)
+static const int *moves_after(const struct cs_planner *planner, const struct cs_drill *drill,
+                              bool is_way_back)
 {
     int *moves = CS_COPY_ARRAY(planner->arena, drill->moves, (size_t)planner->design->n_groups);
     for (int i = 0; i < planner->design->n_groups; i++) {
@@ -234,7 +254,50 @@ static const char *moves_after(const struct cs_planner *planner, const struct cs
             moves[i] = CS_NONE;
         }
     }
-    return cs_move_commands(planner, moves);
+    return moves;
+}
+
+/* Either may be NULL. */
+static const char *joined(const struct cs_planner *planner, const char *one, const char *other)
+{
+    if (one == NULL || other == NULL) {
+        return one == NULL ? other : one;
+    }
+    return cs_arena_printf(planner->arena, "%s %s", one, other);
+}
+
+/* Which roles the moves take offline; NULL: none. */
+static const char *interruption_by(const struct cs_planner *planner, const int *moves)
+{
+    struct cs_text names = {0};
+    for (int i = 0; planner->design->n_nodes > 1 && i < planner->design->n_groups; i++) {
+        if (moves[i] != CS_NONE && !planner->design->groups[i].is_core) {
+            cs_plan_list(&names, planner->design->groups[i].name);
+        }
+    }
+    return names.length == 0 ? NULL
+                             : CS_PLAN_FILL(planner, CS_S_MOVES_INTERRUPT,
+                                            {"names", cs_text_keep(planner->arena, &names)});
+}
+
+static struct cs_test_instruction precondition_of(const struct cs_planner *planner, size_t place)
+{
+    const struct cs_drill *drill = &planner->drills[place];
+    struct cs_test_instruction it = {cs_placement_text(planner, drill->start), NULL};
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        if (cs_may_fail_back(planner, drill, i)) {
+            it.text = joined(planner, it.text,
+                             CS_PLAN_FILL(planner, CS_S_FAILS_BACK,
+                                          {"name", planner->design->groups[i].name},
+                                          {"node", drill->node}));
+        }
+    }
+    if (place > 0) {
+        const int *moves = moves_after(planner, drill - 1, false);
+        it.text = joined(planner, it.text, interruption_by(planner, moves));
+        it.command = cs_move_commands(planner, moves);
+    }
+    return it;
 }
 
 static void add_instructions(const struct cs_planner *planner, const struct cs_drill *drill,
@@ -242,7 +305,8 @@ static void add_instructions(const struct cs_planner *planner, const struct cs_d
 {
     struct cs_test_instruction *list = CS_NEW_ARRAY(planner->arena, struct cs_test_instruction, 3);
     const struct cs_test_instruction back = cs_drill_instruction(planner, drill, CS_DRILL_BACK);
-    const char *moves = moves_after(planner, drill, true);
+    const int *places = moves_after(planner, drill, true);
+    const char *moves = cs_move_commands(planner, places);
     list[0] = cs_drill_instruction(planner, drill, CS_DRILL_STEP);
     test->steps = list;
     test->n_steps = 1;
@@ -252,7 +316,9 @@ static void add_instructions(const struct cs_planner *planner, const struct cs_d
     }
     if (moves != NULL) {
         list[test->n_restore] = (struct cs_test_instruction){
-            test->n_restore > 0 ? CS_PLAN_TEXT(planner, CS_T_PLAN_THEN_MOVE) : NULL, moves};
+            joined(planner, interruption_by(planner, places),
+                   test->n_restore > 0 ? CS_PLAN_TEXT(planner, CS_T_PLAN_THEN_MOVE) : NULL),
+            moves};
         test->n_restore++;
     }
 }
@@ -300,8 +366,7 @@ void cs_plan_announce(const struct cs_planner *planner, struct cs_acceptance_pla
         struct cs_acceptance_test *test = &tests[i];
         *test = cs_drill_heading(planner, drill);
         test->number = i + 1;
-        test->precondition.text = cs_placement_text(planner, drill->start);
-        test->precondition.command = i == 0 ? NULL : moves_after(planner, drill - 1, false);
+        test->precondition = precondition_of(planner, i);
         test->at = drill->at;
         test->wait = drill->lasts[CS_DRILL_STEP];
         test->length = cs_drill_ends(drill) - drill->at;

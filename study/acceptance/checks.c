@@ -42,6 +42,48 @@ static bool is_role(const struct cs_planner *planner, int group)
     return !planner->design->groups[group].is_core && planner->home[group] != CS_NONE;
 }
 
+static int count_moves(const struct cs_planner *planner, int group)
+{
+    int count = planner->drills[0].start[group] != planner->home[group] ? 1 : 0;
+    for (size_t i = 0; i < planner->n_drills; i++) {
+        const struct cs_drill *drill = &planner->drills[i];
+        const struct cs_sighting *seen = &drill->sightings[cs_watch_of_group(planner, group)];
+        count += seen->owner != drill->start[group] ? 1 : 0;
+        count += seen->last_owner != seen->owner ? 1 : 0;
+        count += drill->moves[group] != CS_NONE && drill->moves[group] != seen->last_owner ? 1 : 0;
+    }
+    return count;
+}
+
+/* The core group is among them if it has a disk besides the witness. */
+static void name_roles_with_data(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    const struct cs_design *design = planner->design;
+    struct cs_text names = {0};
+    struct cs_text moves = {0};
+    for (int i = 0; design->n_nodes > 1 && i < design->n_groups; i++) {
+        if (planner->home[i] == CS_NONE || planner->tolerances[i] != CS_TOLERATES_MOVING) {
+            continue;
+        }
+        const int count = count_moves(planner, i);
+        cs_plan_list(&names, design->groups[i].name);
+        if (count > 0) {
+            cs_text_printf(&moves, " %s",
+                           CS_PLAN_FILL(planner, count == 1 ? CS_S_MOVED_ONCE : CS_S_MOVED,
+                                        {"name", design->groups[i].name},
+                                        {"count", cs_arena_printf(planner->arena, "%d", count)}));
+        }
+    }
+    if (names.length > 0) {
+        const char *text = CS_PLAN_SAY(planner, CS_T_PLAN_DATA_ROLES,
+                                       {"names", cs_text_keep(planner->arena, &names)});
+        cs_instruct(
+            planner, to,
+            cs_arena_printf(planner->arena, "%s%s", text, cs_text_keep(planner->arena, &moves)),
+            NULL);
+    }
+}
+
 static void add_agreements(const struct cs_planner *planner, const struct cs_acceptance_plan *plan,
                            struct cs_instructions *to)
 {
@@ -57,15 +99,8 @@ static void add_agreements(const struct cs_planner *planner, const struct cs_acc
                     NULL);
     }
     say(planner, to, CS_T_PLAN_BACK_UP, NULL);
+    name_roles_with_data(planner, to);
     struct cs_text names = {0};
-    for (int i = 0; design->n_nodes > 1 && i < design->n_groups; i++) {
-        if (is_role(planner, i) && planner->tolerances[i] == CS_TOLERATES_MOVING) {
-            cs_plan_list(&names, design->groups[i].name);
-        }
-    }
-    if (names.length > 0) {
-        say_names(planner, to, CS_T_PLAN_DATA_ROLES, &names, NULL);
-    }
     for (size_t i = 0; i < planner->n_unsimulated; i++) {
         cs_plan_list(&names, cs_part_text(planner->arena, planner->unsimulated[i]));
     }
@@ -187,9 +222,11 @@ static void check_cluster(const struct cs_planner *planner, struct cs_instructio
     if (design->witness != CS_NONE) {
         say(planner, to, CS_T_PLAN_CHECK_QUORUM, "(Get-ClusterQuorum).QuorumResource");
     }
+    say(planner, to, CS_T_PLAN_LOOK, cs_health_command);
     check_for_unknown_roles(planner, to);
     check_content(planner, to, CS_TOLERATES_MOVING);
     check_content(planner, to, CS_TOLERATES_ENDING);
+    cs_plan_check_premises(planner, to);
     check_for_other_software(planner, to);
     check_for_open_files(planner, to);
     check_limits(planner, to);
@@ -201,7 +238,6 @@ static void check_cluster(const struct cs_planner *planner, struct cs_instructio
     if (moves != NULL) {
         say(planner, to, CS_T_PLAN_PLACE, moves);
     }
-    say(planner, to, CS_T_PLAN_LOOK, cs_health_command);
     say(planner, to, CS_T_PLAN_LOOK_AT_ROLES, "Get-ClusterGroup");
     say(planner, to, CS_T_PLAN_LOOK_AT_EVENTS,
         EVENTS_OF_ALL_NODES "StartTime = $start; LogName = 'System', "
@@ -247,6 +283,60 @@ static void check_node(const struct cs_planner *planner, const struct cs_drill *
                                 cs_powershell_string(planner->arena, drill->node)));
 }
 
+/* check_node doesn't see the core group and Available Storage. */
+static void check_disks(const struct cs_planner *planner, const struct cs_drill *drill,
+                        struct cs_instructions *to)
+{
+    const struct cs_design *design = planner->design;
+    struct cs_text names = {0};
+    for (int disk = 0; disk < design->n_disks; disk++) {
+        bool is_spare = true;
+        for (int i = 0; i < design->n_resources; i++) {
+            const struct cs_resource *it = &design->resources[i];
+            is_spare = is_spare && (it->disk != disk ||
+                                    (i != design->witness && design->groups[it->group].is_core));
+        }
+        if (is_spare) {
+            cs_plan_list(&names, design->disks[disk].name);
+        }
+    }
+    const char *text = CS_PLAN_FILL(planner, CS_S_NO_DISK, {"node", drill->node});
+    if (names.length > 0) {
+        const char *spare = CS_PLAN_FILL(planner, CS_S_SPARE_DISKS,
+                                         {"names", cs_text_keep(planner->arena, &names)});
+        text = cs_arena_printf(planner->arena, "%s %s", spare, text);
+    }
+    cs_instruct(
+        planner, to, text,
+        cs_arena_printf(planner->arena,
+                        "Get-ClusterNode -Name %s | Get-ClusterGroup | Get-ClusterResource | "
+                        "Where-Object { \"$($_.ResourceType)\" -eq 'Physical Disk' -and "
+                        "$_.State -eq 'Online' -and $_.Name -ne "
+                        "(Get-ClusterQuorum).QuorumResource.Name }",
+                        cs_powershell_string(planner->arena, drill->node)));
+}
+
+/* Shows what a manual step acts on. */
+static void identify(const struct cs_planner *planner, const struct cs_drill *drill,
+                     struct cs_instructions *to)
+{
+    if (cs_drill_verb(drill) == CS_V_PULL_CABLE) {
+        cs_instruct(
+            planner, to,
+            CS_PLAN_FILL(planner, CS_S_INTERFACES, {"node", drill->node}, {"name", drill->name}),
+            cs_drill_command(planner, drill,
+                             "Get-ClusterNetworkInterface -Node {node} | "
+                             "Format-Table Network, Name, Address, Adapter"));
+    } else if (drill->kind == CS_DRILL_WITNESS) {
+        const bool is_cloud = planner->design->quorum_type == CS_QUORUM_CLOUD;
+        cs_instruct(
+            planner, to, is_cloud ? CS_S_ACCOUNT_IS : CS_S_SHARE_IS,
+            cs_arena_printf(planner->arena,
+                            "(Get-ClusterQuorum).QuorumResource | Get-ClusterParameter -Name %s",
+                            is_cloud ? "AccountName" : "SharePath"));
+    }
+}
+
 /* The paths to a datastore are the hosts'. A guest has its own only to the cluster's disks. */
 static void check_paths(const struct cs_planner *planner, const struct cs_drill *drill,
                         struct cs_instructions *to, struct cs_acceptance_test *test)
@@ -289,9 +379,13 @@ void cs_drill_checks(const struct cs_planner *planner, const struct cs_drill *dr
     if (planner->design->n_nodes > 1 && (reach == CS_REACH_NODE || reach == CS_REACH_DRAIN)) {
         check_node(planner, drill, &checks);
     }
+    if (planner->design->n_nodes > 1 && reach == CS_REACH_NODE) {
+        check_disks(planner, drill, &checks);
+    }
     if (kind == CS_DRILL_SERVER || (kind == CS_DRILL_RESTART && planner->design->n_nodes == 1)) {
         cs_instruct(planner, &checks, cs_drill_say(planner, drill, CS_T_PLAN_CHECK_SERVER),
                     services_with_data);
+        test->observation.text = CS_PLAN_FILL(planner, CS_S_SERVER_IS_BACK, {"node", drill->node});
     } else if (kind == CS_DRILL_KILL || kind == CS_DRILL_FAIL) {
         check(planner, drill, &checks, CS_T_PLAN_CHECK_SERVICE,
               "Get-ClusterResource -Name {name} | Get-ClusterParameter -Name ServiceName");
@@ -307,6 +401,7 @@ void cs_drill_checks(const struct cs_planner *planner, const struct cs_drill *dr
     } else if (kind == CS_DRILL_RECORDER) {
         check(planner, drill, &checks, CS_T_PLAN_RECORDER_NEEDS, NULL);
     }
+    identify(planner, drill, &checks);
     if (test->n_events > 0) {
         note_time(planner, drill, &checks);
     }

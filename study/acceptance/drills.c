@@ -41,26 +41,6 @@ static bool has_failover(const struct cs_planner *planner)
     return planner->design->n_nodes > 1 && planner->main_role != CS_NONE;
 }
 
-static bool can_own(const struct cs_design *design, int group, int node)
-{
-    bool can = !design->nodes[node].starts_off;
-    for (int i = 0; can && i < design->groups[group].n_resources; i++) {
-        can = design->resources[design->groups[group].resources[i]].possible_owners >> node & 1;
-    }
-    return can;
-}
-
-/* The next node after `node` that can own the role; CS_NONE. */
-static int other_node(const struct cs_design *design, int group, int node)
-{
-    for (int i = 1; i < design->n_nodes; i++) {
-        if (can_own(design, group, (node + i) % design->n_nodes)) {
-            return (node + i) % design->n_nodes;
-        }
-    }
-    return CS_NONE;
-}
-
 static bool may_end(const struct cs_planner *planner, int group)
 {
     return planner->tolerances[group] == CS_TOLERATES_ENDING;
@@ -73,7 +53,7 @@ static int *copy_of_home(const struct cs_planner *planner)
 
 static void move_away(const struct cs_planner *planner, int *start, int group)
 {
-    const int other = other_node(planner->design, group, start[group]);
+    const int other = cs_other_owner(planner, group, start[group]);
     if (other != CS_NONE && planner->tolerances[group] >= CS_TOLERATES_MOVING) {
         start[group] = other;
     }
@@ -85,10 +65,10 @@ static const int *gathered_on(const struct cs_planner *planner, int node)
 {
     int *start = copy_of_home(planner);
     for (int i = 0; has_failover(planner) && i < planner->design->n_groups; i++) {
-        if (!may_end(planner, i) && start[i] == node) {
+        if ((!may_end(planner, i) || cs_lacking_node(planner, i) != CS_NONE) && start[i] == node) {
             move_away(planner, start, i);
-        } else if (may_end(planner, i) && start[i] == planner->home[planner->main_role] &&
-                   can_own(planner->design, i, node)) {
+        } else if (may_end(planner, i) && cs_lacking_node(planner, i) == CS_NONE &&
+                   start[i] == planner->home[planner->main_role] && cs_can_own(planner, i, node)) {
             start[i] = node;
         }
     }
@@ -107,8 +87,9 @@ static const int *without_data_on(const struct cs_planner *planner, int node)
     return start;
 }
 
-/* The node for a test that can end roles abruptly: the first that all data can leave. The search
- * begins with that of a role without data, the main role if possible, which then fails over. */
+/* The node for a test that can end roles abruptly: the first that all data can leave, and whose
+ * other roles can fail over. The search begins with that of a role without data, the main role if
+ * possible, which then fails over. */
 static int node_to_disturb(const struct cs_planner *planner)
 {
     const int nodes = planner->design->n_nodes;
@@ -123,9 +104,12 @@ static int node_to_disturb(const struct cs_planner *planner)
     for (int i = 0; i < nodes; i++) {
         const int node = (first + i) % nodes;
         const int *start = without_data_on(planner, node);
-        bool is_clear = true;
+        bool is_clear = (planner->not_rejoining >> node & 1) == 0;
         for (int group = 0; group < planner->design->n_groups; group++) {
-            is_clear = is_clear && (start[group] != node || may_end(planner, group));
+            is_clear = is_clear &&
+                       (start[group] != node ||
+                        (may_end(planner, group) && cs_lacking_node(planner, group) == CS_NONE &&
+                         cs_other_owner(planner, group, node) != CS_NONE));
         }
         if (is_clear) {
             return node;
@@ -186,7 +170,7 @@ static void find_moves(struct cs_planner *planner, enum cs_drill_kind kind)
         if (design->groups[group].is_core || planner->home[group] == CS_NONE) {
             continue;
         }
-        const int node = other_node(design, group, planner->home[group]);
+        const int node = cs_other_owner(planner, group, planner->home[group]);
         if (planner->tolerances[group] < CS_TOLERATES_MOVING) {
             continue; /* cs_drills_find names it */
         }

@@ -1,13 +1,13 @@
 /* study/acceptance/planner.h: what the files of this folder share. In the order of the work:
  *   watches.c    what can be observed in the design
  *   safety.c     what its roles are known to tolerate, and so which tests are allowed;
- *                unsimulated.c lists what the cluster has besides them
+ *                unsimulated.c lists what the cluster has besides them, owners.c where they can run
  *   drills.c     applies the kinds of test (kinds.def) to it; steps.c words them
  *   rehearsal.c  simulates tests: first each alone, at last all as one scenario (scenario.c)
  *   schedule.c   order, pauses, and the moves from one test to the next
- *   announce.c   the result, with checks.c (preparation and preconditions) and closing.c
- * A test in the making is a drill. It has three phases: the step, the way back, and the moves that
- * put the roles where the next drill needs them. */
+ *   announce.c   the result, with checks.c and premises.c (preparation, preconditions) and
+ * closing.c A test in the making is a drill. It has three phases: the step, the way back, and the
+ * moves that put the roles where the next drill needs them. */
 #ifndef CS_STUDY_ACCEPTANCE_PLANNER_H
 #define CS_STUDY_ACCEPTANCE_PLANNER_H
 
@@ -15,6 +15,7 @@
 #include "reports/language/language.h"
 #include "reports/story/story.h"
 #include "study/acceptance/plan.h"
+#include "study/acceptance/sentences.h"
 
 enum cs_drill_kind {
 #define KIND(id, ...) CS_DRILL_##id,
@@ -110,14 +111,17 @@ struct cs_planner {
     struct cs_map *watch_ids;
     const char **services; /* ids of those that work when a run begins, the most important first */
     size_t n_services;
-    const int *home; /* where the roles are when a run begins, as a drill's `start` */
-    int main_role;   /* the Management Server's, else the first; CS_NONE */
+    size_t n_main_services; /* the first ones; the roles behind them follow */
+    const int *home;        /* where the roles are when a run begins, as a drill's `start` */
+    int main_role;          /* the Management Server's, else the first; CS_NONE */
 
     const enum cs_tolerance *tolerances; /* by group */
     const char **unmoved_because;        /* by group: a sentence, if it doesn't tolerate moving */
     const struct cs_unsimulated_part *unsimulated;
     size_t n_unsimulated;
-    const char *obstacles; /* what forbids all tests of nodes, as a list of names; NULL: nothing */
+    const char *obstacles;  /* what forbids all tests of nodes, as a list of names; NULL: nothing */
+    cs_nodes *lacking;      /* by group: the nodes on which one of its services doesn't start */
+    cs_nodes not_rejoining; /* their Cluster service doesn't start by itself */
 
     struct cs_drill *drills;
     size_t n_drills;
@@ -129,6 +133,13 @@ struct cs_planner {
 #define CS_PLAN_TEXT(planner, text) ((planner)->language->texts[text])
 #define CS_PLAN_SAY(planner, text, ...)                                                            \
     CS_FILLED((planner)->arena, (planner)->language, (text), __VA_ARGS__)
+
+/* A sentence of sentences.h with its holes. */
+#define CS_PLAN_FILL(planner, text, ...)                                                           \
+    cs_plan_fill((planner), (text), (const struct cs_hole[]){__VA_ARGS__},                         \
+                 sizeof(const struct cs_hole[]){__VA_ARGS__} / sizeof(struct cs_hole))
+const char *cs_plan_fill(const struct cs_planner *planner, const char *text,
+                         const struct cs_hole *holes, size_t count);
 
 /* ---- watches.c ---- */
 
@@ -149,6 +160,29 @@ void cs_planner_list_unsimulated(struct cs_planner *planner);
 
 /* "AG1 (SQL Server Availability Group)" */
 const char *cs_part_text(struct cs_arena *arena, struct cs_unsimulated_part part);
+
+/* ---- owners.c ---- */
+
+/* Begins `lacking` with the nodes on which a role's component isn't installed. */
+void cs_planner_note_installations(struct cs_planner *planner);
+
+/* Adds "RESOURCE on NODE" to `lacking` or `not_rejoining`. False: it names nothing known. */
+bool cs_planner_note_failing_service(struct cs_planner *planner, const char *text);
+
+/* Whether the node is a possible owner that has all of the role's services. */
+bool cs_can_own(const struct cs_planner *planner, int group, int node);
+
+/* The next node after `node` that can own the role; CS_NONE. */
+int cs_other_owner(const struct cs_planner *planner, int group, int node);
+
+/* The first node in the role's `lacking`; CS_NONE. */
+int cs_lacking_node(const struct cs_planner *planner, int group);
+
+/* Whether the drill's node rejoins and may get the role by automatic failback; and whether that
+ * also depends on the time of day. */
+bool cs_may_fail_back(const struct cs_planner *planner, const struct cs_drill *drill, int group);
+bool cs_fails_back_by_the_clock(const struct cs_planner *planner, const struct cs_drill *drill,
+                                int group);
 
 /* ---- safety.c ---- */
 
@@ -243,6 +277,11 @@ const char *cs_plan_scenario(const struct cs_planner *planner,
  * interrupted it. */
 bool cs_rehearse(const struct cs_planner *planner, struct cs_drill *drills, size_t count,
                  uint32_t repetitions);
+
+/* ---- premises.c ---- */
+
+/* Adds the checks of the settings and services on which the tests rely. */
+void cs_plan_check_premises(const struct cs_planner *planner, struct cs_instructions *to);
 
 /* ---- checks.c ---- */
 

@@ -198,6 +198,21 @@ static void see_end(const struct rehearsal *it, struct cs_drill *drill)
     }
 }
 
+/* A move that failed, or that the cluster has undone, leaves a role elsewhere. */
+static void see_start(const struct rehearsal *it, struct cs_drill *drill)
+{
+    const struct cs_planner *planner = it->planner;
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        const int watch = cs_watch_of_group(planner, i);
+        if (drill->start[i] != CS_NONE &&
+            (it->owners[watch] != drill->start[i] ||
+             !cs_same_text(it->states[watch], planner->watches[watch].normal))) {
+            note_trouble(drill, CS_T_PLAN_OUT_NO_RECOVERY);
+        }
+    }
+}
+
+/* What is counted before the step, as by the moves of the preparation, counts for the drill. */
 static void read_drill(struct rehearsal *it, struct cs_drill *drill)
 {
     const size_t watches = (size_t)it->planner->n_watches;
@@ -207,7 +222,7 @@ static void read_drill(struct rehearsal *it, struct cs_drill *drill)
         note_trouble(drill, CS_T_PLAN_OUT_RESTLESS);
     }
     (void)read_until(it, drill, 0, drill->at);
-    memset(it->counted, 0, watches * sizeof *it->counted);
+    see_start(it, drill);
     memset(it->logged, 0, cs_windows_event_count * sizeof *it->logged);
     read_phase(it, drill, CS_DRILL_STEP, drill->at, back);
     see_result(it, drill);
@@ -217,6 +232,7 @@ static void read_drill(struct rehearsal *it, struct cs_drill *drill)
     }
     read_phase(it, drill, CS_DRILL_MOVES, moves, cs_drill_ends(drill));
     see_end(it, drill);
+    memset(it->counted, 0, watches * sizeof *it->counted);
 }
 
 /* ---- Repetitions ---- */

@@ -8,6 +8,7 @@ enum { MOST_NAMED = 6 }; /* obstacles */
 /* The prefix of the computers that "import" invents. */
 #define ASSUMED            "ASSUMED-"
 
+#define FAILING_SERVICE    "Service that does not start"
 #define AVAILABILITY_GROUP "SQL Server Availability Group"
 
 /* By the name of the type. The cluster takes a Generic Application offline "by terminating the
@@ -102,8 +103,37 @@ static bool is_bare_witness(const struct cs_design *design, int resource)
     return is_bare;
 }
 
+static bool mentions_recorder(const char *text)
+{
+    bool found = false;
+    for (; text != NULL && *text != '\0' && !found; text++) {
+        found = cs_caseless_begins(text, "Recording Server") ||
+                cs_caseless_begins(text, "RecordingServer") ||
+                cs_caseless_begins(text, "Failover Server");
+    }
+    return found;
+}
+
+/* Footage is lost while it is stopped, and the design may not simulate that. */
+static bool is_recorder(const struct cs_design *design, int resource)
+{
+    const struct cs_resource *it = &design->resources[resource];
+    bool is = it->type == CS_TYPE_GENERIC_SERVICE &&
+              (mentions_recorder(it->service) || mentions_recorder(it->name));
+    for (int i = 0; i < design->n_components; i++) {
+        const struct cs_component *component = &design->components[i];
+        is = is || (component->resource == resource &&
+                    (component->type == CS_C_RECORDING_SERVER ||
+                     component->type == CS_C_FAILOVER_RECORDING_SERVER));
+    }
+    return is;
+}
+
 static enum cs_tolerance tolerance_of_resource(const struct cs_design *design, int resource)
 {
+    if (is_recorder(design, resource)) {
+        return CS_TOLERATES_NOTHING;
+    }
     if (design->imported != NULL &&
         design->resources[resource].type == CS_TYPE_GENERIC_APPLICATION &&
         design->resources[resource].other_type == NULL) {
@@ -180,7 +210,9 @@ static void classify_resource(struct findings *found, int resource, const char *
 static void classify_unsimulated(struct findings *found, struct cs_unsimulated_part part)
 {
     if (tolerance_of_type(part.type) == CS_TOLERATES_ENDING ||
-        is_among(part.type, harmless_types, CS_LEN(harmless_types))) {
+        is_among(part.type, harmless_types, CS_LEN(harmless_types)) ||
+        (cs_same_name(part.type, FAILING_SERVICE) &&
+         cs_planner_note_failing_service(found->planner, part.name))) {
         return;
     }
     add_obstacle(found, part);
@@ -191,6 +223,22 @@ static void classify_unsimulated(struct findings *found, struct cs_unsimulated_p
     const char *text = cs_part_text(found->planner->arena, part);
     for (int i = 0; i < found->planner->design->n_groups; i++) {
         restrict_role(found, i, CS_TOLERATES_STAYING, CS_T_PLAN_OUT_ANY_ROLE, text);
+    }
+}
+
+/* A role whose service doesn't start on its own node runs only until it is stopped. */
+static void keep_roles_without_return(struct findings *found)
+{
+    struct cs_planner *planner = found->planner;
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        const int home = planner->home[i];
+        if (home != CS_NONE && (planner->lacking[i] >> home & 1) != 0 &&
+            found->tolerances[i] > CS_TOLERATES_STAYING) {
+            found->tolerances[i] = CS_TOLERATES_STAYING;
+            planner->unmoved_because[i] = CS_PLAN_FILL(planner, CS_S_OUT_NO_RETURN,
+                                                       {"name", planner->design->groups[i].name},
+                                                       {"node", planner->design->nodes[home].name});
+        }
     }
 }
 
@@ -205,6 +253,7 @@ void cs_planner_classify(struct cs_planner *planner)
     for (size_t i = 0; i < groups; i++) {
         found.tolerances[i] = CS_TOLERATES_ENDING;
     }
+    cs_planner_note_installations(planner);
     const char *replicated = availability_group(planner);
     for (int i = 0; i < design->n_resources; i++) {
         classify_resource(&found, i, replicated);
@@ -212,6 +261,7 @@ void cs_planner_classify(struct cs_planner *planner)
     for (size_t i = 0; i < planner->n_unsimulated; i++) {
         classify_unsimulated(&found, planner->unsimulated[i]);
     }
+    keep_roles_without_return(&found);
     if (found.n_obstacles > MOST_NAMED) {
         cs_text_puts(&found.obstacles, CS_PLAN_TEXT(planner, CS_T_PLAN_AND_OTHERS));
     }
@@ -297,6 +347,40 @@ static const char *unknown_basis(const struct cs_design *design, enum cs_drill_k
     return design->unknown[CS_UNKNOWN_STORAGE] && is_of_storage ? "Storage" : NULL;
 }
 
+/* Whether the drill leaves it to the cluster where the role starts next. */
+static bool displaces(const struct cs_planner *planner, const struct cs_drill *drill, int group)
+{
+    const enum cs_drill_reach reach = cs_drill_reach(drill);
+    if (reach == CS_REACH_RESOURCE) {
+        return demand_on(planner, drill, group) == CS_TOLERATES_ENDING;
+    }
+    return (reach == CS_REACH_NODE || reach == CS_REACH_DRAIN) &&
+           drill->start[group] == drill->place;
+}
+
+/* Why the role may not come online again after the drill; NULL. */
+static const char *risk_of_no_start(const struct cs_planner *planner, const struct cs_drill *drill,
+                                    int group)
+{
+    const struct cs_design *design = planner->design;
+    const bool is_displaced = displaces(planner, drill, group);
+    int lacking = is_displaced ? cs_lacking_node(planner, group) : CS_NONE;
+    if (cs_may_fail_back(planner, drill, group) &&
+        (planner->lacking[group] >> drill->place & 1) != 0) {
+        lacking = drill->place;
+    }
+    const bool is_stranded = is_displaced && design->n_nodes > 1 &&
+                             cs_drill_reach(drill) != CS_REACH_RESOURCE &&
+                             cs_other_owner(planner, group, drill->place) == CS_NONE;
+    if (lacking == CS_NONE && !is_stranded) {
+        return NULL;
+    }
+    return CS_PLAN_FILL(planner, lacking == CS_NONE ? CS_S_OUT_STRANDED : CS_S_OUT_NO_START,
+                        {"name", cs_drill_heading(planner, drill).title},
+                        {"part", design->groups[group].name},
+                        {"node", lacking == CS_NONE ? "" : design->nodes[lacking].name});
+}
+
 const char *cs_drill_risk(const struct cs_planner *planner, const struct cs_drill *drill)
 {
     const struct cs_design *design = planner->design;
@@ -315,9 +399,20 @@ const char *cs_drill_risk(const struct cs_planner *planner, const struct cs_dril
         return because(planner, drill, CS_T_PLAN_OUT_KEEPS_DATA,
                        database_served_by(design, drill->node));
     }
+    if ((drill->kind == CS_DRILL_RESTART || drill->kind == CS_DRILL_STOP) &&
+        (planner->not_rejoining >> drill->place & 1) != 0) {
+        return CS_PLAN_FILL(planner, CS_S_OUT_NO_REJOIN,
+                            {"name", cs_drill_heading(planner, drill).title},
+                            {"node", drill->node});
+    }
     for (int i = 0; i < design->n_groups; i++) {
-        if (planner->tolerances[i] < demand_on(planner, drill, i)) {
+        const char *no_start = risk_of_no_start(planner, drill, i);
+        if (planner->tolerances[i] < demand_on(planner, drill, i) &&
+            (no_start == NULL || planner->lacking[i] == 0)) {
             return because(planner, drill, CS_T_PLAN_OUT_KEEPS_DATA, design->groups[i].name);
+        }
+        if (no_start != NULL) {
+            return no_start;
         }
     }
     return NULL;

@@ -74,6 +74,14 @@ static const char *fill(struct cs_arena *arena, const struct cs_drill *drill, co
     return cs_text_keep(arena, &out);
 }
 
+const char *cs_plan_fill(const struct cs_planner *planner, const char *text,
+                         const struct cs_hole *holes, size_t count)
+{
+    struct cs_text out = {0};
+    cs_fill_text(&out, text, holes, count);
+    return cs_text_keep(planner->arena, &out);
+}
+
 const char *cs_drill_say(const struct cs_planner *planner, const struct cs_drill *drill,
                          enum cs_fixed_text text)
 {
@@ -129,6 +137,42 @@ enum cs_verb_id cs_drill_verb(const struct cs_drill *drill)
     return kinds[drill->kind].steps[CS_DRILL_STEP].verb;
 }
 
+/* With the node's address on it, or else its subnet. */
+static const char *network_text(const struct cs_planner *planner, int network, int node)
+{
+    const struct cs_network *it = &planner->design->networks[network];
+    const bool is_of_node = it->addresses[node] != NULL;
+    const char *address = is_of_node ? it->addresses[node] : it->address;
+    return address == NULL ? it->name
+                           : CS_PLAN_FILL(planner, is_of_node ? CS_S_ADDRESS : CS_S_SUBNET,
+                                          {"name", it->name}, {"address", address});
+}
+
+static const char *which_cable(const struct cs_planner *planner, const struct cs_drill *drill)
+{
+    const struct cs_design *design = planner->design;
+    const char *pulled = drill->name;
+    struct cs_text others = {0};
+    for (int i = 0; i < design->n_networks; i++) {
+        if (cs_same_text(design->networks[i].name, drill->name)) {
+            pulled = network_text(planner, i, drill->place);
+        } else if ((design->networks[i].nodes >> drill->place & 1) != 0) {
+            cs_plan_list(&others, network_text(planner, i, drill->place));
+        }
+    }
+    return CS_PLAN_FILL(planner, CS_S_CABLE, {"name", pulled},
+                        {"others", cs_text_keep(planner->arena, &others)});
+}
+
+static const char *how_to_block(const struct cs_planner *planner)
+{
+    const char *path = planner->design->witness_path;
+    return planner->design->quorum_type == CS_QUORUM_CLOUD
+               ? CS_S_BLOCK_CLOUD
+               : CS_PLAN_FILL(planner, CS_S_BLOCK_SHARE,
+                              {"share", path != NULL ? path : CS_S_THE_SHARE});
+}
+
 struct cs_test_instruction cs_drill_instruction(const struct cs_planner *planner,
                                                 const struct cs_drill *drill,
                                                 enum cs_drill_phase phase)
@@ -138,8 +182,13 @@ struct cs_test_instruction cs_drill_instruction(const struct cs_planner *planner
         /* PowerShell 2.0 lacks Get-CimInstance. */
         return (struct cs_test_instruction){cs_drill_say(planner, drill, CS_T_PLAN_KILL_DO), NULL};
     }
-    return (struct cs_test_instruction){cs_drill_say(planner, drill, step->text),
-                                        cs_drill_command(planner, drill, step->command)};
+    const char *text = cs_drill_say(planner, drill, step->text);
+    if (step->verb == CS_V_PULL_CABLE || step->verb == CS_V_FAIL_WITNESS) {
+        text = cs_arena_printf(planner->arena, "%s %s", text,
+                               step->verb == CS_V_PULL_CABLE ? which_cable(planner, drill)
+                                                             : how_to_block(planner));
+    }
+    return (struct cs_test_instruction){text, cs_drill_command(planner, drill, step->command)};
 }
 
 const char *cs_drill_action(const struct cs_planner *planner, const struct cs_drill *drill,

@@ -155,7 +155,7 @@ void cs_planner_watch(struct cs_planner *planner, const struct cs_story *calm)
     const struct cs_outages *outages = cs_outages_find(calm);
     planner->services = CS_NEW_ARRAY(planner->arena, const char *, outages->count + 1);
     add_services(planner, outages, CS_SERVED_CLIENT);
-    if (planner->n_services == 0) {
-        add_services(planner, outages, CS_SERVED_ROLE);
-    }
+    const size_t clients = planner->n_services;
+    add_services(planner, outages, CS_SERVED_ROLE);
+    planner->n_main_services = clients > 0 ? clients : planner->n_services;
 }

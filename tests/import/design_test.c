@@ -164,6 +164,7 @@ Test(imported_design, a_service_that_is_missing_or_disabled_prevents_the_failove
     service("EAST", manager_service, manager_service, "Disabled");
     healthy();
     HAS(attention(), "disabled: Manager on EAST");
+    HAS(made.imported->json, "\"Manager on EAST\"");
     cr_expect_eq(made.design->components[0].nodes, 2);
     HAS(cs_export_troubles(&made, west_fails), "group/VMS");
 }
@@ -325,6 +326,9 @@ Test(imported_design, a_node_without_a_vote_or_an_automatic_start_is_named)
     healthy();
     HAS(attention(), "no witness, and WEST had no vote");
     HAS(attention(), "doesn't start automatically on WEST.");
+    cr_assert_eq(made.design->n_not_simulated, 1);
+    cr_expect_str_eq(made.design->not_simulated[0].name, "ClusSvc on WEST");
+    cr_expect_str_eq(made.design->not_simulated[0].type, "Service that does not start");
 }
 
 Test(imported_design, a_missing_setting_is_named)
@@ -652,6 +656,12 @@ Test(imported_design, lists_what_it_leaves_out_for_programs)
                      "Mail: Virtual Machine\n"
                      "Volume 1: Cluster Shared Volume\n"
                      "Milestone XProtect Recording Server: Service outside the roles\n"
+                     "DB Engine on EAST: Service that does not start\n"
+                     "DB Engine on WEST: Service that does not start\n"
+                     "Manager on EAST: Service that does not start\n"
+                     "Manager on WEST: Service that does not start\n"
+                     "Events on EAST: Service that does not start\n"
+                     "Events on WEST: Service that does not start\n"
                      "MSSQL$LOCAL on EAST: Service outside the roles\n");
 }
 

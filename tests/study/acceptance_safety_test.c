@@ -215,6 +215,118 @@ Test(plan_safety, says_until_when_a_role_cannot_fail_over)
     HAS(lines(plan->preparation, plan->n_preparation), "Management Server cannot fail over");
 }
 
+static const char *preparation(const struct cs_acceptance_plan *plan)
+{
+    return lines(plan->preparation, plan->n_preparation);
+}
+
+static const struct cs_acceptance_plan *failing(const char *name)
+{
+    return edited(cs_arena_printf(
+        arena, ".NotSimulated = [{Name: \"%s\", Type: \"Service that does not start\"}]", name));
+}
+
+/* No test, and no move between tests, reaches the role. */
+static void expect_untouched(const struct cs_acceptance_plan *plan, const char *role)
+{
+    cr_assert_gt(plan->n_tests, 0);
+    for (size_t i = 0; i < plan->n_tests; i++) {
+        for (size_t k = 0; k < plan->tests[i].n_effects; k++) {
+            cr_expect_str_neq(plan->tests[i].effects[k].role, role, "%s", plan->tests[i].title);
+        }
+    }
+}
+
+Test(plan_safety, moves_no_role_to_a_node_that_lacks_its_service)
+{
+    const struct cs_acceptance_plan *plan = edited("(.XProtect.Components[] | select(.Component == "
+                                                   "\"Management Server\")).InstalledOn = [\"A\"]");
+    expect_untouched(plan, "Management Server");
+    HAS(preparation(plan),
+        "'Management Server' | ForEach-Object { Move-ClusterGroup -Name $_ -Node 'A' }");
+    cr_expect(cs_plan_leaves_out(plan, "Drain A: the cluster could start Management Server on B"));
+    plan = failing("SQL Server Agent on B");
+    expect_untouched(plan, "SQL Server");
+    HAS(preparation(plan), "Move-ClusterGroup -Name 'SQL Server' -Node 'A'");
+    cr_expect_null(cs_plan_test(plan, "drain-node"));
+    HAS(preparation(plan), "foreach ($node in 'B')");
+}
+
+Test(plan_safety, stops_nothing_that_would_not_start_again)
+{
+    const struct cs_acceptance_plan *plan = failing("SQL Server on A");
+    LACKS(moves(plan), "SQL Server");
+    cr_expect(cs_plan_leaves_out(plan, "Moving SQL Server: it could not start again on A"));
+    plan = failing("ClusSvc on A");
+    cr_expect(cs_plan_leaves_out(plan, "Restart A: the Cluster service does not start"));
+    cr_expect_str_eq(cs_plan_test(plan, "stop-cluster-service")->acts_on.node, "B");
+    cr_expect_str_eq(ids(failing("Something on A")), "");
+}
+
+Test(plan_safety, empties_no_node_that_a_role_cannot_leave)
+{
+    const struct cs_acceptance_plan *plan = edited("(.Groups[].Resources[] | select(.ResourceType "
+                                                   "== \"SQL Server\")).PossibleOwners = [\"A\"]");
+    cr_expect(cs_plan_leaves_out(plan, "Drain A: SQL Server cannot run on another node"));
+}
+
+Test(plan_safety, leaves_a_clustered_recording_server_alone)
+{
+    const struct cs_acceptance_plan *plan = edited(
+        ".Groups += [{Name: \"Other\", Resources: [{Name: \"T\", ResourceType: \"Generic "
+        "Service\", "
+        "ServiceName: \"Milestone XProtect Recording Server\"}]}]");
+    cr_expect_str_eq(ids(plan), roles_only);
+    LACKS(moves(plan), "Other");
+}
+
+Test(plan_safety, checks_what_the_tests_rely_on_before_it_moves_a_role)
+{
+    const struct cs_acceptance_plan *plan = plan_of(
+        INIT "sql --witness none --windows '2012 R2' --storage iscsi");
+    const char *text = preparation(plan);
+    HAS(text, "DynamicQuorum must be 1");
+    HAS(text, "NodeWeight: N1 = 1, N2 = 1.");
+    HAS(text, "Heartbeat = 1 (Cluster)");
+    HAS(text, "SQL Server = N1, N2");
+    HAS(text, "'ClusSvc', 'MSSQL");
+    HAS(text, "The plan moves SQL Server 6 times");
+    cr_expect_lt(strstr(text, "-ne 'Up'"), strstr(text, "Move-ClusterGroup"));
+    HAS(lines(plan->tests[0].checks, plan->tests[0].n_checks), "Available Storage");
+    HAS(cs_plan_test(plan, "heartbeat-cable")->steps[0].text, "Leave Public (");
+}
+
+Test(plan_safety, names_the_role_that_a_move_interrupts)
+{
+    const struct cs_acceptance_plan *plan = with_role("File Server");
+    const struct cs_acceptance_test *test = plan->tests;
+    while (strcmp(test->title, "Move Other") != 0) {
+        cr_assert_lt(test++->number, plan->n_tests);
+    }
+    cr_assert_eq(test->n_outages, 1);
+    cr_expect_str_eq(test->outages[0].service, "group/Other");
+    HAS(lines(test->restore, test->n_restore), "Moving interrupts Other.");
+}
+
+Test(plan_safety, announces_automatic_failback)
+{
+    const struct cs_acceptance_plan *plan = plan_of(
+        INIT "sql --nodes A,B,C | jq '(.Groups[] | select(.Name == \"SQL Server\")) += "
+             "{AutoFailbackType: 1, PreferredOwners: [\"A\"]}'");
+    cr_assert_str_eq(plan->tests[0].title, "Restart A");
+    HAS(plan->tests[0].precondition.text, "SQL Server has automatic failback");
+    cr_expect_str_eq(plan->tests[0].states[1].text,
+                     "SQL Server is Online on A, because it fails back");
+}
+
+Test(plan_safety, says_how_to_block_the_witness)
+{
+    const struct cs_acceptance_test *test = cs_plan_test(plan_of(INIT "sql --witness file-share"),
+                                                         "witness");
+    HAS(test->steps[0].text, "deny the cluster's computer account");
+    HAS(lines(test->checks, test->n_checks), "-Name SharePath");
+}
+
 Test(plan_safety, needs_nothing_that_it_does_not_say)
 {
     const struct cs_acceptance_plan *plan = plan_of(INIT "generic --windows '2008 R2'");
@@ -222,6 +334,7 @@ Test(plan_safety, needs_nothing_that_it_does_not_say)
     plan = plan_of("cat scenarios/designs/virtual-server.json");
     const struct cs_acceptance_test *test = cs_plan_test(plan, "restart-server");
     HAS(lines(test->checks, test->n_checks), "SERVER must run no database");
+    HAS(test->observation.text, "SERVER runs again");
     test = cs_plan_test(plan, "controller");
     HAS(lines(test->checks, test->n_checks), "In the hypervisor");
     LACKS(lines(test->checks, test->n_checks), "mpclaim");

@@ -1,0 +1,210 @@
+/* Checks of the preparation for what the tests take from the design: votes, the roles of networks,
+ * possible owners, failback, and services that can start. */
+#include "study/acceptance/planner.h"
+
+#define FAILING_BACK "Get-ClusterGroup | Where-Object { $_.AutoFailbackType -eq 1 }"
+
+static const char *keep(const struct cs_planner *planner, struct cs_text *text)
+{
+    return cs_text_keep(planner->arena, text);
+}
+
+static bool is_moved(const struct cs_planner *planner, int group)
+{
+    return planner->home[group] != CS_NONE && planner->tolerances[group] >= CS_TOLERATES_MOVING;
+}
+
+/* ---- Settings ---- */
+
+static void check_votes(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    const struct cs_design *design = planner->design;
+    if (design->windows < CS_WIN_2012) {
+        return; /* it has no DynamicQuorum, and NodeWeight only with a hotfix */
+    }
+    cs_instruct(planner, to,
+                CS_PLAN_FILL(planner, CS_S_DYNAMIC_QUORUM,
+                             {"value", design->props[CS_P_DYNAMIC_QUORUM].value == 0 ? "0" : "1"}),
+                "(Get-Cluster).DynamicQuorum");
+    struct cs_text list = {0};
+    for (int i = 0; i < design->n_nodes; i++) {
+        cs_plan_list(&list, design->nodes[i].name);
+        cs_text_printf(&list, " = %d", (int)design->nodes[i].props[CS_P_NODE_WEIGHT].value);
+    }
+    cs_instruct(planner, to, CS_PLAN_FILL(planner, CS_S_WEIGHTS, {"list", keep(planner, &list)}),
+                "Get-ClusterNode | Format-Table Name, NodeWeight");
+}
+
+static void check_networks(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    const struct cs_design *design = planner->design;
+    struct cs_text list = {0};
+    if (design->unknown[CS_UNKNOWN_NETWORKS] || design->n_networks == 0) {
+        return; /* no test disconnects one */
+    }
+    for (int i = 0; i < design->n_networks; i++) {
+        const int role = (int)design->networks[i].props[CS_P_ROLE].value;
+        cs_plan_list(&list, design->networks[i].name);
+        cs_text_printf(&list, " = %d (%s)", role,
+                       role == 0   ? "None"
+                       : role == 1 ? "Cluster"
+                                   : "ClusterAndClient");
+    }
+    cs_instruct(planner, to,
+                CS_PLAN_FILL(planner, CS_S_NETWORK_ROLES, {"list", keep(planner, &list)}),
+                "Get-ClusterNetwork | Format-Table Name, Role, Address");
+}
+
+static void check_owners(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    const struct cs_design *design = planner->design;
+    struct cs_text list = {0};
+    for (int i = 0; i < design->n_groups; i++) {
+        if (!is_moved(planner, i)) {
+            continue;
+        }
+        struct cs_text nodes = {0};
+        for (int node = 0; node < design->n_nodes; node++) {
+            if (cs_can_own(planner, i, node)) {
+                cs_plan_list(&nodes, design->nodes[node].name);
+            }
+        }
+        cs_text_printf(&list, "%s%s = %s", list.length > 0 ? "; " : "", design->groups[i].name,
+                       keep(planner, &nodes));
+    }
+    if (list.length > 0) {
+        cs_instruct(planner, to, CS_PLAN_FILL(planner, CS_S_OWNERS, {"list", keep(planner, &list)}),
+                    "Get-ClusterResource | ForEach-Object { \"$($_.OwnerGroup), $($_.Name): "
+                    "$(($_ | Get-ClusterOwnerNode).OwnerNodes)\" }");
+    }
+}
+
+static void check_failback(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    struct cs_text names = {0};
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        if (planner->design->groups[i].props[CS_P_AUTO_FAILBACK_TYPE].value == 1) {
+            cs_plan_list(&names, planner->design->groups[i].name);
+        }
+    }
+    const char *text = names.length > 0 ? CS_S_FAILBACK : CS_S_NO_FAILBACK;
+    cs_instruct(planner, to, CS_PLAN_FILL(planner, text, {"names", keep(planner, &names)}),
+                FAILING_BACK);
+}
+
+/* ---- Services ---- */
+
+static bool is_service(const struct cs_resource *it)
+{
+    return it->other_type == NULL &&
+           (it->type == CS_TYPE_GENERIC_SERVICE || it->type == CS_TYPE_SQL_SERVER ||
+            it->type == CS_TYPE_SQL_SERVER_AGENT);
+}
+
+/* The name of its Windows service; NULL: the design doesn't tell. */
+static const char *service_of(const struct cs_planner *planner, int resource)
+{
+    const struct cs_design *design = planner->design;
+    const struct cs_resource *it = &design->resources[resource];
+    if (it->service != NULL || it->type == CS_TYPE_GENERIC_SERVICE) {
+        return it->service != NULL ? it->service : cs_service_without_data(design, resource);
+    }
+    if (!design->sql.present || design->sql.resource == CS_NONE ||
+        design->resources[design->sql.resource].group != it->group) {
+        return NULL;
+    }
+    const bool is_agent = it->type != CS_TYPE_SQL_SERVER;
+    if (cs_same_name(design->sql.instance, "MSSQLSERVER")) {
+        return is_agent ? "SQLSERVERAGENT" : "MSSQLSERVER";
+    }
+    return cs_arena_printf(planner->arena, "%s$%s", is_agent ? "SQLAgent" : "MSSQL",
+                           design->sql.instance);
+}
+
+/* As a list of PowerShell. It lacks what is known not to start there, which no test needs. */
+static const char *services_on(const struct cs_planner *planner, int node)
+{
+    const struct cs_design *design = planner->design;
+    struct cs_text list = {0};
+    bool needs_iis = false;
+    if ((planner->not_rejoining >> node & 1) == 0) {
+        cs_plan_list(&list, "'ClusSvc'");
+    }
+    for (int i = 0; i < design->n_resources; i++) {
+        const struct cs_resource *it = &design->resources[i];
+        if (!is_service(it) || !is_moved(planner, it->group) ||
+            !cs_can_own(planner, it->group, node)) {
+            continue;
+        }
+        const char *service = service_of(planner, i);
+        if (service != NULL) {
+            cs_plan_list(&list, cs_powershell_string(planner->arena, service));
+        }
+        for (int k = 0; k < design->n_components; k++) {
+            needs_iis |= design->components[k].resource == i &&
+                         design->components[k].type == CS_C_MANAGEMENT_SERVER;
+        }
+    }
+    if (needs_iis) {
+        cs_plan_list(&list, "'W3SVC'");
+    }
+    return keep(planner, &list);
+}
+
+/* One command for all nodes that need the same. A node that doesn't answer lacks everything. */
+static void check_services(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    const struct cs_design *design = planner->design;
+    const char *needs[CS_NODES_MAX] = {NULL};
+    for (int i = 0; i < design->n_nodes; i++) {
+        needs[i] = services_on(planner, i);
+    }
+    for (int i = 0; i < design->n_nodes; i++) {
+        if (needs[i][0] == '\0' || cs_is_one_of(needs[i], needs, (size_t)i)) {
+            continue;
+        }
+        struct cs_text nodes = {0};
+        struct cs_text quoted = {0};
+        for (int k = i; k < design->n_nodes; k++) {
+            if (cs_same_text(needs[k], needs[i])) {
+                cs_plan_list(&nodes, design->nodes[k].name);
+                cs_plan_list(&quoted, cs_powershell_string(planner->arena, design->nodes[k].name));
+            }
+        }
+        cs_instruct(
+            planner, to, CS_PLAN_FILL(planner, CS_S_SERVICES, {"nodes", keep(planner, &nodes)}),
+            cs_arena_printf(planner->arena,
+                            "foreach ($node in %s) { $usable = @(); $usable = @(Get-WmiObject "
+                            "Win32_Service -ComputerName $node | Where-Object { $_.StartMode -eq "
+                            "'Auto' -or ($_.StartMode -eq 'Manual' -and $_.Name -ne 'ClusSvc') } | "
+                            "ForEach-Object { $_.Name }); %s | Where-Object { $usable -notcontains "
+                            "$_ } | ForEach-Object { \"$_ on $node\" } }",
+                            keep(planner, &quoted), needs[i]));
+    }
+}
+
+static void check_unnamed_services(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    struct cs_text names = {0};
+    for (int i = 0; i < planner->design->n_resources; i++) {
+        const struct cs_resource *it = &planner->design->resources[i];
+        if (is_service(it) && is_moved(planner, it->group) && service_of(planner, i) == NULL) {
+            cs_plan_list(&names, it->name);
+        }
+    }
+    if (names.length > 0) {
+        cs_instruct(planner, to,
+                    CS_PLAN_FILL(planner, CS_S_UNNAMED_SERVICES, {"names", keep(planner, &names)}),
+                    "Get-WmiObject Win32_Service | Format-Table Name, DisplayName, StartMode");
+    }
+}
+
+void cs_plan_check_premises(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    check_votes(planner, to);
+    check_networks(planner, to);
+    check_owners(planner, to);
+    check_failback(planner, to);
+    check_services(planner, to);
+    check_unnamed_services(planner, to);
+}
