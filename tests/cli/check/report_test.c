@@ -91,7 +91,7 @@ Test(check_report, the_report_of_a_run_has_the_findings_by_impact)
 {
     expect("@ run " SCENARIO " --runs 1 --report x.md >/dev/null; "
            "sed -n '/^## Design review/,/^## [^D]/p' x.md",
-           0, "| 3 | All shared disks are in one storage system", "");
+           0, "| 1 | All shared disks are in one storage system", "");
 }
 
 #define GUIDE CS_SOURCE_DIR "/scenarios/designs/xprotect.json"
@@ -100,21 +100,20 @@ Test(check_report, begins_with_a_verdict_and_the_three_largest_risks)
 {
     expect("@ check " GUIDE " --report x.md >/dev/null; sed '/^## Findings/q' x.md | "
            "grep -o -e 'No errors, but resolve 5 warnings' -e '## Largest risks' "
-           "-e 'one storage system' -e 'REC2 has no failover' -e 'failover of the whole role'",
+           "-e 'one storage system' -e 'REC2 has no failover' -e 'share a host'",
            0,
-           "No errors, but resolve 5 warnings\n## Largest risks\nfailover of the whole role\n"
-           "one storage system\nREC2 has no failover\n",
+           "No errors, but resolve 5 warnings\n## Largest risks\none storage system\n"
+           "REC2 has no failover\nshare a host\n",
            "");
     expect("@ check " PRINTED " --json | jq -c '.summary | [.verdict, .headline, (.risks|length)]'",
            0, "[\"errors\",\"Not ready to build: correct 6 errors first\",3]\n", "");
 }
 
-/* The first two are free to correct. */
 Test(check_report, findings_are_numbered_by_impact_and_their_rows_match_the_counts)
 {
     expect(
         "@ check " GUIDE " --report x.md --json | jq -c '[.warnings, .advice, "
-        "([.findings[2:][].impact] | . == (sort | reverse)), "
+        "([.findings[].impact] | . == (sort | reverse)), "
         "[.findings[].number] == [range(1; 17)]]'; "
         "grep -c '^| [0-9]* |.*| Warning[.]' x.md; grep -c '^| [0-9]* |.*Recommendation[.]' x.md",
         0, "[5,11,true,true]\n5\n11\n", "");
