@@ -29,18 +29,21 @@ function Get-ClusterNode { $cluster.Nodes }
 function Get-ClusterNetworkInterface { $cluster.Interfaces }
 function Get-ClusterSharedVolume { $cluster.SharedVolumes }
 function Get-ClusterGroup([string]$Name = '*') { $cluster.Groups.Where({ $_.Name -like $Name }) }
+function Get-WmiObject([string]$Class, [string]$ComputerName) { $cluster.Services.Where({ $_.SystemName -eq $ComputerName }) }
 filter Get-ClusterResource { $group = $_.Name; $cluster.Resources.Where({ $_.OwnerGroup -eq $group }) }
 
 function Add-Part([string]$Section, [string]$Role, [string]$Type) {
     $cluster.$Section += [pscustomobject]@{ Name = 'New'; State = 'Online'; OwnerGroup = $Role; ResourceType = $Type }
 }
 
-$checks = [regex]::Matches((Get-Content -Raw -LiteralPath $Plans[0]),
+# The checks of the tests depend on where earlier steps have put the roles.
+$preparation = ((Get-Content -Raw -LiteralPath $Plans[0]) -split '(?m)^## Tests')[0]
+$checks = [regex]::Matches($preparation,
     'This must print nothing:\n\n```powershell\n(.*)\n').ForEach({ [scriptblock]::Create($_.Groups[1].Value) })
 function Test-Checks([string]$Case, [string]$Expected, [scriptblock]$Change) {
     Read-Cluster
     & $Change
-    $found = "$($checks.ForEach({ & $_ }).Name | Sort-Object -Unique)"
+    $found = "$($checks.ForEach({ & $_ }).ForEach({ if ($_ -is [string]) { $_ } else { $_.Name } }) | Sort-Object -Unique)"
     if ($found -cne $Expected) { Fail "${Case}: the checks should print '$Expected', and print '$found'" }
 }
 Test-Checks 'as exported' '' {}
@@ -50,4 +53,6 @@ Test-Checks 'a service in a role without data' New { Add-Part Resources XProtect
 Test-Checks 'an availability group' New { Add-Part Resources 'SQL Server (VMS)' 'SQL Server Availability Group' }
 Test-Checks 'a second address' '' { Add-Part Resources XProtect 'IPv6 Address' }
 Test-Checks 'a node is down' NODE1 { $cluster.Nodes[0].State = 'Down' }
+Test-Checks 'a role fails back' XProtect { (Get-ClusterGroup XProtect)[0].AutoFailbackType = 1 }
+Test-Checks 'a service is disabled' 'MSSQL$VMS on NODE1' { $cluster.Services[0].StartMode = 'Disabled' }
 exit $status

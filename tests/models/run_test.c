@@ -263,6 +263,13 @@ static const char onward_to_nobody[] =
     "\"to\": \"N3\"}, {\"at\": \"610s\", \"do\": \"Suspend-ClusterNode\", \"node\": \"N3\"}], "
     "\"expect\": []}";
 
+/* The Cluster service ends while its node joins. */
+static const char ends_while_joining[] =
+    "{\"title\": \"T\", \"design\": \"designs/quorum-3-witness.json\", \"until\": \"1h\",\n"
+    "\"actions\": [{\"at\": \"10m\", \"do\": \"Restart-Computer\", \"node\": \"N3\"}, "
+    "{\"when\": {\"node\": \"N3\", \"is\": \"Joining\"}, \"do\": \"KillClusterService\", "
+    "\"node\": \"N3\"}], \"expect\": []}";
+
 static void count_by_hand(struct cs_world *w, cs_time *at)
 {
     *at += 400 * CS_SECOND;
@@ -310,7 +317,7 @@ Test(machines, every_row_of_every_table_is_taken_by_some_run)
     static const char *const texts[] = {
         missed_window,      bad_moments, impatient,    nowhere_to_go,
         during_arbitration, second_loss, monitor_ends, sent_away,
-        onward_to_nobody};
+        onward_to_nobody,   ends_while_joining};
     for (size_t i = 0; i < CS_LEN(texts); i++) {
         struct cs_arena *own = cs_arena_new((size_t)1 << 28);
         run_and_count(own, cs_test_scenario(own, texts[i]), uses);
