@@ -100,8 +100,9 @@ static void print_findings(struct cs_paper *paper, const struct screen *screen,
     for (size_t i = 0; i < summary->n_checks; i++) {
         const struct cs_review_item *item = &summary->checks[i];
         const struct cs_advice *remedy = item->first->remedy;
-        if (remedy != NULL && remedy->purchases == 0 && remedy->price == NULL) {
-            remedy = NULL; /* the first step names the setting */
+        if (remedy != NULL && remedy->purchases == 0 && remedy->price == NULL &&
+            !item->first->is_free) {
+            remedy = NULL; /* only purchases and corrections are worth the room */
         }
         const struct cs_cell cells[] = {
             {item->numbers, width, CS_INK_FAINT},
