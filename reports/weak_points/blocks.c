@@ -193,8 +193,8 @@ static void add_miss(const struct cs_weak_layout *layout, const struct cs_weak_f
     const struct cs_weak_words *words = &layout->summary->words;
     const struct cs_weak_outage *first = NULL;
     size_t count = 0;
-    for (const struct cs_weak_outage *it = failure->outages;
-         it < failure->outages + failure->n_outages; it++) {
+    for (size_t place = 0; place < failure->n_outages; place++) {
+        const struct cs_weak_outage *it = &failure->outages[place];
         const struct cs_weak_outage *same = failure->outages;
         while (same < it && (!same->missed || same->service->subject != it->service->subject)) {
             same++;

@@ -122,8 +122,8 @@ static struct mark mark_of(const struct cs_weak_failure *failure, const struct c
                               .count = failure->stands_for};
     struct mark worst = none;
     double per_year = 0.0;
-    for (const struct cs_weak_outage *it = failure->outages;
-         it < failure->outages + failure->n_outages; it++) {
+    for (size_t place = 0; place < failure->n_outages; place++) {
+        const struct cs_weak_outage *it = &failure->outages[place];
         if ((failure->planned && it->lasts) ||
             !cs_is_one_of(it->service->id, subject->services, subject->n_services)) {
             continue;
