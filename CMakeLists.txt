@@ -62,12 +62,13 @@ set(SEES_cli         sim/base sim/trace sim/kernel models scenarios campaign ora
 set(USES_scenarios   cjson uv)
 set(USES_import      cjson)
 set(USES_reports/formats/pdf cairo librsvg pango)
+set(USES_reports/formats expat minizip)
 set(USES_cli/mpi     mpi uv)
 set(USES_cli         cjson uv)
 # Loaded when it is needed, so that no other command waits for its packages: others see its headers
 # and are not linked with it.
 set(MODULES reports/formats/pdf cli/mpi)
-set(PACKAGES cairo cjson criterion librsvg mpi pango uv)  # the first word of what stands between < and >
+set(PACKAGES cairo cjson criterion expat librsvg minizip mpi pango uv)  # first word between < and >
 
 include(cmake/platform.cmake)  # the libraries and compiler options of Linux, Windows and browsers
 include(cmake/layers.cmake)    # a library for each layer of the table

@@ -100,7 +100,6 @@ static const struct cs_option options[] = {
     {"test-plan", "FILE",
      "write the acceptance test plan: .pdf, .html, .md, or .json (a scenario); may be repeated"},
     {"scenario", "FILE", "add a summary of this scenario; may be repeated"},
-    {"conclusion", "TEXT", "your own conclusion; an empty line ends a paragraph"},
     CS_COVER_OPTIONS,
     CS_END,
 };

@@ -30,8 +30,15 @@ struct cs_report_wish {
         {"report-number", "TEXT", "report number, printed as given"},                              \
         {"confidentiality", "TEXT", "line for every page, such as \"Confidential\""},              \
         {"logo", "FILE", "logo for the cover: PNG, JPEG or SVG"},                                  \
+        {"introduction", "TEXT", "your introduction; an empty line ends a paragraph"},             \
+        {"scope", "TEXT", "your description of what was examined"},                                \
+        {"conclusion", "TEXT", "your conclusion"},                                                 \
+        {"sections", "TITLES", "show only these sections, such as \"Design,Timeline\""},           \
+        {"without", "TITLES", "omit these sections"},                                              \
+        {"full", NULL, "add the appendix for specialists"},                                        \
+        {"word-template", "FILE", "take styles, header and footer from this .docx file"},          \
         {"cover", "FILE", "JSON file with these settings (options override it)"},                  \
-        {"paper", "SIZE", "paper size of a PDF: a4 or letter (default: a4)"},                      \
+        {"paper", "SIZE", "paper size: a4 or letter (default: a4)"},                               \
         {"language", "CODE", "language of the fixed texts (default: en)"},                         \
     {                                                                                              \
         "keep", "FOLDER", "save the gnuplot scripts of the pictures"                               \

@@ -30,6 +30,8 @@ if(CS_TESTS)
 endif()
 find_path(CJSON_INCLUDE cjson/cJSON.h REQUIRED)
 find_library(CJSON_LIBRARY cjson REQUIRED)
+find_path(EXPAT_INCLUDE expat.h REQUIRED)
+find_library(EXPAT_LIBRARY expat REQUIRED)
 
 add_compile_options(-ffp-contract=off)  # a fused multiplication rounds once: other bits
 set(WARNINGS -Wall -Wextra -Wpedantic -Wshadow -Wswitch-enum -Wstrict-prototypes

@@ -63,9 +63,6 @@ static int read_outputs(struct cs_assess_order *order)
          !cs_sizing_wish_read(args, "test-plan", CS_OF_TEST_PLAN, &order->test_plans, &status))) {
         return status;
     }
-    if (cs_args_has(args, "conclusion")) {
-        order->reports.cover.conclusion = cs_args_value(args, "conclusion");
-    }
     order->test_plans.cover.conclusion = NULL;
     order->request.wants_pairs = order->reports.n_files > 0 || cs_detail_of(args) >= CS_DETAIL_FULL;
     order->save = cs_args_value(args, "save");

@@ -4,7 +4,9 @@
 #include "cli/outputs.h"
 #include "cli/report.h"
 #include "cli/system/os.h"
+#include "reports/document/own_words.h"
 #include "scenarios/reader/cover.h"
+#include "sim/base/caseless.h"
 
 /* ".html, .md, …" */
 static void list_endings(const struct cs_report_wish *wish, struct cs_text *out)
@@ -127,6 +129,42 @@ static const char *said(const struct cs_args *args, const char *option, const ch
     return value == NULL ? in_file : value;
 }
 
+/* A cover serves all kinds of document, so a title need not be one of this kind. */
+static bool read_sections(const struct cs_args *args, const char *option, const char *in_file,
+                          const struct cs_language *language, struct cs_section_list *list)
+{
+    const char *text = said(args, option, in_file);
+    size_t n_known = 0;
+    if (text == NULL) {
+        return true;
+    }
+    const char *const *known = cs_section_titles(args->arena, language, &n_known);
+    const char **titles = CS_NEW_ARRAY(args->arena, const char *, strlen(text) / 2 + 1);
+    list->titles = titles;
+    for (text += strspn(text, ", "); *text != '\0'; text += strspn(text, ", ")) {
+        size_t length = strcspn(text, ",");
+        while (text[length - 1] == ' ') {
+            length--;
+        }
+        const char *title = titles[list->count++] = cs_arena_text(args->arena, text, length);
+        bool is_known = false;
+        for (size_t i = 0; i < n_known; i++) {
+            is_known = is_known || cs_same_name(title, known[i]);
+        }
+        if (!is_known) {
+            const char *nearest = cs_nearest(title, known, n_known);
+            (void)cs_usage_error(args,
+                                 "--%s \"%s\": expected the title of a section that can be left "
+                                 "out, such as \"%s\"",
+                                 option, title,
+                                 nearest != NULL ? nearest : language->texts[CS_T_DESIGN]);
+            return false;
+        }
+        text += length;
+    }
+    return true;
+}
+
 static bool read_cover(const struct cs_args *args, struct cs_cover_file *cover, int *status)
 {
     const char *path = cs_args_value(args, "cover");
@@ -190,14 +228,25 @@ static bool read_wish(const struct cs_args *args, const char *option, enum cs_re
         .author = said(args, "author", file.author),
         .date = said(args, "date", file.date),
         .number = said(args, "report-number", file.number),
-        .conclusion = file.conclusion,
+        .introduction = said(args, "introduction", file.introduction),
+        .scope = said(args, "scope", file.scope),
+        .conclusion = said(args, "conclusion", file.conclusion),
         .confidentiality = said(args, "confidentiality", file.confidentiality),
         .software = "clustersim " CS_VERSION,
         .is_short = cs_args_has(args, "short"),
+        .is_full = cs_args_has(args, "full"),
     };
+    if (wish->cover.is_short && wish->cover.is_full) {
+        (void)cs_usage_error(args, "--short and --full exclude each other");
+        return false;
+    }
     const char *logo = said(args, "logo", file.logo);
     return (logo == NULL || cs_outputs_spare(logo)) &&
            check_language(args, said(args, "language", file.language), &wish->cover) &&
+           read_sections(args, "sections", file.sections, wish->cover.language,
+                         &wish->cover.sections) &&
+           read_sections(args, "without", file.without, wish->cover.language,
+                         &wish->cover.without) &&
            (wish->n_files == 0 || read_date(args, &wish->cover)) &&
            check_paper(args, said(args, "paper", file.paper), &wish->cover) &&
            read_logo(args, logo, &wish->cover, status);

@@ -4,6 +4,7 @@
 
 #include "reports/acceptance/report.h"
 #include "reports/assessment/layout.h"
+#include "reports/document/own_words.h"
 #include "reports/document/pages.h"
 #include "reports/document/review_summary.h"
 
@@ -13,33 +14,6 @@ enum {
 };
 
 /* ---- Page one ---- */
-
-/* An empty line ends a paragraph. */
-static void add_conclusion(struct cs_document *document)
-{
-    const char *text = document->cover->conclusion;
-    const char *author = document->cover->author;
-    if (text == NULL || text[0] == '\0') {
-        return;
-    }
-    cs_summary_section(document, "conclusion", cs_doc_fixed(document, CS_T_ASSESS_CONCLUSION),
-                       author == NULL || author[0] == '\0'
-                           ? NULL
-                           : CS_SAID(document, CS_T_ASSESS_CONCLUSION_BY, {"author", author}));
-    const char *paragraph = NULL;
-    for (bool is_last = false; !is_last;) {
-        size_t length = strcspn(text, "\r\n");
-        bool is_empty = strspn(text, " \t") >= length;
-        is_last = text[length] == '\0';
-        paragraph = cs_join(document, paragraph, " ",
-                            is_empty ? NULL : cs_arena_text(document->arena, text, length));
-        if (is_empty || is_last) {
-            cs_tell_optional(document, CS_INK_PLAIN, paragraph);
-            paragraph = NULL;
-        }
-        text += length + !is_last + (strncmp(text + length, "\r\n", 2) == 0);
-    }
-}
 
 static void add_first_page(const struct cs_assessment_layout *layout)
 {
@@ -54,7 +28,7 @@ static void add_first_page(const struct cs_assessment_layout *layout)
                                 summary->sentence[0] == '\0' ? NULL : summary->sentence));
     }
     cs_tell_paragraphs(document, &summary->warnings);
-    add_conclusion(document);
+    cs_doc_conclusion(document);
     if (summary->assessment->n_steps > 0) {
         cs_summary_section(document, "changes", cs_doc_fixed(document, CS_T_ASSESS_STEPS),
                            cs_doc_fixed(document, CS_T_ASSESS_STEPS_ARE));

@@ -10,20 +10,30 @@
 #include "reports/story/deeds.h"
 #include "reports/story/story.h"
 
+/* Titles of sections, in any letter case. */
+struct cs_section_list {
+    const char *const *titles;
+    size_t count;
+};
+
 /* What the sender says about the report. NULL: not said. Any text may hold anything. */
 struct cs_cover {
     const char *title, *customer, *site, *author, *date, *confidentiality;
     const char *number; /* of the report, in the sender's files: "2026-041" */
-    /* The sender's own words in an assessment. An empty line ends a paragraph. */
-    const char *conclusion;
-    const char *day;       /* the date as "2026-01-31", when that is known */
-    const char *software;  /* what made the report: "clustersim 1.0.0" */
-    const char *logo_type; /* "image/png", "image/jpeg" or "image/svg+xml" */
-    const char *logo;      /* its bytes */
+    /* The sender's own words. An empty line ends a paragraph; "- " begins an item of a list. */
+    const char *introduction, *scope, *conclusion;
+    struct cs_section_list sections, without; /* the only ones to show, if any; those to omit */
+    const char *day;                          /* the date as "2026-01-31", when that is known */
+    const char *software;                     /* what made the report: "clustersim 1.0.0" */
+    const char *logo_type;                    /* "image/png", "image/jpeg" or "image/svg+xml" */
+    const char *logo;                         /* its bytes */
     size_t logo_length;
+    const char *word_template; /* the bytes of a .docx file with styles, header and footer */
+    size_t word_template_length;
     const struct cs_language *language; /* never NULL */
     bool is_letter;                     /* the paper, where there is one: and not A4 */
     bool is_short; /* the answer, the timeline and what it rests on; no table to look things up */
+    bool is_full;  /* with the appendix for specialists, which has the names of traces */
 };
 
 struct cs_advice_list;
@@ -172,6 +182,9 @@ struct cs_document {
     /* Of a comparison, for each run: whether it did what it was for. Only then do its times say
      * anything against others'. */
     const bool *done;
+    /* On paper it begins with a title page. cs_doc_personalize puts a part before the summary; the
+     * blocks before that part stand on the title page. */
+    bool has_title_page;
     struct cs_block *blocks;
     size_t count, room;
 };

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "reports/document/own_words.h"
+
 enum {
     RUN = CS_OF_RUN,
     REVIEW = CS_OF_REVIEW,
@@ -119,6 +121,7 @@ static bool write_document(enum cs_file_type type, const struct cs_result *resul
 {
     struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
     struct cs_document *document = result->tell(result, arena);
+    cs_doc_personalize(document);
     size_t begin = out->length;
     bool made = true;
     if (type == CS_FILE_MARKDOWN) {

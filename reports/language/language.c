@@ -75,7 +75,7 @@ static const char *text_of(const struct cs_hole *holes, size_t count, const char
 static bool is_filled(const char *text, const struct cs_hole *holes, size_t count)
 {
     for (const char *open = strchr(text, '{'); open != NULL; open = strchr(open + 1, '{')) {
-        size_t length = strcspn(open + 1, "}");
+        size_t length = strcspn(open + 1, ":}");
         size_t i = 0;
         while (i < count && (holes[i].text == NULL || strlen(holes[i].name) != length ||
                              strncmp(holes[i].name, open + 1, length) != 0)) {
@@ -109,16 +109,35 @@ const char *cs_language_reason(const struct cs_language *language, const char *r
     return reason;
 }
 
+/* Adds the one of the forms "one|many" or "one|two|many" that agrees with `subject`. */
+static void put_form(struct cs_text *out, const char *forms, const char *end, const char *subject)
+{
+    const char *second = memchr(forms, '|', (size_t)(end - forms));
+    CS_ASSERT(second != NULL);
+    const char *third = memchr(second + 1, '|', (size_t)(end - second - 1));
+    const char *from = strcmp(subject, "1") == 0                    ? forms
+                       : third == NULL || strcmp(subject, "2") == 0 ? second + 1
+                                                                    : third + 1;
+    for (; from < end && *from != '|'; from++) {
+        cs_text_add(out, *from == '#' ? subject : from, *from == '#' ? strlen(subject) : 1);
+    }
+}
+
 void cs_fill_text(struct cs_text *out, const char *text, const struct cs_hole *holes, size_t count)
 {
     const char *at = text;
     for (const char *open = strchr(at, '{'); open != NULL; open = strchr(at, '{')) {
         const char *close = strchr(open, '}');
         CS_ASSERT(close != NULL);
-        const char *filling = text_of(holes, count, open + 1, (size_t)(close - open - 1));
+        const char *colon = open + 1 + strcspn(open + 1, ":}");
+        const char *filling = text_of(holes, count, open + 1, (size_t)(colon - open - 1));
         CS_ASSERT(filling != NULL);
         cs_text_add(out, at, (size_t)(open - at));
-        cs_text_puts(out, filling);
+        if (colon < close) {
+            put_form(out, colon + 1, close, filling);
+        } else {
+            cs_text_puts(out, filling);
+        }
         at = close + 1;
     }
     cs_text_puts(out, at);

@@ -50,7 +50,9 @@ const struct cs_language *cs_language_find(const char *code);
 /* The languages; ends with NULL. */
 extern const struct cs_language *const cs_languages[];
 
-/* What stands in a text's hole {name}. */
+/* What stands in a text's hole {name}. A hole with forms agrees with its number, which stands
+ * where a form has #: "{count:# target|# targets}", "{count:The target|Both targets|All #
+ * targets}". */
 struct cs_hole {
     const char *name, *text;
 };

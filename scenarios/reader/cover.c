@@ -19,15 +19,20 @@ const struct cs_cover_member cs_cover_members[] = {
     MEMBER(author, "Author of the report"),
     MEMBER(date, "Date of the report, as printed"),
     MEMBER(number, "Report number, as printed"),
-    MEMBER(conclusion, "The author's conclusion in an assessment; an empty line ends a paragraph"),
+    MEMBER(introduction, "The author's introduction; an empty line ends a paragraph"),
+    MEMBER(scope, "What the author examined; an empty line ends a paragraph"),
+    MEMBER(conclusion, "The author's conclusion; an empty line ends a paragraph"),
+    MEMBER(sections, "Titles of the only sections to show, separated by commas"),
+    MEMBER(without, "Titles of the sections to omit, separated by commas"),
     MEMBER(confidentiality, "Line on every page, such as \"Confidential\""),
     MEMBER(language, "Language of the report, such as \"en\""),
-    MEMBER(paper, "Page size of a PDF: \"a4\" or \"letter\""),
+    MEMBER(paper, "Page size: \"a4\" or \"letter\""),
     MEMBER(logo, "PNG, JPEG or SVG file; relative to the folder of this file"),
+    MEMBER(wordTemplate, "Word file with the styles, header and footer; relative like the logo"),
     {NULL, NULL, 0},
 };
 
-enum { MOST_MEMBERS = 16 };
+enum { MOST_MEMBERS = CS_LEN(cs_cover_members) };
 
 static const char **field_of(struct cs_cover_file *cover, const struct cs_cover_member *member)
 {
@@ -55,6 +60,9 @@ static const struct cs_cover_file *read_cover(struct cs_reader *reader, const cJ
     }
     if (cover->logo != NULL) {
         cover->logo = cs_file_beside(reader->arena, path, cover->logo);
+    }
+    if (cover->wordTemplate != NULL) {
+        cover->wordTemplate = cs_file_beside(reader->arena, path, cover->wordTemplate);
     }
     return cover;
 }

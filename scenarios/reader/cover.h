@@ -7,7 +7,8 @@
 /* NULL: not said. `logo` is a path as seen from where the program runs. */
 struct cs_cover_file {
     const char *title, *customer, *site, *author, *date, *confidentiality, *language, *paper;
-    const char *logo, *number, *conclusion;
+    const char *logo, *number, *introduction, *scope, *conclusion, *sections, *without;
+    const char *wordTemplate; /* a path, like `logo` */
 };
 
 /* Reads the file at `path`; everything is `arena`'s. NULL after any mistake, and `diags` says what

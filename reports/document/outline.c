@@ -1,0 +1,46 @@
+/* Finds the title page, the summary and the place of the contents among a document's blocks. */
+#include "reports/document/outline.h"
+
+/* Without a title page, the contents begin the last part; in a document without parts, they follow
+ * its first section. */
+struct cs_outline cs_outline_of(const struct cs_document *document)
+{
+    struct cs_outline outline = {.contents = SIZE_MAX};
+    size_t first_part = SIZE_MAX;
+    size_t last_part = 0;
+    size_t second_section = SIZE_MAX;
+    size_t sections = 0;
+    for (size_t i = 0; i < document->count; i++) {
+        enum cs_block_kind kind = document->blocks[i].kind;
+        outline.has_headline = outline.has_headline || kind == CS_BLOCK_HEADLINE;
+        first_part = kind == CS_BLOCK_PART && first_part == SIZE_MAX ? i : first_part;
+        last_part = kind == CS_BLOCK_PART ? i : last_part;
+        sections += kind == CS_BLOCK_SECTION;
+        second_section = kind == CS_BLOCK_SECTION && sections == 2 ? i : second_section;
+    }
+    CS_ASSERT(!document->has_title_page || first_part != SIZE_MAX);
+    outline.body = document->has_title_page ? first_part : 0;
+    outline.brief_end = document->cover->is_short ? document->count : last_part;
+    size_t contents = document->has_title_page    ? outline.body
+                      : document->cover->is_short ? SIZE_MAX
+                      : last_part > 0             ? last_part
+                                                  : second_section;
+    sections = 0;
+    for (size_t i = contents; i < document->count; i++) {
+        sections += document->blocks[i].kind == CS_BLOCK_SECTION;
+    }
+    outline.contents = sections > 1 ? contents : SIZE_MAX;
+    return outline;
+}
+
+bool cs_begins_form(const struct cs_document *document, size_t place)
+{
+    if (document->blocks[place].kind != CS_BLOCK_HEADING) {
+        return false;
+    }
+    while (place > 0 && document->blocks[place].kind != CS_BLOCK_SECTION) {
+        place--;
+    }
+    const char *id = document->blocks[place].id;
+    return cs_same_text(id, "test-plan") || cs_same_text(id, "tests");
+}
