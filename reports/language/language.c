@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+#include "reports/language/names.h"
+
 static const struct cs_deed_text english_deeds[] = {
 #define DEED(verb, text) {verb, text},
 #include "reports/language/english.def"
@@ -61,6 +63,12 @@ const struct cs_language *cs_language_for_real(struct cs_arena *arena,
     return real;
 }
 
+/* Where the name begins in the hole at `open`. */
+static const char *hole_name(const char *open)
+{
+    return open + 1 + strspn(open + 1, "^~");
+}
+
 static const char *text_of(const struct cs_hole *holes, size_t count, const char *name,
                            size_t length)
 {
@@ -75,10 +83,11 @@ static const char *text_of(const struct cs_hole *holes, size_t count, const char
 static bool is_filled(const char *text, const struct cs_hole *holes, size_t count)
 {
     for (const char *open = strchr(text, '{'); open != NULL; open = strchr(open + 1, '{')) {
-        size_t length = strcspn(open + 1, ":}");
+        const char *name = hole_name(open);
+        size_t length = strcspn(name, ":}");
         size_t i = 0;
         while (i < count && (holes[i].text == NULL || strlen(holes[i].name) != length ||
-                             strncmp(holes[i].name, open + 1, length) != 0)) {
+                             strncmp(holes[i].name, name, length) != 0)) {
             i++;
         }
         if (i == count) {
@@ -109,17 +118,33 @@ const char *cs_language_reason(const struct cs_language *language, const char *r
     return reason;
 }
 
-/* Adds the one of the forms "one|many" or "one|two|many" that agrees with `subject`. */
-static void put_form(struct cs_text *out, const char *forms, const char *end, const char *subject)
+/* `mark` is the first character of the hole. */
+static void put_filling(struct cs_text *out, char mark, const char *filling)
+{
+    if (mark == '^' || mark == '~') {
+        cs_put_in_sentence(out, filling, mark == '^');
+    } else {
+        cs_text_puts(out, filling);
+    }
+}
+
+/* Adds the one of the forms "one|many" or "one|two|many" that agrees with `filling`. */
+static void put_form(struct cs_text *out, const char *forms, const char *end, char mark,
+                     const char *filling)
 {
     const char *second = memchr(forms, '|', (size_t)(end - forms));
     CS_ASSERT(second != NULL);
     const char *third = memchr(second + 1, '|', (size_t)(end - second - 1));
-    const char *from = strcmp(subject, "1") == 0                    ? forms
-                       : third == NULL || strcmp(subject, "2") == 0 ? second + 1
+    bool is_one = mark == '^' || mark == '~' ? !cs_is_plural(filling) : strcmp(filling, "1") == 0;
+    const char *from = is_one                                       ? forms
+                       : third == NULL || strcmp(filling, "2") == 0 ? second + 1
                                                                     : third + 1;
     for (; from < end && *from != '|'; from++) {
-        cs_text_add(out, *from == '#' ? subject : from, *from == '#' ? strlen(subject) : 1);
+        if (*from == '#') {
+            put_filling(out, mark, filling);
+        } else {
+            cs_text_add(out, from, 1);
+        }
     }
 }
 
@@ -129,14 +154,16 @@ void cs_fill_text(struct cs_text *out, const char *text, const struct cs_hole *h
     for (const char *open = strchr(at, '{'); open != NULL; open = strchr(at, '{')) {
         const char *close = strchr(open, '}');
         CS_ASSERT(close != NULL);
-        const char *colon = open + 1 + strcspn(open + 1, ":}");
-        const char *filling = text_of(holes, count, open + 1, (size_t)(colon - open - 1));
+        const char *name = hole_name(open);
+        const char *colon = name + strcspn(name, ":}");
+        const char *filling = text_of(holes, count, name, (size_t)(colon - name));
         CS_ASSERT(filling != NULL);
-        cs_text_add(out, at, (size_t)(open - at));
+        size_t length = (size_t)(open - at);
+        cs_text_add(out, at, colon < close ? length : cs_without_kind(at, length, filling));
         if (colon < close) {
-            put_form(out, colon + 1, close, filling);
+            put_form(out, colon + 1, close, open[1], filling);
         } else {
-            cs_text_puts(out, filling);
+            put_filling(out, open[1], filling);
         }
         at = close + 1;
     }
