@@ -88,8 +88,13 @@ export const templates = page => page.getByRole('group', { name: 'Template' }).g
 export async function choose(page, template) {
     const wanted = templates(page).and(page.getByLabel(template, { exact: true }));
     if (!(await wanted.isChecked())) {
-        await wanted.check();
+        await wanted.click();
         await idle(page);
+        if (await button(page, 'Replace').count()) {
+            await button(page, 'Replace').click();
+            await page.getByRole('dialog').waitFor({ state: 'detached' });
+            await idle(page);
+        }
     }
 }
 
@@ -101,7 +106,7 @@ export async function saved(page, name) {
 
 export async function scenarioOf(page) {
     await idle(page);
-    return JSON.parse(await saved(page, 'Save scenario'));
+    return JSON.parse(await saved(page, 'Save'));
 }
 
 // The same as the page keeps it for a reload; no file is written.

@@ -65,7 +65,7 @@ const undated = report => report.replaceAll(/\b\d\d?\s[A-Z][a-z]+\s20\d\d\b/g, '
 test('reports are those of the command line for the saved scenario', () => opening(async page => {
     await fail(page, 'Cluster1', 'Power loss');
     await services(page).waitFor();
-    const scenario = await saved(page, 'Save scenario');
+    const scenario = await saved(page, 'Save');
     await button(page, 'Report').click();
     const report = await saved(page, 'Save report on the failures');
     const { cwd } = await run('run', scenario, '--report', 'report.html');

@@ -42,7 +42,7 @@ async function walk(chosen) {
             file = one;
             return '';
         };
-        named('Save scenario').click();
+        named('Save').click();
         URL.createObjectURL = createObjectURL;
         return file.text();
     }

@@ -1,17 +1,31 @@
+import { ignoreCancelled } from '../design/plan';
+import { mayReplace } from '../parts/replace';
 import { EXAMPLE_DESIGNS, EXAMPLES } from '../state/library';
-import { type Scenario, textOf } from '../state/scenario';
+import { nameOf, type Scenario } from '../state/scenario';
+import type { View } from '../view';
+import { fitted } from './fit';
 
 const ROWS = [
-    ['Examples', "Or open a scenario of Milestone's guide:", EXAMPLES],
-    ['Example designs', 'Or another design:', EXAMPLE_DESIGNS],
+    ['Examples', "Or run a scenario of Milestone's guide:", EXAMPLES],
+    ['Example designs', 'Or open another design:', EXAMPLE_DESIGNS],
 ] as const;
 
 function titleOf({ actions, title, design }: Scenario): string {
-    return actions.length ? title : textOf(design.Title);
+    return actions.length ? title : nameOf(design);
 }
 
-/** The main scenarios, each with the cluster of the guide, and designs of other kinds. */
-export function Examples({ change }: { readonly change: (next: Scenario) => void }) {
+/** The main scenarios, on the present design where they fit it, and designs of other kinds. */
+export function Examples({ program, scenario: { design }, change }: Omit<View, 'past'>) {
+    const choose = async (example: Scenario) => {
+        const hasEvents = example.actions.length > 0;
+        const own = hasEvents && (await fitted(program, example, design));
+        const reason = hasEvents ? 'The scenario does not fit your design.' : '';
+        if (own) {
+            change(own);
+        } else if (await mayReplace(design, `“${nameOf(example.design)}”`, reason)) {
+            change(example);
+        }
+    };
     return (
         <>
             {ROWS.map(([label, introduction, examples]) => (
@@ -24,7 +38,7 @@ export function Examples({ change }: { readonly change: (next: Scenario) => void
                             class="button"
                             title={titleOf(example)}
                             onClick={() => {
-                                change(example);
+                                choose(example).catch(ignoreCancelled);
                             }}
                         >
                             {words}

@@ -94,7 +94,7 @@ function Broken({ program, scenario, change, cluster, shown }: Props) {
     return (
         <div class={`failures ${result ? 'broken' : 'calm'}`}>
             <Headline summary={result?.summary} isPicking={isPicking} />
-            {!scenario.actions.length && <Examples change={change} />}
+            {!scenario.actions.length && <Examples {...{ program, scenario, change }} />}
             {result && <Notices summary={result.summary} />}
             {shown && <ReplayNotice scenario={shown.scenario} />}
             {unrepaired && (

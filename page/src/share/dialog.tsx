@@ -3,12 +3,14 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 
 interface Props {
     readonly title: string;
+    /** The words on the button that closes it. */
+    readonly close?: string;
     readonly onClose: () => void;
     readonly children: ComponentChildren;
 }
 
 /** Escape and a click beside it close it, and the focus returns. */
-export function Dialog({ title, onClose, children }: Props) {
+export function Dialog({ title, close = 'Close', onClose, children }: Props) {
     const dialog = useRef<HTMLDialogElement>(null);
     useLayoutEffect(() => {
         dialog.current?.showModal();
@@ -28,7 +30,7 @@ export function Dialog({ title, onClose, children }: Props) {
                 <h2>{title}</h2>
                 {children}
                 <button type="button" class="button" onClick={() => dialog.current?.close()}>
-                    Close
+                    {close}
                 </button>
             </div>
         </dialog>

@@ -29,7 +29,7 @@ export function ShareDialog({ program, scenario, error, onOpen, onSave, onClose 
                         instead.
                     </p>
                     <button type="button" class="button" onClick={onSave}>
-                        Save scenario
+                        Save
                     </button>
                 </>
             )}

@@ -1,7 +1,7 @@
 /** Save the scenario, share it as text, and save a report. */
 import { useEffect, useState } from 'preact/hooks';
 import { ignoreCancelled } from '../design/plan';
-import { FIRST, fileOf } from '../state/scenario';
+import { FIRST, fileOf, nameOf } from '../state/scenario';
 import type { View } from '../view';
 import { download } from './download';
 import './print.css';
@@ -58,7 +58,7 @@ export function Share(view: View) {
         }, ignoreCancelled);
     };
     const save = () => {
-        download(scenario.title, 'json', fileOf(scenario));
+        download(nameOf(scenario.design), 'json', fileOf(scenario));
     };
     useShared(open);
     const isChanged = JSON.stringify(scenario) !== JSON.stringify(FIRST);
@@ -66,7 +66,7 @@ export function Share(view: View) {
         <div class="share">
             {isChanged && (
                 <button type="button" class="button quiet" onClick={save}>
-                    Save scenario
+                    Save
                 </button>
             )}
             <button

@@ -3,7 +3,7 @@ import paused from '../../../scenarios/xprotect-configuration/xp-configuration-p
 import diskLost from '../../../scenarios/xprotect/xp-disk-lost.json';
 import restart from '../../../scenarios/xprotect/xp-node-restart.json';
 import crashes from '../../../scenarios/xprotect/xp-six-hour-threshold.json';
-import { type Action, type Design, FIRST, type Scenario } from './scenario';
+import { type Action, type Design, FIRST, isEqual, type Scenario } from './scenario';
 
 const DESIGNS = import.meta.glob<Design>('../../../scenarios/designs/*.json', {
     eager: true,
@@ -14,6 +14,11 @@ const DESIGNS = import.meta.glob<Design>('../../../scenarios/designs/*.json', {
 export function libraryDesign(path: string): Design | undefined {
     const [, name = ''] = /(?:^|[\\/])designs[\\/]([^\\/]+)$/.exec(path) ?? [];
     return DESIGNS[`../../../scenarios/designs/${name}`];
+}
+
+/** Nothing is lost if such a design is replaced. */
+export function isExample(design: Design): boolean {
+    return Object.values(DESIGNS).some((one) => isEqual(one, design));
 }
 
 interface File {

@@ -37,6 +37,10 @@ export function isEqual(one: Json | undefined, other: Json | undefined): boolean
 
 export type Design = JsonObject;
 
+export function nameOf(design: Design): string {
+    return textOf(design.Title).trim() || textOf(objectOf(design.Cluster).Name, 'Design');
+}
+
 /** A failure or what an operator does. `do` and its operands come from the program. */
 export interface Action {
     readonly [operand: string]: Json | undefined;
