@@ -32,6 +32,9 @@ find_path(CJSON_INCLUDE cjson/cJSON.h REQUIRED)
 find_library(CJSON_LIBRARY cjson REQUIRED)
 find_path(EXPAT_INCLUDE expat.h REQUIRED)
 find_library(EXPAT_LIBRARY expat REQUIRED)
+find_path(MINIZIP_INCLUDE minizip/unzip.h REQUIRED)
+find_library(MINIZIP_LIBRARY minizip REQUIRED)
+find_library(Z_LIBRARY z REQUIRED)
 
 add_compile_options(-ffp-contract=off)  # a fused multiplication rounds once: other bits
 set(WARNINGS -Wall -Wextra -Wpedantic -Wshadow -Wswitch-enum -Wstrict-prototypes
@@ -41,7 +44,7 @@ if(CS_ALONE)  # another project may have a compiler with more warnings
 endif()
 if(MINGW)  # its isnan and isfinite warn
   list(APPEND WARNINGS -Wno-float-conversion)
-  add_compile_definitions(__USE_MINGW_ANSI_STDIO=1)
+  add_compile_definitions(__USE_MINGW_ANSI_STDIO=1 XML_STATIC)
   set_source_files_properties(cli/system/uv/os.c PROPERTIES
                               COMPILE_OPTIONS -Wno-missing-braces)  # for libuv's UV_ONCE_INIT
   add_link_options(-static)

@@ -18,7 +18,8 @@ fail() {
 }
 
 notices=$(tools/notices windows "$folder") || fail "no notices"
-for owner in Joyent 'Niels Provos' 'Internet Systems Consortium' 'Dave Gamble' 'mingw-w64'; do
+for owner in Joyent 'Niels Provos' 'Internet Systems Consortium' 'Dave Gamble' 'mingw-w64' \
+    'Expat maintainers' 'Mark Adler' 'Gilles Vollant'; do
     [[ $notices == *"$owner"* ]] || fail "the notices lack $owner"
 done
 for call in $(git grep -ohE 'uv_fs_[a-z]+\(' cli scenarios | tr -d '(' | sort -u); do
