@@ -33,6 +33,21 @@ struct cs_outline cs_outline_of(const struct cs_document *document)
     return outline;
 }
 
+struct cs_block cs_title_facts(const struct cs_document *document)
+{
+    const struct cs_cover *cover = document->cover;
+    struct cs_document own = {.arena = document->arena, .cover = cover};
+    cs_doc_facts(&own);
+    cs_doc_fact(&own, CS_T_TITLE_PAGE_CUSTOMER, cover->customer);
+    cs_doc_fact(&own, CS_T_TITLE_PAGE_SITE, cover->site);
+    cs_doc_fact(&own, CS_T_TITLE_PAGE_AUTHOR, cover->author);
+    cs_doc_fact(&own, CS_T_TITLE_PAGE_DATE, cover->date);
+    cs_doc_fact(&own, CS_T_REPORT_NUMBER, cover->number);
+    cs_doc_fact(&own, CS_T_CONFIDENTIALITY, cover->confidentiality);
+    cs_doc_fact(&own, CS_T_SOFTWARE, cover->software);
+    return own.blocks[0];
+}
+
 bool cs_begins_form(const struct cs_document *document, size_t place)
 {
     if (document->blocks[place].kind != CS_BLOCK_HEADING) {

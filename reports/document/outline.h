@@ -17,6 +17,9 @@ struct cs_outline {
 
 struct cs_outline cs_outline_of(const struct cs_document *document);
 
+/* What the title page says below the title: rows of facts about customer, author and date. */
+struct cs_block cs_title_facts(const struct cs_document *document);
+
 /* Whether the block is a heading whose facts are filled in and signed, so that no page break may
  * separate them. */
 bool cs_begins_form(const struct cs_document *document, size_t place);

@@ -2,16 +2,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "reports/document/outline.h"
+#include "reports/formats/block_svg.h"
 #include "reports/formats/format.h"
 #include "reports/formats/number.h"
 #include "reports/formats/pdf/pdf.h"
 #include "reports/language/markup.h"
 #include "reports/pictures/glyphs.h"
-#include "reports/pictures/picture.h"
-#include "reports/pictures/svg.h"
-
-/* Pixels of a picture to a point of paper: letters 11 pixels high are then 7.3 points. */
-#define PIXELS 1.5
 
 enum { MOST_PARTS = 40 }; /* of a picture */
 
@@ -24,6 +21,7 @@ struct picture {
 struct telling {
     const struct cs_document *document;
     const struct cs_pdf_functions *paper;
+    struct cs_outline outline;
     struct picture *pictures; /* of each block */
     struct cs_text logo;
 };
@@ -93,53 +91,12 @@ static struct cs_pdf_words *words_of(const struct telling *telling, const struct
 
 /* ---- Pictures ---- */
 
-/* A picture of a page as a file of its own: with its style and the name of its language. */
-static struct picture with_style(const struct telling *telling, const struct cs_text *svg,
-                                 const char *style)
-{
-    struct picture picture = {CS_NEW(telling->document->arena, struct cs_text), 1};
-    const char *inside = strchr(svg->bytes, '>') + 1;
-    cs_text_puts(picture.parts, "<svg xmlns=\"http://www.w3.org/2000/svg\"");
-    cs_text_add(picture.parts, svg->bytes + 4, (size_t)(inside - svg->bytes - 4));
-    cs_text_puts(picture.parts, style);
-    cs_text_puts(picture.parts, inside);
-    return picture;
-}
-
 /* One that needs no gnuplot; no parts where there is nothing to show. */
 static struct picture draw_svg(const struct telling *telling, const struct cs_block *block)
 {
-    const char *shows = block->words[0].text;
-    struct picture picture = {0};
-    struct cs_text svg = {0};
-    bool drawn = block->picture == CS_PICTURE_DESIGN ? cs_svg_design(&svg, block->of, shows)
-                 : block->picture == CS_PICTURE_PHASES_BRIEF
-                     ? cs_svg_phases_brief(&svg, block->of, CS_BRIEF_WIDTH, shows)
-                     : cs_svg_design_brief(&svg, block->of, CS_BRIEF_HALF_WIDTH, shows);
-    if (drawn) {
-        picture = with_style(telling, &svg, cs_svg_brief_style);
-    }
-    cs_text_free(&svg);
-    return picture;
-}
-
-/* Those of the first page: in points, and without words above them. */
-static bool is_brief(const struct cs_block *block)
-{
-    return block->picture == CS_PICTURE_PHASES_BRIEF || block->picture == CS_PICTURE_DESIGN_BRIEF;
-}
-
-static bool is_svg(const struct cs_block *block)
-{
-    return block->picture == CS_PICTURE_DESIGN || is_brief(block);
-}
-
-/* One that needs no gnuplot. */
-static struct picture draw_own(const struct telling *telling, const struct cs_block *block)
-{
-    struct picture picture = {CS_NEW(telling->document->arena, struct cs_text), 1};
-    block->draw(telling->document->arena, block->drawn, true, picture.parts);
-    return picture;
+    struct cs_text *svg = CS_NEW(telling->document->arena, struct cs_text);
+    cs_block_svg(telling->document, block, svg);
+    return (struct picture){svg, svg->length > 0};
 }
 
 static void free_picture(struct picture *picture)
@@ -150,26 +107,15 @@ static void free_picture(struct picture *picture)
     *picture = (struct picture){0};
 }
 
-static bool needs_gnuplot(const struct cs_block *block)
-{
-    return block->kind == CS_BLOCK_PICTURE && !is_svg(block) && block->picture != CS_PICTURE_OWN;
-}
-
 /* Makes the plots of a picture, in parts that fit on a page; one that is hardly too high is made a
  * little smaller there. Returns their number. */
 static size_t make_plots(const struct telling *telling, const struct cs_block *block,
                          struct cs_plot plots[MOST_PARTS])
 {
-    const struct cs_document *document = telling->document;
-    bool compares = document->report != NULL && document->report->n_others > 0;
-    const struct cs_picture_wish wish = {
-        .picture = block->picture,
-        .type = CS_PICTURE_SVG,
-        .width = (int)(telling->paper->picture_width(document->cover->is_letter) * PIXELS),
-        .bare = true,
-        .most_height = (int)(telling->paper->picture_height(document->cover->is_letter) * PIXELS),
-        .beside = compares ? document->report : NULL,
-    };
+    bool is_letter = telling->document->cover->is_letter;
+    const struct cs_picture_wish wish = cs_sheet_wish(telling->document, block,
+                                                      telling->paper->picture_width(is_letter),
+                                                      telling->paper->picture_height(is_letter));
     return cs_picture_plots(block->of, wish, wish.most_height / 10, plots, MOST_PARTS);
 }
 
@@ -198,13 +144,13 @@ static void draw_plots(struct telling *telling, const struct cs_report_tools *to
     const struct cs_document *document = telling->document;
     size_t room = 1, count = 0;
     for (size_t i = 0; i < document->count; i++) {
-        room += needs_gnuplot(&document->blocks[i]) ? MOST_PARTS : 0;
+        room += cs_is_sheet(&document->blocks[i]) ? MOST_PARTS : 0;
     }
     struct cs_plot *plots = CS_NEW_ARRAY(document->arena, struct cs_plot, room);
     size_t *parts = CS_NEW_ARRAY(document->arena, size_t, document->count + 1);
     for (size_t i = 0; i < document->count; i++) {
         const struct cs_block *block = &document->blocks[i];
-        parts[i] = needs_gnuplot(block) ? make_plots(telling, block, plots + count) : 0;
+        parts[i] = cs_is_sheet(block) ? make_plots(telling, block, plots + count) : 0;
         count += parts[i];
     }
     struct cs_text reason = {0};
@@ -226,10 +172,8 @@ static void draw_all(struct telling *telling, const struct cs_report_tools *tool
     telling->pictures = CS_NEW_ARRAY(document->arena, struct picture, document->count + 1);
     for (size_t i = 0; i < telling->document->count; i++) {
         const struct cs_block *block = &document->blocks[i];
-        if (block->kind == CS_BLOCK_PICTURE && is_svg(block)) {
+        if (block->kind == CS_BLOCK_PICTURE && !cs_is_sheet(block)) {
             telling->pictures[i] = draw_svg(telling, block);
-        } else if (block->kind == CS_BLOCK_PICTURE && block->picture == CS_PICTURE_OWN) {
-            telling->pictures[i] = draw_own(telling, block);
         }
     }
     draw_plots(telling, tools, why);
@@ -267,11 +211,12 @@ static void tell_picture(struct cs_pdf *pdf, const struct telling *telling,
     bool drawn = picture->count > 0;
     for (size_t i = 0; i < picture->count; i++) {
         drawn = telling->paper->picture(pdf, &picture->parts[i],
-                                        i == 0 && !is_brief(block) ? shows : NULL, is_svg(block)) &&
+                                        i == 0 && !cs_is_brief_picture(block) ? shows : NULL,
+                                        cs_is_diagram(block)) &&
                 drawn;
     }
     /* A diagram of nothing is not missed. */
-    if (!drawn && !is_svg(block)) {
+    if (!drawn && !cs_is_diagram(block)) {
         const struct cs_pdf_words words = {
             .text = CS_FILLED(telling->document->arena, telling->document->cover->language,
                               CS_T_PICTURE_MISSING, {"shows", shows}),
@@ -369,13 +314,6 @@ struct form {
     size_t heading; /* its block */
 };
 
-/* Those of the acceptance test plan do: in an assessment, and in a document of its own. */
-static bool has_forms(const struct cs_block *section)
-{
-    return section->id != NULL &&
-           (strcmp(section->id, "test-plan") == 0 || strcmp(section->id, "tests") == 0);
-}
-
 static void tell_form(struct cs_pdf *pdf, void *argument)
 {
     const struct form *form = argument;
@@ -390,16 +328,6 @@ static void tell_form(struct cs_pdf *pdf, void *argument)
 }
 
 /* ---- The head of the first page ---- */
-
-static bool has_headline(const struct cs_document *document)
-{
-    for (size_t i = 0; i < document->count; i++) {
-        if (document->blocks[i].kind == CS_BLOCK_HEADLINE) {
-            return true;
-        }
-    }
-    return false;
-}
 
 static bool is_there(const char *text)
 {
@@ -422,7 +350,7 @@ static void tell_cover(struct cs_pdf *pdf, const struct telling *telling)
     const struct cs_cover *cover = telling->document->cover;
     bool has_logo = telling->logo.length > 0;
     bool has_author = is_there(cover->author);
-    const char *title = has_headline(telling->document) ? telling->document->title : NULL;
+    const char *title = telling->outline.has_headline ? telling->document->title : NULL;
     const char *name = has_author ? cover->author : title;
     title = has_logo || has_author ? title : NULL;
     struct cs_pdf_cover head = {
@@ -438,23 +366,6 @@ static void tell_cover(struct cs_pdf *pdf, const struct telling *telling)
 }
 
 /* ---- Parts ---- */
-
-/* Where the last part begins; 0: nowhere. */
-static size_t last_part(const struct cs_document *document)
-{
-    size_t last = 0;
-    for (size_t i = 0; i < document->count; i++) {
-        last = document->blocks[i].kind == CS_BLOCK_PART ? i : last;
-    }
-    return last;
-}
-
-/* How many blocks belong to brief parts, which are set closer than the rest: all that another part
- * follows, and all of a short report. */
-static size_t brief_count(const struct cs_document *document)
-{
-    return document->cover->is_short ? document->count : last_part(document);
-}
 
 /* Where everything is that comes after this block. */
 static void tell_contents(struct cs_pdf *pdf, const struct telling *telling, size_t from)
@@ -472,41 +383,49 @@ static void tell_contents(struct cs_pdf *pdf, const struct telling *telling, siz
     }
 }
 
+static void tell_title(struct cs_pdf *pdf, const struct telling *telling)
+{
+    const struct cs_document *document = telling->document;
+    const struct cs_block facts = cs_title_facts(document);
+    telling->paper->part(pdf, "", true);
+    telling->paper->title(pdf, telling->logo.length > 0 ? &telling->logo : NULL,
+                          clean(telling, document->title), telling->outline.body == 0);
+    telling->paper->facts(pdf, words_of(telling, &facts), facts.n_words);
+}
+
 static void begin_document(struct cs_pdf *pdf, const struct telling *telling)
 {
     const struct cs_document *document = telling->document;
+    if (document->has_title_page) {
+        tell_title(pdf, telling);
+        return;
+    }
     tell_cover(pdf, telling);
-    telling->paper->part(pdf, "", brief_count(document) > 0);
-    if (!has_headline(document)) {
+    telling->paper->part(pdf, "", telling->outline.brief_end > 0);
+    if (!telling->outline.has_headline) {
         const struct cs_pdf_words title = {.text = clean(telling, document->title)};
         telling->paper->headline(pdf, &title);
     }
 }
 
-/* The contents stand at the beginning of the last part; in a document without parts, below its
- * first section. */
 static void tell(struct cs_pdf *pdf, void *argument)
 {
     const struct telling *telling = argument;
     const struct cs_document *document = telling->document;
-    size_t last = last_part(document);
-    size_t sections = 0;
-    bool in_forms = false;
+    const struct cs_outline *outline = &telling->outline;
     begin_document(pdf, telling);
-    for (size_t i = 0; i < telling->document->count; i++) {
+    for (size_t i = 0; i < document->count; i++) {
         const struct cs_block *block = &document->blocks[i];
-        bool is_part = block->kind == CS_BLOCK_PART;
-        sections += block->kind == CS_BLOCK_SECTION;
-        if (is_part) {
-            telling->paper->part(pdf, clean(telling, block->words[0].text),
-                                 i < brief_count(document));
-        }
-        if (!document->cover->is_short &&
-            (last > 0 ? i == last : block->kind == CS_BLOCK_SECTION && sections == 2)) {
+        if (document->has_title_page && i == outline->contents) {
             tell_contents(pdf, telling, i);
         }
-        in_forms = block->kind == CS_BLOCK_SECTION ? has_forms(block) : in_forms;
-        if (in_forms && block->kind == CS_BLOCK_HEADING) {
+        if (block->kind == CS_BLOCK_PART) {
+            telling->paper->part(pdf, clean(telling, block->words[0].text), i < outline->brief_end);
+        }
+        if (!document->has_title_page && i == outline->contents) {
+            tell_contents(pdf, telling, i);
+        }
+        if (cs_begins_form(document, i)) {
             telling->paper->make_room_for(pdf, tell_form, &(struct form){telling, i});
         }
         if (block->depth != CS_DEPTH_SCREEN) {
@@ -615,7 +534,8 @@ static bool make_paper(const struct cs_document *document, const struct cs_repor
     if (paper == NULL) {
         return false;
     }
-    struct telling telling = {.document = document, .paper = paper};
+    struct telling telling = {
+        .document = document, .paper = paper, .outline = cs_outline_of(document)};
     if (!make_logo(&telling)) {
         cs_text_free(&telling.logo);
         cs_text_puts(why, "the logo cannot be drawn: the file is damaged");

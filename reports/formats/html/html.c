@@ -3,6 +3,7 @@
  * their digests, and nothing else. */
 #include <string.h>
 
+#include "reports/document/outline.h"
 #include "reports/document/pages.h"
 #include "reports/formats/format.h"
 #include "reports/formats/html/blocks.h"
@@ -153,6 +154,9 @@ static size_t find_contents(const struct cs_document *document)
     enum { FEWEST = 3 };
     size_t sections = 0;
     size_t second = SIZE_MAX;
+    if (document->has_title_page) {
+        return cs_outline_of(document).contents;
+    }
     for (size_t i = 0; i < document->count; i++) {
         if (is_appendix(&document->blocks[i])) {
             return i + 1;
@@ -167,7 +171,9 @@ static void write_contents(struct page *page)
 {
     const struct cs_document *document = page->document;
     struct cs_text *out = page->out;
-    size_t first = is_appendix(&document->blocks[page->contents - 1]) ? page->contents : 0;
+    size_t first = document->has_title_page || is_appendix(&document->blocks[page->contents - 1])
+                       ? page->contents
+                       : 0;
     cs_text_printf(out, "<nav class=\"contents\" aria-label=\"%s\">\n<ul>\n",
                    cs_doc_fixed(document, CS_T_CONTENTS));
     for (size_t i = first; i < document->count; i++) {
@@ -236,7 +242,8 @@ static void write_headline(struct page *page, const struct cs_words *words)
 static void begin_part(struct page *page, const struct cs_block *block)
 {
     end_section(page);
-    cs_text_puts(page->out, block == page->document->blocks ? "" : "</div>\n");
+    bool is_first = block == page->document->blocks && !page->document->has_title_page;
+    cs_text_puts(page->out, is_first ? "" : "</div>\n");
     if (is_appendix(block)) {
         cs_text_puts(page->out, "<div class=\"part appendix\">\n<h2 class=\"part-title\">");
         cs_html_words(page->out, &block->words[0]);
@@ -295,7 +302,9 @@ static void write_main(struct cs_text *out, const struct cs_document *document, 
                                        .more = cs_doc_fixed(document, CS_T_SIMULATED)};
         write_headline(&page, &title);
     }
-    if (!has_parts) {
+    if (document->has_title_page) {
+        cs_text_puts(out, "<div class=\"front\">\n");
+    } else if (!has_parts) {
         cs_text_puts(out, "<div class=\"part\">\n");
     }
     for (size_t i = 0; i < document->count; i++) {
@@ -333,10 +342,7 @@ static void write_footer(struct cs_text *out, const struct cs_document *document
 void cs_document_html(const struct cs_document *document, struct cs_text *out)
 {
     const struct cs_report *report = document->report;
-    bool has_headline = false;
-    for (size_t i = 0; i < document->count; i++) {
-        has_headline = has_headline || document->blocks[i].kind == CS_BLOCK_HEADLINE;
-    }
+    bool has_headline = cs_outline_of(document).has_headline;
     write_head(out, document);
     cs_text_printf(out, "<body>\n<a class=\"skip\" href=\"#report\">%s</a>\n",
                    cs_doc_fixed(document, CS_T_SKIP));

@@ -195,6 +195,7 @@ bool cs_pdf_picture(struct cs_pdf *pdf, const struct cs_text *svg, const char *s
     if (shows != NULL) {
         add_shows(pdf, shows);
     }
+    scale *= cs_pdf_squeeze(pdf, height * scale);
     cs_pdf_make_room(pdf, height * scale);
     cs_pdf_flush(pdf);
     cs_pdf_tag(pdf, "Figure");

@@ -144,6 +144,35 @@ void cs_pdf_cover(struct cs_pdf *pdf, const struct cs_pdf_cover *cover)
     pdf->y = pdf->top = y + 13;
 }
 
+/* ---- The title page ---- */
+
+void cs_pdf_title(struct cs_pdf *pdf, const struct cs_text *logo, const char *title,
+                  bool is_spacious)
+{
+    const double logo_scale = 1.5;
+    const double above = is_spacious ? 150 : 45;
+    const double rule = 60;
+    double width = 0;
+    pdf->is_title_page = true;
+    if (logo != NULL) {
+        pdf->y += cs_pdf_logo(pdf, logo, pdf->left, pdf->y, LOGO_WIDTH * logo_scale,
+                              LOGO_HEIGHT * logo_scale, &width);
+    }
+    struct cs_pdf_row row = cs_pdf_row(1);
+    row.cells[0].layout = cs_pdf_set(pdf, CS_FACE_TITLE, CS_PDF_PLAIN, title, cs_pdf_room(pdf));
+    cs_pdf_balance(row.cells[0].layout);
+    row.above = above;
+    row.below = 14;
+    row.tag = "H1";
+    cs_pdf_add(pdf, &row);
+    if (pdf->draws) {
+        cs_pdf_colour(pdf, CS_PDF_ACCENT);
+        cairo_rectangle(pdf->cairo, pdf->left, pdf->y, rule, 3);
+        cairo_fill(pdf->cairo);
+    }
+    pdf->y += is_spacious ? 45 : 22;
+}
+
 /* ---- Head and foot ---- */
 
 struct margin {
@@ -279,6 +308,7 @@ void cs_pdf_contents(struct cs_pdf *pdf, const char *title, const char *const *t
     struct cs_pdf_row row = cs_pdf_row(1);
     row.cells[0].layout = cs_pdf_set(pdf, CS_FACE_SECTION, CS_PDF_PLAIN, title, cs_pdf_room(pdf));
     row.before = cs_pdf_gap(pdf);
+    row.is_gap = true;
     row.below = 4;
     row.tag = "P";
     row.keeps = true;

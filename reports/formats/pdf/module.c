@@ -6,6 +6,7 @@ extern const struct cs_pdf_functions cs_pdf_functions;
 __attribute__((visibility("default"))) const struct cs_pdf_functions cs_pdf_functions = {
     .make = cs_pdf_make,
     .cover = cs_pdf_cover,
+    .title = cs_pdf_title,
     .part = cs_pdf_part,
     .make_room_for = cs_pdf_make_room_for,
     .contents = cs_pdf_contents,

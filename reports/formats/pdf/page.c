@@ -6,6 +6,9 @@
 /* A row taller than this part of a page is broken rather than moved as a whole. */
 #define TALL 0.4
 
+/* A part that ends above this share of its page leaves the rest to the next one. */
+#define FULL_ENOUGH 0.55
+
 /* Above a section, in points. */
 #define GAP       22.0
 #define BRIEF_GAP 12.0 /* where room is scarce */
@@ -179,6 +182,8 @@ static void end_page(struct cs_pdf *pdf)
 static void begin_page(struct cs_pdf *pdf)
 {
     pdf->page++;
+    pdf->added = 0;
+    pdf->is_title_page = false;
     pdf->y = pdf->top = pdf->head;
     if (pdf->draws) {
         cs_pdf_draw_margins(pdf);
@@ -225,6 +230,7 @@ void cs_pdf_space(struct cs_pdf *pdf, double before, bool is_gap)
         struct cs_pdf_sheet *sheet = sheet_of(pdf);
         sheet->gaps += !pdf->draws;
         pdf->y += pdf->draws ? sheet->more : 0;
+        pdf->added += pdf->draws ? sheet->more : 0;
     }
 }
 
@@ -372,6 +378,14 @@ void cs_pdf_make_room(struct cs_pdf *pdf, double height)
     }
 }
 
+double cs_pdf_squeeze(const struct cs_pdf *pdf, double height)
+{
+    const double least = 0.8; /* smaller letters would be hard to read */
+    const double left = pdf->foot - (pdf->y - pdf->added) - waiting_height(pdf) - 0.1;
+    const bool is_worth_it = left > cs_pdf_most(pdf) / 4 && !pdf->in_column;
+    return is_worth_it && left < height && left >= height * least ? left / height : 1;
+}
+
 /* It is measured below the top of a page without an end. */
 void cs_pdf_make_room_for(struct cs_pdf *pdf, cs_pdf_tell *tell, void *argument)
 {
@@ -430,7 +444,9 @@ void cs_pdf_part(struct cs_pdf *pdf, const char *title, bool is_brief)
     cs_pdf_flush(pdf);
     /* The end of a brief part that ran over does not stand alone on its page. */
     bool ran_over = pdf->is_brief && pdf->page > pdf->part_page;
-    bool goes_on = ran_over && (is_brief || pdf->y - pdf->head < cs_pdf_most(pdf) / 2);
+    bool is_half_empty = pdf->y - pdf->added - pdf->head < cs_pdf_most(pdf) * FULL_ENOUGH;
+    bool goes_on = !is_at_top(pdf) && !pdf->is_title_page &&
+                   ((ran_over && is_brief) || is_half_empty);
     end_part(pdf);
     if (!is_at_top(pdf) && !goes_on) {
         turn(pdf);
@@ -555,7 +571,7 @@ static cairo_status_t measure(struct cs_pdf *pdf, cs_pdf_tell *tell)
     cairo_status_t status = settle_brief(pdf, tell);
     bool is_short = pdf->y - pdf->head < cs_pdf_most(pdf) / 3;
     size_t pages = pdf->pages;
-    if (status == CAIRO_STATUS_SUCCESS && is_short && !pdf->is_brief && pages > 1) {
+    if (status == CAIRO_STATUS_SUCCESS && is_short && pages > 1) {
         pdf->is_tight = true;
         status = settle(pdf, tell);
         if (status == CAIRO_STATUS_SUCCESS && pdf->pages == pages) {

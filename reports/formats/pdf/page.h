@@ -17,6 +17,7 @@
 
 /* The letters of a text. */
 enum cs_pdf_face {
+    CS_FACE_TITLE, /* of a title page */
     CS_FACE_HEADLINE,
     CS_FACE_LONG_HEADLINE, /* one with too many lines */
     CS_FACE_SENTENCE,      /* below the headline */
@@ -99,6 +100,8 @@ struct cs_pdf {
     double left, wide; /* of the page's text, or of the column */
     double top;        /* where the page's text or column begins */
     double y;
+    double added; /* to the gaps of this page so far, which only happens when it is drawn */
+    bool is_title_page;
     size_t page, pages;           /* from 1; how many: known the last time */
     size_t part_page;             /* on which the present part began */
     size_t overruns;              /* brief parts that went on on a further page, this time */
@@ -182,6 +185,10 @@ void cs_pdf_repeat(struct cs_pdf *pdf, const struct cs_pdf_row *row);
 /* Makes room for a block of that height: on this page, or at the top of the next. */
 void cs_pdf_make_room(struct cs_pdf *pdf, double height);
 
+/* The factor by which a picture of this height is reduced, so that it leaves no large gap on this
+ * page; 1 if it fits, or belongs on the next. */
+double cs_pdf_squeeze(const struct cs_pdf *pdf, double height);
+
 /* Room above something, but not at the top of a page or column; `is_gap` as in struct cs_pdf_row.
  */
 void cs_pdf_space(struct cs_pdf *pdf, double before, bool is_gap);
@@ -237,6 +244,8 @@ void cs_pdf_draw_shape(struct cs_pdf *pdf, enum cs_pdf_ink ink, double x, double
 bool cs_pdf_make(const struct cs_pdf_wish *wish, cs_pdf_tell *tell, struct cs_text *out,
                  struct cs_text *why);
 void cs_pdf_cover(struct cs_pdf *pdf, const struct cs_pdf_cover *cover);
+void cs_pdf_title(struct cs_pdf *pdf, const struct cs_text *logo, const char *title,
+                  bool is_spacious);
 void cs_pdf_part(struct cs_pdf *pdf, const char *title, bool is_brief);
 void cs_pdf_make_room_for(struct cs_pdf *pdf, cs_pdf_tell *tell, void *argument);
 void cs_pdf_contents(struct cs_pdf *pdf, const char *title, const char *const *titles,

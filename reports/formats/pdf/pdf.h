@@ -110,9 +110,14 @@ struct cs_pdf_functions {
 
     void (*cover)(struct cs_pdf *pdf, const struct cs_pdf_cover *cover);
 
-    /* What follows begins on a new page, or below the end of a brief part that ran over. The
-     * sections of a brief part are close to each other where room is scarce, and share what is left
-     * of their page. `title` may be "". */
+    /* The top of a title page, in place of `cover`. `logo` is an SVG, or NULL. A page that
+     * `is_spacious` has no more than facts and contents. */
+    void (*title)(struct cs_pdf *pdf, const struct cs_text *logo, const char *title,
+                  bool is_spacious);
+
+    /* What follows begins on a new page, unless that leaves this one half empty, or ends a brief
+     * part that ran over. The sections of a brief part are close to each other where room is
+     * scarce, and share what is left of their page. `title` may be "". */
     void (*part)(struct cs_pdf *pdf, const char *title, bool is_brief);
 
     /* Turns the page unless what `tell` tells fits on the rest of it. That is only measured, and

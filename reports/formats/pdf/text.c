@@ -12,6 +12,7 @@ static const struct {
     bool bold;
     double spacing; /* between letters, in letters */
 } faces[CS_FACES] = {
+    [CS_FACE_TITLE] = {SANS ", DejaVu Sans", 28, 35, true, -0.012},
     [CS_FACE_HEADLINE] = {SANS ", DejaVu Sans", 21, 26, true, -0.012},
     [CS_FACE_LONG_HEADLINE] = {SANS ", DejaVu Sans", 15, 19, true, 0},
     [CS_FACE_SENTENCE] = {SANS ", DejaVu Sans", 11, 15.5, false, 0},
