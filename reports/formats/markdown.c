@@ -20,7 +20,7 @@ static bool is_markup(const char *text, const char *at)
     case ')':
         return (strspn(text, "0123456789") == (size_t)(at - text) &&
                 (at[1] == ' ' || at[1] == '\0')) ||
-               (at - text >= 3 && (at[-1] == 'w' || at[-1] == 'W'));
+               (at - text >= 3 && strspn(at - 3, "wW") == 3); /* a link */
     case ':':
         return at[1] == '/';
     default:
