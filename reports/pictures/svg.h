@@ -7,7 +7,8 @@
 
 /* Nodes, networks, storage and other computers before anything happens, CS_BRIEF_WIDTH wide. Of the
  * report it needs the story alone. False without anything where there is no node. `shows` says what
- * it shows. */
+ * it shows. Sites, rooms, racks and hosts are frames around their machines. If the report has
+ * `others`, the first is of an earlier design: what is new or has moved since is marked. */
 bool cs_svg_design(struct cs_text *out, const struct cs_report *report, const char *shows);
 
 /* The pictures of a report's first page, drawn 1:1 in points: `width` wide. They name classes and

@@ -6,7 +6,9 @@ enum {
     GAP = 4 * CS_POINT,
     MARK_WIDTH = 8 * CS_POINT,
     HATCH_STEP = 5 * CS_POINT,
-    RADIUS = 3 * CS_POINT
+    RADIUS = 3 * CS_POINT,
+    ROLE_EDGE = 22,  /* from the edge of its node */
+    ROLE_INDENT = 33 /* "Management" has room in the narrowest node */
 };
 
 static const struct cs_brief_font names = {78, true};
@@ -90,20 +92,21 @@ static struct column column_in(struct cs_text *out, struct cs_arena *arena,
 
 /* A role that has left its node, or has gone down with it, is pale. */
 static int draw_role(const struct cs_brief *brief, const struct cs_brief_role *role,
-                     struct cs_brief_box box, bool node_failed)
+                     struct cs_brief_box box, bool node_failed, int inside)
 {
-    enum { STRIPE = 20, INDENT = 33 }; /* "Management" has room in the narrowest node */
+    enum { STRIPE = 20 };
     struct cs_text contents = {0};
     bool is_gone = role->place == CS_BRIEF_LEFT || (node_failed && role->mark != NULL);
     bool failed = !is_gone && role->mark != NULL && role->mark->failed;
     bool came = !is_gone && !failed && role->place == CS_BRIEF_CAME;
     struct column column = column_in(&contents, brief->arena, &box, failed);
-    column.x = box.x + INDENT;
-    column.room = box.width - INDENT;
+    column.x = box.x + ROLE_INDENT;
+    column.y = box.y + inside;
+    column.room = box.width - ROLE_INDENT;
     add_text(&column, is_gone ? "b-soft" : "b-ink", &small, role->name,
              role->name == role->whole ? NULL : role->whole);
     add_mark(&column, is_gone ? NULL : role->mark);
-    box.height = column.y + INSIDE - box.y;
+    box.height = column.y + inside - box.y;
     draw_frame(brief, &box, is_gone ? "b-lost" : came ? "b-moved" : "b-box", "b-over-edge", failed);
     if (came) {
         const struct cs_brief_box stripe = {box.x, box.y, STRIPE, box.height};
@@ -111,6 +114,46 @@ static int draw_role(const struct cs_brief *brief, const struct cs_brief_role *r
     }
     add_contents(brief, &contents);
     return box.height;
+}
+
+int cs_brief_roles_draw(const struct cs_brief *brief, const struct cs_story *story,
+                        const struct cs_brief_machine *node, const struct cs_brief_box *box,
+                        bool is_dense)
+{
+    enum { DENSE_GAP = 18, DENSE_INSIDE = 11 };
+    bool failed = node->mark != NULL && node->mark->whole;
+    int gap = is_dense ? DENSE_GAP : GAP;
+    struct column column = column_in(brief->out, brief->arena, box, failed);
+    column.y = box->y;
+    for (size_t i = 0; i < node->n_roles; i++) {
+        const struct cs_brief_box role = {box->x + ROLE_EDGE, column.y, box->width - 2 * ROLE_EDGE, 0};
+        column.y += gap + draw_role(brief, &node->roles[i], role, failed, is_dense ? DENSE_INSIDE : INSIDE);
+    }
+    if (node->more_roles > 0) {
+        bool computer = cs_story_is(node->told->id, "computer");
+        column.y += CS_POINT - gap;
+        add_text(&column, "b-soft", &small,
+                 cs_brief_more(story, computer ? CS_T_BRIEF_MORE_COMPONENT : CS_T_BRIEF_MORE_ROLE,
+                               computer ? CS_T_BRIEF_MORE_COMPONENTS : CS_T_BRIEF_MORE_ROLES,
+                               node->more_roles),
+                 NULL);
+        column.y += gap;
+    }
+    return column.y;
+}
+
+int cs_brief_roles_width(struct cs_arena *arena, const struct cs_brief_machine *node)
+{
+    int width = 0;
+    for (size_t i = 0; i < node->n_roles; i++) {
+        const struct cs_brief_role *role = &node->roles[i];
+        width = most_of(width, cs_brief_word_width(arena, &small, role->name));
+        if (role->mark != NULL) {
+            width = most_of(width, cs_brief_word_width(arena, &small_strong, role->mark->text) +
+                                       (role->mark->failed ? MARK_WIDTH : 0));
+        }
+    }
+    return width == 0 ? 0 : width + ROLE_INDENT + 2 * ROLE_EDGE;
 }
 
 static void add_head(struct column *column, const struct cs_story *story,
@@ -122,6 +165,7 @@ static void add_head(struct column *column, const struct cs_story *story,
     if (machine->took_over && (machine->mark == NULL || !machine->mark->whole)) {
         add_signed(column, story->language->texts[CS_T_BRIEF_TOOK_OVER], false);
     }
+    add_text(column, "b-accent", &small_strong, machine->change, NULL);
 }
 
 int cs_brief_machine_head(const struct cs_brief *brief, const struct cs_story *story,
@@ -145,35 +189,24 @@ int cs_brief_machine_width(struct cs_arena *arena, const struct cs_brief_machine
         width = most_of(width, cs_brief_word_width(arena, &small_strong, machine->mark->text) +
                                    (machine->mark->failed ? MARK_WIDTH : 0));
     }
-    return width + PADDING + 2 * CS_POINT;
+    return most_of(width + PADDING + 2 * CS_POINT, cs_brief_roles_width(arena, machine));
 }
 
 int cs_brief_machine_draw(const struct cs_brief *brief, const struct cs_story *story,
                           const struct cs_brief_machine *machine, const struct cs_brief_box *box,
                           int head)
 {
-    enum { EDGE = 22 };
     struct cs_text contents = {0};
     bool failed = machine->mark != NULL && machine->mark->whole;
     struct column column = column_in(&contents, brief->arena, box, failed);
     add_head(&column, story, machine);
-    column.y = most_of(column.y, box->y + head);
-    for (size_t i = 0; i < machine->n_roles; i++) {
-        const struct cs_brief_box role = {box->x + EDGE, column.y + GAP, box->width - 2 * EDGE, 0};
-        column.y = role.y + draw_role(&column.brief, &machine->roles[i], role, failed);
-    }
-    if (machine->more_roles > 0) {
-        bool computer = cs_story_is(machine->told->id, "computer");
-        column.y += CS_POINT;
-        add_text(&column, "b-soft", &small,
-                 cs_brief_more(story, computer ? CS_T_BRIEF_MORE_COMPONENT : CS_T_BRIEF_MORE_ROLE,
-                               computer ? CS_T_BRIEF_MORE_COMPONENTS : CS_T_BRIEF_MORE_ROLES,
-                               machine->more_roles),
-                 NULL);
-    }
+    const struct cs_brief_box roles = {box->x, most_of(column.y, box->y + head) + GAP, box->width, 0};
+    int bottom = machine->n_roles > 0
+                     ? cs_brief_roles_draw(&column.brief, story, machine, &roles, false)
+                     : roles.y - GAP + INSIDE;
     struct cs_brief_box frame = *box;
-    frame.height = most_of(box->height, column.y + (machine->n_roles > 0 ? GAP : INSIDE) - box->y);
-    draw_frame(brief, &frame, "b-box", "b-failed", failed);
+    frame.height = most_of(box->height, bottom - box->y);
+    draw_frame(brief, &frame, machine->change != NULL ? "b-changed" : "b-box", "b-failed", failed);
     add_contents(brief, &contents);
     return frame.height;
 }

@@ -23,6 +23,10 @@ const char cs_svg_brief_style[] =
     ".b-lost{fill:#fff;stroke:#c9d1d8;stroke-width:.6;stroke-dasharray:2 1.6}"
     ".b-moved{fill:#fff;stroke:#0b5c75;stroke-width:.9}.b-accent{fill:#0b5c75}"
     ".b-chip{fill:#f2f4f6;stroke:#c9d1d8;stroke-width:.5}"
+    ".b-place{fill:#f2f4f6;stroke:#4a5865;stroke-width:.8}"
+    ".b-host{fill:#fff;stroke:#788794;stroke-width:.6;stroke-dasharray:2.5 1.5}"
+    ".b-part{fill:#fff;stroke:#788794;stroke-width:.5}"
+    ".b-changed{fill:#dcebf0;stroke:#0b5c75;stroke-width:1.3}"
     ".b-network{stroke:#788794;stroke-width:2}.b-cable{stroke:#788794;stroke-width:.8}"
     ".b-broken{stroke:#b0241b;stroke-width:2;stroke-dasharray:4 3}</style>";
 
@@ -140,16 +144,44 @@ void cs_brief_text(const struct cs_brief *brief, const char *class,
     cs_text_puts(brief->out, "</text>");
 }
 
+/* How many bytes of whole words have room; those of the first word if none has. */
+static size_t words_in(struct cs_arena *arena, const struct cs_brief_font *font, const char *text,
+                       int room)
+{
+    size_t length = strcspn(text, " ");
+    while (text[length] != '\0') {
+        size_t next = length + 1 + strcspn(text + length + 1, " ");
+        if (cs_brief_width(font, cs_arena_text(arena, text, next)) > room) {
+            break;
+        }
+        length = next;
+    }
+    return length;
+}
+
+size_t cs_brief_wrap(struct cs_arena *arena, const struct cs_brief_font *font, const char *text,
+                     int room, const char *lines[CS_BRIEF_MOST_LINES])
+{
+    const struct cs_lettering lettering = {font->size, font->strong};
+    size_t count = 0;
+    while (*text != '\0' && count < CS_BRIEF_MOST_LINES) {
+        size_t length = count + 1 == CS_BRIEF_MOST_LINES ? strlen(text)
+                                                         : words_in(arena, font, text, room);
+        count += cs_letters_wrap(arena, &lettering, cs_arena_text(arena, text, length),
+                                 room * CS_POINT, lines + count, CS_BRIEF_MOST_LINES - count);
+        text += length + strspn(text + length, " ");
+    }
+    return count;
+}
+
 int cs_brief_paragraph(const struct cs_brief *brief, const struct cs_brief_paragraph *paragraph,
                        int x, int top, int room)
 {
     const struct cs_brief_font *font = paragraph->font;
-    const struct cs_lettering lettering = {font->size, font->strong};
-    const char *lines[CS_MOST_LINES];
+    const char *lines[CS_BRIEF_MOST_LINES];
     size_t count = paragraph->text == NULL
                        ? 0
-                       : cs_letters_wrap(brief->arena, &lettering, paragraph->text, room * CS_POINT,
-                                         lines, CS_MOST_LINES);
+                       : cs_brief_wrap(brief->arena, font, paragraph->text, room, lines);
     int height = font->size * 6 / 5;
     for (size_t i = 0; i < count && paragraph->on_paper; i++) {
         const struct cs_brief_box ground = {x - CS_POINT, top + (int)i * height,

@@ -49,6 +49,13 @@ void cs_brief_text(const struct cs_brief *brief, const char *class,
                    const struct cs_brief_font *font, enum cs_brief_anchor anchor, int x, int y,
                    const char *text, const char *title);
 
+enum { CS_BRIEF_MOST_LINES = 60 };
+
+/* Breaks a text at its blanks into lines of at most `room`, which are the arena's. Only a word that
+ * is wider than a line is broken itself. Returns their number. */
+size_t cs_brief_wrap(struct cs_arena *arena, const struct cs_brief_font *font, const char *text,
+                     int room, const char *lines[CS_BRIEF_MOST_LINES]);
+
 /* A text in as many lines as it needs. */
 struct cs_brief_paragraph {
     const char *class;

@@ -32,7 +32,7 @@ static struct cs_brief_machine *add(struct cs_brief_machines *machines,
 {
     struct cs_brief_machine *machine = &machines->list[machines->count++];
     *machine = (struct cs_brief_machine){
-        .told = told, .mark = cs_brief_mark_of(marks, told->id), .name = told->name};
+        .told = told, .mark = cs_brief_mark_of(marks, told->id), .name = told->name, .change = cs_brief_change_of(marks, told->id)};
     return machine;
 }
 
@@ -168,11 +168,20 @@ struct cs_brief_machines cs_brief_nodes(const struct cs_brief_marks *marks)
         struct cs_brief_machine *node = &nodes.list[i];
         node->rank = node->mark != NULL && node->mark->failed ? 0
                      : node->took_over                        ? 1
-                     : node->mark != NULL                     ? 2
+                     : node->mark != NULL || node->change != NULL ? 2
                      : node->n_roles > 0                      ? 3
                                                               : 4;
     }
-    keep(&nodes, nodes.count > marks->most ? marks->most - 1 : marks->most);
+    size_t most = nodes.count > marks->most ? marks->most - 1 : marks->most;
+    if (nodes.count > marks->most && cs_first_of_type(story, "domain") != NULL) {
+        size_t busy = 0; /* the others are named in their places, with their marks */
+        for (size_t i = 0; i < nodes.count; i++) {
+            busy += nodes.list[i].n_roles > 0;
+            nodes.list[i].rank += nodes.list[i].n_roles > 0 ? 0 : 5;
+        }
+        most = busy == 0 ? 1 : busy < most ? busy : most;
+    }
+    keep(&nodes, most);
     return nodes;
 }
 
@@ -200,6 +209,7 @@ static void add_purpose(const struct cs_brief_marks *marks, struct cs_brief_mach
                                                        : NULL;
     if (type != NULL && strstr(type, "Client") != NULL) {
         server->has_clients = true;
+        server->has_operators = server->has_operators || strcmp(type, "Smart Client") == 0;
     } else if (server->purpose == NULL) {
         if (server->mark == NULL && type != NULL) {
             server->mark = cs_brief_mark_of(marks, runs->container);
@@ -212,6 +222,12 @@ static void add_purpose(const struct cs_brief_marks *marks, struct cs_brief_mach
                 server->is_standby = purposes[i].text == CS_T_BRIEF_FAILOVER;
                 server->is_in_use = cs_is_in_state(story, runs->id, "StandingIn", marks->at);
             }
+        }
+        if (server->is_standby && server->mark != NULL && !server->mark->failed &&
+            cs_is_in_state(story, runs->id, "Waiting", marks->at)) {
+            struct cs_brief_mark *mark = CS_NEW(story->arena, struct cs_brief_mark);
+            mark->text = story->language->texts[CS_T_DIAGRAM_WAITING];
+            server->mark = mark;
         }
     }
 }
@@ -278,12 +294,14 @@ static void merge(const struct cs_story *story, struct cs_brief_machines *server
     size_t alike = 0;
     size_t failed = 0;
     size_t used = 0;
+    size_t added = 0;
     for (size_t i = 0; i < servers->count; i++) {
         const struct cs_brief_machine *server = &servers->list[i];
         if (standbys ? server->is_standby : server->is_recorder) {
             alike++;
             failed += server->mark != NULL && (server->mark->failed || server->is_recorder);
             used += server->is_in_use;
+            added += server->change != NULL;
         }
     }
     size_t count = 0;
@@ -297,6 +315,7 @@ static void merge(const struct cs_story *story, struct cs_brief_machines *server
             has_box = true;
             server.name = cs_brief_more(story, CS_T_BRIEF_SERVERS, CS_T_BRIEF_SERVERS, alike);
             server.mark = mark_of_many(story, alike, failed, used);
+            server.change = added == 0 ? NULL : cs_brief_more(story, CS_T_DIAGRAM_SOME_NEW, CS_T_DIAGRAM_SOME_NEW, added);
             server.rank = 0;
         }
         servers->list[count++] = server;
@@ -304,46 +323,50 @@ static void merge(const struct cs_story *story, struct cs_brief_machines *server
     servers->count = has_box ? count : servers->count;
 }
 
-/* Fault domains and pools are about how many servers fail, not about which. */
-static bool counts_servers(const struct cs_story *story)
+struct cs_brief_machines cs_brief_all_servers(const struct cs_brief_marks *marks,
+                                              const struct cs_brief_machines *nodes)
 {
-    return cs_first_of_type(story, "domain") != NULL ||
-           cs_count_components(story, "Failover Recording Server") > 2;
+    const struct cs_story *story = marks->story;
+    struct cs_brief_machines servers = room_for_all(story);
+    for (size_t i = 0; i < story->n_told; i++) {
+        const struct cs_told *told = &story->told[i];
+        bool is_node = false;
+        for (size_t j = 0; j < nodes->count; j++) {
+            is_node = is_node || nodes->list[j].told == told;
+        }
+        if (told->is_resource) {
+            add_witness(&servers, marks, told);
+        } else if (cs_brief_is(told, "computer") && !is_node) {
+            (void)add(&servers, marks, told);
+        }
+    }
+    find_purposes(marks, &servers);
+    return servers;
 }
 
 struct cs_brief_machines cs_brief_servers(const struct cs_brief_marks *marks,
                                           const struct cs_brief_machines *nodes)
 {
     const struct cs_story *story = marks->story;
-    struct cs_brief_machines servers = room_for_all(story);
-    for (size_t i = 0; i < story->n_told; i++) {
-        if (story->told[i].is_resource) {
-            add_witness(&servers, marks, &story->told[i]);
-        } else if (cs_brief_is(&story->told[i], "computer")) {
-            (void)add(&servers, marks, &story->told[i]);
-        }
-    }
-    find_purposes(marks, &servers);
+    struct cs_brief_machines servers = cs_brief_all_servers(marks, nodes);
     size_t count = 0;
     for (size_t i = 0; i < servers.count; i++) {
         struct cs_brief_machine server = servers.list[i];
         bool only_clients = server.has_clients && server.purpose == NULL;
-        bool is_node = false;
-        for (size_t j = 0; j < nodes->count; j++) {
-            is_node = is_node || nodes->list[j].told == server.told;
-        }
-        bool matters = server.mark != NULL && (server.mark->failed || server.is_recorder);
+        bool matters = server.change != NULL ||
+                       (server.mark != NULL && (server.mark->failed || server.is_recorder));
         server.rank = matters                    ? 0
                       : server.told->is_resource ? 1
                       : server.mark != NULL      ? 2
                       : server.is_recorder       ? 4
                                                  : 3;
-        if (!is_node && (!only_clients || server.mark != NULL)) {
+        if (!only_clients || server.mark != NULL) {
             servers.list[count++] = server;
         }
     }
     servers.count = count;
-    if (counts_servers(story)) {
+    /* A pool is about how many servers fail, not about which. */
+    if (cs_count_components(story, "Failover Recording Server") > 2) {
         merge(story, &servers, false);
         merge(story, &servers, true);
     }

@@ -24,7 +24,8 @@ struct cs_brief_machine {
     const struct cs_told *told;
     const struct cs_brief_mark *mark;
     const char *name, *purpose; /* of a server: "REC1", "Recording" */
-    bool is_recorder, is_standby, has_clients;
+    const char *change;         /* "New"; NULL: none */
+    bool is_recorder, is_standby, has_clients, has_operators;
     bool is_in_use; /* a standby that records */
     bool took_over;
     struct cs_brief_role roles[CS_BRIEF_MANY]; /* of a node */
@@ -40,11 +41,15 @@ struct cs_brief_machines {
     bool more_record;         /* all of these are recording servers */
 };
 
-/* Nodes: with marks->most or fewer all of them, else one less. Of a design without a cluster's
+/* Nodes: with marks->most or fewer all of them, else one less, and in a design with places only those with roles. Of a design without a cluster's
  * roles the computers that run XProtect. */
 struct cs_brief_machines cs_brief_nodes(const struct cs_brief_marks *marks);
 
-/* The other computers but those that people sit at, and a witness that is no disk. */
+/* All other computers, and a witness that is no disk. */
+struct cs_brief_machines cs_brief_all_servers(const struct cs_brief_marks *marks,
+                                              const struct cs_brief_machines *nodes);
+
+/* Of these the few that get a box where there are no places: not those that people sit at. */
 struct cs_brief_machines cs_brief_servers(const struct cs_brief_marks *marks,
                                           const struct cs_brief_machines *nodes);
 

@@ -3,7 +3,7 @@
 
 #include "reports/document/summary.h"
 #include "reports/pictures/brief/boxes.h"
-#include "reports/pictures/brief/domains.h"
+#include "reports/pictures/brief/links.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
 
@@ -319,6 +319,13 @@ static int draw_cameras(struct diagram *diagram, int y, int width)
     return line + CABLE - y;
 }
 
+/* Of each server, if they stand in a row. */
+static int width_in_row(const struct diagram *diagram)
+{
+    int width = (diagram->width - 2 * EDGE + NODE_GAP) / (int)diagram->servers.count - NODE_GAP;
+    return width < diagram->server_width ? width : diagram->server_width;
+}
+
 /* The users, the servers in a row when the nodes need all the width, and the networks that clients
  * use. Returns where the nodes begin. */
 static int draw_above(struct diagram *diagram)
@@ -332,13 +339,14 @@ static int draw_above(struct diagram *diagram)
     int line = TOP + CS_POINT * 9;
     if (!beside && diagram->servers.count > 0) {
         int count = (int)diagram->servers.count;
-        int width = (diagram->width - 2 * EDGE + NODE_GAP) / count - NODE_GAP;
-        width = width < diagram->server_width ? width : diagram->server_width;
+        int width = width_in_row(diagram);
         y += 2 * CS_POINT;
+        users = EDGE + width + NODE_GAP / 2;
+        /* The cameras' label keeps clear of the users' cable. */
+        diagram->cables[diagram->n_cables++] = (struct cable){users, TOP, y + LABEL_HEIGHT};
         y += draw_cameras(diagram, y, width);
         y += draw_row(diagram, &diagram->servers, y, width, 0);
         line += y - TOP;
-        users = EDGE + width + NODE_GAP / 2;
         for (int i = 0; i < count && diagram->n_above > 0; i++) {
             draw_cable(diagram, false, EDGE + i * (width + NODE_GAP) + width / 2, y, line);
         }
@@ -483,7 +491,7 @@ static int draw_notes(struct diagram *diagram, int y)
                                         CS_T_BRIEF_MORE_NETWORKS, diagram->networks.more));
     }
     const struct cs_brief_paragraph notes = {
-        .class = "b-soft", .font = &labels, .text = diagram->notes.bytes};
+        .class = "b-soft", .font = &small, .text = diagram->notes.bytes};
     if (notes.text != NULL) {
         y = cs_brief_paragraph(&diagram->brief, &notes, 0, y + 3 * CS_POINT, diagram->width);
     }
@@ -525,14 +533,98 @@ static void note_failed_parts(struct diagram *diagram)
     }
 }
 
-/* The fault domains, and in all the width of a page a line for each other fact about the
- * infrastructure. Returns where they end. */
-static int draw_infrastructure(const struct diagram *diagram, int y)
+/* Where frames have the cables, these are not those of single nodes. */
+static void note_cables(struct diagram *diagram)
+{
+    const struct cs_story *story = diagram->story;
+    for (size_t i = 0; i < diagram->nodes.count; i++) {
+        const struct cs_told *node = diagram->nodes.list[i].told;
+        const struct cs_brief_mark *mark = diagram->nodes.list[i].mark;
+        struct cs_few_names lost = {0};
+        for (size_t k = 0; k < diagram->networks.count && mark != NULL && !mark->whole; k++) {
+            const struct cs_told *network = diagram->networks.list[k].told;
+            const char *interface = cs_brief_interface(story, node->id, network->id);
+            if (interface != NULL && is_broken(diagram, node->id, interface, false)) {
+                cs_few_names_add(&lost, network->name);
+            }
+        }
+        if (lost.count > 0) {
+            add_note(diagram, CS_FILLED(story->arena, diagram->language, CS_T_DIAGRAM_CABLE_FAILED,
+                                        {"name", node->name},
+                                        {"network", cs_few_names_text(story, &lost, ", ")}));
+        }
+    }
+}
+
+static int64_t routes_of(const struct cs_story *story, const char *domain)
+{
+    const struct cs_record *set = cs_story_set(story, domain, "Routes", 0);
+    return set == NULL ? 1 : set->value;
+}
+
+static void note_routes(struct diagram *diagram)
+{
+    const struct cs_story *story = diagram->story;
+    const struct cs_story *earlier = diagram->marks.earlier;
+    struct cs_few_names names = {0};
+    bool is_new = earlier != NULL;
+    for (size_t i = 0; i < story->n_told && diagram->marks.most == CS_BRIEF_MANY; i++) {
+        const struct cs_told *told = &story->told[i];
+        if (cs_story_is(told->id, "domain") && routes_of(story, told->id) > 1) {
+            cs_few_names_add(&names, told->name);
+            is_new = is_new && routes_of(earlier, told->id) == 1;
+        }
+    }
+    if (names.count > 0) {
+        const char *text = CS_FILLED(story->arena, diagram->language, CS_T_DIAGRAM_TWO_ROUTES,
+                                     {"names", cs_few_names_text(story, &names, ", ")});
+        add_note(diagram, !is_new ? text
+                                  : CS_FILLED(story->arena, diagram->language, CS_T_BRIEF_PART_IS,
+                                              {"name", diagram->language->texts[CS_T_DIAGRAM_NEW]},
+                                              {"state", text}));
+    }
+}
+
+static void note_waiting(struct diagram *diagram)
+{
+    const char *const *texts = diagram->language->texts;
+    for (size_t i = 0; i < diagram->servers.count; i++) {
+        const struct cs_brief_mark *mark = diagram->servers.list[i].mark;
+        if (mark != NULL && mark->text == texts[CS_T_DIAGRAM_WAITING]) {
+            add_note(diagram, texts[CS_T_DIAGRAM_WAITING_MEANS]);
+            return;
+        }
+    }
+}
+
+/* What the earlier design lacks, and has no box to say so. */
+static void note_new_parts(struct diagram *diagram, bool has_places)
+{
+    const struct cs_story *story = diagram->story;
+    struct cs_text names = {0};
+    for (size_t i = 0; i < story->n_told && diagram->marks.earlier != NULL; i++) {
+        const struct cs_told *told = &story->told[i];
+        bool is_boxed = cs_story_is(told->id, "switch") || cs_story_is(told->id, "array") ||
+                        cs_story_is(told->id, "mirror-witness") || cs_brief_is(told, "target");
+        if ((cs_brief_is(told, "network") || cs_brief_is(told, "controller") ||
+             cs_brief_is(told, "disk") || (is_boxed && !has_places)) &&
+            cs_story_entity(diagram->marks.earlier, told->id) == NULL) {
+            cs_text_puts(&names, names.length == 0 ? "" : ", ");
+            cs_story_who(story, told->id, &names);
+        }
+    }
+    if (names.length > 0) {
+        add_note(diagram, CS_FILLED(story->arena, diagram->language, CS_T_BRIEF_PART_IS,
+                                    {"name", diagram->language->texts[CS_T_DIAGRAM_NEW]},
+                                    {"state", cs_text_keep(story->arena, &names)}));
+    }
+}
+
+/* In all the width of a page, a line for each fact about the infrastructure that is not drawn.
+ * Returns where they end. */
+static int draw_facts(const struct diagram *diagram, int y)
 {
     enum { ABOVE = 6 * CS_POINT };
-    const struct cs_brief_box box = {EDGE, y + ABOVE, diagram->width - 2 * EDGE, 0};
-    int height = cs_brief_domains_draw(&diagram->brief, &diagram->marks, &box);
-    y += height == 0 ? 0 : ABOVE + height;
     if (diagram->marks.most == CS_BRIEF_FEW) {
         return y;
     }
@@ -578,8 +670,51 @@ static void lay_out(struct diagram *diagram)
                    diagram->networks.list[diagram->networks.count - 1].has_disks;
     diagram->n_below = diagram->networks.count - diagram->n_above + !reached;
     size_t most = (diagram->networks.count + 1) * (diagram->nodes.count + 2) +
-                  diagram->servers.count + 2;
+                  diagram->servers.count + 3;
     diagram->cables = CS_NEW_ARRAY(diagram->brief.arena, struct cable, most);
+}
+
+/* Whether a word has no room in its box, but would have in a frame. */
+static bool is_too_narrow(const struct diagram *diagram)
+{
+    struct cs_arena *arena = diagram->brief.arena;
+    int count = (int)diagram->servers.count;
+    int of_server = diagram->nodes_width < diagram->width || count == 0
+                        ? diagram->server_width
+                        : width_in_row(diagram);
+    bool is_it = false;
+    for (size_t i = 0; i < diagram->nodes.count + diagram->servers.count; i++) {
+        bool is_node = i < diagram->nodes.count;
+        int width = cs_brief_machine_width(
+            arena, is_node ? &diagram->nodes.list[i]
+                           : &diagram->servers.list[i - diagram->nodes.count]);
+        if (width > diagram->width * 7 / 8) {
+            return false;
+        }
+        is_it = is_it || width > (is_node ? diagram->node_width : of_server);
+    }
+    return is_it;
+}
+
+/* Nodes in a row between their networks. Returns where it ends. */
+static int draw_plain(struct diagram *diagram)
+{
+    int top = draw_above(diagram);
+    int beside = diagram->nodes_width < diagram->width ? draw_beside(diagram, top) : 0;
+    int end = draw_below(diagram, draw_nodes(diagram, top, beside * 2 / 3));
+    note_failed_parts(diagram);
+    return top + beside > end ? top + beside : end;
+}
+
+/* Frames around their machines. Returns where they end. */
+static int draw_places(struct diagram *diagram)
+{
+    diagram->servers = cs_brief_all_servers(&diagram->marks, &diagram->nodes);
+    diagram->has_cameras = true;
+    note_cables(diagram);
+    note_routes(diagram);
+    return cs_brief_places_draw(&diagram->brief, &diagram->marks, &diagram->nodes,
+                                &diagram->networks, diagram->width);
 }
 
 static bool draw(struct cs_text *out, const struct cs_brief_marks *marks, int width,
@@ -598,19 +733,18 @@ static bool draw(struct cs_text *out, const struct cs_brief_marks *marks, int wi
     diagram.servers = cs_brief_servers(marks, &diagram.nodes);
     diagram.networks = cs_brief_networks(marks, &diagram.nodes);
     lay_out(&diagram);
-    int top = draw_above(&diagram);
-    int beside = diagram.nodes_width < diagram.width ? draw_beside(&diagram, top) : 0;
-    int end = draw_below(&diagram, draw_nodes(&diagram, top, beside * 2 / 3));
-    note_failed_parts(&diagram);
-    end = draw_notes(&diagram, top + beside > end ? top + beside : end);
-    end = draw_infrastructure(&diagram, end);
+    bool has_places = cs_first_of_type(marks->story, "domain") != NULL || is_too_narrow(&diagram);
+    int end = has_places ? draw_places(&diagram) : draw_plain(&diagram);
+    note_waiting(&diagram);
+    note_new_parts(&diagram, has_places);
+    end = draw_facts(&diagram, draw_notes(&diagram, end));
     cs_brief_close(out, &parts, diagram.width, end + EDGE, shows);
     return true;
 }
 
 bool cs_svg_design(struct cs_text *out, const struct cs_report *report, const char *shows)
 {
-    const struct cs_brief_marks marks = {.story = report->story, .most = CS_BRIEF_MANY};
+    const struct cs_brief_marks marks = {.story = report->story, .most = CS_BRIEF_MANY, .earlier = report->n_others > 0 ? report->others[0]->story : NULL};
     return draw(out, &marks, CS_BRIEF_WIDTH, shows);
 }
 

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/story/index.h"
+#include "reports/story/infrastructure.h"
 
 const char *cs_brief_linked(const struct cs_story *story, const char *subject, const char *what)
 {
@@ -47,6 +48,30 @@ const struct cs_brief_mark *cs_brief_mark_of(const struct cs_brief_marks *marks,
     bool failed = state->tone == CS_STATE_FAILED;
     *mark = (struct cs_brief_mark){state->text, failed, failed && !state->partial};
     return mark;
+}
+
+const char *cs_brief_change_of(const struct cs_brief_marks *marks, const char *subject)
+{
+    const struct cs_story *story = marks->story;
+    if (marks->earlier == NULL) {
+        return NULL;
+    }
+    if (cs_story_entity(marks->earlier, subject) == NULL) {
+        return story->language->texts[CS_T_DIAGRAM_NEW];
+    }
+    const char *before = cs_domain_at(marks->earlier, subject, 0);
+    if (cs_same_text(before, cs_domain_at(story, subject, 0))) {
+        return NULL;
+    }
+    return before == NULL ? story->language->texts[CS_T_DIAGRAM_MOVED]
+                          : CS_FILLED(story->arena, story->language, CS_T_DIAGRAM_MOVED_FROM,
+                                      {"name", cs_story_name(before)});
+}
+
+const struct cs_record *cs_brief_cut(const struct cs_brief_marks *marks, size_t fault)
+{
+    const struct cs_lasting_fault *it = &marks->states.faults[fault];
+    return it->text == CS_T_BRIEF_LINK_CUT && cs_fault_lasts_at(it, marks->at) ? it->record : NULL;
 }
 
 const char *cs_brief_owner(const struct cs_brief_marks *marks, const char *role, bool now)

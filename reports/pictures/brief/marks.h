@@ -19,11 +19,19 @@ struct cs_brief_marks {
     cs_time at;
     uint64_t began; /* the record that began the story: roles have moved since then; 0: none */
     size_t most;    /* parts of one kind that have a box; the others are counted */
+    const struct cs_story *earlier; /* the design that this one is a change of; NULL: none */
 };
 
 /* The mark of an entity; NULL: it works. */
 const struct cs_brief_mark *cs_brief_mark_of(const struct cs_brief_marks *marks,
                                              const char *subject);
+
+/* "New" or "Moved from Room A": how an entity differs from the earlier design; NULL: it doesn't. */
+const char *cs_brief_change_of(const struct cs_brief_marks *marks, const char *subject);
+
+/* The record of the states' fault with this number, if that is a cut link at the moment; else NULL.
+ */
+const struct cs_record *cs_brief_cut(const struct cs_brief_marks *marks, size_t fault);
 
 /* The node that owns the role at the moment, or owned it when the story began; NULL: unknown. */
 const char *cs_brief_owner(const struct cs_brief_marks *marks, const char *role, bool now);
