@@ -8,6 +8,7 @@
 
 enum {
     WIDTH = 760,
+    WIDTH_ON_PAGE = 660, /* a page shows it smaller, and its texts must stay readable */
     SQUARE = 3 * CS_PIXEL, /* half its side */
     DOT = 5 * CS_PIXEL,
     SWATCH = 26 * CS_PIXEL,
@@ -268,7 +269,7 @@ static void draw_svg(struct cs_arena *arena, const void *charts, bool standalone
                      struct cs_text *out)
 {
     const struct cs_picture_wish wish = {.type = CS_PICTURE_SVG, .bare = true};
-    struct cs_sheet sheet = {.arena = arena, .width = WIDTH};
+    struct cs_sheet sheet = {.arena = arena, .width = WIDTH_ON_PAGE};
     const struct cs_picture_words words = lay_out(charts, &wish, &sheet);
     cs_sheet_svg(&sheet, words.shows, standalone, out);
     cs_sheet_free(&sheet);

@@ -6,18 +6,31 @@
 #include "reports/pictures/drawing.h"
 #include "reports/weak_points/layout.h"
 
-enum { WIDTH = 760, MOST_GROUPS = 22, WIDEST_CELL = 56 * CS_PIXEL }; /* a letter for each group */
+enum {
+    WIDTH = 760,
+    WIDTH_ON_PAGE = 660, /* a page shows it smaller, and its texts must stay readable */
+    MOST_GROUPS = 22,    /* a letter for each */
+    WIDEST_CELL = 56 * CS_PIXEL,
+    SWATCH = 26 * CS_PIXEL
+};
 #define SHORT_OUTAGE (5 * CS_MINUTE)
 
-/* From light to dark, so that they differ in greyscale too. */
-enum shade { NONE, SHORT, LONG, LASTS, SHADES };
-static const enum cs_layer shades[SHADES] = {CS_ON_TINT, CS_ON_PHASES + 3, CS_ON_BAD,
-                                             CS_ON_PHASES + 4};
+/* How many pairs a cell has. From light to dark, so that they differ in greyscale too. */
+enum shade { NONE, FEW, SOME, MANY, SHADES };
+static const enum cs_layer shades[SHADES] = {CS_ON_TINT, CS_ON_CALM, CS_ON_PHASES + 3,
+                                             CS_ON_PHASES + 6};
+
+/* What a pair does. The worse, the darker and thicker its part of the cell's bar. */
+enum outcome { SHORT, LONG, LASTS, OUTCOMES };
+static const struct {
+    enum cs_layer layer;
+    int height;
+} bars[OUTCOMES] = {{CS_ON_PHASES + 7, CS_PIXEL}, {CS_ON_OFF, 25}, {CS_ON_MISSED, 4 * CS_PIXEL}};
 
 struct cell {
-    size_t count;
-    enum shade shade;
-    size_t finding; /* of a pair with that shade */
+    size_t count, with[OUTCOMES];
+    enum outcome worst;
+    size_t finding; /* of a pair with the worst outcome */
 };
 
 struct map {
@@ -25,6 +38,8 @@ struct map {
     const char *names[MOST_GROUPS];
     size_t count;
     bool has_rest; /* the last is for all groups without a name of their own */
+    bool has_left_out;    /* groups that are in no pair */
+    size_t least[SHADES]; /* pairs of a cell with this shade */
     struct cell cells[MOST_GROUPS][MOST_GROUPS];
 };
 
@@ -44,7 +59,7 @@ static size_t find_group(const struct group *groups, size_t count, const char *n
     return i;
 }
 
-/* Of too many groups, those with the most pairs keep their names. */
+/* Groups without a pair get no row, unless none has one. Of too many, those with the most pairs keep their names. */
 static void name_groups(struct map *map)
 {
     const struct cs_weak_words *words = &map->summary->words;
@@ -61,6 +76,14 @@ static void name_groups(struct map *map)
         groups[find_group(groups, count, points->pairs[i].first->group)].pairs++;
         groups[find_group(groups, count, points->pairs[i].second->group)].pairs++;
     }
+    size_t kept = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (groups[i].pairs > 0 || points->n_pairs == 0) {
+            groups[kept++] = groups[i];
+        }
+    }
+    map->has_left_out = kept < count;
+    count = kept;
     map->has_rest = count > MOST_GROUPS;
     for (size_t i = 0; i < count; i++) {
         size_t before = 0;
@@ -87,20 +110,38 @@ static size_t place_of(const struct map *map, const struct cs_weak_failure *fail
     return i;
 }
 
+/* Round limits, with which only the fullest cells are dark. */
+static void find_shades(struct map *map, size_t most)
+{
+    static const size_t limits[] = {2, 3, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000};
+    size_t step = 2;
+    while (step + 1 < CS_LEN(limits) && limits[step + 1] <= most / 2) {
+        step++;
+    }
+    map->least[FEW] = 1;
+    map->least[SOME] = limits[step - 2];
+    map->least[MANY] = limits[step];
+}
+
 static void count_pairs(struct map *map)
 {
     const struct cs_weak_points *points = map->summary->points;
+    size_t most = 0;
     for (size_t i = 0; i < points->n_pairs; i++) {
         const struct cs_weak_pair *pair = &points->pairs[i];
         struct cell *cell = &map->cells[place_of(map, pair->first)][place_of(map, pair->second)];
-        enum shade shade = pair->outage.downtime > SHORT_OUTAGE ? LONG : SHORT;
-        shade = pair->outage.lasts ? LASTS : shade;
-        cell->count++;
-        if (shade > cell->shade || (shade == cell->shade && pair->finding < cell->finding)) {
-            cell->shade = shade;
+        enum outcome outcome = pair->outage.downtime > SHORT_OUTAGE ? LONG : SHORT;
+        outcome = pair->outage.lasts ? LASTS : outcome;
+        if (cell->count == 0 || outcome > cell->worst ||
+            (outcome == cell->worst && pair->finding < cell->finding)) {
+            cell->worst = outcome;
             cell->finding = pair->finding;
         }
+        cell->with[outcome]++;
+        cell->count++;
+        most = cell->count > most ? cell->count : most;
     }
+    find_shades(map, most);
 }
 
 /* ---- Drawing ---- */
@@ -108,6 +149,27 @@ static void count_pairs(struct map *map)
 static const char *letter(struct cs_arena *arena, size_t place)
 {
     return cs_arena_printf(arena, "%c", (int)('A' + place));
+}
+
+/* The worst first; an outcome that occurs at all is wide enough to be seen. */
+static void draw_bar(struct cs_sheet *sheet, const struct cell *cell, int left, int width, int top)
+{
+    enum { LEAST = 2 * CS_PIXEL };
+    size_t done = 0;
+    int x = left;
+    int spare = width;
+    for (size_t i = 0; i < OUTCOMES; i++) {
+        spare -= cell->with[i] > 0 ? LEAST : 0;
+    }
+    for (size_t i = OUTCOMES; i-- > 0;) {
+        if (cell->with[i] > 0) {
+            done += cell->with[i];
+            left += LEAST;
+            int end = left + (int)((uint64_t)(spare > 0 ? spare : 0) * done / cell->count);
+            cs_sheet_box(sheet, bars[i].layer, x, end, top, top + bars[i].height, NULL);
+            x = end;
+        }
+    }
 }
 
 static void draw_row(struct cs_drawing *drawing, const struct map *map, size_t first, int width,
@@ -120,11 +182,17 @@ static void draw_row(struct cs_drawing *drawing, const struct map *map, size_t f
         const char *note = CS_WEAK_SAY(words, CS_T_WEAK_MAP_CELL, {"first", map->names[first]},
                                        {"second", map->names[second]},
                                        {"number", cs_say_whole(words->arena, cell->finding)});
-        cs_sheet_box(drawing->sheet, shades[cell->shade], left, left + width - CS_PIXEL, drawing->y,
-                     drawing->y + height - CS_PIXEL, cell->count > 0 ? note : NULL);
+        enum shade shade = MANY;
+        while (cell->count < map->least[shade]) {
+            shade--;
+        }
+        int bottom = drawing->y + height - CS_PIXEL - (shade == NONE ? 0 : bars[LASTS].height + 5);
+        cs_sheet_box(drawing->sheet, shades[shade], left, left + width - CS_PIXEL, drawing->y,
+                     bottom, cell->count > 0 ? note : NULL);
         if (cell->count > 0) {
-            cs_sheet_write(drawing->sheet, cell->shade >= LONG ? CS_ON_DARK : CS_ON_LIGHT,
-                           CS_SIDE_MIDDLE, left + width / 2, drawing->y + height / 2,
+            draw_bar(drawing->sheet, cell, left, width - CS_PIXEL, bottom + 5);
+            cs_sheet_write(drawing->sheet, shade == MANY ? CS_ON_FLAG : CS_ON_LIGHT_FLAG,
+                           CS_SIDE_MIDDLE, left + width / 2, (drawing->y + bottom) / 2,
                            cs_arena_printf(words->arena, "%zu", cell->count));
         }
     }
@@ -164,28 +232,55 @@ static void draw_cells(struct cs_drawing *drawing, const struct map *map)
     }
 }
 
-static void draw_legend(struct cs_drawing *drawing, const struct cs_weak_summary *summary)
+static const char *say_shade(const struct map *map, enum shade shade)
 {
-    enum { SWATCH = 26 * CS_PIXEL };
-    const struct cs_weak_words *words = &summary->words;
+    const struct cs_weak_words *words = &map->summary->words;
+    if (shade == NONE) {
+        return words->language
+            ->texts[map->summary->partial != NULL ? CS_T_WEAK_MAP_NONE_YET : CS_T_WEAK_MAP_NONE];
+    }
+    size_t most = shade == MANY ? 0 : map->least[shade + 1] - 1;
+    return CS_WEAK_SAY(words,
+                       shade == MANY ? CS_T_DIAGRAM_MAP_MORE
+                       : most == 1   ? CS_T_DIAGRAM_MAP_ONE
+                                     : CS_T_DIAGRAM_MAP_RANGE,
+                       {"least", cs_say_whole(words->arena, map->least[shade])},
+                       {"most", cs_say_whole(words->arena, most)});
+}
+
+static void add_key(struct cs_drawing *drawing, struct cs_legend *legend, const char *text,
+                    enum cs_layer layer, int height)
+{
+    int x = cs_legend_place(drawing, legend, text);
+    int top = drawing->y + (CS_ROW - height) / 2;
+    cs_sheet_box(drawing->sheet, layer, x, x + SWATCH, top, top + height, NULL);
+}
+
+static void draw_legend(struct cs_drawing *drawing, const struct map *map)
+{
+    const struct cs_weak_words *words = &map->summary->words;
     const char *const *texts = drawing->language->texts;
     const char *limit = cs_weak_span(words, SHORT_OUTAGE);
-    const char *const meanings[SHADES] = {
-        texts[summary->partial != NULL ? CS_T_WEAK_MAP_NONE_YET : CS_T_WEAK_MAP_NONE],
+    const char *const meanings[OUTCOMES] = {
         CS_WEAK_SAY(words, CS_T_WEAK_MAP_SHORT, {"span", limit}),
         CS_WEAK_SAY(words, CS_T_WEAK_MAP_LONG, {"span", limit}),
         CS_WEAK_SAY(words, CS_T_WEAK_MAP_LASTS,
-                    {"span", cs_weak_span(words, summary->points->watch)})};
+                    {"span", cs_weak_span(words, map->summary->points->watch)})};
     struct cs_legend legend = {0};
     drawing->y += 8 * CS_PIXEL;
-    for (size_t i = 0; i < SHADES; i++) {
-        int x = cs_legend_place(drawing, &legend, meanings[i]);
-        int middle = drawing->y + CS_ROW / 2;
-        cs_sheet_box(drawing->sheet, shades[i], x, x + SWATCH, middle - CS_BAR / 2,
-                     middle + CS_BAR / 2, NULL);
+    for (enum shade shade = NONE; shade < SHADES; shade++) {
+        add_key(drawing, &legend, say_shade(map, shade), shades[shade], CS_BAR);
     }
     drawing->y += CS_ROW;
-    cs_draw_note(drawing, texts[CS_T_WEAK_MAP_NOTE], CS_NOTE_LINES);
+    legend = (struct cs_legend){0};
+    for (size_t i = 0; i < OUTCOMES; i++) {
+        add_key(drawing, &legend, meanings[i], bars[i].layer, bars[i].height);
+    }
+    drawing->y += CS_ROW;
+    cs_draw_note(drawing, texts[CS_T_DIAGRAM_MAP_NOTE], CS_NOTE_LINES);
+    if (map->has_left_out) {
+        cs_draw_note(drawing, texts[CS_T_DIAGRAM_MAP_LEFT_OUT], CS_NOTE_LINES);
+    }
 }
 
 /* The sheet is to be freed. */
@@ -209,7 +304,7 @@ static struct cs_picture_words lay_out(const struct cs_weak_summary *summary,
     } else if (map->count > 0) {
         count_pairs(map);
         draw_cells(&drawing, map);
-        draw_legend(&drawing, summary);
+        draw_legend(&drawing, map);
     }
     cs_draw_end(&drawing);
     return drawing.words;
@@ -219,7 +314,7 @@ void cs_weak_heat_map_svg(struct cs_arena *arena, const void *summary, bool stan
                           struct cs_text *out)
 {
     const struct cs_picture_wish wish = {.type = CS_PICTURE_SVG, .bare = true};
-    struct cs_sheet sheet = {.arena = arena, .width = WIDTH};
+    struct cs_sheet sheet = {.arena = arena, .width = WIDTH_ON_PAGE};
     const struct cs_picture_words words = lay_out(summary, &wish, &sheet);
     cs_sheet_svg(&sheet, words.shows, standalone, out);
     cs_sheet_free(&sheet);
