@@ -8,7 +8,7 @@
 
 enum {
     WIDTH = 760,
-    WIDTH_ON_PAGE = 660, /* a page shows it smaller, and its texts must stay readable */
+    WIDTH_ON_PAGE = 660,   /* a page shows it smaller, and its texts must stay readable */
     SQUARE = 3 * CS_PIXEL, /* half its side */
     DOT = 5 * CS_PIXEL,
     SWATCH = 26 * CS_PIXEL,

@@ -37,7 +37,7 @@ struct map {
     const struct cs_weak_summary *summary;
     const char *names[MOST_GROUPS];
     size_t count;
-    bool has_rest; /* the last is for all groups without a name of their own */
+    bool has_rest;        /* the last is for all groups without a name of their own */
     bool has_left_out;    /* groups that are in no pair */
     size_t least[SHADES]; /* pairs of a cell with this shade */
     struct cell cells[MOST_GROUPS][MOST_GROUPS];
@@ -59,7 +59,8 @@ static size_t find_group(const struct group *groups, size_t count, const char *n
     return i;
 }
 
-/* Groups without a pair get no row, unless none has one. Of too many, those with the most pairs keep their names. */
+/* Groups without a pair get no row, unless none has one. Of too many, those with the most pairs
+ * keep their names. */
 static void name_groups(struct map *map)
 {
     const struct cs_weak_words *words = &map->summary->words;

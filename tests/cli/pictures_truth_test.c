@@ -56,3 +56,23 @@ Test(true_pictures, name_and_draw_a_missed_target_and_say_whom_they_are_for)
     expect_output("cat k/*", "Ortega \xc2\xb7 Secret", true);
     expect_output("cat k/*", "Expectations were not met", false);
 }
+
+#define IN_ROOMS(fault)                                                                            \
+    "@ init design d.json --force --template xprotect --rooms 2 --recording-servers 6 "            \
+    "--standby-pool 1 --control-room B >t; @ run d.json --runs 1 --until 20m --fault '" fault "' "
+
+Test(true_pictures, rooms_have_their_machines_and_say_what_failed)
+{
+    expect_output(IN_ROOMS("PowerLoss Room A") TEXTS(2), "Room A No power", true);
+    expect_output("cat texts", "REC1, REC3 \xe2\x80\xa6 3 recording servers", true);
+    expect_output("cat texts", "FOREC1 Failover In use", true);
+    expect_output("cat texts", "Control room", true);
+    expect_output(IN_ROOMS("CutLink Room A Room B") TEXTS(2), "Room B Link to Room A cut", true);
+}
+
+Test(true_pictures, say_why_a_failover_recording_server_is_unavailable)
+{
+    expect_output(RUN("xp-disk-lost") TEXTS(2), "FOREC1 Failover Waiting", true);
+    expect_output("cat texts", "Waiting: cannot take over until it reaches the Management Server",
+                  true);
+}

@@ -19,9 +19,16 @@ struct design {
     size_t lost, to;
 };
 
+/* Machine k is in room (k - 1) % rooms + 1; with hosts, node k is on host k there. */
+struct places {
+    size_t rooms;
+    bool has_hosts;
+};
+
 struct writer {
     struct cs_text text;
     uint64_t seq;
+    const char *parts; /* the name of networks, disks and roles */
 };
 
 static void record(struct writer *writer, cs_time at, const char *kind, const char *rest)
@@ -58,12 +65,38 @@ static void link_nodes(struct writer *writer, const struct design *design)
                    node, i, name, node);
             RECORD(writer, 0, "link",
                    "\"subject\":\"interface/%zu-%zu\",\"object\":\"network/%s%zu\",\"what\":\"on\"",
-                   node, i, name, i);
+                   node, i, writer->parts, i);
         }
         for (size_t i = 1; i <= design->disks; i++) {
             RECORD(writer, 0, "link",
                    "\"subject\":\"disk/%s%zu\",\"object\":\"node/%s%zu\",\"what\":\"seen-by\"",
-                   name, i, name, node);
+                   writer->parts, i, name, node);
+        }
+    }
+}
+
+static void put_in_places(struct writer *writer, const struct design *design,
+                          const struct places *places)
+{
+    for (size_t i = 1; i <= places->rooms; i++) {
+        RECORD(writer, 0, "declare",
+               "\"subject\":\"domain/Room %zu\",\"object\":\"cluster/C\",\"what\":\"room\"", i);
+    }
+    for (size_t i = 0; i < design->nodes + design->servers; i++) {
+        bool is_node = i < design->nodes;
+        size_t k = is_node ? i + 1 : i - design->nodes + 1;
+        char place[40] = "cluster/C";
+        if (places->rooms > 0) {
+            (void)snprintf(place, sizeof place, "domain/Room %zu", (k - 1) % places->rooms + 1);
+        }
+        if (is_node && places->has_hosts) {
+            RECORD(writer, 0, "declare",
+                   "\"subject\":\"domain/ESX-%zu\",\"object\":\"%s\",\"what\":\"host\"", k, place);
+            (void)snprintf(place, sizeof place, "domain/ESX-%zu", k);
+        }
+        if (place[0] == 'd') {
+            RECORD(writer, 0, "link", "\"subject\":\"%s%s%zu\",\"object\":\"%s\",\"what\":\"in\"",
+                   is_node ? "node/" : "computer/S", design->name, k, place);
         }
     }
 }
@@ -78,49 +111,53 @@ static void lose_power(struct writer *writer, const struct design *design)
         for (size_t i = 1; i <= design->roles; i++) {
             RECORD(writer, at + up * 30 * CS_SECOND, "state",
                    "\"subject\":\"resource/%s%zu\",\"from\":\"x\",\"to\":\"%s\",\"what\":\"made\"",
-                   name, i, up == 0 ? "Offline" : "Online");
+                   writer->parts, i, up == 0 ? "Offline" : "Online");
             if (up == 1) {
                 RECORD(writer, at + 30 * CS_SECOND, "owner",
-                       "\"subject\":\"group/%s%zu\",\"to\":\"node/%s%zu\",\"what\":\"made\"", name,
-                       i, name, design->to);
+                       "\"subject\":\"group/%s%zu\",\"to\":\"node/%s%zu\",\"what\":\"made\"",
+                       writer->parts, i, name, design->to);
             }
         }
     }
 }
 
-static struct cs_report report_of(struct cs_arena *arena, const struct design *design,
-                                  struct cs_cover *cover)
+static struct cs_report report_in(struct cs_arena *arena, const struct design *design,
+                                  const struct places *places, struct cs_cover *cover)
 {
-    struct writer writer = {0};
+    bool has_places = places->rooms > 0 || places->has_hosts;
     const char *name = design->name;
+    const char *parts = has_places ? "Part" : name;
+    struct writer writer = {.parts = parts};
     RECORD(&writer, 0, "run.begin",
            "\"subject\":\"cluster/C\",\"object\":\"seed/"
            "0x1\",\"to\":\"a\",\"what\":\"a\",\"value\":1");
     RECORD(&writer, 0, "declare", "\"subject\":\"cluster/C\",\"what\":\"cluster\"");
     declare(&writer, "node", name, design->nodes, "cluster/C");
-    declare(&writer, "network", name, design->networks, "cluster/C");
-    declare(&writer, "disk", name, design->disks, "cluster/C");
-    declare(&writer, "group", name, design->roles, "cluster/C");
+    declare(&writer, "network", parts, design->networks, "cluster/C");
+    declare(&writer, "disk", parts, design->disks, "cluster/C");
+    declare(&writer, "group", parts, design->roles, "cluster/C");
     for (size_t i = 1; i <= design->roles; i++) {
         RECORD(&writer, 0, "declare",
                "\"subject\":\"resource/%s%zu\",\"object\":\"group/%s%zu\",\"what\":\"Generic "
                "Service\"",
-               name, i, name, i);
+               parts, i, parts, i);
     }
-    declare(&writer, "computer", name, design->servers, "cluster/C");
+    declare(&writer, "computer", has_places ? cs_arena_printf(arena, "S%s", name) : name,
+            design->servers, "cluster/C");
+    put_in_places(&writer, design, places);
     link_nodes(&writer, design);
     for (size_t i = 1; i <= design->roles; i++) {
         RECORD(&writer, 0, "owner",
-               "\"subject\":\"group/%s%zu\",\"to\":\"node/%s1\",\"what\":\"initially\"", name, i,
+               "\"subject\":\"group/%s%zu\",\"to\":\"node/%s1\",\"what\":\"initially\"", parts, i,
                name);
         RECORD(&writer, 0, "state",
                "\"subject\":\"group/%s%zu\",\"from\":\"Unknown\",\"to\":\"Online\",\"what\":"
                "\"initially\"",
-               name, i);
+               parts, i);
         RECORD(&writer, 0, "state",
                "\"subject\":\"resource/%s%zu\",\"from\":\"Unknown\",\"to\":\"Online\",\"what\":"
                "\"initially\"",
-               name, i);
+               parts, i);
     }
     if (design->lost != 0) {
         lose_power(&writer, design);
@@ -134,6 +171,12 @@ static struct cs_report report_of(struct cs_arena *arena, const struct design *d
     cs_text_free(&writer.text);
     cover->language = cs_language_find("en");
     return cs_report_make(cs_story_new(arena, trace), &nothing_judged, cover, "");
+}
+
+static struct cs_report report_of(struct cs_arena *arena, const struct design *design,
+                                  struct cs_cover *cover)
+{
+    return report_in(arena, design, &(struct places){0}, cover);
 }
 
 static const char *draw(struct cs_arena *arena, const struct design *design)
@@ -189,10 +232,10 @@ static void expect_tidy(struct cs_arena *arena, const char *svg, size_t number)
     static struct placed list[MOST];
     size_t count = read_texts(arena, svg, list, MOST);
     int height = (int)attribute(svg, " height=\"") * CS_POINT;
+    int width = (int)attribute(svg, " width=\"") * CS_POINT;
     for (size_t i = 0; i < count; i++) {
         const struct placed *a = &list[i];
-        cr_expect(a->left >= 0 && a->right <= CS_BRIEF_HALF_WIDTH * CS_POINT && a->top >= 0 &&
-                      a->bottom <= height,
+        cr_expect(a->left >= 0 && a->right <= width && a->top >= 0 && a->bottom <= height,
                   "design %zu: out of the picture: %s", number, a->text);
         for (size_t j = i + 1; j < count; j++) {
             const struct placed *b = &list[j];
@@ -234,6 +277,145 @@ Test(brief, the_design_shows_what_failed_and_who_took_over_among_64_nodes)
     cs_arena_free(arena);
 }
 
+/* ---- Places ---- */
+
+/* The line that has `name` as a whole word; one without a text if there is none. */
+static struct placed find_name(struct cs_arena *arena, const char *svg, const char *name)
+{
+    enum { MOST = 600 };
+    static struct placed list[MOST];
+    size_t count = read_texts(arena, svg, list, MOST);
+    for (size_t i = 0; i < count; i++) {
+        const char *line = cs_arena_printf(arena, " %s ", list[i].text);
+        if (strstr(line, cs_arena_printf(arena, " %s ", name)) != NULL ||
+            strstr(line, cs_arena_printf(arena, " %s,", name)) != NULL) {
+            return list[i];
+        }
+    }
+    return (struct placed){0};
+}
+
+static bool is_inside(const struct placed *inner, const struct placed *outer)
+{
+    return inner->left >= outer->left && inner->right <= outer->right && inner->top >= outer->top &&
+           inner->bottom <= outer->bottom;
+}
+
+/* The smallest rectangle with an edge around the text `name`. */
+static struct placed frame_of(struct cs_arena *arena, const char *svg, const char *name)
+{
+    const struct placed text = find_name(arena, svg, name);
+    struct placed frame = {0};
+    cr_assert(text.text != NULL, "%s is not named", name);
+    for (const char *at = strstr(svg, "<rect "); at != NULL; at = strstr(at + 1, "<rect ")) {
+        struct placed box = {.left = (int)(attribute(at, " x=\"") * CS_POINT + 0.5),
+                             .top = (int)(attribute(at, " y=\"") * CS_POINT + 0.5),
+                             .text = name};
+        box.right = box.left + (int)(attribute(at, " width=\"") * CS_POINT + 0.5);
+        box.bottom = box.top + (int)(attribute(at, " height=\"") * CS_POINT + 0.5);
+        if (strncmp(at, "<rect class=\"b-paper", 20) != 0 && is_inside(&text, &box) &&
+            (frame.text == NULL || is_inside(&box, &frame))) {
+            frame = box;
+        }
+    }
+    cr_assert(frame.text != NULL, "%s has no frame", name);
+    return frame;
+}
+
+/* The machine is in the frame of `place` exactly if it should be. One that is only counted passes,
+ * unless it must be named. */
+static void expect_in(struct cs_arena *arena, const char *svg, const char *machine, bool is_named,
+                      const char *place, bool is_in)
+{
+    if (is_named || find_name(arena, svg, machine).text != NULL) {
+        const struct placed box = frame_of(arena, svg, machine);
+        const struct placed frame = frame_of(arena, svg, place);
+        cr_expect(is_inside(&box, &frame) == is_in && !is_inside(&frame, &box), "%s is %sin %s",
+                  machine, is_in ? "not " : "", place);
+    }
+}
+
+static void expect_in_places(struct cs_arena *arena, const char *svg, const struct design *design,
+                             const struct places *places)
+{
+    for (size_t k = 1; k <= design->nodes || k <= design->servers; k++) {
+        const char *node = cs_arena_printf(arena, "%s%zu", design->name, k);
+        for (size_t room = 1; room <= places->rooms && k <= 20; room++) {
+            const char *place = cs_arena_printf(arena, "Room %zu", room);
+            bool is_in = (k - 1) % places->rooms + 1 == room;
+            expect_in(arena, svg, node, k == 1, place, is_in);
+            expect_in(arena, svg, cs_arena_printf(arena, "S%s", node),
+                      k <= design->servers && k <= places->rooms, place, is_in);
+        }
+        if (places->has_hosts && k <= design->nodes && design->nodes <= 4) {
+            expect_in(arena, svg, node, true, cs_arena_printf(arena, "ESX-%zu", k), true);
+        }
+    }
+}
+
+Test(brief, machines_lie_within_the_frames_of_their_places_with_whole_names)
+{
+    static const struct {
+        struct design design;
+        struct places places;
+    } cases[] = {{{2, 2, 2, 2, 4, "CAS-MS", 1, 2}, {2, true}},
+                 {{2, 3, 1, 2, 5, "WAREHOUSE-MGM-", 1, 2}, {3, true}},
+                 {{1, 1, 0, 1, 1, "N", 0, 0}, {1, false}},
+                 {{4, 2, 3, 3, 3, "N", 1, 4}, {0, true}},
+                 {{16, 6, 9, 5, 250, "Node-", 1, 14}, {3, true}},
+                 {{7, 2, 1, 1, 7, "N", 1, 2}, {7, false}}};
+    for (size_t i = 0; i < 2 * CS_LEN(cases); i++) {
+        struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
+        struct cs_cover cover = {0};
+        const struct cs_report report = report_in(arena, &cases[i / 2].design, &cases[i / 2].places,
+                                                  &cover);
+        struct cs_text out = {0};
+        cr_assert(i % 2 == 0 ? cs_svg_design_brief(&out, &report, CS_BRIEF_HALF_WIDTH, "")
+                             : cs_svg_design(&out, &report, ""));
+        const char *svg = cs_text_keep(arena, &out);
+        expect_tidy(arena, svg, i);
+        expect_in_places(arena, svg, &cases[i / 2].design, &cases[i / 2].places);
+        cr_expect_lt(attribute(svg, " height=\""), 300, "design %zu", i);
+        cs_arena_free(arena);
+    }
+}
+
+Test(brief, long_names_of_nodes_in_a_row_are_not_broken)
+{
+    struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
+    const char *svg = draw(arena, &(struct design){4, 2, 0, 0, 0, "WAREHOUSE-MGM-", 0, 0});
+    cr_expect(strstr(svg, ">WAREHOUSE-MGM-1<") != NULL && strstr(svg, ">WAREHOUSE-MGM-4<") != NULL);
+    cs_arena_free(arena);
+}
+
+Test(brief, what_is_new_or_has_moved_since_an_earlier_design_is_marked)
+{
+    struct cs_arena *arena = cs_arena_new((size_t)1 << 30);
+    struct cs_cover cover = {0};
+    const struct cs_report before = report_in(arena, &(struct design){2, 1, 0, 1, 3, "N", 0, 0},
+                                              &(struct places){2, false}, &cover);
+    struct cs_report after = report_in(arena, &(struct design){2, 2, 0, 1, 4, "N", 0, 0},
+                                       &(struct places){3, false}, &cover);
+    struct cs_text out = {0};
+    cr_assert(cs_svg_design(&out, &after, ""));
+    cr_expect_null(strstr(cs_text_keep(arena, &out), "b-changed"));
+    after.others = (const struct cs_report *const[]){&before};
+    after.n_others = 1;
+    cr_assert(cs_svg_design(&out, &after, ""));
+    const char *svg = cs_text_keep(arena, &out);
+    const struct placed moved = frame_of(arena, svg, "SN3");
+    const struct placed label = find_name(arena, svg, "Moved from");
+    cr_expect(label.text != NULL && is_inside(&label, &moved));
+    size_t marked = 0;
+    for (const char *at = strstr(svg, "b-changed"); at != NULL; at = strstr(at + 1, "b-changed")) {
+        marked++;
+    }
+    cr_expect_eq(marked, 3, "Room 3, SN3 and SN4, not %zu", marked);
+    cr_expect(strstr(svg, ">New: network Part2<") != NULL);
+    expect_tidy(arena, svg, 0);
+    cs_arena_free(arena);
+}
+
 /* A page has a size for all texts in pictures, and no colours for those without a class. */
 Test(brief, pages_and_paper_have_every_class_of_the_pictures)
 {
@@ -244,6 +426,11 @@ Test(brief, pages_and_paper_have_every_class_of_the_pictures)
     struct cs_text svg = {0};
     cr_assert(cs_svg_design_brief(&svg, &report, CS_BRIEF_HALF_WIDTH, ""));
     cr_assert(cs_svg_phases_brief(&svg, &report, CS_BRIEF_WIDTH, ""));
+    const struct cs_report placed = report_in(arena, &design, &(struct places){2, true}, &cover);
+    struct cs_report changed = placed;
+    changed.others = (const struct cs_report *const[]){&report};
+    changed.n_others = 1;
+    cr_assert(cs_svg_design(&svg, &placed, "") && cs_svg_design(&svg, &changed, ""));
     FILE *file = fopen(CS_SOURCE_DIR "/reports/formats/html/brief.css", "rb");
     cr_assert(file != NULL);
     static char page[1 << 16];

@@ -390,13 +390,15 @@ Test(weak_report, rows_that_are_not_shown_are_counted_but_not_named)
     has(screen(), "see no. 1 and 1 other row.");
 }
 
-Test(weak_report, the_heat_map_keeps_the_groups_with_pairs_and_shades_by_the_worst)
+Test(weak_report, the_heat_map_keeps_the_groups_with_pairs_and_shades_by_their_number)
 {
     failures[SINGLES + 1].group = failures[SINGLES].group;
     const char *html = file("a.html");
-    has(html, "class=\"phase_5\" fill=\"#14202b\"><title>N6, then N39: see no. 7</title>");
-    has(html, "fill=\"#ffffff\">3</text>");
-    has(html, ">18 other parts</text>");
+    has(html, "class=\"phase_4\" fill=\"#b9d8e2\"><title>N6, then N39: see no. 7</title>");
+    has(html, "fill=\"#14202b\">3</text>");
+    has(html, ">2 to 4 pairs</text>");
+    has(html, "Parts without a row are in none of these pairs.");
+    lacks(html, "class=\"phase_5\"");
 }
 
 Test(weak_report, a_short_report_has_the_summary_and_the_heat_map_but_no_lists)

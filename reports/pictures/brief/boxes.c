@@ -126,8 +126,10 @@ int cs_brief_roles_draw(const struct cs_brief *brief, const struct cs_story *sto
     struct column column = column_in(brief->out, brief->arena, box, failed);
     column.y = box->y;
     for (size_t i = 0; i < node->n_roles; i++) {
-        const struct cs_brief_box role = {box->x + ROLE_EDGE, column.y, box->width - 2 * ROLE_EDGE, 0};
-        column.y += gap + draw_role(brief, &node->roles[i], role, failed, is_dense ? DENSE_INSIDE : INSIDE);
+        const struct cs_brief_box role = {box->x + ROLE_EDGE, column.y, box->width - 2 * ROLE_EDGE,
+                                          0};
+        column.y += gap + draw_role(brief, &node->roles[i], role, failed,
+                                    is_dense ? DENSE_INSIDE : INSIDE);
     }
     if (node->more_roles > 0) {
         bool computer = cs_story_is(node->told->id, "computer");
@@ -200,7 +202,8 @@ int cs_brief_machine_draw(const struct cs_brief *brief, const struct cs_story *s
     bool failed = machine->mark != NULL && machine->mark->whole;
     struct column column = column_in(&contents, brief->arena, box, failed);
     add_head(&column, story, machine);
-    const struct cs_brief_box roles = {box->x, most_of(column.y, box->y + head) + GAP, box->width, 0};
+    const struct cs_brief_box roles = {box->x, most_of(column.y, box->y + head) + GAP, box->width,
+                                       0};
     int bottom = machine->n_roles > 0
                      ? cs_brief_roles_draw(&column.brief, story, machine, &roles, false)
                      : roles.y - GAP + INSIDE;

@@ -112,11 +112,19 @@ int cs_brief_width(const struct cs_brief_font *font, const char *text)
     return width;
 }
 
+/* The bytes of the first word. An ellipsis stays with the word before it. */
+static size_t word_in(const char *text)
+{
+    static const char ellipsis[] = " \xe2\x80\xa6";
+    size_t length = strcspn(text, " ");
+    return length + (strcmp(text + length, ellipsis) == 0 ? strlen(ellipsis) : 0);
+}
+
 int cs_brief_word_width(struct cs_arena *arena, const struct cs_brief_font *font, const char *text)
 {
     int widest = 0;
     while (*text != '\0') {
-        size_t length = strcspn(text, " ");
+        size_t length = word_in(text);
         int width = cs_brief_width(font, cs_arena_text(arena, text, length));
         widest = width > widest ? width : widest;
         text += length + (text[length] == ' ');
@@ -148,9 +156,9 @@ void cs_brief_text(const struct cs_brief *brief, const char *class,
 static size_t words_in(struct cs_arena *arena, const struct cs_brief_font *font, const char *text,
                        int room)
 {
-    size_t length = strcspn(text, " ");
+    size_t length = word_in(text);
     while (text[length] != '\0') {
-        size_t next = length + 1 + strcspn(text + length + 1, " ");
+        size_t next = length + 1 + word_in(text + length + 1);
         if (cs_brief_width(font, cs_arena_text(arena, text, next)) > room) {
             break;
         }

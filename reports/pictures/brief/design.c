@@ -31,8 +31,10 @@ static struct cs_brief_machine *add(struct cs_brief_machines *machines,
                                     const struct cs_brief_marks *marks, const struct cs_told *told)
 {
     struct cs_brief_machine *machine = &machines->list[machines->count++];
-    *machine = (struct cs_brief_machine){
-        .told = told, .mark = cs_brief_mark_of(marks, told->id), .name = told->name, .change = cs_brief_change_of(marks, told->id)};
+    *machine = (struct cs_brief_machine){.told = told,
+                                         .mark = cs_brief_mark_of(marks, told->id),
+                                         .name = told->name,
+                                         .change = cs_brief_change_of(marks, told->id)};
     return machine;
 }
 
@@ -166,11 +168,11 @@ struct cs_brief_machines cs_brief_nodes(const struct cs_brief_marks *marks)
     }
     for (size_t i = 0; i < nodes.count; i++) {
         struct cs_brief_machine *node = &nodes.list[i];
-        node->rank = node->mark != NULL && node->mark->failed ? 0
-                     : node->took_over                        ? 1
+        node->rank = node->mark != NULL && node->mark->failed     ? 0
+                     : node->took_over                            ? 1
                      : node->mark != NULL || node->change != NULL ? 2
-                     : node->n_roles > 0                      ? 3
-                                                              : 4;
+                     : node->n_roles > 0                          ? 3
+                                                                  : 4;
     }
     size_t most = nodes.count > marks->most ? marks->most - 1 : marks->most;
     if (nodes.count > marks->most && cs_first_of_type(story, "domain") != NULL) {
@@ -315,7 +317,9 @@ static void merge(const struct cs_story *story, struct cs_brief_machines *server
             has_box = true;
             server.name = cs_brief_more(story, CS_T_BRIEF_SERVERS, CS_T_BRIEF_SERVERS, alike);
             server.mark = mark_of_many(story, alike, failed, used);
-            server.change = added == 0 ? NULL : cs_brief_more(story, CS_T_DIAGRAM_SOME_NEW, CS_T_DIAGRAM_SOME_NEW, added);
+            server.change = added == 0 ? NULL
+                                       : cs_brief_more(story, CS_T_DIAGRAM_SOME_NEW,
+                                                       CS_T_DIAGRAM_SOME_NEW, added);
             server.rank = 0;
         }
         servers->list[count++] = server;

@@ -41,8 +41,8 @@ struct cs_brief_machines {
     bool more_record;         /* all of these are recording servers */
 };
 
-/* Nodes: with marks->most or fewer all of them, else one less, and in a design with places only those with roles. Of a design without a cluster's
- * roles the computers that run XProtect. */
+/* Nodes: with marks->most or fewer all of them, else one less, and in a design with places only
+ * those with roles. Of a design without a cluster's roles the computers that run XProtect. */
 struct cs_brief_machines cs_brief_nodes(const struct cs_brief_marks *marks);
 
 /* All other computers, and a witness that is no disk. */

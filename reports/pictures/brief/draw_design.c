@@ -679,15 +679,14 @@ static bool is_too_narrow(const struct diagram *diagram)
 {
     struct cs_arena *arena = diagram->brief.arena;
     int count = (int)diagram->servers.count;
-    int of_server = diagram->nodes_width < diagram->width || count == 0
-                        ? diagram->server_width
-                        : width_in_row(diagram);
+    int of_server = diagram->nodes_width < diagram->width || count == 0 ? diagram->server_width
+                                                                        : width_in_row(diagram);
     bool is_it = false;
     for (size_t i = 0; i < diagram->nodes.count + diagram->servers.count; i++) {
         bool is_node = i < diagram->nodes.count;
         int width = cs_brief_machine_width(
-            arena, is_node ? &diagram->nodes.list[i]
-                           : &diagram->servers.list[i - diagram->nodes.count]);
+            arena,
+            is_node ? &diagram->nodes.list[i] : &diagram->servers.list[i - diagram->nodes.count]);
         if (width > diagram->width * 7 / 8) {
             return false;
         }
@@ -744,7 +743,10 @@ static bool draw(struct cs_text *out, const struct cs_brief_marks *marks, int wi
 
 bool cs_svg_design(struct cs_text *out, const struct cs_report *report, const char *shows)
 {
-    const struct cs_brief_marks marks = {.story = report->story, .most = CS_BRIEF_MANY, .earlier = report->n_others > 0 ? report->others[0]->story : NULL};
+    const struct cs_brief_marks marks = {.story = report->story,
+                                         .most = CS_BRIEF_MANY,
+                                         .earlier = report->n_others > 0 ? report->others[0]->story
+                                                                         : NULL};
     return draw(out, &marks, CS_BRIEF_WIDTH, shows);
 }
 

@@ -4,17 +4,18 @@
 #include "reports/pictures/brief/boxes.h"
 
 enum {
-    PADDING = 30,  /* beside the texts of a box, and the boxes of a frame */
-    INSIDE = 16,   /* above and below texts */
-    GAP = 20,      /* between boxes */
-    APART = 50,    /* between the outermost frames */
-    BETWEEN = 25,  /* two texts in a line */
+    PADDING = 30, /* beside the texts of a box, and the boxes of a frame */
+    INSIDE = 16,  /* above and below texts */
+    GAP = 20,     /* between boxes */
+    APART = 50,   /* between the outermost frames */
+    BETWEEN = 25, /* two texts in a line */
     LINE = 88,
     BASELINE = 70,
     SIGN = 7 * CS_POINT,
     RADIUS = 25,
     HATCH_STEP = 4 * CS_POINT,
     LONGEST_WISH = 95 * CS_POINT,
+    FEW_BOXES = 3, /* in a frame that may be narrow */
     UNLIMITED = 1000 * 1000
 };
 
@@ -80,8 +81,8 @@ static struct flow add_head(const struct cs_brief *brief, const struct cs_story 
                             const struct cs_brief_item *item, const struct cs_brief_box *box)
 {
     int left = box->x + PADDING;
-    struct flow flow = {*brief, left, box->width - PADDING - CS_POINT, left, box->y + INSIDE, left,
-                        0};
+    struct flow flow = {*brief, left, box->width - PADDING - CS_POINT, left, box->y + INSIDE,
+                        left,   0};
     const struct cs_brief_mark *mark = item->mark;
     bool is_short = mark != NULL && mark->whole && item->is_in_dark && item->node == NULL;
     bool is_title = item->sort <= CS_BRIEF_NODE && !item->is_host;
@@ -129,7 +130,7 @@ struct layout {
     struct size *sizes;
     struct cs_brief_box *boxes;
     bool by_content; /* the outermost frames share the width by what is in them, not evenly */
-    bool is_spread;  /* of them, those with much in them but no node are wide */
+    bool is_spread;  /* of them, those with much in them are wide, even if that takes a row more */
 };
 
 /* Those of the items in it are known. */
@@ -143,7 +144,8 @@ static void measure(const struct layout *layout, size_t place)
     if (item->node != NULL) {
         size->least = most_of(size->least, cs_brief_roles_width(layout->story->arena, item->node));
     }
-    int wish = item->node != NULL ? LONGEST_WISH * 7 / 8 : least_of(head.right + PADDING, LONGEST_WISH);
+    int wish = item->node != NULL ? LONGEST_WISH * 7 / 8
+                                  : least_of(head.right + PADDING, LONGEST_WISH);
     size->wish = most_of(most_of(size->wish, size->least), wish);
     struct size *around = &layout->sizes[item->parent];
     around->least = most_of(around->least, size->least + 2 * PADDING);
@@ -157,14 +159,13 @@ static void measure(const struct layout *layout, size_t place)
 /* What an item needs to stand beside others. */
 static int need_of(const struct layout *layout, size_t place, int room)
 {
-    enum { FEW_BOXES = 3 };
     const struct cs_brief_item *item = &layout->items[place];
     const struct size *size = &layout->sizes[place];
     if (item->parent != 0) {
         return least_of(size->wish, room);
     }
-    bool is_full = layout->is_spread && !item->is_main && size->count > FEW_BOXES;
-    return least_of(is_full ? most_of(size->least, 3 * LONGEST_WISH / 2) : size->least, room);
+    int spread = item->is_main ? LONGEST_WISH : size->count > FEW_BOXES ? 3 * LONGEST_WISH / 2 : 0;
+    return least_of(most_of(size->least, layout->is_spread ? spread : 0), room);
 }
 
 /* Items with nodes get more of the room, and none less than it needs. */
@@ -230,9 +231,9 @@ static void set_height(const struct layout *layout, size_t place)
 {
     struct cs_brief_box *boxes = layout->boxes;
     int gap = place == 0 ? APART : GAP;
-    int y = place == 0
-                ? 0
-                : add_contents(&layout->unseen, layout->story, &layout->items[place], &boxes[place]);
+    int y = place == 0 ? 0
+                       : add_contents(&layout->unseen, layout->story, &layout->items[place],
+                                      &boxes[place]);
     size_t first = layout->sizes[place].first;
     size_t end = first + layout->sizes[place].count;
     while (first < end) {
@@ -266,12 +267,25 @@ static void lay_out(const struct layout *layout, size_t count)
     }
 }
 
-/* Even frames side by side look best. Another way is taken if it saves a tenth of the height. */
+/* Its height, and more for each frame that is too narrow for what is in it. */
+static int cost_of(const struct layout *layout)
+{
+    enum { NARROW = 70 * CS_POINT, PENALTY = 30 * CS_POINT };
+    int cost = layout->boxes[0].height;
+    for (size_t i = 1; i <= layout->sizes[0].count; i++) {
+        cost += layout->sizes[i].lines > FEW_BOXES + 1 && layout->boxes[i].width < NARROW ? PENALTY
+                                                                                          : 0;
+    }
+    return cost;
+}
+
+/* Even frames side by side look best. Another way is taken if it costs a tenth less. */
 struct cs_brief_box *cs_brief_frames_lay_out(const struct cs_story *story,
                                              const struct cs_brief_places *places, int x, int width)
 {
     enum { WAYS = 4 };
     struct cs_brief_box *best = NULL;
+    int lowest = 0;
     for (int way = 0; way < WAYS; way++) {
         struct cs_text trial = {0};
         const struct layout layout = {
@@ -285,7 +299,10 @@ struct cs_brief_box *cs_brief_frames_lay_out(const struct cs_story *story,
         layout.boxes[0] = (struct cs_brief_box){x, 0, width, 0};
         lay_out(&layout, places->count);
         cs_text_free(&trial);
-        best = best == NULL || layout.boxes[0].height < best[0].height * 9 / 10 ? layout.boxes : best;
+        if (best == NULL || cost_of(&layout) < lowest * 9 / 10) {
+            best = layout.boxes;
+            lowest = cost_of(&layout);
+        }
     }
     return best;
 }
@@ -299,7 +316,8 @@ static void draw_failed(const struct cs_brief *brief, const struct cs_story *sto
     cs_brief_rect(brief, "b-paper", box, RADIUS);
     if (!item->is_in_dark || item->sort == CS_BRIEF_FRAME) {
         struct cs_text trial = {0};
-        const struct flow head = add_head(&(struct cs_brief){&trial, brief->arena}, story, item, box);
+        const struct flow head = add_head(&(struct cs_brief){&trial, brief->arena}, story, item,
+                                          box);
         const struct cs_brief_box plate = {box->x, box->y,
                                            least_of(head.right + CS_POINT - box->x, box->width),
                                            head.bottom - box->y};

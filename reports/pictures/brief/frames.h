@@ -8,7 +8,8 @@
 /* A box for each item, the arena's. The first is that of all: from `x` on, `width` wide, and with
  * its top at 0. */
 struct cs_brief_box *cs_brief_frames_lay_out(const struct cs_story *story,
-                                             const struct cs_brief_places *places, int x, int width);
+                                             const struct cs_brief_places *places, int x,
+                                             int width);
 
 /* Draws each item in its box. */
 void cs_brief_frames_draw(const struct cs_brief *brief, const struct cs_story *story,

@@ -6,7 +6,7 @@
 #include "reports/story/lookup.h"
 
 enum {
-    EDGE = 7,                  /* half of the thickest line, which would be cut off else */
+    EDGE = 7,                   /* half of the thickest line, which would be cut off else */
     FIRST_CABLE = 8 * CS_POINT, /* from the left of a frame */
     CABLES_APART = 35,
     CABLE = 6 * CS_POINT, /* from the last line to the frames */
@@ -71,9 +71,10 @@ static void find_lines(struct links *links, const struct cs_brief_network *netwo
         }
     }
     if (shared != NULL) {
-        shared->label = CS_FILLED(
-            story->arena, story->language, all_routed ? CS_T_DIAGRAM_ROUTED : CS_T_DIAGRAM_NETWORKS,
-            {"names", cs_text_keep(story->arena, &names)}, {"count", cs_count_text(story, n_shared)});
+        shared->label = CS_FILLED(story->arena, story->language,
+                                  all_routed ? CS_T_DIAGRAM_ROUTED : CS_T_DIAGRAM_NETWORKS,
+                                  {"names", cs_text_keep(story->arena, &names)},
+                                  {"count", cs_count_text(story, n_shared)});
     }
 }
 
@@ -114,7 +115,8 @@ static bool reaches(const struct links *links, const struct line *line, size_t t
     const char *domain = links->places.list[top].id;
     for (size_t i = 0; i < story->n_told && !found && domain != NULL; i++) {
         const struct cs_told *told = &story->told[i]; /* also of a node without a box */
-        found = cs_brief_is(told, "interface") && cs_brief_is_linked(story, told->id, "on", network) &&
+        found = cs_brief_is(told, "interface") &&
+                cs_brief_is_linked(story, told->id, "on", network) &&
                 cs_is_in_domain(story, told->container, domain, links->marks->at);
     }
     return found;
@@ -158,7 +160,6 @@ static void draw_cut(const struct links *links, int x, int y)
 }
 
 /* ---- Drawing ---- */
-
 
 static int x_of_cable(const struct links *links, size_t top, size_t line)
 {

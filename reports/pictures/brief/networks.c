@@ -74,7 +74,7 @@ struct cs_brief_networks cs_brief_networks(const struct cs_brief_marks *marks,
         if (is_for_cameras_alone(story, told->id)) {
             continue; /* a note names it */
         }
-        if (nodes->count == 1 && !network.has_clients && !network.has_disks) {
+        if (nodes->count + nodes->more == 1 && !network.has_clients && !network.has_disks) {
             continue; /* there is nobody to reach over it */
         }
         bool failed = network.mark != NULL || has_broken_cable(marks, told->id);

@@ -7,7 +7,7 @@
 #include "reports/story/lookup.h"
 
 enum {
-    LEVELS = 4,                  /* site, room, rack, host */
+    LEVELS = 4,                    /* site, room, rack, host */
     MOST_NAMES = CS_BRIEF_MANY + 1 /* in one box */
 };
 
@@ -124,8 +124,9 @@ static const struct cs_brief_mark *mark_of_domain(const struct finder *finder, c
         }
         if (cut != NULL && cut->object != NULL &&
             (cs_same_text(cut->subject, id) || cs_same_text(cut->object, id))) {
-            others = join(finder, others, ", ",
-                          cs_story_name(cs_same_text(cut->subject, id) ? cut->object : cut->subject));
+            others = join(
+                finder, others, ", ",
+                cs_story_name(cs_same_text(cut->subject, id) ? cut->object : cut->subject));
         }
     }
     if (others == NULL || (own != NULL && own->whole)) {
@@ -217,9 +218,8 @@ static bool has_box(const struct finder *finder, const struct cs_told *node)
 }
 
 /* The marks of the parts of a storage system, after `own`, each with its name. */
-static const struct cs_brief_mark *mark_of_storage(const struct finder *finder,
-                                                   const struct cs_brief_mark *own,
-                                                   const char *system)
+static const struct cs_brief_mark *
+mark_of_storage(const struct finder *finder, const struct cs_brief_mark *own, const char *system)
 {
     const struct cs_story *story = finder->story;
     struct cs_few_names texts = {0};
@@ -333,7 +333,8 @@ static void add_witness(struct finder *finder, const struct cs_brief_machine *wi
                     ? cs_story_name(computer)
                     : CS_FILLED(story->arena, story->language, CS_T_DIAGRAM_SHARE_ON,
                                 {"name", cs_story_name(computer)});
-    (void)add(finder, domain_of(finder, id) == NULL && computer != NULL ? computer : id, item, NULL);
+    (void)add(finder, domain_of(finder, id) == NULL && computer != NULL ? computer : id, item,
+              NULL);
 }
 
 static bool has_only_a_share(const struct finder *finder, const struct cs_brief_machine *server)
@@ -368,8 +369,10 @@ static void add_server(struct finder *finder, const struct cs_brief_machine *ser
         item.mark = mark;
     }
     bool has_backups = server->purpose == NULL && !is_desk &&
-                       cs_next_link(finder->story, NULL, NULL, "backed-up-on", server->told->id) != NULL;
-    struct entry *entry = add(finder, server->told->id, item, has_backups ? language->texts[CS_T_DIAGRAM_BACKUP] : server->purpose);
+                       cs_next_link(finder->story, NULL, NULL, "backed-up-on", server->told->id) !=
+                           NULL;
+    struct entry *entry = add(finder, server->told->id, item,
+                              has_backups ? language->texts[CS_T_DIAGRAM_BACKUP] : server->purpose);
     entry->has_operators = entry->has_operators || server->has_operators;
 }
 
@@ -453,7 +456,8 @@ static struct cs_brief_places put_in_order(const struct finder *finder)
         }
     }
     for (size_t i = places.count; i-- > 1;) {
-        places.list[places.list[i].parent].is_main |= places.list[i].is_main;
+        places.list[places.list[i].parent].is_main |= places.list[i].is_main ||
+                                                      places.list[i].is_host;
     }
     return places;
 }
@@ -463,12 +467,13 @@ struct cs_brief_places cs_brief_places(const struct cs_brief_marks *marks,
 {
     enum { OTHERS = 3 }; /* the picture, the frame for the rest, disks without a system */
     const struct cs_story *story = marks->story;
-    struct finder finder = {.marks = marks,
-                            .story = story,
-                            .nodes = nodes,
-                            .is_narrow = marks->most == CS_BRIEF_FEW,
-                            .list = CS_NEW_ARRAY(story->arena, struct entry, story->n_told + OTHERS),
-                            .count = 1};
+    struct finder finder = {
+        .marks = marks,
+        .story = story,
+        .nodes = nodes,
+        .is_narrow = marks->most == CS_BRIEF_FEW,
+        .list = CS_NEW_ARRAY(story->arena, struct entry, story->n_told + OTHERS),
+        .count = 1};
     add_frames(&finder);
     for (size_t i = 0; i < nodes->count; i++) {
         struct cs_brief_item item = item_of(&finder, CS_BRIEF_NODE, nodes->list[i].told);

@@ -33,7 +33,7 @@ struct cs_brief_item {
     const struct cs_brief_mark *mark;
     const struct cs_brief_machine *node; /* of CS_BRIEF_NODE */
     bool is_host;
-    bool is_main;    /* nodes, or a frame around some */
+    bool is_main;    /* nodes, or a frame around nodes or hosts */
     bool is_in_dark; /* a frame around it has no power */
 };
 

@@ -61,6 +61,12 @@ static int count_faults(const struct facts *facts, const char *id, int64_t at)
     return count;
 }
 
+static bool is_standby_in(const struct facts *facts, const char *id, const char *state, int64_t at)
+{
+    return begins(id, "component/Failover Recording Server") &&
+           is(last_value(facts, "state", id, at), state);
+}
+
 /* Whether a label of the diagram is true of the entity. Labels that claim nothing definite are. */
 static bool is_true_of(const struct facts *facts, const char *label, const char *id, int64_t at)
 {
@@ -72,6 +78,9 @@ static bool is_true_of(const struct facts *facts, const char *label, const char 
     }
     if (is(label, "No power") || is(label, "No datastore")) {
         return is(power_of(facts, id, at), "Off");
+    }
+    if (is(label, "Waiting") || is(label, "In use")) {
+        return is_standby_in(facts, id, is(label, "Waiting") ? "Waiting" : "StandingIn", at);
     }
     if (is(label, "Disk failed")) {
         return has_failed(facts, id, at);
