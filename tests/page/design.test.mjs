@@ -148,6 +148,10 @@ test('the airport loses a room as the command line says', () => opening(async pa
     assert.equal(await headline(page).textContent(), summary.headline);
     await page.getByText(summary.pool.text).first().waitFor();
     await component(page, 'Array A').filter({ hasText: '✕' }).waitFor();
+    for (const name of ['N1', 'Array A']) { // once, and in its room
+        assert.equal(await page.locator('.diagram .name, .members').filter({ hasText: name }).count(), 1);
+        assert.equal(await room.locator('.name').filter({ hasText: name }).count(), 1);
+    }
 }));
 
 test('a virtual server is shown on the host that restarted it', () => opening(async page => {

@@ -5,8 +5,10 @@ import './diagram.css';
 import { Domains } from './domains';
 import { Node } from './node';
 import { Part } from './part';
-import { arrange, childrenOf, isForStorage, isInBox, ofType } from './parts';
-import { classOf, type Scene } from './scene';
+import { arrange, isForStorage, isHost, isInBox, ofType } from './parts';
+import { Rooms } from './rooms';
+import type { Scene } from './scene';
+import { Store, storesOf } from './store';
 import { Users } from './users';
 import { Wires, WiresUp } from './wires';
 
@@ -21,7 +23,12 @@ interface Props {
     readonly scene: Scene;
 }
 
-export function Diagram({ cluster, scene }: Props) {
+export function Diagram(props: Props) {
+    const hasRooms = !ofType(props.cluster, 'domain').every(isHost);
+    return hasRooms ? <Rooms {...props} /> : <Layers {...props} />;
+}
+
+function Layers({ cluster, scene }: Props) {
     const nodes = ofType(cluster, 'node');
     const { above, below } = arrange(cluster);
     const others = [...ofType(cluster, 'computer'), ...ofType(cluster, 'witness')].filter(
@@ -34,7 +41,6 @@ export function Diagram({ cluster, scene }: Props) {
     const hasSide =
         !isPhone && !isFramed && nodes.length > 0 && others.length > 0 && others.length <= BESIDE;
     const layout = [isFramed && 'framed', hasSide && 'beside', columns === 1 && 'narrow'];
-    const stores = storesOf(cluster);
     const bus = (network: Component, place: string) => (
         <Part
             key={network.id}
@@ -68,39 +74,13 @@ export function Diagram({ cluster, scene }: Props) {
                 </div>
             )}
             {below.map((network) => bus(network, isForStorage(network) ? 'storage' : 'inner'))}
-            {stores.map(({ storage, disks }) => (
-                <section
-                    key={storage?.id}
-                    class={`box store ${classOf(scene.statuses.get(storage?.id ?? ''))}`}
-                >
-                    <WiresUp rows={rowsTo(below)} from={75} />
-                    {storage && <Part component={storage} scene={scene} class="cover" />}
-                    {disks.map((disk) => (
-                        <Part key={disk.id} component={disk} scene={scene} class="box disk" />
-                    ))}
-                </section>
+            {storesOf(cluster).map((stored) => (
+                <Store key={stored.storage?.id} {...stored} scene={scene} rows={rowsTo(below)} />
             ))}
             <Domains cluster={cluster} scene={scene} />
             {cameras.map((network) => bus(network, 'cameras'))}
         </div>
     );
-}
-
-interface Store {
-    readonly storage?: Component;
-    readonly disks: readonly Component[];
-}
-
-/** Each storage with its arrays and disks, then the disks that belong to none. */
-function storesOf(cluster: Cluster): readonly Store[] {
-    const loose = ofType(cluster, 'disk').filter(({ parent }) => parent === null);
-    return [
-        ...ofType(cluster, 'storage').map((storage) => ({
-            storage,
-            disks: childrenOf(cluster, storage),
-        })),
-        ...(loose.length ? [{ disks: loose }] : []),
-    ];
 }
 
 function rowsTo(below: readonly Component[]): readonly number[] {

@@ -8,14 +8,16 @@ interface Props {
     readonly cluster: Cluster;
     readonly scene: Scene;
     readonly node: Component;
+    /** In a room, the room has them. */
+    readonly hasWires?: boolean;
 }
 
 /** A node with the roles that it runs or can run. */
-export function Node({ cluster, scene, node }: Props) {
+export function Node({ cluster, scene, node, hasWires = true }: Props) {
     const roles = ofType(cluster, 'group').filter(({ nodes }) => nodes.includes(node.name));
     return (
         <section class={`box node ${classOf(scene.statuses.get(node.id))}`} aria-label={node.name}>
-            <Wires cluster={cluster} node={node.name} />
+            {hasWires && <Wires cluster={cluster} node={node.name} />}
             <Part component={node} scene={scene} class="cover" />
             {roles.map((role) => {
                 const owner = scene.statuses.get(role.id)?.on ?? role.on;

@@ -36,6 +36,11 @@ export function iconOf({ type, name, detail }: Component): IconName {
     return /record|failover/i.test(words) ? 'camera' : /mobile/i.test(words) ? 'phone' : 'screen';
 }
 
+/** "Room A" is a room. */
+function isNamedAfterPurpose(label: string, { type, detail }: Component): boolean {
+    return detail === label || (type === 'domain' && label.startsWith(`${detail ?? ''} `));
+}
+
 interface Props {
     readonly component: Component;
     readonly scene: Scene;
@@ -48,7 +53,7 @@ export function Part({ component, scene, class: name, icon = true }: Props) {
     const status = scene.statuses.get(component.id);
     const hasMenu = scene.hasMenus ?? true;
     const label = labelOf(component);
-    const isObvious = component.type === 'network' || component.detail === label;
+    const isObvious = component.type === 'network' || isNamedAfterPurpose(label, component);
     const purpose = isObvious ? null : component.detail;
     // Healthy things are quiet; of a node, it is good to know that it took over.
     const isQuiet = status?.tone === 'good' && component.type !== 'node';

@@ -1,4 +1,5 @@
 /** Which components the diagram shows, and where. Everything else belongs to one of these. */
+import { HOST } from '../design/domains';
 import type { Cluster, Component } from '../program/cluster';
 
 const SHOWN = [
@@ -21,10 +22,24 @@ export function isShown(component: Component): boolean {
     return SHOWN.includes(component.type);
 }
 
-/** It is a small button among the fault domains, below the cluster. */
-export function isInBox({ type, domain, isInPool = false }: Component): boolean {
-    const isOther = type === 'computer' || type === 'witness';
-    return type === 'switch' || isInPool || (isOther && domain !== undefined);
+/** In a fault domain, it is a small button. */
+export function isTile({ type, domain }: Component): boolean {
+    const isOfMirror = type === 'array' || type === 'mirror-witness';
+    return isOfMirror ? domain !== undefined : ['computer', 'witness', 'switch'].includes(type);
+}
+
+/** Without rooms: it is among the hosts, below the cluster. */
+export function isInBox(one: Component): boolean {
+    return one.type === 'switch' || one.isInPool === true || (isTile(one) && !!one.domain);
+}
+
+export function isHost({ detail }: Component): boolean {
+    return detail === HOST;
+}
+
+/** A recording server, or one that stands in for it. */
+export function isRecorder({ type, detail }: Component): boolean {
+    return type === 'computer' && /record|failover/i.test(detail ?? '');
 }
 
 /** The program calls the witness of a mirror after its storage. */

@@ -13,7 +13,7 @@ interface WireProps {
     readonly left: string;
 }
 
-function Wire({ to, rows, left }: WireProps) {
+export function Wire({ to, rows, left }: WireProps) {
     return <i class={`wire ${to}`} style={{ '--rows': rows, left }} />;
 }
 

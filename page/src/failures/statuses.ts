@@ -1,3 +1,4 @@
+import { FAILOVER_RECORDER } from '../design/domains';
 import { isShown, ofType } from '../diagram/parts';
 import type { Status } from '../diagram/scene';
 import type { Cluster, Component } from '../program/cluster';
@@ -41,6 +42,16 @@ function withInnerDomains(cluster: Cluster, statuses: Statuses): Statuses {
     return new Map([...statuses, ...lost]);
 }
 
+/** A standby that runs is of no use without the Management Server, which gives it its cameras. */
+function standbyText(cluster: Cluster, statuses: Statuses): string {
+    const isMissing = ({ id, name }: Component) =>
+        name === 'Management Server' &&
+        !['good', 'moved'].includes(statuses.get(id)?.tone ?? 'good');
+    return cluster.components.some(isMissing)
+        ? 'Cannot take over: no Management Server'
+        : 'Cannot take over now';
+}
+
 /** What the diagram doesn't show, such as a database, is reported by what it belongs to. */
 function withHidden(cluster: Cluster, statuses: Statuses): Statuses {
     const all = new Map(statuses);
@@ -54,7 +65,10 @@ function withHidden(cluster: Cluster, statuses: Statuses): Statuses {
         const isMissing = status && status.tone !== 'good';
         if (owner && isMissing && (statuses.get(owner.id)?.tone ?? 'good') === 'good') {
             const subject = owner.type === 'computer' ? '' : `${component.name}: `;
-            all.set(owner.id, { ...status, text: subject + status.text, partial: true });
+            const isStandby =
+                component.name.startsWith(FAILOVER_RECORDER) && status.tone === 'unavailable';
+            const text = isStandby ? standbyText(cluster, statuses) : subject + status.text;
+            all.set(owner.id, { ...status, text, partial: true });
         }
     }
     return all;
