@@ -211,7 +211,7 @@ static int carry_out(const struct cs_args *args, int status)
     return status;
 }
 
-static int run_command(const struct cs_command *command, int argc, char **argv)
+int cs_run_command(const struct cs_command *command, int argc, char **argv)
 {
     struct cs_args args = {.command = command, .arena = cs_arena_new(CS_ARENA_LIMIT)};
     cs_messages_begin();
@@ -299,5 +299,5 @@ int cs_cli_main(int argc, char **argv)
     if (command == NULL) {
         return unknown_command(word);
     }
-    return is_help ? put_help(command) : run_command(command, argc - 2, argv + 2);
+    return is_help ? put_help(command) : cs_run_command(command, argc - 2, argv + 2);
 }

@@ -70,6 +70,9 @@ struct cs_args {
 /* The whole program but for main itself. */
 int cs_cli_main(int argc, char **argv);
 
+/* Runs one command; `argv` is what follows its name. Returns its exit status. */
+int cs_run_command(const struct cs_command *command, int argc, char **argv);
+
 /* Leaves the rest of the running command to another one, as if `argv` had been typed after its
  * name. The files that may be written stay those of `args`. Returns its exit status. */
 int cs_run_instead(const struct cs_args *args, const char *name, int argc, char **argv);

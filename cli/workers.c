@@ -72,5 +72,6 @@ bool cs_workers_were_interrupted(void)
 
 struct cs_workers cs_pool_workers(unsigned threads)
 {
-    return (struct cs_workers){.threads = threads, .window = window, .run = run};
+    return (struct cs_workers){
+        .threads = threads, .window = window, .run = run, .begin_stage = cs_pool_begin_stage};
 }

@@ -25,6 +25,8 @@ struct cs_workers {
     size_t (*window)(const struct cs_workers *workers, size_t count);
     /* False when the user interrupted it. */
     bool (*run)(const struct cs_workers *workers, const struct cs_jobs *jobs);
+    /* Tells which stage of a study of many batches begins, from 1. May be NULL. */
+    void (*begin_stage)(unsigned stage);
 };
 
 /* One job after the other on the calling thread, without progress. A job may use it for a batch of

@@ -1,6 +1,7 @@
 /* cli/report/write.c: makes reports and writes them. */
 #include <string.h>
 
+#include "cli/deferred.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
 #include "cli/report.h"
@@ -88,6 +89,9 @@ static int collect_all(const struct cs_report_wish *wish, const struct content *
     struct cs_text *reasons = CS_NEW_ARRAY(content->arena, struct cs_text, wish->n_files);
     for (size_t i = 0; i < wish->n_files; i++) {
         struct cs_text bytes = {0};
+        if (cs_report_defer(wish->files[i], wish, content->own, content->sent)) {
+            continue;
+        }
         if (make_one(wish, content, i, &bytes, &reasons[i])) {
             cs_output_add(NULL, wish->files[i], &bytes);
             say_lacking(wish->files[i], &reasons[i]);

@@ -50,4 +50,7 @@ size_t cs_pool_window(const struct cs_pool *pool, size_t jobs);
  * `done`. */
 enum cs_pool_end cs_pool_run(const struct cs_pool *pool, size_t jobs);
 
+/* Tells the page which stage of a long command begins. A terminal shows only its batches. */
+void cs_pool_begin_stage(unsigned stage);
+
 #endif

@@ -495,10 +495,22 @@ static struct cs_assessment *describe(struct cs_arena *arena, const struct asses
     return assessment;
 }
 
+/* The page has a name for each. */
+enum stage { STAGE_AS_IT_IS = 1, STAGE_SEARCH, STAGE_WEAK_POINTS, STAGE_DOUBTS };
+
+static void begin_stage(const struct assessing *it, enum stage stage)
+{
+    const struct cs_workers *workers = &it->evaluator->request->workers;
+    if (workers->begin_stage != NULL) {
+        workers->begin_stage(stage);
+    }
+}
+
 /* False when the user interrupted it. */
 static bool examine(const struct assessing *it, struct cs_assessment *assessment)
 {
     const struct cs_confirmation *const designs[2] = {it->before, it->after};
+    begin_stage(it, STAGE_WEAK_POINTS);
     assessment->verdict = verdict_of(it);
     if ((it->next != NULL &&
          !cs_offer_make(it->evaluator, it->after, it->next, &assessment->next)) ||
@@ -512,9 +524,12 @@ static bool examine(const struct assessing *it, struct cs_assessment *assessment
         return false;
     }
     assessment->after = assessment->before;
-    return (it->after == it->before ||
-            cs_confirmation_examine(it->evaluator, it->after, &assessment->after)) &&
-           cs_operators_try(it->evaluator, it->space, assessment) &&
+    if (it->after != it->before &&
+        !cs_confirmation_examine(it->evaluator, it->after, &assessment->after)) {
+        return false;
+    }
+    begin_stage(it, STAGE_DOUBTS);
+    return cs_operators_try(it->evaluator, it->space, assessment) &&
            cs_doubts_find(it->evaluator, it->space, designs, assessment);
 }
 
@@ -522,12 +537,14 @@ const struct cs_assessment *cs_assess(struct cs_arena *arena,
                                       const struct cs_assess_request *request)
 {
     struct assessing it = {.evaluator = cs_evaluator_new(arena, request)};
+    begin_stage(&it, STAGE_AS_IT_IS);
     it.before = confirm(&it, 0);
     if (it.before == NULL) {
         return NULL;
     }
     cs_evaluator_fit_years(it.evaluator, it.before->combination->downtimes,
                            it.before->sizing->years, (double)it.before->sizing->events);
+    begin_stage(&it, STAGE_SEARCH);
     open_space(&it);
     it.after = find_winner(&it, INT64_MAX);
     struct cs_assessment *assessment = describe(arena, &it);

@@ -79,20 +79,21 @@ test('an assessment is that of the command line', context => opening(async page 
         }
     });
 
-    await context.test('it saves its files, and runs again only for a new cover', async () => {
+    await context.test('it saves its files, and does not run again for a cover', async () => {
         const runs = () => countOf(page, ASSESSMENT);
         const before = await runs();
         assert.equal(await saved(page, 'Save improved design'), improved);
         await button(page, 'Documents').press('Enter');
         await fitsAndIsAccessible(page);
-        assert.match(await saved(page, 'Save assessment'), /EUR.18,000/);
+        assert.match(await saved(page, 'Save as HTML'), /EUR.18,000/);
         assert.equal(await runs(), before);
         await page.getByLabel('Report number').fill('HA-17');
-        await page.getByLabel('Your conclusion').fill('Buy <b>both</b>.\n\nTest in May.');
-        const document = await saved(page, 'Save assessment');
+        await page.getByRole('textbox', { name: 'Conclusion' }).fill('Buy <b>both</b>.\n\nTest in May.');
+        const document = await saved(page, 'Save as HTML');
         assert.ok(['HA-17', 'Buy &lt;b&gt;both', 'Test in May.'].every(text => document.includes(text)));
-        assert.match(await saved(page, 'Save test plan'), /HA-17/);
-        assert.equal(await runs(), before + 1);
+        await page.getByRole('radio', { name: 'Test plan' }).check();
+        assert.match(await saved(page, 'Save as HTML'), /HA-17/);
+        assert.equal(await runs(), before);
         await page.keyboard.press('Escape');
     });
 
@@ -113,6 +114,7 @@ test('an assessment is that of the command line', context => opening(async page 
 test('an assessment is cancelled, and started again', () => opening(async page => {
     await release(page);
     await page.locator('progress[value]').waitFor();
+    await page.getByRole('status').filter({ hasText: 'Step 1 of 4' }).waitFor();
     await click(page, 'Cancel');
     await progress(page).waitFor({ state: 'detached' });
     await tab(page, 'Failures');

@@ -69,7 +69,7 @@ test('a design has one figure on all tabs and in its report', () => opening(asyn
     await page.getByText('Change the design to compare.', { exact: true }).waitFor();
     assert.equal(await headline(page).textContent(), figure);
     await button(page, 'Report').click();
-    const report = await saved(page, 'Save report on availability');
+    const report = await saved(page, 'Save as HTML');
     const [downtime] = /\d+ h \d+ min/.exec(figure);
     assert.ok(report.replaceAll(/&nbsp;|&#160;|\s/g, ' ').includes(downtime), downtime);
 }, EARLY));

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { look } from '../browser/browser.mjs';
-import { hold, release } from './commands.mjs';
+import { hold, idle, release } from './commands.mjs';
 import { CONFIGURATION, logOf, ROLE } from './export.mjs';
-import { button, click, component, drop, headline, newFolder, opening, pick, saved, stateOf, tab } from './page.mjs';
+import { button, click, component, drop, headline, newFolder, opening, pick, reload, saved, stateOf, tab } from './page.mjs';
 
 const IMPORT = { fragment: '#import' };
 const cwd = await newFolder();
@@ -95,7 +95,7 @@ test('an incident has the texts, the report and the trace of the command line, i
         await button(page, 'Report and trace').click();
         await page.getByLabel('Customer').fill('Harbour');
         await page.getByLabel('Date').fill('today');
-        assert.equal(await saved(page, 'Save report'), await readFile(join(cwd, 'one.html'), 'utf8'));
+        assert.equal(await saved(page, 'Save as HTML'), await readFile(join(cwd, 'one.html'), 'utf8'));
         assert.equal(await saved(page, 'Save trace'), await readFile(join(cwd, 'one.jsonl'), 'utf8'));
         await page.keyboard.press('Escape');
         await button(page, 'All incidents').click();
@@ -104,6 +104,28 @@ test('an incident has the texts, the report and the trace of the command line, i
         const shifted = await told('--zone', '-07:00', '--log-zone', '+05:30');
         await region(page, 'Incidents').getByText(shifted.incidents[0].time).waitFor();
     }, IMPORT));
+
+test('the incidents survive a reload and a useless file, until they are closed', () => opening(async page => {
+    await pick(page, 'Choose a folder', folder);
+    await page.getByText('This browser keeps a copy').waitFor();
+    const incidents = await region(page, 'Incidents').textContent();
+    await reload(page);
+    assert.equal(await region(page, 'Incidents').textContent(), incidents);
+    await drop(page, { 'offer.pdf': '%PDF-1.7\n' });
+    await page.getByRole('alert').filter({ hasText: 'The file was not opened' }).getByRole('button').click();
+    assert.equal(await region(page, 'Incidents').textContent(), incidents);
+    await click(page, 'Close these files');
+    const kept = () => page.evaluate(() => new Promise(done => {
+        indexedDB.open('clustersim-1').onsuccess = ({ target: { result } }) => {
+            result.transaction('files').objectStore('files').count().onsuccess = ({ target }) => done(target.result);
+        };
+    }));
+    while (await kept()) {
+        await idle(page);
+    }
+    await reload(page);
+    await headed(page, 'Import a real cluster');
+}, IMPORT));
 
 test('reading is cancelled and started again, files are added, and a changed one is named', () =>
     opening(async page => {

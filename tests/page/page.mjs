@@ -99,10 +99,12 @@ export async function choose(page, template) {
 }
 
 // The file that a button of the page saves.
-export async function saved(page, name) {
+export async function downloaded(page, name) {
     const [download] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
-    return readFile(await download.path(), 'utf8');
+    return { name: download.suggestedFilename(), path: await download.path() };
 }
+
+export const saved = async (page, name) => readFile((await downloaded(page, name)).path, 'utf8');
 
 export async function scenarioOf(page) {
     await idle(page);

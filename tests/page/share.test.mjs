@@ -67,13 +67,14 @@ test('reports are those of the command line for the saved scenario', () => openi
     await services(page).waitFor();
     const scenario = await saved(page, 'Save');
     await button(page, 'Report').click();
-    const report = await saved(page, 'Save report on the failures');
+    const report = await saved(page, 'Save as HTML');
     const { cwd } = await run('run', scenario, '--report', 'report.html');
     assert.ok(undated(report) === undated(await readFile(join(cwd, 'report.html'), 'utf8')));
 
     await page.getByLabel('Customer').fill('Harbour Authority');
-    await page.getByLabel('Logo').setInputFiles('docs/page.png');
-    const covered = await saved(page, 'Save report on the failures');
+    await page.getByLabel('Logo').locator('input').setInputFiles('docs/page.png');
+    await page.getByText('Logo: page.png').waitFor();
+    const covered = await saved(page, 'Save as HTML');
     assert.ok(covered.includes('Harbour Authority'));
     assert.ok(covered.includes((await readFile('docs/page.png', 'base64')).slice(0, 60)));
 }));

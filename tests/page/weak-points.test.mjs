@@ -104,7 +104,7 @@ test('single failures come first, then the pairs', context => opening(async page
         await tab(page, 'Failures');
         await hold(page, REPEATED);
         await button(page, 'Report').click();
-        await button(page, 'Save report on weak points').waitFor();
+        await page.getByRole('radio', { name: 'Weak points' }).waitFor();
         await page.keyboard.press('Escape');
         await tab(page, 'Weak points');
         await ended(page);
@@ -116,7 +116,7 @@ test('single failures come first, then the pairs', context => opening(async page
     await context.test('the report is that of the command line', async () => {
         const { cwd } = await run('weak-points', DESIGN, '--report', 'report.html');
         await button(page, 'Report').click();
-        const report = await saved(page, 'Save report on weak points');
+        const report = await saved(page, 'Save as HTML');
         await page.keyboard.press('Escape');
         assert.deepEqual(tablesOf(report), tablesOf(readFileSync(join(cwd, 'report.html'), 'utf8')));
     });

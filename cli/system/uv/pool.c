@@ -225,3 +225,8 @@ enum cs_pool_end cs_pool_run(const struct cs_pool *pool, size_t jobs)
     }
     return state.interrupted ? CS_POOL_INTERRUPTED : CS_POOL_STOPPED;
 }
+
+void cs_pool_begin_stage(unsigned stage)
+{
+    (void)stage;
+}

@@ -14,7 +14,18 @@ EM_JS(void, report_progress, (double taken, double jobs), {
         Module.onProgress(taken, jobs);
     }
 })
+
+EM_JS(void, report_stage, (unsigned stage), {
+    if (Module.onStage) {
+        Module.onStage(stage);
+    }
+})
 // clang-format on
+
+void cs_pool_begin_stage(unsigned stage)
+{
+    report_stage(stage);
+}
 
 unsigned cs_pool_threads(const struct cs_pool *pool, size_t jobs)
 {

@@ -1,11 +1,11 @@
 /**
- * One run of `assess`. It takes long, so it writes all its files at once, and belongs to no
+ * One run of `assess`. It takes long, so it leaves snapshots for its documents, and belongs to no
  * component: it goes on while another tab is shown.
  */
 import { Cancelled } from '../program/lane';
-import type { Files, Progress } from '../program/messages';
+import type { Files, Output, Progress, Snapshot } from '../program/messages';
+import { DEFERRED } from '../program/messages';
 import type { Program } from '../program/program';
-import { commandOf, type Cover } from '../share/cover';
 import {
     type Design,
     DESIGN_FILE,
@@ -16,8 +16,8 @@ import {
 } from '../state/scenario';
 import type { Result } from './result';
 
-export const DOCUMENT_FILE = 'assessment.html';
-export const PLAN_FILE = 'test-plan.html';
+export const DOCUMENT_FILE = `assessment${DEFERRED}`;
+export const PLAN_FILE = `test-plan${DEFERRED}`;
 export const IMPROVED_FILE = 'improved.json';
 const OUTPUTS = ['--report', DOCUMENT_FILE, '--test-plan', PLAN_FILE, '--save', IMPROVED_FILE];
 const LANE = 'assessment';
@@ -30,22 +30,12 @@ export interface Question {
     readonly forbidden: readonly string[];
 }
 
-/** What changes only the documents. */
-export interface Additions {
-    readonly cover: Cover;
-    readonly scenario?: Scenario | undefined;
-}
-
-/** The last one that the program took. The next result comes with it, and is saved at once. */
-let acceptedCover: Cover = { texts: {} };
-
 export class Job {
     isRunning = false;
     /** By the user: it doesn't start again by itself. */
     isCancelled = false;
-    /** Of the present round of simulations. How many follow depends on their results. */
+    /** The stage, and the present round of simulations in it. */
     progress: Progress | undefined;
-    round = 1;
     result: Result | undefined;
     files: Files = {};
     /** What the program says instead of a result. */
@@ -54,11 +44,13 @@ export class Job {
 
     /** Stands for the present start; an earlier one must not go on. */
     #attempt: object | undefined;
+    #snapshots: Output['snapshots'];
 
     constructor(
         private readonly program: Program,
         readonly question: Question,
-        readonly additions: Additions,
+        /** The documents have its summary. */
+        readonly scenario: Scenario | undefined,
     ) {}
 
     start(): void {
@@ -73,7 +65,6 @@ export class Job {
         this.isRunning = true;
         this.isCancelled = false;
         this.error = this.progress = undefined;
-        this.round = 1;
         this.#changed();
         const end = (reason?: unknown) => {
             if (this.#attempt === attempt) {
@@ -82,7 +73,7 @@ export class Job {
                 this.stop();
             }
         };
-        this.#run(attempt).then(end, end);
+        this.#run().then(end, end);
     }
 
     cancel(): void {
@@ -99,38 +90,50 @@ export class Job {
         }
     }
 
-    async #run(attempt: object): Promise<void> {
-        const { design, forbidden } = this.question;
-        const { cover, scenario } = this.additions;
-        const front = await commandOf(cover);
-        if (this.#attempt !== attempt) {
-            return;
-        }
+    /** Of a document, once the job has ended. It waits through "Cancel" and "Start again". */
+    snapshot(file: string): Promise<Snapshot> {
+        this.start();
+        return new Promise((resolve, reject) => {
+            const look = () => {
+                const snapshot = this.#snapshots?.[file];
+                if (snapshot) {
+                    resolve(snapshot);
+                } else if (this.error !== undefined) {
+                    reject(new Error(this.error));
+                } else {
+                    return;
+                }
+                this.listeners.delete(look);
+            };
+            this.listeners.add(look);
+            look();
+        });
+    }
+
+    async #run(): Promise<void> {
+        const { question, scenario } = this;
+        const { design, forbidden } = question;
         const args = [
-            ...['assess', DESIGN_FILE, '--json', ...OUTPUTS, ...front.args],
+            ...['assess', DESIGN_FILE, '--json', ...OUTPUTS],
             ...forbidden.flatMap((id) => ['--forbid', id]),
             ...(scenario ? ['--scenario', SCENARIO_FILE] : []),
         ];
         const input = {
-            ...front.files,
             ...(scenario && { [SCENARIO_FILE]: fileOf(scenario) }),
             [DESIGN_FILE]: fileOf(design),
         };
         const onProgress = (progress: Progress) => {
-            const last = this.progress;
-            if (last && (progress.jobs !== last.jobs || progress.taken <= last.taken)) {
-                this.round++;
-            }
             this.progress = progress;
             this.#changed();
         };
-        const { out, err, files } = await this.program.run(args, input, { kind: LANE, onProgress });
-        if (!out.startsWith('{') || files[DOCUMENT_FILE] === undefined) {
+        const output = await this.program.run(args, input, { kind: LANE, onProgress });
+        const { out, err, files, snapshots } = output;
+        if (!out.startsWith('{') || !snapshots?.[DOCUMENT_FILE]) {
             throw new Error(err);
         }
         this.result = JSON.parse(out) as Result;
         this.files = files;
-        acceptedCover = cover;
+        this.#snapshots = snapshots;
     }
 
     #changed(): void {
@@ -143,22 +146,12 @@ export class Job {
 /** The last used last. */
 let jobs: readonly Job[] = [];
 
-function keyOf({ cover: { texts, logo }, scenario }: Additions): string {
-    const given = Object.entries(texts).filter(([, text]) => text.trim());
-    return JSON.stringify([given.sort(), logo?.name, logo?.size, logo?.lastModified, scenario]);
-}
-
-/** The job that answers a question, as far as it has come. Without `additions`, any will do. */
-export function jobOf(program: Program, question: Question, additions?: Additions): Job {
-    const fitting = jobs.filter(
-        (one) =>
-            JSON.stringify(one.question) === JSON.stringify(question) &&
-            (!additions || keyOf(one.additions) === keyOf(additions)),
-    );
+/** The job that answers a question, as far as it has come. */
+export function jobOf(program: Program, question: Question, scenario?: Scenario): Job {
+    const key = JSON.stringify([question, scenario]);
     const job =
-        fitting.find(({ result }) => result) ??
-        fitting[0] ??
-        new Job(program, question, additions ?? { cover: acceptedCover });
+        jobs.find((one) => JSON.stringify([one.question, one.scenario]) === key) ??
+        new Job(program, question, scenario);
     const others = jobs.filter((one) => one !== job);
     const useful = others.filter(({ result, isRunning }) => isRunning || result);
     jobs = [...useful.slice(1 - KEPT), job];

@@ -1,14 +1,15 @@
 /**
  * Opens files that are chosen with the button, or dropped anywhere on the page. Those that are no
- * design or scenario go to `import`.
+ * design, scenario or cover go to `import`.
  */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { chosenFiles, droppedFiles } from '../import/chosen';
-import { importOf } from '../import/job';
+import { importOf, type Job } from '../import/job';
 import { FilePicker } from '../parts/file-picker';
 import { Icon } from '../parts/icon';
 import { Cancelled } from '../program/lane';
 import type { DiskFile } from '../program/messages';
+import { cover, coverIn } from '../share/cover';
 import type { View } from '../view';
 import './open-file.css';
 import { designsAmong, open } from './open';
@@ -45,28 +46,54 @@ function useDrop(take: (files: Promise<readonly DiskFile[]>) => void): boolean {
     return isOver;
 }
 
+const OPENED = 'The page opens designs, scenarios and covers, and the logs of a real cluster.';
+
+/** Opens the first cover among the files, with its logo and template. Returns the other files. */
+async function withoutCover(files: readonly DiskFile[]): Promise<readonly DiskFile[]> {
+    for (const file of files) {
+        const texts = await coverIn(file.data);
+        if (texts) {
+            const others = files.filter((one) => one !== file);
+            return cover.open(texts, others);
+        }
+    }
+    return files;
+}
+
+/** Undefined if the files are shown on their tab. Else why not, and all is as it was. */
+async function refusalOf(job: Job, files: readonly DiskFile[]): Promise<string | undefined> {
+    const before = location.hash;
+    location.hash = '#import';
+    if (await job.open(files)) {
+        return undefined;
+    }
+    const refusal = job.error;
+    void job.restore();
+    location.hash = location.hash === '#import' ? before : location.hash;
+    return refusal;
+}
+
 export function OpenFile({ program, scenario, change }: View) {
     const button = useRef<HTMLButtonElement>(null);
     const [error, setError] = useState<string>();
     const [accepted, setAccepted] = useState<Accepted>();
-    const take = async (files: readonly DiskFile[]) => {
+    const take = async (chosen: readonly DiskFile[]) => {
+        setError(chosen.length ? undefined : 'The folder has no files.');
+        const files = await withoutCover(chosen);
+        const coverNote = files === chosen ? undefined : 'The cover of the documents was opened.';
         const { designs, hasOthers } = await designsAmong(files);
-        const hasDesigns = Object.keys(designs).length > 0;
-        setError(files.length ? undefined : 'The folder has no files.');
-        if (hasOthers) {
-            location.hash = '#import';
-        }
         // A design beside logs is left alone; beside files of no use, it is what the user wants.
-        const isImported = hasOthers && (await importOf(program).open(files));
-        if (isImported || !hasDesigns) {
+        const refusal = hasOthers ? await refusalOf(importOf(program), files) : '';
+        if (refusal === undefined || !Object.keys(designs).length) {
+            setAccepted({ scenario, note: coverNote });
+            if (refusal) {
+                setError(`${refusal.trim()}\n\n${OPENED}`);
+            }
             return;
-        }
-        if (hasOthers) {
-            importOf(program).close();
         }
         const answer = await open(program, scenario, designs);
         if ('scenario' in answer) {
-            setAccepted(answer);
+            setAccepted({ ...answer, note: answer.note ?? coverNote });
             change(answer.scenario);
             location.hash = answer.scenario.actions === scenario.actions ? '#design' : '#failures';
         } else {
@@ -94,7 +121,7 @@ export function OpenFile({ program, scenario, change }: View) {
                         type="button"
                         class="button quiet"
                         aria-label="Open file"
-                        title="Open a design, a scenario or logs. Nothing leaves this PC."
+                        title="Open a design, a scenario, a cover or logs. Nothing leaves this PC."
                         onClick={choose}
                     >
                         <Icon name="open" />

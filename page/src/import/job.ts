@@ -1,16 +1,21 @@
 /**
- * Runs `import` on the files that the user chose. It goes on while another tab is shown. Files and
- * results are only here, in memory: they are no part of the scenario, which is saved and shared.
+ * Runs `import` on the files that the user chose. It goes on while another tab is shown. The files
+ * are kept for a reload, but are no part of the scenario, which is saved and shared.
  */
 import { Cancelled } from '../program/lane';
 import type { Command, DiskFile, Output, Progress } from '../program/messages';
 import { FOLDER } from '../program/messages';
 import type { Options, Program } from '../program/program';
+import { copyOf, keep, kept } from '../state/kept-files';
 import { operandsOf } from './chosen';
+import { inPageWords } from './messages';
 import type { Result } from './result';
 
 const KIND = 'import';
 const PICTURE_FILE = 'timeline.svg';
+/** Larger files are not copied into the browser's storage. */
+const MOST_KEPT_MB = 100;
+const SETTINGS_KEY = `${KIND} settings`;
 
 /** The options of the command, by their names. An empty one isn't given. */
 export type Settings = Readonly<
@@ -29,6 +34,10 @@ export interface Shown {
 export class Job {
     readonly listeners = new Set<() => void>();
     files: readonly DiskFile[] = [];
+    /** Counts how often the files were replaced. */
+    opened = 0;
+    /** Whether a reload keeps the files; undefined until that is known. */
+    keeping: string | undefined;
     settings = USUAL;
     /** It stays while the files are read with other settings. */
     shown: Shown | undefined;
@@ -37,21 +46,68 @@ export class Job {
     error: string | undefined;
     /** Each command reads all files again, which takes seconds for large logs. */
     readonly #known = new Map<string, Shown>();
+    /** What was last read with success. */
+    #last: { files: readonly DiskFile[]; settings: Settings; isKept: Promise<boolean> } | undefined;
 
     constructor(readonly program: Program) {}
 
     /** Replaces the files. False: nothing in them can be used. */
     async open(files: readonly DiskFile[], settings = USUAL): Promise<boolean> {
-        this.close();
-        this.files = files;
+        this.#take(files);
         return this.#read({ ...settings, incident: '' });
     }
 
+    /** Shows the files that were last read, also before a reload; none after `close`. */
+    async restore(): Promise<void> {
+        this.#take([]);
+        const { opened } = this;
+        const last = this.#last ?? {
+            files: (await kept(KIND)) as readonly DiskFile[] | undefined,
+            settings: (await kept(SETTINGS_KEY)) as Settings | undefined,
+        };
+        if (opened === this.opened && last.files?.length) {
+            this.#take(last.files);
+            this.#last ??= { files: last.files, settings: USUAL, isKept: Promise.resolve(true) };
+            await this.#read({ ...USUAL, ...last.settings });
+        }
+    }
+
+    /** The browser forgets the files, too. */
     close(): void {
+        this.#take([]);
+        this.#last = undefined;
+        void keep(KIND);
+        void keep(SETTINGS_KEY);
+    }
+
+    #take(files: readonly DiskFile[]): void {
         this.cancel();
         this.#known.clear();
-        [this.files, this.settings, this.shown, this.error] = [[], USUAL, undefined, undefined];
+        this.opened++;
+        [this.files, this.settings] = [files, USUAL];
+        this.shown = this.error = this.keeping = undefined;
         this.#changed();
+    }
+
+    async #keep(settings: Settings): Promise<void> {
+        const { files, opened } = this;
+        const isSmall = files.reduce((sum, { data }) => sum + data.size, 0) <= MOST_KEPT_MB * 1e6;
+        const copies = () =>
+            Promise.all(files.map(async ({ name, data }) => ({ name, data: await copyOf(data) })));
+        const isKept =
+            this.#last?.files === files
+                ? this.#last.isKept
+                : keep(KIND, isSmall ? copies : undefined);
+        this.#last = { files, settings, isKept };
+        await keep(SETTINGS_KEY, () => Promise.resolve(settings));
+        const refusal = isSmall ? 'the browser refuses them' : `they exceed ${MOST_KEPT_MB} MB`;
+        const keeping = (await isKept)
+            ? 'This browser keeps a copy of the files until you close them.'
+            : `The files are gone after a reload: ${refusal}.`;
+        if (opened === this.opened) {
+            this.keeping = keeping;
+            this.#changed();
+        }
     }
 
     /** Shows the same files with other settings. */
@@ -88,6 +144,7 @@ export class Job {
             const shown = this.#known.get(key) ?? (await this.#ask(settings));
             this.#known.set(key, shown);
             this.shown = shown;
+            void this.#keep(settings);
         } catch (error) {
             if (error instanceof Cancelled) {
                 return true;
@@ -109,7 +166,7 @@ export class Job {
         this.#changed();
         const output = await this.run(settings, { args, files: {} }, { kind: KIND, onProgress });
         if (output.status !== 0) {
-            throw new Error(output.err);
+            throw new Error(inPageWords(output.err));
         }
         const result = JSON.parse(output.out) as Result;
         return { settings, result, picture: output.files[PICTURE_FILE] };
@@ -124,7 +181,11 @@ export class Job {
 
 let job: Job | undefined;
 
-/** The page has one import at a time. */
+/** The page has one import at a time. It begins with the files from before a reload. */
 export function importOf(program: Program): Job {
-    return (job ??= new Job(program));
+    if (!job) {
+        job = new Job(program);
+        void job.restore();
+    }
+    return job;
 }

@@ -105,7 +105,9 @@ export function Overview({ job, result, ...view }: Props & View) {
                 >
                     Close these files
                 </button>
-                <p>{PRIVACY}</p>
+                <p>
+                    {PRIVACY} {job.keeping}
+                </p>
             </div>
         </>
     );

@@ -1,18 +1,15 @@
 import { useEffect, useState } from 'preact/hooks';
 import { Cancelled } from '../program/lane';
 import { FOLDER, type Progress } from '../program/messages';
-import { commandOf, CoverFields, useCover, withoutConclusion } from '../share/cover';
-import { Dialog } from '../share/dialog';
+import { type Offer, prepared, PREPARING, REPORT_FILE } from '../share/document';
+import { DocumentDialog } from '../share/document-dialog';
 import { download } from '../share/download';
 import type { Job, Settings } from './job';
 import { Bar } from './progress';
 import type { Incident } from './result';
 
-const KIND = 'incident';
-const OUTPUTS = [
-    { words: 'Save report', option: '--report', ending: 'html' },
-    { words: 'Save trace', option: '--trace', ending: 'jsonl' },
-] as const;
+const TRACING = 'trace';
+const TRACE_FILE = 'incident.jsonl';
 
 interface Props {
     readonly job: Job;
@@ -21,70 +18,60 @@ interface Props {
     readonly onClose: () => void;
 }
 
-/** The report and the trace of an incident. Closing it stops the command. */
+/** The report and the trace of an incident. Closing it stops the commands. */
 export function SaveDialog({ job, settings, incident, onClose }: Props) {
-    const [cover, setCover] = useCover();
-    const [busy, setBusy] = useState<{ progress?: Progress }>();
+    const { program } = job;
+    const [progress, onProgress] = useState<Progress>();
     const [error, setError] = useState<string>();
     useEffect(
         () => () => {
-            job.program.cancel(KIND);
+            program.cancel(TRACING);
         },
-        [job],
+        [program],
     );
-    const onProgress = (progress: Progress) => {
-        setBusy({ progress });
+    const write = (option: string, file: string, kind: string) => {
+        const command = { args: [option, `${FOLDER}/${file}`], files: {} };
+        return job.run(settings, command, { kind, onProgress }).finally(() => {
+            onProgress(undefined);
+        });
     };
-    const save = async ({ option, ending }: (typeof OUTPUTS)[number]) => {
-        const name = `incident.${ending}`;
-        const wanted = ending === 'html' ? withoutConclusion(cover) : { texts: {} };
-        const front = await commandOf(wanted, `${FOLDER}/`);
-        const command = { ...front, args: [...front.args, option, `${FOLDER}/${name}`] };
-        const { files, err } = await job.run(settings, command, { kind: KIND, onProgress });
-        if (files[name] === undefined) {
+    const name = `Incident ${incident.date} ${incident.time}`;
+    const key = JSON.stringify([job.opened, settings]);
+    const report: Offer = {
+        ...{ label: name, subject: job.shown?.result.design?.cluster ?? '', hasConclusion: true },
+        key,
+        prepare: () => prepared(key, () => write('--report', REPORT_FILE, PREPARING)),
+    };
+    const saveTrace = async () => {
+        setError(undefined);
+        const { files, err } = await write('--trace', TRACE_FILE, TRACING);
+        if (files[TRACE_FILE] === undefined) {
             throw new Error(err);
         }
-        download(`Incident ${incident.date} ${incident.time}`, ending, files[name]);
-        setBusy(undefined);
+        download(name, 'jsonl', files[TRACE_FILE]);
     };
     const fail = (reason: unknown) => {
         if (!(reason instanceof Cancelled)) {
             setError(reason instanceof Error ? reason.message : String(reason));
-            setBusy(undefined);
         }
     };
+    const more = (
+        <button type="button" class="button" onClick={() => void saveTrace().catch(fail)}>
+            Save trace
+        </button>
+    );
     return (
-        <Dialog title="Report and trace" onClose={onClose}>
+        <DocumentDialog title="Report and trace" offers={[report]} {...{ program, more, onClose }}>
             <p>
-                The report is an HTML file to read, print and send. The trace is for the commands
-                judge, report and explain. Both contain names and texts from the logs.
+                The trace is for the commands judge, report and explain. Report and trace contain
+                names and texts from the logs.
             </p>
-            <CoverFields cover={cover} onChange={setCover} />
-            <p class="buttons">
-                {OUTPUTS.map((output) => (
-                    <button
-                        key={output.option}
-                        type="button"
-                        class="button"
-                        onClick={() => {
-                            setBusy({});
-                            setError(undefined);
-                            save(output).catch(fail);
-                        }}
-                    >
-                        {output.words}
-                    </button>
-                ))}
-            </p>
-            <div class="progress">
-                {busy && <Bar progress={busy.progress} />}
-                <span role="status">{busy && 'Reading the files …'}</span>
-            </div>
+            {progress && <Bar progress={progress} />}
             {error && (
                 <p class="problem" role="alert">
                     {error}
                 </p>
             )}
-        </Dialog>
+        </DocumentDialog>
     );
 }

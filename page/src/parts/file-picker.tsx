@@ -3,6 +3,8 @@ import { useRef } from 'preact/hooks';
 
 interface Props {
     readonly isFolder?: boolean;
+    /** The endings of the one file to choose. Without it, any files are chosen. */
+    readonly accept?: string;
     /** The list is emptied afterwards, so that the same files can be chosen again. */
     readonly onChoose: (list: FileList) => void;
     /** The button, which calls `choose`. */
@@ -10,7 +12,7 @@ interface Props {
 }
 
 /** The browser's dialog for files or a folder, behind a button of the page. */
-export function FilePicker({ isFolder = false, onChoose, children }: Props) {
+export function FilePicker({ isFolder = false, accept, onChoose, children }: Props) {
     const input = useRef<HTMLInputElement>(null);
     const choose = () => {
         if (input.current) {
@@ -24,7 +26,8 @@ export function FilePicker({ isFolder = false, onChoose, children }: Props) {
             <input
                 ref={input}
                 type="file"
-                multiple
+                accept={accept}
+                multiple={accept === undefined}
                 hidden
                 onChange={({ currentTarget }) => {
                     if (currentTarget.files?.length) {

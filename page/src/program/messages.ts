@@ -12,6 +12,16 @@ export interface DiskFile {
     readonly data: File;
 }
 
+/** A report whose name ends so is not written: the command leaves a snapshot in its place. */
+export const DEFERRED = '.deferred.html';
+
+/** A command at the moment when it has its result: see cli/deferred.h. */
+export interface Snapshot {
+    /** Compressed: an assessment has 70 MB and more, of which most is no longer used. */
+    readonly memory: ArrayBuffer;
+    readonly stack: number;
+}
+
 export interface Command {
     readonly args: readonly string[];
     /** Texts, or the bytes of pictures. */
@@ -21,6 +31,8 @@ export interface Command {
      * runs in a read-only folder of them, and not in `FOLDER`.
      */
     readonly mounted?: readonly DiskFile[] | undefined;
+    /** It goes on from there, and `args` are the options of a report. */
+    readonly snapshot?: Snapshot | undefined;
 }
 
 /** What a command leaves behind: `files` has those that it wrote. */
@@ -29,11 +41,17 @@ export interface Output {
     readonly out: string;
     readonly err: string;
     readonly files: Files;
+    /** The Word files that it wrote. */
+    readonly bytes?: Readonly<Record<string, Uint8Array<ArrayBuffer>>>;
+    /** By the names of their reports, without the folder. */
+    readonly snapshots?: Readonly<Record<string, Snapshot>>;
 }
 
 export interface Progress {
     readonly taken: number;
     readonly jobs: number;
+    /** Of a command that has stages, from 1. The jobs are those of one round in it. */
+    readonly stage?: number;
 }
 
 export type ToWorker = { readonly module: WebAssembly.Module } | Command;

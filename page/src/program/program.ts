@@ -8,6 +8,7 @@ export interface Options {
     readonly kind?: string;
     readonly onProgress?: (progress: Progress) => void;
     readonly mounted?: Command['mounted'];
+    readonly snapshot?: Command['snapshot'];
 }
 
 export class Program {
@@ -23,8 +24,8 @@ export class Program {
      * command of the same kind starts first, or after `cancel`.
      */
     run(args: Command['args'], files: Command['files'] = {}, options: Options = {}) {
-        const { kind = args[0] ?? '', onProgress = () => undefined, mounted } = options;
-        return this.#lane(kind).run({ args, files, mounted }, onProgress);
+        const { kind = args[0] ?? '', onProgress = () => undefined, mounted, snapshot } = options;
+        return this.#lane(kind).run({ args, files, mounted, snapshot }, onProgress);
     }
 
     cancel(kind: string): void {

@@ -5,12 +5,13 @@ interface Props {
     readonly title: string;
     /** The words on the button that closes it. */
     readonly close?: string;
+    readonly isWide?: boolean;
     readonly onClose: () => void;
     readonly children: ComponentChildren;
 }
 
 /** Escape and a click beside it close it, and the focus returns. */
-export function Dialog({ title, close = 'Close', onClose, children }: Props) {
+export function Dialog({ title, close = 'Close', isWide = false, onClose, children }: Props) {
     const dialog = useRef<HTMLDialogElement>(null);
     useLayoutEffect(() => {
         dialog.current?.showModal();
@@ -18,6 +19,7 @@ export function Dialog({ title, close = 'Close', onClose, children }: Props) {
     return (
         <dialog
             ref={dialog}
+            class={isWide ? 'wide' : undefined}
             aria-label={title}
             onClose={onClose}
             onClick={({ target, currentTarget }) => {

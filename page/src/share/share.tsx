@@ -1,8 +1,9 @@
-/** Save the scenario, share it as text, and save a report. */
+/** Save the scenario with its cover, share it as text, and save a report. */
 import { useEffect, useState } from 'preact/hooks';
 import { ignoreCancelled } from '../design/plan';
 import { FIRST, fileOf, nameOf } from '../state/scenario';
 import type { View } from '../view';
+import { useCover } from './cover';
 import { download } from './download';
 import './print.css';
 import { ReportDialog } from './report-dialog';
@@ -38,6 +39,7 @@ function useShared(open: (text: string) => void): void {
 
 export function Share(view: View) {
     const { program, scenario, change } = view;
+    const cover = useCover();
     const [opened, setOpened] = useState<Opened>();
     const [error, setError] = useState<string>();
     const close = () => {
@@ -59,9 +61,12 @@ export function Share(view: View) {
     };
     const save = () => {
         download(nameOf(scenario.design), 'json', fileOf(scenario));
+        if (!cover.isEmpty) {
+            download(nameOf(scenario.design), 'json', cover.text, 'cover');
+        }
     };
     useShared(open);
-    const isChanged = JSON.stringify(scenario) !== JSON.stringify(FIRST);
+    const isChanged = !cover.isEmpty || JSON.stringify(scenario) !== JSON.stringify(FIRST);
     return (
         <div class="share">
             {isChanged && (

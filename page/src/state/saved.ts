@@ -10,6 +10,7 @@ type Saved = History<Scenario>;
 
 const KEY = 'clustersim-1';
 const FORBIDDEN_KEY = `${KEY}-forbidden`;
+const COVER_KEY = `${KEY}-cover`;
 const STORAGES = ['sessionStorage', 'localStorage'] as const;
 
 function attempt<Result>(action: () => Result): Result | undefined {
@@ -83,10 +84,29 @@ export function loadForbidden(): readonly string[] {
     return stored(FORBIDDEN_KEY).find(areIds) ?? [];
 }
 
-export function saveForbidden(ids: readonly string[]): void {
+function store(key: string, value: unknown): void {
     for (const name of STORAGES) {
         attempt(() => {
-            window[name].setItem(FORBIDDEN_KEY, JSON.stringify(ids));
+            window[name].setItem(key, JSON.stringify(value));
         });
     }
+}
+
+export function saveForbidden(ids: readonly string[]): void {
+    store(FORBIDDEN_KEY, ids);
+}
+
+export type Texts = Readonly<Record<string, string>>;
+
+export function isTexts(value: unknown): value is Texts {
+    return isObject(value) && Object.values(value).every((text) => typeof text === 'string');
+}
+
+/** The members of the cover. Its files are in `kept-files.ts`. */
+export function loadCover(): Texts {
+    return stored(COVER_KEY).find(isTexts) ?? {};
+}
+
+export function saveCover(texts: Texts): void {
+    store(COVER_KEY, texts);
 }
