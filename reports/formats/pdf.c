@@ -526,8 +526,9 @@ static bool make_paper(const struct cs_document *document, const struct cs_repor
                        struct cs_text *out, struct cs_text *why)
 {
 #ifdef _WIN32
-    cs_text_puts(why, "the program for Windows writes no PDF reports. Write the report as .html, "
-                      "open it in a browser and print it to PDF");
+    cs_text_puts(
+        why, "the program for Windows writes no PDF reports. Write the report as .docx "
+             "and save it as PDF in Word, or as .html, open it in a browser and print it to PDF");
     return false;
 #endif
     const struct cs_pdf_functions *paper = tools->load(CS_PDF_MODULE, CS_PDF_FUNCTIONS, why);
