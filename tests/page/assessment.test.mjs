@@ -112,6 +112,9 @@ test('an assessment is that of the command line', context => opening(async page 
 
 // With these years, it never ends by itself.
 test('an assessment is cancelled, and started again', () => opening(async page => {
+    assert.equal(await headline(page).textContent(), 'Enter a target to start the assessment.');
+    assert.equal(await countOf(page, ASSESSMENT), 0);
+    await enter(page.getByRole('spinbutton', { name: 'Log in', exact: true }), '99.9');
     await release(page);
     await page.locator('progress[value]').waitFor();
     await page.getByRole('status').filter({ hasText: 'Step 1 of 4' }).waitFor();
@@ -125,7 +128,7 @@ test('an assessment is cancelled, and started again', () => opening(async page =
 
 test('a wrong price stays out of the design; prices and forbidden changes are kept', () => opening(async page => {
     await enter(price(page, 'mirror'), 'a lot');
-    await page.getByRole('alert').filter({ hasText: /expected an amount/ }).waitFor();
+    await page.getByRole('alert').filter({ hasText: /^Found "a lot", expected an amount/ }).waitFor();
     assert.equal((await stateOf(page)).design.Costs, undefined);
     await enter(price(page, 'mirror'), '18000');
     assert.deepEqual((await stateOf(page)).design.Costs, { mirror: '18000' });

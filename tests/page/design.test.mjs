@@ -84,7 +84,8 @@ const CHANGES = [
 
 test('each field changes only what it names, and the design has no errors then', () =>
     opening(async page => {
-        const guide = JSON.parse(readFileSync('scenarios/designs/xprotect.json', 'utf8'));
+        await enter(page.getByLabel('Name of the design'), 'Harbour');
+        const { design: guide } = await stateOf(page);
         const set = async (field, value) => {
             if (/(servers|pool|hosts)$|^Node/.test(field)) {
                 await enter(page.getByLabel(field, { exact: true }), value);
@@ -97,7 +98,6 @@ test('each field changes only what it names, and the design has no errors then',
             assert.deepEqual(errors.map(({ found }) => found), [], `${field}: ${value}`);
             return design;
         };
-        await radio(page, 'Witness', 'Disk').waitFor();
         for (const [field, value, allowed] of CHANGES) {
             const all = differences(guide, await set(field, value));
             assert.ok(all.length > 0, field);
@@ -125,11 +125,11 @@ test('the witness moves into a room, and the review names the flaw', () =>
         await radio(page, 'Template', 'Two rooms').check();
         await idle(page);
         await page.getByText('Where each machine and witness is').click();
-        await page.getByLabel('Place of File share witness').selectOption('Room A');
+        await page.getByLabel('Place of File share witness').selectOption('Room B');
         const { design } = await stateOf(page);
-        assert.equal(design.Quorum.FaultDomain, 'Room A');
+        assert.equal(design.Quorum.FaultDomain, 'Room B');
         const { findings } = await told('check', design);
-        const flaw = findings.find(({ found }) => /witness.*Room A|Room A.*witness/i.test(found));
+        const flaw = findings.find(({ found }) => /witness and a node are in Room B/.test(found));
         await page.getByText(flaw.found).waitFor();
     }, FORM));
 

@@ -2,13 +2,14 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { Causes } from '../availability/causes';
+import { forThePage } from '../design/hints';
 import { Applied } from '../parts/applied';
 import { ErrorNote } from '../parts/error-note';
 import { Unbroken } from '../parts/unbroken';
 import { useFollowed } from '../parts/use-followed';
 import { download } from '../share/download';
 import { applyDesign } from '../state/changes';
-import { type Design, textOf } from '../state/scenario';
+import { type Design, objectOf, textOf } from '../state/scenario';
 import type { View } from '../view';
 import './assessment.css';
 import { IMPROVED_FILE, type Job, jobOf } from './job';
@@ -22,9 +23,17 @@ import { Upgrades, WantedTargets } from './wishes';
 /** The last job that had a result. It is shown, and marked, until a newer one has its own. */
 let lastShown: Job | undefined;
 
+const NO_TARGET = 'Enter a target to start the assessment.';
+const PURPOSE = 'It finds the cheapest changes with which your design meets its targets.';
+
 export function Assessment(view: View) {
     const { upgrades, forbidden, allow, question, error: refusal } = useUpgrades(view);
-    const job = useMemo(() => question && jobOf(view.program, question), [view.program, question]);
+    const [isForced, setIsForced] = useState(false);
+    const needsTarget = !isForced && !Object.keys(objectOf(view.scenario.design.Targets)).length;
+    const job = useMemo(
+        () => (question && !needsTarget ? jobOf(view.program, question) : undefined),
+        [view.program, question, needsTarget],
+    );
     const headline = useRef<HTMLHeadingElement>(null);
     useFollowed(job);
     useLayoutEffect(() => {
@@ -33,10 +42,10 @@ export function Assessment(view: View) {
         }
     }, [job]);
     lastShown = job?.result ? job : lastShown;
-    const shown = lastShown;
+    const shown = needsTarget ? undefined : lastShown;
     const summary = shown?.result?.summary;
     const error = refusal ?? job?.error;
-    const isBusy = error === undefined && !job?.result && !job?.isCancelled;
+    const isBusy = !needsTarget && error === undefined && !job?.result && !job?.isCancelled;
     const isStale = summary !== undefined && shown !== job;
     const waiting = isBusy ? 'Trying combinations of changes …' : 'No result.';
     return (
@@ -44,10 +53,10 @@ export function Assessment(view: View) {
             {error !== undefined && <ErrorNote title="The assessment failed." text={error} />}
             <div class="headline" aria-live="polite">
                 <h1 ref={headline} tabIndex={-1}>
-                    <Unbroken text={summary?.headline ?? waiting} />
+                    <Unbroken text={needsTarget ? NO_TARGET : (summary?.headline ?? waiting)} />
                 </h1>
                 <p>
-                    <Unbroken text={summary?.sentence ?? ''} />
+                    <Unbroken text={needsTarget ? PURPOSE : (summary?.sentence ?? '')} />
                 </p>
             </div>
             <Progress job={job} />
@@ -64,12 +73,30 @@ export function Assessment(view: View) {
                         />
                     </Answer>
                 )}
+                {needsTarget && <Start onStart={setIsForced.bind(null, true)} />}
                 <div class="wishes form">
                     <WantedTargets {...view} />
                     {upgrades && upgrades.length > 0 && (
                         <Upgrades {...view} {...{ upgrades, forbidden, allow }} />
                     )}
                 </div>
+            </div>
+        </div>
+    );
+}
+
+function Start({ onStart }: { readonly onStart: () => void }) {
+    return (
+        <div class="answer">
+            <p>
+                A target says what a service must achieve: an availability such as 99.98 %, a
+                longest outage, or how much data may be lost. A longest outage can apply to one type
+                of failure, such as that of a server or a room. Prices and a budget are optional.
+            </p>
+            <div class="buttons">
+                <button type="button" class="button" onClick={onStart}>
+                    Assess without targets
+                </button>
             </div>
         </div>
     );
@@ -82,7 +109,7 @@ function Answer({ result, children }: { readonly result: Result; children: Compo
         <div class="answer">
             {warnings.map((text) => (
                 <p key={text} class="warning">
-                    {text}
+                    {forThePage(text)}
                 </p>
             ))}
             {steps.length > 0 && <Steps result={result} />}
@@ -107,7 +134,7 @@ function Statement({ heading, text }: { readonly heading: string; readonly text:
         <section class="statement" aria-label={heading}>
             <h2>{heading}</h2>
             <p>
-                <Unbroken text={text} />
+                <Unbroken text={forThePage(text)} />
             </p>
         </section>
     ) : null;

@@ -1,8 +1,8 @@
 /** The changes that an assessment chooses from, and what the user says about them. */
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { withMember } from '../design/limits';
+import { withoutPlace } from '../design/use-options';
 import { useLast } from '../parts/use-last';
-import { errorsOf } from '../program/errors';
 import { useCommand } from '../program/use-command';
 import { loadForbidden, saveForbidden } from '../state/saved';
 import { type Design, DESIGN_FILE, fileOf, objectOf, textOf } from '../state/scenario';
@@ -78,7 +78,7 @@ export function usePrices(view: View) {
         const files = { [DESIGN_FILE]: fileOf(design) };
         const { out, err } = await view.program.run(LIST, files, { kind: 'price' });
         if (text && !out.startsWith('{')) {
-            note(id, { text, error: errorsOf(err)[0]?.text });
+            note(id, { text, error: withoutPlace(err.split('\n', 1).join('')) });
             return;
         }
         const { scenario, change } = latest.current;

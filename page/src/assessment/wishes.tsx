@@ -85,7 +85,7 @@ export function Upgrades({ upgrades, forbidden, allow, ...view }: Props) {
             return <span class="entry">{price ?? '–'}</span>;
         }
         return key === id && sharing.length === 1
-            ? amount(key, `Price: ${title}`, price ?? (purchases ? '–' : 'setting'))
+            ? amount(key, `Price: ${title}`, price ?? (purchases ? '–' : 'optional'))
             : amount(key, `Price per server: ${title}`, 'per server');
     };
     return (

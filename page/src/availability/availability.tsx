@@ -1,4 +1,5 @@
 /** How available the design is, and what its downtime comes from. */
+import { forThePage } from '../design/hints';
 import { ErrorNote } from '../parts/error-note';
 import { Unbroken } from '../parts/unbroken';
 import type { View } from '../view';
@@ -8,6 +9,7 @@ import { Comparison } from './comparison';
 import { Figure } from './figure';
 import { Limits } from './limits';
 import { Progress } from './progress';
+import { Rates } from './rates';
 import { Services } from './services';
 import { Target } from './target';
 import { useCampaign } from './years';
@@ -36,7 +38,7 @@ export function Availability(view: View) {
             <Progress estimate={estimate} basis={screen?.basis?.join(' ')} />
             {screen?.warnings?.map((text) => (
                 <p key={text} class="warning">
-                    {text}
+                    {forThePage(text)}
                 </p>
             ))}
             {screen?.service && (
@@ -47,7 +49,10 @@ export function Availability(view: View) {
                         <Services screen={screen} />
                         <Limits limits={screen.limits} headings={['Result']} />
                     </div>
-                    <Causes screen={screen} />
+                    <div>
+                        <Causes screen={screen} />
+                        <Rates {...view} inputs={screen.inputs} />
+                    </div>
                 </div>
             )}
             <Comparison {...view} />

@@ -39,6 +39,7 @@ export function Figure({ service }: { readonly service: Service }) {
                     {high.text}
                 </span>
             </div>
+            <p class="explained">The bar is the likely range, given the uncertain inputs.</p>
         </section>
     );
 }

@@ -1,9 +1,10 @@
 /** Designs that the current one can be compared with. */
+import { isLab } from '../design/edits/lab';
 import { GUIDE, type Options, optionsOf, TEMPLATES } from '../design/options';
-import { edited, make } from '../design/plan';
+import { make, ofOptions } from '../design/plan';
 import type { Program } from '../program/program';
 import { appliedTo } from '../state/changes';
-import { type Design, FIRST, isEqual, type Scenario } from '../state/scenario';
+import { type Design, isEqual, type Scenario } from '../state/scenario';
 
 const SINGLE_SERVERS: Readonly<Record<string, Options>> = {
     'One server, no cluster': {},
@@ -68,6 +69,6 @@ export async function rivalOf(
     const template = TEMPLATES[name];
     const kept = keptOf(scenario.design, RECORDING);
     return template
-        ? edited(program, FIRST.design, { ...GUIDE, ...template, ...kept })
+        ? ofOptions(program, { ...GUIDE, ...template, ...kept }, isLab(scenario.design))
         : ownRivals(scenario, past)[name];
 }

@@ -42,8 +42,19 @@ export interface Cause {
     readonly part: number;
 }
 
+/** Beside `screen`: each random failure, and the assumed values, the most uncertain first. */
+export interface Inputs {
+    readonly failures: readonly {
+        readonly name: string;
+        readonly every: string;
+        readonly repair: string | null;
+    }[];
+    readonly guesses: readonly { readonly name: string }[];
+}
+
 /** Only the verdict is there if nothing can fail. */
 export interface CampaignScreen extends Screen {
+    readonly inputs: Inputs;
     readonly service?: {
         readonly id: string;
         readonly name: string;

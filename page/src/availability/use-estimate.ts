@@ -4,6 +4,7 @@ import { useLast } from '../parts/use-last';
 import { Cancelled } from '../program/lane';
 import type { Files, Output, Progress } from '../program/messages';
 import type { Program } from '../program/program';
+import type { Inputs } from './screen';
 
 interface Result<Screen> {
     readonly screen: Screen | undefined;
@@ -31,9 +32,12 @@ const known = new Map<string, Result<unknown>>();
 const VISIBLE = 0.01;
 
 function read({ out, err }: Output): Result<unknown> {
-    return out.startsWith('{')
-        ? { screen: (JSON.parse(out) as { screen: unknown }).screen, error: undefined }
-        : { screen: undefined, error: err };
+    if (!out.startsWith('{')) {
+        return { screen: undefined, error: err };
+    }
+    const all = JSON.parse(out) as Partial<Inputs> & { screen?: object };
+    const { screen, failures = [], guesses = [] } = all;
+    return { screen: screen && { ...screen, inputs: { failures, guesses } }, error: undefined };
 }
 
 /** Commands of one `kind` replace each other. The `steps` are years, the fewest first. */

@@ -53,7 +53,7 @@ export function Design(view: View) {
                 <div class="outcome">
                     {error && <ErrorNote title="The design has errors." text={error} />}
                     {cluster && <Diagram cluster={cluster} scene={scene} />}
-                    <Review program={program} design={scenario.design} onShow={show} />
+                    <Review {...view} onShow={show} />
                 </div>
             </div>
         </div>

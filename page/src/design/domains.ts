@@ -47,3 +47,11 @@ export function singleServerOf(design: Design): string | undefined {
     const isUnused = listOf(design.Nodes).length === 1 && !listOf(design.Groups).length;
     return isUnused && server?.Computer ? textOf(server.Computer) : undefined;
 }
+
+/** The computers of the recording servers and the failover recording servers. */
+export function recordersOf(design: Design): readonly JsonObject[] {
+    const names = componentsOf(design)
+        .filter(({ Component }) => Component === RECORDER || Component === FAILOVER_RECORDER)
+        .map(({ Computer }) => Computer);
+    return listOf(design.Computers).filter(({ Name }) => names.includes(Name));
+}

@@ -14,7 +14,8 @@ function designBefore({ scenario: { design }, past }: Pick<View, 'scenario' | 'p
 
 /** Without what the user asks of it. */
 function installationOf(design: Design): Design {
-    return put(design, { Targets: undefined, Costs: undefined, Assessment: undefined });
+    const none = undefined;
+    return put(design, { Title: none, Targets: none, Costs: none, Assessment: none });
 }
 
 /** Each subject against itself: first the targets whose verdict has changed, then the downtimes. */
@@ -48,7 +49,7 @@ export function Downtime({ program, scenario, past }: View) {
             return 'Change the design to compare.';
         }
         if (!isChanged) {
-            return 'Targets and prices do not change the downtime.';
+            return 'The name, targets and prices do not change the downtime.';
         }
         if (!pair.shownYears || !pair.screen) {
             return pair.error === undefined ? 'Comparing …' : 'The design before had errors.';

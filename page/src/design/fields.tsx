@@ -12,6 +12,7 @@ interface ChoiceProps {
     readonly choices: Choices;
     readonly value: string | undefined;
     readonly error?: string | undefined;
+    readonly help?: string | undefined;
     readonly onChange: (value: string) => void;
 }
 
@@ -23,12 +24,24 @@ export function Problem({ text, id }: { readonly text: string | undefined; reado
     );
 }
 
+function Help({ text, id }: { readonly text: string | undefined; readonly id: string }) {
+    return text ? (
+        <span class="help" id={`${id}-help`}>
+            {text}
+        </span>
+    ) : null;
+}
+
+function describedBy(id: string, error: string | undefined, help: string | undefined) {
+    return error ? `${id}-error` : help && `${id}-help`;
+}
+
 /** All choices side by side. Arrow keys move between them. */
 export function Choice(props: ChoiceProps) {
-    const { label, class: kind = '', choices, value, error, onChange } = props;
+    const { label, class: kind = '', choices, value, error, help, onChange } = props;
     const name = useId();
     return (
-        <fieldset class={`choice ${kind}`} aria-describedby={error && `${name}-error`}>
+        <fieldset class={`choice ${kind}`} aria-describedby={describedBy(name, error, help)}>
             <legend>{label}</legend>
             <div class="choices">
                 {Object.entries(choices).map(([one, words]) => (
@@ -46,6 +59,7 @@ export function Choice(props: ChoiceProps) {
                     </label>
                 ))}
             </div>
+            <Help id={name} text={help} />
             <Problem id={`${name}-error`} text={error} />
         </fieldset>
     );
@@ -54,6 +68,7 @@ export function Choice(props: ChoiceProps) {
 interface RowProps {
     readonly label: string;
     readonly error?: string | undefined;
+    readonly help?: string | undefined;
     readonly unit?: string;
     /** Gets the attributes that connect it to its label and error. */
     readonly children: (attributes: {
@@ -64,9 +79,9 @@ interface RowProps {
 }
 
 /** A label and a small field beside it. */
-export function Row({ label, error, unit, children }: RowProps) {
+export function Row({ label, error, help, unit, children }: RowProps) {
     const id = useId();
-    const described = error && `${id}-error`;
+    const described = describedBy(id, error, help);
     return (
         <div class="row">
             <label for={id}>{label}</label>
@@ -74,6 +89,7 @@ export function Row({ label, error, unit, children }: RowProps) {
                 {children({ id, 'aria-describedby': described, 'aria-invalid': Boolean(error) })}
                 {unit}
             </span>
+            <Help id={id} text={help} />
             <Problem id={`${id}-error`} text={error} />
         </div>
     );

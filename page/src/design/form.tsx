@@ -1,23 +1,25 @@
 /** The essentials of a design. Each field changes only what it names. */
 import { NumberField, TextField } from '../parts/field';
 import type { Cluster } from '../program/cluster';
-import { objectOf, textOf } from '../state/scenario';
+import { type Design, objectOf, textOf } from '../state/scenario';
 import type { View } from '../view';
 import { singleServerOf } from './domains';
-import { type Choices, Choice, Problem, Row } from './fields';
+import { asOwn, isLab } from './edits/lab';
+import { Choice, Problem, Row } from './fields';
 import { Locations } from './locations';
-import { GUIDE, hasDisks, isSame, type Options, TEMPLATES, withNodes } from './options';
+import { namedIn, Names } from './names';
+import { hasDisks, type Options, withNodes } from './options';
+import { type Field, hostQuestions, placeQuestions } from './questions';
 import { Targets } from './targets';
+import { Templates } from './templates';
 import { type OptionsState, useOptions } from './use-options';
 
 const MOST_NODES = 64;
 const VERSIONS = ['2025', '2022', '2019', '2016', '2012 R2', '2012', '2008 R2'];
 const SQL_VERSIONS = ['2025', '2022', '2019', '2017', '2016', '2014', '2012'];
 
-/** Without choices, it is a number. The choices "false" and "true" are those of a flag. */
-type Field = readonly [option: string, label: string, choices?: Choices];
-
 const CLUSTER: readonly Field[] = [
+    ['places', 'Places', { none: 'One', Rack: '2 racks', Room: '2 rooms', Site: '2 sites' }],
     [
         'witness',
         'Witness',
@@ -32,7 +34,6 @@ const CLUSTER: readonly Field[] = [
     ['standby-pool', 'Standbys in a pool'],
 ];
 const INFRASTRUCTURE: readonly Field[] = [
-    ['places', 'Places', { none: 'One', Rack: '2 racks', Room: '2 rooms', Site: '2 sites' }],
     ['hosts', 'Virtualisation hosts'],
     ['hypervisor-ha', 'Hypervisor HA', { none: 'Off', vsphere: 'vSphere', 'hyper-v': 'Hyper-V' }],
     ['mirror', 'Storage arrays', { false: 'One', true: 'Two, mirrored' }],
@@ -65,27 +66,28 @@ function useful(fields: readonly Field[], options: Options, isCluster: boolean):
 }
 
 function Entry({ field, options, error, set }: OptionsState & { readonly field: Field }) {
-    const [option, label, choices] = field;
+    const [option, label, choices, help] = field;
     const text = error?.option === option ? error.text : undefined;
-    const onChange = (value: string) => {
+    const value = String(options[option]);
+    const onChange = (next: string) => {
         const isFlag = typeof options[option] === 'boolean';
-        const endsHa = option === 'hosts' && Number(value) < 2;
+        const endsHa = option === 'hosts' && Number(next) < 2;
         set({
             ...(endsHa && { 'hypervisor-ha': 'none' }),
-            [option]: isFlag ? value === 'true' : value,
+            [option]: isFlag ? next === 'true' : next,
         });
     };
     return choices ? (
-        <Choice {...{ label, choices, onChange }} value={String(options[option])} error={text} />
+        <Choice {...{ label, choices, help, onChange }} value={value} error={text} />
     ) : (
-        <Row label={label} error={text}>
+        <Row label={label} help={help} error={text}>
             {(attributes) => (
                 <NumberField
                     {...attributes}
                     min={0}
-                    value={String(options[option])}
-                    onChange={({ value }) => {
-                        onChange(value);
+                    value={value}
+                    onChange={(input) => {
+                        onChange(input.value);
                     }}
                 />
             )}
@@ -93,9 +95,37 @@ function Entry({ field, options, error, set }: OptionsState & { readonly field: 
     );
 }
 
-function templateOf(options: Options): string | undefined {
-    return Object.keys(TEMPLATES).find((name) =>
-        isSame(options, { ...GUIDE, ...TEMPLATES[name], windows: options.windows ?? '' }),
+/** The two kinds of failover recording server add up. */
+function withStandbyHelp(field: Field, options: Options): Field {
+    const [option, label] = field;
+    const total = Number(options['failover-recording-servers']) + Number(options['standby-pool']);
+    const sum = `Together: ${total} failover recording ${total === 1 ? 'server' : 'servers'}.`;
+    const help = {
+        'failover-recording-servers': 'Each is reserved for one recording server.',
+        'standby-pool': `Each stands in for any recording server. ${sum}`,
+    }[option];
+    return help ? [option, label, undefined, help] : field;
+}
+
+function Title({ design, options, error, set }: OptionsState & { readonly design: Design }) {
+    const help = isLab(design)
+        ? "The lab of Milestone's guide. A change here gives it neutral names and addresses."
+        : 'Documents and files carry this name. Enter that of the customer or the site.';
+    const text = error?.option === 'title' ? error.text : undefined;
+    return (
+        <div class="title">
+            <Row label="Name of the design" help={help} error={text}>
+                {(attributes) => (
+                    <TextField
+                        {...attributes}
+                        value={String(options.title)}
+                        onChange={({ value }) => {
+                            set({ title: value.trim() });
+                        }}
+                    />
+                )}
+            </Row>
+        </div>
     );
 }
 
@@ -151,7 +181,7 @@ function SqlVersion({ scenario, change }: View) {
                     value={now}
                     onChange={({ currentTarget: { value } }) => {
                         const SqlServer = { ...sql, Version: value };
-                        change({ ...scenario, design: { ...scenario.design, SqlServer } });
+                        change(asOwn({ ...scenario, design: { ...scenario.design, SqlServer } }));
                     }}
                 >
                     {[...new Set([...SQL_VERSIONS, now])].map((version) => (
@@ -171,12 +201,19 @@ interface Props extends View {
 
 export function Form({ cluster, ...view }: Props) {
     const state = useOptions(view);
-    const { options, error, note, set, setTemplate } = state;
-    const isCluster = singleServerOf(view.scenario.design) === undefined;
-    const first = useful(CLUSTER, options, isCluster);
-    const second = useful(INFRASTRUCTURE, options, isCluster);
-    const own = [...first, ...second].map(([option]) => option);
-    const fields = [...(isCluster ? ['nodes'] : []), 'windows', ...own];
+    const { options, error, note, set } = state;
+    const { design } = view.scenario;
+    const isCluster = singleServerOf(design) === undefined;
+    const first = useful(CLUSTER, options, isCluster).flatMap((field) => [
+        withStandbyHelp(field, options),
+        ...(field[0] === (isCluster ? 'witness' : 'places') ? placeQuestions(design) : []),
+    ]);
+    const second = useful(INFRASTRUCTURE, options, isCluster).flatMap((field) => [
+        field,
+        ...(field[0] === 'hosts' ? hostQuestions(design) : []),
+    ]);
+    const own = [...first, ...second, ...namedIn(design)].map(([option]) => option);
+    const fields = [...(isCluster ? ['nodes'] : []), 'title', 'windows', ...own];
     const entry = (field: Field) => <Entry key={field[0]} {...state} field={field} />;
     const errorAt = (option: string) => (error?.option === option ? error.text : undefined);
     return (
@@ -186,15 +223,8 @@ export function Form({ cluster, ...view }: Props) {
                 event.preventDefault();
             }}
         >
-            <Choice
-                label="Template"
-                class="templates"
-                choices={Object.fromEntries(Object.keys(TEMPLATES).map((name) => [name, name]))}
-                value={templateOf(options)}
-                onChange={(name) => {
-                    setTemplate({ ...GUIDE, ...TEMPLATES[name], windows: options.windows ?? '' });
-                }}
-            />
+            <Title {...state} design={design} />
+            <Templates {...view} {...state} />
             {note && (
                 <p class="note" role="status">
                     {note}
@@ -220,8 +250,9 @@ export function Form({ cluster, ...view }: Props) {
                     </select>
                 )}
             </Row>
-            {view.scenario.design.SqlServer && <SqlVersion {...view} />}
+            {design.SqlServer && <SqlVersion {...view} />}
             {second.map(entry)}
+            <Names {...state} design={design} />
             <Locations {...view} />
             <Targets {...view} cluster={cluster} />
         </form>

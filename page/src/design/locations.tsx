@@ -13,6 +13,7 @@ import type { View } from '../view';
 import { hostsOf, placesOf, singleServerOf } from './domains';
 import { hasShareOfItsOwn } from './edits/places';
 import { put } from './edits/values';
+import { hasMirrorWitness } from './edits/whereabouts';
 import { Row } from './fields';
 
 interface Located {
@@ -35,7 +36,7 @@ function locatedIn(design: Design): readonly Located[] {
     });
     const storage = objectOf(design.Storage);
     const mirror = objectOf(storage.Mirror);
-    const hasWitness = isObject(storage.Mirror) && mirror.Witness !== false;
+    const hasWitness = hasMirrorWitness(design);
     return [
         ...(singleServerOf(design) ? [] : listOf(design.Nodes).map(machine)),
         ...hostsOf(design).map((host) => one(host, textOf(host.Name), 'Parent')),

@@ -161,3 +161,12 @@ export const TEMPLATES: Readonly<Record<string, Options>> = {
         mirror: true,
     },
 };
+
+/** The template with these options, on any version of Windows, with or without the guide's lab. */
+export function templateNameOf(options: Options): string | undefined {
+    const { windows = '', template = '' } = options;
+    const same = { windows, template: template === 'xprotect' ? template : 'guide' };
+    return Object.keys(TEMPLATES).find((name) =>
+        isSame(options, { ...GUIDE, ...TEMPLATES[name], ...same }),
+    );
+}

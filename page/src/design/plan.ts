@@ -6,10 +6,12 @@ import type { Files } from '../program/messages';
 import type { Program } from '../program/program';
 import { withoutPlacement } from '../state/placement';
 import { type Design, FIRST, fileOf, isEqual, type Scenario } from '../state/scenario';
+import { split, withDetails, withDetailsKept } from './details';
 import { edit } from './edits/edit';
+import { asOwn, isLab, wishesOf, withoutLab } from './edits/lab';
 import { namesOf, renamed, renamings } from './edits/nodes';
 import { put } from './edits/values';
-import { argsOf, GUIDE, isSame, type Options, optionsOf } from './options';
+import { argsOf, GUIDE, isSame, type Options, optionsOf, templateNameOf } from './options';
 
 /** What the program says if it refuses. */
 export interface Refusal {
@@ -91,8 +93,33 @@ export async function edited(program: Program, design: Design, options: Options)
     return edit(design, options, 'design' in model ? model.design : design);
 }
 
+/** The guide's cluster with these options, as the user's own unless `keepsLab`. */
+export async function ofOptions(
+    program: Program,
+    options: Options,
+    keepsLab = false,
+): Promise<Design> {
+    const base = keepsLab ? FIRST.design : withoutLab(FIRST.design);
+    return withDetailsKept(base, await edited(program, base, options));
+}
+
 /** Changes the options that are named, if the program accepts their values. */
 export async function changeOptions(
+    program: Program,
+    scenario: Scenario,
+    changed: Options,
+): Promise<Answer> {
+    const [options, details] = split(changed);
+    const own = withDetails(asOwn(scenario), details);
+    if ('error' in own) {
+        return own;
+    }
+    return Object.keys(options).length
+        ? changeInitOptions(program, own, options)
+        : adopt(program, own, own.design);
+}
+
+async function changeInitOptions(
     program: Program,
     scenario: Scenario,
     changed: Options,
@@ -111,26 +138,46 @@ export async function changeOptions(
             return alone;
         }
     }
-    const design = await edited(program, scenario.design, changed);
+    const bare = await edited(program, scenario.design, changed);
+    const design = withDetailsKept(scenario.design, bare);
     const names = renamings(namesOf(scenario.design), namesOf(design));
     const title = scenario.title.replace(/[\w-]+/g, (word) => names.get(word) ?? word);
     const { design: old, ...events } = scenario;
     return adopt(program, { ...scenario, ...renamed(events, names), title }, design);
 }
 
-/** Replaces the design by the guide's cluster with these options. Only its targets stay. */
+/** Whether the design is a template, apart from what `chooseTemplate` keeps. */
+export async function isTemplate(program: Program, design: Design): Promise<boolean> {
+    const options = optionsOf(design);
+    if (templateNameOf(options) === undefined) {
+        return false;
+    }
+    const plain = await ofOptions(program, options, isLab(design));
+    const wishes = wishesOf(design);
+    return isEqual({ ...wishes, ...design }, { ...wishes, ...put(plain, wishes) });
+}
+
+/** Replaces the design by a template. Its name stays, and the targets and prices that fit. */
 export async function chooseTemplate(
     program: Program,
     scenario: Scenario,
     options: Options,
 ): Promise<Answer> {
-    const { Targets, ...own } = scenario.design;
-    const isOwn = !isEqual(own, await edited(program, FIRST.design, optionsOf(own)));
-    const design = await edited(program, FIRST.design, options);
-    const withTargets = await adopt(program, scenario, put(design, { Targets }));
-    const answer = 'error' in withTargets ? await adopt(program, scenario, design) : withTargets;
-    const note = 'The template replaced your design. Undo restores it.';
-    return isOwn && 'scenario' in answer ? { ...answer, note } : answer;
+    const own = asOwn(scenario);
+    const design = await ofOptions(program, options);
+    const wishes = wishesOf(own.design);
+    for (const unfit of [{}, { Costs: undefined }, { Targets: undefined }]) {
+        const answer = await adopt(program, own, { ...design, ...put(wishes, unfit) });
+        if ('scenario' in answer) {
+            const [lost] = Object.keys(unfit);
+            const what = lost === 'Costs' ? 'prices' : 'targets';
+            const note = `Your ${what} do not fit this template. Undo restores them.`;
+            return lost ? { ...answer, note } : answer;
+        }
+    }
+    const note = 'Your targets and prices do not fit this template. Undo restores them.';
+    const answer = await adopt(program, own, put(design, { Title: wishes.Title ?? design.Title }));
+    return 'scenario' in answer ? { ...answer, note } : answer;
 }
 
 /** For promises of commands that a newer one can replace. */

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import type { Design } from '../state/scenario';
 import type { View } from '../view';
+import { detailsOf } from './details';
 import { type Options, optionsOf } from './options';
 import { type Accepted, changeOptions, chooseTemplate, ignoreCancelled } from './plan';
 
@@ -26,11 +27,16 @@ export interface OptionsState {
     readonly setTemplate: (options: Options) => void;
 }
 
+/** The message of an error in a file, for a field: without its line and its JSON path. */
+export function withoutPlace(error: string): string {
+    return error.replace(/^[^:]*:\d+:\d+: /, '').replace(/^\$.*?: (?=[A-Z])/, '');
+}
+
 /** "clustersim: --nodes: A is given twice", or an error of the design, which has its place. */
 function errorOf(text: string, changed: string): OptionError {
     const [first = ''] = text.split('\n');
     const [, option = changed, words = first] = /^clustersim: --([\w-]+): (.*)/.exec(first) ?? [];
-    return { option, text: words };
+    return { option, text: withoutPlace(words) };
 }
 
 /** The options of the design. Those that the program refuses stay until they are corrected. */
@@ -60,7 +66,7 @@ export function useOptions({ program, scenario, change }: View): OptionsState {
         }, ignoreCancelled);
     };
     return {
-        options: { ...optionsOf(design), ...draft?.changed },
+        options: { ...optionsOf(design), ...detailsOf(design), ...draft?.changed },
         error: draft?.error,
         note: accepted?.scenario === scenario ? accepted.note : undefined,
         set: (changed) => {

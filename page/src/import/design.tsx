@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { Problem } from '../design/fields';
 import { adopt, type Answer, ignoreCancelled } from '../design/plan';
+import { mayReplace } from '../parts/replace';
 import { download } from '../share/download';
 import { fileOf, isEqual } from '../state/scenario';
 import type { View } from '../view';
@@ -25,6 +26,9 @@ export function DesignSection({ program, scenario, change, design }: Props) {
     const isUsed = isEqual(scenario.design, design.content);
     const note = answer && 'scenario' in answer && answer.scenario === scenario && answer.note;
     const use = async () => {
+        if (!(await mayReplace(scenario.design, 'the imported design'))) {
+            return;
+        }
         const next = await adopt(program, scenario, design.content);
         setAnswer(next);
         if ('scenario' in next) {

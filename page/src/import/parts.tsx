@@ -1,5 +1,6 @@
 /** The sections, lists and tables that the views of an import are made of. */
 import type { ComponentChildren } from 'preact';
+import { forThePage } from '../design/hints';
 import { Unbroken } from '../parts/unbroken';
 import type { LogFile, LogRecord } from './result';
 
@@ -25,7 +26,7 @@ export function Sentences({ list }: { readonly list: readonly string[] }) {
     return (
         <ul>
             {list.map((text, index) => (
-                <li key={index}>{text}</li>
+                <li key={index}>{forThePage(text)}</li>
             ))}
         </ul>
     );

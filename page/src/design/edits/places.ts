@@ -23,7 +23,7 @@ import {
 import { mapTree, put, unused } from './values';
 
 /** The members that name a fault domain. */
-const NAMES_DOMAIN = ['FaultDomain', 'WitnessFaultDomain', 'Parent', 'PreferredSite'];
+export const NAMES_DOMAIN = ['FaultDomain', 'WitnessFaultDomain', 'Parent', 'PreferredSite'];
 
 function withDomains(design: Design, domains: readonly JsonObject[]): Design {
     return put(design, { FaultDomains: domains.length ? domains : undefined });

@@ -1,0 +1,145 @@
+/** "Failures" of the design: how often each kind of failure strikes, and for how long. */
+import { useState } from 'preact/hooks';
+import { withMember } from '../design/limits';
+import { duration } from '../failures/duration';
+import { NumberField } from '../parts/field';
+import { useCommand } from '../program/use-command';
+import { objectOf } from '../state/scenario';
+import type { View } from '../view';
+import { type Kind, kindsOf, meanOf, YEAR_S } from './rate-kinds';
+import './rates.css';
+import type { Inputs } from './screen';
+
+const REFERENCE = ['docs', 'failures'];
+const NO_FILES = {};
+const FIRST_ROWS = 5;
+
+/** The program takes no time of more than 100 years. */
+const TIMES = {
+    Every: {
+        heading: 'Once in',
+        label: 'Years between failures',
+        unit: 'years',
+        unit_s: YEAR_S,
+        min: 0.01,
+        max: 100,
+        textOf: (years: number) => `exponential(${years}y)`,
+    },
+    Repair: {
+        heading: 'Repair takes',
+        label: 'Hours to repair',
+        unit: 'h',
+        unit_s: 3600,
+        min: 0.0003,
+        max: 8760,
+        textOf: (hours: number) => duration(Math.round(hours * 3600)),
+    },
+};
+type Time = keyof typeof TIMES;
+const MEMBERS = Object.keys(TIMES) as readonly Time[];
+
+function Cell({ kind, time, scenario, change }: View & { kind: Kind; time: Time }) {
+    const { label, unit, unit_s, min, max, textOf } = TIMES[time];
+    const used = kind.times[time];
+    if (!used.length) {
+        return <td class="explained">by itself</td>;
+    }
+    const { design } = scenario;
+    const all = objectOf(design.Failures);
+    const given = objectOf(all[kind.id]);
+    const inUnits = (mean: number | undefined, digits: number) =>
+        mean === undefined ? '' : String(Number((mean / unit_s).toPrecision(digits)));
+    // Redundant parts can have other defaults than the rest of their kind.
+    const means = used.flatMap((one) => meanOf(one) ?? []).sort((one, other) => one - other);
+    const range = [...new Set([means[0], means.at(-1)].map((one) => inUnits(one, 2)))].join('–');
+    const enter = (field: HTMLInputElement) => {
+        if (field.reportValidity() && (field.value || !kind.isOwn)) {
+            const text = field.value ? textOf(field.valueAsNumber) : undefined;
+            const own = withMember(given, time, text);
+            const next = withMember(design, 'Failures', withMember(all, kind.id, own));
+            change({ ...scenario, design: next });
+        }
+    };
+    return (
+        <td>
+            <span class="entry">
+                <NumberField
+                    aria-label={`${label}: ${kind.title}`}
+                    {...{ min, max }}
+                    step="any"
+                    placeholder={range || (used.includes('never') ? 'never' : 'see JSON')}
+                    value={inUnits(meanOf(given[time]), 4)}
+                    onChange={enter}
+                />
+                {unit}
+            </span>
+        </td>
+    );
+}
+
+export function Rates({ inputs, ...view }: View & { readonly inputs: Inputs }) {
+    const { design } = view.scenario;
+    const { output } = useCommand(view.program, 'rates', REFERENCE, NO_FILES);
+    const [showsAll, setShowsAll] = useState(false);
+    // Each entry changes the order of the next result, but the rows must stay where they are.
+    const [order, setOrder] = useState<readonly string[]>();
+    const kinds = output ? kindsOf(design, inputs, output.out) : [];
+    const rank = ({ id }: Kind) => (order?.includes(id) ? order.indexOf(id) : kinds.length);
+    const shown = [...kinds]
+        .sort((one, other) => rank(one) - rank(other))
+        .filter(({ id }, at) => showsAll || at < FIRST_ROWS || id in objectOf(design.Failures));
+    if (!kinds.length) {
+        return null;
+    }
+    return (
+        <section
+            class="rates"
+            aria-label="Failure rates and repair times"
+            onFocusIn={() => {
+                setOrder(order ?? kinds.map(({ id }) => id));
+            }}
+        >
+            <h2>Failure rates and repair times</h2>
+            <p class="explained">
+                Grey figures are assumed averages; those that matter most come first. Yours replace
+                them, and are saved with the design.
+            </p>
+            <table>
+                <thead>
+                    <tr>
+                        {['Failure', ...MEMBERS.map((time) => TIMES[time].heading)].map((text) => (
+                            <th key={text} scope="col">
+                                {text}
+                            </th>
+                        ))}
+                    </tr>
+                </thead>
+                <tbody>
+                    {shown.map((kind) => (
+                        <tr key={kind.id}>
+                            <th scope="row">
+                                {kind.title}
+                                <small>{kind.parts}</small>
+                            </th>
+                            {MEMBERS.map((time) => (
+                                <Cell key={time} {...view} kind={kind} time={time} />
+                            ))}
+                        </tr>
+                    ))}
+                </tbody>
+            </table>
+            {kinds.length > FIRST_ROWS && (
+                <button
+                    type="button"
+                    class="more"
+                    aria-expanded={showsAll}
+                    onClick={() => {
+                        setShowsAll(!showsAll);
+                    }}
+                >
+                    {showsAll ? 'Show fewer' : `Show all ${kinds.length} kinds of failure`}
+                </button>
+            )}
+        </section>
+    );
+}

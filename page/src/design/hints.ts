@@ -1,0 +1,16 @@
+/** The program's hints name members of the JSON. The form has a field for these. */
+const HINTS: readonly (readonly [RegExp, string])[] = [
+    [
+        /To include one, add .* ManagementServer \S+/g,
+        'To include them, use this design, and enter their number under ' +
+            '"Recording servers" on the tab Design.',
+    ],
+    [
+        /Set "FaultDomain" of [^:]*:/g,
+        'Answer "Where is the control room?" on the tab Design:',
+    ],
+];
+
+export function forThePage(text: string): string {
+    return HINTS.reduce((all, [hint, words]) => all.replace(hint, words), text);
+}

@@ -1,0 +1,43 @@
+/** The names of places, hosts and recording servers. */
+import { TextField } from '../parts/field';
+import { type Design, listOf, textOf } from '../state/scenario';
+import { recordersOf } from './domains';
+import { Row } from './fields';
+import type { OptionsState } from './use-options';
+
+export function namedIn(design: Design): readonly (readonly [option: string, name: string])[] {
+    const recorders = recordersOf(design).map(({ Name }) => Name);
+    const domains = listOf(design.FaultDomains).map(
+        ({ Name }, at) => [`FaultDomains-${at}`, textOf(Name)] as const,
+    );
+    const computers = listOf(design.Computers)
+        .map(({ Name }, at) => [`Computers-${at}`, textOf(Name)] as const)
+        .filter(([, name]) => recorders.includes(name));
+    return [...domains, ...computers];
+}
+
+export function Names({ design, options, error, set }: OptionsState & { readonly design: Design }) {
+    const all = namedIn(design);
+    return all.length ? (
+        <details class="locations">
+            <summary>Names of places, hosts and recording servers</summary>
+            {all.map(([option, name]) => (
+                <Row
+                    key={option}
+                    label={`Name of ${name}`}
+                    error={error?.option === option ? error.text : undefined}
+                >
+                    {(attributes) => (
+                        <TextField
+                            {...attributes}
+                            value={String(options[option] ?? name)}
+                            onChange={({ value }) => {
+                                set({ [option]: value.trim() });
+                            }}
+                        />
+                    )}
+                </Row>
+            ))}
+        </details>
+    ) : null;
+}
