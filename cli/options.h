@@ -37,7 +37,7 @@
     }
 #define CS_REPORT_OPTION                                                                           \
     {                                                                                              \
-        "report", "FILE", "write a report: .html, .pdf, .md ...; may be repeated"                  \
+        "report", "FILE", "write a report: .html, .pdf, .docx ...; may be repeated"                \
     }
 #define CS_ZONE_OPTION                                                                             \
     {                                                                                              \

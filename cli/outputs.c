@@ -7,6 +7,7 @@
 #include "cli/system/os.h"
 #include "import/import.h"
 #include "reports/formats/format.h"
+#include "reports/formats/word/word.h"
 #include "scenarios/reader/file.h"
 #include "scenarios/reader/json.h"
 #include "scenarios/reader/peek.h"
@@ -119,6 +120,23 @@ const char *cs_output_evidence(const char *path)
     return names[format];
 }
 
+static bool take_word_head(void *argument, const char *bytes, size_t length)
+{
+    *(bool *)argument = cs_word_is_edited(bytes, length);
+    return false;
+}
+
+static bool is_edited_word_file(const char *path)
+{
+    bool is_edited = false;
+    struct cs_text why = {0};
+    if (cs_format_fits(path, ".docx")) {
+        (void)!cs_os_read_pieces(path, take_word_head, &is_edited, &why);
+    }
+    cs_text_free(&why);
+    return is_edited;
+}
+
 static bool is_input(const char *path)
 {
     for (const struct file *input = files.inputs; input != NULL; input = input->next) {
@@ -137,6 +155,9 @@ static const char *at_stake(enum cs_output_kind kind, const char *path)
     }
     if (is_input(path)) {
         return "an input file";
+    }
+    if (is_edited_word_file(path)) {
+        return "a Word file that was edited or made by another program";
     }
     const char *loss = kind == CS_OUTPUT_EXTENDED ? NULL : cs_output_evidence(path);
     if (loss != NULL || kind == CS_OUTPUT_AUTHORED) {

@@ -96,7 +96,7 @@ static int command(const struct cs_args *args)
 /* ---- The command line ---- */
 
 static const struct cs_option options[] = {
-    {"out", "FILE", "write a report (short: -o): .html, .pdf, .md ...; may be repeated"},
+    {"out", "FILE", "write a report (short: -o): .html, .pdf, .docx ...; may be repeated"},
     CS_SHORT_OPTION,
     {"label", "TEXT", "name of a compared trace, in order (default: file name)"},
     CS_ZONE_OPTION,
@@ -121,7 +121,8 @@ const struct cs_command cs_command_report = {
     .summary = "write a report of a saved run, or compare several runs",
     .text =
         "Writes reports of a trace that run or import has saved. The extension of the file name "
-        "sets the format. Several traces give a comparison (.html, .pdf or .md): the result of "
+        "sets the format. Several traces give a comparison (.html, .pdf, .docx or .md): the result "
+        "of "
         "each run, the settings that differ, and the first event that differs.\n"
         "Pictures need gnuplot. Without it, the other files are written if they are new.\n"
         "Exit status 0: the reports were written, whatever the result of the run.\n",

@@ -216,7 +216,7 @@ static const struct cs_option options[] = {
     {"part", "FILE", "save the result of the part, and print nothing"},
     CS_HEADING("Reports"),
     {"report", "FILE",
-     "write a report: .html, .pdf, .md, .csv, .json, .xml (JUnit), "
+     "write a report: .html, .pdf, .docx, .md, .csv, .json, .xml (JUnit), "
      ".svg or .png (heat map); may be repeated"},
     CS_SHORT_OPTION,
     CS_COVER_OPTIONS,

@@ -5,7 +5,9 @@
 #include "cli/report.h"
 #include "cli/system/os.h"
 #include "reports/document/own_words.h"
+#include "reports/formats/word/word.h"
 #include "scenarios/reader/cover.h"
+#include "scenarios/reader/file.h"
 #include "sim/base/caseless.h"
 
 /* ".html, .md, …" */
@@ -120,6 +122,35 @@ static bool read_logo(const struct cs_args *args, const char *path, struct cs_co
     }
     cs_text_free(&bytes);
     return good;
+}
+
+static bool read_template(const struct cs_args *args, const char *path, struct cs_cover *cover,
+                          int *status)
+{
+    const uint64_t most = (uint64_t)CS_WORD_TEMPLATE_MIB << 20;
+    struct cs_text bytes = {0};
+    struct cs_text why = {0};
+    if (path == NULL) {
+        return true;
+    }
+    bool is_large = cs_file_size(path) > most;
+    int read = is_large ? CS_EXIT_HELD : cs_read_input(args->arena, path, &bytes);
+    if (read == CS_EXIT_HELD && (is_large || bytes.length > most)) {
+        read = cs_usage_error(args, "--word-template \"%s\" is too large: the maximum is %d MiB",
+                              path, CS_WORD_TEMPLATE_MIB);
+    } else if (read == CS_EXIT_HELD) {
+        cover->word_template_length = bytes.length;
+        cover->word_template = cs_text_keep(args->arena, &bytes);
+        if (!cs_word_template_check(cover->word_template, cover->word_template_length, &why)) {
+            read = cs_usage_error(
+                args, "--word-template \"%s\": expected a Word file (.docx or .dotx), %s", path,
+                why.bytes);
+        }
+    }
+    cs_text_free(&bytes);
+    cs_text_free(&why);
+    *status = read == CS_EXIT_HELD ? *status : read;
+    return read == CS_EXIT_HELD;
 }
 
 /* What the option says, else the cover's file. */
@@ -241,7 +272,9 @@ static bool read_wish(const struct cs_args *args, const char *option, enum cs_re
         return false;
     }
     const char *logo = said(args, "logo", file.logo);
+    const char *template = said(args, "word-template", file.wordTemplate);
     return (logo == NULL || cs_outputs_spare(logo)) &&
+           (template == NULL || cs_outputs_spare(template)) &&
            check_language(args, said(args, "language", file.language), &wish->cover) &&
            read_sections(args, "sections", file.sections, wish->cover.language,
                          &wish->cover.sections) &&
@@ -249,7 +282,8 @@ static bool read_wish(const struct cs_args *args, const char *option, enum cs_re
                          &wish->cover.without) &&
            (wish->n_files == 0 || read_date(args, &wish->cover)) &&
            check_paper(args, said(args, "paper", file.paper), &wish->cover) &&
-           read_logo(args, logo, &wish->cover, status);
+           read_logo(args, logo, &wish->cover, status) &&
+           read_template(args, template, &wish->cover, status);
 }
 
 bool cs_report_wish_read(const struct cs_args *args, const char *option,

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/document/own_words.h"
+#include "reports/formats/word/word.h"
 
 enum {
     RUN = CS_OF_RUN,
@@ -26,6 +27,7 @@ enum {
 const struct cs_format cs_formats[] = {
     {".html", CS_FILE_HTML, CS_CONTENT_MAIN, ALL, "interactive page in a single file"},
     {".pdf", CS_FILE_PDF, CS_CONTENT_MAIN, ALL, "document to print and sign"},
+    {".docx", CS_FILE_WORD, CS_CONTENT_MAIN, ALL, "Word document, to edit before sending"},
     {".md", CS_FILE_MARKDOWN, CS_CONTENT_MAIN, ALL, "Markdown, for tickets and wikis"},
     {".svg", CS_FILE_SVG, CS_CONTENT_MAIN, DRAWN, "picture of the timeline; also .png"},
     {".png", CS_FILE_PNG, CS_CONTENT_MAIN, DRAWN, ""},
@@ -130,6 +132,9 @@ static bool write_document(enum cs_file_type type, const struct cs_result *resul
     } else if (type == CS_FILE_HTML) {
         cs_bind_units(document);
         cs_document_html(document, out);
+    } else if (type == CS_FILE_WORD) {
+        cs_bind_units(document);
+        made = cs_document_word(document, out, why);
     } else {
         cs_bind_units(document);
         made = cs_document_pdf(document, tools, out, why);

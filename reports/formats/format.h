@@ -23,6 +23,7 @@ enum cs_result_kind {
 enum cs_file_type {
     CS_FILE_HTML,
     CS_FILE_PDF,
+    CS_FILE_WORD,
     CS_FILE_MARKDOWN,
     CS_FILE_SVG,
     CS_FILE_PNG,
@@ -73,7 +74,7 @@ const struct cs_format *cs_format_for(const char *path, enum cs_result_kind of);
 /* Whether the name of the file ends in `ending`, in any case, and is more than that. */
 bool cs_format_fits(const char *path, const char *ending);
 
-/* True for HTML, PDF and Markdown that is laid out from a document. */
+/* True for HTML, PDF, Word and Markdown that is laid out from a document. */
 bool cs_format_is_document(const struct cs_format *format);
 
 /* True for what programs read: neither a document nor a picture. */

@@ -23,7 +23,7 @@ static void expect_unchanged(const char *setup, const char *command, int status,
 Test(outputs, an_invalid_command_changes_no_file)
 {
     static const char *const commands[][2] = {
-        {"@ run all/good.json --report old.docx", "unknown format"},
+        {"@ run all/good.json --report old.odt", "unknown format"},
         {"@ run all/good.json --report old.md --detials", "did you mean --details?"},
         {"@ run all/good.json --until x --report old.md --trace new.jsonl", "expected a duration"},
         {"@ run --trace old.jsonl --report new.html", "requires an argument"},
@@ -36,7 +36,7 @@ Test(outputs, an_invalid_command_changes_no_file)
         {"@ run all/good.json --report old.md --report link.md", "is given twice"},
     };
     for (size_t i = 0; i < CS_LEN(commands); i++) {
-        expect_unchanged("for f in old.docx old.md old.jsonl; do echo old >$f; done; echo { "
+        expect_unchanged("for f in old.odt old.md old.jsonl; do echo old >$f; done; echo { "
                          ">broken.json; ln -s old.md link.md; echo clustersim-part 2 >part",
                          commands[i][0], 2, commands[i][1]);
     }

@@ -45,7 +45,7 @@ Test(report, several_are_written_and_the_text_is_as_ever)
 
 Test(report, wishes_that_cannot_be_are_refused_before_anything_is_written)
 {
-    expect("@ run " SCENARIO " --report x.docx --report x.md; s=$?; ls; exit $s", 2, "",
+    expect("@ run " SCENARIO " --report x.odt --report x.md; s=$?; ls; exit $s", 2, "",
            "unknown format; expected a file name ending in .");
     expect("ls", 0, "", "");
     expect("@ run " SCENARIO " --report x.md --report x.md", 2, "", "is given twice");

@@ -429,7 +429,7 @@ Test(document, format_is_how_the_name_ends)
     cr_assert(cs_format_for("a/b.MD", CS_OF_RUN) != NULL);
     cr_expect_str_eq(cs_format_for("a/b.MD", CS_OF_RUN)->ending, ".md");
     cr_expect(cs_format_for(".md", CS_OF_RUN) == NULL, "a name is more than its ending");
-    cr_expect(cs_format_for("a.docx", CS_OF_RUN) == NULL);
+    cr_expect(cs_format_for("a.odt", CS_OF_RUN) == NULL);
     cr_expect_str_eq(cs_format_for("a.csv", CS_OF_RUN)->ending, ".csv");
     cr_expect_str_eq(cs_format_for("b/Events.csv", CS_OF_RUN)->ending, ".events.csv");
     cr_expect_str_eq(cs_format_for("run.events.csv", CS_OF_RUN)->ending, ".events.csv");

@@ -55,9 +55,9 @@ Test(sizing_report, a_page_and_a_spreadsheet_of_each)
 Test(sizing_report, a_wrong_ending_is_refused_before_anything_is_simulated)
 {
     for (size_t i = 0; i < CS_LEN(kinds); i++) {
-        struct outcome *outcome = report(i, "--report x.csv --report x.docx", "ls");
+        struct outcome *outcome = report(i, "--report x.csv --report x.odt", "ls");
         expect(outcome, 2, "",
-               "--report \"x.docx\": unknown format; expected a file name ending in .html, .pdf");
+               "--report \"x.odt\": unknown format; expected a file name ending in .html, .pdf");
         cr_expect_str_eq(outcome->out, "");
         free(outcome);
     }

@@ -25,18 +25,19 @@ struct assessed assessed_of(struct cs_arena *arena, const char *design, const ch
     struct outcome *run = shell(
         cs_arena_printf(arena,
                         "printf %%s \"$PWD\"; @ assess %s %s --width 1000 --save saved.json "
-                        "--report r.json --report r.md --report r.html >screen",
+                        "--report r.json --report r.md --report r.html --report r.docx >screen; "
+                        "status=$?; " WORD_BODY " r.docx >r.xml; exit $status",
                         design, options));
     cr_assert(run->status == 0 || run->status == 1 || run->status == 4, "%s: %d %s", design,
               run->status, run->err);
     struct facts *facts = CS_NEW(arena, struct facts);
     facts->arena = arena;
     struct assessed assessed = {
-        .evidence = {.facts = facts,
-                     .json = cJSON_Parse(file_text(arena, run->out, "r.json")),
-                     .texts = {file_text(arena, run->out, "screen"),
-                               file_text(arena, run->out, "r.md"),
-                               file_text(arena, run->out, "r.html")}}};
+        .evidence = {
+            .facts = facts,
+            .json = cJSON_Parse(file_text(arena, run->out, "r.json")),
+            .texts = {file_text(arena, run->out, "screen"), file_text(arena, run->out, "r.md"),
+                      file_text(arena, run->out, "r.html"), file_text(arena, run->out, "r.xml")}}};
     free(run);
     bool has_steps = cJSON_GetArraySize(member(assessed.evidence.json, "steps")) > 0;
     for (size_t side = 0; side < CS_LEN(sides); side++) {

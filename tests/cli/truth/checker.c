@@ -27,18 +27,19 @@ struct evidence evidence_of(struct cs_arena *arena, const char *arguments, bool 
     struct outcome *run = shell(cs_arena_printf(
         arena,
         "printf %%s \"$PWD\"; @ run %s%s --width 1000 --short --trace t.jsonl --report r.json "
-        "--report r.md --report r.html%s >screen; status=$?; %s exit $status",
+        "--report r.md --report r.html --report r.docx%s >screen; status=$?; " WORD_BODY
+        " r.docx >r.xml; %s exit $status",
         arguments, strstr(arguments, "--runs") == NULL ? " --runs 1" : "",
         with_pdf ? " --report r.pdf" : "", with_pdf ? "pdftotext -raw r.pdf;" : ""));
     cr_assert(run->status == 0 || run->status == 1 || run->status == 4, "%s: %d %s", arguments,
               run->status, run->err);
     const char *folder = run->out;
-    struct evidence evidence = {.facts = facts_read(arena, file_text(arena, folder, "t.jsonl")),
-                                .json = cJSON_Parse(file_text(arena, folder, "r.json")),
-                                .texts = {file_text(arena, folder, "screen"),
-                                          file_text(arena, folder, "r.md"),
-                                          file_text(arena, folder, "r.html"),
-                                          with_pdf ? file_text(arena, folder, "r.txt") : NULL}};
+    struct evidence evidence = {
+        .facts = facts_read(arena, file_text(arena, folder, "t.jsonl")),
+        .json = cJSON_Parse(file_text(arena, folder, "r.json")),
+        .texts = {file_text(arena, folder, "screen"), file_text(arena, folder, "r.md"),
+                  file_text(arena, folder, "r.html"), file_text(arena, folder, "r.xml"),
+                  with_pdf ? file_text(arena, folder, "r.txt") : NULL}};
     free(run);
     cr_assert(member(evidence.json, "summary") != NULL, "%s", arguments);
     return evidence;

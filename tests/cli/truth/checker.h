@@ -4,7 +4,10 @@
 
 #include "tests/cli/truth/facts.h"
 
-enum format { TERMINAL, MARKDOWN, HTML, PDF_TEXT, FORMATS };
+enum format { TERMINAL, MARKDOWN, HTML, WORD, PDF_TEXT, FORMATS };
+
+/* A command that prints the XML of a Word file's text, which isn't compressed. */
+#define WORD_BODY "perl -0777 -ne 'print /<w:body>(.*)<.w:body>/s'"
 
 /* A run, and all that the program said about it. */
 struct evidence {

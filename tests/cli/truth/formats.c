@@ -4,9 +4,9 @@
 
 #include "tests/cli/truth/checker.h"
 
-static const char *const names[FORMATS] = {"terminal", "Markdown", "HTML", "PDF"};
+static const char *const names[FORMATS] = {"terminal", "Markdown", "HTML", "Word", "PDF"};
 
-/* Passes a tag or an entity of HTML; returns its last character. */
+/* Passes a tag or an entity of HTML or XML; returns its last character. */
 static const char *skip_markup(const char *at)
 {
     const char *end = begins(at, "<style")    ? strstr(at, "</style")
@@ -18,12 +18,12 @@ static const char *skip_markup(const char *at)
 
 /* The letters, digits, colons and full stops of a text: the same however it is wrapped, escaped and
  * decorated. */
-static const char *essence(struct cs_arena *arena, const char *text, bool is_html)
+static const char *essence(struct cs_arena *arena, const char *text, bool has_markup)
 {
     char *kept = CS_NEW_ARRAY(arena, char, strlen(text) + 1);
     size_t length = 0;
     for (const char *at = text; *at != '\0'; at++) {
-        if (is_html && (*at == '<' || *at == '&')) {
+        if (has_markup && (*at == '<' || *at == '&')) {
             at = skip_markup(at);
         } else if ((unsigned char)*at < 128 && (isalnum(*at) || *at == ':' || *at == '.')) {
             kept[length++] = *at;
@@ -49,9 +49,9 @@ void require_in_formats(struct evidence *evidence, const char *text)
 {
     for (enum format format = 0; format < FORMATS; format++) {
         if (evidence->texts[format] != NULL) {
-            const struct view view = {
-                evidence, format,
-                essence(evidence->facts->arena, evidence->texts[format], format == HTML)};
+            const struct view view = {evidence, format,
+                                      essence(evidence->facts->arena, evidence->texts[format],
+                                              format == HTML || format == WORD)};
             require_text(&view, text);
         }
     }
@@ -139,9 +139,9 @@ void check_formats(struct evidence *evidence)
 {
     for (enum format format = 0; format < FORMATS; format++) {
         if (evidence->texts[format] != NULL) {
-            const struct view view = {
-                evidence, format,
-                essence(evidence->facts->arena, evidence->texts[format], format == HTML)};
+            const struct view view = {evidence, format,
+                                      essence(evidence->facts->arena, evidence->texts[format],
+                                              format == HTML || format == WORD)};
             check_format(&view, member(evidence->json, "summary"));
         }
     }

@@ -166,7 +166,7 @@ Test(weak_points, invalid_command_lines_are_explained)
         {QUICK " --seed x", "--seed \"x\": expected a number"},
         {QUICK " --show 0", "--show \"0\": expected a whole number"},
         {QUICK " --show 99", "--show 99: the result has"},
-        {QUICK " --report w.docx", "unknown format"},
+        {QUICK " --report w.odt", "unknown format"},
         {QUICK " --fail-on-new", "--fail-on-new requires --against"},
         {QUICK " --against old.json --report old.json", "would overwrite an input file"},
         {QUICK " --quiet --details", "cannot be combined"},
