@@ -585,16 +585,20 @@ static void note_routes(struct diagram *diagram)
     }
 }
 
-static void note_waiting(struct diagram *diagram)
+/* What "Waiting" means, if a box says it. Returns where that ends. */
+static int draw_legend(const struct diagram *diagram, int y)
 {
     const char *const *texts = diagram->language->texts;
+    const struct cs_brief_paragraph legend = {
+        .class = "b-soft", .font = &small, .text = texts[CS_T_DIAGRAM_WAITING_MEANS]};
     for (size_t i = 0; i < diagram->servers.count; i++) {
         const struct cs_brief_mark *mark = diagram->servers.list[i].mark;
         if (mark != NULL && mark->text == texts[CS_T_DIAGRAM_WAITING]) {
-            add_note(diagram, texts[CS_T_DIAGRAM_WAITING_MEANS]);
-            return;
+            return cs_brief_paragraph(&diagram->brief, &legend, 0, y + 2 * CS_POINT,
+                                      diagram->width);
         }
     }
+    return y;
 }
 
 /* What the earlier design lacks, and has no box to say so. */
@@ -734,9 +738,8 @@ static bool draw(struct cs_text *out, const struct cs_brief_marks *marks, int wi
     lay_out(&diagram);
     bool has_places = cs_first_of_type(marks->story, "domain") != NULL || is_too_narrow(&diagram);
     int end = has_places ? draw_places(&diagram) : draw_plain(&diagram);
-    note_waiting(&diagram);
     note_new_parts(&diagram, has_places);
-    end = draw_facts(&diagram, draw_notes(&diagram, end));
+    end = draw_facts(&diagram, draw_legend(&diagram, draw_notes(&diagram, end)));
     cs_brief_close(out, &parts, diagram.width, end + EDGE, shows);
     return true;
 }

@@ -129,6 +129,7 @@ struct layout {
     const struct cs_brief_item *items;
     struct size *sizes;
     struct cs_brief_box *boxes;
+    size_t stacked;  /* the outermost frame that stands below the one before it; 0: none */
     bool by_content; /* the outermost frames share the width by what is in them, not evenly */
     bool is_spread;  /* of them, those with much in them are wide, even if that takes a row more */
 };
@@ -208,7 +209,7 @@ static void set_widths(const struct layout *layout, size_t frame)
     const struct cs_brief_box row = {layout->boxes[frame].x + edge, 0,
                                      layout->boxes[frame].width - 2 * edge, 0};
     size_t first = layout->sizes[frame].first;
-    size_t end = first + layout->sizes[frame].count;
+    size_t end = first + layout->sizes[frame].count - (frame == 0 && layout->stacked != 0);
     while (first < end) {
         bool is_large = layout->items[first].sort <= CS_BRIEF_NODE;
         int used = need_of(layout, first, row.width);
@@ -221,6 +222,9 @@ static void set_widths(const struct layout *layout, size_t frame)
         }
         share_row(layout, first, next, &row, gap);
         first = next;
+    }
+    if (frame == 0 && layout->stacked != 0) {
+        layout->boxes[layout->stacked] = layout->boxes[layout->stacked - 1];
     }
 }
 
@@ -235,7 +239,7 @@ static void set_height(const struct layout *layout, size_t place)
                        : add_contents(&layout->unseen, layout->story, &layout->items[place],
                                       &boxes[place]);
     size_t first = layout->sizes[place].first;
-    size_t end = first + layout->sizes[place].count;
+    size_t end = first + layout->sizes[place].count - (place == 0 && layout->stacked != 0);
     while (first < end) {
         int height = 0;
         size_t next = first;
@@ -251,16 +255,55 @@ static void set_height(const struct layout *layout, size_t place)
     boxes[place].height = y;
 }
 
+static bool has_only_witnesses(const struct cs_brief_places *places, size_t frame)
+{
+    for (size_t i = 1; i < places->count; i++) {
+        if (places->list[i].parent == frame && places->list[i].sort != CS_BRIEF_WITNESS) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* The last two of the outermost frames share a column if they have nothing but witnesses. */
+static size_t find_stacked(const struct cs_brief_places *places)
+{
+    size_t last = 0;
+    while (last + 1 < places->count && places->list[last + 1].parent == 0) {
+        last++;
+    }
+    return last > 2 && !places->list[last].is_host && has_only_witnesses(places, last) &&
+                   has_only_witnesses(places, last - 1)
+               ? last
+               : 0;
+}
+
 static void lay_out(const struct layout *layout, size_t count)
 {
     for (size_t i = count; i-- > 1;) {
         measure(layout, i);
     }
+    struct cs_brief_box *lower = &layout->boxes[layout->stacked];
+    if (layout->stacked != 0) {
+        struct size *both = &layout->sizes[layout->stacked - 1];
+        both->least = most_of(both->least, layout->sizes[layout->stacked].least);
+    }
     for (size_t i = 0; i < count; i++) {
         set_widths(layout, i);
     }
-    for (size_t i = count; i-- > 0;) {
+    for (size_t i = count; i-- > 1;) {
         set_height(layout, i);
+    }
+    if (layout->stacked == 0) {
+        set_height(layout, 0);
+    } else { /* the two are one in their row */
+        struct cs_brief_box *upper = lower - 1;
+        int own = upper->height;
+        upper->height += APART + lower->height;
+        set_height(layout, 0);
+        lower->y = upper->y + own + APART;
+        lower->height = upper->height - own - APART;
+        upper->height = own;
     }
     for (size_t i = 1; i < count; i++) {
         layout->boxes[i].y += layout->boxes[layout->items[i].parent].y;
@@ -294,6 +337,7 @@ struct cs_brief_box *cs_brief_frames_lay_out(const struct cs_story *story,
             .items = places->list,
             .sizes = CS_NEW_ARRAY(story->arena, struct size, places->count),
             .boxes = CS_NEW_ARRAY(story->arena, struct cs_brief_box, places->count),
+            .stacked = find_stacked(places),
             .by_content = way % 2 == 1,
             .is_spread = way >= 2};
         layout.boxes[0] = (struct cs_brief_box){x, 0, width, 0};

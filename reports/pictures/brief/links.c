@@ -1,6 +1,8 @@
 /* The networks between the places of a design: see links.h. */
 #include "reports/pictures/brief/links.h"
 
+#include <string.h>
+
 #include "reports/pictures/brief/frames.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
@@ -75,6 +77,11 @@ static void find_lines(struct links *links, const struct cs_brief_network *netwo
                                   all_routed ? CS_T_DIAGRAM_ROUTED : CS_T_DIAGRAM_NETWORKS,
                                   {"names", cs_text_keep(story->arena, &names)},
                                   {"count", cs_count_text(story, n_shared)});
+    }
+    if (shared != NULL && shared->network.has_clients) { /* users are on the first line */
+        const struct line first = *shared;
+        memmove(links->lines + 1, links->lines, (size_t)(shared - links->lines) * sizeof first);
+        links->lines[0] = first;
     }
 }
 
@@ -166,15 +173,25 @@ static int x_of_cable(const struct links *links, size_t top, size_t line)
     return links->boxes[top].x + FIRST_CABLE + (int)line * CABLES_APART;
 }
 
-/* Below the first line, a label stands between the cables of the first two frames. Returns the
- * height of its line. */
+/* Whether the frame shares a column with the one before it, and is reached through that. */
+static bool is_stacked(const struct links *links, size_t top)
+{
+    return top > 1 && links->boxes[top].x == links->boxes[top - 1].x &&
+           links->boxes[top].x > links->boxes[1].x;
+}
+
+/* A label ends before the next cable from a line above it. Returns where its own line is. */
 static int draw_label(const struct links *links, const struct line *line, int y)
 {
     enum { CROSS = 7 * CS_POINT };
     bool failed = line->network.mark != NULL;
     int x = x_of_cable(links, 1, links->count);
-    int end = line == links->lines || links->n_first < 2 ? links->width
-                                                         : x_of_cable(links, 2, 0) - CS_POINT;
+    int end = links->width;
+    for (size_t top = links->n_first; top > 1; top--) {
+        for (const struct line *above = links->lines; above < line; above++) {
+            end = reaches(links, above, top) ? x_of_cable(links, top, 0) - CS_POINT : end;
+        }
+    }
     if (failed) {
         cs_brief_cross(links->brief, x - CS_POINT, y + CS_POINT);
         x += CROSS;
@@ -196,9 +213,13 @@ static int draw_trunk(const struct links *links, size_t place, int otherwise)
         const struct cs_brief_box *box = &links->boxes[top];
         const struct cs_brief_box *before = &links->boxes[top - 1];
         int y = box->y + CABLE + (int)place * CABLES_APART / 2;
-        if (reaches(links, line, top)) {
-            cs_brief_line(links->brief, is_cut(links, top, true) ? "b-broken" : "b-cable",
-                          before->y == box->y ? before->x + before->width : x, y, box->x, y);
+        const char *class = is_cut(links, top, true) ? "b-broken" : "b-cable";
+        if (reaches(links, line, top) && is_stacked(links, top)) {
+            int own = x_of_cable(links, top, place);
+            cs_brief_line(links->brief, class, own, before->y + before->height, own, box->y);
+        } else if (reaches(links, line, top)) {
+            cs_brief_line(links->brief, class, before->y == box->y ? before->x + before->width : x,
+                          y, box->x, y);
             bottom = y > bottom ? y : bottom;
         }
     }
@@ -247,7 +268,7 @@ static void lay_out(struct links *links)
     }
     links->boxes = cs_brief_frames_lay_out(links->story, &links->places, EDGE,
                                            links->width - 2 * EDGE);
-    if (links->boxes[links->n_top].y > 0) {
+    if (links->boxes[links->n_top - is_stacked(links, links->n_top)].y > 0) {
         int left = EDGE + (int)links->count * CABLES_APART;
         links->boxes = cs_brief_frames_lay_out(links->story, &links->places, left,
                                                links->width - left - EDGE);
