@@ -1,4 +1,5 @@
 /* The chart of cost against downtime: every combination that was tried, the steps, the target. */
+#include <limits.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -140,42 +141,114 @@ static bool draw_tried(const struct chart *chart)
     return has_all;
 }
 
-/* Above and right of its dot, where the falling curve is not; on paper, as squares may be there. */
-static void write_label(const struct chart *chart, const int place[2], const char *text)
+struct area {
+    int left, right, top, bottom;
+};
+
+/* The dots of the steps, and the labels that they have so far. */
+struct steps {
+    int (*places)[2];
+    size_t count;
+    struct area *labels;
+    size_t n_labels;
+};
+
+static bool is_near(const struct area *area, int x, int y, int distance)
 {
-    struct cs_lettering lettering = cs_layer_lettering(CS_ON_FIGURE);
-    int width = cs_letters_width(&lettering, text);
-    int x = place[0] + 7 * CS_PIXEL, y = place[1] - 9 * CS_PIXEL;
-    x = x + width > chart->drawing.width ? chart->drawing.width - width : x;
-    cs_sheet_box(chart->drawing.sheet, CS_ON_PLATE, x - CS_PIXEL, x + width + CS_PIXEL,
-                 y - 6 * CS_PIXEL, y + 6 * CS_PIXEL, NULL);
-    cs_sheet_write(chart->drawing.sheet, CS_ON_FIGURE, CS_SIDE_LEFT, x, y, text);
+    return x > area->left - distance && x < area->right + distance && y > area->top - distance &&
+           y < area->bottom + distance;
 }
 
-/* Dots that are too close for a label each share one. */
+/* What a label there would be in the way of: a line counts least, the edge of the chart most. */
+static int count_clashes(const struct chart *chart, const struct steps *steps,
+                         const struct area *area)
+{
+    enum { LINE = 1, OTHER = 100, OUTSIDE = 10000, SAMPLES = 64 };
+    const struct cs_axes *axes = &chart->axes;
+    bool is_outside = area->left < axes->left || area->right > chart->drawing.width ||
+                      area->bottom > axes->bottom || area->top < axes->top - 18 * CS_PIXEL;
+    int clashes = is_outside ? OUTSIDE : 0;
+    if (chart->target != NULL &&
+        is_near(area, area->left, cs_axes_y(axes, (double)chart->target->allowed), CS_PIXEL)) {
+        clashes += LINE;
+    }
+    for (size_t i = 0; i < steps->count; i++) {
+        const int *to = steps->places[i];
+        const int *from = steps->places[i == 0 ? 0 : i - 1];
+        bool crosses = false;
+        for (int k = 0; k < SAMPLES && !crosses; k++) {
+            crosses = is_near(area, from[0] + (to[0] - from[0]) * k / SAMPLES,
+                              from[1] + (to[1] - from[1]) * k / SAMPLES, CS_PIXEL);
+        }
+        clashes += (crosses ? LINE : 0) + (is_near(area, to[0], to[1], DOT) ? OTHER : 0);
+    }
+    for (size_t i = 0; i < steps->n_labels; i++) {
+        const struct area *other = &steps->labels[i];
+        if (area->left < other->right + DOT && other->left < area->right + DOT &&
+            area->top < other->bottom && other->top < area->bottom) {
+            clashes += OTHER;
+        }
+    }
+    return clashes;
+}
+
+/* On the side of its dot where it is least in the way; on paper, as squares may be there. */
+static void write_label(const struct chart *chart, struct steps *steps, size_t step,
+                        const char *text)
+{
+    enum { HALF = 6 * CS_PIXEL, ASIDE = DOT + 3 * CS_PIXEL, ABOVE = DOT + HALF + CS_PIXEL };
+    struct cs_lettering lettering = cs_layer_lettering(CS_ON_FIGURE);
+    const int width = cs_letters_width(&lettering, text);
+    const int middle = width > 4 * DOT ? -DOT : -width / 2;
+    const int offsets[][2] = {
+        {middle, -ABOVE},        {ASIDE, 0},      {DOT - width, -ABOVE},
+        {ASIDE, -ABOVE},         {middle, ABOVE}, {-ASIDE - width, 0},
+        {-ASIDE - width, ABOVE}, {ASIDE, ABOVE},  {middle, -ABOVE - 2 * HALF}};
+    struct area best = {0};
+    int fewest = INT_MAX;
+    for (size_t i = 0; i < CS_LEN(offsets); i++) {
+        int x = steps->places[step][0] + offsets[i][0];
+        int y = steps->places[step][1] + offsets[i][1];
+        const struct area area = {x, x + width, y - HALF, y + HALF};
+        int clashes = count_clashes(chart, steps, &area);
+        if (clashes < fewest) {
+            fewest = clashes;
+            best = area;
+        }
+    }
+    steps->labels[steps->n_labels++] = best;
+    cs_sheet_box(chart->drawing.sheet, CS_ON_PAPER, best.left - CS_PIXEL, best.right + CS_PIXEL,
+                 best.top, best.bottom, NULL);
+    cs_sheet_write(chart->drawing.sheet, CS_ON_FIGURE, CS_SIDE_LEFT, best.left, best.top + HALF,
+                   text);
+}
+
+/* Dots that touch share a label. */
 static void draw_steps(const struct chart *chart)
 {
     const struct cs_assessment_summary *summary = chart->summary;
+    struct cs_arena *arena = chart->drawing.arena;
     size_t count = summary->assessment->n_steps + 1, first = 0;
-    int(*places)[2] = cs_arena_take(chart->drawing.arena, cs_array_bytes(count, sizeof *places));
-    const char *label = NULL;
+    int(*places)[2] = cs_arena_take(arena, cs_array_bytes(count, sizeof *places));
+    struct steps steps = {places, count, CS_NEW_ARRAY(arena, struct area, count), 0};
     for (size_t i = 0; i < count; i++) {
         const struct cs_combination *it = cs_step_reached(summary->assessment, i);
         places[i][0] = cs_axes_x(&chart->axes, cost_of(chart, it));
         places[i][1] = cs_axes_y(&chart->axes, it->downtimes[chart->subject].value);
         cs_sheet_disc(chart->drawing.sheet, CS_ON_FAULT, places[i][0], places[i][1], DOT);
-        struct cs_lettering lettering = cs_layer_lettering(CS_ON_FIGURE);
-        if (label != NULL &&
-            (places[i][0] - places[first][0] > cs_letters_width(&lettering, label) + DOT ||
-             abs(places[i][1] - places[first][1]) > CS_LINE)) {
-            write_label(chart, places[first], label);
+    }
+    const char *label = NULL;
+    for (size_t i = 0; i < count; i++) {
+        if (abs(places[i][0] - places[first][0]) > 2 * DOT ||
+            abs(places[i][1] - places[first][1]) > 2 * DOT) {
+            write_label(chart, &steps, first, label);
             label = NULL;
             first = i;
         }
         label = cs_join(summary->words, label, ", ",
                         i == 0 ? summary->start.title : summary->steps[i - 1].number);
     }
-    write_label(chart, places[first], label);
+    write_label(chart, &steps, first, label);
     if (count > 1) {
         cs_sheet_curve(chart->drawing.sheet, CS_ON_CURVES, (const int(*)[2])places, count);
     }
