@@ -3,8 +3,6 @@
 #include "cli/options.h"
 #include "cli/workers.h"
 #include "scenarios/check/check.h"
-#include "scenarios/reader/save.h"
-#include "study/acceptance/plan.h"
 #include "study/assess/standings.h"
 
 /* Of the design as it is. Without a role there is no cluster that a review could fail. */
@@ -21,22 +19,6 @@ static int status_of(const struct cs_assess_order *order, const struct cs_assess
     return worst == CS_TARGET_UNDECIDED || (worst == CS_TARGET_NONE && assessment->n_goals > 0)
                ? CS_EXIT_UNDECIDED
                : CS_EXIT_HELD;
-}
-
-/* The test plan makes its own scenarios, so of a scenario it gets only the design. */
-static const struct cs_source *design_alone(struct cs_arena *arena, const struct cs_source *source)
-{
-    if (cs_source_kind(source) != CS_FILE_SCENARIO) {
-        return source;
-    }
-    struct cs_load_options options = *cs_source_options(source);
-    struct cs_text design = {0};
-    options.n_sets = 0; /* they are in the text */
-    cs_design_save(source, CS_NO_CHANGES, NULL, &design);
-    const struct cs_source *alone = cs_source_of_bytes(
-        arena, cs_source_path(source), CS_SOURCE_DESIGN, design.bytes, design.length, &options);
-    cs_text_free(&design);
-    return alone;
 }
 
 static int interrupted(void)
@@ -60,15 +42,11 @@ static int command(const struct cs_args *args)
     if (assessment == NULL || cs_workers_were_interrupted()) {
         return interrupted();
     }
-    const struct cs_acceptance_plan *plan = NULL;
-    if (order.reports.n_files > 0 || order.test_plans.n_files > 0 || cs_args_has(args, "json")) {
-        plan = cs_acceptance_plan_make(args->arena, design_alone(args->arena, request->source),
-                                       CS_NO_CHANGES, request->seed, &request->workers);
-        if (plan == NULL || cs_workers_were_interrupted()) {
-            return interrupted();
-        }
+    struct cs_assess_plans plans;
+    if (!cs_assess_plans_make(&plans, &order, assessment)) {
+        return interrupted();
     }
-    return cs_assess_output(&order, assessment, plan, status_of(&order, assessment));
+    return cs_assess_output(&order, assessment, &plans, status_of(&order, assessment));
 }
 
 /* ---- The command line ---- */
@@ -96,9 +74,12 @@ static const struct cs_option options[] = {
     {"jobs", "N", "threads (default: one per processor)"},
     CS_HEADING("Reports"),
     {"report", "FILE",
-     "write the assessment: .pdf, .html, .md, .json, .svg or .png (chart); may be repeated"},
+     "write the assessment: .pdf, .docx, .html, .md, .json, .svg or .png (chart); may be repeated"},
     {"test-plan", "FILE",
-     "write the acceptance test plan: .pdf, .html, .md, or .json (a scenario); may be repeated"},
+     "write the acceptance test plan: .pdf, .docx, .html, .md, or .json (a scenario); may be "
+     "repeated"},
+    {"test-plan-for", "DESIGN",
+     "present or recommended (default: recommended in the document, else present)"},
     {"scenario", "FILE", "add a summary of this scenario; may be repeated"},
     CS_COVER_OPTIONS,
     CS_END,
@@ -115,6 +96,8 @@ static const char *const examples[] = {
     "The best design for this money, and what more would buy",
     "clustersim assess design.json --save better.json --test-plan tests.pdf",
     "Save the improved design, and the test plan of the present one",
+    "clustersim assess design.json --test-plan tests.pdf --test-plan-for recommended",
+    "The test plan for the day when the changes are in place",
     NULL,
 };
 
@@ -132,8 +115,9 @@ const struct cs_command cs_command_assess = {
             "Prices come from --price or from Costs in the design, and are never assumed: with "
             "--budget, a purchase without a price is left out. Of a "
             "scenario, only its design, changes and targets are used.\n"
-            "The test plan is for the design as it is. For that of the improved design, assess "
-            "the saved file. --save and --test-plan never replace a design or scenario.\n"
+            "The test plan in the document is for the recommended design. That of --test-plan and "
+            "of JSON is for the present one. --test-plan-for chooses one for all. --save and "
+            "--test-plan never replace a design or scenario.\n"
             "Exit status 0: the design as it is meets its targets, or has none. 1: it misses one, "
             "or check finds errors. 4: undecided.\n",
     .examples = examples,

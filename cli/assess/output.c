@@ -111,22 +111,11 @@ static void add_options(const struct cs_assess_order *order, struct cs_text *tex
     }
 }
 
-static struct cs_changes changes_of(const struct cs_assess_order *order,
-                                    const struct cs_examined *examined)
-{
-    const struct cs_upgrades *upgrades = &order->request.upgrades;
-    struct cs_changes changes = CS_NO_CHANGES;
-    bool loads = cs_upgrades_changes(order->args->arena, upgrades,
-                                     cs_upgrades_of(upgrades, examined->combination), &changes);
-    CS_ASSERT(loads);
-    return changes;
-}
-
 /* Gives its sizing the command that repeats it. */
 static void name_campaign(const struct cs_assess_order *order, struct cs_examined *examined)
 {
     struct cs_arena *arena = order->args->arena;
-    const struct cs_changes changes = changes_of(order, examined);
+    const struct cs_changes changes = cs_assess_changes(order, examined);
     struct cs_text command = {0};
     cs_text_puts(&command, "clustersim campaign");
     cs_add_path(&command, order->args->operands[0]);
@@ -194,6 +183,9 @@ static void drop_folders(struct cs_arena *arena, struct cs_examined *examined)
 static const struct cs_acceptance_plan *plan_to_send(struct cs_arena *arena,
                                                      const struct cs_acceptance_plan *plan)
 {
+    if (plan == NULL) {
+        return NULL;
+    }
     struct cs_acceptance_plan *sent = CS_NEW(arena, struct cs_acceptance_plan);
     *sent = *plan;
     sent->file = cs_file_name(plan->file);
@@ -201,7 +193,8 @@ static const struct cs_acceptance_plan *plan_to_send(struct cs_arena *arena,
 }
 
 static struct cs_assessment_report report_to_send(const struct cs_assess_order *order,
-                                                  const struct cs_assessment_report *report)
+                                                  const struct cs_assessment_report *report,
+                                                  const struct cs_acceptance_plan *plan)
 {
     struct cs_arena *arena = order->args->arena;
     struct cs_assessment *assessment = CS_NEW(arena, struct cs_assessment);
@@ -216,7 +209,7 @@ static struct cs_assessment_report report_to_send(const struct cs_assess_order *
     sent.assessment = assessment;
     sent.command = cs_command_without_folders(arena, report->command);
     sent.saved = cs_file_name(report->saved);
-    sent.plan = plan_to_send(arena, report->plan);
+    sent.plan = plan_to_send(arena, plan);
     sent.scenarios = order->sent_runs;
     return sent;
 }
@@ -232,7 +225,8 @@ static void collect_design(const struct cs_assess_order *order,
         schema = cs_path_moved(arena, schema, order->design->file, order->save);
     }
     struct cs_text bytes = {0};
-    cs_design_save(order->request.source, changes_of(order, &assessment->after), schema, &bytes);
+    cs_design_save(order->request.source, cs_assess_changes(order, &assessment->after), schema,
+                   &bytes);
     cs_output_add(NULL, order->save, &bytes);
 }
 
@@ -251,10 +245,11 @@ static void write_scenario(const struct cs_result *result, const struct cs_forma
 
 /* As data, a test plan is a scenario. */
 static int collect_test_plans(const struct cs_assess_order *order,
-                              const struct cs_acceptance_plan *plan, int status)
+                              const struct cs_assess_plans *plans, int status)
 {
     struct cs_arena *arena = order->args->arena;
-    const struct plan_scenario scenario = {order->request.source, plan->scenario};
+    const struct cs_acceptance_plan *plan = plans->alone;
+    const struct plan_scenario scenario = {plans->source, plan->scenario};
     const struct cs_result data = {.of = &scenario, .write = write_scenario};
     const struct cs_acceptance_report sent = {.plan = plan_to_send(arena, plan),
                                               .cover = &order->test_plans.cover};
@@ -262,16 +257,17 @@ static int collect_test_plans(const struct cs_assess_order *order,
 }
 
 static int write_files(const struct cs_assess_order *order,
-                       const struct cs_assessment_report *report, int status)
+                       const struct cs_assessment_report *report,
+                       const struct cs_assess_plans *plans, int status)
 {
     if (order->save != NULL) {
         collect_design(order, report->assessment);
     }
     if (order->test_plans.n_files > 0) {
-        status = collect_test_plans(order, report->plan, status);
+        status = collect_test_plans(order, plans, status);
     }
     if (order->reports.n_files > 0) {
-        const struct cs_assessment_report sent = report_to_send(order, report);
+        const struct cs_assessment_report sent = report_to_send(order, report, plans->of_document);
         status = cs_results_collect(&order->reports, order->args->arena,
                                     cs_assessment_result(report), cs_assessment_result(&sent),
                                     status);
@@ -281,8 +277,10 @@ static int write_files(const struct cs_assess_order *order,
 
 /* ---- The terminal ---- */
 
-static void name_test_plans(struct cs_text *out, const struct cs_report_wish *plans)
+static void name_test_plans(struct cs_text *out, const struct cs_assess_order *order,
+                            const struct cs_assessment *assessment)
 {
+    const struct cs_report_wish *plans = &order->test_plans;
     size_t named = 0;
     for (size_t i = 0; i < plans->n_files; i++) {
         if (cs_output_is_written(plans->files[i])) {
@@ -291,19 +289,26 @@ static void name_test_plans(struct cs_text *out, const struct cs_report_wish *pl
         }
     }
     cs_text_puts(out, named > 0 ? "\n" : "");
+    if (named > 0 && assessment->n_steps > 0) {
+        cs_text_puts(
+            out,
+            order->plan_tests_changes
+                ? "It tests the design with the changes. Run it only once they are in place.\n"
+                : "It tests the present design. With the changes: --test-plan-for recommended.\n");
+    }
 }
 
 int cs_assess_output(const struct cs_assess_order *order, const struct cs_assessment *assessment,
-                     const struct cs_acceptance_plan *plan, int status)
+                     const struct cs_assess_plans *plans, int status)
 {
     const struct cs_args *args = order->args;
-    struct cs_assessment_report report = report_of(order, assessment, plan);
+    struct cs_assessment_report report = report_of(order, assessment, plans->alone);
     struct cs_text out = {0};
     struct cs_paper paper;
     if (!cs_paper_for(args, &out, &paper)) {
         return CS_EXIT_USAGE;
     }
-    status = write_files(order, &report, status);
+    status = write_files(order, &report, plans, status);
     if (report.saved != NULL && !cs_output_is_written(report.saved)) {
         report.saved = NULL;
     }
@@ -319,7 +324,7 @@ int cs_assess_output(const struct cs_assess_order *order, const struct cs_assess
     }
     cs_warnings_print(args, &paper);
     if (!is_json && !is_quiet) {
-        name_test_plans(&out, &order->test_plans);
+        name_test_plans(&out, order, assessment);
     }
     status = cs_put(&out, status);
     cs_text_free(&out);

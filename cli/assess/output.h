@@ -2,15 +2,14 @@
 #ifndef CS_CLI_ASSESS_OUTPUT_H
 #define CS_CLI_ASSESS_OUTPUT_H
 
-#include "cli/assess/request.h"
-#include "study/acceptance/result.h"
+#include "cli/assess/plans.h"
 
 /* Prints the changes that the search would choose from. */
 int cs_assess_list(const struct cs_assess_order *order);
 
-/* Writes all files, and prints the result. `plan` may be NULL if the order has no files. Returns
+/* Writes all files, and prints the result. Returns
  * `status`, or a worse one after messages. */
 int cs_assess_output(const struct cs_assess_order *order, const struct cs_assessment *assessment,
-                     const struct cs_acceptance_plan *plan, int status);
+                     const struct cs_assess_plans *plans, int status);
 
 #endif

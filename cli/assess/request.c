@@ -18,7 +18,8 @@
 
 static int check_combinations(const struct cs_args *args)
 {
-    static const char *const not_with_list[] = {"save", "report", "test-plan", "scenario"};
+    static const char *const not_with_list[] = {"save", "report", "test-plan", "test-plan-for",
+                                                "scenario"};
     for (size_t i = 0; i < CS_LEN(not_with_list); i++) {
         if (cs_args_has(args, "list") && cs_args_has(args, not_with_list[i])) {
             return cs_usage_error(args, "--%s cannot be used with --list", not_with_list[i]);
@@ -63,7 +64,16 @@ static int read_outputs(struct cs_assess_order *order)
          !cs_sizing_wish_read(args, "test-plan", CS_OF_TEST_PLAN, &order->test_plans, &status))) {
         return status;
     }
-    order->test_plans.cover.conclusion = NULL;
+    if (order->reports.n_files > 0) { /* it is the assessment's conclusion, then */
+        order->test_plans.cover.conclusion = NULL;
+    }
+    const char *design = cs_args_value(args, "test-plan-for");
+    order->plan_tests_changes = cs_same_text(design, "recommended");
+    order->document_tests_changes = !cs_same_text(design, "present");
+    if (design != NULL && order->document_tests_changes && !order->plan_tests_changes) {
+        return cs_usage_error(args, "--test-plan-for \"%s\": expected present or recommended",
+                              design);
+    }
     order->request.wants_pairs = order->reports.n_files > 0 || cs_detail_of(args) >= CS_DETAIL_FULL;
     order->save = cs_args_value(args, "save");
     return CS_EXIT_HELD;

@@ -12,7 +12,9 @@ struct cs_assess_order {
     const struct cs_design *design; /* as it is, with --set and --target */
     struct cs_report_wish reports;
     struct cs_report_wish test_plans; /* has the same cover, if it has files */
-    const char *save;                 /* NULL: no --save */
+    /* Whether the plan is for the recommended design: in the assessment's document; elsewhere. */
+    bool document_tests_changes, plan_tests_changes;
+    const char *save; /* NULL: no --save */
     /* The runs of --scenario, and the same without folders. */
     const struct cs_report **runs, **sent_runs;
     size_t n_runs;

@@ -58,6 +58,20 @@ static void write_expected(struct cs_text *out, const struct cs_acceptance_test 
     cs_text_puts(out, "]");
 }
 
+static void write_recording(struct cs_text *out, const struct cs_acceptance_test *test)
+{
+    cs_json_text(out, "recording", test->recording);
+    cs_json_begin(out, "recordingGaps", "[");
+    for (size_t i = 0; i < test->n_gaps; i++) {
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "service", test->gaps[i].service);
+        cs_json_text(out, "server", test->gaps[i].server);
+        cs_json_integer(out, "most_us", test->gaps[i].most);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+}
+
 static void write_reach(struct cs_text *out, const struct cs_acceptance_test *test)
 {
     cs_json_begin(out, "actsOn", "{");
@@ -97,6 +111,8 @@ static void write_test(struct cs_text *out, const struct cs_acceptance_test *tes
     write_instructions(out, "restore", test->restore, test->n_restore);
     cs_json_integer(out, "at_us", test->at);
     cs_json_integer(out, "length_us", test->length);
+    write_recording(out, test);
+    cs_json_text(out, "notProven", test->not_proven);
     cs_text_puts(out, "}");
 }
 
@@ -124,13 +140,33 @@ static void write_risks(struct cs_text *out, const struct cs_acceptance_plan *pl
     cs_text_puts(out, "]");
 }
 
+static void write_changes(struct cs_text *out, const struct cs_acceptance_plan *plan)
+{
+    cs_json_begin(out, "changes", "[");
+    for (size_t i = 0; i < plan->n_changes; i++) {
+        const struct cs_tested_change *it = &plan->changes[i];
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "id", it->id);
+        cs_json_text(out, "title", it->title);
+        cs_json_count(out, "check", it->check + 1);
+        cs_json_begin(out, "tests", "[");
+        for (size_t k = 0; k < it->n_tests; k++) {
+            cs_json_count(out, NULL, it->tests[k]);
+        }
+        cs_text_puts(out, "]");
+        cs_json_text(out, "remark", it->remark);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+}
+
 void cs_acceptance_json(struct cs_text *out, const struct cs_acceptance_report *report)
 {
     const struct cs_acceptance_plan *plan = report->plan;
     cs_text_puts(out, "{");
     cs_json_text(out, "title", plan->title);
     cs_json_text(out, "file", plan->file);
-    cs_json_flag(out, "forChangedDesign", report->is_for_changed_design);
+    cs_json_flag(out, "forChangedDesign", plan->n_changes > 0);
     cs_json_integer(out, "length_us", plan->length);
     cs_json_count(out, "repetitions", plan->repetitions);
     write_instructions(out, "preparation", plan->preparation, plan->n_preparation);
@@ -141,6 +177,7 @@ void cs_acceptance_json(struct cs_text *out, const struct cs_acceptance_report *
     cs_text_puts(out, "]");
     write_instructions(out, "closing", plan->closing, plan->n_closing);
     write_risks(out, plan);
+    write_changes(out, plan);
     cs_json_begin(out, "leftOut", "[");
     for (size_t i = 0; i < plan->n_left_out; i++) {
         cs_json_text(out, NULL, plan->left_out[i]);

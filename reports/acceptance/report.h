@@ -9,7 +9,6 @@
 struct cs_acceptance_report {
     const struct cs_acceptance_plan *plan;
     const struct cs_cover *cover; /* NULL: English and nothing else; files need one */
-    bool is_for_changed_design;   /* the plan tests the design with the recommended changes */
 };
 
 /* Adds the plan as a section. */

@@ -88,7 +88,7 @@ static bool is_announced(const struct cs_planner *planner, const struct cs_drill
         return design->n_nodes > 1 && !design->groups[group].is_core &&
                planner->tolerances[group] >= CS_TOLERATES_MOVING &&
                drill->start[group] != CS_NONE && drill->kind != CS_DRILL_RECORDER &&
-               (seen->has_left || may_lose_a_disk(design, drill, group) ||
+               (seen->has_left || drill->nodes != 0 || may_lose_a_disk(design, drill, group) ||
                 has_failed_back(planner, drill, group) ||
                 (group == planner->main_role && drill->kind != CS_DRILL_MOVE));
     }
@@ -231,6 +231,24 @@ static void add_outages(const struct cs_planner *planner, const struct cs_drill 
     test->outages = outages;
 }
 
+/* After add_outages, which sorts the times. */
+static void add_recording(const struct cs_planner *planner, const struct cs_drill *drill,
+                          uint32_t repetitions, struct cs_acceptance_test *test)
+{
+    const size_t count = cs_count_recordings(planner);
+    struct cs_test_gap *gaps = CS_NEW_ARRAY(planner->arena, struct cs_test_gap, count + 1);
+    for (size_t i = 0; i < count; i++) {
+        if (drill->recoveries[(i + 1) * repetitions - 1] > 0) {
+            const struct cs_test_outage outage = outage_of(planner, drill, i, repetitions);
+            const char *server = cs_service_server(outage.service);
+            gaps[test->n_gaps++] = (struct cs_test_gap){
+                outage.service, server != NULL ? server : drill->node, outage.most};
+        }
+    }
+    test->gaps = gaps;
+    test->recording = cs_recording_text(planner, test);
+}
+
 /* ---- Limits ---- */
 
 static const char *say_limit(const struct cs_planner *planner, enum cs_fixed_text text, int place,
@@ -301,34 +319,52 @@ static const char *joined(const struct cs_planner *planner, const char *one, con
     return cs_arena_printf(planner->arena, "%s %s", one, other);
 }
 
+static void add_failbacks(const struct cs_planner *planner, const struct cs_drill *drill,
+                          struct cs_test_instruction *to)
+{
+    for (int i = 0; i < planner->design->n_groups; i++) {
+        if (cs_may_fail_back(planner, drill, i)) {
+            to->text = joined(planner, to->text,
+                              CS_PLAN_SAY(planner, CS_T_PLAN_FAILS_BACK,
+                                          {"name", planner->design->groups[i].name},
+                                          {"node", drill->node}));
+        }
+    }
+}
+
+static void add_spare_disks(const struct cs_planner *planner, const struct cs_drill *drill,
+                            struct cs_test_instruction *to)
+{
+    if (drill->kind == CS_DRILL_DRAIN && cs_has_spare_disk(planner->design)) {
+        to->text = joined(planner, to->text,
+                          cs_drill_say(planner, drill, CS_T_PLAN_SPARE_DISKS_DRAINED));
+    }
+    const char *spare = cs_spare_disks_command(planner, drill);
+    if (spare != NULL) {
+        to->text = joined(planner, to->text,
+                          cs_drill_say(planner, drill, CS_T_PLAN_SPARE_DISKS_AWAY));
+        to->command = to->command == NULL
+                          ? spare
+                          : cs_arena_printf(planner->arena, "%s; %s", to->command, spare);
+    }
+}
+
 static struct cs_test_instruction precondition_of(const struct cs_planner *planner, size_t place)
 {
     const struct cs_drill *drill = &planner->drills[place];
     struct cs_test_instruction it = {cs_placement_text(planner, drill->start), NULL};
-    for (int i = 0; i < planner->design->n_groups; i++) {
-        if (cs_may_fail_back(planner, drill, i)) {
-            it.text = joined(planner, it.text,
-                             CS_PLAN_SAY(planner, CS_T_PLAN_FAILS_BACK,
-                                         {"name", planner->design->groups[i].name},
-                                         {"node", drill->node}));
-        }
+    struct cs_drill parts[CS_NODES_MAX];
+    const size_t count = cs_drill_by_node(planner, drill, parts);
+    for (size_t i = 0; i < count; i++) {
+        add_failbacks(planner, &parts[i], &it);
     }
     if (place > 0) {
         const int *moves = moves_after(planner, drill - 1, false);
         it.text = joined(planner, it.text, cs_interruption_text(planner, moves));
         it.command = cs_move_commands(planner, moves);
     }
-    if (drill->kind == CS_DRILL_DRAIN && cs_has_spare_disk(planner->design)) {
-        it.text = joined(planner, it.text,
-                         cs_drill_say(planner, drill, CS_T_PLAN_SPARE_DISKS_DRAINED));
-    }
-    const char *spare = cs_spare_disks_command(planner, drill);
-    if (spare != NULL) {
-        it.text = joined(planner, it.text,
-                         cs_drill_say(planner, drill, CS_T_PLAN_SPARE_DISKS_AWAY));
-        it.command = it.command == NULL
-                         ? spare
-                         : cs_arena_printf(planner->arena, "%s; %s", it.command, spare);
+    for (size_t i = 0; i < count; i++) {
+        add_spare_disks(planner, &parts[i], &it);
     }
     return it;
 }
@@ -348,27 +384,43 @@ static struct cs_test_instruction way_back(const struct cs_planner *planner,
     return back;
 }
 
+static void add_phase(const struct cs_planner *planner, const struct cs_drill *drill,
+                      enum cs_drill_phase phase, struct cs_instructions *to)
+{
+    if (drill->nodes != 0) {
+        cs_place_instructions(planner, drill, phase, to);
+        return;
+    }
+    const struct cs_test_instruction it = phase == CS_DRILL_STEP
+                                              ? cs_drill_instruction(planner, drill, phase)
+                                              : way_back(planner, drill);
+    if (it.text != NULL || it.command != NULL) {
+        cs_instruct(planner, to, it.text, it.command);
+    }
+}
+
 static void add_instructions(const struct cs_planner *planner, const struct cs_drill *drill,
                              struct cs_acceptance_test *test)
 {
-    struct cs_test_instruction *list = CS_NEW_ARRAY(planner->arena, struct cs_test_instruction, 3);
-    const struct cs_test_instruction back = way_back(planner, drill);
+    struct cs_instructions steps = {0};
+    struct cs_instructions back = {0};
+    cs_recorder_instructions(planner, drill, CS_DRILL_STEP, &steps);
+    add_phase(planner, drill, CS_DRILL_STEP, &steps);
+    add_phase(planner, drill, CS_DRILL_BACK, &back);
+    cs_recorder_instructions(planner, drill, CS_DRILL_BACK, &back);
     const int *places = moves_after(planner, drill, true);
     const char *moves = cs_move_commands(planner, places);
-    list[0] = cs_drill_instruction(planner, drill, CS_DRILL_STEP);
-    test->steps = list;
-    test->n_steps = 1;
-    test->restore = ++list;
-    if (back.text != NULL || back.command != NULL) {
-        list[test->n_restore++] = back;
-    }
     if (moves != NULL) {
-        list[test->n_restore] = (struct cs_test_instruction){
-            joined(planner, cs_interruption_text(planner, places),
-                   test->n_restore > 0 ? CS_PLAN_TEXT(planner, CS_T_PLAN_THEN_MOVE) : NULL),
-            moves};
-        test->n_restore++;
+        cs_instruct(planner, &back,
+                    joined(planner, cs_interruption_text(planner, places),
+                           CS_PLAN_TEXT(planner, back.count > 0 ? CS_T_PLAN_THEN_MOVE
+                                                                : CS_T_PLAN_MOVE_BACK)),
+                    moves);
     }
+    test->steps = steps.list;
+    test->n_steps = steps.count;
+    test->restore = back.list;
+    test->n_restore = back.count;
 }
 
 /* NULL: nothing happens to the role. */
@@ -425,7 +477,9 @@ void cs_plan_announce(const struct cs_planner *planner, struct cs_acceptance_pla
         add_states(planner, drill, test);
         add_events(planner, drill, plan->repetitions, test);
         add_outages(planner, drill, plan->repetitions, test);
+        add_recording(planner, drill, plan->repetitions, test);
         add_effects(planner, drill, test);
+        test->not_proven = drill->nodes == 0 ? NULL : cs_place_not_proven(planner, drill);
         cs_drill_checks(planner, drill, test);
         plan->length += test->pause + test->length;
     }
@@ -433,6 +487,6 @@ void cs_plan_announce(const struct cs_planner *planner, struct cs_acceptance_pla
     plan->n_tests = planner->n_drills;
     if (plan->n_tests > 0) {
         cs_plan_close(planner, plan);
-        cs_plan_prepare(planner, plan);
     }
+    cs_plan_prepare(planner, plan);
 }

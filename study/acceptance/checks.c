@@ -59,8 +59,7 @@ static void name_roles_with_data(const struct cs_planner *planner, struct cs_ins
         cs_plan_list(&names, design->groups[i].name);
         if (count > 0) {
             cs_text_printf(&moves, " %s",
-                           CS_PLAN_SAY(planner, count == 1 ? CS_T_PLAN_MOVED_ONCE : CS_T_PLAN_MOVED,
-                                       {"name", design->groups[i].name},
+                           CS_PLAN_SAY(planner, CS_T_PLAN_MOVED, {"name", design->groups[i].name},
                                        {"count", cs_arena_printf(planner->arena, "%d", count)}));
         }
     }
@@ -235,17 +234,28 @@ static void place_roles(const struct cs_planner *planner, struct cs_instructions
     }
 }
 
-static void check_cluster(const struct cs_planner *planner, struct cs_instructions *to)
+/* Modules load by themselves from PowerShell 3.0 on. */
+static void name_shell(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    const bool is_old = planner->design->windows < CS_WIN_2012;
+    say(planner, to, is_old ? CS_T_PLAN_SHELL_OLD : CS_T_PLAN_SHELL,
+        is_old ? "Import-Module FailoverClusters" : NULL);
+}
+
+static void check_state(const struct cs_planner *planner, struct cs_instructions *to)
 {
     const struct cs_design *design = planner->design;
     struct cs_text nodes = {0};
     for (int i = 0; i < design->n_nodes; i++) {
         cs_plan_list(&nodes, design->nodes[i].name);
     }
-    /* Modules load by themselves from PowerShell 3.0 on. */
-    say(planner, to, design->windows < CS_WIN_2012 ? CS_T_PLAN_SHELL_OLD : CS_T_PLAN_SHELL,
-        design->windows < CS_WIN_2012 ? "Import-Module FailoverClusters" : NULL);
-    say(planner, to, design->imported != NULL ? CS_T_PLAN_AS_EXPORTED : CS_T_PLAN_AS_DESIGNED,
+    if (!cs_changes_need_shell(planner)) {
+        name_shell(planner, to);
+    }
+    say(planner, to,
+        planner->recommended.count > 0 ? CS_T_PLAN_AS_CHANGED
+        : design->imported != NULL     ? CS_T_PLAN_AS_EXPORTED
+                                       : CS_T_PLAN_AS_DESIGNED,
         NULL);
     say_names(planner, to, CS_T_PLAN_CHECK_NODES, &nodes, "Get-ClusterNode");
     if (design->witness != CS_NONE) {
@@ -257,34 +267,94 @@ static void check_cluster(const struct cs_planner *planner, struct cs_instructio
     check_content(planner, to, CS_TOLERATES_ENDING);
     cs_plan_check_core(planner, to);
     cs_plan_check_states(planner, to);
-    cs_plan_check_premises(planner, to);
     check_for_other_software(planner, to);
     check_for_open_files(planner, to);
     check_limits(planner, to);
-    say(planner, to, CS_T_PLAN_RECORD,
-        "Get-ClusterGroup | Format-Table Name, OwnerNode, State, FailoverThreshold, "
-        "FailoverPeriod");
-    switch_off_failback(planner, to);
-    place_roles(planner, to);
-    say(planner, to,
-        cs_planner_part(planner, CS_PART_STOPPED_RESOURCE, NULL) == NULL
-            ? CS_T_PLAN_LOOK_AT_ROLES
-            : CS_T_PLAN_LOOK_AT_PARTIAL_ROLES,
-        "Get-ClusterGroup");
-    say(planner, to, CS_T_PLAN_LOOK_AT_EVENTS,
-        EVENTS_OF_ALL_NODES "StartTime = $start; LogName = 'System', "
-                            "'Microsoft-Windows-FailoverClustering/Operational' } }");
+}
+
+static void add_start(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    if (cs_count_recordings(planner) > 0) {
+        say(planner, to, CS_T_PLAN_RECORDING_CHOOSE, NULL);
+    }
+    if (planner->design->n_nodes > 1) {
+        say(planner, to, CS_T_PLAN_RECORD,
+            "Get-ClusterGroup | Format-Table Name, OwnerNode, State, FailoverThreshold, "
+            "FailoverPeriod");
+        switch_off_failback(planner, to);
+        place_roles(planner, to);
+    }
+}
+
+static void add_routine(const struct cs_planner *planner, struct cs_instructions *to)
+{
+    const bool is_cluster = planner->design->n_nodes > 1;
+    if (is_cluster) {
+        say(planner, to, CS_T_PLAN_LOOK_AGAIN, cs_health_command);
+        say(planner, to,
+            cs_planner_part(planner, CS_PART_STOPPED_RESOURCE, NULL) == NULL
+                ? CS_T_PLAN_LOOK_AT_ROLES
+                : CS_T_PLAN_LOOK_AT_PARTIAL_ROLES,
+            "Get-ClusterGroup");
+    }
+    if (cs_count_recordings(planner) > 0) {
+        say(planner, to, CS_T_PLAN_RECORDING_VERIFY, NULL);
+    }
+    if (is_cluster) {
+        say(planner, to, CS_T_PLAN_LOOK_AT_EVENTS,
+            EVENTS_OF_ALL_NODES "StartTime = $start; LogName = 'System', "
+                                "'Microsoft-Windows-FailoverClustering/Operational' } }");
+    }
+}
+
+enum { MOST_TOPICS = 6 };
+
+struct preparation {
+    struct cs_instructions all;
+    struct cs_test_topic *topics;
+    size_t n_topics, n_assigned; /* the latter counts the instructions that have a topic */
+};
+
+/* Gives a topic to the instructions that were added since the last one, if there are any. */
+static void end_topic(const struct cs_planner *planner, struct preparation *it,
+                      enum cs_fixed_text title, enum cs_fixed_text purpose)
+{
+    if (it->all.count > it->n_assigned) {
+        CS_ASSERT(it->n_topics < MOST_TOPICS);
+        it->topics[it->n_topics++] = (struct cs_test_topic){
+            CS_PLAN_TEXT(planner, title), CS_PLAN_TEXT(planner, purpose), it->n_assigned,
+            it->all.count - it->n_assigned};
+        it->n_assigned = it->all.count;
+    }
 }
 
 void cs_plan_prepare(const struct cs_planner *planner, struct cs_acceptance_plan *plan)
 {
-    struct cs_instructions preparation = {0};
-    add_agreements(planner, plan, &preparation);
-    if (planner->design->n_nodes > 1) {
-        check_cluster(planner, &preparation);
+    struct preparation it = {
+        .topics = CS_NEW_ARRAY(planner->arena, struct cs_test_topic, MOST_TOPICS)};
+    if (cs_changes_need_shell(planner)) {
+        name_shell(planner, &it.all);
     }
-    plan->preparation = preparation.list;
-    plan->n_preparation = preparation.count;
+    cs_plan_confirm_changes(planner, &it.all, plan);
+    end_topic(planner, &it, CS_T_PLAN_TOPIC_CHANGES, CS_T_PLAN_TOPIC_CHANGES_WHY);
+    if (plan->n_tests > 0) {
+        add_agreements(planner, plan, &it.all);
+        end_topic(planner, &it, CS_T_PLAN_TOPIC_AGREEMENTS, CS_T_PLAN_TOPIC_AGREEMENTS_WHY);
+        if (planner->design->n_nodes > 1) {
+            check_state(planner, &it.all);
+            end_topic(planner, &it, CS_T_PLAN_TOPIC_STATE, CS_T_PLAN_TOPIC_STATE_WHY);
+            cs_plan_check_premises(planner, &it.all);
+            end_topic(planner, &it, CS_T_PLAN_TOPIC_SETTINGS, CS_T_PLAN_TOPIC_SETTINGS_WHY);
+        }
+        add_start(planner, &it.all);
+        end_topic(planner, &it, CS_T_PLAN_TOPIC_START, CS_T_PLAN_TOPIC_START_WHY);
+        add_routine(planner, &it.all);
+        end_topic(planner, &it, CS_T_PLAN_TOPIC_ROUTINE, CS_T_PLAN_TOPIC_ROUTINE_WHY);
+    }
+    plan->preparation = it.all.list;
+    plan->n_preparation = it.all.count;
+    plan->topics = it.topics;
+    plan->n_topics = it.n_topics;
 }
 
 /* ---- Before a test ---- */
@@ -359,6 +429,13 @@ static void identify(const struct cs_planner *planner, const struct cs_drill *dr
                     cs_drill_command(planner, drill,
                                      "Get-ClusterNetworkInterface -Node {node} | "
                                      "Format-Table Network, Name, Address, Adapter"));
+    } else if (drill->kind == CS_DRILL_HANG) {
+        check(planner, drill, to, CS_T_PLAN_HANG_NEEDS, NULL);
+        cs_instruct(planner, to, cs_drill_say(planner, drill, CS_T_PLAN_HANG_PROCESS),
+                    cs_arena_printf(
+                        planner->arena,
+                        "(Get-WmiObject Win32_Service | Where-Object { $_.Name -eq %s }).ProcessId",
+                        cs_powershell_string(planner->arena, drill->detail)));
     } else if (drill->kind == CS_DRILL_WITNESS) {
         const bool is_cloud = planner->design->quorum_type == CS_QUORUM_CLOUD;
         cs_instruct(
@@ -375,7 +452,7 @@ static void note_time(const struct cs_planner *planner, const struct cs_drill *d
                       struct cs_instructions *to)
 {
     const struct cs_design *design = planner->design;
-    const int node = cs_drill_reach(drill) == CS_REACH_NODE ? (drill->place + 1) % design->n_nodes
+    const int node = cs_drill_reach(drill) == CS_REACH_NODE ? cs_node_beside(planner, drill)
                      : drill->kind == CS_DRILL_KILL         ? drill->place
                                                             : CS_NONE;
     cs_instruct(planner, to,
@@ -384,24 +461,34 @@ static void note_time(const struct cs_planner *planner, const struct cs_drill *d
                 "$start = Get-Date");
 }
 
+static void check_nodes(const struct cs_planner *planner, const struct cs_drill *drill,
+                        struct cs_instructions *to)
+{
+    const enum cs_drill_reach reach = cs_drill_reach(drill);
+    struct cs_drill parts[CS_NODES_MAX];
+    const size_t count = cs_drill_by_node(planner, drill, parts);
+    for (size_t i = 0; i < count && planner->design->n_nodes > 1; i++) {
+        if (reach == CS_REACH_NODE || reach == CS_REACH_DRAIN) {
+            check_node(planner, &parts[i], to);
+        }
+        if (reach == CS_REACH_NODE) {
+            check_disks(planner, &parts[i], to);
+        }
+    }
+}
+
 void cs_drill_checks(const struct cs_planner *planner, const struct cs_drill *drill,
                      struct cs_acceptance_test *test)
 {
-    const enum cs_drill_reach reach = cs_drill_reach(drill);
     const enum cs_drill_kind kind = drill->kind;
     struct cs_instructions checks = {0};
-    if (planner->design->n_nodes > 1 && (reach == CS_REACH_NODE || reach == CS_REACH_DRAIN)) {
-        check_node(planner, drill, &checks);
-    }
-    if (planner->design->n_nodes > 1 && reach == CS_REACH_NODE) {
-        check_disks(planner, drill, &checks);
-    }
+    check_nodes(planner, drill, &checks);
     if (kind == CS_DRILL_SERVER || (kind == CS_DRILL_RESTART && planner->design->n_nodes == 1)) {
         cs_instruct(planner, &checks, cs_drill_say(planner, drill, CS_T_PLAN_CHECK_SERVER),
                     cs_other_services_command(planner, false));
         test->observation.text = CS_PLAN_SAY(planner, CS_T_PLAN_SERVER_IS_BACK,
                                              {"node", drill->node});
-    } else if (kind == CS_DRILL_KILL || kind == CS_DRILL_FAIL) {
+    } else if (kind == CS_DRILL_KILL || kind == CS_DRILL_FAIL || kind == CS_DRILL_HANG) {
         check(planner, drill, &checks, CS_T_PLAN_CHECK_SERVICE,
               "Get-ClusterResource -Name {name} | Get-ClusterParameter -Name ServiceName");
     } else if (kind == CS_DRILL_WITNESS_DISK || kind == CS_DRILL_WITNESS) {
@@ -414,7 +501,10 @@ void cs_drill_checks(const struct cs_planner *planner, const struct cs_drill *dr
               planner->design->windows >= CS_WIN_2012 ? "Get-NetAdapter -Physical" : NULL);
     } else if (kind == CS_DRILL_RECORDER) {
         check(planner, drill, &checks, CS_T_PLAN_RECORDER_NEEDS, NULL);
+    } else if (drill->nodes != 0) {
+        cs_place_checks(planner, drill, &checks);
     }
+    cs_recorder_checks(planner, drill, &checks);
     identify(planner, drill, &checks);
     cs_drill_check_storage(planner, drill, &checks, test);
     if (test->n_events > 0) {

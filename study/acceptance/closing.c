@@ -1,7 +1,5 @@
 /* What follows the last test: the cluster is as protected as before, or the plan says until when it
  * isn't, and what to do. Tests leave nothing behind but what counts towards a limit. */
-#include <inttypes.h>
-
 #include "reports/language/numbers.h"
 #include "study/acceptance/planner.h"
 
@@ -24,15 +22,10 @@ static struct cs_exposed_role still_counted(const struct cs_planner *planner, in
     return counted;
 }
 
-static const char *number(const struct cs_planner *planner, int64_t value)
-{
-    return cs_arena_printf(planner->arena, "%" PRId64, value);
-}
-
 static const char *set_threshold(const struct cs_planner *planner, const char *role, int64_t value)
 {
     return cs_arena_printf(planner->arena, "(Get-ClusterGroup -Name %s).FailoverThreshold = %s",
-                           role, number(planner, value));
+                           role, cs_plan_number(planner, value));
 }
 
 /* It never lowers a limit. The highest value stands for the default, which is less. */
@@ -43,7 +36,7 @@ static const char *raise_threshold(const struct cs_planner *planner, const char 
                            "Get-ClusterGroup -Name %s | Where-Object { $_.FailoverThreshold -lt %s "
                            "-or $_.FailoverThreshold -eq 4294967295 } | ForEach-Object { "
                            "$_.FailoverThreshold = %s }",
-                           role, number(planner, value), number(planner, value));
+                           role, cs_plan_number(planner, value), cs_plan_number(planner, value));
 }
 
 static void add_role(const struct cs_planner *planner, struct cs_instructions *to, int group,
@@ -55,10 +48,10 @@ static void add_role(const struct cs_planner *planner, struct cs_instructions *t
     const int64_t setting = planner->design->groups[group].props[CS_P_FAILOVER_THRESHOLD].value;
     const char *state = CS_PLAN_SAY(
         planner, exposed->left == 0 ? CS_T_PLAN_CLOSE_NONE_LEFT : CS_T_PLAN_CLOSE_SOME_LEFT,
-        {"name", watch->name}, {"left", number(planner, exposed->left)},
-        {"limit", number(planner, watch->limit)},
+        {"name", watch->name}, {"left", cs_plan_number(planner, exposed->left)},
+        {"limit", cs_plan_number(planner, watch->limit)},
         {"period", cs_say_span(arena, (double)watch->period)},
-        {"test", number(planner, (int64_t)exposed->test)});
+        {"test", cs_plan_number(planner, (int64_t)exposed->test)});
     cs_instruct(planner, to, state,
                 cs_arena_printf(arena, "Move-ClusterGroup -Name %s; %s", role,
                                 cs_start_command(planner, group)));

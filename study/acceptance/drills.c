@@ -21,8 +21,8 @@ static void leave_out(struct cs_planner *planner, enum cs_fixed_text text, const
     cs_planner_leave_out(planner, CS_PLAN_SAY(planner, text, {"name", name}));
 }
 
-static struct cs_drill *add(struct cs_planner *planner, enum cs_drill_kind kind, const char *name,
-                            int node, int subject)
+struct cs_drill *cs_drill_add(struct cs_planner *planner, enum cs_drill_kind kind, const char *name,
+                              int node, int subject)
 {
     struct cs_drill *drill = &planner->drills[planner->n_drills++];
     *drill = (struct cs_drill){.kind = kind,
@@ -130,7 +130,7 @@ static int node_to_disturb(const struct cs_planner *planner)
 static struct cs_drill *add_without_data(struct cs_planner *planner, enum cs_drill_kind kind,
                                          const char *name, int node, int subject)
 {
-    struct cs_drill *drill = add(planner, kind, name, node, subject);
+    struct cs_drill *drill = cs_drill_add(planner, kind, name, node, subject);
     drill->start = without_data_on(planner, node);
     return drill;
 }
@@ -157,7 +157,7 @@ static void find_restarts(struct cs_planner *planner, enum cs_drill_kind kind)
     }
     for (int i = 0; i < nodes; i++) {
         const int node = (first + i) % nodes;
-        struct cs_drill *drill = add(planner, kind, "", node, nodes > 1 ? node : CS_NONE);
+        struct cs_drill *drill = cs_drill_add(planner, kind, "", node, nodes > 1 ? node : CS_NONE);
         drill->start = gathered_on(planner, node);
     }
 }
@@ -166,7 +166,8 @@ static void find_server(struct cs_planner *planner, enum cs_drill_kind kind)
 {
     const int server = single_server(planner->design);
     if (server != CS_NONE) {
-        add(planner, kind, "", CS_NONE, CS_NONE)->node = planner->design->computers[server].name;
+        cs_drill_add(planner, kind, "", CS_NONE, CS_NONE)->node =
+            planner->design->computers[server].name;
     }
 }
 
@@ -188,7 +189,8 @@ static void find_moves(struct cs_planner *planner, enum cs_drill_kind kind)
         } else if (node == CS_NONE) {
             leave_out(planner, CS_T_PLAN_OUT_ONE_OWNER, design->groups[group].name);
         } else {
-            add(planner, kind, design->groups[group].name, node, cs_watch_of_group(planner, group));
+            cs_drill_add(planner, kind, design->groups[group].name, node,
+                         cs_watch_of_group(planner, group));
         }
     }
 }
@@ -197,8 +199,8 @@ static void find_owner(struct cs_planner *planner, enum cs_drill_kind kind)
 {
     /* Suspend-ClusterNode has -Drain since Windows Server 2012 (facts 2.5.g). */
     if (has_failover(planner) && planner->design->windows >= CS_WIN_2012) {
-        add(planner, kind, "", planner->home[planner->main_role],
-            planner->home[planner->main_role]);
+        cs_drill_add(planner, kind, "", planner->home[planner->main_role],
+                     planner->home[planner->main_role]);
     }
 }
 
@@ -238,8 +240,8 @@ static struct cs_drill *add_of_resource(struct cs_planner *planner, enum cs_dril
                                         int resource)
 {
     const struct cs_resource *it = &planner->design->resources[resource];
-    return add(planner, kind, it->name, planner->home[it->group],
-               cs_watch_of_resource(planner, resource));
+    return cs_drill_add(planner, kind, it->name, planner->home[it->group],
+                        cs_watch_of_resource(planner, resource));
 }
 
 static void find_process(struct cs_planner *planner, enum cs_drill_kind kind)
@@ -250,6 +252,17 @@ static void find_process(struct cs_planner *planner, enum cs_drill_kind kind)
                                                                                    resource);
     } else if (has_failover(planner)) {
         leave_out(planner, CS_T_PLAN_OUT_PROCESS, "");
+    }
+}
+
+/* Without monitoring that ends the process, a hang lasts until somebody acts. */
+static void find_hang(struct cs_planner *planner, enum cs_drill_kind kind)
+{
+    const int resource = service_to_end(planner, CS_C_MANAGEMENT_SERVER, CS_NONE);
+    if (resource != CS_NONE &&
+        planner->design->infrastructure.monitoring == CS_MONITORING_RESTART) {
+        add_of_resource(planner, kind, resource)->detail = cs_service_without_data(planner->design,
+                                                                                   resource);
     }
 }
 
@@ -297,6 +310,14 @@ uint32_t cs_storage_networks(const struct cs_design *design)
         networks |= design->controllers[i].networks;
     }
     return networks;
+}
+
+/* A recommended second network comes with MPIO, also in a design that doesn't mention it. */
+static bool has_mpio(const struct cs_planner *planner)
+{
+    return planner->design->multipath == CS_MULTIPATH_MPIO ||
+           (planner->design->multipath == CS_MULTIPATH_ANY &&
+            cs_is_recommended(planner, "storage-path"));
 }
 
 static bool is_on(const struct cs_design *design, int node, int network)
@@ -354,7 +375,7 @@ static void find_storage_path(struct cs_planner *planner, enum cs_drill_kind kin
             paths++;
         }
     }
-    if (paths > 1 && design->multipath == CS_MULTIPATH_MPIO) {
+    if (paths > 1 && has_mpio(planner)) {
         add_without_data(planner, kind, design->networks[network].name, node, CS_NONE);
     } else if (paths > 0) {
         leave_out(planner, CS_T_PLAN_OUT_ONE_PATH, "");
@@ -365,7 +386,7 @@ static void find_controller(struct cs_planner *planner, enum cs_drill_kind kind)
 {
     const struct cs_design *design = planner->design;
     if (design->n_controllers > 1 && design->multipath == CS_MULTIPATH_MPIO) {
-        add(planner, kind, design->controllers[0].name, CS_NONE, CS_NONE);
+        cs_drill_add(planner, kind, design->controllers[0].name, CS_NONE, CS_NONE);
     }
 }
 
@@ -375,10 +396,11 @@ static bool is_single(uint32_t networks)
 }
 
 /* Whether a server may depend on one network for a disk. */
-static bool has_single_storage_path(const struct cs_design *design)
+static bool has_single_storage_path(const struct cs_planner *planner)
 {
+    const struct cs_design *design = planner->design;
     const uint32_t all = cs_storage_networks(design);
-    bool has = is_single(all) || (all != 0 && design->multipath != CS_MULTIPATH_MPIO);
+    bool has = is_single(all) || (all != 0 && !has_mpio(planner));
     for (int node = 0; node < design->n_nodes; node++) {
         uint32_t own = 0;
         for (int i = 0; i < design->n_networks; i++) {
@@ -392,22 +414,25 @@ static bool has_single_storage_path(const struct cs_design *design)
     return has;
 }
 
-/* A storage network may be a VLAN on any switch, whatever the design calls its switches. */
+/* Of the first network with two, and of each that gets a second one. A storage network may be a
+ * VLAN on any switch, whatever the design calls its switches. */
 static void find_switch(struct cs_planner *planner, enum cs_drill_kind kind)
 {
     const struct cs_design *design = planner->design;
+    bool is_first = true;
     for (int i = 0; i < design->n_networks; i++) {
         int first = 0;
-        if (cs_network_switches(design, i, &first) < 2) {
+        if (cs_network_switches(design, i, &first) < 2 ||
+            (!is_first && !cs_has_new_switch(planner, design->networks[i].name))) {
             continue;
         }
+        is_first = false;
         const char *name = design->infrastructure.switches[first].name;
-        if (has_single_storage_path(design)) {
+        if (has_single_storage_path(planner)) {
             leave_out(planner, CS_T_PLAN_OUT_SWITCH, name);
         } else {
-            add(planner, kind, name, CS_NONE, CS_NONE)->detail = design->networks[i].name;
+            cs_drill_add(planner, kind, name, CS_NONE, CS_NONE)->detail = design->networks[i].name;
         }
-        return;
     }
 }
 
@@ -417,22 +442,16 @@ static bool has_standby(const struct cs_design *design, int recorder)
 {
     bool has = false;
     for (int i = 0; i < design->n_components && !has; i++) {
-        const struct cs_component *it = &design->components[i];
-        if (it->type == CS_C_FAILOVER_RECORDING_SERVER) {
-            has = it->pool_of == NULL &&
-                  (it->stands_in_for == CS_NONE || it->stands_in_for == recorder);
-            for (int k = 0; it->pool_of != NULL && k < it->n_pool_of; k++) {
-                has |= it->pool_of[k] == recorder;
-            }
-        }
+        has = cs_stands_by_for(design, i, recorder);
     }
     return has;
 }
 
+/* The first with a standby; with a new one, if there is any. */
 static void find_recorder(struct cs_planner *planner, enum cs_drill_kind kind)
 {
     const struct cs_design *design = planner->design;
-    struct cs_drill *drill = NULL;
+    int chosen = CS_NONE;
     struct cs_text alone = {0};
     int n_alone = 0;
     for (int i = 0; i < design->n_components; i++) {
@@ -446,11 +465,18 @@ static void find_recorder(struct cs_planner *planner, enum cs_drill_kind kind)
                                          ? CS_PLAN_TEXT(planner, CS_T_PLAN_A_NODE)
                                          : design->computers[it->computer].name);
             }
-        } else if (drill == NULL && it->computer != CS_NONE) {
-            drill = add(planner, kind, it->name, CS_NONE, CS_NONE);
-            drill->node = design->computers[it->computer].name;
-            drill->detail = cs_component_types[it->type].service_name;
+        } else if (it->computer != CS_NONE &&
+                   (chosen == CS_NONE ||
+                    (cs_has_new_standby(planner, i) && !cs_has_new_standby(planner, chosen)))) {
+            chosen = i;
         }
+    }
+    if (chosen != CS_NONE) {
+        const struct cs_component *it = &design->components[chosen];
+        struct cs_drill *drill = cs_drill_add(planner, kind, it->name, CS_NONE, CS_NONE);
+        drill->node = design->computers[it->computer].name;
+        drill->detail = cs_component_types[it->type].service_name;
+        cs_drill_take_old_standbys(planner, drill, chosen);
     }
     if (n_alone > 0) {
         cs_text_puts(&alone,
@@ -487,12 +513,16 @@ static void keep_safe_drills(struct cs_planner *planner)
 void cs_drills_find(struct cs_planner *planner)
 {
     const struct cs_design *design = planner->design;
-    const size_t room = (size_t)design->n_nodes + MOST_MOVES + CS_DRILL_KINDS;
+    const size_t room = (size_t)design->n_nodes + (size_t)design->n_networks + MOST_MOVES +
+                        CS_MOST_ROOMS + CS_DRILL_KINDS;
     planner->drills = CS_NEW_ARRAY(planner->arena, struct cs_drill, room);
     /* Each drill may be left out, and each kind and role may have a sentence of its own. */
     planner->left_out = CS_NEW_ARRAY(planner->arena, const char *,
                                      room + CS_DRILL_KINDS + (size_t)design->n_groups);
     leave_out(planner, CS_T_PLAN_OUT_ALWAYS, "");
+    if (design->infrastructure.n_domains > 0) {
+        leave_out(planner, CS_T_PLAN_OUT_PLACES, "");
+    }
     if (design->n_nodes == 1) {
         leave_out(planner, CS_T_PLAN_OUT_ONE_NODE, "");
     }

@@ -149,6 +149,6 @@ bool cs_may_fail_back(const struct cs_planner *planner, const struct cs_drill *d
     }
     return is_preferred && it->props[CS_P_AUTO_FAILBACK_TYPE].value == 1 &&
            !cs_has_failback_window(planner->design, group) &&
-           (drill->kind == CS_DRILL_RESTART || drill->kind == CS_DRILL_STOP) &&
+           (drill->kind == CS_DRILL_RESTART || drill->kind == CS_DRILL_STOP || drill->nodes != 0) &&
            drill->start[group] != CS_NONE && planner->design->n_nodes > 1;
 }

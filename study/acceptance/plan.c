@@ -30,6 +30,11 @@ static bool rehearse_each(struct cs_planner *planner)
         if (!cs_rehearse(planner, drill, 1, REPETITIONS_ALONE)) {
             return false;
         }
+        if (drill->trouble != CS_FIXED_TEXTS && drill->kind == CS_DRILL_ROOM &&
+            drill->recorders.count > 0) { /* they stay on, then */
+            drill->recorders.count = drill->standbys.count = 0;
+            continue;
+        }
         if (drill->trouble != CS_FIXED_TEXTS) {
             drop(planner, i);
             continue;
@@ -73,10 +78,10 @@ static bool rehearse_all(struct cs_planner *planner)
     return true;
 }
 
-const struct cs_acceptance_plan *cs_acceptance_plan_make(struct cs_arena *arena,
-                                                         const struct cs_source *source,
-                                                         struct cs_changes changes, uint64_t seed,
-                                                         const struct cs_workers *workers)
+static const struct cs_acceptance_plan *make(struct cs_arena *arena, const struct cs_source *source,
+                                             struct cs_changes changes,
+                                             struct cs_recommendation recommended, uint64_t seed,
+                                             const struct cs_workers *workers)
 {
     const struct cs_what_if nothing = {.until = CS_SECOND};
     const struct cs_scenario *calm = cs_source_scenario(
@@ -85,6 +90,7 @@ const struct cs_acceptance_plan *cs_acceptance_plan_make(struct cs_arena *arena,
     struct cs_planner planner = {.arena = arena,
                                  .source = source,
                                  .changes = changes,
+                                 .recommended = recommended,
                                  .seed = seed,
                                  .workers = workers,
                                  .language = cs_languages[0],
@@ -110,4 +116,21 @@ const struct cs_acceptance_plan *cs_acceptance_plan_make(struct cs_arena *arena,
     cs_plan_announce(&planner, plan);
     plan->scenario = cs_plan_scenario(&planner, plan);
     return plan;
+}
+
+const struct cs_acceptance_plan *cs_acceptance_plan_make(struct cs_arena *arena,
+                                                         const struct cs_source *source,
+                                                         struct cs_changes changes, uint64_t seed,
+                                                         const struct cs_workers *workers)
+{
+    return make(arena, source, changes, (struct cs_recommendation){0}, seed, workers);
+}
+
+const struct cs_acceptance_plan *cs_acceptance_plan_after(struct cs_arena *arena,
+                                                          const struct cs_source *source,
+                                                          struct cs_recommendation recommended,
+                                                          uint64_t seed,
+                                                          const struct cs_workers *workers)
+{
+    return make(arena, source, CS_NO_CHANGES, recommended, seed, workers);
 }

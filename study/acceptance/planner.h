@@ -2,12 +2,13 @@
  *   watches.c    what can be observed in the design
  *   safety.c     what its roles are known to tolerate, and so which tests are allowed;
  *                unsimulated.c lists what the cluster has besides them, owners.c where they can run
- *   drills.c     applies the kinds of test (kinds.def) to it; steps.c words them
+ *   drills.c     applies the kinds of test (kinds.def) to it, with places.c (hosts, rooms) and
+ *                recording.c; steps.c words them
  *   rehearsal.c  simulates tests: first each alone, at last all as one scenario (scenario.c)
  *   schedule.c   order, pauses, and the moves from one test to the next
  *   announce.c   the result, with closing.c, and with the checks: checks.c, premises.c and
  *                policies.c (settings), states.c (what is online) and surroundings.c (other
- *                software, paths to the storage)
+ *                software, paths to the storage); changes.c confirms what was recommended
  *
  * A test in the making is a drill. It has three phases: the step, the way back, and the moves that
  * put the roles where the next drill needs them. */
@@ -77,12 +78,23 @@ struct cs_sighting {
     int64_t counted;   /* the most that the drill counts towards the limit */
 };
 
+/* Numbers of components that run on computers outside the cluster. */
+struct cs_component_list {
+    int *list;
+    size_t count;
+};
+
 struct cs_drill {
     enum cs_drill_kind kind;
     const char *name, *node, *detail; /* the holes of kinds.def */
     int place;                        /* the number of `node`; CS_NONE: it is no node */
     int subject;                      /* the watch that it is about; CS_NONE */
     const int *start;                 /* by group: its node; CS_NONE: the role is not online */
+    /* Of a host or room: its fault domain, and its nodes, of which `place` is the first. */
+    int domain;
+    cs_nodes nodes; /* 0 for other kinds */
+    /* What it stops besides: failover recording servers, then recording servers. */
+    struct cs_component_list standbys, recorders;
 
     /* The schedule. */
     cs_time at, lasts[CS_DRILL_PHASES];
@@ -103,6 +115,7 @@ struct cs_planner {
     struct cs_arena *arena;
     const struct cs_source *source;
     struct cs_changes changes;
+    struct cs_recommendation recommended; /* zeros: the design is as it is */
     uint64_t seed;
     const struct cs_workers *workers;
     const struct cs_language *language;
@@ -212,6 +225,9 @@ void cs_planner_classify(struct cs_planner *planner);
 /* The Windows service of a resource that is known to keep no data; else NULL. */
 const char *cs_service_without_data(const struct cs_design *design, int resource);
 
+/* Whether the name is that of a placeholder, which "import" has invented. */
+bool cs_is_assumed(const char *name);
+
 /* Why the drill isn't known to be safe, as a sentence; NULL: it is. */
 const char *cs_drill_risk(const struct cs_planner *planner, const struct cs_drill *drill);
 
@@ -222,6 +238,12 @@ int *cs_movable_only(const struct cs_planner *planner, const int *places);
 
 /* The mask of the networks that lead to the storage. */
 uint32_t cs_storage_networks(const struct cs_design *design);
+
+enum { CS_MOST_ROOMS = 3 }; /* that get a test */
+
+/* A new drill in the planner's list, which begins with the roles at home. */
+struct cs_drill *cs_drill_add(struct cs_planner *planner, enum cs_drill_kind kind, const char *name,
+                              int node, int subject);
 
 void cs_drills_find(struct cs_planner *planner);
 void cs_planner_leave_out(struct cs_planner *planner, const char *sentence);
@@ -258,6 +280,11 @@ void cs_plan_list(struct cs_text *out, const char *item);
 /* The same with the item as a string of PowerShell. */
 void cs_plan_list_quoted(const struct cs_planner *planner, struct cs_text *out, const char *item);
 
+/* "A, B and C" */
+const char *cs_plan_names(const struct cs_planner *planner, const char *const *names, size_t count);
+
+const char *cs_plan_number(const struct cs_planner *planner, int64_t value);
+
 /* A list that grows. Begin it with zeros. */
 struct cs_instructions {
     struct cs_test_instruction *list;
@@ -274,6 +301,83 @@ const char *cs_interruption_text(const struct cs_planner *planner, const int *mo
 
 /* Where the roles are (by group), in sentences. */
 const char *cs_placement_text(const struct cs_planner *planner, const int *places);
+
+/* ---- places.c ---- */
+
+void cs_drills_find_host(struct cs_planner *planner, enum cs_drill_kind kind);
+void cs_drills_find_rooms(struct cs_planner *planner, enum cs_drill_kind kind);
+
+/* Fills `parts`, which has room for CS_NODES_MAX, with a copy of the drill for each of its `nodes`,
+ * or with the drill itself if it has none. Returns their number. */
+size_t cs_drill_by_node(const struct cs_planner *planner, const struct cs_drill *drill,
+                        struct cs_drill *parts);
+
+/* The next node after the drill's `place` that it leaves alone. */
+int cs_node_beside(const struct cs_planner *planner, const struct cs_drill *drill);
+
+/* Why a host or room can't be shut down although each of its nodes could; NULL. */
+const char *cs_place_risk(const struct cs_planner *planner, const struct cs_drill *drill);
+
+/* For a drill with `nodes`: add its checks; its step or way back; what it doesn't prove. */
+void cs_place_checks(const struct cs_planner *planner, const struct cs_drill *drill,
+                     struct cs_instructions *to);
+void cs_place_instructions(const struct cs_planner *planner, const struct cs_drill *drill,
+                           enum cs_drill_phase phase, struct cs_instructions *to);
+const char *cs_place_not_proven(const struct cs_planner *planner, const struct cs_drill *drill);
+
+/* ---- recording.c ---- */
+
+/* Whether the component is a failover recording server that can take over from the other. */
+bool cs_stands_by_for(const struct cs_design *design, int standby, int recorder);
+
+/* The components of the type on computers in the fault domain. */
+struct cs_component_list cs_components_in(const struct cs_planner *planner, int domain,
+                                          enum cs_component_id type);
+
+/* Lets the drill stop the recording servers of its room, if standbys elsewhere can take over. */
+void cs_drill_take_recorders(const struct cs_planner *planner, struct cs_drill *drill);
+
+/* Whether a failover recording server that was recommended can take over from the component. */
+bool cs_has_new_standby(const struct cs_planner *planner, int recorder);
+
+/* Lets the drill stop the older standbys of the component, so that a new one takes over. */
+void cs_drill_take_old_standbys(const struct cs_planner *planner, struct cs_drill *drill,
+                                int recorder);
+
+/* Add the checks for the drill's `standbys` and `recorders`, and how to stop or start them. */
+void cs_recorder_checks(const struct cs_planner *planner, const struct cs_drill *drill,
+                        struct cs_instructions *to);
+void cs_recorder_instructions(const struct cs_planner *planner, const struct cs_drill *drill,
+                              enum cs_drill_phase phase, struct cs_instructions *to);
+
+/* Whether the drill stops the recording server whose recording is this service. */
+bool cs_drill_stops_recording(const struct cs_planner *planner, const struct cs_drill *drill,
+                              const char *service);
+
+/* How many of the planner's services, the first ones, are the recording of a server. */
+size_t cs_count_recordings(const struct cs_planner *planner);
+
+/* The test's `recording`, from its gaps. */
+const char *cs_recording_text(const struct cs_planner *planner,
+                              const struct cs_acceptance_test *test);
+
+/* ---- changes.c ---- */
+
+/* Whether the node or computer comes with a recommended change. */
+bool cs_is_new_machine(const struct cs_planner *planner, const char *name);
+
+/* Whether a second switch was recommended for the network. */
+bool cs_has_new_switch(const struct cs_planner *planner, const char *network);
+
+/* Whether the remedy with this id was recommended. */
+bool cs_is_recommended(const struct cs_planner *planner, const char *remedy);
+
+/* Whether a change is confirmed with a command. */
+bool cs_changes_need_shell(const struct cs_planner *planner);
+
+/* Adds an instruction that confirms each recommended change, and fills the plan's `changes`. */
+void cs_plan_confirm_changes(const struct cs_planner *planner, struct cs_instructions *to,
+                             struct cs_acceptance_plan *plan);
 
 /* ---- schedule.c ---- */
 
@@ -354,7 +458,8 @@ void cs_drill_check_storage(const struct cs_planner *planner, const struct cs_dr
 /* Prints the nodes and network interfaces that aren't up. */
 extern const char cs_health_command[];
 
-/* Adds the preparation to a plan that has its closing. */
+/* Adds the preparation to a plan that has its tests and closing. Without tests, it only confirms
+ * the recommended changes. */
 void cs_plan_prepare(const struct cs_planner *planner, struct cs_acceptance_plan *plan);
 
 /* Adds the checks and the observation to a test that has its events. */

@@ -5,11 +5,6 @@
 
 #include "study/acceptance/planner.h"
 
-static const char *number(const struct cs_planner *planner, int64_t value)
-{
-    return cs_arena_printf(planner->arena, "%" PRId64, value);
-}
-
 /* ---- Resources ---- */
 
 static bool fails(const struct cs_planner *planner, int resource)
@@ -78,12 +73,13 @@ static void check_resource(const struct cs_planner *planner, struct cs_instructi
                                           "RestartAction, RestartThreshold, RestartPeriod",
                                           query, differs(planner, it));
     if (to->count == 0 || !cs_same_text(to->list[to->count - 1].command, command)) {
-        cs_instruct(planner, to,
-                    CS_PLAN_SAY(planner, CS_T_PLAN_RESTART_POLICY, {"name", name},
-                                {"action", number(planner, it->props[CS_P_RESTART_ACTION].value)},
-                                {"limit", number(planner, it->props[CS_P_RESTART_THRESHOLD].value)},
-                                {"period", number(planner, it->props[CS_P_RESTART_PERIOD].value)}),
-                    command);
+        cs_instruct(
+            planner, to,
+            CS_PLAN_SAY(planner, CS_T_PLAN_RESTART_POLICY, {"name", name},
+                        {"action", cs_plan_number(planner, it->props[CS_P_RESTART_ACTION].value)},
+                        {"limit", cs_plan_number(planner, it->props[CS_P_RESTART_THRESHOLD].value)},
+                        {"period", cs_plan_number(planner, it->props[CS_P_RESTART_PERIOD].value)}),
+            command);
     }
 }
 
@@ -107,8 +103,8 @@ static void check_role(const struct cs_planner *planner, struct cs_instructions 
     struct cs_arena *arena = planner->arena;
     const struct cs_watch *watch = &planner->watches[cs_watch_of_group(planner, group)];
     const bool is_default = watch->limit == planner->design->n_nodes - 1;
-    const char *limit = number(planner, watch->limit);
-    const char *period = number(planner, watch->period / CS_HOUR);
+    const char *limit = cs_plan_number(planner, watch->limit);
+    const char *period = cs_plan_number(planner, watch->period / CS_HOUR);
     const char *said = is_default ? CS_PLAN_SAY(planner, CS_T_PLAN_OR_DEFAULT, {"limit", limit})
                                   : limit;
     cs_instruct(

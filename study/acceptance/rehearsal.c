@@ -138,8 +138,8 @@ static void read_phase(struct rehearsal *it, struct cs_drill *drill, enum cs_dri
     cs_time settled = read_until(it, drill, from, to);
     for (size_t i = 0; i < planner->n_services; i++) {
         const cs_time end = recovery_of(it, i, from, to);
-        if (end > from && drill->kind != CS_DRILL_RECORDER &&
-            cs_service_class_of(planner->services[i]) == CS_SERVICE_RECORDING) {
+        if (end > from && cs_service_class_of(planner->services[i]) == CS_SERVICE_RECORDING &&
+            !cs_drill_stops_recording(planner, drill, planner->services[i])) {
             note_trouble(drill, CS_T_PLAN_OUT_FOOTAGE);
         }
         if (end >= to && end > from) {
@@ -271,6 +271,9 @@ static void forget(const struct cs_planner *planner, struct cs_drill *drill, uin
         drill->subject != CS_NONE) {
         /* That an orderly stop doesn't count towards quarantine is only inferred (facts 2.4.d). */
         drill->sightings[drill->subject].counted = 1;
+    }
+    for (int i = 0; i < planner->design->n_nodes; i++) {
+        drill->sightings[i].counted += (int64_t)(drill->nodes >> i & 1);
     }
     drill->logged = CS_NEW_ARRAY(arena, uint32_t, cs_windows_event_count);
     drill->recoveries = CS_NEW_ARRAY(arena, cs_time, planner->n_services * repetitions + 1);

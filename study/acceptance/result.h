@@ -49,6 +49,12 @@ struct cs_test_outage {
     cs_time target; /* the longest outage that is acceptable after such a failure; 0: none */
 };
 
+/* A recording server whose cameras aren't recorded after the step. */
+struct cs_test_gap {
+    const char *service, *server; /* "client/Recording, REC1", "REC1" */
+    cs_time most;
+};
+
 struct cs_acceptance_test {
     size_t number;                            /* from 1 */
     const char *id;                           /* for programs: "restart-node" */
@@ -71,6 +77,10 @@ struct cs_acceptance_test {
     const struct cs_test_outage
         *outages; /* the most important, then the slowest; none: no outage */
     size_t n_outages;
+    const char *recording; /* sentences: where it continues; NULL: the design has no recording */
+    const struct cs_test_gap *gaps;
+    size_t n_gaps;
+    const char *not_proven;                    /* sentences; NULL: nothing needs to be said */
     const struct cs_test_instruction *restore; /* the way back to normal */
     size_t n_restore;
     const char *caution;      /* what it uses up of a failover limit; NULL: nothing */
@@ -94,10 +104,29 @@ struct cs_exposed_role {
     cs_time remaining;  /* from the end of the plan until it has all again */
 };
 
+/* Instructions of the preparation that belong together. */
+struct cs_test_topic {
+    const char *title, *purpose; /* the latter in sentences */
+    size_t first, count;
+};
+
+/* A recommended change that the plan takes to be in place. */
+struct cs_tested_change {
+    const char *id, *title;
+    size_t check;        /* the place in the preparation of the instruction that confirms it */
+    const size_t *tests; /* the numbers of those that show that it works */
+    size_t n_tests;
+    const char *remark; /* sentences: why there is none, or what they don't show; may be NULL */
+};
+
 struct cs_acceptance_plan {
     const char *title, *file; /* of the design */
     const struct cs_test_instruction *preparation;
     size_t n_preparation;
+    const struct cs_test_topic *topics; /* all of the preparation, in order */
+    size_t n_topics;
+    const struct cs_tested_change *changes; /* none: the plan is for the design as it is */
+    size_t n_changes;
     const struct cs_acceptance_test *tests;
     size_t n_tests;
     const struct cs_test_instruction *closing; /* after the last test */

@@ -283,6 +283,11 @@ int *cs_movable_only(const struct cs_planner *planner, const int *places)
 
 /* ---- Tests ---- */
 
+bool cs_is_assumed(const char *name)
+{
+    return cs_caseless_begins(name, ASSUMED);
+}
+
 static const char *because(const struct cs_planner *planner, const struct cs_drill *drill,
                            enum cs_fixed_text text, const char *part)
 {
@@ -388,11 +393,12 @@ static const char *risk_of_no_start(const struct cs_planner *planner, const stru
                        {"node", lacking == CS_NONE ? "" : design->nodes[lacking].name});
 }
 
-const char *cs_drill_risk(const struct cs_planner *planner, const struct cs_drill *drill)
+/* With regard to the drill's `place`, if it has several nodes. */
+static const char *risk_of(const struct cs_planner *planner, const struct cs_drill *drill)
 {
     const struct cs_design *design = planner->design;
     const enum cs_drill_reach reach = cs_drill_reach(drill);
-    if (cs_caseless_begins(drill->node, ASSUMED)) {
+    if (cs_is_assumed(drill->node)) {
         return because(planner, drill, CS_T_PLAN_OUT_ASSUMED, drill->node);
     }
     if (planner->obstacles != NULL && reach != CS_REACH_MOVE && reach != CS_REACH_RESOURCE &&
@@ -411,7 +417,7 @@ const char *cs_drill_risk(const struct cs_planner *planner, const struct cs_dril
         return because(planner, drill, CS_T_PLAN_OUT_KEEPS_DATA,
                        database_served_by(design, drill->node));
     }
-    if ((drill->kind == CS_DRILL_RESTART || drill->kind == CS_DRILL_STOP) &&
+    if ((drill->kind == CS_DRILL_RESTART || drill->kind == CS_DRILL_STOP || drill->nodes != 0) &&
         (planner->not_rejoining >> drill->place & 1) != 0) {
         return CS_PLAN_SAY(planner, CS_T_PLAN_OUT_NO_REJOIN,
                            {"name", cs_drill_heading(planner, drill).title}, {"node", drill->node});
@@ -431,4 +437,17 @@ const char *cs_drill_risk(const struct cs_planner *planner, const struct cs_dril
         }
     }
     return NULL;
+}
+
+const char *cs_drill_risk(const struct cs_planner *planner, const struct cs_drill *drill)
+{
+    struct cs_drill parts[CS_NODES_MAX];
+    const size_t count = cs_drill_by_node(planner, drill, parts);
+    const char *risk = drill->nodes != 0 && planner->obstacles == NULL
+                           ? cs_place_risk(planner, drill)
+                           : NULL;
+    for (size_t i = 0; i < count && risk == NULL; i++) {
+        risk = risk_of(planner, &parts[i]);
+    }
+    return risk;
 }

@@ -53,6 +53,35 @@ static void switch_off_failback(const struct cs_planner *planner, struct cs_text
     }
 }
 
+static void add_services(const struct cs_planner *planner, struct cs_text *out, const char *prefix,
+                         cs_time at, struct cs_component_list components, enum cs_verb_id verb)
+{
+    struct cs_arena *arena = planner->arena;
+    for (size_t i = 0; i < components.count; i++) {
+        const char *name = planner->design->components[components.list[i]].name;
+        add_action(out, cs_arena_printf(arena, "%s-service%d", prefix, components.list[i] + 1), at,
+                   cs_arena_printf(arena, "\"do\":\"%s\",\"component\":%s", cs_verbs[verb].name,
+                                   cs_plan_json_string(arena, name)));
+    }
+}
+
+/* The step or the way back. Its action on the drill's own part has the id. */
+static void add_phase(const struct cs_planner *planner, struct cs_text *out, const char *id,
+                      const struct cs_drill *drill, enum cs_drill_phase phase)
+{
+    const cs_time at = cs_drill_begins(drill, phase);
+    const enum cs_verb_id verb = phase == CS_DRILL_STEP ? CS_V_STOP_SERVICE : CS_V_START_SERVICE;
+    struct cs_drill parts[CS_NODES_MAX];
+    const size_t count = cs_drill_by_node(planner, drill, parts);
+    add_services(planner, out, id, at, drill->standbys, verb);
+    add_services(planner, out, id, at, drill->recorders, verb);
+    for (size_t i = 0; i < count; i++) {
+        add_action(
+            out, i == 0 ? id : cs_arena_printf(planner->arena, "%s-node%d", id, parts[i].place + 1),
+            at, cs_drill_action(planner, &parts[i], phase));
+    }
+}
+
 static const char *id_of(const struct cs_planner *planner, size_t place)
 {
     return cs_arena_printf(planner->arena, "test%zu", place + 1);
@@ -73,9 +102,9 @@ const char *cs_drills_actions(const struct cs_planner *planner, const struct cs_
             switch_off_failback(planner, &out);
             add_moves(planner, &out, "prepare", CS_MINUTE, cs_movable_only(planner, drill->start));
         }
-        add_action(&out, id, drill->at, cs_drill_action(planner, drill, CS_DRILL_STEP));
+        add_phase(planner, &out, id, drill, CS_DRILL_STEP);
         if (back != NULL) {
-            add_action(&out, cs_arena_printf(arena, "%s-back", id), back_at, back);
+            add_phase(planner, &out, cs_arena_printf(arena, "%s-back", id), drill, CS_DRILL_BACK);
         }
         if (drill->kind == CS_DRILL_WITNESS) { /* the cluster may have started it already */
             add_action(&out, cs_arena_printf(arena, "%s-start", id), back_at + 10 * CS_SECOND,
@@ -143,6 +172,20 @@ static void expect_no_interruption(const struct expectations *list, cs_time leng
     }
 }
 
+/* The first recording server without a gap stands for the others. */
+static void expect_recording(const struct expectations *list, const struct cs_acceptance_test *test)
+{
+    size_t first = 0;
+    while (first < test->n_gaps && test->gaps[first].service == list->planner->services[first]) {
+        first++;
+    }
+    if (first < cs_count_recordings(list->planner)) {
+        begin_working(list, list->planner->services[first]);
+        cs_json_flag(list->out, "always", true);
+        end_expectation(list, "for", test->wait - CS_SECOND);
+    }
+}
+
 /* The way back leads to the precondition of the next test. */
 static void expect_normal(const struct expectations *list, const struct cs_drill *drill)
 {
@@ -175,6 +218,8 @@ static void expect_test(const struct expectations *list, const struct cs_accepta
     }
     if (test->n_outages == 0) {
         expect_no_interruption(list, test->wait);
+    } else {
+        expect_recording(list, test);
     }
 }
 

@@ -189,7 +189,7 @@ const char *cs_spare_disks_command(const struct cs_planner *planner, const struc
     if (spare.length == 0) {
         return NULL;
     }
-    const char *other = design->nodes[(drill->place + 1) % design->n_nodes].name;
+    const char *other = design->nodes[cs_node_beside(planner, drill)].name;
     return cs_arena_printf(planner->arena,
                            "Get-ClusterNode -Name %s | Get-ClusterGroup | Where-Object { "
                            "$_.IsCoreGroup -and ($_ | Get-ClusterResource | Where-Object { "

@@ -1,4 +1,5 @@
 /* A drill as the table of kinds has it: in words, in PowerShell, and as actions. */
+#include <inttypes.h>
 #include <string.h>
 
 #include "study/acceptance/planner.h"
@@ -207,6 +208,24 @@ void cs_plan_list(struct cs_text *out, const char *item)
 void cs_plan_list_quoted(const struct cs_planner *planner, struct cs_text *out, const char *item)
 {
     cs_plan_list(out, cs_powershell_string(planner->arena, item));
+}
+
+const char *cs_plan_names(const struct cs_planner *planner, const char *const *names, size_t count)
+{
+    CS_ASSERT(count > 0);
+    struct cs_text first = {0};
+    for (size_t i = 0; i + 1 < count; i++) {
+        cs_plan_list(&first, names[i]);
+    }
+    return count == 1 ? names[0]
+                      : CS_PLAN_SAY(planner, CS_T_PLAN_LAST_OF,
+                                    {"names", cs_text_keep(planner->arena, &first)},
+                                    {"last", names[count - 1]});
+}
+
+const char *cs_plan_number(const struct cs_planner *planner, int64_t value)
+{
+    return cs_arena_printf(planner->arena, "%" PRId64, value);
 }
 
 void cs_instruct(const struct cs_planner *planner, struct cs_instructions *to, const char *text,

@@ -382,6 +382,29 @@ Test(assess, the_test_plan_passes_as_a_scenario_anywhere)
            0, "0\ntrue\n");
 }
 
+Test(assess, only_the_documents_plan_is_for_the_recommended_design_unless_told)
+{
+    expect(DESIGN ASSESS FEW "--target App=99.992% --report r.md --report r.json --test-plan t.md "
+                             "--conclusion Order.",
+           1, "It tests the present design.");
+    expect("grep -c 'Do not run it before' r.md t.md; "
+           "grep -c 'plan is for the design as it is' t.md; grep -c '^Order' t.md r.md; "
+           "jq -c '.testPlan | [.forChangedDesign, .changes]' r.json",
+           0, "r.md:1\nt.md:0\n1\nt.md:0\nr.md:1\n[false,[]]\n");
+    expect(ASSESS FEW
+           "--target App=99.992% --test-plan-for recommended --test-plan t.json --test-plan u.md "
+           "--save s.json --conclusion Order. --json >j; grep -c '^Order' u.md; "
+           "jq '.testPlan.forChangedDesign, ([.testPlan.changes[].id] | length > 0)' j; "
+           "jq --slurpfile s s.json '.design == ($s[0] | del(.[\"$schema\"]))' t.json; @ run "
+           "t.json --runs 1 --quiet >o",
+           0, "1\ntrue\ntrue\ntrue\n");
+    /* Two signatures at the end, and a check that several tests need only once for each node. */
+    expect("tail -9 u.md | grep -c Signature; grep -c 'No disk but' u.md", 0, "2\n2\n");
+    expect(ASSESS FEW "--target App=99.992% --test-plan-for present --report p.md >o; grep -c "
+                      "'plan is for the design as it is' p.md",
+           0, "1\n");
+}
+
 Test(assess, a_scenario_stands_for_its_design_with_its_changes)
 {
     expect(DESIGN
@@ -437,6 +460,7 @@ Test(assess, invalid_input_is_refused_before_the_search_and_writes_nothing)
         {"--save n.json --test-plan n.json", 2, "cannot both write to n.json"},
         {"--save n.json --save m.json", 2, "--save: expected one file, found 2"},
         {"--save -", 2, "expected a file name ending in .json"},
+        {"--test-plan-for new", 2, "--test-plan-for \"new\": expected present or recommended"},
         {"--test-plan t.svg", 2, "--test-plan \"t.svg\": unknown format"},
         {"--list", 2, "--report cannot be used with --list"},
         {"--forbid mirrror", 2, "Did you mean \"mirror\"?"},

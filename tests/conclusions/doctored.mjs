@@ -95,6 +95,7 @@ export const DOCTORS = {
     commandsSpareData: inPlan("Test-ClusterResourceFailure -Name 'Cluster Disk 1'"),
     commandsSpareRiskyParts: inPlan("Move-ClusterGroup -Name 'AG1'; Restart-Computer 'ASSUMED-VMS'"),
     unknownPartsAreSpared: inPlan("Restart-Computer -ComputerName 'N1'"),
+    shutdownsSpareData: inPlan("Stop-Computer -ComputerName 'BACKUP1'"),
     scenarioSparesData: ofEach(/ run /, 'services', ({ outages }) =>
         outages.push({ cause: 'PowerLoss of N1', phases: [{ phase: 'detection' }] })),
     runNeverExceedsIt: shorterOutages(/ weak-points /),

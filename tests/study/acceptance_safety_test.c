@@ -385,7 +385,7 @@ Test(plan_safety, needs_nothing_that_it_does_not_say)
     LACKS(lines(test->checks, test->n_checks), "mpclaim");
     test = cs_plan_test(plan, "recording-server");
     cr_expect_str_eq(lines(test->steps, test->n_steps),
-                     "In PowerShell on REC1:\n"
+                     "Stop the recording server. In PowerShell on REC1:\n"
                      "Stop-Service -Name 'Milestone XProtect Recording Server'\n");
 }
 

@@ -11,7 +11,7 @@ import { assessed } from '../variants.mjs';
 const WITHOUT_DATA = /^(IP Address|Network Name|File Share Witness|Cloud Witness)$/;
 const XPROTECT = /^Milestone XProtect (Management Server|Event Server|Log Server|Data Collector)$/;
 /** These stop a role in order before they start it elsewhere. */
-const ORDERLY = /^(Move-ClusterGroup|Suspend-ClusterNode|Resume-ClusterNode|Restart-Computer) /;
+const ORDERLY = /^(Move-ClusterGroup|Suspend-ClusterNode|Resume-ClusterNode|Restart-Computer|Stop-Computer) /;
 const STOPS_NODE = /Restart-Computer|Stop-Computer|Suspend-ClusterNode|Stop-ClusterNode/;
 const FORCEFUL = /Stop-Process|Test-ClusterResourceFailure|Stop-ClusterResource/;
 
@@ -74,6 +74,21 @@ function unknownPartsAreSpared(sample, expect) {
     }
 }
 
+/** A host or room is shut down in order: only nodes that no role is on, and never all. @type {Check} */
+function shutdownsSpareData(sample, expect) {
+    const assessment = assessed(sample);
+    const nodes = sample.design.content().Nodes.map((/** @type {Json} */ node) => node.Name);
+    for (const test of assessment.testPlan.tests) {
+        for (const command of commandsOf(test.steps).filter(text => text.includes('Stop-Computer'))) {
+            const names = [...command.matchAll(/'([^']*)'/g)].map(match => match[1]);
+            const isEmpty = (/** @type {string} */ name) => nodes.includes(name) && test.checks?.some(
+                (/** @type {Json} */ { text }) => text.startsWith(`${name} must run no role,`));
+            expect(names.length < nodes.length && names.every(isEmpty) && !command.includes('-Force'),
+                `this may shut down something that holds data: ${command}`, assessment);
+        }
+    }
+}
+
 /** @type {Check} */
 function scenarioSparesData(sample, expect) {
     const assessment = assessed(sample);
@@ -91,4 +106,5 @@ function scenarioSparesData(sample, expect) {
     }
 }
 
-export default [commandsSpareData, commandsSpareRiskyParts, unknownPartsAreSpared, scenarioSparesData];
+export default [commandsSpareData, commandsSpareRiskyParts, unknownPartsAreSpared, shutdownsSpareData,
+    scenarioSparesData];
