@@ -188,7 +188,7 @@ static void print_failure(struct cs_paper *paper, struct cs_arena *arena,
 {
     enum { TITLE = 36 };
     const struct cs_cell cells[] = {
-        {failure->type == NULL ? failure->title : failure->type->title, TITLE, CS_INK_PLAIN},
+        {failure->type == NULL ? failure->title : failure->label, TITLE, CS_INK_PLAIN},
         {failure->fault.name, 0, CS_INK_PLAIN}};
     cs_paper_row(paper, 2, cells, CS_LEN(cells));
     for (size_t i = 0; i < failure->fault.n_steps; i++) {
@@ -264,12 +264,12 @@ static void print_row(struct cs_paper *paper, const struct screen *screen, const
         const struct cs_failure *failure = &catalogue->list[i];
         bool is_new = is_in_row(failure, row);
         for (size_t k = 0; k < n_kinds && is_new; k++) {
-            is_new = strcmp(kinds[k], failure->kind) != 0;
+            is_new = strcmp(kinds[k], failure->label) != 0;
         }
         if (is_new) {
-            kinds[n_kinds++] = failure->kind;
+            kinds[n_kinds++] = failure->label;
             cs_text_printf(&titles, "%s%s", n_kinds == 1 ? "" : ", ",
-                           n_kinds > KINDS_SHOWN ? "and more" : failure->kind);
+                           n_kinds > KINDS_SHOWN ? "and more" : failure->label);
         }
     }
     size_t count = 0;

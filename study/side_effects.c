@@ -400,7 +400,7 @@ static bool find_effect(struct cs_side_effect_tests *tests, struct changed *chan
         return false;
     }
     effect->fault = keep(tests->arena, effect->fault);
-    effect->title = keep(tests->arena, cs_weak_title(tests->arena, own));
+    effect->title = keep(tests->arena, own->title);
     effect->service = keep(tests->arena, effect->service);
     return true;
 }
@@ -425,10 +425,9 @@ static const char *summary_of(struct cs_arena *arena, const struct cs_side_effec
                                                  {"span", span_text(arena, worst->after)});
     const char *effect = CS_FILLED(
         arena, language, worst->before == 0 ? CS_T_ADVICE_NEW_OUTAGE : CS_T_ADVICE_LONGER_OUTAGE,
-        {"name", cs_story_name(worst->service)}, {"before", span_text(arena, worst->before)},
-        {"after", after});
-    return CS_FILLED(arena, language,
-                     effects->count == 1 ? CS_T_ADVICE_ONE_WORSE : CS_T_ADVICE_WORSE,
+        {"name", cs_service_name(arena, language, worst->service)},
+        {"before", span_text(arena, worst->before)}, {"after", after});
+    return CS_FILLED(arena, language, CS_T_ADVICE_WORSE,
                      {"count", cs_arena_printf(arena, "%zu", effects->count)},
                      {"failure", worst->title}, {"effect", effect});
 }

@@ -8,24 +8,29 @@
 #include "sim/base/json_writer.h"
 #include "sim/base/spelling.h"
 #include "study/faults/duration.h"
+#include "study/faults/names.h"
 
 /* ---- Names ---- */
 
 /* " (A, B | C)" for a network that is split; else "". */
-static const char *sides_text(struct cs_arena *arena, const struct cs_design *design,
-                              const struct cs_action_spec *action)
+static const char *title_with_sides(struct cs_arena *arena, const struct cs_design *design,
+                                    const struct cs_failure *failure)
 {
+    const struct cs_action_spec *action = failure->fault.steps;
+    if (action->verb != CS_V_SPLIT_NETWORK || action->n_sides == 0 || failure->subject == NULL) {
+        return failure->title;
+    }
     struct cs_text text = {0};
-    cs_text_puts(&text, "");
-    for (int i = 0; action->verb == CS_V_SPLIT_NETWORK && i < action->n_sides; i++) {
-        const char *between = i == 0 ? " (" : " | ";
+    cs_text_printf(&text, "%s (%s", failure->label, failure->subject);
+    for (int i = 0; i < action->n_sides; i++) {
+        const char *between = i == 0 ? ": " : " | ";
         CS_EACH_NODE(n, action->sides[i])
         {
             cs_text_printf(&text, "%s%s", between, design->nodes[n].name);
             between = ", ";
         }
     }
-    cs_text_puts(&text, text.length > 0 ? ")" : "");
+    cs_text_puts(&text, ")");
     return cs_text_keep(arena, &text);
 }
 
@@ -162,6 +167,14 @@ static bool *places_that_fit(struct cs_arena *arena, const struct cs_catalogue *
             fits[place_of(catalogue, operation->name)] = true;
         }
     }
+    for (const struct cs_failure *it = catalogue->list; it < catalogue->list + catalogue->count;
+         it++) {
+        if (cs_same_name(it->title, name) ||
+            (it->part != NULL &&
+             cs_same_name(cs_arena_printf(arena, "%s %s", it->label, it->part->name), name))) {
+            fits[place_of(catalogue, it->fault.name)] = true;
+        }
+    }
     for (const struct cs_design_part *part = parts->parts; part < parts->parts + parts->count;
          part++) {
         for (size_t i = 0; i < part->n_faults; i++) {
@@ -216,8 +229,8 @@ struct cs_fault_match cs_fault_find(struct cs_arena *arena, const struct cs_cata
         const struct cs_action_spec *link = match.operation->steps;
         const struct cs_domain *domains = design->infrastructure.domains;
         if (link->verb == CS_V_CUT_LINK) {
-            match.title = cs_arena_printf(arena, "%s: Link cut (to %s)", domains[link->domain].name,
-                                          domains[link->to_domain].name);
+            match.title = cs_cut_link_title(arena, domains[link->domain].name,
+                                            domains[link->to_domain].name);
         }
         return match;
     }
@@ -227,8 +240,7 @@ struct cs_fault_match cs_fault_find(struct cs_arena *arena, const struct cs_cata
     }
     match.operation = operation_at(catalogue, place);
     if (place % 2 == 0) {
-        match.title = cs_arena_printf(arena, "%s%s", catalogue->list[place / 2].title,
-                                      sides_text(arena, design, match.operation->steps));
+        match.title = title_with_sides(arena, design, &catalogue->list[place / 2]);
     }
     return match;
 }

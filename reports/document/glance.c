@@ -4,6 +4,7 @@
 
 #include "reports/document/pages.h"
 #include "reports/story/infrastructure.h"
+#include "reports/story/lookup.h"
 #include "reports/story/pool.h"
 
 #define FILLED(document, text, ...)                                                                \
@@ -36,21 +37,18 @@ static size_t count_of(const struct cs_story *story, const char *type)
 static const char *names_of(const struct cs_document *document,
                             bool is_meant(const struct cs_story *story, const struct cs_told *told))
 {
-    enum { MOST = 4 };
     const struct cs_story *story = document->report->story;
-    struct cs_text names = {0};
-    size_t count = 0;
+    struct cs_few_names names = {0};
     for (size_t i = 0; i < story->n_told; i++) {
-        if (is_meant(story, &story->told[i])) {
-            cs_text_puts(&names, count == 0 ? "" : count < MOST ? ", " : "");
-            cs_text_puts(&names, count < MOST ? story->told[i].name : "");
-            count++;
+        const struct cs_told *told = &story->told[i];
+        if (is_meant(story, told)) {
+            cs_few_names_add(&names,
+                             cs_story_is(told->id, "component") && names.count < CS_NAMES_SHOWN
+                                 ? cs_machine_name_of(story, told->id)
+                                 : told->name);
         }
     }
-    const char *text = cs_text_keep(document->arena, &names);
-    return count <= MOST ? text
-                         : FILLED(document, CS_T_LEAD_NAMES_MORE, {"names", text},
-                                  {"count", cs_doc_number(document, count - MOST)});
+    return cs_few_names_text(story, &names, ", ");
 }
 
 static bool is_network(const struct cs_story *story, const struct cs_told *told)
@@ -79,8 +77,7 @@ static const char *nodes_text(const struct cs_document *document)
         return NULL;
     }
     const char *windows = set_text(story, story->cluster, "WindowsServer");
-    const char *text = FILLED(document, nodes == 1 ? CS_T_LEAD_NODE : CS_T_LEAD_NODES,
-                              {"count", cs_doc_number(document, nodes)});
+    const char *text = FILLED(document, CS_T_LEAD_NODES, {"count", cs_doc_number(document, nodes)});
     return windows[0] == '\0'
                ? text
                : FILLED(document, CS_T_LEAD_NODES_WINDOWS, {"nodes", text}, {"windows", windows});
@@ -98,9 +95,8 @@ static const char *storage_text(const struct cs_document *document)
     }
     return controllers == 0 ? NULL
                             : FILLED(document,
-                                     controllers == 1 ? CS_T_LEAD_CONTROLLER
-                                     : mpio           ? CS_T_LEAD_CONTROLLERS_MPIO
-                                                      : CS_T_LEAD_CONTROLLERS,
+                                     controllers > 1 && mpio ? CS_T_LEAD_CONTROLLERS_MPIO
+                                                             : CS_T_LEAD_CONTROLLERS,
                                      {"count", cs_doc_number(document, controllers)});
 }
 
@@ -114,8 +110,8 @@ static const char *database_text(const struct cs_document *document)
             const char *version = cs_arena_printf(document->arena, "%s %s",
                                                   set_text(story, id, "Version"),
                                                   set_text(story, id, "Edition"));
-            return FILLED(document, databases == 1 ? CS_T_LEAD_DATABASE : CS_T_LEAD_DATABASES,
-                          {"version", version}, {"count", cs_doc_number(document, databases)});
+            return FILLED(document, CS_T_LEAD_DATABASES, {"version", version},
+                          {"count", cs_doc_number(document, databases)});
         }
     }
     return NULL;

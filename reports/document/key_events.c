@@ -7,6 +7,7 @@
 #include "reports/document/summary.h"
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
+#include "reports/story/lookup.h"
 #include "sim/base/map.h"
 
 #define FILLED(teller, text, ...)                                                                  \
@@ -495,12 +496,11 @@ static void tell_move(const struct teller *teller, struct cs_key_event *event, b
 {
     const struct cs_record *record = event->records[0];
     const struct cs_record *last = event->records[event->count - 1];
-    static const enum cs_fixed_text texts[3][2] = {{CS_T_STEP_MOVE, CS_T_STEP_MOVES},
-                                                   {CS_T_STEP_FAILOVER, CS_T_STEP_FAILOVERS},
-                                                   {CS_T_STEP_PLACE, CS_T_STEP_PLACES}};
-    size_t form = record->from == NULL ? 2 : event->kind == CS_EVENT_FAILOVER;
-    event->text = FILLED(teller, texts[form][together], {"names", names_in(teller, event, 0)},
-                         {"to", cs_story_name(record->to)});
+    enum cs_fixed_text text = record->from == NULL               ? CS_T_STEP_PLACE
+                              : event->kind == CS_EVENT_FAILOVER ? CS_T_STEP_FAILOVER
+                                                                 : CS_T_STEP_MOVE;
+    event->text = FILLED(teller, text, {"names", names_in(teller, event, 0)},
+                         {"count", together ? "2" : "1"}, {"to", cs_story_name(record->to)});
     if (together && last->t_us - record->t_us >= CS_SECOND) {
         event->repetitions = FILLED(
             teller, CS_T_STEP_LAST_AT, {"name", name_of(teller, last->subject)},
@@ -541,7 +541,9 @@ static const char *state_text(const struct teller *teller, const struct cs_recor
     }
     const char *name = cs_story_name(record->subject);
     return FILLED(teller, text, {"name", name},
-                  {"nodes", record->object == NULL ? name : cs_story_name(record->object)});
+                  {"nodes", record->object == NULL
+                                ? name
+                                : cs_nodes_and(teller->story, cs_story_name(record->object))});
 }
 
 /* One sentence for all nodes that lose quorum together. */
@@ -584,8 +586,8 @@ static void add_impact(const struct teller *teller, struct cs_key_event *event)
                                      teller, CS_T_STEP_FROM, {"name", first->told->name},
                                      {"time", cs_summary_clock(teller->arena, teller->zero, from)});
         add_detail(teller, event,
-                   FILLED(teller, count == 1 ? CS_T_STEP_IMPACT_ONE : CS_T_STEP_IMPACT,
-                          {"name", name}, {"count", number(teller, count - 1)}));
+                   FILLED(teller, CS_T_STEP_IMPACT, {"name", name},
+                          {"count", number(teller, count)}, {"others", number(teller, count - 1)}));
     }
 }
 
@@ -658,16 +660,18 @@ static void add_repetitions(const struct teller *teller, struct cs_key_event *ev
     if (is_echo(event->kind, event->records[0], event->records[event->count - 1])) {
         return;
     }
-    struct cs_text times = {0};
+    struct cs_name_list times = {0};
     size_t shown = event->count < CS_MOST_TIMES ? event->count : CS_MOST_TIMES;
     for (size_t i = 1; i < shown; i++) {
-        cs_text_printf(&times, "%s%s", i == 1 ? "" : ", ",
-                       cs_summary_clock(teller->arena, teller->zero, event->records[i]->t_us));
+        cs_name_list_add(&times,
+                         cs_summary_clock(teller->arena, teller->zero, event->records[i]->t_us));
     }
     enum cs_fixed_text text = is_told_last(event->kind) ? CS_T_STEP_LAST_OF
                               : shown < event->count    ? CS_T_STEP_AGAIN_MORE
                                                         : CS_T_STEP_AGAIN;
-    const char *sentence = FILLED(teller, text, {"times", cs_text_keep(teller->arena, &times)},
+    const char *list = shown < event->count ? cs_name_list_text(teller->report, &times)
+                                            : cs_name_list_and(teller->report, &times);
+    const char *sentence = FILLED(teller, text, {"times", list},
                                   {"before", number(teller, (int64_t)event->count - 1)},
                                   {"count", number(teller, (int64_t)event->count)});
     add_detail(teller, event, sentence);

@@ -29,12 +29,9 @@ static void say_failures(struct cs_document *document, const struct cs_summary *
     struct cs_text what = {0};
     cs_text_puts(&what, summary->missed);
     add_count(document, &what, failed.expectations - targets->failures, total,
-              total == 1 ? CS_T_FIRST_FAILED_EXPECTATION : CS_T_FIRST_FAILED_EXPECTATIONS);
-    add_count(document, &what, rules, 0,
-              rules == 1 ? CS_T_FIRST_FAILED_RULE : CS_T_FIRST_FAILED_RULES);
-    add_count(document, &what, judgement->no_effect_count, 0,
-              judgement->no_effect_count == 1 ? CS_T_FIRST_FAILED_ACTION
-                                              : CS_T_FIRST_FAILED_ACTIONS);
+              CS_T_FIRST_FAILED_EXPECTATIONS);
+    add_count(document, &what, rules, 0, CS_T_FIRST_FAILED_RULES);
+    add_count(document, &what, judgement->no_effect_count, 0, CS_T_FIRST_FAILED_ACTIONS);
     cs_doc_text(document, CS_INK_BAD, FILLED(document, CS_T_FIRST_FAILED, {"what", what.bytes}));
     cs_text_free(&what);
     cs_doc_failures(document, "- ");
@@ -147,9 +144,9 @@ static void say_score(struct cs_document *document, const struct cs_summary *sum
         /* A step that Windows has no command for is documented nowhere. */
         bool what_if = cs_notices_text(report->story, report->notices, CS_NOTICE_NO_COMMAND) !=
                        NULL;
-        enum cs_fixed_text text = count == 0   ? CS_T_FIRST_PASSED_NONE
-                                  : count == 1 ? CS_T_FIRST_PASSED_ONE
-                                               : CS_T_FIRST_PASSED;
+        enum cs_fixed_text text = count == 0 ? CS_T_FIRST_PASSED_NONE
+
+                                             : CS_T_FIRST_PASSED;
         cs_doc_text(
             document, summary->tone == CS_INK_GOOD ? CS_INK_GOOD : CS_INK_PLAIN,
             FILLED(document, text, {"count", cs_doc_number(document, count)},

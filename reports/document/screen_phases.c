@@ -77,10 +77,10 @@ static void add_phases(struct cs_document *document, const struct cs_phases *pha
     if (n_left > 0) {
         cs_doc_add(document, cs_doc_span(document->report, left), CS_INK_PLAIN, 0);
         cs_doc_add(document, "", CS_INK_PLAIN, 0);
-        cs_doc_add(document,
-                   FILLED(document, n_left == 1 ? CS_T_FIRST_MORE_PHASE : CS_T_FIRST_MORE_PHASES,
-                          {"count", cs_doc_number(document, n_left)}),
-                   CS_INK_FAINT, 0);
+        cs_doc_add(
+            document,
+            FILLED(document, CS_T_FIRST_MORE_PHASES, {"count", cs_doc_number(document, n_left)}),
+            CS_INK_FAINT, 0);
     }
 }
 

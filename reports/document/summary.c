@@ -384,11 +384,10 @@ static void say_cause(const struct cs_summary *summary, size_t place, struct cs_
     }
     const char *what = cs_arena_text(summary->report->story->arena, event->text,
                                      strlen(event->text) - strlen("."));
-    say(out,
-        times > 1 && !event->is_shared
-            ? FILLED(summary->report, times == 2 ? CS_T_LEAD_CAUSE_TWICE : CS_T_LEAD_CAUSE_OFTEN,
-                     {"what", what}, {"count", number(summary->report, times)})
-            : event->text);
+    say(out, times > 1 && !event->is_shared
+                 ? FILLED(summary->report, CS_T_LEAD_CAUSE_OFTEN, {"what", what},
+                          {"count", number(summary->report, times)})
+                 : event->text);
     say(out, event->is_shared ? event->repetitions : NULL);
 }
 
@@ -727,9 +726,7 @@ static const char *problem_of(const struct cs_summary *summary)
         return fixed(report, CS_T_LEAD_FAILED_RULES);
     }
     if (expectations > 0) {
-        return FILLED(report,
-                      expectations == 1 ? CS_T_LEAD_FAILED_EXPECTATION
-                                        : CS_T_LEAD_FAILED_EXPECTATIONS,
+        return FILLED(report, CS_T_LEAD_FAILED_EXPECTATIONS,
                       {"count", number(report, expectations)});
     }
     if (report->judgement->exit_status > 1) {

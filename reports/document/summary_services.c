@@ -35,7 +35,7 @@ static const char *number(const struct cs_report *report, size_t value)
 
 void cs_name_list_add(struct cs_name_list *names, const char *name)
 {
-    enum { ENOUGH = 130 }; /* bytes: about two lines */
+    enum { ENOUGH = 220 }; /* bytes: all services of XProtect have room */
     if (names->text.length < ENOUGH) {
         names->before_last = names->text.length;
         cs_text_printf(&names->text, "%s%s", names->count == 0 ? "" : ", ", name);
@@ -49,7 +49,7 @@ const char *cs_name_list_text(const struct cs_report *report, struct cs_name_lis
 {
     const char *text = cs_text_keep(report->story->arena, &names->text);
     return names->left_out == 0 ? text
-                                : FILLED(report, CS_T_FIRST_AND_OTHERS, {"name", text},
+                                : FILLED(report, CS_T_NAMES_AND_MORE, {"names", text},
                                          {"count", number(report, names->left_out)});
 }
 
@@ -99,29 +99,34 @@ static void list_services(const struct cs_report *report, struct cs_summary_serv
     services->lead = services->interrupted == 0 ? NULL : services->list[0].served;
 }
 
+static size_t family_size(const struct cs_summary_services *services, const char *id)
+{
+    size_t total = 0;
+    for (size_t i = 0; i < services->count; i++) {
+        total += cs_is_same_service_family(services->list[i].served->told->id, id);
+    }
+    return total;
+}
+
+static const char *family_name(const struct cs_report *report, const char *id)
+{
+    return cs_story_name(cs_arena_text(report->story->arena, id, cs_service_family_length(id)));
+}
+
 const char *cs_summary_name(const struct cs_report *report,
                             const struct cs_summary_services *services,
                             const struct cs_served *served, size_t count)
 {
     const char *id = served->told->id;
-    size_t total = 0;
-    for (size_t i = 0; i < services->count; i++) {
-        total += cs_is_same_service_family(services->list[i].served->told->id, id);
+    size_t total = family_size(services, id);
+    if (total <= 1 || count == 1) {
+        return cs_doc_short_names(report->story->arena, served->told->name);
     }
-    const char *name = cs_story_name(
-        cs_arena_text(report->story->arena, id, cs_service_family_length(id)));
-    if (total > 1 && count == 1 && served->told->container != NULL &&
-        cs_service_class_of(id) != CS_SERVICE_RECORDING) { /* one of several control rooms */
-        return FILLED(report, CS_T_FIRST_AT, {"name", name},
-                      {"machine", cs_machine_name_of(report->story, served->told->container)});
-    }
-    /* "Recording (1 of 3)" above "Recording (2 of 3)" would read as the first and the second. */
-    bool some_servers = count < total &&
-                        cs_service_class_of(served->told->id) == CS_SERVICE_RECORDING;
-    return total <= 1 ? cs_doc_short_names(report->story->arena, served->told->name)
-                      : FILLED(report, some_servers ? CS_T_FIRST_SOME_SERVERS : CS_T_FIRST_SOME_OF,
-                               {"name", name}, {"count", number(report, count)},
-                               {"total", number(report, total)});
+    static const enum cs_fixed_text texts[2][2] = {
+        {CS_T_FIRST_SOME_OF, CS_T_FIRST_ALL_OF}, {CS_T_FIRST_SOME_SERVERS, CS_T_FIRST_ALL_SERVERS}};
+    bool at_client = cs_service_workstation(id) != NULL;
+    return FILLED(report, texts[!at_client][count == total], {"name", family_name(report, id)},
+                  {"count", number(report, count)}, {"total", number(report, total)});
 }
 
 /* ---- The rows ---- */
@@ -224,7 +229,6 @@ static const char *row_name(const struct cs_report *report,
                             const struct cs_summary_row *row)
 {
     const char *id = row->served->told->id;
-    size_t total = 0;
     bool differs = false;
     bool replaced = is_replaced(report, row->served);
     bool is_back = cs_service_class_of(id) == CS_SERVICE_RECORDING && row->served->n_outages > 0 &&
@@ -232,18 +236,14 @@ static const char *row_name(const struct cs_report *report,
     for (size_t i = 0; is_back && i < services->count; i++) {
         const struct cs_served *other = services->list[i].served;
         if (cs_is_same_service_family(other->told->id, id)) {
-            total++;
             differs = differs || cs_doc_is_still_out(other) ||
                       (other->n_outages > 0 && is_replaced(report, other) != replaced);
         }
     }
-    if (!differs || is_untested(row->target)) {
-        return cs_summary_name(report, services, row->served, row->count);
-    }
-    const char *family = cs_arena_text(report->story->arena, id, cs_service_family_length(id));
-    return FILLED(report, replaced ? CS_T_POOL_ROW : CS_T_POOL_ROW_BACK,
-                  {"name", cs_story_name(family)}, {"count", number(report, row->count)},
-                  {"total", number(report, total)});
+    const char *name = cs_summary_name(report, services, row->served, row->count);
+    return !differs || is_untested(row->target)
+               ? name
+               : FILLED(report, replaced ? CS_T_POOL_ROW : CS_T_POOL_ROW_BACK, {"name", name});
 }
 
 static void list_rows(const struct cs_report *report, struct cs_summary_services *services)
@@ -364,7 +364,10 @@ static const char *unaffected_of(const struct cs_report *report,
             count += same;
             done[j] = done[j] || same;
         }
-        const char *name = cs_summary_name(report, services, served, count);
+        const char *id = served->told->id;
+        const char *name = count > 1 && count == family_size(services, id)
+                               ? family_name(report, id)
+                               : cs_summary_name(report, services, served, count);
         bool for_all = cs_served_unhurt(report->story, report->outages, served) ==
                        served->told->name;
         cs_name_list_add(&names,

@@ -282,10 +282,17 @@ static const char *missed_text(const struct cs_report *report, const struct cs_t
                                const char *name, const enum cs_fixed_text texts[4])
 {
     const struct cs_story *story = report->story;
+    const char *limit = cs_target_limit(report, target);
+    /* ", node failure" ends the name of a row, but belongs to the limit in a sentence. */
+    const char *what = target->name + strlen(cs_story_name(target->subject));
+    if (what[0] != '\0' && strlen(name) > strlen(what)) {
+        name = cs_arena_text(story->arena, name, strlen(name) - strlen(what));
+        limit = CS_FILLED(story->arena, story->language, CS_T_HEAD_LIMIT_FOR, {"limit", limit},
+                          {"what", what + strlen(", ")});
+    }
     size_t form = target->misses > 0 ? target->misses == target->runs
                                      : 2 + (size_t)(target->longest == CS_TIME_MAX);
-    return CS_FILLED(story->arena, story->language, texts[form], {"name", name},
-                     {"limit", cs_target_limit(report, target)},
+    return CS_FILLED(story->arena, story->language, texts[form], {"name", name}, {"limit", limit},
                      {"span", form == 2 ? excess_text(report, target) : ""},
                      {"count", cs_arena_printf(story->arena, "%zu", target->misses)},
                      {"runs", cs_arena_printf(story->arena, "%zu", target->runs)});
@@ -321,7 +328,7 @@ const char *cs_target_missed(const struct cs_report *report, const struct cs_tar
     if (target->kind == CS_TARGET_DATA && target->verdict == CS_VERDICT_FAIL) {
         return CS_FILLED(story->arena, story->language,
                          lost_all ? CS_T_LEAD_LOST_ALL : CS_T_LEAD_LOST,
-                         {"name", cs_story_name(target->subject)},
+                         {"name", cs_service_name(story->arena, story->language, target->subject)},
                          {"longest", lost_all ? "" : span_of(report, target->longest)});
     }
     return missed_text(report, target, name, texts);
@@ -333,16 +340,13 @@ const char *cs_targets_text(const struct cs_report *report, const struct cs_targ
     size_t tested = cs_targets_asked(targets, CS_VERDICTS);
     size_t counted = cs_targets_asked(targets,
                                       targets->missed > 0 ? CS_VERDICT_FAIL : CS_VERDICT_UNDECIDED);
-    bool one = tested == 1;
     if (targets->count == 0) {
         return "";
     }
-    enum cs_fixed_text text = targets->missed > 0
-                                  ? (one ? CS_T_TARGETS_MISSED_ONE : CS_T_TARGETS_MISSED)
-                              : targets->undecided > 0
-                                  ? (one ? CS_T_TARGETS_UNDECIDED_ONE : CS_T_TARGETS_UNDECIDED)
-                              : tested == 0 ? CS_T_TARGETS_UNTESTED
-                              : one         ? CS_T_TARGETS_MET_ONE
+    enum cs_fixed_text text = targets->missed > 0      ? CS_T_TARGETS_MISSED
+                              : targets->undecided > 0 ? CS_T_TARGETS_UNDECIDED
+                              : tested == 0            ? CS_T_TARGETS_UNTESTED
+
                                             : CS_T_TARGETS_MET;
     const char *verdict = CS_FILLED(arena, report->story->language, text,
                                     {"count", cs_arena_printf(arena, "%zu", counted)},

@@ -137,7 +137,7 @@ static void put_outage(const struct cs_report *report, struct cs_text *out,
 {
     struct cs_text cause = {0};
     cs_csv_text(out, kind_name(served->kind));
-    cs_csv_text(out, served->told->name);
+    cs_csv_text(out, cs_told_key(report->story->arena, served->told));
     cs_csv_seconds(out, outage->from);
     cs_csv_seconds(out, outage->to);
     cs_csv_seconds(out, outage->to - outage->from);

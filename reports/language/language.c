@@ -128,23 +128,60 @@ static void put_filling(struct cs_text *out, char mark, const char *filling)
     }
 }
 
-/* Adds the one of the forms "one|many" or "one|two|many" that agrees with `filling`. */
-static void put_form(struct cs_text *out, const char *forms, const char *end, char mark,
-                     const char *filling)
+/* The first of `stops` in `text` that is not inside a hole. */
+static const char *outside_holes(const char *text, const char *stops)
 {
-    const char *second = memchr(forms, '|', (size_t)(end - forms));
-    CS_ASSERT(second != NULL);
-    const char *third = memchr(second + 1, '|', (size_t)(end - second - 1));
+    for (int depth = 0; depth > 0 || strchr(stops, *text) == NULL; text++) {
+        CS_ASSERT(*text != '\0');
+        depth += (*text == '{') - (*text == '}');
+    }
+    return text;
+}
+
+/* The one of the forms "one|many" or "one|two|many" that agrees with `filling`. */
+static const char *form_for(const char *forms, char mark, const char *filling)
+{
+    const char *second = outside_holes(forms, "|}");
+    CS_ASSERT(*second == '|');
+    const char *third = outside_holes(second + 1, "|}");
     bool is_one = mark == '^' || mark == '~' ? !cs_is_plural(filling) : strcmp(filling, "1") == 0;
-    const char *from = is_one                                       ? forms
-                       : third == NULL || strcmp(filling, "2") == 0 ? second + 1
-                                                                    : third + 1;
-    for (; from < end && *from != '|'; from++) {
-        if (*from == '#') {
-            put_filling(out, mark, filling);
+    return is_one ? forms : *third != '|' || strcmp(filling, "2") == 0 ? second + 1 : third + 1;
+}
+
+/* Adds the text from `at` to `open`, and the hole there, which has no forms. */
+static void put_hole(struct cs_text *out, const char *at, const char *open, const char *filling)
+{
+    cs_text_add(out, at, cs_without_kind(at, (size_t)(open - at), filling));
+    put_filling(out, open[1], filling);
+}
+
+static const char *filling_of(const char *open, const struct cs_hole *holes, size_t count)
+{
+    const char *name = hole_name(open);
+    const char *filling = text_of(holes, count, name, strcspn(name, ":}"));
+    CS_ASSERT(filling != NULL);
+    return filling;
+}
+
+/* Adds the form that agrees with the hole at `open`. */
+static void put_form(struct cs_text *out, const char *open, const struct cs_hole *holes,
+                     size_t count)
+{
+    const char *filling = filling_of(open, holes, count);
+    const char *at = form_for(strchr(open, ':') + 1, open[1], filling);
+    while (*at != '|' && *at != '}') {
+        const char *next = at + strcspn(at, "#{|}");
+        if (*next == '{') {
+            put_hole(out, at, next, filling_of(next, holes, count));
+            next = strchr(next, '}') + 1;
         } else {
-            cs_text_add(out, from, 1);
+            cs_text_add(out, at, (size_t)(next - at));
+            if (*next == '#') {
+                put_filling(out, open[1], filling);
+                next++;
+            }
         }
+        at = next;
     }
 }
 
@@ -152,20 +189,13 @@ void cs_fill_text(struct cs_text *out, const char *text, const struct cs_hole *h
 {
     const char *at = text;
     for (const char *open = strchr(at, '{'); open != NULL; open = strchr(at, '{')) {
-        const char *close = strchr(open, '}');
-        CS_ASSERT(close != NULL);
-        const char *name = hole_name(open);
-        const char *colon = name + strcspn(name, ":}");
-        const char *filling = text_of(holes, count, name, (size_t)(colon - name));
-        CS_ASSERT(filling != NULL);
-        size_t length = (size_t)(open - at);
-        cs_text_add(out, at, colon < close ? length : cs_without_kind(at, length, filling));
-        if (colon < close) {
-            put_form(out, colon + 1, close, open[1], filling);
+        if (open[strcspn(open, ":}")] == ':') {
+            cs_text_add(out, at, (size_t)(open - at));
+            put_form(out, open, holes, count);
         } else {
-            put_filling(out, open[1], filling);
+            put_hole(out, at, open, filling_of(open, holes, count));
         }
-        at = close + 1;
+        at = outside_holes(open + 1, "}") + 1;
     }
     cs_text_puts(out, at);
 }

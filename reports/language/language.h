@@ -52,7 +52,9 @@ extern const struct cs_language *const cs_languages[];
 
 /* What stands in a text's hole {name}. A hole with forms agrees with its number, which stands
  * where a form has #: "{count:# target|# targets}", "{count:The target|Both targets|All #
- * targets}". {~name} is a service or part, or a list of them, as a sentence has it ("log-in", "the
+ * targets}". A form may have holes without forms.
+ *
+ * {~name} is a service or part, or a list of them, as a sentence has it ("log-in", "the
  * Event Server"), and {^name} the same as the first word. Their forms agree with the name:
  * "{^name:# works|# work} again". A kind of part is left out before a name that says it: "disk
  * {name}" becomes "disk Data" or "Cluster Disk 1". */

@@ -69,7 +69,8 @@ static void add_auxiliary(const struct cs_story *story, const struct cs_outages 
         cs_notice_add(story, found, CS_NOTICE_AUXILIARY,
                       CS_FILLED(story->arena, story->language,
                                 lasts ? CS_T_CAVEAT_AUXILIARY_LASTS : CS_T_CAVEAT_AUXILIARY,
-                                {"names", cs_few_names_text(story, &names, ", ")},
+                                {"names", cs_few_names_and(story, &names)},
+                                {"count", cs_count_text(story, names.count)},
                                 {"span", cs_span_text(story, longest)},
                                 {"why", story->language->texts[why]}),
                       first);

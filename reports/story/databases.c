@@ -55,7 +55,8 @@ static const char *text_of(const struct cs_story *story, const struct cs_outages
     }
     bool is_full = refuses_writes(story, loss->database->told->id, outage->from);
     return CS_FILLED(story->arena, story->language, texts[is_full][outage->lasts],
-                     {"names", cs_few_names_text(story, &names, ", ")},
+                     {"names", cs_few_names_and(story, &names)},
+                     {"count", cs_count_text(story, names.count)},
                      {"span", cs_span_text(story, outage->to - outage->from)});
 }
 

@@ -111,6 +111,11 @@ static const char *find_deed(const struct cs_story *story, const struct cs_recor
         return NULL;
     }
     find_details(details, what, options_of(story, record));
+    if (cs_story_is(what, "component")) { /* not "Recording Server REC1 on REC1" */
+        struct cs_text who = {0};
+        cs_story_who(story, what, &who);
+        details->holes[0].text = cs_text_keep(story->arena, &who);
+    }
     enum { POOL = CS_LEN(details->holes) - 2, OTHER };
     details->holes[POOL].text = is_web_application(story, what) ? "" : NULL;
     if (record->kind != CS_KIND_ACTION && record->object != NULL) {
@@ -161,6 +166,7 @@ static bool has_options(const char *sentence)
 {
     for (const char *open = strchr(sentence, '{'); open != NULL; open = strchr(open + 1, '{')) {
         if (strncmp(open, "{what}", strlen("{what}")) != 0 &&
+            strncmp(open, "{~what}", strlen("{~what}")) != 0 &&
             strncmp(open, "{drain}", strlen("{drain}")) != 0) {
             return true;
         }
@@ -192,7 +198,10 @@ void cs_story_deed_alone(const struct cs_story *story, const struct cs_record *r
     bool begins_with_name = sentence == NULL || sentence[0] == '{';
     (void)cs_consequence_text(story, record, &begins_with_name);
     cs_story_deed(story, record, out);
-    if (!begins_with_name) {
+    bool has_article = sentence != NULL && sentence[1] == '~' && begins_with_name &&
+                       strncmp(out->bytes + begin, details.holes[0].text,
+                               strlen(details.holes[0].text)) != 0;
+    if (!begins_with_name || has_article) {
         cs_story_enlarge(out, begin);
     }
 }

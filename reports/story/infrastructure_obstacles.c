@@ -148,7 +148,7 @@ static const char *waiting_like(const struct search *search, const struct cs_rec
             }
         }
     }
-    return cs_few_names_text(search->story, &names, ", ");
+    return cs_few_names_and(search->story, &names);
 }
 
 /* A node matters if no other one took over. */

@@ -14,6 +14,15 @@ static void add(const struct cs_story *story, struct cs_notices *found, enum cs_
                   CS_FILLED(story->arena, story->language, text, {"names", names}), record);
 }
 
+static void add_list(const struct cs_story *story, struct cs_notices *found,
+                     enum cs_fixed_text text, const struct cs_few_names *names,
+                     const struct cs_record *first)
+{
+    if (first != NULL) {
+        cs_notice_add(story, found, CS_NOTICE_RISK, cs_few_names_fill(story, text, names), first);
+    }
+}
+
 /* Whether cut links separate the array from all nodes that run. */
 static bool is_out_of_reach(const struct cs_story *story, const char *array)
 {
@@ -131,10 +140,7 @@ static void add_switches(const struct cs_story *story, struct cs_notices *found)
             first = first == NULL ? fault : first;
         }
     }
-    if (first != NULL) {
-        add(story, found, names.count == 1 ? CS_T_RISK_ONE_SWITCH : CS_T_RISK_ONE_SWITCH_EACH,
-            cs_few_names_text(story, &names, ", "), first);
-    }
+    add_list(story, found, CS_T_RISK_ONE_SWITCH, &names, first);
 }
 
 static bool has_all_nodes(const struct cs_story *story, const char *domain, cs_time at)
@@ -203,10 +209,7 @@ static void add_unmanaged(const struct cs_story *story, struct cs_notices *found
             first = first == NULL ? cs_last_record(story, CS_KIND_STATE, on->subject, end) : first;
         }
     }
-    if (first != NULL) {
-        add(story, found, names.count == 1 ? CS_T_RISK_UNMANAGED_ONE : CS_T_RISK_UNMANAGED,
-            cs_few_names_text(story, &names, ", "), first);
-    }
+    add_list(story, found, CS_T_RISK_UNMANAGED, &names, first);
 }
 
 /* A single standby is named by the risks of its own. */
@@ -252,9 +255,7 @@ static void add_evicted(const struct cs_story *story, struct cs_notices *found)
             first = first == NULL ? action : first;
         }
     }
-    if (first != NULL) {
-        add(story, found, CS_T_RISK_EVICTED, cs_few_names_text(story, &names, ", "), first);
-    }
+    add_list(story, found, CS_T_RISK_EVICTED, &names, first);
 }
 
 void cs_infrastructure_risks(const struct cs_story *story, struct cs_notices *found)

@@ -184,6 +184,35 @@ const char *cs_few_names_text(const struct cs_story *story, const struct cs_few_
                      {"count", cs_count_text(story, list->count - CS_NAMES_SHOWN)});
 }
 
+const char *cs_few_names_and(const struct cs_story *story, const struct cs_few_names *list)
+{
+    if (list->count < 2 || list->count > CS_NAMES_SHOWN) {
+        return cs_few_names_text(story, list, ", ");
+    }
+    struct cs_few_names first = *list;
+    first.count--;
+    return CS_FILLED(story->arena, story->language, CS_T_FIRST_AND,
+                     {"names", cs_few_names_text(story, &first, ", ")},
+                     {"name", list->shown[first.count]});
+}
+
+const char *cs_few_names_fill(const struct cs_story *story, enum cs_fixed_text text,
+                              const struct cs_few_names *list)
+{
+    return CS_FILLED(story->arena, story->language, text, {"names", cs_few_names_and(story, list)},
+                     {"count", cs_count_text(story, list->count)});
+}
+
+const char *cs_nodes_and(const struct cs_story *story, const char *nodes)
+{
+    const char *comma = strrchr(nodes, ',');
+    return comma == NULL || comma[1] != ' '
+               ? nodes
+               : CS_FILLED(story->arena, story->language, CS_T_FIRST_AND,
+                           {"names", cs_arena_text(story->arena, nodes, (size_t)(comma - nodes))},
+                           {"name", comma + strlen(", ")});
+}
+
 const char *cs_count_text(const struct cs_story *story, size_t count)
 {
     return cs_arena_printf(story->arena, "%zu", count);

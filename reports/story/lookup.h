@@ -1,8 +1,9 @@
 /* reports/story/lookup.h: questions to a trace that obstacles, caveats and risks have in common.
- * For reports/story only. Results are the story's arena's. */
+ *  Results are the story's arena's. */
 #ifndef CS_STORY_LOOKUP_H
 #define CS_STORY_LOOKUP_H
 
+#include "reports/language/language.h"
 #include "reports/story/story.h"
 
 /* The last record of a kind about `subject` not after `at`; NULL: none. */
@@ -46,6 +47,14 @@ struct cs_few_names {
 void cs_few_names_add(struct cs_few_names *list, const char *name);
 const char *cs_few_names_text(const struct cs_story *story, const struct cs_few_names *list,
                               const char *separator);
+
+/* The text with the list in its hole {names}, as "A, B and C", and their number in {count}. */
+const char *cs_few_names_fill(const struct cs_story *story, enum cs_fixed_text text,
+                              const struct cs_few_names *list);
+const char *cs_few_names_and(const struct cs_story *story, const struct cs_few_names *list);
+
+/* "N1, N2 and N3" of a trace's "N1, N2, N3". */
+const char *cs_nodes_and(const struct cs_story *story, const char *nodes);
 
 const char *cs_count_text(const struct cs_story *story, size_t count);
 const char *cs_span_text(const struct cs_story *story, cs_time span);

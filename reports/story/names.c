@@ -69,6 +69,18 @@ const char *cs_service_server(const char *id)
     return comma + 2 + (strncmp(comma + 2, type, strlen(type)) == 0 ? strlen(type) : 0);
 }
 
+const char *cs_service_workstation(const char *id)
+{
+    static const char *const types[] = {"Smart Client ", "Management Client "};
+    const char *seer = cs_service_server(id);
+    for (size_t i = 0; seer != NULL && i < CS_LEN(types); i++) {
+        if (strncmp(seer, types[i], strlen(types[i])) == 0) {
+            return seer + strlen(types[i]);
+        }
+    }
+    return NULL;
+}
+
 const char *cs_service_name(struct cs_arena *arena, const struct cs_language *language,
                             const char *id)
 {
@@ -78,5 +90,16 @@ const char *cs_service_name(struct cs_arena *arena, const struct cs_language *la
         return name;
     }
     name = cs_arena_text(arena, name, (size_t)(strstr(name, ", ") - name));
-    return CS_FILLED(arena, language, CS_T_FRONT_ON, {"name", name}, {"server", server});
+    const char *workstation = cs_service_workstation(id);
+    return CS_FILLED(arena, language, workstation == NULL ? CS_T_FIRST_ON : CS_T_FIRST_AT,
+                     {"name", name}, {"machine", workstation == NULL ? server : workstation});
+}
+
+const char *cs_told_key(struct cs_arena *arena, const struct cs_told *told)
+{
+    const char *name = cs_story_name(told->id);
+    const char *comma = cs_story_is(told->id, "client") ? strstr(name, ", ") : NULL;
+    return comma == NULL
+               ? told->name
+               : cs_arena_printf(arena, "%.*s (%s)", (int)(comma - name), name, comma + 2);
 }

@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "reports/language/language.h"
+#include "reports/story/lookup.h"
 #include "reports/story/story.h"
 #include "sim/trace/failure_type.h"
 
@@ -249,9 +250,8 @@ static void add_given_up(struct finder *finder, struct cs_text *text,
                 {"count", cs_arena_printf(story->arena, "%zu", count)});
     }
     const char *limit = cs_arena_printf(story->arena, "%lld", (long long)record->value);
-    enum cs_fixed_text failovers = record->value == 1 ? CS_T_FAILOVERS_ONE : CS_T_FAILOVERS_MANY;
     CS_FILL(text, language, CS_T_GIVEN_UP, {"time", when.bytes}, {"names", names}, {"count", limit},
-            {"failovers", CS_FILLED(story->arena, language, failovers, {"count", limit})},
+            {"failovers", CS_FILLED(story->arena, language, CS_T_FAILOVERS, {"count", limit})},
             {"hours", cs_arena_printf(story->arena, "%lld", (long long)period_of(story, record))},
             {"then", language->texts[is_retried(story, record) ? CS_T_GIVEN_UP_RETRY
                                                                : CS_T_GIVEN_UP_FOR_GOOD]});
@@ -368,7 +368,7 @@ static void find_two_clusters(struct finder *finder, struct cs_text *text)
             cs_text_free(&clocks[1]);
             add(finder, text, began->seq, CS_NOTICE_TO_KNOW);
             set_brief(finder, CS_FILLED(story->arena, story->language, CS_T_FIRST_TWO_CLUSTERS,
-                                        {"nodes", nodes}));
+                                        {"nodes", cs_nodes_and(story, nodes)}));
             since = 0;
         } else if (record->kind == CS_KIND_STATE && is_now(record, "Up") &&
                    cs_story_is(record->subject, "second")) {
@@ -390,13 +390,29 @@ static const struct cs_record *action_of(const struct cs_story *story,
     return at;
 }
 
+/* The sentence of its own that an action has for coming to nothing; CS_FIXED_TEXTS: none. */
+static enum cs_fixed_text own_idle_text(const struct cs_record *record,
+                                        const struct cs_record *action)
+{
+    if (action == NULL || action->object == NULL) {
+        return CS_FIXED_TEXTS;
+    }
+    if (action->t_us < record->t_us) { /* its start has been told */
+        return strcmp(action->what, "Configure-Server") == 0           ? CS_T_GIVES_UP
+               : strcmp(action->what, "Install-ManagementServer") == 0 ? CS_T_INSTALLATION_FAILS
+                                                                       : CS_FIXED_TEXTS;
+    }
+    bool drains = strcmp(action->what, "Suspend-ClusterNode") == 0 && action->to != NULL &&
+                  strncmp(action->to, "drain", strlen("drain")) == 0;
+    return drains ? CS_T_DRAIN_REFUSED : CS_FIXED_TEXTS;
+}
+
 static void tell_idle(const struct cs_story *story, const struct cs_record *record,
                       const struct cs_record *action, struct cs_text *out)
 {
-    if (action != NULL && action->t_us == record->t_us && action->object != NULL &&
-        strcmp(action->what, "Suspend-ClusterNode") == 0 && action->to != NULL &&
-        strncmp(action->to, "drain", strlen("drain")) == 0) {
-        CS_FILL(out, story->language, CS_T_DRAIN_REFUSED, {"name", cs_story_name(action->object)},
+    enum cs_fixed_text own = own_idle_text(record, action);
+    if (own != CS_FIXED_TEXTS) {
+        CS_FILL(out, story->language, own, {"name", cs_story_name(action->object)},
                 {"why", cs_language_reason(story->language, record->what)});
         return;
     }

@@ -119,12 +119,6 @@ static void heartbeats(struct hop *hop)
     (void)snprintf(count, sizeof count, "%" PRId64, beats);
     CS_FILL(&hop->text, hop->story->language, CS_T_MISSES_BEATS,
             {"node", cs_story_name(r->subject)}, {"count", count}, {"other", other});
-    if (r->has_value) {
-        struct cs_text clock = {0};
-        cs_story_clock(r->value, &clock);
-        CS_FILL(&hop->text, hop->story->language, CS_T_LAST_ANSWERED, {"time", clock.bytes});
-        cs_text_free(&clock);
-    }
 }
 
 static void detection(struct hop *hop)
@@ -325,7 +319,7 @@ static bool node_phase(struct hop *hop)
         if (is_state(hop->end, phases[i].type, phases[i].from)) {
             hop->label = phases[i].label;
             const char *name = cs_story_name(hop->end->subject);
-            cs_text_printf(&hop->text, "%s: %s", name, phases[i].from);
+            cs_text_puts(&hop->text, name);
             char *node = cs_arena_printf(hop->story->arena, "node/%s", name);
             bool is_node = strcmp(phases[i].type, "computer") != 0;
             rest_on(hop, is_node ? node : hop->end->subject, phases[i].property);

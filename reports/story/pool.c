@@ -181,13 +181,13 @@ static const char *all_replaced_text(const struct tally *tally)
     const char *text = FILLED(story,
                               pool->failed == 1     ? CS_T_POOL_ONE
                               : pool->standbys == 1 ? CS_T_POOL_IN_TURN
-                              : pool->failed == 2   ? CS_T_POOL_BOTH
+
                                                     : CS_T_POOL_ALL,
                               {"failed", cs_count_text(story, pool->failed)},
                               {"name", cs_machine_name_of(story, tally->standby)});
     return tally->waited == 0
                ? text
-               : FILLED(story, pool->failed == 1 ? CS_T_POOL_WAITED_ONE : CS_T_POOL_WAITED,
+               : FILLED(story, CS_T_POOL_WAITED, {"failed", cs_count_text(story, pool->failed)},
                         {"text", text}, {"count", cs_count_text(story, tally->waited)});
 }
 
@@ -195,11 +195,11 @@ static const char *some_left_text(const struct tally *tally)
 {
     const struct cs_story *story = tally->story;
     const struct cs_pool_result *pool = &tally->pool;
-    const char *left = FILLED(story, pool->not_replaced == 1 ? CS_T_POOL_LEFT_ONE : CS_T_POOL_LEFT,
+    const char *left = FILLED(story, CS_T_POOL_LEFT,
                               {"count", cs_count_text(story, pool->not_replaced)});
     const char *text = FILLED(story,
                               pool->not_replaced < pool->failed ? CS_T_POOL_SOME
-                              : pool->failed == 1               ? CS_T_POOL_NOT_ONE
+
                                                                 : CS_T_POOL_NONE,
                               {"replaced", cs_count_text(story, pool->failed - pool->not_replaced)},
                               {"failed", cs_count_text(story, pool->failed)}, {"left", left});

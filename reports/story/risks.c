@@ -361,11 +361,13 @@ static void add_tokens(struct finder *finder)
 /* ---- Nodes, the witness and their votes ---- */
 
 struct members {
-    size_t nodes, usable;         /* all nodes; those that can run roles */
-    size_t running;               /* paused ones, too */
-    size_t votes, present;        /* all votes; those of what works */
-    struct cs_few_names voters;   /* running nodes that have a vote */
-    struct cs_few_names missing;  /* "Cluster1 is Down" */
+    size_t nodes, usable;        /* all nodes; those that can run roles */
+    size_t running;              /* paused ones, too */
+    size_t votes, present;       /* all votes; those of what works */
+    struct cs_few_names voters;  /* running nodes that have a vote */
+    struct cs_few_names missing; /* "Cluster1 is Down" */
+    struct cs_few_names alike;   /* those of them that are in `state`, as the first is */
+    const char *state;
     const struct cs_record *left; /* why the first of these cannot run roles */
     const char *last;             /* a usable node */
     const struct cs_record *lost; /* the witness stopped working; NULL: it works, or is none */
@@ -399,10 +401,14 @@ static void count_node(const struct cs_story *story, const struct cs_told *node,
         members->last = node->name;
         return;
     }
+    const char *words = is_up ? story->language->texts[CS_T_RISK_NOT_RUNNING] : state->to;
+    members->state = members->state == NULL ? words : members->state;
+    if (strcmp(words, members->state) == 0) {
+        cs_few_names_add(&members->alike, node->name);
+    }
     cs_few_names_add(&members->missing,
-                     CS_FILLED(story->arena, story->language,
-                               is_up ? CS_T_RISK_NODE_UNNOTICED : CS_T_RISK_NODE_STATE,
-                               {"node", node->name}, {"state", is_up ? "" : state->to}));
+                     CS_FILLED(story->arena, story->language, CS_T_RISK_NODE_STATE,
+                               {"node", node->name}, {"count", "1"}, {"state", words}));
     const struct cs_record *why = is_up ? host : state;
     if (members->left == NULL && !cs_story_is_setup(story, why)) {
         members->left = why;
@@ -462,7 +468,13 @@ static void add_members(struct finder *finder)
     }
     if (members.left != NULL && members.usable > 0) {
         struct cs_text text = {0};
-        cs_text_puts(&text, cs_few_names_text(story, &members.missing, ", "));
+        if (members.alike.count == members.missing.count) {
+            CS_FILL(&text, story->language, CS_T_RISK_NODE_STATE,
+                    {"node", cs_few_names_and(story, &members.alike)},
+                    {"count", cs_count_text(story, members.alike.count)}, {"state", members.state});
+        } else {
+            cs_text_puts(&text, cs_few_names_and(story, &members.missing));
+        }
         if (members.usable == 1) {
             CS_FILL(&text, story->language, CS_T_RISK_LAST_NODE, {"node", members.last});
         } else if (!add_quorum(story, &members, &text)) {
@@ -473,13 +485,6 @@ static void add_members(struct finder *finder)
         cs_notice_add(story, finder->found, CS_NOTICE_RISK, cs_text_keep(story->arena, &text),
                       members.left);
     }
-}
-
-static enum cs_fixed_text plural_of(enum cs_fixed_text risk)
-{
-    return risk == CS_T_RISK_DOMAIN     ? CS_T_RISK_DOMAINS
-           : risk == CS_T_RISK_LINK_CUT ? CS_T_RISK_LINKS_CUT
-                                        : risk;
 }
 
 struct cs_notices *cs_risks_find(const struct cs_story *story, const struct cs_outages *outages)
@@ -512,11 +517,8 @@ struct cs_notices *cs_risks_find(const struct cs_story *story, const struct cs_o
     }
     for (size_t i = 0; i < CS_LEN(listed); i++) {
         if (finder.risks[i].first != NULL) {
-            const char *names = cs_few_names_text(story, &finder.risks[i].names, ", ");
-            enum cs_fixed_text text = finder.risks[i].names.count > 1 ? plural_of(listed[i])
-                                                                      : listed[i];
             cs_notice_add(story, finder.found, CS_NOTICE_RISK,
-                          CS_FILLED(story->arena, story->language, text, {"names", names}),
+                          cs_few_names_fill(story, listed[i], &finder.risks[i].names),
                           finder.risks[i].first);
         }
     }

@@ -109,7 +109,13 @@ enum cs_service_class cs_service_class_of(const char *id);
 /* The server in the id of a service that each of several provides, "REC1"; NULL for any other. */
 const char *cs_service_server(const char *id);
 
-/* The name of a service or role in a sentence: "Log in", "Recording on REC1". */
+/* The same if it is a client's workstation, without the program: "OPS1"; else NULL. */
+const char *cs_service_workstation(const char *id);
+
+/* The name that CSV files list it by: "Recording (Recording Server REC1)". */
+const char *cs_told_key(struct cs_arena *arena, const struct cs_told *told);
+
+/* The label of a service or role: "Log in", "Recording on REC1", "Log in at OPS1". */
 const char *cs_service_name(struct cs_arena *arena, const struct cs_language *language,
                             const char *id);
 

@@ -55,6 +55,8 @@ static bool is_hopeless(const struct cs_story *story, const struct cs_served *se
 /* CS_FIXED_TEXTS: the fault is over, or it isn't known what ends it. */
 static enum cs_fixed_text repair_of(const struct cs_story *story, const struct cs_record *fault)
 {
+    static const char *const of_parts[] = {"FailDisk", "CorruptVolume", "FailNetwork", "FailSwitch",
+                                           "FailController"};
     const struct cs_records faults = cs_records_of(story, CS_KIND_FAULT);
     const struct cs_records actions = cs_records_of(story, CS_KIND_ACTION);
     /* With further faults or work, this one's repair may not be enough. */
@@ -67,9 +69,11 @@ static enum cs_fixed_text repair_of(const struct cs_story *story, const struct c
         return CS_FIXED_TEXTS;
     }
     if (cs_fault_stands(story, fault, story->horizon)) {
-        return strcmp(fault->what, "FailDomain") == 0 ? CS_T_UNTIL_POWER
-               : strcmp(fault->what, "CutLink") == 0  ? CS_T_UNTIL_LINK
-                                                      : CS_T_UNTIL_REPAIR;
+        return strcmp(fault->what, "FailDomain") == 0                  ? CS_T_UNTIL_POWER
+               : strcmp(fault->what, "CutLink") == 0                   ? CS_T_UNTIL_LINK
+               : strcmp(fault->what, "FailStorage") == 0               ? CS_T_UNTIL_STORAGE
+               : cs_is_one_of(fault->what, of_parts, CS_LEN(of_parts)) ? CS_T_UNTIL_PART
+                                                                       : CS_T_UNTIL_REPAIR;
     }
     if (strcmp(fault->what, "PowerLoss") == 0) {
         return CS_T_UNTIL_POWER;
@@ -92,5 +96,12 @@ const char *cs_outage_until(const struct cs_story *story, const struct cs_served
         (cs_retry_is_pending(story) && !is_hopeless(story, served, outage))) {
         return NULL;
     }
-    return CS_FILLED(story->arena, story->language, text, {"name", cs_story_name(fault->subject)});
+    struct cs_text name = {0};
+    if (text == CS_T_UNTIL_PART) {
+        cs_story_who(story, fault->subject, &name);
+    } else {
+        cs_text_puts(&name, cs_story_name(fault->subject));
+    }
+    return CS_FILLED(story->arena, story->language, text,
+                     {"name", cs_text_keep(story->arena, &name)});
 }

@@ -94,18 +94,6 @@ static size_t length_without_machine(const char *copy)
     return length - tail - 4;
 }
 
-/* "Recording, Recording Server REC1", what one of several sees, as "Recording (Recording …)". */
-static void who_sees(const char *client, struct cs_text *out)
-{
-    const char *comma = strstr(client, ", ");
-    if (comma == NULL) {
-        cs_text_puts(out, client);
-    } else {
-        cs_text_add(out, client, (size_t)(comma - client));
-        cs_text_printf(out, " (%s)", comma + 2);
-    }
-}
-
 void cs_story_who(const struct cs_story *story, const char *subject, struct cs_text *out)
 {
     static const struct {
@@ -154,7 +142,7 @@ void cs_story_who(const struct cs_story *story, const char *subject, struct cs_t
         return;
     }
     if (cs_story_is(subject, "client")) {
-        who_sees(cs_story_name(subject), out);
+        cs_text_puts(out, cs_service_name(story->arena, story->language, subject));
         return;
     }
     if (cs_story_is(subject, "component")) {
@@ -315,8 +303,8 @@ static void say_detect(const struct cs_story *story, const struct cs_record *r, 
     } else {
         say_finding(story, r, out);
     }
-    if (r->has_value && r->value != r->t_us) {
-        SAY(story, out, CS_T_SAY_LAST_SIGN, {"time", CLOCK(r->value)});
+    if (r->has_value && r->value < r->t_us && r->value >= r->t_us - CS_TIME_MAX) {
+        say_span(story, CS_T_SAY_LAST_SIGN, r->t_us - r->value, out);
     }
 }
 
@@ -584,15 +572,14 @@ static void say_vote(const struct cs_story *story, const struct cs_record *r, st
 {
     SAY(story, out, CS_T_SAY_VOTE, {"from", r->from}, {"to", r->to}, {"why", r->what});
     if (r->has_value) {
-        SAY(story, out, r->value == 1 ? CS_T_SAY_VOTE_IN_ALL : CS_T_SAY_VOTES_IN_ALL,
-            {"count", NUMBER(r->value)});
+        SAY(story, out, CS_T_SAY_VOTES_IN_ALL, {"count", NUMBER(r->value)});
     }
 }
 
 static void say_quorum(const struct cs_story *story, const struct cs_record *r, struct cs_text *out)
 {
-    SAY(story, out, r->value == 1 ? CS_T_SAY_QUORUM_VOTE : CS_T_SAY_QUORUM_VOTES, {"from", r->from},
-        {"to", r->to}, {"count", NUMBER(r->value)}, {"needed", r->what == NULL ? "" : r->what});
+    SAY(story, out, CS_T_SAY_QUORUM_VOTES, {"from", r->from}, {"to", r->to},
+        {"count", NUMBER(r->value)}, {"needed", r->what == NULL ? "" : r->what});
     if (r->object != NULL) {
         cs_text_printf(out, " (%s)", r->object);
     }

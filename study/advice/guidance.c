@@ -703,3 +703,31 @@ bool cs_guidance_find(const struct cs_evidence *evidence, const struct cs_served
     }
     return false;
 }
+
+bool cs_guidance_for_cut(const struct cs_evidence *evidence, struct cs_advice *advice)
+{
+    const struct cs_design *design = evidence->scenario->design;
+    const struct cs_domain *domains = design->infrastructure.domains;
+    struct cs_candidate candidate = cs_candidate_of(CS_R_SECOND_LINK);
+    for (const struct cs_record *at = evidence->story->begin; at < evidence->story->end; at++) {
+        const struct cs_action_spec *cut = at->kind == CS_KIND_FAULT
+                                               ? performed_by(evidence, at).action
+                                               : NULL;
+        if (cut == NULL || cut->verb != CS_V_CUT_LINK ||
+            domains[cut->domain].type == CS_DOMAIN_HOST || cs_is_forbidden(design, candidate.id)) {
+            continue;
+        }
+        bool to_all = cut->to_domain == CS_NONE;
+        if (to_all ? domains[cut->domain].two_routes
+                   : cs_link_routes(design, cut->domain, cut->to_domain) > 1) {
+            continue;
+        }
+        candidate.title = to_all ? CS_T_ADVICE_TWO_LINKS : CS_T_ADVICE_SECOND_LINK;
+        candidate.words.name = domains[cut->domain].name;
+        candidate.words.other = to_all ? NULL : domains[cut->to_domain].name;
+        *advice = cs_advice_of(evidence->arena, design, &candidate);
+        advice->effect = cs_advice_language()->texts[CS_T_ADVICE_ONE_CUT];
+        return true;
+    }
+    return false;
+}

@@ -10,4 +10,8 @@
 bool cs_guidance_find(const struct cs_evidence *evidence, const struct cs_served *served,
                       bool is_first, struct cs_advice *advice);
 
+/* The same for a run without an outage, in which a link is cut that has no second route. `service`
+ * of the result is left to the caller. */
+bool cs_guidance_for_cut(const struct cs_evidence *evidence, struct cs_advice *advice);
+
 #endif

@@ -382,6 +382,8 @@ bool cs_advise_run(const struct cs_advised_run *run, const struct cs_workers *wo
         }
         const char *service = result->count == 0 ? NULL : result->list[0].service;
         result->count += cs_advise_measuring(run, story, service, &result->list[result->count]);
+    } else if (advisor.services.count > 0 && cs_guidance_for_cut(&advisor.evidence, result->list)) {
+        result->list[result->count++].service = advisor.services.list[0].served->told->id;
     }
     *advice = result;
     return true;

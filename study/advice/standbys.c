@@ -384,10 +384,7 @@ bool cs_propose_hot_standbys(const struct cs_evidence *e, int place, struct cs_c
     c->words.value = c->detail = cs_arena_printf(e->arena, "%d", c->purchases);
     c->words.where = places_text(&s);
     if (c->words.where == NULL) {
-        c->words.where = cs_advice_text(e->arena,
-                                        c->purchases == 1 ? CS_T_ADVICE_HOT_STANDBY_NEW
-                                                          : CS_T_ADVICE_HOT_STANDBYS_NEW,
-                                        &c->words);
+        c->words.where = cs_advice_text(e->arena, CS_T_ADVICE_HOT_STANDBYS_NEW, &c->words);
     }
     return design->n_computers + c->purchases <= CS_COMPUTERS_MAX;
 }

@@ -7,6 +7,7 @@
 #include "models/actions/imitations.h"
 #include "models/sql/database.h"
 #include "study/faults/left_out.h"
+#include "study/faults/names.h"
 
 struct maker {
     struct cs_arena *arena;
@@ -65,14 +66,12 @@ static void add_part(const struct maker *m, const struct cs_design_part *part)
 {
     for (size_t i = 0; i < part->n_faults; i++) {
         const struct cs_fault *fault = &part->faults[i];
-        add(m, (struct cs_failure){
-                   .fault = operation_of(m, &fault->action),
-                   .repair = operation_of(m, &fault->repair),
-                   .title = cs_arena_printf(m->arena, "%s: %s", part->name, fault->title),
-                   .kind = fault->type->title,
-                   .part = part,
-                   .planned = cs_fault_is_planned(fault),
-                   .type = fault});
+        add(m, (struct cs_failure){.fault = operation_of(m, &fault->action),
+                                   .repair = operation_of(m, &fault->repair),
+                                   .kind = fault->type->title,
+                                   .part = part,
+                                   .planned = cs_fault_is_planned(fault),
+                                   .type = fault});
     }
 }
 
@@ -110,9 +109,6 @@ static struct cs_failure failure_of(const struct maker *m, const struct cs_hazar
         failure.repair = (struct cs_operation){repair, hazard->steps + hazard->n_strikes,
                                                (size_t)hazard->n_repairs};
     }
-    failure.title = hazard->target != NULL && failure.part != NULL
-                        ? cs_arena_printf(m->arena, "%s: %s", failure.part->name, failure.kind)
-                        : capitalized(m, cs_hazard_title(m->arena, hazard));
     return failure;
 }
 
@@ -214,8 +210,7 @@ static void add_remedy(const struct maker *m, enum cs_verb_id verb, const char *
     struct cs_action_spec *action = CS_NEW(m->arena, struct cs_action_spec);
     *action = cs_no_action();
     action->verb = verb;
-    add(m, (struct cs_failure){
-               .fault = operation_of(m, action), .title = title, .kind = title, .planned = true});
+    add(m, (struct cs_failure){.fault = operation_of(m, action), .kind = title, .planned = true});
 }
 
 /* They have no effect on a sound installation, so no part lists them. */
@@ -308,7 +303,7 @@ static void add_own(const struct maker *m, const struct cs_hazard *hazard)
     failure.hazard = hazard->never ? NULL : hazard;
     failure.planned = is_planned(hazard);
     if (cs_hazard_kind_title(hazard) == hazard->name) { /* the design's words stay as they are */
-        failure.title = failure.kind = hazard->name;
+        failure.kind = hazard->name;
     }
     add(m, failure);
     if (failure.hazard != NULL) {
@@ -407,6 +402,7 @@ const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct 
     add_remedies(&m);
     for (size_t i = 0; i < catalogue->count; i++) {
         catalogue->list[i].after = type_of(arena, design, &catalogue->list[i]);
+        cs_name_failure(arena, &catalogue->list[i]);
     }
     catalogue->left_out = cs_left_out_of(arena, design, &catalogue->n_left_out);
     return catalogue;

@@ -8,8 +8,9 @@
 struct cs_failure {
     struct cs_operation fault;
     struct cs_operation repair;        /* no steps: none is needed or possible */
-    const char *title;                 /* "Cluster1: Power loss" */
-    const char *kind;                  /* the same without what it affects: "Power loss" */
+    const char *title, *in_text;       /* "Disk failure (Data)"; "disk failure (Data)" */
+    const char *label, *subject;       /* its halves: "Disk failure"; "Data" or NULL */
+    const char *kind;                  /* as JSON lists it: the title of its fault or process */
     const struct cs_design_part *part; /* NULL: it affects several, as a site's power failure */
     bool planned;                      /* maintenance, which somebody does on purpose */
     enum cs_failure_type after;        /* decides which of a target's limits applies */

@@ -40,7 +40,7 @@ const char *const *cs_left_out_of(struct cs_arena *arena, const struct cs_design
         {has.unplaced_backups, "loss of the backups (place not described: assumed to survive)"},
         {!has.domain_controller, "domain controller failures"},
         {!has.dns_server, "DNS server failures"},
-        {design->infrastructure.n_domains == 0, "loss of a room or host (no FaultDomains)"},
+        {design->infrastructure.n_domains == 0, "loss of a room or host (the design names none)"},
         {true, "overload and slow disks"},
         {has.recorders, "failures of cameras and video storage"},
         {design->n_computers > 0, "freezes of computers outside the cluster"},

@@ -14,7 +14,7 @@ void cs_sizing_add_left_out(struct cs_arena *arena, const struct cs_design *desi
         const struct cs_failure *failure = &catalogue->list[i];
         if (cs_failure_is_unrated(failure)) {
             sizing->unrated[sizing->n_unrated++] = (struct cs_sizing_unrated){
-                failure->fault.name, failure->kind,
+                failure->fault.name, failure->label,
                 failure->part == NULL ? NULL : failure->part->name};
         }
     }

@@ -221,17 +221,21 @@ static void list_failures(struct cs_weak_search *search)
         size_t i = search->count++;
         search->singles[i] = (struct cs_single){
             .failure = failure,
+            .words = failure->in_text,
             .member = member,
             .placements = cs_placements_for(placements, failure)};
         search->failures[i] = (struct cs_weak_failure){
             .name = failure->fault.name,
+            .title = failure->title,
+            .kind = failure->label,
+            .subject = failure->subject,
+            .cause = failure->hazard == NULL ? NULL : failure->hazard->name,
             .part = failure->part == NULL ? NULL : failure->part->name,
             .group = heat_map_group(arena, design, failure, member),
             .planned = failure->planned,
             .after = failure->after,
             .stands_for = member == NULL ? 1 : member->stands_for,
             .per_year = cs_failure_rate(design, failure)};
-        cs_failure_name(arena, &search->singles[i], &search->failures[i]);
     }
     for (size_t i = 0; i < search->count; i++) {
         search->failures[i].simulated_as = simulated_for(search, i);

@@ -92,15 +92,6 @@ void cs_weak_outages_sort(struct cs_weak_outage *outages, size_t count);
 struct cs_weak_outage *cs_weak_outages(struct cs_arena *arena, const struct cs_weak_search *search,
                                        const struct cs_simulator *simulator, size_t *count);
 
-/* ---- names.c ---- */
-
-/* Sets the `words` of the one, and title, kind, subject and cause of the other. */
-void cs_failure_name(struct cs_arena *arena, struct cs_single *single,
-                     struct cs_weak_failure *named);
-
-/* That title alone: "Faulty update (Event Server)". It is the arena's or the failure's. */
-const char *cs_weak_title(struct cs_arena *arena, const struct cs_failure *failure);
-
 /* ---- subjects.c ---- */
 
 /* Gives each service of the search its subject. It has all services of `asked`. */

@@ -133,7 +133,7 @@ static bool judge_loss(const struct cs_weak_search *search, const struct cs_serv
     bool is_open = target->unstored != NULL || all.is_unknown;
     if (all.count > 0 && all.list->most > 0) {
         loss->most = all.list->most;
-        loss->failure = cs_weak_title(search->arena, all.list->failure);
+        loss->failure = all.list->failure->title;
     }
     loss->premise = loss->most > loss->limit ? NULL : premise_of(design, target);
     return loss->most > loss->limit || (loss->most > 0 && !is_open);

@@ -430,7 +430,7 @@ Test(advice, an_assumed_value_that_decides_is_to_be_measured)
     const cJSON *list = cJSON_GetObjectItem(run, "recommendations");
     const cJSON *last = cJSON_GetArrayItem(list, cJSON_GetArraySize(list) - 1);
     cr_expect_str_eq(text_of(last, "title"),
-                     "Measure the start time of Management Server (assumed: 30 s to 2 min)");
+                     "Measure the start time of the Management Server (assumed: 30 s to 2 min)");
     cr_expect_str_eq(text_of(last, "option"), "");
     cr_expect_leq(number_of(last, "before_us"), 100e6);
     cr_expect_gt(number_of(last, "after_us"), 100e6);

@@ -40,7 +40,7 @@ Test(control_room, run_gives_the_result_for_each_site)
     expect_of(0, said, SITES("") CUT "--quiet --report r.md >/dev/null && cat r.md");
     expect_of(0, "2 of 4 recording servers are still missing", SITES("--control-room A") CUT);
     expect_of(1, "Nobody can log in until the link is repaired.", SITES("--control-room B") CUT);
-    expect_of(1, "Log in at OPS2 misses its target", SITES("--control-room A,B") CUT);
+    expect_of(1, "Log-in at OPS2 misses its target", SITES("--control-room A,B") CUT);
     expect_of(0, "assumes that OPS1 reaches both sides",
               SITES("") CUT "--trace t.jsonl >/dev/null && @ report t.jsonl -o r.md && cat r.md");
 }
@@ -53,8 +53,14 @@ Test(control_room, is_not_mentioned_if_it_decides_nothing)
 
 Test(control_room, a_cut_link_leaves_recorders_unmanaged_and_nodes_in_one_site)
 {
-    expect_of(0, "REC2, REC4 have lost the Management Server", SITES("") CUT);
+    expect_of(0, "REC2 and REC4 have lost the Management Server", SITES("") CUT);
     expect_of(0, "All nodes now run in Site A", SITES("--hosts 4 --hypervisor-ha") CUT);
     expect_of(0, "",
               SITES("--hosts 4 --hypervisor-ha --control-room B") CUT LACKS("no other host"));
+}
+
+Test(control_room, a_cut_link_without_an_outage_calls_for_a_second_route)
+{
+    expect_of(0, "Recommendation: Connect Site A and Site B over a second link",
+              SITES("") "@ run d.json --runs 2 --width 400 --fault 'CutLink Site A Site B'");
 }

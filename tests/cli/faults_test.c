@@ -119,7 +119,7 @@ Test(faults, are_listed_on_one_screen_and_as_json)
     static const struct {
         const char *command, *has;
     } cases[] = {
-        {"@ faults " DESIGN, "\n  2 nodes         Power loss, Windows crash"},
+        {"@ faults " DESIGN, "\n  2 nodes         Server hardware failure, Operating system crash"},
         {"@ faults " DESIGN, "alone and in pairs:\n  clustersim weak-points "},
         {"@ faults " DESIGN " --details", "{\"do\":\"PullCable\",\"node\":\"Cluster1\","},
         {"@ faults " DESIGN " --json",
@@ -212,11 +212,12 @@ Test(faults, can_be_asked_for_in_other_words)
 {
     struct outcome *outcome = shell(
         "for f in 'Power loss cluster1' 'Network failure Public' 'FailPath Cluster1 Data' "
+        "'Operating system crash Cluster2' 'Disk failure (Data)' "
         "'SplitNetwork Public'; do @ run " DESIGN " --runs 1 --fault \"$f\" | head -1; done");
     cr_expect_str_eq(outcome->out,
-                     "Cluster1: Power loss\nPublic: Network failure\n"
-                     "Data: Disk access lost (Cluster1)\n"
-                     "Public: Network partition (Cluster1 | Cluster2)\n",
+                     "Server hardware failure (Cluster1)\nNetwork failure (Public)\n"
+                     "Path failure (Cluster1 - Data)\nOperating system crash (Cluster2)\n"
+                     "Disk failure (Data)\nNetwork partition (Public: Cluster1 | Cluster2)\n",
                      "%s", outcome->out);
     free(outcome);
 }

@@ -10,7 +10,9 @@
 #include "oracle/oracle.h"
 #include "reports/campaigns/files.h"
 #include "reports/document/sources.h"
+#include "reports/document/summary.h"
 #include "reports/formats/format.h"
+#include "reports/language/names.h"
 #include "tests/cli/support.h"
 #include "tests/reports/made_sizing.h"
 
@@ -34,17 +36,18 @@ static const char *const allowed[] = {
 static const char *marked(struct cs_arena *arena, const char *text)
 {
     struct cs_text out = {0};
-    while (*text != '\0') {
-        size_t piece = strcspn(text, "{");
+    for (int depth = 0; *text != '\0';) { /* in the forms of a hole, too */
+        size_t piece = strcspn(text, depth == 0 ? "{" : "{|#}");
         if (piece > 0) {
             cs_text_puts(&out, OPEN);
             cs_text_add(&out, text, piece);
             cs_text_puts(&out, CLOSE);
         }
         text += piece;
-        size_t hole = *text == '{' ? strcspn(text, "}") + 1 : 0;
-        cs_text_add(&out, text, hole);
-        text += hole;
+        size_t syntax = *text == '{' ? strcspn(text, ":}") + 1 : (size_t)(*text != '\0');
+        depth += (*text == '{' && text[syntax - 1] == ':') - (*text == '}');
+        cs_text_add(&out, text, syntax);
+        text += syntax;
     }
     const char *result = cs_arena_text(arena, out.bytes, out.length);
     cs_text_free(&out);
@@ -162,6 +165,20 @@ static void add_lines(struct strings *strings, struct cs_arena *arena, const cha
     }
 }
 
+/* The label of a service without its server, and what the language's table of names makes of it. */
+static void add_forms(struct strings *strings, struct cs_arena *arena, const char *id)
+{
+    const char *label = cs_story_name(cs_arena_text(arena, id, cs_service_family_length(id)));
+    add(strings, label);
+    for (int first = 0; first < 2; first++) {
+        struct cs_text form = {0};
+        cs_put_in_sentence(&form, cs_doc_short_names(arena, label), first);
+        add(strings, cs_text_keep(arena, &form));
+        cs_put_in_sentence(&form, label, first);
+        add(strings, cs_text_keep(arena, &form));
+    }
+}
+
 /* Titles of pages are the same in every language. */
 static void add_sources(struct strings *strings, const struct cs_report *report)
 {
@@ -182,6 +199,7 @@ static void what_others_say(struct strings *strings, const struct cs_report *rep
     for (size_t i = 0; i < story->n_told; i++) {
         add(strings, story->told[i].name);
         add_lines(strings, story->arena, story->told[i].name);
+        add_forms(strings, story->arena, story->told[i].id);
     }
     for (size_t i = 0; i < CS_LEN(allowed); i++) {
         add(strings, allowed[i]);

@@ -69,7 +69,7 @@ static void expect_found(const char *arguments, const char *obstacles, const cha
 Test(obstacles, name_what_kept_a_service_from_returning)
 {
     expect_found(GUIDE PASSWORD "--fault 'PowerLoss Cluster1 after 5m'", "password-expired ",
-                 "TESTDOMAIN\\xprotect had expired, so " MANAGER " could not start");
+                 "TESTDOMAIN\\xprotect had expired, so the " MANAGER " could not start");
     expect_found(GUIDE "--fault 'FailDisk Data'", "shared-storage ", "All nodes use disk Data");
     expect_found(GUIDE "--fault 'FailNetwork Public'", "shared-network ", "network Public");
     expect_found(GUIDE "--fault 'FailDisk Quorum' --fault 'PowerLoss Cluster1 after 1m'",
@@ -78,7 +78,7 @@ Test(obstacles, name_what_kept_a_service_from_returning)
     expect_found(GUIDE "--fault 'Suspend-ClusterNode Cluster2' --fault 'PowerLoss Cluster1'",
                  "node-paused ", "Cluster2 was paused");
     expect_found(LIBRARY "xprotect/xp-iis-rapid-fail.json", "unmonitored ",
-                 "rapid-fail protection of IIS stopped Identity Provider on Cluster1");
+                 "rapid-fail protection of IIS stopped the Identity Provider on Cluster1");
     expect_found(GUIDE "--fault 'DamageDatabase Surveillance'", "database-damaged ", "restore");
     expect_found(LIBRARY "xprotect/xp-six-hour-threshold.json", "failover-limit retry-wait ",
                  "failover limit (2 in 6 h)");

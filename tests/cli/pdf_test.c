@@ -12,10 +12,12 @@
 
 Test(pdf, the_answer_is_on_the_first_page)
 {
-    expect("@ report " TRACE " -o o.pdf --title 'Failover of the VMS' --customer Harbour "
-           "--author 'A. Writer' --confidentiality 'For one reader' && "
-           "pdftotext -l 1 o.pdf -" WORDS,
-           0, "The cluster did not behave as documented Management Server unavailable for 38 s.");
+    expect(
+        "@ report " TRACE " -o o.pdf --title 'Failover of the VMS' --customer Harbour "
+        "--author 'A. Writer' --confidentiality 'For one reader' && "
+        "pdftotext -l 1 o.pdf -" WORDS,
+        0,
+        "The cluster did not behave as documented The Management Server is unavailable for 38 s.");
     expect("pdftotext -l 1 o.pdf -" WORDS, 0, "Harbour A. Writer");
     expect("pdftotext -l 1 -layout o.pdf -" WORDS, 0, "Role This run");
     /* Head and foot of a later page. */

@@ -300,6 +300,6 @@ Test(remedies, a_new_datastore_has_two_controllers_and_its_failures_are_priced)
            "--nodes SERVER --hosts 2 >o; @ weak-points d.json --single-only --json | "
            "jq -r '[.findings[].recommendations[]? | select(.id == \"hypervisor-ha\")][0] | "
            "(.changes[] | select(startswith(\"Storage\"))), "
-           "(.sideEffects.text | test(\"added downtime of Log in is [12]?[0-9] min a year\"))'",
+           "(.sideEffects.text | test(\"added downtime of log-in is [12]?[0-9] min a year\"))'",
            "Storage={\"Name\":\"Datastore\",\"Controllers\":[\"A\",\"B\"]}\ntrue\n");
 }

@@ -17,7 +17,7 @@ Test(summary, leads_with_the_most_important_service)
     expect_of(
         0, "Log in, Events and alarms, Mobile and web\n",
         MAIN("xp-disk-lost") "--runs 1 --json | jq -r '[.summary.rows[].name] | join(\", \")'");
-    expect_of(0, "Log in still unavailable after ",
+    expect_of(0, "Log-in is still unavailable after ",
               GUIDE "--fault 'ExpirePassword TESTDOMAIN\\xprotect' "
                     "--fault 'KillService Milestone XProtect Data Collector Server after 5s'");
 }
@@ -81,7 +81,7 @@ Test(summary, says_how_it_ended)
               GUIDE "--fault FailStorage --fault 'RepairStorage after 5m'");
     expect_of(0, " after the freeze ended.\n",
               GUIDE "--fault 'Freeze Cluster1' --fault 'Thaw Cluster1 after 15s'");
-    expect_of(0, "\nThe process of SQL Server Agent hangs, but this had no effect",
+    expect_of(0, "\nThe SQL Server Agent hangs, but this has no effect",
               GUIDE "--fault 'PowerLoss Cluster1' --fault 'HangService SQL Server Agent after 5s'");
     expect_of(0, "\nWhat-if only: ", PAUSED "--runs 1");
 }
@@ -90,7 +90,7 @@ Test(summary, says_how_it_ended)
 Test(summary, a_lucky_run_does_not_meet_its_target)
 {
 #define LUCKY PAUSED "--runs 10 --target 'Events and alarms=2m5s' "
-    expect_of(0, "Events and alarms misses its target of 2 min 5 s in ", LUCKY);
+    expect_of(0, "Events and alarms miss their target of 2 min 5 s in ", LUCKY);
     expect_of(1, " of 10 runs", LUCKY "--require-targets --quiet");
     expect_of(0, "pass fail\n",
               LUCKY "--json | jq -r '.targets[0] | \"\\(.verdict) \\(.verdictOfAllRuns)\"'");
@@ -103,7 +103,7 @@ Test(summary, a_lucky_run_does_not_meet_its_target)
 
 Test(summary, does_not_say_that_live_video_was_lost_at_once)
 {
-    expect_of(0, "\nLive and playback stops after 3 h ",
+    expect_of(0, "\nLive and playback video stops after 3 h ",
               VMS("--sql outside") "--fault 'PowerLoss SQL1'");
     expect_of(0,
               "SQL1 is not part of the cluster, so a failover cannot help: it is a single point of "
@@ -147,7 +147,7 @@ Test(summary, draws_a_witness_share_as_lost_with_its_computer)
 
 Test(summary, leads_with_a_target_that_most_runs_miss)
 {
-    expect_of(1, "FAILED: Events and alarms misses its target of 1 min in all ",
+    expect_of(1, "FAILED: Events and alarms miss their target of 1 min in all ",
               PAUSED "--runs 10 --target 'Log in=2m10s' --target 'Events and alarms=1m'");
 }
 
@@ -184,10 +184,12 @@ Test(summary, shows_the_figure_that_is_judged)
 
 Test(summary, says_what_a_lasting_outage_waits_for)
 {
-    expect_of(0, "Nobody can log in until the fault is repaired.", GUIDE "--fault FailStorage");
+    expect_of(0, "Nobody can log in until disk Data is repaired.", GUIDE "--fault 'FailDisk Data'");
+    expect_of(0, "Nobody can log in until the storage is repaired.", GUIDE "--fault FailStorage");
     expect_of(0, "\nAlso interrupted, and not restored: ", GUIDE "--fault FailStorage");
     expect_of(0, "unavailable until REC2 has power again.", GUIDE "--fault 'PowerLoss REC2'");
-    expect_of(0, "Log in still unavailable after 1 min, when the run ends.", /* it will fail over */
+    expect_of(0,
+              "Log-in is still unavailable after 1 min, when the run ends.", /* it will fail over */
               GUIDE "--fault 'PowerLoss Cluster1' --until 11m");
 }
 

@@ -23,11 +23,11 @@ static void expect(const char *command, int status, const char *out, const char 
 Test(targets, a_missed_target_is_the_headline_and_fails)
 {
     expect("@ run " LOSS " --runs 1 --target Log-in=5m --target 'Events and alarms=2m'", 1,
-           "FAILED: Events and alarms misses its target of 2 min by 48 s.\n", "");
+           "FAILED: Events and alarms miss their target of 2 min by 48 s.\n", "");
     expect("@ run " LOSS " --runs 1 --target Log-in=5m --target 'Events and alarms=2m'", 1,
            "Missed by 48 s", "");
     expect("@ run " LOSS " --runs 1 --target login=5m --target 'EVENTS and alarms=3m'", 0,
-           "All 2 targets met.\n", "");
+           "Both targets met.\n", "");
 }
 
 /* One target for all recording servers, and one for a role where nobody's view is known. */
@@ -35,7 +35,7 @@ Test(targets, a_name_can_be_of_several_services_or_of_a_role)
 {
     expect("@ run " LOSS " --runs 1 --target Recording=1s --details", 0, "The target is met", "");
     expect("@ run " LOSS " --runs 1 --target Recording=0s --target login=0s", 1,
-           "FAILED: Log in misses its target of 0 s by 2 min.", "");
+           "FAILED: Log-in misses its target of 0 s by 2 min.", "");
     expect("@ run " SCENARIO " --runs 1 --target 'SQL Server (SQLCLUSTER)=1m'", 1, "Missed by 13 s",
            "");
 }
@@ -56,7 +56,7 @@ Test(targets, mistakes_are_said_with_the_nearest_name)
 Test(targets, several_can_be_in_one_option)
 {
     expect("@ run " LOSS " --runs 1 --target 'Log in=5m; Events and alarms=3m, storage 1h;'", 0,
-           "All 2 targets met. Not tested: 1 more.\n", "");
+           "Both targets met. Not tested: 1 more.\n", "");
     expect("@ run " LOSS " --target 'Log in=5m; 3m'", 2, "",
            "Found \"5m; 3m\", expected a duration");
 }
@@ -123,9 +123,9 @@ Test(targets, can_differ_by_type_of_failure)
     expect("@ run " LOSS " --runs 1 --target 'Log in=1m, node 5m, storage 1s'", 0,
            "The target is met. Not tested: 2 more.\n", "");
     expect("@ run " LOSS " --runs 1 --target 'Log in=5m, node 1m'", 1,
-           "FAILED: Log in, node failure misses its target of 1 min by 1 min.", "");
+           "FAILED: Log-in misses its target of 1 min (node failure) by 1 min.", "");
     expect("@ run " LOSS " --runs 1 --target 'Log in=1m, storage 1h' --target Events-and-alarms=2m",
-           1, "of 1 min by 1 min (2 of 2", ""); /* the third was not tested */
+           1, "of 1 min (other failures) by 1 min (2 of 2", ""); /* the third was not tested */
     expect("@ run " LOSS " --runs 1 --target 'Log in=5m, node 1m, storage 1h' --details", 1,
            "1 h              Not tested", "");
     expect("@ run " DISK " --runs 1 --target 'Log in=1m, storage 1h'", 0,
@@ -134,7 +134,7 @@ Test(targets, can_differ_by_type_of_failure)
            "");
     expect("@ run " CS_SOURCE_DIR "/scenarios/xprotect/xp-node-restart.json --runs 1 --target "
            "'Log in=1h, maintenance 1s'",
-           1, "misses its target of 1 s by 1 min 43 s.", "");
+           1, "misses its target of 1 s (planned maintenance) by 1 min 43 s.", "");
     expect("@ run " LOSS " --target 'Log in=stor 1h'", 2, "", "Did you mean \"Storage\"?");
 }
 
@@ -143,7 +143,7 @@ Test(targets, the_longest_outage_is_named_beside_the_missed_target)
 {
     expect("@ run " LOSS " --runs 1 --width 200 --target 'Log in=1m'", 1, "2 min 48 s", "");
     expect("@ run " LOSS " --runs 1 --width 200 --target 'Log in=1m'", 1,
-           "Outage of Log in (2 min):", "");
+           "Outage of log-in (2 min):", "");
 }
 
 /* A failover loses nothing; a damaged database all since its backup; a recording server that is
@@ -152,7 +152,7 @@ Test(targets, tell_which_data_is_lost)
 {
     expect("@ run " LOSS
            " --runs 1 --target 'Log in=data loss 0s' --target 'Recording=DataLoss 0s'",
-           0, "All 2 targets met.\n", "");
+           0, "Both targets met.\n", "");
     expect("@ run " DISK " --runs 1 --target 'Log in=data loss 0s'", 0, "The target is met.\n",
            ""); /* it is repaired */
 #define RESTORE CS_SOURCE_DIR "/scenarios/xprotect/xp-backup-restore.json"
@@ -165,7 +165,7 @@ Test(targets, tell_which_data_is_lost)
            "'Recording=data loss 1m'",
            1, "of footage (target: 1 min)", "");
     expect("@ run " LOSS " --runs 1 --details --target 'Recording=data loss 0s'", 0,
-           "Recording (2 of 2), data loss     0 s         0 s  Met", "");
+           "Recording on both servers, data loss     0 s         0 s  Met", "");
     expect("@ run " CS_SOURCE_DIR
            "/scenarios/xprotect/xp-recorder-lost.json --runs 1 --width 200 --target "
            "'Recording=data loss 0s'",

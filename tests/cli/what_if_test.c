@@ -50,7 +50,7 @@ Test(what_if, a_target_is_undecided_while_a_consequence_is_pending)
 
 Test(what_if, a_failure_without_effect_is_a_notice_that_names_it)
 {
-    expect_of(0, "SQL Server Agent hangs, but this had no effect",
+    expect_of(0, "SQL Server Agent hangs, but this has no effect",
               GUIDE "--fault 'PowerLoss Cluster1' --fault 'HangService SQL Server Agent after 5s' "
                     "--width 300");
 }

@@ -25,7 +25,7 @@ Test(document, every_language_has_every_text)
 /* The name of the hole at `open` as a text of its own. */
 static const char *hole_at(const char *open, char *name, size_t room)
 {
-    size_t length = strcspn(open, "}") + 1;
+    size_t length = strcspn(open, ":}") + 1;
     cr_assert_lt(length, room);
     memcpy(name, open, length);
     name[length] = '\0';
@@ -215,7 +215,7 @@ Test(document, the_answer_says_at_a_glance_what_came_of_it)
     const struct cs_report report = made_report(arena, &often, &cover);
     const struct cs_document *document = cs_document_make(&report);
     cr_expect_str_eq(document->blocks[0].words[0].text,
-                     "Door 1 unavailable for 5 min in total (2 outages).");
+                     "Door 1 is unavailable for 5 min in total (2 outages).");
     cr_expect_eq(document->blocks[0].words[0].ink, CS_INK_BOLD, "an outage is not green");
     cr_expect_str_eq(at_a_glance(document, "Impact"), document->blocks[0].words[0].text);
     cr_expect_str_eq(at_a_glance(document, "Final state"), "All services recovered automatically");
@@ -235,9 +235,9 @@ Test(document, the_answer_says_at_a_glance_what_came_of_it)
     document = cs_document_make(&report);
     cr_expect_str_eq(at_a_glance(document, "Final state"), "Still unavailable: Door 0");
     cr_expect_str_eq(at_a_glance(document, "Impact"),
-                     "Door 0 still unavailable after 1 min 40 s, when the run ends.");
+                     "Door 0 is still unavailable after 1 min 40 s, when the run ends.");
     cr_expect_str_eq(document->blocks[0].words[0].text,
-                     "Door 0 still unavailable after 1 min 40 s, when the run ends.");
+                     "Door 0 is still unavailable after 1 min 40 s, when the run ends.");
     cs_arena_free(arena);
 }
 
@@ -656,7 +656,7 @@ Test(comparison, a_run_that_did_not_do_its_work_is_never_the_better_one)
     b.label = "after";
     const struct cs_document *document = cs_document_make(&a);
     cr_expect_str_eq(document->blocks[1].words[0].text,
-                     "A (before): the planned work was not completed. action Door 0, but this had "
+                     "A (before): the planned work was not completed. action Door 0, but this has "
                      "no effect: nobody was there.");
     cr_expect_eq(document->blocks[1].words[0].ink, CS_INK_BAD);
     const struct cs_block *table = table_called(document, "Services affected");

@@ -528,7 +528,8 @@ Test(language, deeds_name_what_they_are_done_to)
         for (; deed->verb != NULL; deed++) {
             int holes = count_holes(deed->text, "{");
             bool last = deed[1].verb == NULL || strcmp(deed[1].verb, deed->verb) != 0;
-            cr_expect_eq(count_holes(deed->text, "{what}"), holes > 0, "%s", deed->text);
+            cr_expect_eq(count_holes(deed->text, "{what}") + count_holes(deed->text, "{~what}"),
+                         holes > 0, "%s", deed->text);
             cr_expect(last ? holes < 2 : holes > 1, "%s", deed->text);
             for (const struct cs_deed_text *other = cs_languages[i]->deeds; other < deed; other++) {
                 bool same = strcmp(other->verb, deed->verb) == 0;

@@ -47,3 +47,20 @@ Test(names, a_kind_of_part_is_said_once)
     expect_filled("network {name}", "Public and Network 2", "network Public and Network 2");
     expect_filled("disk {name}", "my disk", "disk my disk");
 }
+
+Test(names, forms_agree_with_a_count_and_may_have_holes)
+{
+    static const char text[] = "{count:Disk {name} is|Both are|All # disks of {~name} are} full.";
+    static const char *const cases[][3] = {{"1", "Data", "Disk Data is full."},
+                                           {"1", "Data Disk", "Data Disk is full."},
+                                           {"1", "a|b}#", "Disk a|b}# is full."},
+                                           {"2", "Data", "Both are full."},
+                                           {"21", "Log in", "All 21 disks of log-in are full."}};
+    for (size_t i = 0; i < CS_LEN(cases); i++) {
+        struct cs_text out = {0};
+        const struct cs_hole holes[] = {{"count", cases[i][0]}, {"name", cases[i][1]}};
+        cs_fill_text(&out, text, holes, CS_LEN(holes));
+        cr_expect_str_eq(out.bytes, cases[i][2]);
+        cs_text_free(&out);
+    }
+}

@@ -362,16 +362,16 @@ Test(words, who_noticed_what_and_by_which_means_is_a_sentence)
         const char *text;
     } cases[] = {
         {"resource/S", "node/N1", "LooksAlive", 7 * CS_SECOND,
-         "fails LooksAlive on N1, last response 00:00:07.000"},
+         "fails LooksAlive on N1, 3 s after its last response"},
         {"resource/S", "node/N1", "sp_server_diagnostics", 10 * CS_SECOND,
          "fails sp_server_diagnostics on N1"},
         {"resource/S", "node/N1", "call", 10 * CS_SECOND, "reports failure on N1"},
         {"resource/S", "node/N1", "call", 1 * CS_SECOND,
-         "does not respond in time on N1, last response 00:00:01.000"},
+         "does not respond in time on N1, 9 s after its last response"},
         {"node/N2", "node/N1", "connection", 10 * CS_SECOND,
          "detects that its connection to N1 is closed"},
         {"node/N2", "node/N1", "heartbeat", 2 * CS_SECOND,
-         "misses heartbeats from N1, last response 00:00:02.000"},
+         "misses heartbeats from N1, 8 s after its last response"},
         {"node/N2", "node/N2", "a noise", 10 * CS_SECOND, "detects a failure (a noise)"},
     };
     const struct cs_story english = {.language = cs_language_find("en")};

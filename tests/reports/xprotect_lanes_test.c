@@ -195,10 +195,10 @@ Test(answer, a_pause_that_windows_does_not_have_is_no_plain_success)
         const struct cs_words *first = words_with(document, "(1) ");
         cr_expect_str_eq(first[0].text, "(1) 00:00:00");
         cr_expect_str_eq(first[1].text, left_out == 0
-                                            ? "Cluster control and monitoring of role R is paused"
+                                            ? "Cluster control and monitoring of role R are paused"
                                             : "Role R is taken offline (Stop-ClusterGroup)");
         cr_expect_str_eq(first[2].text, "(2) 00:00:00");
-        cr_expect_str_eq(first[3].text, "Role R is moved (Move-ClusterGroup)");
+        cr_expect_str_eq(first[3].text, "Role R is moved to another node (Move-ClusterGroup)");
         cs_arena_free(arena);
     }
 }
@@ -320,7 +320,7 @@ Test(answer, what_is_said_of_several_things_is_one_notice)
         "00:00:03.000 Q: the cluster stopped trying after 1 failover (FailoverThreshold: 1 in 0 "
         "hours). It does not retry: a manual start is necessary as soon as the fault is "
         "fixed",
-        "Role R, Q is brought online, but this had no effect: the role already exists",
+        "Role R, Q is brought online, but this has no effect: the role already exists",
     };
     struct cs_arena *arena = cs_arena_new(1 << 26);
     const struct cs_story *story = story_of(arena, records, CS_LEN(records));
@@ -343,7 +343,7 @@ Test(answer, a_sentence_names_all_that_an_action_is_about)
         {"LoseOneWay", "network/P", "from N1, to N2", "network P loses all traffic from N1 to N2"},
         {"SplitNetwork", "network/P", "N1 | N2, N3", "network P is partitioned (N1 | N2, N3)"},
         {"LosePackets", "network/P", "5000", "network P loses 0.5 % of the heartbeats"},
-        {"LosePackets", "network/P", "0", "network P loses no heartbeats any more"},
+        {"LosePackets", "network/P", "0", "network P delivers all heartbeats again"},
         {"Move-ClusterGroup", "group/R", "N2", "role R is moved to N2"},
         {"Set-Property", "cluster/C", "QuorumType=2", "QuorumType of C is set to 2"},
         {"Suspend-ClusterNode", "node/N1", "drain, to N2", "N1 is drained and paused"},

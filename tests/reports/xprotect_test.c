@@ -59,7 +59,7 @@ Test(people, the_answer_says_who_went_without_what_and_what_was_never_out)
         "  Impact         Nobody can log in for 30 s. Recording continues.\n"
         "  Longest phase  Detection, 20 s: node N2 detects that its connection to N1 is\n"
         "                 closed\n"
-        "  Not affected   Recording (REC1), Live and playback (users already logged in)\n"
+        "  Not affected   Recording on REC1, Live and playback (users already logged in)\n"
         "  Sessions       Live and playback (users already logged in; a session lasts\n"
         "                 4 h, assumed; new log-ins were not possible)\n"
         "  Final state    All services recovered automatically\n"
@@ -93,7 +93,7 @@ Test(people, each_cause_is_told_once_and_what_was_lost_or_logged_stands_in_the_a
         "  API        0.4 s        1    0.4 s  00:00:00\xe2\x80\x93"
         "00:00:00: from the start\n"
         "  Result\n"
-        "  Impact       Log in still unavailable after 4 s, when the run ends.\n"
+        "  Impact       Log-in is still unavailable after 4 s, when the run ends.\n"
         "  Final state  Still unavailable: Log in\n"
         "  Times        Hours:minutes:seconds since the start of the run. Durations are rounded, "
         "so totals\n"
@@ -232,7 +232,7 @@ Test(people, an_action_with_steps_reads_as_one_story)
                     "00:00:10.000  action a               Configure-Server MOB1 (Windows)\n"
                     "00:00:10.000  action a               step 1: the Server Configurator stops "
                     "the services on the machine (8 s)\n"
-                    "00:00:18.000  Mobile and web         unavailable (its service is down)\n"
+                    "00:00:18.000  Mobile and web         unavailable (the service is down)\n"
                     "00:00:18.000  action a               step 2: the Server Configurator applies "
                     "the change (20 s)\n"
                     "00:00:42.000  Mobile Server on MOB1  Starting -> Running (started)\n"
@@ -305,7 +305,8 @@ Test(people, names_are_as_short_as_they_can_be)
         {"component/Management Server on Cluster2", "Management Server on Cluster2"},
         {"component/Event Server", "Event Server"},
         {"client/Log in", "Log in"},
-        {"client/Recording, Recording Server REC1", "Recording (Recording Server REC1)"},
+        {"client/Recording, Recording Server REC1", "Recording on REC1"},
+        {"client/Log in, Smart Client OPS2", "Log in at OPS2"},
         {"database/Surveillance", "database Surveillance"},
         {"computer/REC1", "REC1 (Windows)"},
         {"certificate/Cluster1", "certificate on Cluster1"},
@@ -316,13 +317,15 @@ Test(people, names_are_as_short_as_they_can_be)
         {"instance/S", "instance S"},
         {"diagnostics/system", "sp_server_diagnostics system"},
     };
-    const struct cs_story english = {.language = cs_language_find("en")};
+    const struct cs_story english = {.arena = cs_arena_new(1 << 20),
+                                     .language = cs_language_find("en")};
     for (size_t i = 0; i < CS_LEN(cases); i++) {
         struct cs_text out = {0};
         cs_story_who(&english, cases[i].subject, &out);
         cr_expect_str_eq(out.bytes, cases[i].who);
         cs_text_free(&out);
     }
+    cs_arena_free(english.arena);
 }
 
 /* ---- Assumptions ---- */
@@ -356,7 +359,7 @@ Test(people, the_assumed_numbers_that_took_part_are_named_those_of_software_too)
                        "  ReconnectTime  5s, X0                      Smart Client OPS1\n"
                        "  ComponentType  Smart Client, X0            Smart Client OPS1\n"
                        "  TokenLifetime  4h, X0                      cluster C\n"
-                       "  1 more assumed values were not used in this run.\n");
+                       "  1 more assumed value was not used in this run.\n");
 }
 
 Test(people, how_long_a_step_takes_is_assumed)

@@ -129,7 +129,7 @@ Test(catalogue, has_common_causes_without_their_rates_too)
     cr_expect_str_eq(site->repair.name, "RestoreSitePower");
     cr_expect_eq(all->most_steps, site->fault.n_steps);
     const struct cs_failure *update = named(all, "BadUpdate SQL Server");
-    cr_expect_str_eq(update->title, "SQL Server: Faulty update");
+    cr_expect_str_eq(update->title, "Faulty update (SQL Server)");
     cr_expect_str_eq(update->repair.name, "RollBackUpdate SQL Server");
 }
 
@@ -195,7 +195,7 @@ Test(catalogue, a_link_between_any_two_domains_can_be_named)
     struct cs_fault_match mended = cs_fault_find(arena, all, "MendLink Room B Rack 1");
     cr_assert(cut.operation != NULL && mended.operation != NULL);
     cr_expect_str_eq(cut.operation->name, "CutLink Rack 1 Room B");
-    cr_expect_str_eq(cut.title, "Rack 1: Link cut (to Room B)");
+    cr_expect_str_eq(cut.title, "Cut link (Rack 1 - Room B)");
     cr_expect_eq(mended.operation->steps->verb, CS_V_MEND_LINK);
     cr_expect_null(mended.title);
     cr_expect_null(cs_fault_find(arena, all, "CutLink Rack 1 Room A").operation, "one is inside");

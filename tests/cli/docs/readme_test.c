@@ -141,7 +141,7 @@ Test(readme, examples_of_the_formats_work_as_they_are_printed)
             EXAMPLE("Scenario", "loss.json") "@ check two-nodes.json && @ run loss.json");
     cr_expect_eq(outcome->status, 0, "%s%s", outcome->out, outcome->err);
     cr_expect_not_null(strstr(outcome->out, "PASSED: no errors, 3 recommendations"));
-    cr_expect_not_null(strstr(outcome->out, "2 of 2 expectations met"));
+    cr_expect_not_null(strstr(outcome->out, "Both expectations met"));
     free(outcome);
 }
 

@@ -133,7 +133,8 @@ const char *find_name(const char *list, const char *name)
         bool starts = before == 0 ||
                       (before >= 2 && (begins(at - 2, ", ") || begins(at - 2, ": "))) ||
                       (before >= 5 && begins(at - 5, " and "));
-        if (starts && (strchr(",.;", *end) != NULL || begins(end, " (") || begins(end, " and "))) {
+        if (starts && (strchr(",.;", *end) != NULL || begins(end, " (") || begins(end, " and ") ||
+                       begins(end, " on ") || begins(end, " at "))) {
             return end;
         }
     }

@@ -111,7 +111,7 @@ Test(doctored, times_and_states)
     expect_finding("time: not at 0:16");
     set_text(event("limit"), "detail", "Again at 7:07.");
     expect_finding("time: no record at 7:07");
-    set_text(event("fault"), "detail", "This interrupts Log in (from 0:09).");
+    set_text(event("fault"), "detail", "This interrupts log-in (from 0:09).");
     expect_finding("time: no record at 0:09");
     set_text(row("client/Log in"), "thisRun", "31 min");
     expect_finding("time: client/Log in was unavailable");
@@ -164,7 +164,7 @@ Test(doctored, not_affected_and_met)
 {
     begin(GUIDE "--fault 'PowerLoss REC2' --fault 'FailNetwork Public' --until 11m "
                 "--fault 'RepairNetwork Public after 0s' --target Recording=10s");
-    set_text(summary(), "notAffected", "Recording (2 of 2)");
+    set_text(summary(), "notAffected", "Recording on both servers");
     expect_finding("unaffected: Recording");
     set_text(summary(), "notAffected", "Live and playback");
     expect_finding("unaffected: Live and playback");

@@ -51,12 +51,29 @@ static bool all_are_available(const struct facts *facts, int64_t at)
     return true;
 }
 
+/* Whether the sentence has the label, in any case and with hyphens: "log-in" for "Log in". */
+static bool names(const char *text, const char *label)
+{
+    for (; *text != '\0'; text++) {
+        size_t i = 0;
+        while (label[i] != '\0' &&
+               (tolower((unsigned char)text[i]) == tolower((unsigned char)label[i]) ||
+                (text[i] == '-' && label[i] == ' '))) {
+            i++;
+        }
+        if (label[i] == '\0') {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Whether a service that the text names is lost, or returns, at that time. */
 static bool changes_at(const struct facts *facts, const char *text, int64_t at, bool returns)
 {
     for (size_t i = 0; i < facts->n_services; i++) {
         const struct service *service = &facts->services[i];
-        if (service->is_listed && strstr(text, service->family) != NULL &&
+        if (service->is_listed && names(text, service->family) &&
             is_available(service, at) == returns && is_available(service, at - 1) != returns) {
             return true;
         }
@@ -121,7 +138,7 @@ static bool begins_outage(const struct evidence *evidence, const char *text, con
 {
     for (size_t i = 0; i < evidence->facts->n_services; i++) {
         const struct service *service = &evidence->facts->services[i];
-        for (size_t k = 0; strstr(text, service->family) != NULL && k < service->n_gaps; k++) {
+        for (size_t k = 0; names(text, service->family) && k < service->n_gaps; k++) {
             if (is(clock_text(evidence, service->gaps[k].from), time)) {
                 return true;
             }
@@ -130,7 +147,7 @@ static bool begins_outage(const struct evidence *evidence, const char *text, con
     return false;
 }
 
-/* "Again at 3:00, 20:00." and "This interrupts Log in (from 0:05)." */
+/* "Again at 3:00 and 20:00." and "This interrupts log-in (from 0:05)." */
 static void check_further_times(struct evidence *evidence, const cJSON *event)
 {
     const char *detail = text_in(event, "detail");

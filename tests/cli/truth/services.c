@@ -26,19 +26,23 @@ static struct family family_of(const struct facts *facts, const char *name)
     return family;
 }
 
-/* For how many of a family the list speaks: "Recording (3 of 40)", "Recording (REC1)". */
+/* For how many of a family the list speaks: "Recording on 3 of 40 servers", "Recording on REC1". */
 static long number_named(const char *list, const char *name, const struct family *family)
 {
     const char *after = find_name(list, name);
     if (after == NULL) {
         return 0;
     }
-    char *end = NULL;
-    long count = begins(after, " (") ? strtol(after + 2, &end, 10) : 0;
-    if (count > 0 && begins(end, " of ")) {
-        return count;
+    if (!begins(after, " on ") && !begins(after, " at ")) {
+        return family->count;
     }
-    return begins(after, " (") && !begins(after, " (u") ? 1 : family->count;
+    after += strlen(" on ");
+    if (begins(after, "both ") || begins(after, "all ")) {
+        return begins(after, "both ") ? 2 : strtol(after + strlen("all "), NULL, 10);
+    }
+    char *end = NULL;
+    long count = strtol(after, &end, 10);
+    return count > 0 && begins(end, " of ") ? count : 1;
 }
 
 static bool is_shortened(const char *list)

@@ -1,0 +1,86 @@
+/* study/faults/names.c: see names.h. */
+#include "study/faults/names.h"
+
+#include <string.h>
+
+#include "models/actions/hazards.h"
+#include "reports/language/language.h"
+
+static const char *with_initial(struct cs_arena *arena, const char *text, bool is_capital)
+{
+    const int distance = 'a' - 'A';
+    char *copy = cs_arena_printf(arena, "%s", text);
+    bool is_word = copy[0] != '\0' && !(copy[1] >= 'A' && copy[1] <= 'Z') &&
+                   strncmp(copy, "Windows", strlen("Windows")) != 0;
+    if (is_capital && copy[0] >= 'a' && copy[0] <= 'z') {
+        copy[0] = (char)(copy[0] - distance);
+    } else if (!is_capital && is_word && copy[0] >= 'A' && copy[0] <= 'Z') {
+        copy[0] = (char)(copy[0] + distance);
+    }
+    return copy;
+}
+
+/* "Public" of "Network cable unplugged (Public)"; NULL: the title is only its kind. */
+static const char *in_brackets(struct cs_arena *arena, const char *title, const char *kind)
+{
+    size_t length = strlen(title), before = strlen(kind) + strlen(" (");
+    return length > before ? cs_arena_text(arena, title + before, length - before - 1) : NULL;
+}
+
+static const char *title_of(struct cs_arena *arena, const char *kind, const char *subject)
+{
+    return subject == NULL ? kind
+                           : CS_FILLED(arena, cs_languages[0], CS_T_FINDING_NAME, {"kind", kind},
+                                       {"list", subject});
+}
+
+/* What campaigns call the fault, if their kind of failure is the same thing and not one of its
+ * causes, as a faulty update is of a failed start; NULL: they have none. */
+static const char *synonym_of(const struct cs_fault *fault)
+{
+    static const int kinds[] = {
+        CS_HZ_SYSTEM_CRASH,    CS_HZ_CLUSTER_SERVICE_CRASH, CS_HZ_INTERFACE_FAILURE,
+        CS_HZ_PATH_FAILURE,    CS_HZ_VOLUME_DAMAGE,         CS_HZ_WITNESS_FAILURE,
+        CS_HZ_SERVICE_CRASH,   CS_HZ_SERVICE_HANG,          CS_HZ_DATABASE_DAMAGE,
+        CS_HZ_COMPONENT_CRASH, CS_HZ_PASSWORD_EXPIRY,       CS_HZ_CONTROLLER_FAILURE,
+        CS_HZ_LINK_FAILURE,    CS_HZ_ROUTE_FAILURE,         CS_HZ_MIRROR_WITNESS_FAILURE,
+        CS_HZ_LOG_FULL};
+    for (size_t i = 0; i < CS_LEN(kinds) && fault->type->part != CS_FAULT_OF_SQL_OUTSIDE; i++) {
+        if (cs_hazard_kinds[kinds[i]].strike == fault->action.verb) {
+            return cs_hazard_kinds[kinds[i]].title;
+        }
+    }
+    return NULL;
+}
+
+void cs_name_failure(struct cs_arena *arena, struct cs_failure *failure)
+{
+    const struct cs_hazard *hazard = failure->hazard;
+    const struct cs_fault *fault = failure->type;
+    const char *kind = failure->kind;
+    if (hazard != NULL && (!failure->planned || fault == NULL)) {
+        kind = cs_hazard_kind_title(hazard);
+        failure->subject = in_brackets(arena, cs_hazard_title(arena, hazard), kind);
+        /* The design's words stay as they are. */
+        failure->label = kind == hazard->name ? kind : with_initial(arena, kind, true);
+    } else {
+        const char *part = failure->part == NULL ? NULL : failure->part->name;
+        const char *other = fault == NULL ? NULL : in_brackets(arena, fault->title, kind);
+        const char *synonym = fault == NULL ? NULL : synonym_of(fault);
+        failure->subject = other == NULL ? part : cs_arena_printf(arena, "%s, %s", part, other);
+        failure->label = synonym == NULL ? kind : with_initial(arena, synonym, true);
+        kind = with_initial(arena, failure->label, false);
+    }
+    static const char product[] = "Milestone XProtect "; /* campaigns leave it out, too */
+    if (failure->subject != NULL && strncmp(failure->subject, product, strlen(product)) == 0) {
+        failure->subject += strlen(product);
+    }
+    failure->title = title_of(arena, failure->label, failure->subject);
+    failure->in_text = title_of(arena, kind, failure->subject);
+}
+
+const char *cs_cut_link_title(struct cs_arena *arena, const char *one, const char *other)
+{
+    return title_of(arena, with_initial(arena, cs_hazard_kinds[CS_HZ_LINK_FAILURE].title, true),
+                    cs_arena_printf(arena, "%s - %s", one, other));
+}
