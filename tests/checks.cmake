@@ -109,6 +109,9 @@ check(conclusions conclusions COST 90
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 3 --designs 7 --require-all)
 check(lint/conclusions lint COST 15 RUN ${TESTS}/conclusions/lint)
 
+# Debian's own Python has its package python3-docx.
+check(word slow COST 20 RUN /usr/bin/python3 ${TESTS}/word/read_test.py "${PROGRAM}")
+
 check(collector collector COST 60 RUN ${TESTS}/collector/run "${PROGRAM}" "${OTHER}/collector")
 
 check(windows   windows COST 200 ALL_CORES RUN ${TESTS}/windows.sh "${PROGRAM}" "${OTHER}/windows")

@@ -60,9 +60,13 @@ windows judge 'Berichte für Kunden\a.jsonl' --quiet >out
 "$native" judge b.jsonl --quiet | diff out - || fail "the trace is judged otherwise than natively"
 windows run 'scenarios\nodes\node-restart.json' --quiet --trace NUL >out || fail "NUL: $(cat out)"
 mkdir -p there
-windows run 'scenarios\nodes\node-restart.json' --quiet --date= --report 'there\c.html' --trace 'there\c.jsonl' >out
-"$native" run scenarios/nodes/node-restart.json --quiet --date= --report c.html --trace c.jsonl >out.native
-for file in c.html c.jsonl; do
+windows run 'scenarios\nodes\node-restart.json' --quiet --date= --report 'there\c.html' --trace 'there\c.jsonl' \
+    --report 'there\c.docx' >out
+"$native" run scenarios/nodes/node-restart.json --quiet --date= --report c.html --trace c.jsonl \
+    --report c.docx >out.native
+windows report c.jsonl --date= --word-template 'there\c.docx' -o 'there\d.docx' >out
+"$native" report c.jsonl --date= --word-template c.docx -o d.docx >out.native
+for file in c.html c.jsonl c.docx d.docx; do
     cmp "$file" "there/$file" || fail "other bytes than natively"
 done
 digest() {
@@ -151,6 +155,7 @@ says 3 'it is open in another program' held 'my plan.json' nothing 'check "my pl
 
 # --- Pictures and PDF ---
 says 3 'add its folder bin to the PATH' windows run "$restart" --quiet --report r.svg
+says 3 'Write the report as .docx' windows run "$restart" --quiet --report r.pdf
 says 3 'open it in a browser and print it' windows run "$restart" --quiet --report r.pdf
 WINEPATH="$drive\\bin" says 0 'expectations met' windows run "$restart" --quiet --report r.svg
 grep -q '</svg>' r.svg || fail "no picture"

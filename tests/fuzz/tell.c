@@ -4,6 +4,7 @@
 #include "oracle/oracle.h"
 #include "reports/formats/format.h"
 #include "reports/formats/terminal.h"
+#include "reports/formats/word/word.h"
 #include "reports/story/explain.h"
 #include "scenarios/reader/json_scan.h"
 #include "tests/fuzz/fuzz.h"
@@ -105,10 +106,13 @@ static void write_format(const struct cs_format *format, const struct cs_result 
     static const struct cs_report_tools tools = {.start = start_nothing, .load = load_nothing};
     struct cs_text text = {0};
     struct cs_text why = {0};
-    if (cs_format_write(format, result, &tools, &text, &why)) {
-        check_written(format, &text);
-    } else {
+    if (!cs_format_write(format, result, &tools, &text, &why)) {
         CS_ASSERT(why.length > 0);
+    } else if (format->type == CS_FILE_WORD) { /* which reads its XML */
+        cs_text_free(&why);
+        CS_ASSERT(cs_word_template_check(text.bytes, text.length, &why));
+    } else {
+        check_written(format, &text);
     }
     cs_text_free(&text);
     cs_text_free(&why);

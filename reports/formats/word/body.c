@@ -122,6 +122,11 @@ static void add_facts(struct cs_word *word, size_t place)
 static void add_block(struct cs_word *word, size_t place)
 {
     const struct cs_block *block = &word->document->blocks[place];
+    /* A template's styles may have space below a paragraph only. */
+    if (word->after_table && word->template->styles != NULL &&
+        (block->kind == CS_BLOCK_TEXT || block->kind == CS_BLOCK_LIST)) {
+        cs_word_gap(word);
+    }
     switch (block->kind) {
     case CS_BLOCK_PART:
     case CS_BLOCK_COLUMNS:
@@ -202,7 +207,8 @@ static void add_contents(struct cs_word *word, size_t from)
                    FIRST_BOOKMARK);
 }
 
-/* A part without a title only divides the summary into pages on paper: here it flows on. */
+/* Only the title page ends with a break. Where other parts end depends on fonts and edits, and a
+ * break there would leave pages almost empty. */
 void cs_word_body(struct cs_word *word)
 {
     const struct cs_document *document = word->document;
@@ -215,8 +221,7 @@ void cs_word_body(struct cs_word *word)
             add_contents(word, i);
         }
         if (block->kind == CS_BLOCK_PART) {
-            word->breaks_page = word->breaks_page || ends_title_page ||
-                                block->words[0].text[0] != '\0';
+            word->breaks_page = word->breaks_page || ends_title_page;
             cs_word_paragraph(word, CS_STYLE_PART, block->words[0].text);
         }
         if (!ends_title_page && i == outline.contents) {
@@ -228,8 +233,7 @@ void cs_word_body(struct cs_word *word)
     }
     word->breaks_page = false;
     if (word->after_table) { /* Word needs a paragraph behind a table */
-        cs_word_begin(word, (struct cs_word_paragraph){.style = CS_STYLE_GAP});
-        cs_word_end(word);
+        cs_word_gap(word);
     }
     if (outline.contents != SIZE_MAX) {
         cs_text_printf(&word->xml, "<w:bookmarkEnd w:id=\"%d\"/>", FIRST_BOOKMARK);

@@ -59,19 +59,24 @@ static void erase(struct cs_xml *element)
     }
 }
 
+/* Replaces an element w:t. */
+static void set_text(const struct cs_word *word, struct cs_xml *element, const char *text)
+{
+    struct cs_text markup = {0};
+    cs_text_puts(&markup, "<w:t" NAMESPACE " xml:space=\"preserve\">");
+    cs_markup(&markup, text);
+    cs_text_puts(&markup, "</w:t>");
+    erase(element);
+    element->markup = cs_text_keep(word->arena, &markup);
+}
+
 /* The first piece of text gets all of it, and keeps its look. */
 static void fill_control(const struct cs_word *word, struct cs_xml *control, const char *text)
 {
     const struct cs_xml *properties = cs_xml_child(control, "w:sdtPr");
-    struct cs_text markup = {0};
-    cs_text_puts(&markup, "<w:t" NAMESPACE " xml:space=\"preserve\">");
-    cs_markup(&markup, cs_word_is_given(text) ? text : " ");
-    cs_text_puts(&markup, "</w:t>");
-    const char *filling = cs_text_keep(word->arena, &markup);
-    for (struct cs_xml *at = control; (at = cs_xml_next(control, at, "w:t")) != NULL;) {
-        erase(at);
-        at->markup = filling;
-        filling = "";
+    text = cs_word_is_given(text) ? text : " ";
+    for (struct cs_xml *at = control; (at = cs_xml_next(control, at, "w:t")) != NULL; text = "") {
+        set_text(word, at, text);
     }
     erase(cs_xml_child(properties, "w:showingPlcHdr"));
     erase(cs_xml_child(properties, "w:dataBinding"));
@@ -92,6 +97,32 @@ static bool fill_controls(const struct cs_word *word, struct cs_xml *tree)
                 has_notice = has_notice || cs_same_name(name, "Notice") ||
                              cs_same_name(name, "Confidentiality");
                 break;
+            }
+        }
+    }
+    return has_notice;
+}
+
+/* LibreOffice drops the names of controls when it saves a report. Its title and customer are then
+ * recognised by its properties, in the paragraphs that have our styles. Returns as above. */
+static bool renew_texts(const struct cs_word *word, struct cs_xml *tree)
+{
+    const char *note = cs_doc_fixed(word->document, CS_T_SIMULATED);
+    bool has_notice = false;
+    for (struct cs_xml *line = tree->first; line != NULL; line = line->next) {
+        const char *style = cs_xml_value(cs_xml_child(cs_xml_child(line, "w:pPr"), "w:pStyle"),
+                                         "w:val");
+        bool is_header = cs_same_text(style, word->style_ids[CS_STYLE_HEADER]);
+        bool is_footer = cs_same_text(style, word->style_ids[CS_STYLE_FOOTER]);
+        for (struct cs_xml *at = line; (at = cs_xml_next(line, at, "w:t")) != NULL;) {
+            const char *text = cs_xml_text(word->arena, at);
+            if (is_header && cs_same_text(text, word->template->title)) {
+                set_text(word, at, word->document->title);
+            } else if (is_header && cs_same_text(text, word->template->subject)) {
+                set_text(word, at, cs_word_place(word));
+            } else if (is_footer && strstr(text, note) != NULL) {
+                set_text(word, at, word->notice);
+                has_notice = true;
             }
         }
     }
@@ -175,6 +206,7 @@ static void complete(struct cs_word *word, struct cs_part *parts[CS_EDGES],
     for (enum cs_word_edge edge = 0; edge < CS_EDGES; edge++) {
         if (parts[edge] != NULL) {
             has_notice = fill_controls(word, parts[edge]->tree) || has_notice;
+            has_notice = renew_texts(word, parts[edge]->tree) || has_notice;
         }
     }
     if (parts[CS_EDGE_FOOTER] == NULL) {

@@ -87,10 +87,9 @@ static void show(struct cs_word *word, struct cs_text *shapes, int width, int he
     cs_word_picture(word, cs_word_add_emf(word, &emf), shows, width, height);
 }
 
-void cs_word_gauge(struct cs_word *word, const struct cs_block *table, const struct cs_words *cell,
-                   int width)
+void cs_word_gauge(struct cs_word *word, const struct cs_block *table, const struct cs_gauge *gauge,
+                   const char *shows, int width)
 {
-    const struct cs_gauge *gauge = cell->gauge;
     struct cs_text svg = {0};
     width = width < 4 * INSET ? 4 * INSET : width;
     if (gauge->kind == CS_GAUGE_BAR) {
@@ -100,27 +99,30 @@ void cs_word_gauge(struct cs_word *word, const struct cs_block *table, const str
         if (gauge->is_outline) {
             add_box(&svg, LINE, LINE, width - 2 * LINE, BAR_HEIGHT - 2 * LINE, "#FFFFFF");
         }
-        show(word, &svg, width, BAR_HEIGHT, cell->text);
+        show(word, &svg, width, BAR_HEIGHT, shows);
         return;
     }
     for (size_t i = 0; i < table->n_ticks; i++) {
         add_box(&svg, place_of(table->ticks[i].at, width) - 5, 0, 10, HEIGHT, "#C9D1D8");
     }
     (gauge->kind == CS_GAUGE_RANGE ? add_range : add_pair)(&svg, gauge, width);
-    show(word, &svg, width, HEIGHT, cell->text);
+    show(word, &svg, width, HEIGHT, shows);
 }
 
 /* A mark that would touch the one before it is left out. */
 void cs_word_axis(struct cs_word *word, const struct cs_block *table, const char *title, int width)
 {
     struct cs_text svg = {0};
+    struct cs_text shows = {0};
     int free_from = 0;
+    cs_text_puts(&shows, title);
     width = width < 4 * INSET ? 4 * INSET : width;
     for (size_t i = 0; i < table->n_ticks; i++) {
         int wide = cs_word_text_width(word, table->ticks[i].text, TICK_POINTS, false);
         int left = place_of(table->ticks[i].at, width) - wide / 2;
         left = left + wide > width ? width - wide : left;
         left = left < 0 ? 0 : left;
+        cs_text_printf(&shows, "%s%s", shows.length == 0 ? "" : ", ", table->ticks[i].text);
         if (left >= free_from) {
             cs_text_printf(&svg,
                            "<text x=\"%d\" y=\"%d\" font-size=\"%d\" text-anchor=\"middle\" "
@@ -131,5 +133,5 @@ void cs_word_axis(struct cs_word *word, const struct cs_block *table, const char
             free_from = left + wide + 60;
         }
     }
-    show(word, &svg, width, HEIGHT, title);
+    show(word, &svg, width, HEIGHT, cs_text_keep(word->arena, &shows));
 }

@@ -6,6 +6,8 @@
 #include "reports/formats/word/xml.h"
 
 #define CS_RELATION(name) CS_XML_R "/" name
+#define CS_CORE_PROPERTIES                                                                         \
+    "http://schemas.openxmlformats.org/package/2006/relationships/metadata/core-properties"
 #define CS_WORD_TYPE(name)                                                                         \
     "application/vnd.openxmlformats-officedocument.wordprocessingml." name "+xml"
 

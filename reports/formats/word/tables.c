@@ -7,7 +7,7 @@ enum {
     MEASURED = 300, /* rows; the others are broken to fit */
     SHORT_TABLE = 6,
     LONG_ROW = 1500, /* bytes of a cell: such a row may be higher than a page */
-    BAR = 1400,      /* the longest, unless there is more room */
+    BAR = 1400,      /* the room that the longest asks for */
     GAUGE = 2400,
     TURN = 160 /* between a number and a text that begins beside it */
 };
@@ -17,6 +17,7 @@ struct table {
     const struct cs_block *block;
     size_t columns, rows;
     int *widths;
+    int bar; /* the length of the longest */
 };
 
 /* ---- Pieces ---- */
@@ -25,8 +26,7 @@ void cs_word_table_begin(struct cs_word *word, enum cs_word_style style, const i
                          size_t count, bool has_titles)
 {
     if (word->after_table || word->breaks_page) { /* Word joins tables that touch */
-        cs_word_begin(word, (struct cs_word_paragraph){.style = CS_STYLE_GAP});
-        cs_word_end(word);
+        cs_word_gap(word);
     }
     int sum = 0;
     for (size_t i = 0; i < count; i++) {
@@ -209,17 +209,35 @@ static int inner_width(const struct table *table, size_t column)
     return table->widths[column] - 2 * CS_WORD_CELL_MARGIN - (turns(table, column) ? TURN : 0) - 20;
 }
 
-/* The longest bar leaves room for the widest text behind a bar. */
-static int bar_room(const struct table *table, size_t column)
+/* All bars of a table have one scale, which leaves room for the text behind each. */
+static int bar_room(const struct table *table)
 {
-    int most = 0;
-    for (size_t row = 0; row < table->rows && row < MEASURED; row++) {
-        const struct cs_words *cell = &table->block->words[row * table->columns + column];
-        most = larger(most,
-                      cs_word_text_width(table->word, cell->text, CS_WORD_CELL_POINTS, true) +
-                          cs_word_text_width(table->word, cell->more, CS_WORD_CELL_POINTS, false));
+    int room = table->word->width;
+    for (size_t i = 0; i < table->rows * table->columns; i++) {
+        const struct cs_words *cell = &table->block->words[i];
+        if (has_bar(cell)) {
+            int left = inner_width(table, i % table->columns) - 100 -
+                       cs_word_text_width(table->word, cell->text, CS_WORD_CELL_POINTS, true) -
+                       cs_word_text_width(table->word, cell->more, CS_WORD_CELL_POINTS, false);
+            room = left < room ? left : room;
+        }
     }
-    return larger(inner_width(table, column) - most - 100, BAR / 2);
+    return larger(room, BAR / 2);
+}
+
+/* A gauge without a text shows the figures of its row. */
+static const char *gauge_text(const struct table *table, size_t place)
+{
+    const struct cs_words *row = &table->block->words[place - place % table->columns];
+    struct cs_text text = {0};
+    if (table->block->words[place].text[0] != '\0') {
+        return table->block->words[place].text;
+    }
+    for (size_t i = 0; i < table->columns; i++) {
+        cs_text_printf(&text, "%s%s", text.length > 0 && row[i].text[0] != '\0' ? ", " : "",
+                       row[i].text);
+    }
+    return cs_text_keep(table->word->arena, &text);
 }
 
 static void add_titles(const struct table *table)
@@ -252,11 +270,12 @@ static void add_content(const struct table *table, size_t place, bool keeps)
     cs_word_begin(word,
                   (struct cs_word_paragraph){.style = style_of(table, place), .keeps = keeps});
     if (has_bar(&cell)) {
-        cs_word_gauge(word, table->block, &cell, bar_room(table, place % table->columns));
+        cs_word_gauge(word, table->block, cell.gauge, gauge_text(table, place), table->bar);
         cs_word_run(word, CS_STYLE_NONE, " ");
     }
     if (has_gauge(&cell)) {
-        cs_word_gauge(word, table->block, &cell, inner_width(table, place % table->columns));
+        cs_word_gauge(word, table->block, cell.gauge, gauge_text(table, place),
+                      inner_width(table, place % table->columns));
     } else if (table->block->kind == CS_BLOCK_STEPS && place % 2 == 0) {
         cs_word_run(word, CS_STYLE_ACCENT, cell.text);
     } else {
@@ -300,11 +319,12 @@ static void add_row(const struct table *table, size_t row, size_t joined, bool k
 void cs_word_table(struct cs_word *word, const struct cs_block *block, bool is_form, bool goes_on)
 {
     size_t columns = block->kind == CS_BLOCK_TABLE ? block->n_columns : 2;
-    struct table table = {word, block, columns, block->n_words / columns, NULL};
+    struct table table = {word, block, columns, block->n_words / columns, NULL, 0};
     if (table.rows == 0) {
         return;
     }
     set_widths(&table);
+    table.bar = bar_room(&table);
     cs_word_paragraph(word, CS_STYLE_TABLE_CAPTION, block->caption);
     cs_word_table_begin(word, CS_STYLE_TABLE, table.widths, columns, has_titles(&table));
     if (has_titles(&table)) {

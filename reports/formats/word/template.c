@@ -206,6 +206,11 @@ struct cs_word_template *cs_word_template_read(struct cs_arena *arena, const cha
             cs_word_source_target(source, "", package, "Type", CS_RELATION("custom-properties")),
             "docProps/custom.xml", "Properties");
     }
+    const struct cs_xml *core = cs_word_source_xml(
+        source, cs_word_source_target(source, "", package, "Type", CS_CORE_PROPERTIES),
+        "coreProperties", NULL);
+    template->title = cs_xml_text(arena, cs_xml_child(core, "title"));
+    template->subject = cs_xml_text(arena, cs_xml_child(core, "subject"));
     return cs_word_source_close(source) ? template : NULL;
 }
 

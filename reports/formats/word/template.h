@@ -24,6 +24,7 @@ struct cs_word_template {
     struct cs_part *properties; /* the custom ones, if a header or footer shows one */
     struct cs_part *edges[CS_EDGES][CS_PAGE_KINDS]; /* NULL also for an empty one */
     struct cs_word_page page;                       /* a width of 0: it has none that is usable */
+    const char *title, *subject;                    /* its properties, escaped; NULL: it has none */
     bool has_first, has_even; /* these pages have headers and footers of their own */
     bool is_first_a_cover;    /* those of the first page were made for other margins */
     bool mirrors_margins;

@@ -25,6 +25,12 @@ void cs_word_end(struct cs_word *word)
     cs_text_puts(&word->xml, "</w:p>\n");
 }
 
+void cs_word_gap(struct cs_word *word)
+{
+    cs_word_begin(word, (struct cs_word_paragraph){.style = CS_STYLE_GAP});
+    cs_word_end(word);
+}
+
 void cs_word_paragraph(struct cs_word *word, enum cs_word_style style, const char *text)
 {
     if (cs_word_is_given(text)) {

@@ -130,8 +130,7 @@ bool cs_document_word(const struct cs_document *document, struct cs_text *out, s
         struct cs_part *package = cs_part_new(arena, "", NULL);
         write_main(&word);
         relate(&word, package, CS_RELATION("officeDocument"), word.main);
-        relate(&word, package, SCHEMAS "package/2006/relationships/metadata/core-properties",
-               properties(&word));
+        relate(&word, package, CS_CORE_PROPERTIES, properties(&word));
         relate(&word, package, CS_RELATION("custom-properties"), word.template->properties);
         cs_package_write(arena, package, out);
     }

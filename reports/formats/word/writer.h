@@ -84,6 +84,9 @@ struct cs_word_paragraph {
 void cs_word_begin(struct cs_word *word, struct cs_word_paragraph paragraph);
 void cs_word_end(struct cs_word *word);
 
+/* A low, empty paragraph, for the place behind a table. */
+void cs_word_gap(struct cs_word *word);
+
 /* A whole paragraph of plain text; nothing for a text that is NULL or empty. */
 void cs_word_paragraph(struct cs_word *word, enum cs_word_style style, const char *text);
 
@@ -148,8 +151,8 @@ void cs_word_figure(struct cs_word *word, const struct cs_block *block);
 
 /* These add the gauge of a cell to a paragraph, and the axis above such gauges. `width` is that of
  * the axis, or of the longest bar. */
-void cs_word_gauge(struct cs_word *word, const struct cs_block *table, const struct cs_words *cell,
-                   int width);
+void cs_word_gauge(struct cs_word *word, const struct cs_block *table, const struct cs_gauge *gauge,
+                   const char *shows, int width);
 void cs_word_axis(struct cs_word *word, const struct cs_block *table, const char *title, int width);
 
 /* ---- cover.c, edges.c and body.c ---- */

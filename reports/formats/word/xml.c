@@ -271,6 +271,18 @@ struct cs_xml *cs_xml_next(const struct cs_xml *element, const struct cs_xml *fr
     return NULL;
 }
 
+const char *cs_xml_text(struct cs_arena *arena, const struct cs_xml *element)
+{
+    struct cs_text text = {0};
+    if (element == NULL) {
+        return NULL;
+    }
+    for (const struct cs_xml *child = element->first; child != NULL; child = child->next) {
+        cs_text_puts(&text, child->markup == NULL ? "" : child->markup);
+    }
+    return cs_text_keep(arena, &text);
+}
+
 int cs_xml_number(const struct cs_xml *element, const char *attribute, int missing)
 {
     const char *text = cs_xml_value(element, attribute);

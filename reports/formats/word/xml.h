@@ -43,6 +43,9 @@ const char *cs_xml_value(const struct cs_xml *element, const char *attribute);
 struct cs_xml *cs_xml_next(const struct cs_xml *element, const struct cs_xml *from,
                            const char *name);
 
+/* The text directly inside of an element, escaped; NULL if `element` is. */
+const char *cs_xml_text(struct cs_arena *arena, const struct cs_xml *element);
+
 /* An attribute's whole number of at most nine digits, without its decimals; else `missing`. */
 int cs_xml_number(const struct cs_xml *element, const char *attribute, int missing);
 

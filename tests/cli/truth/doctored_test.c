@@ -177,7 +177,7 @@ Test(doctored, not_affected_and_met)
 Test(doctored, a_format_with_another_figure)
 {
     static const char *const findings[] = {"formats: terminal", "formats: Markdown",
-                                           "formats: HTML"};
+                                           "formats: HTML", "formats: Word"};
     begin(DISK_LOST);
     for (enum format format = 0; format < CS_LEN(findings); format++) {
         const char *figure = text_in(row("client/Events and alarms"), "thisRun");
