@@ -3,7 +3,6 @@
 
 #include "reports/assessment/layout.h"
 #include "reports/story/folders.h"
-enum { MOST_RATES = 14 };
 
 /* ---- The confirmation ---- */
 
@@ -49,8 +48,7 @@ static void add_confirmation(const struct cs_assessment_layout *layout)
                      CS_SAID(document, is_told ? CS_T_ASSESS_SEARCHED : CS_T_ASSESS_SEARCHED_MANY,
                              {"count", cs_say_whole(document->arena, assessment->n_tried)},
                              {"total", cs_say_whole(document->arena, total)},
-                             {"changes", cs_say_counted(document, allowed, CS_T_ASSESS_CHANGE_ONE,
-                                                        CS_T_ASSESS_CHANGES)}));
+                             {"changes", cs_say_counted(document, allowed, CS_T_ASSESS_CHANGES)}));
     }
     for (int side = 0; side < cs_assessment_sides(layout); side++) {
         cs_tell_cell(document, say_confirmed(layout, side));
@@ -152,28 +150,6 @@ static size_t add_rates_of(struct rate *rates, size_t count,
     return count;
 }
 
-/* "4 h (1 h to 1 d)" for a triangular distribution, which most repair times have. */
-static const char *say_time(const struct cs_document *words, const char *distribution)
-{
-    static const char opening[] = "triangular(";
-    const char *spans[3];
-    if (strncmp(distribution, opening, strlen(opening)) != 0) {
-        return cs_say_parameter(words, distribution);
-    }
-    const char *at = distribution + strlen(opening);
-    for (size_t i = 0; i < CS_LEN(spans); i++) {
-        size_t length = strcspn(at, ",)");
-        cs_time time = 0;
-        if (!cs_duration_read(cs_arena_text(words->arena, at, length), &time)) {
-            return distribution;
-        }
-        spans[i] = cs_say_span(words->arena, (double)time);
-        at += length + strspn(at + length, ", ");
-    }
-    return CS_SAID(words, CS_T_ASSESS_USUALLY, {"low", spans[0]}, {"usual", spans[1]},
-                   {"high", spans[2]});
-}
-
 /* A kind that has several rates is told apart by its part, or by the changes. */
 static const char *say_rate(const struct cs_document *words, const struct rate *rate,
                             const struct rate *rates, size_t count)
@@ -193,9 +169,9 @@ static void add_rate(struct cs_document *document, const char *title,
                      const struct cs_sizing_process *process)
 {
     cs_tell_cell(document, cs_doc_sentence(document, title));
-    cs_tell_cell(document, say_time(document, process->every));
+    cs_tell_cell(document, cs_say_parameter(document, process->every));
     cs_tell_cell(document, process->repair == NULL ? cs_doc_fixed(document, CS_T_SIZE_BY_ITSELF)
-                                                   : say_time(document, process->repair));
+                                                   : cs_say_parameter(document, process->repair));
     cs_tell_cell(document, cs_say_origin(document, process, false));
 }
 
@@ -212,7 +188,7 @@ static bool is_common_cause(const struct rate *rate, const struct rate *rates)
            (strcmp(kind, "storage failure") == 0 || strcmp(kind, "network failure") == 0);
 }
 
-/* Those that cause the most downtime. */
+/* Those that cause the most downtime come first. */
 static void add_rates(const struct cs_assessment_layout *layout, const struct cs_sizing **sizings)
 {
     struct cs_document *document = layout->document;
@@ -229,7 +205,7 @@ static void add_rates(const struct cs_assessment_layout *layout, const struct cs
         count = add_rates_of(rates, count, layout->summary, side);
     }
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t row = 0; row < count && row < MOST_RATES; row++) {
+    for (size_t row = 0; row < count; row++) {
         struct rate *largest = rates;
         for (struct rate *it = rates; it < rates + count; it++) {
             largest = it->share > largest->share ? it : largest;
@@ -238,11 +214,7 @@ static void add_rates(const struct cs_assessment_layout *layout, const struct cs
         has_common_cause = has_common_cause || is_common_cause(largest, rates);
         largest->share = -1;
     }
-    if (!cs_doc_drop_if_empty(document) && count > MOST_RATES) {
-        cs_doc_text(document, CS_INK_FAINT,
-                    CS_SAID(document, CS_T_ASSESS_RATES_MORE,
-                            {"count", cs_doc_number(document, count - MOST_RATES)}));
-    }
+    (void)cs_doc_drop_if_empty(document);
     if (has_common_cause) {
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_COMMON_CAUSE));
     }
@@ -257,11 +229,7 @@ void cs_assessment_add_assumptions(const struct cs_assessment_layout *layout)
     cs_summary_section(document, "assumptions", cs_doc_fixed(document, CS_T_ASSESS_ASSUMPTIONS),
                        cs_doc_fixed(document, CS_T_ASSESS_ASSUMPTIONS_ARE));
     add_rates(layout, sizings);
-    size_t first = document->count;
     cs_tell_left_out(document, sizings, 1);
-    for (size_t i = first; i < document->count; i++) {
-        document->blocks[i].words[0].ink = CS_INK_FAINT;
-    }
     if (assessment->n_doubts > 0) {
         add_doubts(layout);
     }

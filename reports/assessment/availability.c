@@ -2,15 +2,13 @@
 
 #include "reports/assessment/layout.h"
 
-enum { MOST_ROWS = 6 };
-
 /* The subjects, then other services by importance. */
 struct service_rows {
     struct service_row {
         const char *name;
         const struct cs_sizing_service *services[CS_BOTH]; /* NULL: the design has none */
     } * list;
-    size_t count, left_out;
+    size_t count;
 };
 
 /* `id` is that of a service, or of all its servers. */
@@ -24,10 +22,7 @@ static void add_service(const struct cs_assessment_layout *layout, struct servic
             return;
         }
     }
-    if (rows->count >= MOST_ROWS) {
-        rows->left_out++;
-        return;
-    }
+
     rows->list[rows->count++] = (struct service_row){
         own->name != NULL ? own->name : cs_service_label(layout->document, id),
         {own, cs_sizing_subject(assessment->after.sizing, id)}};
@@ -39,7 +34,8 @@ static struct service_rows find_rows(const struct cs_assessment_layout *layout)
     const struct cs_sizing *sizing = summary->assessment->before.sizing;
     size_t subjects = summary->assessment->n_subjects;
     struct service_rows rows = {
-        .list = CS_NEW_ARRAY(layout->document->arena, struct service_row, subjects + MOST_ROWS)};
+        .list = CS_NEW_ARRAY(layout->document->arena, struct service_row,
+                             subjects + sizing->n_services + sizing->n_pools)};
     for (const struct cs_subject_row *it = summary->subjects; it < summary->subjects + subjects;
          it++) {
         rows.list[rows.count++] = (struct service_row){it->name,
@@ -79,31 +75,39 @@ static void add_services(const struct cs_assessment_layout *layout)
                          service == NULL ? "?" : cs_service_availability(document, service));
         }
     }
-    if (rows.left_out > 0) {
-        cs_doc_text(document, CS_INK_FAINT,
-                    CS_SAID(document, CS_T_ASSESS_MORE_SERVICES,
-                            {"count", cs_doc_number(document, rows.left_out)}));
-    }
 }
 
-static void add_causes(const struct cs_assessment_layout *layout, size_t subject, int side)
+static void add_cause(struct cs_document *document, const struct cs_cause_rows *causes,
+                      size_t place)
+{
+    bool is_there = place < causes->count;
+    cs_tell_cell(document, is_there ? cs_doc_sentence(document, causes->list[place].title) : "");
+    cs_tell_cell(document, is_there ? causes->list[place].spans[0] : "");
+}
+
+/* The largest causes as designed, beside those that remain if the changes make a difference. */
+static void add_causes(const struct cs_assessment_layout *layout, size_t subject)
 {
     struct cs_document *document = layout->document;
     const struct cs_subject_row *row = &layout->summary->subjects[subject];
-    const struct cs_cause_rows *causes = &row->causes[side];
-    const char *id = side == CS_BEFORE ? "causes" : "remaining";
-    const char *servers = row->services[side]->name;
+    const struct cs_cause_rows *causes = row->causes;
+    bool has_both = !cs_stays_the_same(layout->summary->assessment, subject) &&
+                    causes[CS_AFTER].count > 0;
+    const char *downtime = cs_doc_fixed(document, CS_T_FRONT_DOWNTIME);
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_FRONT_CAUSE), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_FRONT_DOWNTIME), CS_ALIGN_END, 0}};
-    cs_summary_section(
-        document, subject == 0 ? id : cs_arena_printf(document->arena, "%s-%zu", id, subject + 1),
-        cs_doc_fixed(document, side == CS_BEFORE ? CS_T_ASSESS_CAUSES : CS_T_ASSESS_REMAINING),
-        servers != NULL ? servers : row->name);
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < causes->count; i++) {
-        cs_tell_cell(document, cs_doc_sentence(document, causes->list[i].title));
-        cs_tell_cell(document, causes->list[i].spans[0]);
+        {cs_doc_fixed(document, CS_T_ASSESS_CAUSES), CS_ALIGN_START, 1},
+        {downtime, CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_ASSESS_REMAINING), CS_ALIGN_START, 1},
+        {downtime, CS_ALIGN_END, 0}};
+    const char *servers = row->services[CS_BEFORE]->name;
+    cs_doc_heading(document, servers != NULL && !has_both ? servers : row->name);
+    cs_doc_table(document, NULL, columns, has_both ? 4 : 2);
+    for (size_t i = 0; i < causes[CS_BEFORE].count || (has_both && i < causes[CS_AFTER].count);
+         i++) {
+        add_cause(document, &causes[CS_BEFORE], i);
+        if (has_both) {
+            add_cause(document, &causes[CS_AFTER], i);
+        }
     }
 }
 
@@ -111,22 +115,19 @@ void cs_assessment_add_availability(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
     const struct cs_assessment_summary *summary = layout->summary;
+    bool has_section = false;
     cs_summary_section(document, "availability", cs_doc_fixed(document, CS_T_ASSESS_AVAILABILITY),
                        cs_say_unit(document, &summary->assessment->before.sizing, 1));
     add_services(layout);
     for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
-        const struct cs_cause_rows *causes = summary->subjects[s].causes;
-        if (causes[CS_BEFORE].count == 0) {
+        if (summary->subjects[s].causes[CS_BEFORE].count == 0) {
             continue;
         }
-        if (cs_stays_the_same(summary->assessment, s) || causes[CS_AFTER].count == 0) {
-            add_causes(layout, s, CS_BEFORE);
-            continue;
+        if (!has_section) {
+            cs_summary_section(document, "causes", cs_doc_fixed(document, CS_T_FRONT_CAUSES),
+                               cs_doc_fixed(document, CS_T_SIZE_STRIKES));
+            has_section = true;
         }
-        cs_doc_columns(document, 50);
-        add_causes(layout, s, CS_BEFORE);
-        cs_doc_column(document);
-        add_causes(layout, s, CS_AFTER);
-        cs_doc_columns_end(document);
+        add_causes(layout, s);
     }
 }

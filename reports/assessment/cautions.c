@@ -76,13 +76,11 @@ static void select_warnings(struct cs_assessment_summary *summary)
     if (errors > 0) {
         const struct cs_design_review *after = summary->report->review_after;
         bool is_corrected = after != NULL && after->of[CS_PRIORITY_ERROR] == 0;
-        enum cs_fixed_text one = is_corrected ? CS_T_ASSESS_ERROR_CORRECTED
-                                              : CS_T_ASSESS_ERROR_FIRST;
-        enum cs_fixed_text many = is_corrected ? CS_T_ASSESS_ERRORS_CORRECTED
-                                               : CS_T_ASSESS_ERRORS_FIRST;
-        cs_doc_text(
-            &draft, CS_INK_BAD,
-            CS_SAID(&draft, errors == 1 ? one : many, {"error", review->findings[0].plain}));
+        cs_doc_text(&draft, CS_INK_BAD,
+                    CS_SAID(&draft,
+                            is_corrected ? CS_T_ASSESS_ERRORS_CORRECTED : CS_T_ASSESS_ERRORS_FIRST,
+                            {"count", cs_doc_number(&draft, errors)},
+                            {"error", review->findings[0].plain}));
     }
     if (review != NULL && summary->report->review_after != NULL) {
         tell_warnings(&draft, review, summary->report->review_after);

@@ -4,16 +4,15 @@
 #include "reports/assessment/summary.h"
 #include "reports/weak_points/summary.h"
 
-enum { MOST_NOT_CHOSEN = 8, MOST_NOT_TRIED = 2 };
+enum { MOST_NAMED = 8, MOST_NOT_TRIED = 2 };
 
 static const char *say_names(const struct cs_document *words, enum cs_fixed_text text,
                              const char *const *names, size_t count, const char *between)
 {
     const struct cs_weak_words weak = {words->arena, words->cover->language};
-    return count == 0
-               ? NULL
-               : CS_SAID(words, text,
-                         {"names", cs_weak_join(&weak, names, count, MOST_NOT_CHOSEN, between)});
+    return count == 0 ? NULL
+                      : CS_SAID(words, text,
+                                {"names", cs_weak_join(&weak, names, count, MOST_NAMED, between)});
 }
 
 /* The ids of the purchases without a price that took part, and help. */
@@ -72,9 +71,9 @@ static const char *say_choice(const struct cs_assessment_summary *summary)
         cs_doc_fixed(words, has_prices ? CS_T_ASSESS_SOME_PRICES : CS_T_ASSESS_NO_PRICES));
 }
 
-/* A sentence for each reason, with at most so many remedies. */
+/* A sentence for each reason, with the first of its remedies. */
 static const char *say_not_tried(const struct cs_document *words, const struct cs_not_tried *list,
-                                 size_t count, size_t most)
+                                 size_t count)
 {
     const struct cs_weak_words weak = {words->arena, words->cover->language};
     const char **titles = CS_NEW_ARRAY(words->arena, const char *, count + 1);
@@ -89,26 +88,13 @@ static const char *say_not_tried(const struct cs_document *words, const struct c
             }
         }
         if (is_first) {
-            text = cs_join(words, text, " ",
-                           CS_SAID(words, CS_T_ASSESS_NOT_TRIED, {"reason", list[i].reason},
-                                   {"names", cs_weak_join(&weak, titles, alike, most, "; ")}));
+            text = cs_join(
+                words, text, " ",
+                CS_SAID(words, CS_T_ASSESS_NOT_TRIED, {"reason", list[i].reason},
+                        {"names", cs_weak_join(&weak, titles, alike, MOST_NOT_TRIED, "; ")}));
         }
     }
     return text;
-}
-
-static const char *say_titles(const struct cs_document *words, const struct cs_not_tried *list,
-                              size_t count)
-{
-    const struct cs_weak_words weak = {words->arena, words->cover->language};
-    const char **titles = CS_NEW_ARRAY(words->arena, const char *, count + 1);
-    for (size_t i = 0; i < count; i++) {
-        titles[i] = list[i].title;
-    }
-    return count == 0
-               ? NULL
-               : CS_SAID(words, CS_T_ASSESS_NOT_TRIED_BRIEF,
-                         {"names", cs_weak_join(&weak, titles, count, MOST_NOT_TRIED, "; ")});
 }
 
 static void select_others(struct cs_assessment_summary *summary)
@@ -116,18 +102,14 @@ static void select_others(struct cs_assessment_summary *summary)
     const struct cs_document *words = summary->words;
     const struct cs_assessment *assessment = summary->assessment;
     size_t room = assessment->n_upgrades + assessment->n_not_tried + 1;
-    const char **considered = CS_NEW_ARRAY(words->arena, const char *, room);
     const char **forbidden = CS_NEW_ARRAY(words->arena, const char *, room);
     struct cs_not_tried *untried = CS_NEW_ARRAY(words->arena, struct cs_not_tried, room);
-    size_t n_considered = 0, n_forbidden = 0, n_untried = 0;
+    size_t n_forbidden = 0, n_untried = 0;
     for (size_t i = assessment->n_upgrades; i > 0; i--) { /* the user's are the last */
         const struct cs_upgrade *it = &assessment->upgrades[i - 1];
-        if (it->excluded == NULL) {
-            considered[n_considered] = it->title;
-            n_considered += !cs_combination_has(assessment->after.combination, it);
-        } else if (strcmp(it->excluded, "forbidden") == 0) {
+        if (cs_same_text(it->excluded, "forbidden")) {
             forbidden[n_forbidden++] = it->title;
-        } else {
+        } else if (it->excluded != NULL) {
             untried[n_untried++] = (struct cs_not_tried){it->id, it->title, it->excluded};
         }
     }
@@ -135,12 +117,11 @@ static void select_others(struct cs_assessment_summary *summary)
         untried[n_untried++] = assessment->not_tried[i];
     }
     summary->excluded = say_names(words, CS_T_ASSESS_EXCLUDED, forbidden, n_forbidden, "; ");
-    summary->not_chosen = say_names(words, CS_T_ASSESS_NOT_CHOSEN, considered, n_considered, "; ");
+    summary->untried = untried;
+    summary->n_untried = n_untried;
     if (assessment->verdict != CS_ASSESS_MET) {
-        summary->not_tried = say_not_tried(words, untried, n_untried, MOST_NOT_TRIED);
-        summary->not_tried_names = say_titles(words, untried, n_untried);
+        summary->not_tried = say_not_tried(words, untried, n_untried);
     }
-    summary->all_not_tried = say_not_tried(words, untried, n_untried, room);
 }
 
 /* ---- The budget ---- */
@@ -155,7 +136,7 @@ const char *cs_say_added(const struct cs_assessment_summary *summary,
         titles[count] = other->upgrades[i]->title;
         count += !cs_combination_has(summary->assessment->after.combination, other->upgrades[i]);
     }
-    return count == 0 ? NULL : cs_weak_join(&weak, titles, count, MOST_NOT_CHOSEN, "; ");
+    return count == 0 ? NULL : cs_weak_join(&weak, titles, count, count, "; ");
 }
 
 const char *cs_say_difference(const struct cs_assessment_summary *summary,
@@ -172,16 +153,22 @@ const char *cs_say_difference(const struct cs_assessment_summary *summary,
 const char *cs_say_dropped(const struct cs_assessment_summary *summary,
                            const struct cs_combination *other)
 {
-    const char *numbers = NULL;
+    const struct cs_document *words = summary->words;
+    const char **numbers = CS_NEW_ARRAY(words->arena, const char *,
+                                        summary->assessment->n_steps + 1);
+    size_t count = 0;
     for (size_t i = 0; i < summary->assessment->n_steps; i++) {
         const struct cs_upgrade_step *step = &summary->assessment->steps[i];
         bool is_kept = true;
         for (size_t k = 0; k < step->n_upgrades; k++) {
             is_kept = is_kept && cs_combination_has(other, step->upgrades[k]);
         }
-        numbers = cs_join(summary->words, numbers, ", ", is_kept ? NULL : summary->steps[i].number);
+        numbers[count] = summary->steps[i].number;
+        count += !is_kept;
     }
-    return numbers;
+    return count == 0 ? NULL
+                      : CS_SAID(words, CS_T_ASSESS_NUMBERS, {"count", cs_doc_number(words, count)},
+                                {"numbers", cs_say_series(words, numbers, count, CS_T_ASSESS_AND)});
 }
 
 static const char *say_next(const struct cs_assessment_summary *summary)

@@ -61,7 +61,7 @@ static const char *say_none(const struct cs_assessment_summary *summary,
                                   cs_doc_fixed(words, CS_T_ASSESS_LOSS_LIMITS)};
     size_t first = kinds[CS_GOAL_OUTAGE] ? 0 : 1;
     size_t end = kinds[CS_GOAL_DATA_LOSS] ? 2 : 1;
-    return CS_SAID(words, count == 1 ? CS_T_ASSESS_STAYS_ONE : CS_T_ASSESS_STAY,
+    return CS_SAID(words, CS_T_ASSESS_STAY, {"count", cs_doc_number(words, count)},
                    {"numbers", numbers},
                    {"limits", cs_say_series(words, limits + first, end - first, CS_T_ASSESS_AND)});
 }

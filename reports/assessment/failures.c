@@ -5,8 +5,6 @@
 #include "reports/assessment/layout.h"
 #include "reports/weak_points/summary.h"
 
-enum { MOST_ROWS = 8 };
-
 /* Failures of one kind, or of one part, with the same outcome for the most important service whose
  * target they miss. */
 struct miss {
@@ -152,13 +150,10 @@ static void add_table(const struct cs_assessment_layout *layout)
         {cs_doc_fixed(document, CS_T_WEAK_ALLOWED), CS_ALIGN_END, 0},
         {cs_assessment_side(document, CS_BEFORE), CS_ALIGN_START, 5},
         {cs_assessment_side(document, CS_AFTER), CS_ALIGN_START, 5}};
-    size_t left_out = 0;
+
     cs_doc_table(document, NULL, columns, 3 + (size_t)sides);
     for (const struct miss *miss = misses.list; miss < misses.list + misses.count; miss++) {
-        if (miss >= misses.list + MOST_ROWS) {
-            left_out += miss->count;
-            continue;
-        }
+
         cs_tell_cell(document, cs_weak_label(&misses.words, miss->failure->title, miss->count));
         cs_tell_cell(document, cs_service_label(document, miss->outage->service->id));
         cs_tell_cell(document, cs_weak_span(&misses.words, miss->outage->limit));
@@ -167,11 +162,7 @@ static void add_table(const struct cs_assessment_layout *layout)
                        0);
         }
     }
-    if (!cs_doc_drop_if_empty(document) && left_out > 0) {
-        cs_doc_text(document, CS_INK_FAINT,
-                    CS_SAID(document, CS_T_ASSESS_FAILURES_MORE,
-                            {"count", cs_doc_number(document, left_out)}));
-    }
+    (void)cs_doc_drop_if_empty(document);
 }
 
 static const char *say_count(const struct cs_assessment_layout *layout, int side)
@@ -190,7 +181,7 @@ static void add_data_loss(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
     const struct cs_goal_rows *rows = &layout->summary->goals;
-    for (const struct cs_goal_row *row = rows->list; row < rows->list + rows->n_shown; row++) {
+    for (const struct cs_goal_row *row = rows->list; row < rows->list + rows->count; row++) {
         const struct cs_goal_standing *standing = row->standings[CS_BEFORE];
         if (row->goal->kind == CS_GOAL_DATA_LOSS && standing->n_missed_by > 0) {
             cs_doc_text(document, CS_INK_PLAIN, cs_say_missed_by(layout->summary, row, CS_BEFORE));
@@ -202,13 +193,15 @@ void cs_assessment_add_failures(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
     cs_doc_section(document, "failures", CS_T_ASSESS_FAILURES);
-    if (layout->summary->assessment->before.points->n_targets == 0) {
-        cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_ASSESS_FAILURES_NO_TARGET));
-    } else {
+    size_t start = document->count;
+    if (layout->summary->assessment->before.points->n_targets > 0) {
         cs_doc_text(document, CS_INK_PLAIN,
                     cs_join(document, say_count(layout, CS_BEFORE), " ",
                             cs_assessment_sides(layout) > 1 ? say_count(layout, CS_AFTER) : NULL));
         add_table(layout);
     }
     add_data_loss(layout);
+    if (document->count == start) {
+        document->count--; /* its title */
+    }
 }

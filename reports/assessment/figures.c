@@ -12,10 +12,9 @@ const char *cs_say_downtime(const struct cs_document *words, const struct cs_est
                    : cs_service_downtime(words, &service);
 }
 
-const char *cs_say_counted(const struct cs_document *words, size_t count, enum cs_fixed_text one,
-                           enum cs_fixed_text many)
+const char *cs_say_counted(const struct cs_document *words, size_t count, enum cs_fixed_text text)
 {
-    return CS_SAID(words, count == 1 ? one : many, {"count", cs_say_whole(words->arena, count)});
+    return CS_SAID(words, text, {"count", cs_say_whole(words->arena, count)});
 }
 
 const char *cs_say_price(const struct cs_document *words, const struct cs_price *price)
@@ -26,9 +25,9 @@ const char *cs_say_price(const struct cs_document *words, const struct cs_price 
                    : CS_SAID(words, CS_T_ASSESS_PARTLY_PRICED, {"price", price->text},
                              {"count", cs_doc_number(words, (size_t)price->unpriced)});
     }
-    return price->purchases == 0 ? cs_doc_fixed(words, CS_T_ASSESS_SETTING)
-                                 : cs_say_counted(words, (size_t)price->purchases,
-                                                  CS_T_ASSESS_PURCHASE, CS_T_ASSESS_PURCHASES);
+    return price->purchases == 0
+               ? cs_doc_fixed(words, CS_T_ASSESS_SETTING)
+               : cs_say_counted(words, (size_t)price->purchases, CS_T_ASSESS_PURCHASES);
 }
 
 const char *cs_say_amount(const struct cs_document *words, const struct cs_price *amount)
@@ -36,10 +35,14 @@ const char *cs_say_amount(const struct cs_document *words, const struct cs_price
     return amount->text != NULL ? amount->text : cs_doc_number(words, 0);
 }
 
-const char *cs_say_changes(const struct cs_document *words, const struct cs_combination *design)
+const char *cs_say_changes(const struct cs_assessment_summary *summary,
+                           const struct cs_combination *design)
 {
-    const char *changes = cs_say_counted(words, design->n_upgrades, CS_T_ASSESS_CHANGE_ONE,
-                                         CS_T_ASSESS_CHANGES);
+    const struct cs_document *words = summary->words;
+    const struct cs_assessment *assessment = summary->assessment;
+    size_t count = design == assessment->after.combination ? assessment->n_steps
+                                                           : design->n_upgrades;
+    const char *changes = cs_say_counted(words, count, CS_T_ASSESS_CHANGES);
     return design->price.text == NULL || design->price.unpriced > 0
                ? changes
                : CS_SAID(words, CS_T_ASSESS_CHANGES_FOR, {"changes", changes},

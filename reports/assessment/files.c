@@ -7,6 +7,7 @@ static struct cs_document *tell(const struct cs_result *result, struct cs_arena 
                                                 cs_assessment_summary_make(arena, result->of),
                                                 false};
     layout.document->title = layout.summary->title;
+    layout.document->has_title_page = true;
     cs_assessment_add_all(&layout);
     return layout.document;
 }

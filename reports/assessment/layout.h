@@ -28,6 +28,7 @@ size_t cs_assessment_columns(const struct cs_assessment_layout *layout, size_t f
 
 /* ---- tables.c ---- */
 
+/* A terminal also gets the reason for each; a document has it with the proposed design. */
 void cs_assessment_add_steps(const struct cs_assessment_layout *layout);
 void cs_assessment_add_goals(const struct cs_assessment_layout *layout, bool all);
 
@@ -36,6 +37,7 @@ void cs_assessment_add_goals(const struct cs_assessment_layout *layout, bool all
 void cs_assessment_add_failures(const struct cs_assessment_layout *layout);     /* failures.c */
 void cs_assessment_add_weak_points(const struct cs_assessment_layout *layout);  /* weak_points.c */
 void cs_assessment_add_availability(const struct cs_assessment_layout *layout); /* availability.c */
+void cs_assessment_add_options(const struct cs_assessment_layout *layout);      /* options.c */
 void cs_assessment_add_assumptions(const struct cs_assessment_layout *layout);  /* assumptions.c */
 
 /* ---- pages.c ---- */

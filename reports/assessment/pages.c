@@ -8,12 +8,21 @@
 #include "reports/document/pages.h"
 #include "reports/document/review_summary.h"
 
-enum {
-    MOST_FINDINGS = 6,
-    HEADLINE_MOST = 100 /* bytes: two lines of a page */
-};
+enum { HEADLINE_MOST = 100 }; /* bytes: two lines of a page */
 
 /* ---- Page one ---- */
+
+/* What the figures of the targets are. */
+static enum cs_fixed_text targets_note(const struct cs_assessment *assessment)
+{
+    size_t yearly = 0;
+    for (size_t i = 0; i < assessment->n_goals; i++) {
+        yearly += assessment->goals[i].kind == CS_GOAL_AVAILABILITY;
+    }
+    return yearly == assessment->n_goals ? CS_T_ASSESS_DOUBTS_ARE
+           : yearly == 0                 ? CS_T_ASSESS_LIMITS_ARE
+                                         : CS_T_ASSESS_TARGETS_ARE;
+}
 
 static void add_first_page(const struct cs_assessment_layout *layout)
 {
@@ -33,16 +42,21 @@ static void add_first_page(const struct cs_assessment_layout *layout)
         cs_summary_section(document, "changes", cs_doc_fixed(document, CS_T_ASSESS_STEPS),
                            cs_doc_fixed(document, CS_T_ASSESS_STEPS_ARE));
         cs_assessment_add_steps(layout);
+        cs_tell_optional(document, CS_INK_PLAIN,
+                         layout->is_terminal ? NULL
+                                             : cs_doc_fixed(document, CS_T_ASSESS_SEE_PROPOSED));
     }
     cs_tell_optional(document, CS_INK_PLAIN, summary->budget);
+    const char *untried = summary->not_tried == NULL ? NULL
+                                                     : cs_say_counted(document, summary->n_untried,
+                                                                      CS_T_ASSESS_NOT_TRIED_BRIEF);
     cs_tell_optional(document, CS_INK_FAINT,
-                     cs_join(document, summary->choice, " ", summary->excluded));
-    cs_tell_optional(document, CS_INK_FAINT,
-                     layout->is_terminal ? summary->not_tried : summary->not_tried_names);
+                     cs_join(document, cs_join(document, summary->choice, " ", summary->excluded),
+                             " ", untried));
     if (summary->goals.count > 0) {
         cs_summary_section(document, "targets", cs_doc_fixed(document, CS_T_TARGETS),
-                           cs_doc_fixed(document, CS_T_ASSESS_TARGETS_ARE));
-        cs_assessment_add_goals(layout, layout->is_terminal);
+                           cs_doc_fixed(document, targets_note(summary->assessment)));
+        cs_assessment_add_goals(layout, true);
     }
     if (summary->remaining != NULL || summary->operators != NULL || summary->robustness != NULL) {
         cs_doc_section(document, "risks", CS_T_ASSESS_RISKS);
@@ -55,16 +69,22 @@ static void add_first_page(const struct cs_assessment_layout *layout)
 
 /* ---- The evidence ---- */
 
+/* The design without any failure; NULL: it wasn't simulated. */
+static struct cs_report *calm_report(const struct cs_assessment_layout *layout, int side)
+{
+    struct cs_report *calm = CS_NEW(layout->document->arena, struct cs_report);
+    *calm = (struct cs_report){.story = layout->summary->designs[side]->points->calm,
+                               .cover = layout->document->cover};
+    return calm->story == NULL ? NULL : calm;
+}
+
 static void add_design(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
-    struct cs_report *calm = CS_NEW(document->arena, struct cs_report);
-    *calm = (struct cs_report){.story = layout->summary->assessment->before.points->calm,
-                               .cover = document->cover};
-    if (calm->story == NULL) {
+    document->report = calm_report(layout, CS_BEFORE);
+    if (document->report == NULL) {
         return;
     }
-    document->report = calm;
     cs_summary_section(document, "design", cs_doc_fixed(document, CS_T_DESIGN),
                        cs_assessment_sides(layout) > 1
                            ? cs_doc_fixed(document, CS_T_ASSESS_WITHOUT_CHANGES)
@@ -74,47 +94,64 @@ static void add_design(const struct cs_assessment_layout *layout)
     document->report = NULL;
 }
 
-static void add_costs(const struct cs_assessment_layout *layout)
+/* It marks what differs from the report that it is compared with. */
+static void add_proposed_diagram(const struct cs_assessment_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_report *before = calm_report(layout, CS_BEFORE);
+    struct cs_report *after = calm_report(layout, CS_AFTER);
+    if (before != NULL && after != NULL) {
+        const struct cs_report **others = CS_NEW(document->arena, const struct cs_report *);
+        *others = before;
+        after->others = others;
+        after->n_others = 1;
+        cs_doc_picture(document, CS_PICTURE_DESIGN,
+                       cs_doc_fixed(document, CS_T_ASSESS_PROPOSED_SHOWS));
+        document->blocks[document->count - 1].of = after;
+    }
+}
+
+static void add_proposal(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
     const struct cs_assessment_summary *summary = layout->summary;
     const struct cs_column columns[] = {
         {"", CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_ASSESS_CHANGE), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_ASSESS_EFFECT), CS_ALIGN_START, 3}};
-    if (summary->assessment->n_tried <= 1) {
-        cs_tell_optional(document, CS_INK_FAINT, summary->all_not_tried);
+        {cs_doc_fixed(document, CS_T_ASSESS_CHANGE), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_ASSESS_EFFECT), CS_ALIGN_START, 2}};
+    if (summary->assessment->n_steps == 0) {
         return;
     }
-    cs_doc_section(document, "costs", CS_T_ASSESS_CHART);
-    cs_assessment_add_chart(layout);
+    cs_doc_section(document, "proposal", CS_T_ASSESS_PROPOSED);
+    add_proposed_diagram(layout);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < summary->assessment->n_steps; i++) {
         const struct cs_change_row *row = &summary->steps[i];
-        if (row->effect[0] != '\0') {
-            cs_tell_cell(document, row->number);
-            cs_tell_cell(document, row->title);
-            cs_tell_cell(document, row->effect);
-        }
+        cs_tell_cell(document, row->number);
+        cs_tell_cell(document, row->title);
+        const char *reason = layout->is_terminal || row->reason[0] == '\0' ? NULL : row->reason;
+        cs_tell_cell(document, row->effect[0] == '\0'
+                                   ? row->reason
+                                   : cs_join(document, reason, " ", row->effect));
     }
-    (void)cs_doc_drop_if_empty(document);
-    cs_tell_optional(document, CS_INK_FAINT, summary->not_chosen);
-    cs_tell_optional(document, CS_INK_FAINT, summary->all_not_tried);
+}
+
+static void add_costs(const struct cs_assessment_layout *layout)
+{
+    if (layout->summary->assessment->n_tried > 1 && !layout->is_terminal) {
+        cs_doc_section(layout->document, "costs", CS_T_ASSESS_CHART);
+        cs_assessment_add_chart(layout);
+    }
 }
 
 static const char *say_review(const struct cs_document *words, int side,
                               const struct cs_design_review *review)
 {
-    return CS_SAID(words, CS_T_ASSESS_REVIEW_FINDS, {"design", cs_assessment_side(words, side)},
-                   {"errors", cs_say_counted(words, review->of[CS_PRIORITY_ERROR],
-                                             CS_T_REVIEW_ERRORS_ONE, CS_T_REVIEW_ERRORS)},
-                   {"warnings", cs_say_counted(words, review->of[CS_PRIORITY_WARNING],
-                                               CS_T_REVIEW_WARNINGS_ONE, CS_T_REVIEW_WARNINGS)},
-                   {"advice", cs_say_counted(words, review->of[CS_PRIORITY_ADVICE],
-                                             CS_T_REVIEW_ADVICE_ONE, CS_T_REVIEW_ADVICE)});
+    return CS_SAID(
+        words, CS_T_ASSESS_REVIEW_FINDS, {"design", cs_assessment_side(words, side)},
+        {"counts", cs_review_summary_make(words->arena, words->cover->language, review)->totals});
 }
 
-/* A row for each check with findings: errors, then warnings, then recommendations. */
 static void add_review(const struct cs_assessment_layout *layout)
 {
     struct cs_document *document = layout->document;
@@ -122,38 +159,15 @@ static void add_review(const struct cs_assessment_layout *layout)
     if (report->review == NULL) {
         return;
     }
-    struct cs_review_summary review = *cs_review_summary_make(
-        document->arena, document->cover->language, report->review);
     bool has_after = cs_assessment_sides(layout) > 1 && report->review_after != NULL;
-    size_t left_out = 0;
-    review.rows = CS_NEW_ARRAY(document->arena, struct cs_review_item, MOST_FINDINGS);
-    review.n_rows = 0;
-    for (int priority = 0; priority < CS_PRIORITIES; priority++) {
-        for (const struct cs_review_item *it = review.checks; it < review.checks + review.n_checks;
-             it++) {
-            if ((int)it->first->check->priority != priority) {
-                continue;
-            }
-            if (review.n_rows == MOST_FINDINGS) {
-                left_out += it->count;
-                continue;
-            }
-            review.rows[review.n_rows] = *it;
-            review.rows[review.n_rows].numbers = cs_doc_number(document, review.n_rows + 1);
-            review.n_rows++;
-        }
-    }
     cs_summary_section(document, "review", cs_doc_fixed(document, CS_T_REVIEW),
-                       cs_assessment_side(document, CS_BEFORE));
+                       has_after ? cs_doc_fixed(document, CS_T_ASSESS_WITHOUT_CHANGES) : NULL);
     cs_doc_text(document, CS_INK_PLAIN,
                 cs_join(document, say_review(document, CS_BEFORE, report->review), " ",
                         has_after ? say_review(document, CS_AFTER, report->review_after) : NULL));
-    (void)cs_doc_findings(document, &review);
-    if (left_out > 0) {
-        cs_doc_text(document, CS_INK_FAINT,
-                    CS_SAID(document, CS_T_ASSESS_FAILURES_MORE,
-                            {"count", cs_doc_number(document, left_out)}));
-    }
+    (void)cs_doc_findings(
+        document,
+        cs_review_summary_make(document->arena, document->cover->language, report->review));
 }
 
 static void add_scenario(const struct cs_assessment_layout *layout, size_t place)
@@ -187,9 +201,11 @@ void cs_assessment_add_all(const struct cs_assessment_layout *layout)
     add_first_page(layout);
     cs_doc_part(layout->document, "");
     add_design(layout);
+    add_proposal(layout);
     cs_assessment_add_failures(layout);
     cs_assessment_add_weak_points(layout);
     cs_assessment_add_availability(layout);
+    cs_assessment_add_options(layout);
     add_costs(layout);
     add_review(layout);
     for (size_t i = 0; i < report->n_scenarios; i++) {

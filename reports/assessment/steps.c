@@ -59,32 +59,39 @@ static struct cs_change_row row_of(const struct cs_assessment_summary *summary,
         .meets_all = reached->meets_all};
 }
 
+/* The titles of the catalogue begin with a verb, which needs no capital after "and". */
 static const char *say_title(const struct cs_document *words, const struct cs_upgrade_step *step)
 {
-    const char *rest = NULL;
+    const char *title = step->upgrades[0]->title;
     for (size_t i = 1; i < step->n_upgrades; i++) {
-        rest = cs_join(words, rest, "; ", step->upgrades[i]->title);
+        char *next = cs_arena_printf(words->arena, "%s", step->upgrades[i]->title);
+        if (!step->upgrades[i]->is_users && next[0] >= 'A' && next[0] <= 'Z') {
+            next[0] = (char)(next[0] - 'A' + 'a');
+        }
+        title = CS_SAID(words, CS_T_ASSESS_TOGETHER, {"first", title}, {"second", next});
     }
-    return rest == NULL ? step->upgrades[0]->title
-                        : CS_SAID(words, CS_T_ASSESS_TOGETHER, {"first", step->upgrades[0]->title},
-                                  {"second", rest});
+    return title;
 }
 
 /* What the simulation shows; without a gain in downtime, what the catalogue says. */
-static const char *say_cause(const struct cs_document *words, const struct cs_upgrade_step *step)
+static const char *say_cause(const struct cs_document *words, const struct cs_upgrade_step *step,
+                             const char *number)
 {
     const struct cs_upgrade *upgrade = step->upgrades[0];
-    const char *corrects = upgrade->is_correction ? cs_doc_fixed(words, CS_T_ASSESS_CORRECTS)
-                                                  : NULL;
-    if (step->n_removes > 0) {
-        const char *causes = cs_say_series(words, step->removes, step->n_removes, CS_T_ASSESS_AND);
-        return cs_join(words, corrects, " ",
-                       CS_SAID(words, CS_T_ASSESS_REMOVES, {"causes", causes}));
+    const char *causes = step->n_removes > 0
+                             ? cs_say_series(words, step->removes, step->n_removes, CS_T_ASSESS_AND)
+                             : upgrade->removes;
+    const char *aim = causes == NULL
+                          ? NULL
+                          : CS_SAID(words,
+                                    step->n_removes > 0 ? CS_T_ASSESS_REMOVES : CS_T_ASSESS_AGAINST,
+                                    {"causes", causes});
+    if (upgrade->is_correction) {
+        const char *corrects = cs_doc_fixed(words, CS_T_ASSESS_CORRECTS);
+        aim = aim == NULL ? corrects
+                          : CS_SAID(words, CS_T_ASSESS_AND, {"first", corrects}, {"last", aim});
     }
-    return cs_join(words, corrects, " ",
-                   upgrade->removes == NULL
-                       ? NULL
-                       : CS_SAID(words, CS_T_ASSESS_AGAINST, {"cause", upgrade->removes}));
+    return aim == NULL ? NULL : CS_SAID(words, CS_T_ASSESS_AIM, {"number", number}, {"aim", aim});
 }
 
 /* A sentence for each subject that the step gives more downtime; NULL: there is none. */
@@ -108,7 +115,8 @@ static const char *say_harm(const struct cs_assessment_summary *summary,
 
 /* Sentences on what the step is for, and whom it harms; NULL: nothing is known. */
 static const char *say_reason(const struct cs_assessment_summary *summary,
-                              const struct cs_combination *from, const struct cs_upgrade_step *step)
+                              const struct cs_combination *from, const struct cs_upgrade_step *step,
+                              const char *number)
 {
     const struct cs_document *words = summary->words;
     const char *flaw = step->upgrades[0]->flaw;
@@ -118,8 +126,13 @@ static const char *say_reason(const struct cs_assessment_summary *summary,
     for (size_t s = 0; s < summary->assessment->n_subjects; s++) {
         is_same = is_same && step->is_same[s];
     }
-    return is_same && flaw != NULL ? CS_SAID(words, CS_T_ASSESS_CORRECTS_ONLY, {"flaw", flaw})
-                                   : cs_join(words, say_cause(words, step), " ", effects);
+    if (is_same && flaw != NULL) {
+        return CS_SAID(words, CS_T_ASSESS_CORRECTS_ONLY, {"number", number}, {"flaw", flaw});
+    }
+    const char *cause = say_cause(words, step, number);
+    return cause != NULL || effects == NULL
+               ? cs_join(words, cause, " ", effects)
+               : CS_SAID(words, CS_T_ASSESS_REASON, {"number", number}, {"reason", effects});
 }
 
 static const char *say_target(const struct cs_assessment_summary *summary, size_t place)
@@ -140,30 +153,22 @@ static bool is_barely_within(const struct cs_goal *goal, const struct cs_goal_st
 const char *cs_say_now_met(const struct cs_assessment_summary *summary,
                            const struct cs_combination *from, const struct cs_combination *to)
 {
-    enum { MET, CERTAIN, WITHIN, KINDS };
-    static const enum cs_fixed_text texts[KINDS] = {CS_T_ASSESS_NOW_MET, CS_T_ASSESS_NOW_CERTAIN,
-                                                    CS_T_ASSESS_NOW_WITHIN};
     const struct cs_document *words = summary->words;
-    struct cs_short_list names[KINDS] = {{0}};
+    const char *text = NULL;
     for (size_t i = 0; i < summary->assessment->n_goals; i++) {
         const struct cs_goal *goal = &summary->assessment->goals[i];
         bool was_within = is_barely_within(goal, &from->standings[i]);
-        if (from->standings[i].result == CS_TARGET_MET) {
+        bool is_met = to->standings[i].result == CS_TARGET_MET;
+        if (from->standings[i].result == CS_TARGET_MET ||
+            (!is_met && (was_within || !is_barely_within(goal, &to->standings[i])))) {
             continue;
         }
-        if (to->standings[i].result == CS_TARGET_MET) {
-            cs_short_list_add(words, &names[was_within ? CERTAIN : MET], say_target(summary, i));
-        } else if (!was_within && is_barely_within(goal, &to->standings[i])) {
-            cs_short_list_add(words, &names[WITHIN], say_target(summary, i));
-        }
-    }
-    const char *text = NULL;
-    for (int kind = 0; kind < KINDS; kind++) {
-        if (names[kind].count > 0) {
-            text = cs_join(
-                words, text, " ",
-                CS_SAID(words, texts[kind], {"names", cs_short_list_text(words, &names[kind])}));
-        }
+        enum cs_fixed_text sentence = !is_met      ? CS_T_ASSESS_NOW_WITHIN
+                                      : was_within ? CS_T_ASSESS_NOW_CERTAIN
+                                                   : CS_T_ASSESS_NOW_MET;
+        text = cs_join(words, text, " ",
+                       CS_SAID(words, sentence, {"name", summary->subjects[goal->subject].in_text},
+                               {"target", cs_say_goal(words, goal)}));
     }
     return text;
 }
@@ -215,7 +220,8 @@ static struct cs_change_row step_row(const struct cs_assessment_summary *summary
     const struct cs_upgrade_step *step = &summary->assessment->steps[place];
     const struct cs_combination *from = cs_step_reached(summary->assessment, place);
     struct cs_change_row row = row_of(summary, from, step->reached, step->is_same);
-    const char *reason = cs_join(words, say_reason(summary, from, step), " ",
+    row.number = cs_doc_number(words, place + 1);
+    const char *reason = cs_join(words, say_reason(summary, from, step, row.number), " ",
                                  say_progress(summary, place));
     const char *effect = cs_say_now_met(summary, from, step->reached);
     for (size_t i = 0; i < step->n_upgrades; i++) {
@@ -224,7 +230,7 @@ static struct cs_change_row step_row(const struct cs_assessment_summary *summary
                          upgrade->is_users ? cs_doc_fixed(words, CS_T_ASSESS_ON_REQUEST)
                                            : upgrade->drawback);
     }
-    row.number = cs_doc_number(words, place + 1);
+
     row.title = say_title(words, step);
     row.cost = cs_say_price(words, &step->price);
     row.reason = reason == NULL ? "" : reason;

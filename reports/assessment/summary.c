@@ -12,7 +12,7 @@ static const char *name_of(const struct cs_document *words, const struct cs_subj
                            const struct cs_subject_row *row)
 {
     if (subject->n_services == 1) {
-        return cs_service_in_text(words, subject->services[0]);
+        return cs_service_label(words, subject->services[0]);
     }
     const char *worst = row->services[CS_BEFORE]->name;
     if (worst != NULL && cs_same_text(worst, row->services[CS_AFTER]->name)) {

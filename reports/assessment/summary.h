@@ -78,14 +78,13 @@ struct cs_assessment_summary {
     struct cs_paragraphs warnings;
     struct cs_goal_rows goals;
     struct cs_change_row start, total;
-    struct cs_change_row *steps; /* `assessment->n_steps` of them */
-    const char *choice;          /* why these steps; may be NULL */
-    const char *excluded;        /* the changes that the user has forbidden; may be NULL */
-    const char *not_tried;       /* other remedies that took no part; may be NULL */
-    const char *all_not_tried;   /* the same, with none left out */
-    const char *not_tried_names; /* the first of them, without reasons and commands */
-    const char *not_chosen;      /* may be NULL */
-    const char *budget;          /* what more money would buy; may be NULL */
+    struct cs_change_row *steps;        /* `assessment->n_steps` of them */
+    const char *choice;                 /* why these steps; may be NULL */
+    const char *excluded;               /* the changes that the user has forbidden; may be NULL */
+    const char *not_tried;              /* other remedies that took no part; may be NULL */
+    const struct cs_not_tried *untried; /* all of those */
+    size_t n_untried;
+    const char *budget; /* what more money would buy; may be NULL */
     size_t focus; /* the subject that is nearest to its limit with the changes, or beyond it */
     const char *remaining;       /* what keeps targets out of reach, or the causes; may be NULL */
     struct cs_doubt_row *doubts; /* `assessment->n_doubts` of them */
@@ -110,15 +109,16 @@ const char *cs_say_downtime(const struct cs_document *words, const struct cs_est
 /* "setting", "EUR 6,000", "2 purchases" */
 const char *cs_say_price(const struct cs_document *words, const struct cs_price *price);
 
-/* `one` for 1, else `many` with its {count}. */
-const char *cs_say_counted(const struct cs_document *words, size_t count, enum cs_fixed_text one,
-                           enum cs_fixed_text many);
+/* A text whose only hole is {count}. */
+const char *cs_say_counted(const struct cs_document *words, size_t count, enum cs_fixed_text text);
 
 /* A sum of money, which may be 0. */
 const char *cs_say_amount(const struct cs_document *words, const struct cs_price *amount);
 
-/* "3 changes for EUR 17,000"; without the price if a purchase has none. */
-const char *cs_say_changes(const struct cs_document *words, const struct cs_combination *design);
+/* "3 changes for EUR 17,000"; without the price if a purchase has none. Of the recommended design,
+ * each step counts as one change, as in its table. */
+const char *cs_say_changes(const struct cs_assessment_summary *summary,
+                           const struct cs_combination *design);
 
 /* "a", "a and b", "a, b and c" with `last` CS_T_ASSESS_AND; NULL without items. */
 const char *cs_say_series(const struct cs_document *words, const char *const *items, size_t count,
@@ -193,7 +193,7 @@ bool cs_stays_the_same(const struct cs_assessment *assessment, size_t subject);
 
 /* ---- choice.c ---- */
 
-/* The numbers of the steps that another combination does without, "2, 3"; NULL: none. */
+/* The steps that another combination does without, "changes 2 and 3"; NULL: none. */
 const char *cs_say_dropped(const struct cs_assessment_summary *summary,
                            const struct cs_combination *other);
 

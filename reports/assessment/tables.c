@@ -106,13 +106,9 @@ void cs_assessment_add_steps(const struct cs_assessment_layout *layout)
         add_step_table(layout, first);
         cs_assessment_gap(layout);
     }
-    for (size_t i = 0; i < summary->assessment->n_steps; i++) {
-        const struct cs_change_row *row = &summary->steps[i];
-        if (row->reason[0] != '\0') {
-            cs_doc_text(layout->document, CS_INK_PLAIN,
-                        CS_SAID(layout->document, CS_T_ASSESS_REASON, {"number", row->number},
-                                {"reason", row->reason}));
-        }
+    for (size_t i = 0; layout->is_terminal && i < summary->assessment->n_steps; i++) {
+        const char *reason = summary->steps[i].reason;
+        cs_tell_optional(layout->document, CS_INK_PLAIN, reason[0] == '\0' ? NULL : reason);
     }
 }
 

@@ -17,19 +17,16 @@ static const char *say(const struct cs_assessment_summary *summary, enum cs_fixe
                              ? ""
                              : CS_SAID(words, CS_T_ASSESS_WITHIN,
                                        {"budget", cs_say_amount(words, assessment->budget)});
-    const char *all = CS_SAID(
-        words, assessment->n_goals == 2 ? CS_T_ASSESS_BOTH_TARGETS : CS_T_ASSESS_ALL_TARGETS,
-        {"total", cs_doc_number(words, assessment->n_goals)});
     return cs_doc_sentence(
         words,
         CS_SAID(words, text, {"name", row->in_text}, {"target", cs_say_goal(words, row->goal)},
                 {"value", row->values[CS_BEFORE]}, {"span", row->values[CS_AFTER]},
                 {"allowed", cs_say_roughly(words->arena, (double)row->goal->allowed)},
                 {"count", cs_doc_number(words, count)},
-                {"total", cs_doc_number(words, assessment->n_goals)}, {"all", all},
+                {"total", cs_doc_number(words, assessment->n_goals)},
                 {"exception", exception == NULL ? "" : exception}, {"beyond", beyond},
                 {"within", within},
-                {"changes", cs_say_changes(words, assessment->after.combination)}));
+                {"changes", cs_say_changes(summary, assessment->after.combination)}));
 }
 
 /* The most important target that the design as it is misses; else one that is undecided; else the
@@ -119,8 +116,8 @@ static const char *say_some_beyond(const struct cs_assessment_summary *summary)
         text = say(summary,
                    met <= cs_count_goals(assessment, assessment->before.combination, CS_TARGET_MET)
                        ? CS_T_ASSESS_COMES_CLOSER
-                   : met == 1 ? CS_T_ASSESS_REACHES_ONE_OF
-                              : CS_T_ASSESS_REACHES_SOME,
+
+                       : CS_T_ASSESS_REACHES_SOME,
                    first, met);
     }
     for (int kind = 0; kind < KINDS; kind++) {
@@ -155,7 +152,7 @@ static const char *say_alternatives(const struct cs_assessment_summary *summary)
                                names == NULL ? CS_T_ASSESS_INSTEAD_AS_IS
                                : is_met      ? CS_T_ASSESS_INSTEAD
                                              : CS_T_ASSESS_INSTEAD_MAYBE,
-                               {"changes", cs_say_changes(words, other)}, {"name", row->in_text},
+                               {"changes", cs_say_changes(summary, other)}, {"name", row->in_text},
                                {"target", cs_say_goal(words, row->goal)},
                                {"names", names == NULL ? "" : names}));
     }
@@ -261,9 +258,10 @@ static void select_without_targets(struct cs_assessment_summary *summary)
         after[count] = summary->total.figures[count];
     }
     if (has_steps) {
-        summary->answer = CS_SAID(words, CS_T_ASSESS_REDUCES,
-                                  {"changes", cs_say_changes(words, assessment->after.combination)},
-                                  {"span", cs_say_series(words, after, count, CS_T_ASSESS_AND)});
+        summary->answer = CS_SAID(
+            words, CS_T_ASSESS_REDUCES,
+            {"changes", cs_say_changes(summary, assessment->after.combination)},
+            {"span", cs_say_series(words, after, count, CS_T_ASSESS_AND)});
     }
     summary->sentence = cs_doc_fixed(words, has_steps ? CS_T_ASSESS_NO_TARGETS
                                                       : CS_T_ASSESS_NO_TARGETS_NO_GAIN);
@@ -285,7 +283,7 @@ void cs_select_verdict(struct cs_assessment_summary *summary)
     }
     if (review != NULL && review->of[CS_PRIORITY_ERROR] > 0) {
         const char *errors = cs_say_counted(words, review->of[CS_PRIORITY_ERROR],
-                                            CS_T_REVIEW_ERRORS_ONE, CS_T_REVIEW_ERRORS);
+                                            CS_T_REVIEW_ERRORS);
         summary->state = cs_join(words, CS_SAID(words, CS_T_ASSESS_HAS_ERRORS, {"errors", errors}),
                                  " ", summary->state);
     }

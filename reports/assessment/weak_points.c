@@ -3,7 +3,7 @@
 #include "reports/assessment/layout.h"
 #include "reports/weak_points/summary.h"
 
-enum { MOST_SINGLES = 5, MOST_PAIRS = 2, MOST_REMAINING = 3 };
+enum { MOST_SINGLES = 8, MOST_PAIRS = 2, MOST_REMAINING = 5 };
 
 static const struct cs_weak_summary *summarize(const struct cs_assessment_layout *layout, int side)
 {
@@ -15,27 +15,23 @@ static const struct cs_weak_summary *summarize(const struct cs_assessment_layout
     return cs_weak_summary_for_page(arena, report);
 }
 
+/* The lists share a table, so that their columns line up. Each begins with a row for its title. */
 static void add_list(struct cs_document *document, const struct cs_weak_list *list,
                      const char *title, size_t most)
 {
-    const char *all = cs_doc_number(document, list->count);
+    most = document->cover->is_full || list->count <= most + 1 ? list->count : most;
     const char *extent = list->count == 0 ? list->extent
-                         : list->count <= most
-                             ? all
-                             : CS_SAID(document, CS_T_WEAK_SOME_OF,
-                                       {"count", cs_doc_number(document, most)}, {"all", all});
-    const char *heading = CS_SAID(document, CS_T_WEAK_LIST_TITLE, {"title", title},
-                                  {"count", extent});
-    const struct cs_column columns[] = {
-        {heading, CS_ALIGN_START, 7},
-        {cs_doc_fixed(document, CS_T_WEAK_OUTAGE), CS_ALIGN_START, 4},
-        {cs_doc_fixed(document, CS_T_FRONT_ONCE_IN), CS_ALIGN_END, 2}};
-    if (list->count == 0) {
-        cs_doc_text(document, CS_INK_FAINT, heading);
-        return;
-    }
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (size_t i = 0; i < list->count && i < most; i++) {
+                         : most == list->count
+                             ? cs_doc_number(document, most)
+                             : CS_SAID(document, CS_T_WEAK_LARGEST,
+                                       {"count", cs_doc_number(document, most)},
+                                       {"all", cs_doc_number(document, list->count)});
+    cs_doc_add(document,
+               CS_SAID(document, CS_T_WEAK_LIST_TITLE, {"title", title}, {"count", extent}),
+               CS_INK_BOLD, 0);
+    cs_tell_cell(document, "");
+    cs_tell_cell(document, "");
+    for (size_t i = 0; i < most; i++) {
         const struct cs_weak_row *row = list->rows[i];
         cs_tell_cell(document, row->label);
         cs_tell_cell(document, row->brief);
@@ -49,10 +45,17 @@ void cs_assessment_add_weak_points(const struct cs_assessment_layout *layout)
     struct cs_document *document = layout->document;
     const struct cs_weak_summary *weak = summarize(layout, CS_BEFORE);
     cs_summary_section(document, "weak-points", cs_doc_fixed(document, CS_T_ASSESS_WEAK),
-                       cs_assessment_side(document, CS_BEFORE));
+                       cs_assessment_sides(layout) > 1
+                           ? cs_doc_fixed(document, CS_T_ASSESS_WITHOUT_CHANGES)
+                           : NULL);
     cs_doc_text(document, CS_INK_PLAIN, cs_join(document, weak->headline, ". ", weak->sentence));
     cs_tell_optional(document, CS_INK_BAD, weak->always_out);
     if (weak->points->n_findings > 0) {
+        const struct cs_column columns[] = {
+            {cs_doc_fixed(document, CS_T_WEAK_FAILURE), CS_ALIGN_START, 7},
+            {cs_doc_fixed(document, CS_T_WEAK_OUTAGE), CS_ALIGN_START, 5},
+            {cs_doc_fixed(document, CS_T_FRONT_ONCE_IN), CS_ALIGN_END, 0}};
+        cs_doc_table(document, NULL, columns, CS_LEN(columns));
         for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
             add_list(document, &weak->lists[kind], weak->lists[kind].title,
                      kind == CS_WEAK_SINGLE ? MOST_SINGLES : MOST_PAIRS);
@@ -60,6 +63,9 @@ void cs_assessment_add_weak_points(const struct cs_assessment_layout *layout)
         if (cs_assessment_sides(layout) > 1) {
             add_list(document, &summarize(layout, CS_AFTER)->lists[CS_WEAK_SINGLE],
                      cs_doc_fixed(document, CS_T_ASSESS_WEAK_REMAIN), MOST_REMAINING);
+        }
+        if (!document->cover->is_full && !layout->is_terminal) {
+            cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_WEAK_IN_FULL));
         }
     }
     cs_doc_text(

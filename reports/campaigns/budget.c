@@ -86,7 +86,7 @@ static void add_line(struct cs_document *document, const struct cs_budget_line *
 }
 
 static void tell_service(struct cs_document *document, const struct cs_sizing_service *service,
-                         size_t most)
+                         size_t most, const struct cs_sizing_wish *wish)
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_BEGAN_WITH), CS_ALIGN_START, 1},
@@ -96,7 +96,11 @@ static void tell_service(struct cs_document *document, const struct cs_sizing_se
     cs_doc_table(document, cs_sizing_name(document, service->subject), columns, CS_LEN(columns));
     const struct cs_budget *budget = cs_budget_make(document, service, most);
     for (size_t i = 0; i < budget->count; i++) {
-        add_line(document, &budget->lines[i], CS_INK_PLAIN);
+        struct cs_budget_line line = budget->lines[i];
+        if (cs_is_for_customer(wish)) { /* as on the first page */
+            line.name = cs_doc_sentence(document, cs_failure_title(document->arena, line.name));
+        }
+        add_line(document, &line, CS_INK_PLAIN);
     }
     add_line(document, &budget->total, CS_INK_BOLD);
 }
@@ -107,18 +111,24 @@ void cs_tell_budget(struct cs_document *document, const struct cs_sizing *sizing
     bool all = wish->detail == CS_DETAIL_ALL;
     const struct cs_sizing_service *first = cs_sizing_headline(sizing);
     size_t told = 0;
-    cs_doc_section(document, "budget", CS_T_SIZE_BUDGET);
+    cs_doc_section(document, "budget",
+                   wish->pictured != NULL ? CS_T_SIZE_ALL_CAUSES : CS_T_SIZE_BUDGET);
     if (first != NULL && first->n_causes > 0) {
         tell_service(document, first,
                      all                      ? SIZE_MAX
                      : wish->pictured != NULL ? CS_BUDGET_LINES_REPORT
-                                              : CS_BUDGET_LINES);
+                                              : CS_BUDGET_LINES,
+                     wish);
         told++;
     }
     for (size_t i = 0; i < sizing->n_services; i++) {
         const struct cs_sizing_service *service = &sizing->services[i];
         if (service != first && service->n_causes > 0 && (all || cs_is_subject(sizing, service))) {
-            tell_service(document, service, all ? SIZE_MAX : CS_BUDGET_LINES);
+            tell_service(document, service,
+                         all                    ? SIZE_MAX
+                         : wish->cover->is_full ? CS_BUDGET_LINES_REPORT
+                                                : CS_BUDGET_LINES,
+                         wish);
             told++;
         }
     }

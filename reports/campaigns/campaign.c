@@ -3,10 +3,14 @@
 
 #include "reports/campaigns/summary/layout.h"
 #include "reports/campaigns/summary/parts.h"
+#include "reports/document/advice.h"
 
 const char *cs_sizing_name(const struct cs_document *document, const char *subject)
 {
     const char *name = cs_story_name(subject);
+    if (cs_service_server(subject) != NULL) {
+        return cs_service_name(document->arena, document->cover->language, subject);
+    }
     if (cs_story_is(subject, "group")) {
         return CS_SAID(document, CS_T_WHO_ROLE, {"name", name});
     }
@@ -286,7 +290,8 @@ struct cs_document *cs_sizing_document(struct cs_arena *arena, const struct cs_s
 }
 
 /* What the first page has no room for. */
-static void tell_details(struct cs_document *document, const struct cs_campaign_summary *summary)
+static void tell_details(struct cs_document *document, const struct cs_campaign_summary *summary,
+                         const struct cs_sizing_wish *wish)
 {
     const struct cs_sizing *sizing = summary->sizing;
     const struct cs_sizing_service *service = cs_sizing_headline(sizing);
@@ -296,11 +301,41 @@ static void tell_details(struct cs_document *document, const struct cs_campaign_
     }
     tell_lengths(document, service);
     tell_planned(document, service);
-    cs_tell_computed(document, service);
+    if (!cs_is_for_customer(wish)) {
+        cs_tell_computed(document, service);
+    }
     if (summary->n_targets > 0) { /* without one, the first page has that range */
         tell_doubt(document, sizing);
     }
     cs_tell_errors(document, &sizing, 0, NULL);
+}
+
+/* The first page has the first few. Specialists also get the options that make the changes. */
+static void tell_all_advice(struct cs_document *document, const struct cs_sizing_wish *wish)
+{
+    const struct cs_advice_list *advice = wish->pictured->advice;
+    bool is_brief = cs_is_for_customer(wish);
+    if (advice == NULL || advice->count <= (is_brief ? CS_MOST_RECOMMENDATIONS : 0)) {
+        return;
+    }
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_ASSESS_CHANGE), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_ADVICE_EFFECT), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_ADVICE_DRAWBACK), CS_ALIGN_START, 1}};
+    cs_doc_section(document, "recommendations", CS_T_SIZE_ALL_ADVICE);
+    cs_doc_text(
+        document, CS_INK_PLAIN,
+        cs_doc_fixed(document, is_brief ? CS_T_SIZE_ALL_ADVICE_IS : CS_T_ADVICE_METHOD_YEARS));
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < advice->count; i++) {
+        cs_tell_cell(document, advice->list[i].title);
+        cs_tell_cell(document, advice->list[i].effect);
+        cs_tell_cell(document, advice->list[i].drawback);
+    }
+    for (size_t i = 0; i < advice->count && !is_brief; i++) {
+        cs_doc_text(document, CS_INK_PLAIN, advice->list[i].title);
+        cs_doc_advice_option(document, &advice->list[i]);
+    }
 }
 
 /* A first page for everybody, and an appendix for who wants to check it. */
@@ -314,18 +349,22 @@ static void tell_report(struct cs_document *document, const struct cs_sizing *si
         return;
     }
     cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
-    tell_details(document, summary);
-    cs_doc_advice_list(document, wish->pictured->advice, CS_T_ADVICE_METHOD_YEARS);
+    tell_details(document, summary, wish);
+    tell_all_advice(document, wish);
     cs_tell_targets(document, sizing);
     cs_tell_services(document, sizing, wish);
     cs_tell_budget(document, sizing, wish);
     cs_tell_influences(document, sizing, wish);
-    cs_tell_spread(document, sizing);
-    cs_tell_rates(document, sizing);
+    if (!cs_is_for_customer(wish)) {
+        cs_tell_spread(document, sizing);
+        cs_tell_rates(document, sizing);
+    }
     cs_tell_processes(document, sizing, wish);
     cs_tell_left_out(document, &sizing, 1);
-    cs_tell_worst(document, sizing, wish);
-    cs_tell_method(document, &sizing, 1);
+    if (!cs_is_for_customer(wish)) {
+        cs_tell_worst(document, sizing, wish);
+    }
+    cs_tell_method(document, &sizing, 1, wish);
     cs_tell_notes(document, sizing);
     cs_tell_commands(document, &sizing, 1);
 }
@@ -357,7 +396,7 @@ struct cs_document *cs_tell_sizing(struct cs_arena *arena, const struct cs_sizin
     cs_tell_processes(document, sizing, wish);
     cs_tell_left_out(document, &sizing, 1);
     cs_tell_worst(document, sizing, wish);
-    cs_tell_method(document, &sizing, 1);
+    cs_tell_method(document, &sizing, 1, wish);
     cs_tell_notes(document, sizing);
     cs_tell_commands(document, &sizing, 1);
     return document;
@@ -371,7 +410,7 @@ struct cs_document *cs_tell_result(struct cs_arena *arena, const struct cs_sizin
                                    : result->comparison != NULL
                                        ? cs_tell_comparison(arena, result->comparison, wish)
                                        : cs_tell_sweep(arena, result->sweep, wish);
-    if (wish->pictured != NULL) {
+    if (wish->pictured != NULL && !cs_is_for_customer(wish)) {
         cs_doc_terms_section(document);
     }
     cs_bind_units(document);

@@ -49,6 +49,15 @@ static const char *say_path(struct cs_arena *arena, const char *path)
     return cs_text_keep(arena, &out);
 }
 
+/* "NodeMajority" of "QuorumType NodeMajority" for "Quorum": the member only repeats the name. */
+static const char *without_type(const char *name, const char *value)
+{
+    const char *rest = without_start(value, name);
+    return rest != value && strchr(rest, ',') == NULL && without_start(rest, "Type ") != rest
+               ? without_start(rest, "Type ")
+               : value;
+}
+
 /* {"Name":"HB2","Role":1} is "Name HB2, Role 1". */
 static const char *say_value(struct cs_arena *arena, const char *value)
 {
@@ -105,7 +114,7 @@ static const char *say_change(struct cs_arena *arena, const char *change)
                      strlen(value) > LONGEST_VALUE ? CS_T_SIZE_CHANGE_OTHER
                      : adds                        ? CS_T_SIZE_CHANGE_ADDED
                                                    : CS_T_SIZE_SETTING,
-                     {"path", name}, {"value", value});
+                     {"path", name}, {"value", without_type(name, value)});
 }
 
 const char *cs_change_title(struct cs_arena *arena, const char *before, const char *change)

@@ -100,7 +100,7 @@ static const char *say_bounds(const struct cs_document *document,
 }
 
 static void add_design(struct cs_document *document, const struct cs_sizing_comparison *comparison,
-                       const struct cs_sizing_difference *difference, size_t design)
+                       const struct cs_sizing_difference *difference, size_t design, bool is_plain)
 {
     struct cs_arena *arena = document->arena;
     const struct cs_sizing_service *service = cs_sizing_find(comparison->designs[design],
@@ -114,7 +114,7 @@ static void add_design(struct cs_document *document, const struct cs_sizing_comp
         cs_tell_available(document, service);
     }
     if (design == 0) {
-        for (int i = 0; i < 2; i++) {
+        for (int i = is_plain; i < 2; i++) {
             cs_tell_cell(document, "");
         }
         return;
@@ -128,6 +128,9 @@ static void add_design(struct cs_document *document, const struct cs_sizing_comp
                                      cs_say_design_change(document, comparison, difference, design),
                                      say_bounds(document, comparison, difference, design)),
                ink_of(means), 0);
+    if (is_plain) {
+        return;
+    }
     cs_tell_cell(document,
                  means == CS_MEANS_UNKNOWN
                      ? "?"
@@ -138,7 +141,7 @@ static void add_design(struct cs_document *document, const struct cs_sizing_comp
 
 static void tell_difference(struct cs_document *document,
                             const struct cs_sizing_comparison *comparison,
-                            const struct cs_sizing_difference *difference)
+                            const struct cs_sizing_difference *difference, bool is_plain)
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_A_DESIGN), CS_ALIGN_START, 2},
@@ -147,9 +150,10 @@ static void tell_difference(struct cs_document *document,
         {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_CHANGE), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_SIZE_BETTER), CS_ALIGN_START, 1}};
-    cs_doc_table(document, cs_sizing_name(document, difference->subject), columns, CS_LEN(columns));
+    cs_doc_table(document, cs_sizing_name(document, difference->subject), columns,
+                 CS_LEN(columns) - is_plain);
     for (size_t i = 0; i < comparison->n_designs; i++) {
-        add_design(document, comparison, difference, i);
+        add_design(document, comparison, difference, i, is_plain);
     }
 }
 
@@ -247,10 +251,12 @@ static void tell_differences(struct cs_document *document,
     }
     cs_doc_section(document, "designs", CS_T_SIZE_COMPARED);
     cs_tell_picture(document, wish, CS_DRAWING_DIFFERENCES);
-    tell_difference(document, comparison, &comparison->differences[first]);
+    tell_difference(document, comparison, &comparison->differences[first],
+                    cs_is_for_customer(wish));
     for (size_t i = 0; i < comparison->n_differences; i++) {
         if (i != first && (all || has_table(comparison, i))) {
-            tell_difference(document, comparison, &comparison->differences[i]);
+            tell_difference(document, comparison, &comparison->differences[i],
+                            cs_is_for_customer(wish));
         }
     }
     if (!all) {
@@ -263,7 +269,7 @@ static void tell_differences(struct cs_document *document,
     }
     cs_doc_text(
         document, CS_INK_FAINT,
-        CS_SAID(document, CS_T_SIZE_PAIRED,
+        CS_SAID(document, cs_is_for_customer(wish) ? CS_T_SIZE_PAIRED_PLAIN : CS_T_SIZE_PAIRED,
                 {"count", cs_say_whole(document->arena, comparison->designs[0]->replications)}));
     cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_SIZE_UNCLEAR));
     cs_tell_picture(document, wish, CS_DRAWING_LENGTHS);
@@ -370,7 +376,7 @@ static void tell_rest(struct cs_document *document, const struct cs_sizing_compa
 {
     tell_differences(document, comparison, wish);
     tell_failures(document, comparison, wish);
-    cs_tell_method(document, comparison->designs, comparison->n_designs);
+    cs_tell_method(document, comparison->designs, comparison->n_designs, wish);
     cs_tell_notes(document,
                   cs_sizing_whole(document->arena, comparison->designs, comparison->n_designs));
     cs_tell_commands(document, comparison->designs, comparison->n_designs);

@@ -1,6 +1,7 @@
 /* The failures of a design. Those that differ only in what they affect share one row. */
 #include <string.h>
 
+#include "reports/campaigns/summary/parts.h"
 #include "reports/campaigns/tell.h"
 
 /* A failure and all others with the same numbers: "server hardware failure" of "Cluster1,
@@ -9,6 +10,8 @@ struct kind {
     const struct cs_sizing_process *first;
     const char *name; /* its identifier in designs, "ServerHardware" */
     struct cs_text of;
+    const char **parts; /* the same, one by one */
+    size_t n_parts;
     double strikes;
 };
 
@@ -56,11 +59,14 @@ static struct kind *find_kinds(struct cs_arena *arena, const struct cs_sizing *s
             at++;
         }
         if (at == *count) {
-            kinds[(*count)++] = (struct kind){.first = process,
-                                              .name = cs_arena_text(arena, process->name, length)};
+            kinds[(*count)++] = (struct kind){
+                .first = process,
+                .name = cs_arena_text(arena, process->name, length),
+                .parts = CS_NEW_ARRAY(arena, const char *, sizing->n_processes - i)};
         }
         kinds[at].strikes += process->strikes;
         if (process->name[length] != '\0') {
+            kinds[at].parts[kinds[at].n_parts++] = process->name + length + strlen(OF);
             cs_text_printf(&kinds[at].of, "%s%s", kinds[at].of.length == 0 ? "" : ", ",
                            process->name + length + strlen(OF));
         }
@@ -156,6 +162,30 @@ static void tell_table(struct cs_document *document, const struct kind *kinds, s
     (void)cs_doc_drop_if_empty(document);
 }
 
+/* The same in plain words, and without the sources. */
+static void tell_plainly(struct cs_document *document, const struct kind *kinds, size_t count)
+{
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_SIZE_FAILURE), CS_ALIGN_START, 4},
+        {cs_doc_fixed(document, CS_T_OF), CS_ALIGN_START, 6},
+        {cs_doc_fixed(document, CS_T_ASSESS_EVERY), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_ASSESS_REPAIR), CS_ALIGN_START, 4},
+        {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 0}};
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (const struct kind *it = kinds; it < kinds + count; it++) {
+        if (!is_never(it)) {
+            cs_tell_cell(document, cs_doc_sentence(document, it->first->kind_title));
+            cs_tell_cell(document, cs_say_parts(document, it->parts, it->n_parts));
+            cs_tell_cell(document, cs_say_parameter(document, it->first->every));
+            cs_tell_cell(document, it->first->repair == NULL
+                                       ? repair_of(document, it)
+                                       : cs_say_parameter(document, it->first->repair));
+            cs_tell_cell(document, cs_say_origin(document, it->first, false));
+        }
+    }
+    (void)cs_doc_drop_if_empty(document);
+}
+
 static const char *say_often(const struct cs_document *document, double strikes)
 {
     bool rare = strikes > 0 && strikes < 0.0095;
@@ -190,12 +220,14 @@ static void tell_facts(struct cs_document *document, const struct kind *kinds, s
     (void)cs_doc_drop_if_empty(document);
 }
 
-static void tell_never(struct cs_document *document, const struct kind *kinds, size_t count)
+static void tell_never(struct cs_document *document, const struct kind *kinds, size_t count,
+                       bool is_plain)
 {
     struct cs_text names = {0};
     for (size_t i = 0; i < count; i++) {
         if (is_never(&kinds[i])) {
-            cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ", kinds[i].name);
+            cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ",
+                           is_plain ? kinds[i].first->kind_title : kinds[i].name);
         }
     }
     if (names.length > 0) {
@@ -205,14 +237,17 @@ static void tell_never(struct cs_document *document, const struct kind *kinds, s
     cs_text_free(&names);
 }
 
-static void tell_reaction(struct cs_document *document, const struct cs_sizing *sizing)
+static void tell_reaction(struct cs_document *document, const struct cs_sizing *sizing,
+                          bool is_plain)
 {
     bool never = strcmp(sizing->reaction, "never") == 0;
     const char *origin = cs_say_provenance(document, sizing->reaction_provenance,
-                                           sizing->reaction_source);
+                                           is_plain ? NULL : sizing->reaction_source);
     cs_doc_text(document, CS_INK_PLAIN,
                 never ? CS_SAID(document, CS_T_SIZE_NO_OPERATOR, {"source", origin})
-                      : CS_SAID(document, CS_T_SIZE_OPERATOR, {"span", sizing->reaction},
+                      : CS_SAID(document, CS_T_SIZE_OPERATOR,
+                                {"span", is_plain ? cs_say_parameter(document, sizing->reaction)
+                                                  : sizing->reaction},
                                 {"source", origin}));
 }
 
@@ -223,12 +258,14 @@ static void tell_all(struct cs_document *document, const struct cs_sizing *sizin
     struct kind *kinds = find_kinds(document->arena, sizing, &count);
     if (count == 0) {
         cs_doc_text(document, CS_INK_DOUBT, cs_doc_fixed(document, CS_T_SIZE_PROCESSES_NONE));
+    } else if (cs_is_for_customer(wish)) {
+        tell_plainly(document, kinds, count);
     } else if (wish->pictured != NULL) {
         tell_table(document, kinds, count);
     } else {
         tell_facts(document, kinds, count);
     }
-    tell_never(document, kinds, count);
+    tell_never(document, kinds, count, cs_is_for_customer(wish));
     for (size_t i = 0; i < count; i++) {
         cs_text_free(&kinds[i].of);
     }
@@ -240,7 +277,7 @@ void cs_tell_processes(struct cs_document *document, const struct cs_sizing *siz
     cs_doc_section(document, "failures", CS_T_SIZE_PROCESSES);
     tell_all(document, sizing, wish);
     if (sizing->reaction != NULL) {
-        tell_reaction(document, sizing);
+        tell_reaction(document, sizing, cs_is_for_customer(wish));
     }
 }
 

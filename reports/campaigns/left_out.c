@@ -3,68 +3,87 @@
 
 #include "reports/campaigns/summary/parts.h"
 #include "reports/campaigns/tell.h"
-#include "reports/story/lookup.h"
 
-enum { PARTS_NAMED = 2 };
+enum { PARTS_NAMED = 4 };
 
 /* Failures of one kind: "Network partition" of "Public, Heartbeat". */
 struct kind {
     const char *title;
-    const char *last; /* the part that was added last: its failures stand together */
-    struct cs_few_names parts;
+    const char **parts;
+    size_t n_parts;
+    bool is_told;
 };
 
-static size_t add_kinds(struct kind *kinds, size_t count, const struct cs_sizing *sizing)
+static size_t add_kinds(struct cs_arena *arena, struct kind *kinds, size_t count, size_t room,
+                        const struct cs_sizing *sizing)
 {
     for (size_t i = 0; i < sizing->n_unrated; i++) {
         const struct cs_sizing_unrated *it = &sizing->unrated[i];
-        size_t at = 0;
-        while (at < count && strcmp(kinds[at].title, it->kind) != 0) {
-            at++;
+        struct kind *kind = kinds;
+        while (kind < kinds + count && strcmp(kind->title, it->kind) != 0) {
+            kind++;
         }
-        count += at == count;
-        kinds[at].title = it->kind;
-        if (it->part != NULL && !cs_same_text(it->part, kinds[at].last)) {
-            cs_few_names_add(&kinds[at].parts, it->part);
-            kinds[at].last = it->part;
+        if (kind == kinds + count) {
+            kinds[count++] = (struct kind){.title = it->kind,
+                                           .parts = CS_NEW_ARRAY(arena, const char *, room)};
+        }
+        if (it->part != NULL && !cs_is_one_of(it->part, kind->parts, kind->n_parts)) {
+            kind->parts[kind->n_parts++] = it->part;
         }
     }
     return count;
 }
 
-static const char *say_kind(const struct cs_document *document, const struct kind *kind)
+const char *cs_say_parts(const struct cs_document *document, const char *const *parts, size_t count)
 {
-    const char *parts = NULL;
-    for (size_t i = 0; i < kind->parts.count && i < PARTS_NAMED; i++) {
-        parts = cs_join(document, parts, ", ", kind->parts.shown[i]);
+    const char *names = NULL;
+    size_t named = count > PARTS_NAMED ? PARTS_NAMED / 2 : count;
+    for (size_t i = 0; i < named; i++) {
+        names = cs_join(document, names, ", ", parts[i]);
     }
-    return parts == NULL ? kind->title
-                         : CS_SAID(document,
-                                   kind->parts.count > PARTS_NAMED ? CS_T_SIZE_UNRATED_OF_MORE
-                                                                   : CS_T_SIZE_UNRATED_OF,
-                                   {"kind", kind->title}, {"names", parts});
+    return count == 0       ? ""
+           : named == count ? names
+                            : CS_SAID(document, CS_T_SIZE_PARTS_SUCH,
+                                      {"count", cs_doc_number(document, count)}, {"names", names});
 }
 
-static void tell_unrated(struct cs_document *document, const struct cs_sizing *const *sizings,
-                         size_t n_sizings)
+static bool has_same_parts(const struct kind *a, const struct kind *b)
 {
-    size_t most = 1;
-    for (size_t i = 0; i < n_sizings; i++) {
-        most += sizings[i]->n_unrated;
+    bool same = a->n_parts == b->n_parts;
+    for (size_t i = 0; same && i < a->n_parts; i++) {
+        same = strcmp(a->parts[i], b->parts[i]) == 0;
     }
-    struct kind *kinds = CS_NEW_ARRAY(document->arena, struct kind, most);
+    return same;
+}
+
+/* Failures of the same parts share a row. */
+static void tell_unrated(struct cs_document *document, const struct cs_sizing *const *sizings,
+                         size_t n_sizings, size_t room)
+{
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_SIZE_FAILURE), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_OF), CS_ALIGN_START, 1}};
+    struct kind *kinds = CS_NEW_ARRAY(document->arena, struct kind, room);
     size_t count = 0;
     for (size_t i = 0; i < n_sizings; i++) {
-        count = add_kinds(kinds, count, sizings[i]);
+        count = add_kinds(document->arena, kinds, count, room, sizings[i]);
     }
-    const char *list = NULL;
+    cs_doc_text(
+        document, CS_INK_PLAIN,
+        cs_doc_fixed(document, n_sizings == 1 ? CS_T_SIZE_UNRATED : CS_T_SIZE_UNRATED_IN_ANY));
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < count; i++) {
-        list = cs_join(document, list, "; ", say_kind(document, &kinds[i]));
-    }
-    if (list != NULL) {
-        cs_doc_text(document, CS_INK_DOUBT,
-                    CS_SAID(document, n_sizings == 1 ? CS_T_SIZE_UNRATED : CS_T_SIZE_UNRATED_IN_ANY,
-                            {"names", list}));
+        const char *titles = NULL;
+        for (size_t k = i; k < count; k++) {
+            if (!kinds[k].is_told && has_same_parts(&kinds[i], &kinds[k])) {
+                titles = cs_join(document, titles, "; ", kinds[k].title);
+                kinds[k].is_told = true;
+            }
+        }
+        if (titles != NULL) {
+            cs_tell_cell(document, titles);
+            cs_tell_cell(document, cs_say_parts(document, kinds[i].parts, kinds[i].n_parts));
+        }
     }
 }
 
@@ -83,15 +102,22 @@ static bool is_left_out(const struct cs_sizing *const *sizings, size_t count, co
 void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *const *sizings,
                       size_t count)
 {
-    tell_unrated(document, sizings, count);
     const char *list = NULL;
+    size_t unrated = 0;
     for (size_t i = 0; i < count; i++) {
+        unrated += sizings[i]->n_unrated;
         for (size_t k = 0; k < sizings[i]->n_left_out; k++) {
             const char *text = sizings[i]->left_out[k];
             list = cs_join(document, list, "; ", is_left_out(sizings, i, text) ? NULL : text);
         }
     }
+    if (unrated > 0 || list != NULL) {
+        cs_doc_section(document, "not-included", CS_T_SIZE_NOT_INCLUDED);
+    }
+    if (unrated > 0) {
+        tell_unrated(document, sizings, count, unrated);
+    }
     if (list != NULL) {
-        cs_doc_text(document, CS_INK_DOUBT, CS_SAID(document, CS_T_SIZE_LEFT_OUT, {"names", list}));
+        cs_doc_text(document, CS_INK_PLAIN, CS_SAID(document, CS_T_SIZE_LEFT_OUT, {"names", list}));
     }
 }

@@ -4,6 +4,7 @@
 
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/subjects.h"
+#include "reports/campaigns/summary/parts.h"
 
 enum { MOST_INFLUENCES = 10, MOST_WORST = 5, ROUGHLY = 50 };
 
@@ -41,8 +42,10 @@ size_t cs_count_influences(const struct cs_sizing *sizing, size_t most)
 }
 
 /* The numbers that are in doubt, as far as they matter: by a hundredth of the downtime or more. */
-static void tell_guesses(struct cs_document *document, const struct cs_sizing *sizing, bool all)
+static void tell_guesses(struct cs_document *document, const struct cs_sizing *sizing,
+                         const struct cs_sizing_wish *wish)
 {
+    bool all = wish->detail == CS_DETAIL_ALL;
     struct cs_arena *arena = document->arena;
     const struct cs_sizing_service *first = cs_sizing_headline(sizing);
     const struct cs_column columns[] = {
@@ -62,7 +65,9 @@ static void tell_guesses(struct cs_document *document, const struct cs_sizing *s
         double width = guess->high_us - guess->low_us;
         if (all || width * CS_SIZING_HARDLY >= first->downtime_us.value) {
             cs_tell_cell(document, cs_say_guess(document, guess));
-            cs_tell_cell(document, guess->value);
+            cs_tell_cell(document, cs_is_for_customer(wish)
+                                       ? cs_say_parameter(document, guess->value)
+                                       : guess->value);
             cs_doc_add(document, guess->provenance,
                        cs_sizing_is_assumed(guess->provenance) ? CS_INK_DOUBT : CS_INK_PLAIN, 0);
             cs_tell_cell(document, CS_SAID(document, CS_T_SIZE_BETWEEN,
@@ -85,7 +90,10 @@ static void tell_influences(struct cs_document *document, const struct cs_sizing
         {cs_doc_fixed(document, CS_T_SIZE_TWICE_SLOW), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_NUMBERS_ARE), CS_ALIGN_START, 0}};
     int64_t unit = cs_unit_for(largest_influence(sizing), ROUGHLY);
-    tell_guesses(document, sizing, all);
+    tell_guesses(document, sizing, wish);
+    if (cs_is_for_customer(wish) && sizing->n_guesses > 0) {
+        return;
+    }
     cs_doc_text(document, CS_INK_PLAIN,
                 CS_SAID(document, CS_T_SIZE_INFLUENCES_INTRO,
                         {"name", cs_sizing_name(document, first->subject)}));
@@ -234,7 +242,7 @@ void cs_tell_worst(struct cs_document *document, const struct cs_sizing *sizing,
 /* ---- Method ---- */
 
 void cs_tell_method(struct cs_document *document, const struct cs_sizing *const *sizings,
-                    size_t count)
+                    size_t count, const struct cs_sizing_wish *wish)
 {
     struct cs_arena *arena = document->arena;
     const struct cs_sizing *sizing = sizings[0];
@@ -245,6 +253,10 @@ void cs_tell_method(struct cs_document *document, const struct cs_sizing *const 
         one_design = one_design && strcmp(sizings[i]->title, sizing->title) == 0;
     }
     cs_doc_section(document, "method", CS_T_SIZE_METHOD);
+    if (cs_is_for_customer(wish)) {
+        cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_SIZE_METHOD_IS));
+        return;
+    }
     cs_doc_facts(document);
     if (one_design) {
         cs_doc_fact(document, CS_T_SIZE_SCENARIO, sizing->title);

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/campaigns/pictures.h"
+#include "reports/campaigns/summary/parts.h"
 
 /* ---- Availability by service ---- */
 
@@ -51,7 +52,9 @@ static void add_service(struct cs_document *document, const struct cs_sizing_ser
                         bool planned, enum column from, enum column to)
 {
     struct cs_arena *arena = document->arena;
-    cs_doc_add(document, cs_sizing_name(document, service->subject), CS_INK_PLAIN, 0);
+    bool is_report = from == AVAILABLE && to == COLUMNS;
+    cs_tell_cell(document,
+                 (is_report ? cs_service_label : cs_sizing_name)(document, service->subject));
     if (from <= AVAILABLE) {
         cs_tell_available(document, service);
     }

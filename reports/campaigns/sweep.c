@@ -4,21 +4,12 @@
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/layout.h"
-
-const char *cs_sweep_setting(const struct cs_document *document,
-                             const struct cs_sizing_sweep *sweep, const struct cs_sizing_step *step)
-{
-    const char *first = CS_SAID(document, CS_T_SIZE_SETTING, {"path", sweep->paths[0]},
-                                {"value", step->values[0]});
-    return sweep->paths[1] == NULL
-               ? first
-               : CS_SAID(document, CS_T_SIZE_BY_TWO, {"first", first},
-                         {"second", CS_SAID(document, CS_T_SIZE_SETTING, {"path", sweep->paths[1]},
-                                            {"value", step->values[1]})});
-}
+#include "reports/campaigns/summary/parts.h"
+#include "reports/document/own_words.h"
 
 /* "Failures.StorageFailure.Every" in words, if it ends in `tail`; NULL when it does not. */
-static const char *say_failure(const struct cs_document *document, const char *path,
+static const char *say_failure(const struct cs_document *document,
+                               const struct cs_sizing_sweep *sweep, const char *path,
                                const char *tail, enum cs_fixed_text words)
 {
     static const char failures[] = "Failures.";
@@ -29,29 +20,56 @@ static const char *say_failure(const struct cs_document *document, const char *p
         strcmp(path + length - end, tail) != 0) {
         return NULL;
     }
-    return CS_SAID(document, words,
-                   {"name", cs_arena_text(document->arena, path + head, length - end - head)});
+    const struct cs_sizing *sizing = sweep->steps[0].sizing;
+    const char *name = cs_arena_text(document->arena, path + head, length - end - head);
+    size_t size = strlen(name);
+    for (const struct cs_sizing_process *it = sizing->processes;
+         it < sizing->processes + sizing->n_processes; it++) {
+        if (strncmp(it->name, name, size) == 0 &&
+            (it->name[size] == '\0' || it->name[size] == ' ')) {
+            return CS_SAID(document, words, {"name", it->kind_title});
+        }
+    }
+    return CS_SAID(document, words, {"name", name});
 }
 
-static const char *say_path(const struct cs_document *document, const char *path)
+static const char *say_path(const struct cs_document *document, const struct cs_sizing_sweep *sweep,
+                            const char *path)
 {
-    const char *often = say_failure(document, path, ".Every", CS_T_SIZE_HOW_OFTEN);
-    const char *lasts = say_failure(document, path, ".Repair", CS_T_SIZE_HOW_LONG);
+    const char *often = say_failure(document, sweep, path, ".Every", CS_T_SIZE_HOW_OFTEN);
+    const char *lasts = say_failure(document, sweep, path, ".Repair", CS_T_SIZE_HOW_LONG);
     return often != NULL ? often : lasts != NULL ? lasts : path;
+}
+
+const char *cs_sweep_setting(const struct cs_document *document,
+                             const struct cs_sizing_sweep *sweep, const struct cs_sizing_step *step)
+{
+    const char *first = CS_SAID(document, CS_T_SIZE_SETTING,
+                                {"path", say_path(document, sweep, sweep->paths[0])},
+                                {"value", step->values[0]});
+    return sweep->paths[1] == NULL
+               ? first
+               : CS_SAID(document, CS_T_SIZE_BY_TWO, {"first", first},
+                         {"second", CS_SAID(document, CS_T_SIZE_SETTING,
+                                            {"path", say_path(document, sweep, sweep->paths[1])},
+                                            {"value", step->values[1]})});
 }
 
 const char *cs_sweep_paths(const struct cs_document *document, const struct cs_sizing_sweep *sweep)
 {
-    const char *first = say_path(document, sweep->paths[0]);
-    return sweep->paths[1] == NULL ? first
-                                   : CS_SAID(document, CS_T_SIZE_BY_TWO, {"first", first},
-                                             {"second", say_path(document, sweep->paths[1])});
+    const char *first = say_path(document, sweep, sweep->paths[0]);
+    return sweep->paths[1] == NULL
+               ? first
+               : CS_SAID(document, CS_T_SIZE_BY_TWO, {"first", first},
+                         {"second", say_path(document, sweep, sweep->paths[1])});
 }
 
 const char *cs_sweep_axis(const struct cs_document *document, const struct cs_sizing_sweep *sweep)
 {
-    const char *often = say_failure(document, sweep->paths[0], ".Every", CS_T_SIZE_ONCE_EVERY);
-    const char *lasts = say_failure(document, sweep->paths[0], ".Repair", CS_T_SIZE_MENDED_AFTER);
+    const char *often = say_failure(document, sweep, sweep->paths[0], ".Every",
+                                    CS_T_SIZE_ONCE_EVERY);
+    const char *lasts = say_failure(document, sweep, sweep->paths[0], ".Repair",
+                                    CS_T_SIZE_MENDED_AFTER);
     return often != NULL ? often : lasts != NULL ? lasts : cs_sweep_title(sweep, 0);
 }
 
@@ -135,12 +153,21 @@ const char *cs_sweep_title(const struct cs_sizing_sweep *sweep, size_t parameter
     return same ? sweep->paths[parameter] : tails[parameter];
 }
 
+/* NULL for a second parameter that the sweep doesn't have. */
+static const char *say_column(const struct cs_document *document,
+                              const struct cs_sizing_sweep *sweep, size_t parameter)
+{
+    const char *path = sweep->paths[parameter];
+    const char *words = path == NULL ? NULL : say_path(document, sweep, path);
+    return words != path ? words : cs_sweep_title(sweep, parameter);
+}
+
 static void tell_curve(struct cs_document *document, const struct cs_sizing_sweep *sweep,
                        const char *subject, bool first)
 {
     const struct cs_column columns[] = {
-        {cs_sweep_title(sweep, 0), CS_ALIGN_START, 1},
-        {cs_sweep_title(sweep, 1), CS_ALIGN_START, 1},
+        {say_column(document, sweep, 0), CS_ALIGN_START, 1},
+        {say_column(document, sweep, 1), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, CS_T_SIZE_AVAILABLE), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_DOWN_YEAR), CS_ALIGN_END, 0},
         {cs_doc_fixed(document, CS_T_SIZE_OUTAGES_YEAR), CS_ALIGN_END, 0},
@@ -162,6 +189,23 @@ static void tell_curve(struct cs_document *document, const struct cs_sizing_swee
     }
 }
 
+/* A copy whose values are in words where they are distributions. */
+static const struct cs_sizing_sweep *in_words(const struct cs_document *words,
+                                              const struct cs_sizing_sweep *sweep)
+{
+    struct cs_sizing_sweep *copy = CS_COPY_ARRAY(words->arena, sweep, 1);
+    struct cs_sizing_step *steps = CS_COPY_ARRAY(words->arena, sweep->steps, sweep->n_steps);
+    for (size_t i = 0; i < sweep->n_steps; i++) {
+        for (size_t k = 0; k < 2 && sweep->paths[k] != NULL; k++) {
+            if (strchr(steps[i].values[k], '(') != NULL) {
+                steps[i].values[k] = cs_say_parameter(words, steps[i].values[k]);
+            }
+        }
+    }
+    copy->steps = steps;
+    return copy;
+}
+
 struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing_sweep *sweep,
                                   const struct cs_sizing_wish *wish)
 {
@@ -169,6 +213,7 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
     const struct cs_sizing *first = sweep->steps[0].sizing;
     const struct cs_sizing_service *headline = cs_sizing_headline(first);
     const struct cs_document cover = {.arena = arena, .cover = wish->cover};
+    sweep = cs_is_for_customer(wish) ? in_words(&cover, sweep) : sweep;
     const char *paths = cs_sweep_paths(&cover, sweep);
     struct cs_document *document = cs_sizing_document(arena, wish, CS_T_SIZE_SWEEP_TITLE, paths);
     if (wish->detail != CS_DETAIL_QUIET) {
@@ -185,6 +230,10 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
     tell_answer(document, sweep);
     if (wish->detail == CS_DETAIL_QUIET) {
         return document;
+    }
+    if (wish->pictured != NULL) {
+        cs_doc_text(document, CS_INK_FAINT, cs_say_basis(document, sizings, sweep->n_steps));
+        cs_doc_conclusion(document);
     }
     cs_doc_section(document, "steps", CS_T_SIZE_CURVE);
     cs_tell_picture(document, wish, CS_DRAWING_CURVE);
@@ -204,7 +253,7 @@ struct cs_document *cs_tell_sweep(struct cs_arena *arena, const struct cs_sizing
     const struct cs_sizing *whole = cs_sizing_whole(arena, sizings, sweep->n_steps);
     cs_tell_processes(document, whole, wish);
     cs_tell_left_out(document, sizings, sweep->n_steps);
-    cs_tell_method(document, sizings, sweep->n_steps);
+    cs_tell_method(document, sizings, sweep->n_steps, wish);
     cs_tell_notes(document, whole);
     cs_tell_commands(document, sizings, sweep->n_steps);
     return document;

@@ -39,6 +39,16 @@ struct cs_document *cs_tell_result(struct cs_arena *arena, const struct cs_sizin
 struct cs_document *cs_sizing_document(struct cs_arena *arena, const struct cs_sizing_wish *wish,
                                        enum cs_fixed_text title, const char *scenario);
 
+/* Whether it is the default report, which leaves out what only specialists need. */
+static inline bool cs_is_for_customer(const struct cs_sizing_wish *wish)
+{
+    return wish->pictured != NULL && !wish->cover->is_full;
+}
+
+/* The names of a few parts; of many, their number and the first ones. */
+const char *cs_say_parts(const struct cs_document *document, const char *const *parts,
+                         size_t count);
+
 /* The next cell, in plain ink. */
 void cs_tell_cell(struct cs_document *document, const char *text);
 
@@ -219,13 +229,13 @@ void cs_tell_processes(struct cs_document *document, const struct cs_sizing *siz
 /* More of them below a line that says whose they are. */
 void cs_tell_more_processes(struct cs_document *document, const struct cs_sizing *sizing,
                             const struct cs_sizing_wish *wish, const char *whose);
-/* Ends that section with the failures that any of the results doesn't include. */
+/* The failures that any of the results doesn't include; nothing if there are none. */
 void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *const *sizings,
                       size_t count);
 void cs_tell_worst(struct cs_document *document, const struct cs_sizing *sizing,
                    const struct cs_sizing_wish *wish);
 void cs_tell_method(struct cs_document *document, const struct cs_sizing *const *sizings,
-                    size_t count);
+                    size_t count, const struct cs_sizing_wish *wish);
 void cs_tell_notes(struct cs_document *document, const struct cs_sizing *sizing);
 
 /* The failures and the notes of all of them, each once: a failure at other times is another one.

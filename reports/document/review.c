@@ -36,10 +36,10 @@ uint32_t cs_doc_findings(struct cs_document *document, const struct cs_review_su
     static const enum cs_ink inks[CS_PRIORITIES] = {CS_INK_BAD, CS_INK_DOUBT, CS_INK_PLAIN};
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_REVIEW_NUMBER), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_REVIEW_FINDING), CS_ALIGN_START, 6},
+        {cs_doc_fixed(document, CS_T_REVIEW_FINDING), CS_ALIGN_START, 8},
         {cs_doc_fixed(document, CS_T_REVIEW_TO_DO), CS_ALIGN_START, 7},
         {cs_doc_fixed(document, CS_T_REVIEW_RISK), CS_ALIGN_START, 3},
-        {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 5}};
+        {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 4}};
     const struct cs_review_item *first = summary->rows;
     uint32_t used = 0;
     cs_doc_table(document, NULL, columns, CS_LEN(columns));

@@ -2,6 +2,8 @@
 
 #include <string.h>
 
+enum { NAMES_IN_SUMMARY = 3, NAMES_IN_TABLE = 40 };
+
 struct making {
     struct cs_arena *arena;
     const struct cs_language *language;
@@ -20,11 +22,9 @@ static const char *decimal(const struct making *making, size_t value)
 
 static const char *count_text(const struct making *making, size_t count, enum cs_priority priority)
 {
-    static const enum cs_fixed_text texts[CS_PRIORITIES][2] = {
-        {CS_T_REVIEW_ERRORS_ONE, CS_T_REVIEW_ERRORS},
-        {CS_T_REVIEW_WARNINGS_ONE, CS_T_REVIEW_WARNINGS},
-        {CS_T_REVIEW_ADVICE_ONE, CS_T_REVIEW_ADVICE}};
-    return SAID(making, texts[priority][count != 1], {"count", decimal(making, count)});
+    static const enum cs_fixed_text texts[CS_PRIORITIES] = {
+        CS_T_REVIEW_ERRORS, CS_T_REVIEW_WARNINGS, CS_T_REVIEW_ADVICE};
+    return SAID(making, texts[priority], {"count", decimal(making, count)});
 }
 
 /* "5 warnings and 10 recommendations"; NULL when all are 0. */
@@ -87,28 +87,27 @@ static const char *find_name(struct cs_arena *arena, const char *first, const ch
 /* The names in which the other findings differ from the first: "N2, N3, N4 and 60 more". NULL when
  * they differ in more than a name. */
 static const char *other_names(const struct making *making, const struct cs_design_finding *first,
-                               size_t count)
+                               size_t count, size_t most)
 {
-    enum { MOST = 3 };
     const char *names = NULL;
     for (size_t i = 1; i < count; i++) {
         const char *name = find_name(making->arena, first->plain, first[i].plain);
         if (name == NULL) {
             return NULL;
         }
-        if (i <= MOST) {
+        if (i <= most) {
             names = i == 1 ? name : cs_arena_printf(making->arena, "%s, %s", names, name);
         }
     }
-    return count - 1 <= MOST ? names
+    return count - 1 <= most ? names
                              : SAID(making, CS_T_REVIEW_MORE, {"some", names},
-                                    {"count", decimal(making, count - 1 - MOST)});
+                                    {"count", decimal(making, count - 1 - most)});
 }
 
 static const char *found_text(const struct making *making, const struct cs_design_finding *first,
-                              size_t count)
+                              size_t count, size_t most_names)
 {
-    const char *names = other_names(making, first, count);
+    const char *names = other_names(making, first, count, most_names);
     return count == 1 ? first->plain
            : names != NULL
                ? SAID(making, CS_T_REVIEW_ALSO, {"found", first->plain}, {"names", names})
@@ -118,7 +117,8 @@ static const char *found_text(const struct making *making, const struct cs_desig
 }
 
 static struct cs_review_item item_of(const struct making *making,
-                                     const struct cs_design_finding *first, size_t count)
+                                     const struct cs_design_finding *first, size_t count,
+                                     size_t most_names)
 {
     static const enum cs_fixed_text risks[] = {CS_T_REVIEW_RISK_1, CS_T_REVIEW_RISK_2,
                                                CS_T_REVIEW_RISK_3, CS_T_REVIEW_RISK_4,
@@ -137,7 +137,7 @@ static struct cs_review_item item_of(const struct making *making,
         .numbers = count == 1 ? decimal(making, first->number)
                               : cs_arena_printf(making->arena, "%zu-%zu", first->number,
                                                 first->number + count - 1),
-        .found = found_text(making, first, count),
+        .found = found_text(making, first, count, most_names),
         .first_step = first->cost == NULL
                           ? step
                           : cs_arena_printf(making->arena, "%s. %s", step, first->cost->text),
@@ -150,11 +150,12 @@ static void add_rows(const struct making *making, const struct cs_design_finding
 {
     enum { FEW = 4, MOST = 8 };
     struct cs_review_summary *summary = making->summary;
-    size_t rows = count > FEW && other_names(making, first, count) != NULL ? 1
-                  : count > MOST                                           ? MOST
-                                                                           : count;
+    size_t rows = count > FEW && other_names(making, first, count, NAMES_IN_TABLE) != NULL ? 1
+                  : count > MOST                                                           ? MOST
+                                                                                           : count;
     for (size_t i = 0; i < rows; i++) {
-        summary->rows[summary->n_rows++] = item_of(making, &first[i], i + 1 < rows ? 1 : count - i);
+        summary->rows[summary->n_rows++] = item_of(making, &first[i], i + 1 < rows ? 1 : count - i,
+                                                   NAMES_IN_TABLE);
     }
 }
 
@@ -261,12 +262,12 @@ static void judge(const struct making *making)
                                    {"counts", count_text(making, warnings, CS_PRIORITY_WARNING)})
                             : making->language->texts[CS_T_REVIEW_IS_GOOD];
     const char *counts = counts_text(making, review->of);
-    summary->counts = SAID(
-        making, CS_T_REVIEW_COUNTS,
-        {"counts", counts == NULL ? making->language->texts[CS_T_REVIEW_NONE] : counts},
-        {"warnings", warnings_text(making)}, {"passed", decimal(making, review->passed)},
-        {"failed", decimal(making, summary->n_checks)},
-        {"idle", decimal(making, review->not_applicable)});
+    summary->totals = counts == NULL ? making->language->texts[CS_T_REVIEW_NONE] : counts;
+    summary->counts = SAID(making, CS_T_REVIEW_COUNTS, {"counts", summary->totals},
+                           {"warnings", warnings_text(making)},
+                           {"passed", decimal(making, review->passed)},
+                           {"failed", decimal(making, summary->n_checks)},
+                           {"idle", decimal(making, review->not_applicable)});
     if (review->n_gaps > 0) {
         summary->unknown = unknown_text(making);
         summary->counts = cs_arena_printf(making->arena, "%s %s", summary->counts,
@@ -290,7 +291,8 @@ const struct cs_review_summary *cs_review_summary_make(struct cs_arena *arena,
     summary->rows = CS_NEW_ARRAY(arena, struct cs_review_item, review->n_findings + 1);
     for (size_t i = 0; i < review->n_findings; i += review->findings[i].check->n_findings) {
         const struct cs_design_finding *first = &review->findings[i];
-        summary->checks[summary->n_checks++] = item_of(&making, first, first->check->n_findings);
+        summary->checks[summary->n_checks++] = item_of(&making, first, first->check->n_findings,
+                                                       NAMES_IN_SUMMARY);
         add_rows(&making, first, first->check->n_findings);
     }
     choose_risks(summary);

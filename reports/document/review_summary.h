@@ -27,6 +27,7 @@ struct cs_review_summary {
     enum cs_ink tone;
     const char *unknown;           /* "Not checked, because unknown: backups."; NULL */
     const char *headline;          /* "Not ready to build: correct 6 errors first" */
+    const char *totals;            /* "2 warnings and 13 recommendations" */
     const char *counts;            /* sentences on the findings and the checks */
     struct cs_review_item *checks; /* one for each check with findings, in their order */
     size_t n_checks;

@@ -25,9 +25,27 @@ const char *cs_review_title(struct cs_arena *arena, const struct cs_review_repor
 
 /* ---- Summary ---- */
 
+/* The verdict counts the errors, or else the warnings. The largest risks may be other findings. */
+static const char *say_headline(const struct cs_document *document,
+                                const struct cs_review_summary *summary)
+{
+    enum cs_priority counted = summary->verdict == CS_REVIEW_ERRORS ? CS_PRIORITY_ERROR
+                                                                    : CS_PRIORITY_WARNING;
+    size_t others = 0;
+    for (size_t i = 0; i < summary->n_risks; i++) {
+        others += summary->risks[i]->first->check->priority != counted;
+    }
+    return others == 0
+               ? summary->headline
+               : SAID(document,
+                      summary->verdict == CS_REVIEW_SOUND ? CS_T_REVIEW_BUT_RISKS
+                                                          : CS_T_REVIEW_AND_RISKS,
+                      {"headline", summary->headline}, {"count", cs_doc_number(document, others)});
+}
+
 static void add_summary(struct cs_document *document, const struct cs_review_summary *summary)
 {
-    cs_doc_headline(document, summary->tone, summary->headline, summary->counts);
+    cs_doc_headline(document, summary->tone, say_headline(document, summary), summary->counts);
     if (summary->n_risks == 0) {
         return;
     }
@@ -37,10 +55,10 @@ static void add_summary(struct cs_document *document, const struct cs_review_sum
         const struct cs_review_item *risk = summary->risks[i];
         cs_doc_add(document, risk->found, CS_INK_BOLD, 0);
         cs_doc_add(document, risk->first_step, CS_INK_PLAIN, 0);
-        cs_doc_add(
-            document,
-            SAID(document, CS_T_REVIEW_RISK_OF, {"risk", risk->risk}, {"numbers", risk->numbers}),
-            CS_INK_FAINT, 0);
+        cs_doc_add(document,
+                   SAID(document, CS_T_REVIEW_RISK_OF, {"severity", risk->severity},
+                        {"risk", risk->risk}, {"numbers", risk->numbers}),
+                   CS_INK_FAINT, 0);
     }
 }
 

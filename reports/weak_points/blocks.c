@@ -263,7 +263,9 @@ void cs_weak_add_method(const struct cs_weak_layout *layout)
         cs_doc_fixed(document, CS_T_WEAK_METHOD_RANK),
         layout->paper != NULL ? points->operators : NULL,
         cs_doc_fixed(document, CS_T_WEAK_METHOD_RATES),
-        cs_doc_fixed(document, CS_T_WEAK_METHOD_REPLAY),
+        layout->paper != NULL || document->cover->is_full
+            ? cs_doc_fixed(document, CS_T_WEAK_METHOD_REPLAY)
+            : NULL,
         CS_WEAK_SAY(words, CS_T_WEAK_METHOD_SEED,
                     {"seed", cs_arena_printf(arena, "%" PRIu64, points->seed)}),
         points->n_targets == 0 ? NULL : cs_doc_fixed(document, CS_T_WEAK_METHOD_TARGETS),

@@ -121,10 +121,10 @@ static const char *say_named(const struct cs_weak_words *words, const struct cs_
         if (!line->is_named) {
             continue;
         }
+        const char *name = CS_WEAK_SAY(words, CS_T_WEAK_IN_SENTENCE, {"name", line->service});
         const char *part = later != NULL && strcmp(later->how_long, line->how_long) == 0
-                               ? line->service
-                               : cs_arena_printf(words->arena, "%s %s", line->service,
-                                                 line->how_long);
+                               ? name
+                               : cs_arena_printf(words->arena, "%s %s", name, line->how_long);
         text = said == 0 ? part
                          : CS_WEAK_SAY(words, said == 1 ? CS_T_WEAK_AND : CS_T_WEAK_COMMA,
                                        {"first", part}, {"second", text});
@@ -148,8 +148,8 @@ void cs_weak_add_effects(const struct cs_weak_words *words, struct cs_weak_row *
     row->outage = row->lines->outage;
     row->downtime = row->lines->downtime;
     row->brief = cs_weak_join(words, briefs, count, count, "; ");
-    enum cs_fixed_text several = more == 1 ? CS_T_WEAK_IMPACT_ONE_MORE : CS_T_WEAK_IMPACT_MORE;
-    row->impact = CS_WEAK_SAY(words, more == 0 ? CS_T_WEAK_IMPACT : several,
+
+    row->impact = CS_WEAK_SAY(words, more == 0 ? CS_T_WEAK_IMPACT : CS_T_WEAK_IMPACT_MORE,
                               {"list", say_named(words, row)},
                               {"count", cs_say_whole(words->arena, more)});
 }

@@ -1,4 +1,7 @@
-/* The report on weak points: the summary on page one, then an appendix with all findings. */
+/* The report on weak points: the summary on page one, then an appendix with tables of the findings.
+ * The full report describes each of them, with the command that replays it. */
+#include <string.h>
+
 #include "reports/weak_points/layout.h"
 
 /* ---- Page one ---- */
@@ -48,7 +51,7 @@ static void add_summary(const struct cs_weak_layout *layout)
     }
     if (summary->points->n_findings > 0) {
         cs_doc_section(layout->document, "summary", CS_T_WEAK_SUMMARY);
-        cs_doc_set_more(layout->document, cs_doc_fixed(layout->document, CS_T_WEAK_SUMMARY_IS));
+
         cs_weak_add_first_rows(layout);
         if (summary->points->findings->defeats_domains) {
             cs_doc_text(layout->document, CS_INK_FAINT,
@@ -88,12 +91,15 @@ static void add_heat_map(const struct cs_weak_layout *layout)
     }
 }
 
-static void add_section(const struct cs_weak_layout *layout, const struct cs_weak_list *list)
+static void add_section(const struct cs_weak_layout *layout, const struct cs_weak_list *list,
+                        size_t shown)
 {
-    cs_doc_section_named(layout->document, list->id,
-                         CS_WEAK_SAY(&layout->summary->words, CS_T_WEAK_LIST_TITLE,
-                                     {"title", list->title},
-                                     {"count", cs_doc_number(layout->document, list->count)}));
+    struct cs_document *document = layout->document;
+    const char *all = cs_doc_number(document, list->count);
+    cs_doc_section_named(document, list->id, list->title);
+    cs_doc_set_more(document, CS_WEAK_SAY(&layout->summary->words,
+                                          shown == list->count ? CS_T_WEAK_ROWS : CS_T_WEAK_LARGEST,
+                                          {"count", cs_doc_number(document, shown)}, {"all", all}));
     cs_weak_add_text(layout, CS_INK_FAINT, list->meaning);
 }
 
@@ -101,8 +107,111 @@ static void add_section(const struct cs_weak_layout *layout, const struct cs_wea
 static void add_differences(const struct cs_weak_layout *layout, const struct cs_weak_list *list)
 {
     if (list->count > list->n_shown) {
-        add_section(layout, list);
+        add_section(layout, list, list->count);
         cs_weak_add_table(layout, list, NULL);
+    }
+}
+
+/* The default report has every single failure. Of two failures it has the first rows, and those
+ * of page one. */
+static bool is_listed(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
+{
+    enum { FIRST = 10, FEW = 15 };
+    const struct cs_weak_list *list = &layout->summary->lists[row->finding->kind];
+    return layout->document->cover->is_full || row->finding->kind == CS_WEAK_SINGLE ||
+           list->count <= FEW || row <= list->rows[FIRST - 1] || row->is_shown;
+}
+
+static void add_main_rows(const struct cs_weak_layout *layout, enum cs_weak_kind kind)
+{
+    const struct cs_weak_list *list = &layout->summary->lists[kind];
+    struct cs_weak_list kept = {
+        .rows = CS_NEW_ARRAY(layout->document->arena, const struct cs_weak_row *, list->count + 1)};
+    for (size_t i = 0; i < list->count; i++) {
+        kept.rows[kept.count] = list->rows[i];
+        kept.count += is_listed(layout, list->rows[i]);
+    }
+    if (kept.count == 0) {
+        return;
+    }
+    add_section(layout, list, kept.count);
+    cs_weak_add_table(layout, &kept, NULL);
+    if (kept.count < list->count) {
+        cs_doc_text(layout->document, CS_INK_FAINT,
+                    cs_doc_fixed(layout->document, CS_T_WEAK_IN_FULL));
+    }
+}
+
+/* Why the rows of page one interrupt a service. */
+static void add_reasons(const struct cs_weak_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_weak_summary *summary = layout->summary;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_WEAK_NUMBER), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_WEAK_FAILURE), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_WEAK_REASON), CS_ALIGN_START, 3}};
+    if (summary->points->n_findings == 0) {
+        return;
+    }
+    cs_doc_section(document, "reasons", CS_T_WEAK_REASONS);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < summary->points->n_findings; i++) {
+        const struct cs_weak_row *row = &summary->rows[i];
+        if (row->is_shown) {
+            cs_doc_add(document, row->number, CS_INK_PLAIN, 0);
+            cs_doc_add(document, row->label, CS_INK_PLAIN, 0);
+            cs_doc_add(document, row->finding->reason, CS_INK_PLAIN, 0);
+        }
+    }
+}
+
+/* The numbers of the rows for which the same is recommended; NULL if `row` isn't the first. */
+static const char *say_helped(const struct cs_weak_layout *layout, const struct cs_weak_row *row)
+{
+    const struct cs_weak_summary *summary = layout->summary;
+    struct cs_text numbers = {0};
+    for (const struct cs_weak_row *it = summary->rows;
+         it < summary->rows + summary->points->n_findings; it++) {
+        if (it->advice != NULL && is_listed(layout, it) &&
+            strcmp(it->advice->title, row->advice->title) == 0) {
+            if (it < row) {
+                return NULL;
+            }
+            cs_text_printf(&numbers, "%s%s", it == row ? "" : ", ", it->number);
+        }
+    }
+    return cs_text_keep(summary->words.arena, &numbers);
+}
+
+/* Each change once, in the order of the first row that it helps. */
+static void add_all_changes(const struct cs_weak_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_weak_summary *summary = layout->summary;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_WEAK_CHANGE), CS_ALIGN_START, 3},
+        {cs_doc_fixed(document, CS_T_WEAK_HELPS), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_ADVICE_DRAWBACK), CS_ALIGN_START, 3}};
+    cs_doc_section(document, "recommendations", CS_T_WEAK_ALL_CHANGES);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (const struct cs_weak_row *it = summary->rows;
+         it < summary->rows + summary->points->n_findings; it++) {
+        const char *numbers = it->advice == NULL || !is_listed(layout, it) ? NULL
+                                                                           : say_helped(layout, it);
+        if (numbers != NULL) {
+            cs_doc_add(document,
+                       it->advice->price == NULL ? it->advice->title
+                                                 : CS_WEAK_SAY(&summary->words, CS_T_WEAK_PRICED,
+                                                               {"title", it->advice->title},
+                                                               {"price", it->advice->price}),
+                       CS_INK_PLAIN, 0);
+            cs_doc_add(document, numbers, CS_INK_PLAIN, 0);
+            cs_doc_add(document, cs_advice_drawbacks(document->arena, it->advice), CS_INK_PLAIN, 0);
+        }
+    }
+    if (cs_doc_drop_if_empty(document)) {
+        document->count--; /* its title, too */
     }
 }
 
@@ -114,7 +223,7 @@ static void add_list(const struct cs_weak_layout *layout, enum cs_weak_kind kind
     if (list->count == 0) {
         return;
     }
-    add_section(layout, list);
+    add_section(layout, list, list->count);
     if (kind != CS_WEAK_SINGLE) {
         cs_weak_add_table(layout, list, cs_doc_fixed(document, CS_T_WEAK_OVERVIEW));
         cs_doc_set_depth(document, CS_DEPTH_SCREEN);
@@ -126,6 +235,22 @@ static void add_list(const struct cs_weak_layout *layout, enum cs_weak_kind kind
     }
 }
 
+static void add_findings(const struct cs_weak_layout *layout)
+{
+    const struct cs_weak_summary *summary = layout->summary;
+    bool is_full = layout->document->cover->is_full;
+    add_differences(layout, &summary->added);
+    add_differences(layout, &summary->worse);
+    add_differences(layout, &summary->gone);
+    add_differences(layout, &summary->better);
+    if (is_full) {
+        cs_weak_add_missed(layout);
+    }
+    for (int kind = 0; kind < CS_WEAK_KINDS; kind++) {
+        (is_full ? add_list : add_main_rows)(layout, (enum cs_weak_kind)kind);
+    }
+}
+
 struct cs_document *cs_weak_document(const struct cs_weak_summary *summary)
 {
     const struct cs_weak_layout layout = cs_weak_layout_new(summary, NULL);
@@ -133,19 +258,16 @@ struct cs_document *cs_weak_document(const struct cs_weak_summary *summary)
     add_summary(&layout);
     cs_doc_part(layout.document,
                 is_short ? "" : cs_doc_fixed(layout.document, CS_T_FRONT_APPENDIX));
+    if (!is_short) {
+        add_reasons(&layout);
+    }
     cs_weak_add_all_verdicts(&layout);
     add_design(&layout);
-    cs_weak_add_method(&layout);
-    add_heat_map(&layout);
     if (!is_short) {
-        add_differences(&layout, &summary->added);
-        add_differences(&layout, &summary->worse);
-        add_differences(&layout, &summary->gone);
-        add_differences(&layout, &summary->better);
-        cs_weak_add_missed(&layout);
-        add_list(&layout, CS_WEAK_SINGLE);
-        add_list(&layout, CS_WEAK_PAIR);
-        add_list(&layout, CS_WEAK_LATENT);
+        add_findings(&layout);
+        add_all_changes(&layout);
     }
+    add_heat_map(&layout);
+    cs_weak_add_method(&layout);
     return layout.document;
 }

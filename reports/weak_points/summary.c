@@ -179,10 +179,9 @@ static const char *say_numbers(const struct cs_weak_summary *summary,
         numbers[named++] = rows[0]->number;
     }
     const char *list = cs_weak_join(words, numbers, named, named, ", ");
-    return named == count
-               ? list
-               : CS_WEAK_SAY(words, count - named == 1 ? CS_T_WEAK_OTHER_ROW : CS_T_WEAK_OTHER_ROWS,
-                             {"list", list}, {"count", whole(summary, count - named)});
+    return named == count ? list
+                          : CS_WEAK_SAY(words, CS_T_WEAK_OTHER_ROWS, {"list", list},
+                                        {"count", whole(summary, count - named)});
 }
 
 static void select_lists(struct cs_weak_summary *summary, size_t room)
@@ -214,20 +213,12 @@ static void select_lists(struct cs_weak_summary *summary, size_t room)
 
 /* ---- Against an earlier design ---- */
 
-static const char *say_count(const struct cs_weak_summary *summary, size_t count,
-                             const enum cs_fixed_text texts[3])
-{
-    return CS_WEAK_SAY(&summary->words, texts[count < 2 ? count : 2],
-                       {"count", whole(summary, count)});
-}
-
 static const char *say_differences(const struct cs_weak_summary *summary)
 {
-    static const enum cs_fixed_text are[][3] = {
-        {CS_T_WEAK_ARE_GONE_NONE, CS_T_WEAK_ARE_GONE_ONE, CS_T_WEAK_ARE_GONE},
-        {CS_T_WEAK_ARE_NEW_NONE, CS_T_WEAK_ARE_NEW_ONE, CS_T_WEAK_ARE_NEW},
-        {CS_T_WEAK_NONE, CS_T_WEAK_ARE_WORSE_ONE, CS_T_WEAK_ARE_WORSE},
-        {CS_T_WEAK_NONE, CS_T_WEAK_ARE_BETTER_ONE, CS_T_WEAK_ARE_BETTER}};
+    static const enum cs_fixed_text are[][2] = {{CS_T_WEAK_ARE_GONE_NONE, CS_T_WEAK_ARE_GONE},
+                                                {CS_T_WEAK_ARE_NEW_NONE, CS_T_WEAK_ARE_NEW},
+                                                {CS_T_WEAK_NONE, CS_T_WEAK_ARE_WORSE},
+                                                {CS_T_WEAK_NONE, CS_T_WEAK_ARE_BETTER}};
     const size_t counts[] = {summary->gone.count, summary->added.count, summary->worse.count,
                              summary->better.count};
     const char *parts[CS_LEN(counts)];
@@ -235,7 +226,8 @@ static const char *say_differences(const struct cs_weak_summary *summary)
     for (size_t i = 0; i < CS_LEN(counts); i++) {
         all += counts[i];
         if (counts[i] > 0 || are[i][0] != CS_T_WEAK_NONE) {
-            parts[n_parts++] = say_count(summary, counts[i], are[i]);
+            parts[n_parts++] = CS_WEAK_SAY(&summary->words, are[i][counts[i] > 0],
+                                           {"count", whole(summary, counts[i])});
         }
     }
     return CS_WEAK_SAY(&summary->words, all > 0 ? CS_T_WEAK_AGAINST : CS_T_WEAK_AGAINST_SAME,
@@ -485,9 +477,9 @@ static void select_errors(struct cs_weak_summary *summary)
 {
     size_t count = summary->report->n_errors;
     if (count > 0) {
-        summary->fails_check = CS_WEAK_SAY(
-            &summary->words, count == 1 ? CS_T_WEAK_FAILS_CHECK : CS_T_WEAK_FAILS_CHECKS,
-            {"count", whole(summary, count)}, {"error", summary->report->first_error});
+        summary->fails_check = CS_WEAK_SAY(&summary->words, CS_T_WEAK_FAILS_CHECK,
+                                           {"count", whole(summary, count)},
+                                           {"error", summary->report->first_error});
     }
 }
 

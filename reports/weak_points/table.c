@@ -12,7 +12,7 @@ static void begin_table(const struct cs_weak_layout *layout, const char *caption
 {
     static const enum cs_fixed_text titles[COLUMNS] = {CS_T_WEAK_NUMBER, CS_T_WEAK_FAILURE,
                                                        CS_T_WEAK_OUTAGE, CS_T_FRONT_ONCE_IN,
-                                                       CS_T_WEAK_PER_YEAR};
+                                                       CS_T_WEAK_DOWNTIME};
     static const unsigned weights[COLUMNS] = {[TITLE] = 8, [OUTAGE] = 7};
     struct cs_column columns[COLUMNS];
     size_t count = 0;

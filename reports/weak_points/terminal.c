@@ -81,8 +81,8 @@ void cs_weak_print_summary(struct cs_paper *paper, const struct cs_weak_report *
     cs_weak_add_text(&layout, CS_INK_FAINT, summary->left_out_brief);
     if (count > 0) {
         cs_doc_text(layout.document, CS_INK_PLAIN,
-                    CS_WEAK_SAY(&summary->words, count == 1 ? CS_T_WEAK_MORE_ONE : CS_T_WEAK_MORE,
-                                {"number", "1"}, {"count", cs_doc_number(layout.document, count)}));
+                    CS_WEAK_SAY(&summary->words, CS_T_WEAK_MORE, {"number", "1"},
+                                {"count", cs_doc_number(layout.document, count)}));
     }
     end(paper, &layout);
 }

@@ -112,8 +112,9 @@ Test(assess, each_step_has_a_figure_for_each_target_as_given)
         0,
         "2\nclient/Recording\nThe design misses 1 of 2 targets. With 1 change, both targets are "
         "met.\nLog in\n"
-        "Recording (each of 3 servers)\nthe same\nLess downtime from computer hardware failure.\n");
-    expect("grep -c '^#.*Causes as designed' r.md; grep -c REC2.*misses r.md; "
+        "Recording (each of 3 servers)\nthe same\nChange 1 reduces the downtime caused by computer "
+        "hardware failure.\n");
+    expect("grep -c '^| Causes as designed' r.md; grep -c REC2.*misses r.md; "
            "for side in before after; do c=$(jq -r .$side.campaign a); eval \"@ ${c#clustersim} "
            "--json\" | "
            "jq --slurpfile a a --arg s $side '.services[] | select(.id == \"client/Log in\") | "
@@ -139,7 +140,7 @@ Test(assess, progress_counts_and_each_type_of_failure_has_a_verdict)
         "Missed: until repair, once in 20 years per server\n");
     expect("jq -r '.summary | .headline, .steps[0].reason' a | grep -c -e 'With 1 change, it is "
            "met except "
-           "after a .*site failure' -e 'Recording after a server failure: 1 min .* (before: until "
+           "after a .*site failure' -e 'recording after a server failure: 1 min .* (before: until "
            "repair'",
            0, "2\n");
 }
@@ -186,8 +187,8 @@ Test(assess, a_target_that_another_use_of_the_budget_meets_is_not_out_of_reach)
     expect(TWO_CHANGES "--target Recording=99.99% --price standby=7000 --price controller=6000 "
                        "--budget 7000 >a; jq -c '[.instead[].changes]' a; "
                        "jq -r '.summary | .headline, .sentence' a | grep -o -e 'out of reach' "
-                       "-e 'cannot be met as well' -e 'for 6,000, the target of Log in'",
-           0, "[[\"controller\"],null]\ncannot be met as well\nfor 6,000, the target of Log in\n");
+                       "-e 'cannot be met as well' -e 'for 6,000, the target of log-in'",
+           0, "[[\"controller\"],null]\ncannot be met as well\nfor 6,000, the target of log-in\n");
     expect("grep 'hardware failure 3 times as often |' r.md | cut -d'|' -f5", 0,
            " Missed, as with the assumed rates \n");
 }
@@ -195,16 +196,31 @@ Test(assess, a_target_that_another_use_of_the_budget_meets_is_not_out_of_reach)
 Test(assess, a_step_that_only_an_outage_limit_needs_says_so)
 {
     expect(TWO_CHANGES "--target Recording=3m >a; "
-                       "jq -c '[.summary.steps[].reason | test(\"Chosen to come closer\")]' a; "
+                       "jq -c '[.summary.steps[].reason | test(\"chosen to come closer\")]' a; "
                        "grep 'All assumed failures 3 times less often |' r.md | cut -d'|' -f5",
-           0, "[true,false]\n None; no. 1 stays for the outage limits \n");
+           0, "[true,false]\n None; change 1 stays for the outage limits \n");
 }
 
 Test(assess, a_step_after_a_figure_within_the_limit_only_makes_it_certain)
 {
-    expect(DESIGN ASSESS FEW "--target App=99.99% --report r.md >o; grep -o -e 'Meets the target' "
-                             "-e 'Brings Role App' -e 'Makes it certain' r.md",
-           0, "Brings Role App\nMakes it certain\n");
+    expect(DESIGN ASSESS FEW
+           "--target App=99.99% --report r.md >o; grep -o -e 'then meets its target ([^)]*)\\.' "
+           "-e 'Role App is then within' -e 'for certain' r.md",
+           0, "Role App is then within\nfor certain\n");
+}
+
+Test(assess, the_document_has_the_proposed_design_and_every_option_and_omits_nothing)
+{
+    expect(DESIGN ASSESS FEW
+           "--target App=99.99% --price switch=700 --price monitoring=900 --report r.md "
+           "--without 'Acceptance test plan' >o; cat r.md",
+           0, "## Proposed design");
+    expect("grep -e 'Add another node' -e 'Recommended: change 1' r.md | cut -d'|' -f4", 0,
+           " **Recommended: change 1.** \n Excluded on request. \n");
+    expect("grep -c -e 'Not shown' -e 'not shown' -e 'Get-Cluster' -e 'triangular(' r.md; "
+           "grep '^## ' r.md | sed 's/ (.*//' | sort | uniq -d | wc -l; grep -c '^| Failure | "
+           "Outage' r.md",
+           0, "0\n0\n1\n");
 }
 
 Test(assess, other_commands_name_it_for_a_remedy_that_only_it_simulates)
@@ -234,7 +250,7 @@ Test(assess, the_screen_has_the_warnings_and_assumptions_that_decide)
     expect("for set in Title=Unplaced 'Computers[OPS1].FaultDomain=Room C'; do @ assess d.json "
            "--years 10 --jobs 1 --target 'Log in=room 10m' "
            "--set \"$set\" --json | jq '.summary.operators | tostring | "
-           "test(\"OPS1.*operators in Room A, Log in would miss\")'; done",
+           "test(\"OPS1.*operators in Room A, log-in would miss\")'; done",
            0, "true\nfalse\n");
 }
 
@@ -242,7 +258,7 @@ Test(assess, a_choice_that_other_rates_reverse_is_too_close_to_call)
 {
     expect(DESIGN ASSESS FEW
            "--target App=99.987% --price monitoring=100 --json | jq -r .summary.robustness | "
-           "grep -c 'too close to call: .* no. 1 would not be needed. Measure first: MTBF of '",
+           "grep -c 'too close to call: .* change 1 would not be needed. Find out first how '",
            0, "1\n");
 }
 

@@ -56,7 +56,7 @@ Test(campaign_page, the_most_important_missed_target_is_the_headline)
     set_target(sizing, 1, 17 * MINUTE, CS_TARGET_MISSED);
     set_target(sizing, 2, 500 * MINUTE, CS_TARGET_MET);
     EXPECT_PAGE(
-        sizing, "**Log in misses its target of 99.9804 % by 10 min of downtime per year.**",
+        sizing, "**Log-in misses its target of 99.9804 % by 10 min of downtime per year.**",
         " Also missed: Configuration.", "\n## 2 of 3 targets missed (",
         "| **Missed by 10 min** |\n| **Configuration** | **99.9968 % (17 min)** | **57 min** "
         "| 10 min – 5 h | **Missed by 40 min** |\n| Live and playback | ",
@@ -73,18 +73,18 @@ Test(campaign_page, says_what_would_decide_about_a_target)
     sizing->services[0].target.years = 1234;
     set_target(sizing, 1, 500 * MINUTE, CS_TARGET_MET);
     EXPECT_PAGE(sizing,
-                "**Log in is too close to its target of 99.9785 % to decide: 1 h 53 min of ",
+                "**Log-in is too close to its target of 99.9785 % to decide: 1 h 53 min of ",
                 "**\n\nAbout 1,300 more simulated years would decide. All other targets are met.",
                 "\n## 1 of 2 targets undecided (");
     set_target(sizing, 0, 200 * MINUTE, CS_TARGET_UNCERTAIN);
     EXPECT_PAGE(
-        sizing, "**Log in meets its target of 99.9619 % only if the failure rates are right.**\n\n",
+        sizing, "**Log-in meets its target of 99.9619 % only if the failure rates are right.**\n\n",
         " The result depends on an assumption: the MTTR of Storage (", "| Met, uncertain |");
     set_target(sizing, 0, 400 * MINUTE, CS_TARGET_MET);
     EXPECT_PAGE(
         sizing,
-        "**Log in meets its target of 99.9239 %: 1 h 53 min of downtime per year.**\n\nAll other ",
-        "\n## All 2 targets met (");
+        "**Log-in meets its target of 99.9239 %: 1 h 53 min of downtime per year.**\n\nAll other ",
+        "\n## Both targets met (");
     cs_arena_free(arena);
 }
 
@@ -93,11 +93,11 @@ Test(campaign_page, needs_no_target_and_no_outage)
 {
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct made_sizing made = usual;
-    EXPECT_PAGE(made_sizing(arena, &made), "**Log in is unavailable for 1 h 53 min per year.**\n\n",
+    EXPECT_PAGE(made_sizing(arena, &made), "**Log-in is unavailable for 1 h 53 min per year.**\n\n",
                 "\n## Services (Downtime per year, without planned maintenance)\n");
     made.never = true;
     EXPECT_PAGE(made_sizing(arena, &made),
-                "**Log in had no outage in 100,000 simulated years.**\n\n", "| **&lt; ");
+                "**Log-in had no outage in 100,000 simulated years.**\n\n", "| **&lt; ");
     made.services = 1;
     EXPECT_PAGE(made_sizing(arena, &made), "| Log in | ");
     made = usual;

@@ -146,9 +146,9 @@ Test(campaign_summary, all_formats_show_the_same_campaign)
 
 Test(campaign_summary, services_are_in_the_order_of_their_importance)
 {
-    static const char *const names[] = {"Configuration",   "Recording, REC1",
-                                        "Recording, REC2", "Live and playback",
-                                        "Log in",          "Events and alarms"};
+    static const char *const names[] = {
+        "Configuration", "Recording on REC1", "Recording on REC2", "Live and playback",
+        "Log in",        "Events and alarms"};
     struct cs_sizing *sizing = make_campaign(12, 2);
     set_target(&sizing->services[1], false);
     const struct cs_service_rows rows = cs_summarize_campaign(&words, sizing)->services;
@@ -164,11 +164,11 @@ Test(campaign_summary, a_met_target_does_not_hide_a_missed_one)
     set_outage_target(&sizing->services[0], 0.2);
     const struct cs_campaign_summary *summary = cs_summarize_campaign(&words, sizing);
     cr_expect_str_eq(summary->verdict.headline,
-                     "20 % of the outages of Log in last longer than the target of 5 min.");
+                     "20 % of the outages of log-in last longer than the target of 5 min.");
     cr_expect_str_eq(summary->score, "1 of 2 targets missed");
     cr_expect_str_eq(summary->limits.list[0].results[0], "Missed in 20 % of the outages");
     set_outage_target(&sizing->services[0], 0);
-    cr_expect_str_eq(cs_summarize_campaign(&words, sizing)->score, "All 2 targets met");
+    cr_expect_str_eq(cs_summarize_campaign(&words, sizing)->score, "Both targets met");
     sizing->services[0].downtime_us.known = false; /* one replication */
     cr_expect_str_eq(cs_summarize_campaign(&words, sizing)->score, "1 of 2 targets undecided");
 }
@@ -196,7 +196,7 @@ Test(campaign_summary, what_is_said_of_other_services_and_targets_is_true)
     cr_expect_str_eq(rest->downtimes[0], "up to 1 h 53 min"); /* Log in, whose targets are met */
     cr_expect_str_eq(summary->limits.left_out,
                      cs_arena_printf(words.arena,
-                                     "%zu more targets are not shown; %zu of them missed.",
+                                     "%zu more targets are in the details; %zu of them missed.",
                                      SERVICES - limits, MISSED - limits));
 }
 
@@ -205,7 +205,7 @@ Test(campaign_summary, many_recording_servers_that_differ_have_their_worst)
     struct cs_sizing *sizing = make_campaign(45, 40);
     sizing->services[11].downtime_us.value = 300 * MINUTE;
     const struct cs_service_rows rows = cs_summarize_campaign(&words, sizing)->services;
-    cr_expect_str_eq(rows.list[0].name, "Recording, REC7 (worst of 40)");
+    cr_expect_str_eq(rows.list[0].name, "Recording on REC7 (worst of 40)");
     cr_expect_str_eq(rows.list[0].downtimes[0], "5 h");
     cr_expect_str_eq(rows.list[1].name, "Live and playback");
 }
@@ -278,7 +278,7 @@ Test(campaign_summary, a_service_that_gets_worse_is_counted_and_qualifies_the_ch
     const struct cs_service_row *rest = &summary->services.list[summary->services.count - 1];
     cr_expect_str_eq(rest->name, "7 other services");
     cr_expect_str_eq(rest->difference, "5 better, 1 worse, 1 not significant");
-    cr_expect_str_eq(summary->recommendations[0].title, "Choose design B if Log in matters most");
+    cr_expect_str_eq(summary->recommendations[0].title, "Choose design B if log-in matters most");
     cr_expect_not_null(
         strstr(summary->recommendations[0].note, "A has less downtime for Log in 11"));
 }
@@ -344,11 +344,11 @@ Test(campaign_summary, a_value_is_best_only_if_it_is_significantly_better)
     struct cs_sizing_sweep *sweep = made_sweep(words.arena, &made_usual, 3, 0);
     const struct cs_sizing_result result = {.sweep = sweep};
     struct formats formats = make_formats(&result);
-    EXPECT_ROW(&formats, "Lowest downtime of Log in: 1 h 53 min per year, with ");
+    EXPECT_ROW(&formats, "Lowest downtime of log-in: 1 h 53 min per year, with ");
     EXPECT_ROW(&formats, "1 h 53 min", "best");
     sweep->steps[2].more_us = (struct cs_estimate){5e8, -9e9, 9e9, true};
     formats = make_formats(&result);
-    EXPECT_ROW(&formats, "2 of 3 values are equally good for Log in: about 1 h 53 min");
+    EXPECT_ROW(&formats, "2 of 3 values are equally good for log-in: about 1 h 53 min");
     for (int i = 0; i < FORMATS; i++) {
         cr_expect_null(strstr(formats.texts[i], "best"), "%s", formats.texts[i]);
     }
@@ -362,7 +362,7 @@ Test(campaign_summary, a_design_with_less_downtime_by_chance_makes_the_choice_a_
                                                           true};
     const struct cs_comparison_summary *summary = cs_summarize_comparison(&words, all);
     cr_expect_str_eq(summary->verdict.headline,
-                     "The choice between B and C is too close to call for Log in.");
+                     "The choice between B and C is too close to call for log-in.");
     cr_expect_not_null(strstr(summary->verdict.sentence, "Design B has the least downtime"));
     cr_expect_null(strstr(summary->verdict.sentence, "reverses"));
     cr_expect_eq(summary->choice, SIZE_MAX);

@@ -53,7 +53,7 @@ Test(comparison_page, the_headline_says_what_the_better_one_saves)
     struct cs_sizing_comparison *comparison = made_comparison(arena, &usual, 2);
     EXPECT_PAGE(
         comparison,
-        "**Design B (two nodes) saves 15 h 7 min of downtime per year for Log in.**\n\nThe result "
+        "**Design B (two nodes) saves 15 h 7 min of downtime per year for log-in.**\n\nThe result "
         "depends on an assumption: the MTTR of Storage.\n",
         "| Log in | 17 h | 1 h 53 min |", "| **15 h 7 min less** |");
     struct cs_estimate *change = &comparison->differences[0].less_us[1];
@@ -70,7 +70,7 @@ Test(comparison_page, no_difference_has_a_reason)
     struct cs_arena *arena = cs_arena_new(ARENA);
     struct cs_sizing_comparison *comparison = made_comparison(arena, &usual, 2);
     comparison->differences[0].less_us[1] = (struct cs_estimate){0, -9e9, 9e9, true};
-    EXPECT_PAGE(comparison, "**No significant difference for Log in.**\n\nBoth have the same main ",
+    EXPECT_PAGE(comparison, "**No significant difference for log-in.**\n\nBoth have the same main ",
                 "| Not significant |");
     cs_arena_free(arena);
 }
@@ -83,7 +83,7 @@ Test(comparison_page, a_target_that_only_one_meets_is_the_headline)
     set_target(comparison, 1, CS_TARGET_MET);
     EXPECT_PAGE(
         comparison,
-        "**Design B (two nodes) is the only one that meets the target of Log in.**\n\nDesign B "
+        "**Design B (two nodes) is the only one that meets the target of log-in.**\n\nDesign B "
         "(two nodes) saves ",
         "\n| Log in | 99.9772 % (2 h) | **Missed by 15 h** | Met |\n");
     cs_arena_free(arena);

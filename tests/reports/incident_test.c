@@ -457,6 +457,7 @@ Test(incident, repeats_are_folded_and_a_long_account_keeps_its_end)
     HAS("EAST joined the cluster");
     HAS("more key records");
     cr_expect_leq(count_of("\n"), 28);
+    cover.is_full = true;
     file("a.md");
     HAS("The first 80 of 4,000 records");
     file("a.json");
@@ -730,6 +731,9 @@ Test(incident, a_line_that_says_two_things_is_listed_once)
     LOGGED(8100, east, SERVICE_TERMINATED, .text = "Two things");
     messages[2].text = "Two things";
     lines[3].line = lines[2].line;
+    file("a.md");
+    cr_expect_eq(count_of("## Sequence of events"), 0);
+    cover.is_full = true;
     file("a.md");
     cr_expect_eq(count_of("Two things"), 1);
 }

@@ -171,7 +171,7 @@ Test(sizing, quiet_is_the_headline_alone)
 {
     struct cs_text text = printed(&made_usual, CS_DETAIL_QUIET, 80);
     cr_expect_str_eq(text.bytes,
-                     "Availability of Log in: 99.978 % (99.977 % to 99.980 %), 3.7 nines.\n"
+                     "Availability of log-in: 99.978 % (99.977 % to 99.980 %), 3.7 nines.\n"
                      "Expected downtime: 1 h 53 min per year (1 h 47 min to 2 h 1 min).\n");
     cs_text_free(&text);
 }
@@ -181,8 +181,8 @@ Test(sizing, tells_what_to_mend_and_what_to_measure)
     struct cs_text text = printed(&made_usual, CS_DETAIL_FULL, 200);
     expect_in(&text,
               "Largest possible improvement: without Storage, 1 h 10 min less downtime per year.");
-    expect_in(&text, "Largest uncertainty: MTTR of Storage (assumed: lognormal(4h, 1.2)). It alone "
-                     "moves the downtime of Log in "
+    expect_in(&text, "Largest uncertainty: MTTR of Storage (assumed: typically 4 h). It alone "
+                     "moves the downtime of log-in "
                      "between 38 min and 5 h 40 min per year. Measure it first.");
     expect_in(&text, "MTBF of Storage");
     expect_in(&text, "  Total              1 h 53 min 20 s  100 %");
@@ -198,7 +198,7 @@ Test(sizing, no_outage_is_never_100_percent)
     struct cs_text text = printed(&made, CS_DETAIL_FULL, 100);
     expect_in(
         &text,
-        "Log in had no outage in 100,000 simulated years: its availability is at least 99.99");
+        "Log-in had no outage in 100,000 simulated years: its availability is at least 99.99");
     expect_in(&text, "> 99.99");
     expect_not_in(&text, "100 %");
     cs_text_free(&text);
@@ -214,7 +214,7 @@ Test(sizing, one_replication_knows_nothing_of_the_spread)
     struct made_sizing made = made_usual;
     made.replications = 1;
     struct cs_text text = printed(&made, CS_DETAIL_QUIET, 100);
-    expect_in(&text, "Availability of Log in: 99.978 %, 3.7 nines.\n");
+    expect_in(&text, "Availability of log-in: 99.978 %, 3.7 nines.\n");
     expect_in(&text, "One replication gives no confidence interval");
     expect_not_in(&text, "(");
     cs_text_free(&text);
@@ -243,12 +243,12 @@ Test(sizing, a_disagreement_is_said_once)
             } else {
                 cs_print_sizing_sweep(&paper, sweep, (enum cs_detail)detail);
             }
-            cr_expect_eq(count_in(text.bytes, "Do not rely on this result yet: for Log in"), 1,
+            cr_expect_eq(count_in(text.bytes, "Do not rely on this result yet: for log-in"), 1,
                          "%s", text.bytes);
-            expect_in(&text, "The same applies to 6 more.");
+            expect_in(&text, "The same applies to 6 more services.");
             expect_in(&text, "Repeat the command with another --seed");
             cr_expect(kind != 1 ||
-                      strstr(text.bytes, "for Log in with two nodes, the simulation") != NULL);
+                      strstr(text.bytes, "for log-in with two nodes, the simulation") != NULL);
             cr_expect(kind != 2 ||
                       strstr(text.bytes, "SameSubnetThreshold = 10, the simulation") != NULL);
             cs_text_free(&text);
@@ -371,14 +371,14 @@ Test(sizing, nothing_is_not_known_exactly)
     text.length = 0;
     sizing->n_processes = 0;
     cs_print_sizing(&paper, sizing, CS_DETAIL_FULL);
-    expect_in(&text, "Nothing can fail in this design, so the availability of Log in is unknown.");
+    expect_in(&text, "Nothing can fail in this design, so the availability of log-in is unknown.");
     expect_not_in(&text, "had no outage");
     expect_not_in(&text, "plain replication");
     struct cs_sizing_comparison *comparison = made_comparison(arena, &made, 2);
     struct cs_sizing_sweep *sweep = made_sweep(arena, &made, 2, 0);
     text.length = 0;
     cs_print_sizing_sweep(&paper, sweep, CS_DETAIL_FULL);
-    expect_in(&text, "Log in had no outage in 100,000 simulated years"); /* in none of them */
+    expect_in(&text, "Log-in had no outage in 100,000 simulated years"); /* in none of them */
     expect_in(&text, "It is the same with each value.");
     expect_not_in(&text, "Highest");
     for (size_t i = 0; i < 2; i++) {
@@ -411,7 +411,8 @@ Test(sizing, a_comparison_tells_what_differs)
     cr_assert_not_null(appendix);
     memset(text.bytes, ' ', (size_t)(appendix - text.bytes)); /* the first page has all services */
     expect_in(&text, "| Configuration | \\-");
-    expect_in(&text, "No meaningful difference: Events and alarms, Live and playback, ");
+    expect_in(&text,
+              "No significant or meaningful difference: Events and alarms, Live and playback, ");
     expect_not_in(&text, "| Events and alarms |");
     expect_not_in(&text, "112.");
     text.length = 0;

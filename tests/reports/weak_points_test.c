@@ -200,7 +200,7 @@ Test(weak_report, the_first_screen_has_the_worst_of_each_list_and_what_to_change
 {
     static const char *const parts[] = {
         "Worst single failure: N0 loses power.\n",
-        "This interrupts Log in until repair, and affects 1 more service. No node can take over.",
+        "This interrupts log-in until repair, and affects 1 more service. No node can take over.",
         "the design has no outage target",
         "Single failures (5 of 6)",
         "1 h 52 min",
@@ -281,6 +281,8 @@ Test(weak_report, a_replay_is_exact_and_reports_name_no_folder)
                    "--fault \"PowerLoss N39 after 12.345s\" --until 3h --runs 1\n");
     has(details(), "\"PowerLoss N1\" --until 3h --replication 17 --runs 1\n");
     cr_expect_eq(count_of(details(), "clustersim run "), FINDINGS);
+    lacks(file("a.md"), "clustersim run ");
+    cover.is_full = true;
     cr_expect_eq(count_of(file("a.md"), "clustersim run \"my plan.json\""), FINDINGS);
     lacks(file("a.md"), "secret");
     lacks(file("a.html"), "secret");
@@ -341,7 +343,7 @@ Test(weak_report, junit_passes_only_what_was_judged)
     brief.limit = 0;
     has(file("a.xml"), "tests=\"39\" failures=\"1\" errors=\"0\" skipped=\"5\"");
     has(screen(), "Target missed by 1 of 40 single failures; see no. 1.");
-    has(details(), "missed for Log in (5 min allowed)");
+    has(details(), "missed for log-in (5 min allowed)");
 }
 
 Test(weak_report, what_is_gone_and_new_comes_first)
@@ -401,6 +403,26 @@ Test(weak_report, the_heat_map_keeps_the_groups_with_pairs_and_shades_by_their_n
     lacks(html, "class=\"phase_5\"");
 }
 
+Test(weak_report, only_the_full_report_has_every_pair_and_the_replays)
+{
+    static struct cs_weak_finding many[SINGLES + 20];
+    for (size_t i = 0; i < CS_LEN(many); i++) {
+        many[i] = findings[i < SINGLES ? i : SINGLES];
+        many[i].number = i + 1;
+    }
+    points.findings = many;
+    points.n_findings = CS_LEN(many);
+    const char *plain = file("a.md");
+    has(plain, "\n| 16 | ");
+    lacks(plain, "\n| 17 | ");
+    has(plain, "## Single failures (");
+    has(plain, "## Pairs of failures (the 10 largest of ");
+    lacks(plain, "--fault");
+    cover.is_full = true;
+    has(file("a.md"), "--fault");
+    lacks(file("a.md"), "largest of ");
+}
+
 Test(weak_report, a_short_report_has_the_summary_and_the_heat_map_but_no_lists)
 {
     cover.is_short = true;
@@ -436,7 +458,7 @@ Test(weak_report, a_row_of_identical_recording_servers_says_how_many_it_has)
     findings[0].outages = outages;
     findings[0].n_outages = CS_LEN(outages);
     has(screen(), "1  Power loss (N0 or 99 more)");
-    has(screen(), "This interrupts Log in and Recording on 29 of 100 servers until repair.");
+    has(screen(), "This interrupts log-in and recording on 29 of 100 servers until repair.");
     has(screen(), "40 failures, which stand for 138");
     has(details(), "Recording on 29 servers, Log in: 1 h, ongoing");
 }

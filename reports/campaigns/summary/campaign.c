@@ -97,7 +97,7 @@ static const char *say_others(const struct cs_document *words,
             count++;
             text = cs_join(words, text, " ",
                            CS_SAID(words, CS_T_FRONT_RECORDING,
-                                   {"name", cs_service_in_text(words, service->subject)},
+                                   {"name", cs_service_label(words, service->subject)},
                                    {"span", cs_service_downtime(words, service)},
                                    {"cause", cause.title}));
         }

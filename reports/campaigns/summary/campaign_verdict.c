@@ -79,10 +79,11 @@ static struct score find_score(const struct cs_sizing *sizing)
 static const char *say_score(const struct cs_document *words, const struct score *score)
 {
     size_t missed = score->of[CS_STANDING_MISSED], open = score->of[CS_STANDING_UNDECIDED];
-    bool one = score->total == 1;
-    enum cs_fixed_text text = missed > 0 ? (one ? CS_T_FRONT_ONE_MISSED : CS_T_FRONT_SOME_MISSED)
-                              : open > 0 ? (one ? CS_T_FRONT_ONE_OPEN : CS_T_FRONT_SOME_OPEN)
-                                         : (one ? CS_T_FRONT_ONE_MET : CS_T_FRONT_ALL_MET);
+    enum cs_fixed_text text = missed == score->total ? CS_T_FRONT_ALL_MISSED
+                              : missed > 0           ? CS_T_FRONT_SOME_MISSED
+                              : open == score->total ? CS_T_FRONT_ALL_OPEN
+                              : open > 0             ? CS_T_FRONT_SOME_OPEN
+                                                     : CS_T_FRONT_ALL_MET;
     return score->total == 0
                ? ""
                : CS_SAID(words, text, {"total", cs_say_whole(words->arena, score->total)},
@@ -139,7 +140,7 @@ static const char *say_headline(const struct cs_document *words, const struct cs
     const struct cs_sizing_service *service = first->service;
     const struct cs_sizing_target *target = &service->target;
     return CS_SAID(
-        words, headline_of(first), {"name", cs_service_in_text(words, service->subject)},
+        words, headline_of(first), {"name", cs_service_label(words, service->subject)},
         {"span", cs_service_downtime(words, service)},
         {"target", cs_say_target(arena, target->availability)},
         {"excess", cs_say_apart(arena, service->downtime_us.value, cs_allowed_downtime(service))},
@@ -160,8 +161,7 @@ static const char *say_few(const struct cs_document *words, const struct cs_sizi
     if (times == 0 || times >= CS_FEW_EXCEEDED || sizing->is_weighted) {
         return NULL;
     }
-    return CS_SAID(words, times == 1 ? CS_T_SIZE_RESTS_ON_ONE : CS_T_SIZE_RESTS_ON_FEW,
-                   {"count", cs_say_whole(words->arena, times)},
+    return CS_SAID(words, CS_T_SIZE_RESTS_ON_FEW, {"count", cs_say_whole(words->arena, times)},
                    {"years", cs_say_simulated_years(words->arena, sizing->years)});
 }
 
@@ -220,7 +220,7 @@ static const char *say_others(const struct cs_document *words, const struct cs_s
         }
         met += target.standing == CS_STANDING_MET || target.standing == CS_STANDING_MET_UNCERTAIN;
         if (target.standing == CS_STANDING_MISSED) {
-            const char *name = cs_service_in_text(words, target.service->subject);
+            const char *name = cs_service_label(words, target.service->subject);
             bool is_typed = cs_type_of_kind(target.kind) != CS_AFTER_OTHER;
             cs_short_list_add(words, &missed,
                               CS_SAID(words,
@@ -309,7 +309,7 @@ void cs_judge_campaign(const struct cs_document *words, struct cs_campaign_summa
     }
     if (!cs_sizing_can_fail(sizing)) {
         summary->verdict = (struct cs_sizing_verdict){
-            CS_SAID(words, CS_T_FRONT_UNKNOWN, {"name", cs_service_in_text(words, own->subject)}),
+            CS_SAID(words, CS_T_FRONT_UNKNOWN, {"name", cs_service_label(words, own->subject)}),
             cs_doc_fixed(words, CS_T_FRONT_NOTHING_FAILS), CS_INK_DOUBT};
         return;
     }

@@ -237,7 +237,7 @@ struct cs_campaign_doubt cs_campaign_doubt_of(const struct cs_document *words,
         {"number", cs_say_guess(words, guess)},
         {"why", cs_doc_fixed(words, assumed ? CS_T_SIZE_WHY_ASSUMED : CS_T_SIZE_WHY_DOUBT)},
         {"value", cs_say_parameter(words, guess->value)},
-        {"name", cs_service_in_text(words, service->subject)},
+        {"name", cs_service_label(words, service->subject)},
         {"low", cs_say_roughly(arena, guess->low_us)},
         {"high", cs_say_roughly(arena, guess->high_us)},
         {"limit", cs_say_roughly(arena, cs_allowed_downtime(service))}};

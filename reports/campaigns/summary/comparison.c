@@ -114,7 +114,7 @@ static const char *say_not_compared(const struct cs_document *words, const struc
                 is_told = strcmp(comparison->differences[j].subject, service->subject) == 0;
             }
             if (!is_told) {
-                cs_short_list_add(words, &names, cs_service_in_text(words, service->subject));
+                cs_short_list_add(words, &names, cs_service_label(words, service->subject));
             }
         }
     }

@@ -47,7 +47,7 @@ static const char *say_difference(const struct cs_document *words, const struct 
                               : pair->means == CS_MEANS_MORE    ? CS_T_FRONT_ADDS
                                                                 : CS_T_FRONT_NO_DIFFERENCE;
     return CS_SAID(words, text, {"design", name_of(words, comparison, pair->rival)},
-                   {"name", cs_service_in_text(words, pair->difference->subject)},
+                   {"name", cs_service_label(words, pair->difference->subject)},
                    {"span", cs_say_apart(words->arena, pair->services[0]->downtime_us.value,
                                          pair->services[1]->downtime_us.value)});
 }
@@ -120,7 +120,7 @@ static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
         asked != pair->difference &&
                 !cs_is_significant(cs_sizing_means_of(comparison, asked, pair->rival))
             ? CS_SAID(words, CS_T_FRONT_NO_DIFFERENCE,
-                      {"name", cs_service_in_text(words, asked->subject)})
+                      {"name", cs_service_label(words, asked->subject)})
             : NULL,
         two && is_tie ? say_why_equal(words, pair) : NULL,
         close->has_third ? NULL : dependencies,
@@ -131,11 +131,11 @@ static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
     if (close->has_third) {
         verdict.headline = CS_SAID(words, CS_T_SIZE_TOO_CLOSE_FOR, {"one", close->letters[0]},
                                    {"other", close->letters[1]},
-                                   {"name", cs_service_in_text(words, pair->difference->subject)});
+                                   {"name", cs_service_label(words, pair->difference->subject)});
     } else if (only != SIZE_MAX) {
         verdict.headline = CS_SAID(words, CS_T_FRONT_ONLY_MEETS,
                                    {"design", name_of(words, comparison, only)},
-                                   {"name", cs_service_in_text(words, pair->difference->subject)});
+                                   {"name", cs_service_label(words, pair->difference->subject)});
     }
     for (size_t i = 0; i < CS_LEN(sentences); i++) {
         verdict.sentence = cs_join(words, verdict.sentence, " ", sentences[i]);
@@ -158,7 +158,7 @@ static const char *say_advantages(const struct cs_document *words, const struct 
                                             services[1]->downtime_us.value);
             cs_short_list_add(words, &names,
                               CS_SAID(words, CS_T_FRONT_BY_SPAN, {"span", span},
-                                      {"name", cs_service_in_text(words, services[0]->subject)}));
+                                      {"name", cs_service_label(words, services[0]->subject)}));
         }
     }
     return names.count == 0 ? NULL
@@ -175,7 +175,7 @@ static const char *say_effect(const struct cs_document *words, const struct cs_p
     enum cs_fixed_text text = spans_zero          ? CS_T_FRONT_EFFECT_NONE
                               : change->value < 0 ? CS_T_FRONT_EFFECT_LESS
                                                   : CS_T_FRONT_EFFECT_MORE;
-    return CS_SAID(words, text, {"name", cs_service_in_text(words, pair->difference->subject)},
+    return CS_SAID(words, text, {"name", cs_service_label(words, pair->difference->subject)},
                    {"letter", pair->letters[1]}, {"span", said.value}, {"low", said.low},
                    {"high", said.high}, {"level", cs_say_level(words, pair->designs[0])});
 }
@@ -184,7 +184,7 @@ static struct cs_sizing_recommendation choose(const struct cs_document *words,
                                               const struct cs_comparison_summary *summary)
 {
     const struct cs_pair *pair = &summary->pair;
-    const char *name = cs_service_in_text(words, pair->difference->subject);
+    const char *name = cs_service_label(words, pair->difference->subject);
     const char *advantages[2] = {say_advantages(words, pair, 0), say_advantages(words, pair, 1)};
     const struct cs_close_call *close = &summary->close;
     if (close->is_close) {
@@ -233,7 +233,7 @@ static const char *add_prices(const struct cs_document *words,
         const char *price = CS_SAID(
             words, row->means == CS_MEANS_LESS ? CS_T_SIZE_PRICE_SAVES : CS_T_SIZE_PRICE_ONLY,
             {"letter", cs_design_letter(words->arena, row->design)}, {"price", prices[row->design]},
-            {"name", cs_service_in_text(words, row->service->subject)},
+            {"name", cs_service_label(words, row->service->subject)},
             {"span", row->means != CS_MEANS_LESS
                          ? ""
                          : cs_say_apart(words->arena, summary->pair.services[0]->downtime_us.value,
@@ -296,7 +296,7 @@ static void recommend(const struct cs_document *words, struct cs_comparison_summ
             CS_SAID(words, CS_T_FRONT_IMPROVE, {"letter", letter}, {"cause", cause.title}),
             CS_SAID(words,
                     urgency_of(service) > 0 ? CS_T_FRONT_IMPROVE_MISSED : CS_T_FRONT_IMPROVE_SHARE,
-                    {"share", cause.share}, {"name", cs_service_in_text(words, service->subject)}),
+                    {"share", cause.share}, {"name", cs_service_label(words, service->subject)}),
             ""};
     }
 }

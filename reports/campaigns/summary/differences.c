@@ -73,10 +73,9 @@ static void add_fact(const struct cs_document *words, const struct cs_pair *pair
         return;
     }
     bool is_own = strcmp(kind, sides[sides[0] == NULL]->name) == 0; /* named by the design */
-    const char *name = is_own ? CS_SAID(words, CS_T_FRONT_QUOTED, {"name", kind}) : kind;
-    struct fact fact = {.row.title = CS_SAID(words,
-                                             lasts ? CS_T_SIZE_HOW_LONG : CS_T_SIZE_HOW_OFTEN,
-                                             {"name", name})};
+    enum cs_fixed_text often = is_own ? CS_T_FRONT_OWN_OFTEN : CS_T_SIZE_HOW_OFTEN;
+    enum cs_fixed_text repair = is_own ? CS_T_FRONT_OWN_LONG : CS_T_SIZE_HOW_LONG;
+    struct fact fact = {.row.title = CS_SAID(words, lasts ? repair : often, {"name", kind})};
     for (size_t i = 0; i < *count; i++) {
         if (strcmp(facts[i].row.title, fact.row.title) == 0) {
             return;

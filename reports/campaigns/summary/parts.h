@@ -6,9 +6,8 @@
 
 /* ---- Words (words.c) ---- */
 
-/* The service as rows and sentences have it: "Recording, REC2", "Recording on REC2". */
+/* The service with a capital: "Recording on REC2", "Role SQL". */
 const char *cs_service_label(const struct cs_document *words, const char *subject);
-const char *cs_service_in_text(const struct cs_document *words, const char *subject);
 
 /* What is known of it: "4 h 39 min", "< 3 min" or "?"; "99.95 %"; "5.1" a year. */
 const char *cs_service_downtime(const struct cs_document *words,
@@ -42,7 +41,7 @@ const char *cs_short_list_text(const struct cs_document *words, const struct cs_
 /* "2,000", "0.5" */
 const char *cs_say_simulated_years(struct cs_arena *arena, double years);
 
-/* "5 years", or the distribution as designs spell it. */
+/* A distribution in words: "5 years", "1 h to 1 d, typically 4 h". Any other text stays. */
 const char *cs_say_parameter(const struct cs_document *words, const char *distribution);
 
 /* An empty document for writing paragraphs, and the paragraphs that were written. */

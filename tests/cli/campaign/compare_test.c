@@ -331,7 +331,7 @@ Test(sweep, knows_differences_as_compare_does)
     cr_expect_not_null(strstr(outcome->out, "are negligible or not statistically significant: "),
                        "%s", outcome->out);
     cr_expect_not_null(strstr(outcome->out, "Nothing can fail with Failures.Defaults = false"));
-    cr_expect_null(strstr(outcome->out, "Lowest downtime of Log in: 0"), "%s", outcome->out);
+    cr_expect_null(strstr(outcome->out, "Lowest downtime of log-in: 0"), "%s", outcome->out);
     free(outcome);
 }
 

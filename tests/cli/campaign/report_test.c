@@ -52,6 +52,21 @@ Test(sizing_report, a_page_and_a_spreadsheet_of_each)
     }
 }
 
+Test(sizing_report, only_the_full_report_has_our_notation_and_no_title_is_repeated)
+{
+    static const char count[] =
+        "grep -q -e 'triangular(' -e 'exponential(' -e Warm-up x.md; echo $?; "
+        "grep '^## ' x.md | sed 's/ (.*//' | sort | uniq -d | wc -l";
+    for (size_t i = 0; i < CS_LEN(kinds); i++) {
+        struct outcome *plain = report(i, "--report x.md >/dev/null", count);
+        struct outcome *full = report(i, "--full --report x.md >/dev/null", count);
+        expect(plain, 0, "1\n0\n", "");
+        expect(full, 0, "0\n0\n", "");
+        free(plain);
+        free(full);
+    }
+}
+
 Test(sizing_report, a_wrong_ending_is_refused_before_anything_is_simulated)
 {
     for (size_t i = 0; i < CS_LEN(kinds); i++) {
@@ -89,7 +104,7 @@ Test(sizing_report, a_folder_that_is_not_there_keeps_no_other_report_from_being_
     for (size_t i = 0; i < CS_LEN(kinds); i++) {
         struct outcome *outcome = report(i, "--report no/x.html --report y.csv", "ls");
         expect(outcome, 3, "y.csv\n", "cannot write to no/x.html: no such file or directory");
-        cr_expect_not_null(strstr(outcome->out, "Log in"), "the answer is told: %s", outcome->out);
+        cr_expect_not_null(strstr(outcome->out, "log-in"), "the answer is told: %s", outcome->out);
         free(outcome);
     }
 }

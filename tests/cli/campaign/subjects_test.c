@@ -47,7 +47,7 @@ Test(subjects, servers_that_differ_are_judged_by_the_worse_class)
            "Recording (each of 4 servers without a standby) misses its target of 99.99 %",
            "\nThe target is missed\n");
     EXPECT("@ compare d.json --with Failures.SitePower.Every=never --years 100 --width 999",
-           "Recording (average of 5 servers)", ": Recording (each of 4 servers without a standby)");
+           "Recording (average of 5 servers)", ": recording (each of 4 servers without a standby)");
 }
 
 #define ROOM_FAILURES                                                                              \
@@ -69,7 +69,7 @@ Test(subjects, servers_with_standbys_are_not_pooled_across_rooms)
            "Recording on REC1 or REC3 misses its target");
     EXPECT("@ campaign d.json --quiet --width 999 --service "
            "'client/Recording, Recording Server REC2'" ROOM_FAILURES,
-           "Availability of Recording on REC2 or REC4: 99.999");
+           "Availability of recording on REC2 or REC4: 99.999");
 }
 
 Test(subjects, servers_that_get_no_standby_in_time_are_a_class)
@@ -106,7 +106,7 @@ Test(subjects, each_limit_for_a_type_of_failure_has_its_own_verdict)
     EXPECT(INIT("d.json", "") TYPED " --json >r; jq -r '.screen | .targets, .headline, "
                                     "(.limits.rows[] | .target + \": \" + .result)' r; "
                                     "jq -c '[.targets[0].limits[] | [.type, .result]]' r",
-           "1 of 3 targets missed\nAn outage of Log in from storage failure exceeds the target of "
+           "1 of 3 targets missed\nAn outage of log-in from storage failure exceeds the target of "
            "1 h once in ",
            "1 min (host failure): Not tested\n", "30 d (network failure): Met\n",
            "[[\"host\",\"undecided\"],[\"storage\",\"missed\"],[\"network\",\"met\"]]");
@@ -163,7 +163,7 @@ Test(subjects, recording_is_compared_for_any_numbers_of_servers)
     EXPECT(INIT("a.json", "--recording-servers 1")
                INIT("b.json", "--recording-servers 3 --failover-recording-servers 3") //
            "@ compare a.json b.json --years 100 --width 999",
-           " of downtime per year for Recording (per server).\n", "!Not compared");
+           " of downtime per year for recording (per server).\n", "!Not compared");
 }
 
 Test(subjects, a_comparison_begins_with_the_largest_difference)
@@ -173,8 +173,8 @@ Test(subjects, a_comparison_begins_with_the_largest_difference)
     "Failures.ComputerHardware.Every=9y --years 100 --quiet --width 999"
     EXPECT(INIT("d.json", "--recording-servers 2 --target Recording=99.999% "
                           "--target 'Log in=99%'") COMPARE,
-           " of downtime per year for Log in.\n");
-    EXPECT(COMPARE " --service Recording", "Recording (each of 2 servers)", "! for Log in.\n");
+           " of downtime per year for log-in.\n");
+    EXPECT(COMPARE " --service Recording", "recording (each of 2 servers)", "! for log-in.\n");
 }
 
 Test(subjects, a_choice_that_plausible_rates_reverse_is_too_close_to_call)
@@ -214,7 +214,7 @@ Test(subjects, the_advice_is_for_a_service_that_misses_its_target)
            "@ compare d.json --with Failures.ComputerHardware.Every=1y --service Recording "
            "--years 100 --width 999",
            "To improve design A, start with storage failure. It causes ",
-           " of the downtime of Log in, which misses a target.");
+           " of the downtime of log-in, which misses a target.");
 }
 
 Test(subjects, a_sweep_has_a_figure_and_a_verdict_for_each_target)
@@ -223,5 +223,5 @@ Test(subjects, a_sweep_has_a_figure_and_a_verdict_for_each_target)
         INIT("d.json", "--recording-servers 2 --target Recording=99.95% --target 'Log in=99%'") //
         "@ sweep d.json --vary Failures.ComputerHardware.Every=2y,10y --years 100 --width 999",
         "Recording (each of 2 servers) meets its target of 99.95 % from 10y on.",
-        "Log in meets its target of 99 % with each value.", "  Log in\n");
+        "Log-in meets its target of 99 % with each value.", "  Log in\n");
 }

@@ -28,18 +28,18 @@ static void expect(const char *command, const char *const *texts)
 Test(years_targets, are_the_headline_of_a_campaign)
 {
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99%'",
-           "Log in meets its target of 99 %: 4 h ", "  Met\n");
+           "Log-in meets its target of 99 %: 4 h ", "  Met\n");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.99%' --target 'API=99.99%'",
-           "Log in misses its target of 99.99 % by 3 h ", " per year. Also missed: API.",
+           "Log-in misses its target of 99.99 % by 3 h ", " per year. Also missed: API.",
            "  Missed by 3 h ");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.95%' --method plain",
-           "Log in is too close to its target of 99.95 % to decide: ",
+           "Log-in is too close to its target of 99.95 % to decide: ",
            " more simulated years would decide.", "  Undecided\n");
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.9%'", " only if the failure rates are ",
            "  Met, uncertain\n");
     /* the one that is missed, whatever the campaign is about */
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99%' --target 'Mobile and web=99.99%'",
-           "Mobile and web misses its target of 99.99 % by ", "All other targets are met.");
+           "Mobile and web access misses its target of 99.99 % by ", "All other targets are met.");
 }
 
 /* The design's short form, and both kinds of targets in any order. */
@@ -86,7 +86,7 @@ Test(years_targets, can_differ_by_type_of_failure)
 Test(years_targets, say_which_assumption_decides)
 {
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=99.96%' --width 999",
-           " decides whether the target is met. It alone moves the downtime of Log in between ",
+           " decides whether the target is met. It alone moves the downtime of log-in between ",
            "the target allows 3 h 30 min. Measure it first.\n");
 }
 
@@ -113,24 +113,24 @@ Test(years_targets, tell_designs_and_values_apart)
 #define BOTH GUIDE " " AVAILABILITY "redundant-storage.json" YEARS "--target 'Log in=99.96%'"
     EXPECT("@ compare " BOTH, " 99.96 % (3 h 30 min) ", " Missed by ", " Met, uncertain\n");
     EXPECT("@ compare " BOTH " --quiet --width 999",
-           "Target of 99.96 % for Log in: met by B if the failure rates and repair "
+           "Target of 99.96 % for log-in: met by B if the failure rates and repair "
            "times are right; missed by A unless ");
     /* a design without targets is measured by those of the first */
     EXPECT("jq '.design = \"" AVAILABILITY
            "\" + .design | .targets = {\"Log in\": {\"Availability\": "
            "99.999}}' " GUIDE " >own.json && @ compare own.json " AVAILABILITY
            "redundant-storage.json --years 300 --quiet --width 999",
-           "Target of 99.999 % for Log in: missed by A, B.\n");
+           "Target of 99.999 % for log-in: missed by A, B.\n");
 #define SWEEP                                                                                      \
     "@ sweep " GUIDE " --years 300 --vary "                                                        \
     "'Failures.StorageFailure.Every=exponential(1y),exponential(5y),exponential(25y)' --quiet "    \
     "--width 999 --target 'Log in="
-    EXPECT(SWEEP "99.95%'", "Log in meets its target of 99.95 % from exponential(25y) on. ");
+    EXPECT(SWEEP "99.95%'", "Log-in meets its target of 99.95 % from exponential(25y) on. ");
     EXPECT(SWEEP "99.96%' --method plain",
-           "No value is certain to meet the target of 99.96 % for Log in.",
+           "No value is certain to meet the target of 99.96 % for log-in.",
            "Undecided with exponential(25y): more --years decide.\n");
-    EXPECT(SWEEP "99%'", "Log in meets its target of 99 % with each value.\n");
-    EXPECT(SWEEP "99.999%'", "Log in meets its target of 99.999 % with none of the values.\n");
+    EXPECT(SWEEP "99%'", "Log-in meets its target of 99 % with each value.\n");
+    EXPECT(SWEEP "99.999%'", "Log-in misses its target of 99.999 % with every value.\n");
 }
 
 Test(years_targets, fit_the_first_screen)

@@ -99,10 +99,11 @@ Test(check_report, the_report_of_a_run_has_the_findings_by_impact)
 Test(check_report, begins_with_a_verdict_and_the_three_largest_risks)
 {
     expect("@ check " GUIDE " --report x.md >/dev/null; sed '/^## Findings/q' x.md | "
-           "grep -o -e 'No errors, but resolve 5 warnings' -e '## Largest risks' "
+           "grep -o -e 'No errors, but resolve 5 warnings.* 3 further risks' -e '## Largest risks' "
            "-e 'one storage system' -e 'REC2 has no failover' -e 'share a host'",
            0,
-           "No errors, but resolve 5 warnings\n## Largest risks\none storage system\n"
+           "No errors, but resolve 5 warnings before you build, and consider 3 further risks\n"
+           "## Largest risks\none storage system\n"
            "REC2 has no failover\nshare a host\n",
            "");
     expect("@ check " PRINTED " --json | jq -c '.summary | [.verdict, .headline, (.risks|length)]'",
@@ -122,10 +123,11 @@ Test(check_report, findings_are_numbered_by_impact_and_their_rows_match_the_coun
 Test(check_report, many_findings_of_a_check_share_a_row_that_has_their_numbers)
 {
     expect(
-        "jq -n '{Cluster:{Name:\"C\",WindowsServer:\"2019\"},Nodes:[range(1;41)|{Name:\"N\\(.)\"}],"
+        "jq -n '{Cluster:{Name:\"C\",WindowsServer:\"2019\"},Nodes:[range(1;51)|{Name:\"N\\(.)\"}],"
         "Networks:[{Name:\"Net\",Role:3}],Quorum:{QuorumType:\"NodeMajority\"}}' >d.json; "
         "@ check d.json --only CHK-DOMAIN-MISSING --report x.md >/dev/null; grep '^| [0-9]' x.md",
-        0, "| 1-40 | Node N1 is not joined to a domain (also: N2, N3, N4 and 36 more) |", "");
+        0, ", N40, N41 and 9 more) |", "");
+    expect("cat x.md", 0, "| 1-50 | Node N1 is not joined to a domain (also: N2, N3, N4, N5, ", "");
 }
 
 Test(check_report, a_customer_sees_nothing_of_the_files)

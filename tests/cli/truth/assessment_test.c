@@ -85,7 +85,7 @@ static void doctor_steps(void)
 static void doctor_verdict(void)
 {
     expect_for_text(assessed.evidence.json, "verdict", "met", "verdict: met, but");
-    expect_for_text(top("summary"), "headline", "Log in meets its target.", "verdict: the headl");
+    expect_for_text(top("summary"), "headline", "Log-in meets its target.", "verdict: the headl");
     expect_for_text(first(top("summary"), "targets"), "before", "Met: 1 h",
                     "target: Met: 1 h, but");
     expect_for_text(first(top("summary"), "targets"), "after", "Met: 1 s", "target: Met: 1 s is n");

@@ -59,7 +59,7 @@ Test(weak_points, errors_of_the_review_are_a_warning_that_strict_counts)
 Test(weak_points, errors_of_the_review_are_in_every_report)
 {
     expect(DESIGN QUICK " --report w.md --report w.html --report w.json --report w.xml >o\n"
-                        "grep -l 'The design fails clustersim check' w.* | wc -l",
+                        "grep -l 'The design review finds' w.* | wc -l",
            0, "4\n");
 }
 

@@ -1,0 +1,152 @@
+/* All changes that an assessment considered, each with its price and its effect. */
+#include <math.h>
+#include <string.h>
+
+#include "reports/assessment/layout.h"
+
+/* The combination that has nothing but the upgrade; NULL: none was simulated. */
+static const struct cs_combination *find_alone(const struct cs_assessment *assessment,
+                                               const struct cs_upgrade *upgrade)
+{
+    for (size_t i = 0; i < assessment->n_tried; i++) {
+        const struct cs_combination *it = assessment->tried[i];
+        if (it->n_upgrades == 1 && cs_combination_has(it, upgrade)) {
+            return it;
+        }
+    }
+    return NULL;
+}
+
+/* In steps of 5, and never all of it. */
+static size_t percent_saved(double before, double after)
+{
+    return 5 * (size_t)fmin(round(20 * (before - after) / before), 19);
+}
+
+/* The search simulates few years, so that a small difference may be chance. */
+static const char *say_difference(const struct cs_assessment_summary *summary, size_t subject,
+                                  const struct cs_combination *alone)
+{
+    const double least_share = 0.05;
+    const struct cs_document *words = summary->words;
+    double before = summary->assessment->before.combination->downtimes[subject].value;
+    double after = alone->downtimes[subject].value;
+    if (fabs(after - before) <= least_share * before || cs_rough(before) == cs_rough(after)) {
+        return NULL;
+    }
+    return CS_SAID(
+        words, after < before ? CS_T_ASSESS_SAVES : CS_T_ASSESS_ADDS,
+        {"name", summary->subjects[subject].in_text},
+        {"span", cs_say_apart(words->arena, before, after)},
+        {"share", cs_doc_number(words, after < before ? percent_saved(before, after) : 0)});
+}
+
+static const char *say_effect(const struct cs_assessment_summary *summary,
+                              const struct cs_upgrade *upgrade)
+{
+    const struct cs_document *words = summary->words;
+    const struct cs_assessment *assessment = summary->assessment;
+    const struct cs_combination *alone = find_alone(assessment, upgrade);
+    if (alone == NULL) {
+        return cs_doc_fixed(words, upgrade->excluded != NULL ? CS_T_ASSESS_IS_EXCLUDED
+                                                             : CS_T_ASSESS_NOT_ALONE);
+    }
+    const char *text = NULL;
+    for (size_t s = 0; s < assessment->n_subjects; s++) {
+        text = cs_join(words, text, " ", say_difference(summary, s, alone));
+    }
+    text = cs_join(words, text, " ",
+                   cs_say_single_gains(summary, assessment->before.combination, alone));
+    return text != NULL ? text : cs_doc_fixed(words, CS_T_ASSESS_NO_EFFECT);
+}
+
+static void add_option(struct cs_document *document, const struct cs_upgrade *upgrade,
+                       const char *effect, enum cs_ink ink)
+{
+    cs_tell_cell(document, upgrade->title);
+    cs_tell_cell(document, upgrade->price.text == NULL && upgrade->price.purchases > 0
+                               ? cs_doc_fixed(document, CS_T_ASSESS_NO_PRICE)
+                               : cs_say_price(document, &upgrade->price));
+    cs_doc_add(document, effect, ink, 0);
+}
+
+/* The recommended ones come first. Their figures are in the table of changes. */
+static void add_table(const struct cs_assessment_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_assessment_summary *summary = layout->summary;
+    const struct cs_assessment *assessment = summary->assessment;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_ASSESS_OPTION), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_ASSESS_COST), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_ADVICE_EFFECT), CS_ALIGN_START, 1}};
+    bool has_estimates = false;
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < assessment->n_steps; i++) {
+        for (size_t k = 0; k < assessment->steps[i].n_upgrades; k++) {
+            add_option(document, assessment->steps[i].upgrades[k],
+                       CS_SAID(document, CS_T_ASSESS_IS_STEP, {"number", summary->steps[i].number}),
+                       CS_INK_BOLD);
+        }
+    }
+    for (size_t i = 0; i < assessment->n_upgrades; i++) {
+        const struct cs_upgrade *it = &assessment->upgrades[i];
+        if (!cs_combination_has(assessment->after.combination, it) &&
+            (it->excluded == NULL || strcmp(it->excluded, "forbidden") == 0)) {
+            add_option(document, it, say_effect(summary, it), CS_INK_PLAIN);
+            has_estimates = has_estimates || find_alone(assessment, it) != NULL;
+        }
+    }
+    if (!cs_doc_drop_if_empty(document) && has_estimates) {
+        cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_ASSESS_OPTIONS_ARE));
+    }
+}
+
+/* A reason may end with a hint in parentheses for who runs the program, which no customer needs. */
+static const char *say_reason(const struct cs_assessment_layout *layout, const char *reason)
+{
+    const char *hint = strstr(reason, " (");
+    bool has_hint = hint != NULL && strstr(hint, "--") != NULL;
+    return has_hint && !layout->is_terminal
+               ? cs_arena_text(layout->document->arena, reason, (size_t)(hint - reason))
+               : reason;
+}
+
+/* A list for each reason. */
+static void add_untried(const struct cs_assessment_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_not_tried *list = layout->summary->untried;
+    size_t count = layout->summary->n_untried;
+    const char **titles = CS_NEW_ARRAY(document->arena, const char *, count + 1);
+    for (size_t i = 0; i < count; i++) {
+        size_t alike = 0;
+        bool is_first = true;
+        for (size_t k = 0; k < count; k++) {
+            if (strcmp(list[k].reason, list[i].reason) == 0) {
+                titles[alike++] = list[k].title;
+                is_first = is_first && k >= i;
+            }
+        }
+        if (!is_first) {
+            continue;
+        }
+        cs_doc_text(document, CS_INK_PLAIN,
+                    CS_SAID(document, CS_T_ASSESS_UNTRIED,
+                            {"count", cs_doc_number(document, alike)},
+                            {"reason", say_reason(layout, list[i].reason)}));
+        cs_doc_list(document);
+        for (size_t k = 0; k < alike; k++) {
+            cs_tell_cell(document, titles[k]);
+        }
+    }
+}
+
+void cs_assessment_add_options(const struct cs_assessment_layout *layout)
+{
+    if (layout->summary->assessment->n_upgrades + layout->summary->n_untried > 0) {
+        cs_doc_section(layout->document, "options", CS_T_ASSESS_OPTIONS);
+        add_table(layout);
+        add_untried(layout);
+    }
+}
