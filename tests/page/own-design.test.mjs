@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { look } from '../browser/browser.mjs';
 import { hold } from './commands.mjs';
-import { button, choose, click, component, enter, fail, opening, reload, stateOf, tab, told } from './page.mjs';
+import { button, choose, click, component, enter, fail, opening, pick, reload, stateOf, tab, told } from './page.mjs';
 
 const FORM = { fragment: '#design' };
-const field = (page, label) => page.getByLabel(label, { exact: true });
+const field = (page, label) => page.getByLabel(label, { exact: true }).and(page.locator('input'));
 const radio = (page, group, name) =>
     page.getByRole('group', { name: group, exact: true }).getByRole('radio', { name, exact: true });
 const designOf = async page => (await stateOf(page)).design;
@@ -142,3 +142,12 @@ test('failure rates and repair times go into the design, the most uncertain firs
     await enter(hours, '');
     assert.equal((await designOf(page)).Failures, undefined);
 }, { fragment: '#availability', held: /^compare/ }));
+
+test('an import points to the form for its recording servers', () => opening(async page => {
+    await pick(page, 'Open file', 'docs/example-export/configuration.json');
+    await page.getByText('enter their number under "Recording servers" on the tab Design.').waitFor();
+    await click(page, 'Use this design');
+    await tab(page, 'Design');
+    await enter(field(page, 'Recording servers'), '2');
+    assert.equal((await designOf(page)).XProtect.Components.filter(({ Computer }) => /^REC/.test(Computer)).length, 2);
+}));
