@@ -140,7 +140,7 @@ static int make_design(struct order *order, const struct cs_import *import)
                                     order->out);
     }
     struct cs_text why = {0};
-    found->design = cs_design_import(configuration, &found->durations, &why);
+    found->design = cs_design_import(configuration, found->evidence, &found->durations, &why);
     const char *reason = cs_text_keep(order->args->arena, &why);
     if (found->design == NULL) {
         found->no_design = reason;

@@ -184,6 +184,7 @@ static struct cs_draft *new_draft(const struct cs_configuration *configuration)
 }
 
 static const struct cs_imported_design *make_design(const struct cs_configuration *configuration,
+                                                    const struct cs_log_evidence *evidence,
                                                     const struct cs_measured_durations *durations,
                                                     struct cs_text *why)
 {
@@ -191,6 +192,7 @@ static const struct cs_imported_design *make_design(const struct cs_configuratio
         return NULL;
     }
     struct cs_draft *draft = new_draft(configuration);
+    draft->evidence = evidence;
     draft->durations = durations;
     draft->why = why;
     cs_draft_note_failures(draft);
@@ -220,10 +222,11 @@ static const struct cs_imported_design *make_design(const struct cs_configuratio
 }
 
 const struct cs_imported_design *cs_design_import(const struct cs_configuration *configuration,
+                                                  const struct cs_log_evidence *evidence,
                                                   const struct cs_measured_durations *durations,
                                                   struct cs_text *why)
 {
-    const struct cs_imported_design *design = make_design(configuration, durations, why);
+    const struct cs_imported_design *design = make_design(configuration, evidence, durations, why);
     if (design == NULL) {
         cs_draft_put_failures(configuration, why);
     }

@@ -29,9 +29,11 @@ cs_configuration_add(struct cs_configuration *configuration, const char *name, c
 struct cs_inventory cs_configuration_inventory(const struct cs_configuration *configuration);
 
 /* A design that clustersim accepts, with the durations that apply to it. NULL after whole sentences
- * in `why`: what is missing for a design, or can't be modelled, and what to do. */
+ * in `why`: what is missing for a design, or can't be modelled, and what to do. `evidence` gives
+ * the version of SQL Server; it and `durations` may be NULL. */
 CS_MUST_USE const struct cs_imported_design *
 cs_design_import(const struct cs_configuration *configuration,
+                 const struct cs_log_evidence *evidence,
                  const struct cs_measured_durations *durations, struct cs_text *why);
 
 #endif

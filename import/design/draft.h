@@ -118,6 +118,7 @@ struct cs_draft_part;
 struct cs_draft {
     struct cs_arena *arena;
     const struct cs_configuration *configuration;
+    const struct cs_log_evidence *evidence; /* NULL: no logs */
     const struct cs_measured_durations *durations;
     struct cs_text *why;
     struct cs_draft_note *notes, *last_note;

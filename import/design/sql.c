@@ -236,6 +236,28 @@ static void put_databases(struct cs_draft *draft, struct cs_text *out)
     cs_text_puts(out, "]");
 }
 
+/* "2022" or "2008 R2", as the latest start of the instance says in its ERRORLOG; NULL: unknown. */
+static const char *logged_version(struct cs_draft *draft, const char *instance)
+{
+    static const char product[] = "Microsoft SQL Server ";
+    enum { YEAR_DIGITS = 4 };
+    for (size_t i = draft->evidence == NULL ? 0 : draft->evidence->n_lines; i-- > 0;) {
+        const struct cs_message *message = draft->evidence->lines[i].message;
+        if (message->type != CS_MESSAGE_SQL_STARTING || message->subject == NULL ||
+            !cs_same_name(message->subject, instance) ||
+            strncmp(message->text, product, strlen(product)) != 0) {
+            continue;
+        }
+        const char *year = message->text + strlen(product);
+        if (strspn(year, "0123456789") != YEAR_DIGITS) {
+            return NULL;
+        }
+        bool is_r2 = strncmp(year + YEAR_DIGITS, " R2", strlen(" R2")) == 0;
+        return cs_arena_text(draft->arena, year, YEAR_DIGITS + (is_r2 ? strlen(" R2") : 0));
+    }
+    return NULL;
+}
+
 /* `computer` has the instance if the cluster has none; NULL: there is none at all. */
 void cs_draft_put_sql(struct cs_draft *draft, struct cs_text *out, const char *computer)
 {
@@ -248,6 +270,7 @@ void cs_draft_put_sql(struct cs_draft *draft, struct cs_text *out, const char *c
         if (instance != NULL) {
             cs_json_text(out, "InstanceName",
                          cs_draft_name(draft, instance, CS_DRAFT_ANY_NAME, NULL));
+            cs_draft_put_text(out, "Version", logged_version(draft, instance));
         }
         cs_json_text(out, "Resource", draft->sql->name);
         if (draft->has_xprotect && cs_draft_is_enterprise(draft->sql)) {

@@ -67,6 +67,19 @@ Test(import, other_results_leave_no_design_behind)
     expect_says("echo *", 0, "export r.md\n");
 }
 
+#define VERSION "@ import export --json | jq -c '[.design.content.SqlServer.Version]'"
+
+Test(import, the_version_of_sql_server_is_that_of_the_latest_start_of_its_instance)
+{
+    expect_says(
+        EXPORT
+        "sed -i 's/Server 2022 (RTM)/Server 2008 R2 (SP3)/' export/VMS.ERRORLOG.1 && " VERSION,
+        0, "[\"2022\"]");
+    expect_says("rm export/VMS.ERRORLOG && " VERSION, 0, "[\"2008 R2\"]");
+    expect_says("sed -i 's/.VMS\\x27/\\\\OTHER\\x27/; /MSSQL/d' export/VMS.ERRORLOG.1 && " VERSION,
+                0, "[null]");
+}
+
 Test(import, the_most_severe_incident_is_reported_unless_one_is_chosen)
 {
     expect_says(LOG "@ import EAST_cluster.log --report r.md --quiet && cat r.md", 0, "08:15:02");

@@ -45,7 +45,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)
         cs_fuzz_shown(inventory.resources[i].name, strlen(inventory.resources[i].name));
     }
     struct cs_text why = {0};
-    const struct cs_imported_design *design = cs_design_import(configuration, NULL, &why);
+    const struct cs_imported_design *design = cs_design_import(configuration, NULL, NULL, &why);
     check_reason(&why, design == NULL);
     if (design != NULL) {
         check_design(arena, design);

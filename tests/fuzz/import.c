@@ -121,7 +121,8 @@ static void check_reports(struct cs_arena *arena, const struct cs_memory_import 
                                       .command = "clustersim import logs"};
     struct cs_text text = {0};
     if (import->configuration != NULL) {
-        report.design = cs_design_import(import->configuration, &report.durations, &text);
+        report.design = cs_design_import(import->configuration, import->evidence, &report.durations,
+                                         &text);
         if (report.design == NULL) {
             report.no_design = cs_text_keep(arena, &text);
             check_sentences(report.no_design);

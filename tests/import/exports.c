@@ -151,7 +151,7 @@ bool cs_export_try_configuration(struct cs_made_export *made,
 {
     struct cs_text said = {0};
     struct cs_diags diags;
-    made->imported = cs_design_import(configuration, &made->durations, &said);
+    made->imported = cs_design_import(configuration, NULL, &made->durations, &said);
     for (size_t i = 0; made->imported != NULL && i < made->imported->n_notes; i++) {
         cs_text_printf(&said, "%s\n", made->imported->notes[i].text);
     }
