@@ -44,7 +44,7 @@ function Add-Part([string]$Section, [string]$Role, [string]$Type) {
 function Get-Typed([string]$Role, [string]$Type) { $cluster.Resources.Where({ $_.OwnerGroup -eq $Role -and $_.ResourceType -eq $Type })[0] }
 
 # The checks of the tests depend on where earlier steps have put the roles.
-function Read-Preparation([string]$Plan) { ((Get-Content -Raw -LiteralPath $Plan) -split '(?m)^## Tests')[0] }
+function Read-Preparation([string]$Plan) { ((Get-Content -Raw -LiteralPath $Plan) -split '(?m)^(?:### Repeated checks|## Tests)')[0] }
 function Invoke-Checks([string]$Text) {
     $checks = [regex]::Matches($Text,
         'This must print nothing:\n\n```powershell\n(.*)\n').ForEach({ [scriptblock]::Create($_.Groups[1].Value) })
