@@ -128,7 +128,7 @@ Test(years_targets, tell_designs_and_values_apart)
     EXPECT(SWEEP "99.95%'", "Log-in meets its target of 99.95 % from exponential(25y) on. ");
     EXPECT(SWEEP "99.96%' --method plain",
            "No value is certain to meet the target of 99.96 % for log-in.",
-           "Undecided with exponential(25y): more --years decide.\n");
+           "Undecided with exponential(25y): more simulated years would decide.\n");
     EXPECT(SWEEP "99%'", "Log-in meets its target of 99 % with each value.\n");
     EXPECT(SWEEP "99.999%'", "Log-in misses its target of 99.999 % with every value.\n");
 }
