@@ -488,7 +488,7 @@ static void add_values(struct strings *strings, struct cs_arena *arena, const ch
         at += length + 2;
         if (*at != ':') {
             add(strings, text);
-            add(strings, cs_story_name(text));
+            add_forms(strings, arena, cs_story_name(text));
             add(strings, strrchr(text, '.') == NULL ? NULL : strrchr(text, '.') + 1);
         }
     }
