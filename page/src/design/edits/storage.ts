@@ -79,7 +79,7 @@ export function withWitness(design: Design, kind: string): Design {
     return { ...rest, Quorum: put(undefined, { QuorumType, Network }) };
 }
 
-function sqlRole(design: Design): JsonObject | undefined {
+export function sqlRole(design: Design): JsonObject | undefined {
     const { Resource } = objectOf(design.SqlServer);
     return listOf(design.Groups).find(({ Resources }) =>
         listOf(Resources).some(({ Name }) => Name === Resource),
