@@ -34,11 +34,14 @@ static const struct cs_option *find_option(const struct cs_command *command, con
 
 static int unknown_option(const struct cs_args *args, const char *name, size_t length)
 {
-    const char *names[CS_OPTIONS_MAX];
+    const struct cs_option *options = args->command->options;
     size_t count = 0;
-    for (const struct cs_option *option = args->command->options; option->name != NULL; option++) {
-        CS_ASSERT(count < CS_OPTIONS_MAX);
-        names[count++] = option->name;
+    while (options[count].name != NULL) {
+        count++;
+    }
+    const char **names = CS_NEW_ARRAY(args->arena, const char *, count);
+    for (size_t i = 0; i < count; i++) {
+        names[i] = options[i].name;
     }
     char *found = cs_arena_text(args->arena, name, length);
     const char *nearest = cs_nearest(found, names, count);

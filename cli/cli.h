@@ -25,7 +25,7 @@ struct cs_option {
     const char *help;  /* one clause, with the default */
 };
 
-enum { CS_OPTIONS_MAX = 48, CS_ARGUMENTS_MAX = 4096 };
+enum { CS_ARGUMENTS_MAX = 4096 };
 
 struct cs_args;
 
