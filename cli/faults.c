@@ -252,7 +252,7 @@ static bool is_in_row(const struct cs_failure *failure, const struct row *row)
                                      : strcmp(failure->part->type, row->type) == 0);
 }
 
-/* "2 nodes  Power loss, Windows crash …". */
+/* "2 nodes  Server hardware failure, Not responding …". */
 static void print_row(struct cs_paper *paper, const struct screen *screen, const struct row *row)
 {
     enum { COUNT = 14, KINDS_SHOWN = 12 };

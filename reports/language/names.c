@@ -54,7 +54,7 @@ static bool begins_with(const char *text, const char *start)
 /* The name whose label is the whole of the item that begins at `text`; NULL: none. */
 static const struct name *name_at(const char *text)
 {
-    static const char *const ends[] = {", ", " (", " on ", " at ", " and "};
+    static const char *const ends[] = {", ", ": ", " (", " on ", " at ", " and "};
     for (size_t i = 0; i < CS_LEN(names); i++) {
         for (size_t k = 0; k < CS_LEN(ends) && begins_with(text, names[i].label); k++) {
             const char *end = text + strlen(names[i].label);
@@ -70,7 +70,8 @@ void cs_put_in_sentence(struct cs_text *out, const char *labels, bool is_first_w
 {
     for (const char *at = labels; *at != '\0';) {
         size_t before = (size_t)(at - labels);
-        bool is_item = before == 0 || (before > 2 && begins_with(at - 2, ", ")) ||
+        bool is_item = before == 0 ||
+                       (before > 2 && (begins_with(at - 2, ", ") || begins_with(at - 2, "; "))) ||
                        (before > 5 && begins_with(at - 5, " and "));
         const struct name *name = is_item ? name_at(at) : NULL;
         if (name == NULL) {

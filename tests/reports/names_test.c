@@ -18,8 +18,10 @@ Test(names, a_service_has_the_form_that_its_sentence_needs)
     expect_filled(text, "Events and alarms", "Events and alarms miss their target");
     expect_filled(text, "Mobile and web", "Mobile and web access misses its target");
     expect_filled(text, "Recording on A and B", "Recording on A and B misses its target");
-    expect_filled(text, "Log in, API and Recording (2 of 5)",
-                  "Log-in, API and recording (2 of 5) miss their target");
+    expect_filled(text, "Log in, API and Recording on R1",
+                  "Log-in, API and recording on R1 miss their target");
+    expect_filled("for {~name}", "Log in: 6 min; Recording: 1 min",
+                  "for log-in: 6 min; recording: 1 min");
     expect_filled("for {~name}", "Log in by external provider", "for log-in by external provider");
     expect_filled("for {~name}", "Event Server on N1", "for the Event Server on N1");
     expect_filled("{name} (worst)", "Log in", "Log in (worst)");

@@ -107,7 +107,7 @@ Test(told, the_mirror_and_monitoring)
          "automatically",
          NULL},
         {SCENARIO("monitoring-restarts"),
-         {"Monitoring ends the hung process of Management Server. All services recovered auto"},
+         {"Monitoring ends the hung process of the Management Server. All services recovered auto"},
          "crashes",
          "\"phase\":\"monitoring\""},
         {SCENARIO("monitoring-alerts"),
