@@ -126,6 +126,21 @@ Test(word, equal_bars_are_equally_long_in_any_column)
     cr_expect_eq(count(TEXT_PART, cs_arena_text(arena, size, strcspn(size, ">"))), 2);
 }
 
+Test(word, a_subtitle_stays_with_its_rows_and_a_signature_has_room)
+{
+    static const struct cs_column columns[] = {{"A", CS_ALIGN_START, 1}, {"B", CS_ALIGN_START, 1}};
+    cs_doc_table(&document, NULL, columns, 2);
+    for (int row = 0; row < 10; row++) {
+        cs_doc_add(&document, "Name", CS_INK_BOLD, 0);
+        cs_doc_add(&document, row == 4 ? "" : "Value", CS_INK_PLAIN, 0);
+    }
+    cs_doc_facts(&document);
+    cs_doc_fact(&document, CS_T_CONTENTS, "Signature: ____________________");
+    write_file();
+    cr_expect_eq(count(TEXT_PART, "<w:keepNext/>"), 2 * 3); /* the rows 0, 4 and 8 */
+    cr_expect_eq(count(TEXT_PART, "\"TableForm\""), 1);
+}
+
 Test(word, each_list_of_recommendations_counts_from_one)
 {
     for (int i = 0; i < 6; i++) {

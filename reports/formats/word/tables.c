@@ -12,6 +12,8 @@ enum {
     TURN = 160 /* between a number and a text that begins beside it */
 };
 
+#define BLANK_LINE "________________" /* to write on by hand, which needs room above it */
+
 struct table {
     struct cs_word *word;
     const struct cs_block *block;
@@ -97,6 +99,9 @@ static enum cs_word_style style_of(const struct table *table, size_t place)
     size_t column = place % table->columns;
     if (cell->is_command) {
         return CS_STYLE_CELL_CODE;
+    }
+    if (!has_titles(table) && strstr(cell->text, BLANK_LINE) != NULL) {
+        return CS_STYLE_CELL_FORM;
     }
     if (is_number(table, column) && cell->gauge == NULL) {
         return CS_STYLE_CELL_NUMBER;
@@ -295,6 +300,17 @@ static size_t rows_joined(const struct table *table, size_t row)
     return count;
 }
 
+/* Whether it is the title of the rows below it. */
+static bool is_subtitle(const struct table *table, size_t row)
+{
+    const struct cs_words *cells = &table->block->words[row * table->columns];
+    bool is = cells[0].ink == CS_INK_BOLD && table->columns > 1;
+    for (size_t i = 1; i < table->columns; i++) {
+        is = is && cells[i].text[0] == '\0';
+    }
+    return is;
+}
+
 static void add_row(const struct table *table, size_t row, size_t joined, bool keeps)
 {
     struct cs_word *word = table->word;
@@ -333,7 +349,8 @@ void cs_word_table(struct cs_word *word, const struct cs_block *block, bool is_f
     for (size_t row = 0, joined = 1; row < table.rows; row += joined) {
         joined = rows_joined(&table, row);
         size_t below = table.rows - row - joined;
-        bool keeps = is_form || table.rows <= SHORT_TABLE || row == 0 || below == 1;
+        bool keeps = is_form || table.rows <= SHORT_TABLE || row == 0 || below == 1 ||
+                     is_subtitle(&table, row);
         add_row(&table, row, joined, below > 0 ? keeps : goes_on);
     }
     cs_word_table_end(word);
