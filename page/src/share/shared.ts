@@ -4,7 +4,7 @@
  */
 import { open } from '../design/open';
 import { GUIDE, type Options, optionsOf } from '../design/options';
-import { type Answer, edited, make } from '../design/plan';
+import { type Answer, edited, make, ofOptions } from '../design/plan';
 import type { Program } from '../program/program';
 import { withChangesMade } from '../state/changes';
 import { FIRST, type Json, type Scenario, fileOf } from '../state/scenario';
@@ -31,12 +31,17 @@ function checksum(value: Json): number {
 
 /** Marks a text that is based on the guide's cluster. */
 const EDITED = 1;
-type Base = typeof EDITED | undefined;
+/** The same without the values of the guide's lab, as the form makes a design of one's own. */
+const OWN = 2;
+type Base = typeof EDITED | typeof OWN | undefined;
 
 async function templateOf(program: Program, options: Options, base: Base) {
     const made = await make(program, options);
     if ('error' in made) {
         return undefined;
+    }
+    if (base === OWN) {
+        return { ...FIRST, design: await ofOptions(program, options) } as unknown as Json;
     }
     const hasSubnetsOnly = options.sites === '2' && options.places === 'none';
     const ofInit = hasSubnetsOnly ? withSubnetsOnly(made.design) : made.design;
@@ -63,7 +68,8 @@ async function encodeOn(program: Program, scenario: Scenario, base: Base): Promi
 async function encode(program: Program, scenario: Scenario): Promise<string> {
     const onInit = await encodeOn(program, scenario, undefined);
     const onGuide = await encodeOn(program, scenario, EDITED);
-    return onGuide.length < onInit.length ? onGuide : onInit;
+    const onOwn = await encodeOn(program, scenario, OWN);
+    return [onGuide, onOwn].reduce((best, one) => (one.length < best.length ? one : best), onInit);
 }
 
 export interface Shared {
