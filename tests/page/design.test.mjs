@@ -154,6 +154,11 @@ test('the airport loses a room as the command line says', () => opening(async pa
     }
 }));
 
+test('a standby says why it cannot take over', () => opening(async page => {
+    await fail(page, 'Cluster1', 'Power loss');
+    await component(page, 'FOREC1').filter({ hasText: 'waits for Management Server' }).waitFor();
+}));
+
 test('a virtual server is shown on the host that restarted it', () => opening(async page => {
     await click(page, 'One virtual server');
     const host = name => page.getByRole('region', { name, exact: true });

@@ -40,10 +40,11 @@ const ASSESSMENT = /^assess .* --test-plan /;
 test('from the start screen to the Word files of a named design with two rooms', () => opening(async page => {
     await tab(page, 'Design');
     await choose(page, 'Two rooms');
-    await enter(page.getByRole('textbox', { name: 'Name', exact: true }), 'Stadium North');
+    await enter(page.getByRole('textbox', { name: 'Name of the design' }), 'Stadium North');
     const first = page.locator('.diagram [data-component]').first();
     assert.match(await first.textContent(), /^Room A/);
     await tab(page, 'Assessment');
+    await enter(page.getByRole('group', { name: 'Targets: availability' }).getByRole('spinbutton').first(), '99');
     const verdict = (await page.getByRole('heading', { level: 1 }).textContent()).replaceAll('\xa0', ' ');
     const runs = await countOf(page, ASSESSMENT);
     await click(page, 'Documents');
@@ -86,7 +87,7 @@ test('a Word file with a template is that of the command line, and is simulated 
 
     await attach(page, 'Word template', wrong);
     await button(page, 'Save as Word').click();
-    await page.getByRole('alert').filter({ hasText: 'wrong.docx' }).waitFor();
+    await page.getByRole('alert').filter({ hasText: /^Word template "wrong.docx": expected a Word file(?!.*--help)/s }).waitFor();
     await attach(page, 'Word template', template);
     await page.getByText('house style.docx').waitFor();
     const own = await word(page);
@@ -143,10 +144,14 @@ test('an example runs on the design of the user, or asks before it replaces it',
     await choose(page, 'Two rooms');
     const { design } = await stateOf(page);
     await tab(page, 'Failures');
-    await click(page, 'Restart both nodes');
-    await services(page).waitFor();
-    assert.deepEqual((await stateOf(page)).design, design);
-    await click(page, 'Undo');
+    for (const example of ['Restart both nodes', 'Lose the database disk', 'Reach the failover limit',
+        'Change the configuration']) {
+        await click(page, example);
+        assert.equal(await page.getByRole('dialog').count(), 0, example);
+        assert.deepEqual((await stateOf(page)).design, design);
+        await services(page).waitFor();
+        await click(page, 'Undo');
+    }
 
     await tab(page, 'Design');
     await enter(page.getByLabel('Nodes', { exact: true }), '3');

@@ -43,10 +43,12 @@ export function withLayout(cluster: Cluster, design: Design): Cluster {
         // Without disks, the program doesn't say what the networks of the storage are for.
         const isPath = one.type === 'network' && isList(paths) && paths.includes(one.name);
         const domain = textOf(domainOf(design, one)).toLowerCase();
+        const computer = listOf(design.Computers).find(({ Name }) => Name === one.name);
         return {
             ...one,
             detail: one.detail ?? (isPath ? STORAGE : null),
             domain: domains.find(({ name }) => name.toLowerCase() === domain)?.id,
+            network: one.type === 'computer' ? textOf(computer?.Network) : '',
             isInPool: one.type === 'computer' && pool.has(one.name),
             isForCameras:
                 one.type === 'network' &&

@@ -27,34 +27,35 @@ function allIn({ cluster, scene }: Props, place: Component): readonly Component[
     return [place, ...members.flatMap((one) => allIn({ cluster, scene }, one))];
 }
 
-/** The cluster says which nodes and switches a network has; the rest follows from its purpose. */
-function isConnected(cluster: Cluster, network: Component, parts: readonly Component[]): boolean {
-    const forClients = arrange(cluster).above;
-    const isForAll = forClients.length === 1 && forClients[0] === network;
+function isConnected(network: Component, parts: readonly Component[]): boolean {
     return parts.some(
         (one) =>
             (one.type === 'node' && network.nodes.includes(one.name)) ||
             (one.type === 'switch' && one.parent === network.id) ||
             ((one.type === 'array' || one.type === 'storage') && isForStorage(network)) ||
             (isRecorder(one) && network.isForCameras === true) ||
-            ((one.type === 'computer' || one.type === 'witness') && isForAll),
+            one.network === network.name,
     );
 }
 
 export function Rooms({ cluster, scene }: Props) {
     const { above, below } = arrange(cluster);
     const cameras = ofType(cluster, 'network').filter(({ isForCameras }) => isForCameras);
-    // The users' wires end at the last one.
-    const networks = [...cameras, ...below, ...[...above].reverse()];
+    // The users' wires end at the last one: that of the first workstation, if there is one.
+    const client = ofType(cluster, 'computer').find(({ detail }) => detail?.includes('Client'));
+    const ofUsers = above.find(({ name }) => name === client?.network) ?? above[0];
+    const networks = [...cameras, ...below, ...above.filter((one) => one !== ofUsers)];
+    networks.push(...(ofUsers ? [ofUsers] : []));
     const outside = membersOf(cluster, scene, undefined);
-    const places = ['domain', 'node'].flatMap((kind) => outside.filter(({ type }) => type === kind));
+    const outer = (kind: string) => outside.filter(({ type }) => type === kind);
+    const places = [...outer('domain'), ...outer('node')];
     const isFramed = usePhone() || places.length > MOST_COLUMNS;
     const wiresOf = (parts: readonly Component[]) => (
         <span class="wires" aria-hidden="true">
             {networks.map((network, row) => {
                 const left = `${90 - (40 * row) / networks.length}%`;
                 return (
-                    isConnected(cluster, network, parts) && (
+                    isConnected(network, parts) && (
                         <Wire key={network.id} to="down" rows={row + 1} left={left} />
                     )
                 );

@@ -16,14 +16,24 @@ function nodesOf(design: Design): readonly string[] {
     return listOf(design.Nodes).map(({ Name }) => textOf(Name));
 }
 
+/** "SQL Server (SQLCLUSTER)" is the role that has the resource "SQL Server", whatever its name. */
+function roleOf(design: Design, name: string): string {
+    const groups = listOf(design.Groups);
+    const service = name.replace(/ \(.*\)$/, '');
+    const group =
+        groups.find(({ Name }) => Name === name) ??
+        groups.find(({ Resources }) => listOf(Resources).some(({ Name }) => Name === service));
+    return textOf(group?.Name, name);
+}
+
 function addressOf(design: Design): string {
     const server = componentsOf(design).find(({ Component }) => Component === 'Management Server');
     return textOf(server?.ManagementServer);
 }
 
 /**
- * The example on `design`, with its nodes and its address. Undefined if the design lacks what the
- * events name, or has more nodes than an example about all nodes reaches.
+ * The example on `design`, with its nodes, roles and address. Undefined if the design lacks what
+ * the events name, or has more nodes than an example about all nodes reaches.
  */
 export async function fitted(
     program: Program,
@@ -38,6 +48,7 @@ export async function fitted(
     const moved = (action: Action): Action => ({
         ...action,
         ...(action.node !== undefined && { node: to[from.indexOf(textOf(action.node))] ?? '' }),
+        ...(action.group !== undefined && { group: roleOf(design, textOf(action.group)) }),
         ...(action.address !== undefined && { address: addressOf(design) }),
     });
     const scenario = { ...example, design, actions: example.actions.map(moved) };

@@ -6,13 +6,8 @@ import type { Change, Result } from '../program/result';
 
 type Statuses = ReadonlyMap<string, Status>;
 
-/** The state of each component at a time of the run. */
-export function statusesAt(
-    cluster: Cluster,
-    result: Result | undefined,
-    time_us: number,
-): Statuses {
-    const statuses = new Map<string, Status>();
+function lastChanges(result: Result | undefined, time_us: number): ReadonlyMap<string, Change> {
+    const statuses = new Map<string, Change>();
     for (const { id, changes } of result?.states ?? []) {
         const last = changes.reduce<Change | undefined>(
             (found, change) => (change.t_us <= time_us ? change : found),
@@ -20,6 +15,22 @@ export function statusesAt(
         );
         if (last) {
             statuses.set(id, last);
+        }
+    }
+    return statuses;
+}
+
+/** The state of each component at a time of the run. */
+export function statusesAt(
+    cluster: Cluster,
+    result: Result | undefined,
+    time_us: number,
+): Statuses {
+    const statuses = new Map(lastChanges(result, time_us));
+    for (const { id, name } of ofType(cluster, 'component')) {
+        const last = statuses.get(id);
+        if (last?.tone === 'unavailable' && name.startsWith(FAILOVER_RECORDER)) {
+            statuses.set(id, { ...last, text: standbyText(cluster, result, last.t_us) });
         }
     }
     return withHidden(cluster, withInnerDomains(cluster, statuses));
@@ -42,13 +53,16 @@ function withInnerDomains(cluster: Cluster, statuses: Statuses): Statuses {
     return new Map([...statuses, ...lost]);
 }
 
-/** A standby that runs is of no use without the Management Server, which gives it its cameras. */
-function standbyText(cluster: Cluster, statuses: Statuses): string {
+/**
+ * A standby that runs is of no use without the Management Server, which gives it its cameras. It
+ * needs a moment to connect again, so what counts is the state when it became unavailable.
+ */
+function standbyText(cluster: Cluster, result: Result | undefined, since_us: number): string {
+    const then = lastChanges(result, since_us);
     const isMissing = ({ id, name }: Component) =>
-        name === 'Management Server' &&
-        !['good', 'moved'].includes(statuses.get(id)?.tone ?? 'good');
+        name === 'Management Server' && !['good', 'moved'].includes(then.get(id)?.tone ?? 'good');
     return cluster.components.some(isMissing)
-        ? 'Cannot take over: no Management Server'
+        ? 'No takeover: waits for Management Server'
         : 'Cannot take over now';
 }
 
@@ -65,10 +79,7 @@ function withHidden(cluster: Cluster, statuses: Statuses): Statuses {
         const isMissing = status && status.tone !== 'good';
         if (owner && isMissing && (statuses.get(owner.id)?.tone ?? 'good') === 'good') {
             const subject = owner.type === 'computer' ? '' : `${component.name}: `;
-            const isStandby =
-                component.name.startsWith(FAILOVER_RECORDER) && status.tone === 'unavailable';
-            const text = isStandby ? standbyText(cluster, statuses) : subject + status.text;
-            all.set(owner.id, { ...status, text, partial: true });
+            all.set(owner.id, { ...status, text: subject + status.text, partial: true });
         }
     }
     return all;

@@ -52,6 +52,8 @@ export interface Component {
     readonly operations: readonly Fault[];
     /** From the design, for the diagram. The id of the fault domain that it is in. */
     readonly domain?: string | undefined;
+    /** The name of a computer's network. */
+    readonly network?: string;
     readonly isInPool?: boolean;
     readonly isForCameras?: boolean;
 }

@@ -13,6 +13,8 @@ const MEMBERS = [
     ...['title', 'customer', 'site', 'author', 'date', 'number', 'confidentiality', 'paper'],
     ...['introduction', 'scope', 'conclusion', 'sections', 'without', 'language', ...ATTACHED],
 ];
+/** Larger files aren't read into memory. The program has limits of its own. */
+const MOST_ATTACHED_MB = 100;
 const COVER_FILE = 'cover.json';
 
 function baseOf(path: string | undefined): string | undefined {
@@ -58,6 +60,9 @@ class Cover {
     }
 
     async attach(member: Attachment, file: File | undefined): Promise<void> {
+        if (file && file.size > MOST_ATTACHED_MB * 1e6) {
+            throw new Error(`${file.name} is too large: the maximum is ${MOST_ATTACHED_MB} MB.`);
+        }
         const copy = file && (await copyOf(file));
         this.#files[member] = copy;
         await keep(member, copy && (() => Promise.resolve(copy)));

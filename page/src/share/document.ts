@@ -29,12 +29,17 @@ export interface Offer {
     readonly prepare: () => Promise<Snapshot>;
 }
 
+/** The program's message, without what only a command line has. */
 function said({ err }: Output): Error {
-    return new Error(err.replace(/^clustersim: /, '').replace(/^(Try|See) .*--help.*$/m, ''));
+    const text = err
+        .replaceAll(/^clustersim: (see clustersim .*)?/gm, '')
+        .replace('--logo "logo ', 'Logo "')
+        .replace('--word-template "wordTemplate ', 'Word template "');
+    return new Error(text.trim());
 }
 
-/** Snapshots are large: only so many are kept. */
-const KEPT = 4;
+/** So many snapshots are kept. */
+const KEPT = 8;
 const snapshots = new Map<string, Snapshot>();
 
 /** The snapshot that `run` leaves for `REPORT_FILE`. It runs only if `key` is new. */
