@@ -70,7 +70,7 @@ test('from the start screen to the Word files of a named design with two rooms',
     const plan = await word(page);
     assert.equal(plan.name, 'stadium-north-test-plan.docx');
     assert.ok(plan.texts.some(one => one.includes('Stadium North')));
-    assert.ok(!plan.texts.some(one => /for design\.json|Test in May/.test(one)));
+    assert.deepEqual(plan.texts.filter(one => /\bdesign\.json|Test in May/.test(one)), []);
     assert.equal(await countOf(page, ASSESSMENT), runs);
 }));
 

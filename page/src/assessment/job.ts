@@ -6,11 +6,13 @@ import { Cancelled } from '../program/lane';
 import type { Files, Output, Progress, Snapshot } from '../program/messages';
 import { DEFERRED } from '../program/messages';
 import type { Program } from '../program/program';
+import { stemOf } from '../share/download';
 import {
     type Design,
     DESIGN_FILE,
     fileOf,
     isEqual,
+    nameOf,
     type Scenario,
     SCENARIO_FILE,
 } from '../state/scenario';
@@ -28,6 +30,12 @@ const KEPT = 8;
 export interface Question {
     readonly design: Design;
     readonly forbidden: readonly string[];
+}
+
+/** The documents name this file, so it is the one that "Save" writes. */
+function fileNameOf(design: Design): string {
+    const name = `${stemOf(nameOf(design))}.json`;
+    return ['.json', IMPROVED_FILE, SCENARIO_FILE].includes(name) ? DESIGN_FILE : name;
 }
 
 export class Job {
@@ -114,13 +122,13 @@ export class Job {
         const { question, scenario } = this;
         const { design, forbidden } = question;
         const args = [
-            ...['assess', DESIGN_FILE, '--json', ...OUTPUTS],
+            ...['assess', fileNameOf(design), '--json', ...OUTPUTS],
             ...forbidden.flatMap((id) => ['--forbid', id]),
             ...(scenario ? ['--scenario', SCENARIO_FILE] : []),
         ];
         const input = {
             ...(scenario && { [SCENARIO_FILE]: fileOf(scenario) }),
-            [DESIGN_FILE]: fileOf(design),
+            [fileNameOf(design)]: fileOf(design),
         };
         const onProgress = (progress: Progress) => {
             this.progress = progress;

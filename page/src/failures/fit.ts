@@ -1,5 +1,6 @@
 /** Moves the events of an example to another design. */
 import { componentsOf } from '../design/domains';
+import { sqlRole } from '../design/edits/storage';
 import { read } from '../design/plan';
 import type { Program } from '../program/program';
 import {
@@ -14,16 +15,6 @@ import {
 
 function nodesOf(design: Design): readonly string[] {
     return listOf(design.Nodes).map(({ Name }) => textOf(Name));
-}
-
-/** "SQL Server (SQLCLUSTER)" is the role that has the resource "SQL Server", whatever its name. */
-function roleOf(design: Design, name: string): string {
-    const groups = listOf(design.Groups);
-    const service = name.replace(/ \(.*\)$/, '');
-    const group =
-        groups.find(({ Name }) => Name === name) ??
-        groups.find(({ Resources }) => listOf(Resources).some(({ Name }) => Name === service));
-    return textOf(group?.Name, name);
 }
 
 function addressOf(design: Design): string {
@@ -45,10 +36,11 @@ export async function fitted(
     if (isAboutAll && to.length !== from.length) {
         return undefined;
     }
+    const [oldRole, role] = [example.design, design].map((one) => textOf(sqlRole(one)?.Name));
     const moved = (action: Action): Action => ({
         ...action,
         ...(action.node !== undefined && { node: to[from.indexOf(textOf(action.node))] ?? '' }),
-        ...(action.group !== undefined && { group: roleOf(design, textOf(action.group)) }),
+        ...(action.group === oldRole && { group: role }),
         ...(action.address !== undefined && { address: addressOf(design) }),
     });
     const scenario = { ...example, design, actions: example.actions.map(moved) };

@@ -9,7 +9,7 @@ const TYPES = {
 const LONGEST = 60;
 
 /** A long one ends after a whole word. */
-function stemOf(title: string): string {
+export function stemOf(title: string): string {
     const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
     const all = words.join('-');
     return all.length > LONGEST ? all.slice(0, LONGEST + 1).replace(/-[^-]*$/, '') : all;
