@@ -321,7 +321,7 @@ Test(init, targets_are_in_the_design_and_judged)
            "--target 'Recording=99.9%, data loss 0s' && jq -e '.design.Targets == {\"Log in\": "
            "{\"LongestOutage\": \"1s\", \"Storage\": \"1h\"}, \"Recording\": "
            "{\"Availability\": \"99.9%\", \"DataLoss\": \"0s\"}}' s.json && "
-           "@ run s.json --runs 1 | grep -q 'FAILED: Log in.* misses its target'",
+           "@ run s.json --runs 1 | grep -q 'FAILED: Log-in misses its target'",
            0);
     expect("@ init design d.json --template sql --target 5m && "
            "jq -e '.Targets == {\"SQL Server\": {\"LongestOutage\": \"5m\"}}' d.json",

@@ -186,7 +186,7 @@ Test(remedies, harmful_settings_come_first_in_check_and_are_returned_to_their_de
     expect("@ run d.json --set '" MANAGER "RestartDelay=50000' --runs 2 --json "
            "--fault 'KillService Milestone XProtect Management Server' | "
            "jq -r '.recommendations[0].title'",
-           "Return RestartDelay of Management Server from 50000 ms to its default, 500 ms\n");
+           "Return RestartDelay of the Management Server from 50000 ms to its default, 500 ms\n");
 }
 
 Test(remedies, the_restart_of_a_main_service_removes_the_finding_of_check)

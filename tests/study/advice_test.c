@@ -154,7 +154,7 @@ Test(flaws, of_an_xprotect_installation_are_found_and_removed)
           ROLE "Management Server].DependencyExpression="
                "([MILESTONE] and [Milestone XProtect Data Collector Server])"},
          CS_WEAK_SINGLE,
-         "Remove the dependency of Management Server on Data Collector"},
+         "Remove the dependency of the Management Server on the Data Collector"},
         {GUIDE,
          {ONE_RECORDER, "SqlServer.Databases[Surveillance].LocalTo=Cluster1"},
          CS_WEAK_SINGLE,
