@@ -35,10 +35,25 @@ static bool is_assumed(const struct cs_phase *phase)
     return !phase->is_chosen && strstr(phase->basis, "(assumed") != NULL;
 }
 
+/* The summary's outage; if that lasts, the longest one of the most important service that is back.
+ */
+static struct basis outage_of(const struct cs_summary *summary)
+{
+    const struct cs_summary_services *services = &summary->services;
+    bool lasts = summary->outage != NULL && summary->outage->lasts;
+    for (size_t i = 0; lasts && i < services->interrupted; i++) {
+        const struct cs_served *served = services->list[i].served;
+        if (served->n_outages > 0 && !cs_doc_is_still_out(served)) {
+            return (struct basis){.worst = served, .outage = cs_doc_longest(served)};
+        }
+    }
+    return (struct basis){.worst = services->lead, .outage = summary->outage};
+}
+
 static struct basis basis_of(const struct cs_summary *summary)
 {
     const struct cs_report *report = summary->report;
-    struct basis basis = {.worst = summary->services.lead, .outage = summary->outage};
+    struct basis basis = outage_of(summary);
     if (basis.outage == NULL || basis.outage->lasts) {
         basis.worst = NULL;
         return basis;
@@ -58,7 +73,8 @@ static struct basis basis_of(const struct cs_summary *summary)
 cs_time cs_doc_chosen(const struct cs_summary *summary)
 {
     const struct basis basis = basis_of(summary);
-    return basis.chosen > basis.assumed + basis.documented + basis.measured ? basis.chosen : 0;
+    bool is_most = basis.chosen > basis.assumed + basis.documented + basis.measured;
+    return is_most && basis.outage == summary->outage ? basis.chosen : 0;
 }
 
 /* "27 s documented, 1 min 33 s assumed": the shares that there are. */
@@ -90,7 +106,9 @@ static const char *outage_text(const struct cs_document *document, const struct 
 {
     return FILLED(
         document, basis->worst->n_outages > 1 ? CS_T_LEAD_OUTAGE_LONGEST : CS_T_LEAD_OUTAGE,
-        {"name", cs_doc_short_names(document->arena, basis->worst->told->name)},
+        {"name", cs_doc_short_names(document->arena,
+                                    cs_service_name(document->arena, document->cover->language,
+                                                    basis->worst->told->id))},
         {"span", cs_doc_minutes(document->arena, basis->outage->to - basis->outage->from)});
 }
 
@@ -207,7 +225,10 @@ static void add_row(struct cs_document *document, const char *part, cs_time span
 
 const char *cs_doc_phase_text(const struct cs_document *document, const struct cs_phase *phase)
 {
-    /* What follows a semicolon has times on the clock of the appendix. */
+    if (!phase->is_chosen && phase->label == cs_doc_fixed(document, CS_T_PHASE_BY_HAND)) {
+        return cs_doc_short_names(document->arena, phase->text); /* it says who does what */
+    }
+    /* What follows a semicolon has times of the trace. */
     const char *text = cs_arena_printf(document->arena, "%s: %.*s", phase->label,
                                        (int)strcspn(phase->text, ";"), phase->text);
     const char *type = strrchr(text, '('); /* "X (Generic Service)" */
@@ -264,6 +285,10 @@ void cs_doc_main_assumptions(struct cs_document *document, const struct cs_summa
 {
     const struct basis basis = basis_of(summary);
     if (basis.worst == NULL) {
+        if (summary->outage != NULL && !document->report->story->is_real) {
+            cs_doc_section(document, "matters", CS_T_LEAD_ASSUMPTIONS);
+            cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_APPENDIX_LASTING));
+        }
         return;
     }
     const struct cs_column columns[] = {
@@ -342,14 +367,20 @@ static const char *guide_text(const struct cs_document *document)
                                {"title", guide}, {"pages", cs_text_keep(document->arena, &list)});
 }
 
-void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *summary)
+const struct cs_sources *cs_doc_outage_sources(const struct cs_document *document,
+                                               const struct cs_summary *summary)
 {
-    const size_t most = 4; /* the appendix has all */
     const struct basis basis = basis_of(summary);
     struct cs_sources *sources = CS_NEW(document->arena, struct cs_sources);
     for (size_t i = 0; basis.worst != NULL && i < basis.phases->count; i++) {
         cs_sources_find(document->arena, basis.phases->list[i].basis, sources);
     }
+    return sources;
+}
+
+void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *summary)
+{
+    const struct cs_sources *sources = cs_doc_outage_sources(document, summary);
     const char *guide = guide_text(document);
     if (guide == NULL && sources->count == 0) {
         return;
@@ -359,7 +390,7 @@ void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *
     if (guide != NULL) {
         cs_doc_add(document, guide, CS_INK_PLAIN, 0);
     }
-    for (size_t i = 0; i < sources->count && i + 1 < most; i++) {
+    for (size_t i = 0; i < sources->count && i < CS_SUMMARY_SOURCES; i++) {
         cs_doc_add(document, FILLED(document, CS_T_LEAD_SOURCE, {"title", sources->list[i].title}),
                    CS_INK_PLAIN, 0);
         cs_doc_set_link(document, sources->list[i].address);

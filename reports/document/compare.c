@@ -5,7 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "reports/document/document.h"
+#include "reports/document/clock.h"
+#include "reports/document/pages.h"
+#include "reports/document/settings.h"
 #include "reports/story/explain.h"
 #include "reports/story/timeline.h"
 
@@ -94,13 +96,12 @@ static const char *label_of_times(const struct cs_document *document, size_t pla
 {
     const struct cs_report *run = run_at(document->report, place);
     const char *label = label_of(document, place);
-    return document->done[place]
-               ? label
-               : CS_FILLED(document->arena, document->report->cover->language,
-                           undone_in(run) != NULL       ? CS_T_RUN_LABEL_UNDONE
-                           : no_command_in(run) != NULL ? CS_T_RUN_LABEL_NO_COMMAND
-                                                        : CS_T_RUN_LABEL_FAILED,
-                           {"run", label});
+    return document->done[place] ? label
+                                 : CS_FILLED(document->arena, document->report->cover->language,
+                                             undone_in(run) != NULL       ? CS_T_RUN_LABEL_UNDONE
+                                             : no_command_in(run) != NULL ? CS_T_COMPARED_IMPOSSIBLE
+                                                                          : CS_T_RUN_LABEL_FAILED,
+                                             {"run", label});
 }
 
 /* The first thing that did not hold, in its own words; NULL when there are none. */
@@ -131,8 +132,10 @@ static void add_caveats(struct cs_document *document, size_t runs)
         const char *why = undone_in(run);
         if (why != NULL) {
             cs_doc_answer(document, CS_INK_BAD,
-                          CS_FILLED(document->arena, language, CS_T_RUN_UNDONE,
-                                    {"run", label_of(document, i)}, {"why", why}));
+                          CS_FILLED(document->arena, language, CS_T_COMPARED_UNDONE,
+                                    {"run", label_of(document, i)}));
+            cs_doc_text(document, CS_INK_PLAIN,
+                        CS_FILLED(document->arena, language, CS_T_SENTENCE, {"text", why}));
         } else if (run->judgement->exit_status == 1) {
             const char *first = first_failure(run);
             cs_doc_answer(
@@ -156,17 +159,22 @@ static void add_caveats(struct cs_document *document, size_t runs)
     }
 }
 
-/* The title of its scenario, and what was changed: "…. Changed: Cluster.SameSubnetThreshold=7". */
+/* The title of its scenario, and for specialists what was changed: "…. Changed:
+ * Cluster.SameSubnetThreshold=7". */
 static const char *tested_in(const struct cs_document *document, const struct cs_report *run)
 {
     static const char set[] = "set=";
     const char *title = run->story->begin->rule == NULL ? "" : run->story->begin->rule;
     struct cs_text changes = {0};
-    for (const char *line = run->story->begin->from; line != NULL && *line != '\0';) {
+    const char *line = document->cover->is_full ? run->story->begin->from : NULL;
+    while (line != NULL && *line != '\0') {
         size_t length = strcspn(line, "\n");
         size_t head = strncmp(line, set, sizeof set - 1) == 0 ? sizeof set - 1 : 0;
-        cs_text_puts(&changes, changes.length == 0 ? "" : ", ");
-        cs_text_add(&changes, line + head, length - head);
+        if (strncmp(line, "target=", strlen("target=")) !=
+            0) { /* a target changes nothing in the run */
+            cs_text_puts(&changes, changes.length == 0 ? "" : ", ");
+            cs_text_add(&changes, line + head, length - head);
+        }
         line += length + (line[length] == '\n');
     }
     if (changes.length > 0) {
@@ -189,7 +197,16 @@ static void add_answers(struct cs_document *document, size_t runs)
         struct cs_answer answer = cs_doc_answer_of(run);
         cs_doc_add(document, label_of(document, i), CS_INK_BOLD, 0);
         cs_doc_add(document, tested_in(document, run), CS_INK_PLAIN, 0);
-        cs_doc_add(document, cs_doc_answer_text(document, answer), answer.ink, 0);
+        if (document->cover->is_full) {
+            cs_doc_add(document, cs_doc_answer_text(document, answer), answer.ink, 0);
+            continue;
+        }
+        const struct cs_summary *summary = cs_summary_make(run);
+        cs_doc_add(document,
+                   summary->verdict[0] == '\0' ? summary->impact
+                                               : cs_arena_printf(document->arena, "%s %s.",
+                                                                 summary->impact, summary->verdict),
+                   CS_INK_PLAIN, 0);
     }
 }
 
@@ -232,6 +249,23 @@ static bool is_in_all(const struct cs_report *report, const char *id, size_t run
     return true;
 }
 
+/* A role, its resource and the component in it often have the same name. */
+static void add_name(const struct cs_document *document, const struct cs_served *served,
+                     struct cs_text *out)
+{
+    const struct cs_language *language = document->cover->language;
+    if (served->kind == CS_SERVED_ROLE || served->kind == CS_SERVED_DATABASE) {
+        cs_story_who(document->report->story, served->told->id, out);
+    } else if (served->kind == CS_SERVED_CLIENT) {
+        cs_text_puts(out, cs_service_name(document->arena, language, served->told->id));
+    } else {
+        CS_FILL(out, language,
+                served->kind == CS_SERVED_SERVICE ? CS_T_COMPARED_RESOURCE
+                                                  : CS_T_COMPARED_COMPONENT,
+                {"name", served->told->name});
+    }
+}
+
 static void add_served_row(struct cs_document *document, const struct cs_served *served,
                            size_t runs)
 {
@@ -240,11 +274,7 @@ static void add_served_row(struct cs_document *document, const struct cs_served 
     if (!range.any || !is_in_all(document->report, served->told->id, runs)) {
         return;
     }
-    if (served->kind == CS_SERVED_ROLE) {
-        cs_story_who(document->report->story, served->told->id, &name);
-    } else {
-        cs_text_puts(&name, served->told->name);
-    }
+    add_name(document, served, &name);
     cs_doc_add(document, name.bytes, CS_INK_BOLD, 0);
     cs_text_free(&name);
     for (size_t i = 0; i < runs; i++) {
@@ -315,7 +345,9 @@ static bool add_outages(struct cs_document *document, enum cs_fixed_text caption
                         const enum cs_served_kind *kinds, size_t n_kinds, visit_served *add_row,
                         size_t runs)
 {
-    struct cs_column *columns = columns_of(document, CS_T_WHAT, CS_ALIGN_END, runs);
+    struct cs_column *columns = columns_of(
+        document, kinds[0] == CS_SERVED_CLIENT ? CS_T_FIRST_SERVICE : CS_T_WHAT, CS_ALIGN_END,
+        runs);
     for (size_t i = 0; i < runs; i++) {
         columns[i + 1].title = label_of_times(document, i);
     }
@@ -341,7 +373,15 @@ static bool has_a_say(const struct cs_report *report, size_t place, size_t runs)
     return !any || is_a_choice(run_at(report, place));
 }
 
-/* What was out longest in any of these runs, of a kind that they all have. */
+static bool matters_more(const struct cs_served *one, const struct cs_served *other)
+{
+    enum cs_service_class rank = cs_service_class_of(one->told->id);
+    enum cs_service_class other_rank = cs_service_class_of(other->told->id);
+    return rank != other_rank ? rank < other_rank : one->total > other->total;
+}
+
+/* Of a kind that they all have, the most important that was out in any of these runs; of equals,
+ * the one that was out longest. */
 static const struct cs_served *longest_of(const struct cs_report *report, enum cs_served_kind kind,
                                           size_t runs)
 {
@@ -351,7 +391,7 @@ static const struct cs_served *longest_of(const struct cs_report *report, enum c
         size_t count = has_a_say(report, i, runs) ? outages->count : 0;
         for (size_t j = 0; j < count; j++) {
             const struct cs_served *served = &outages->served[j];
-            bool more = served->total > (longest == NULL ? 0 : longest->total);
+            bool more = served->total > 0 && (longest == NULL || matters_more(served, longest));
             bool counts = served->kind == kind && is_in_all(report, served->told->id, runs);
             longest = counts && more ? served : longest;
         }
@@ -460,7 +500,7 @@ static void add_reason(struct cs_document *document, const struct cs_served *lon
     cs_text_free(&spans[1]);
 }
 
-/* "Longest outage (Mobile and web): 1 min 48 s in A (before), 2 min 11 s in B (after)" */
+/* "Downtime of log-in: 1 min 48 s in A (before), 2 min 11 s in B (after)" */
 static void add_headline(struct cs_document *document, size_t runs)
 {
     const struct cs_language *language = document->report->cover->language;
@@ -481,6 +521,9 @@ static void add_headline(struct cs_document *document, size_t runs)
                     {"run", label_of(document, i)});
         }
     }
+    if (choices == 0) {
+        cs_doc_answer(document, CS_INK_BOLD, cs_doc_fixed(document, CS_T_COMPARED_NONE_WORKS));
+    }
     if (longest == NULL) {
         size_t before = document->count;
         cs_doc_answer(document, CS_INK_GOOD, cs_doc_fixed(document, CS_T_NOBODY_OUT));
@@ -489,11 +532,12 @@ static void add_headline(struct cs_document *document, size_t runs)
             document->blocks[before].words[0].ink = CS_INK_BOLD;
         }
     } else {
-        cs_doc_answer(document, CS_INK_BOLD,
-                      CS_FILLED(document->arena, language,
-                                choices == 1 ? CS_T_COMPARED_ONLY : CS_T_COMPARED,
-                                {"name", longest->told->name}, {"spans", spans.bytes},
-                                {"run", label_of(document, choice)}));
+        cs_doc_answer(
+            document, CS_INK_BOLD,
+            CS_FILLED(document->arena, language,
+                      choices == 1 ? CS_T_COMPARED_DOWNTIME_ONLY : CS_T_COMPARED_DOWNTIME,
+                      {"name", cs_service_name(document->arena, language, longest->told->id)},
+                      {"spans", spans.bytes}, {"run", label_of(document, choice)}));
         for (size_t i = 1; is_a_choice(document->report) && i < runs; i++) {
             if (is_a_choice(run_at(document->report, i))) {
                 add_reason(document, longest, i);
@@ -522,13 +566,19 @@ static void add_setting(struct cs_document *document, const struct cs_record *se
 {
     struct cs_text text = {0};
     cs_story_who(document->report->story, set->subject, &text);
-    cs_text_printf(&text, ": %s", set->what);
+    bool is_full = document->cover->is_full;
+    cs_text_printf(&text, ": %s",
+                   is_full ? set->what : cs_setting_name(document->report->story, set));
     cs_doc_add(document, text.bytes, CS_INK_BOLD, 0);
     for (size_t i = 0; i < runs; i++) {
         const struct cs_record *found = setting_of(run_at(document->report, i), set);
         text.length = 0;
-        cs_story_value(found, &text);
-        cs_text_printf(&text, " (%s)", found->rule == NULL ? "" : found->rule);
+        if (is_full) {
+            cs_story_value(found, &text);
+            cs_text_printf(&text, " (%s)", found->rule == NULL ? "" : found->rule);
+        } else {
+            cs_text_puts(&text, cs_setting_value(document->report->story, found));
+        }
         cs_doc_add(document, text.bytes, CS_INK_PLAIN, 0);
     }
     cs_text_free(&text);
@@ -576,7 +626,10 @@ static void add_settings(struct cs_document *document, size_t runs)
     const struct cs_story *story = document->report->story;
     for (size_t i = 0; i < story->n_sets; i++) { /* what the first has not is not in all of them */
         const struct cs_record *set = story->sets[i];
-        if (set->t_us == 0 && differs(document->report, set, runs) && count++ < MOST_DIFFERENCES) {
+        bool is_derived = !document->cover->is_full &&
+                          strcmp(set->what, "ComputedFailoverThreshold") == 0;
+        if (set->t_us == 0 && !is_derived && differs(document->report, set, runs) &&
+            count++ < MOST_DIFFERENCES) {
             add_setting(document, set, runs);
         }
     }
@@ -640,10 +693,12 @@ static void add_verdicts_that(struct cs_document *document, size_t runs, enum di
         if (difference_in(document, verdict, runs) != differ) {
             continue;
         }
-        cs_doc_add(
-            document,
-            cs_arena_printf(document->arena, "%s: %s", verdict->rule->id, verdict->rule->title),
-            CS_INK_PLAIN, 0);
+        cs_doc_add(document,
+                   document->cover->is_full
+                       ? cs_arena_printf(document->arena, "%s: %s", verdict->rule->id,
+                                         verdict->rule->title)
+                       : verdict->rule->title,
+                   CS_INK_PLAIN, 0);
         for (size_t k = 0; k < runs; k++) {
             const struct cs_rule_verdict *other = rule_of(run_at(document->report, k),
                                                           verdict->rule->id);
@@ -745,37 +800,58 @@ static void add_timelines(struct cs_document *document, size_t runs)
 {
     cs_doc_section(document, "timeline", CS_T_TIMELINE);
     for (size_t i = 0; i < runs; i++) {
-        struct cs_text from = {0};
-        struct cs_text to = {0};
-        const struct cs_report *run = run_at(document->report, i);
-        cs_doc_clock(0, &from);
-        cs_doc_clock(run->story->horizon, &to);
         cs_doc_heading(document, label_of(document, i));
         cs_doc_picture(document, CS_PICTURE_TIMELINE,
-                       CS_FILLED(document->arena, document->report->cover->language,
-                                 CS_T_COMPARED_TIMELINE_SHOWS, {"from", from.bytes},
-                                 {"to", to.bytes}));
-        document->blocks[document->count - 1].of = run;
-        cs_text_free(&from);
-        cs_text_free(&to);
+                       cs_doc_fixed(document, document->cover->is_full
+                                                  ? CS_T_APPENDIX_TIMELINE_ALL
+                                                  : CS_T_APPENDIX_TIMELINE_SHOWS));
+        document->blocks[document->count - 1].of = run_at(document->report, i);
+    }
+}
+
+/* The key events of each run. Their further sentences are on the run's own clock, so a run whose
+ * clock begins later has none. */
+static void add_stories(struct cs_document *document, size_t runs)
+{
+    cs_doc_section(document, "steps", CS_T_LEAD_HAPPENED);
+    cs_doc_set_more(document, cs_doc_fixed(document, CS_T_CLOCK_OF_RUNS));
+    for (size_t i = 0; i < runs; i++) {
+        const struct cs_summary *summary = cs_summary_make(run_at(document->report, i));
+        cs_doc_heading(document, label_of(document, i));
+        cs_doc_steps(document);
+        for (size_t j = 0; j < summary->events.count; j++) {
+            const struct cs_key_event *event = &summary->events.list[j];
+            bool has_detail = summary->zero == document->clock->zero && event->detail[0] != '\0';
+            cs_doc_add(document, cs_doc_time(document, event->at), CS_INK_PLAIN, 0);
+            cs_doc_add(document, event->text, CS_INK_PLAIN, 0);
+            cs_doc_set_more(document, has_detail ? event->detail : NULL);
+        }
+        if (cs_doc_drop_if_empty(document)) {
+            cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_STORY_NONE));
+        }
     }
 }
 
 static void add_differences(struct cs_document *document, size_t runs, bool has_people)
 {
-    const struct cs_timeline *story = cs_timeline_make(document->report->story, false);
     cs_doc_section(document, "differences", CS_T_DIFFERENCES);
     add_settings(document, runs);
     add_verdicts_that(document, runs, REAL, CS_T_VERDICTS_DIFFER);
+    if (!document->cover->is_full) {
+        return;
+    }
     if (has_people && add_outages(document, CS_T_COMPARED_DIFFERING, parts, CS_LEN(parts),
                                   add_differing_row, runs)) {
         cs_doc_set_depth(document, CS_DEPTH_MORE);
     }
     add_verdicts_that(document, runs, IDLE, CS_T_VERDICTS_IDLE);
+    const struct cs_timeline *story = cs_timeline_make(document->report->story, false);
+    size_t first = document->count;
     cs_doc_section(document, "first-difference", CS_T_FIRST_DIFFERENCE);
     for (size_t i = 1; i < runs; i++) {
         compare_with_first(document, story, i);
     }
+    cs_doc_translate_times(document, first);
 }
 
 void cs_doc_comparison(struct cs_document *document)
@@ -785,8 +861,9 @@ void cs_doc_comparison(struct cs_document *document)
     cs_doc_section(document, "answer", CS_T_ANSWER);
     add_caveats(document, runs);
     add_headline(document, runs);
+    cs_doc_translate_times(document, 0);
     add_answers(document, runs);
-    bool first = add_outages(document, CS_T_WHO_WENT_WITHOUT, people, CS_LEN(people),
+    bool first = add_outages(document, CS_T_COMPARED_SERVICES, people, CS_LEN(people),
                              add_served_row, runs);
     if (!first) { /* then they are the answer */
         (void)add_outages(document, CS_T_COMPARED_PARTS, parts, CS_LEN(parts), add_served_row,
@@ -794,12 +871,13 @@ void cs_doc_comparison(struct cs_document *document)
     }
     if (!document->cover->is_short) {
         add_differences(document, runs, first);
+        add_stories(document, runs);
     }
     add_timelines(document, runs);
     if (!document->cover->is_short) {
         cs_doc_limits_section(document);
     }
-    cs_doc_section(document, "reproduce", CS_T_REPRODUCE);
+    cs_doc_section(document, "reproduce", CS_T_LEAD_REPRODUCE);
     for (size_t i = 0; i < runs; i++) {
         const char *replay = run_at(document->report, i)->replay;
         cs_doc_heading(document, label_of(document, i));
@@ -809,5 +887,7 @@ void cs_doc_comparison(struct cs_document *document)
             cs_doc_command(document, replay);
         }
     }
-    cs_doc_terms_section(document);
+    if (document->cover->is_full) {
+        cs_doc_terms_section(document);
+    }
 }

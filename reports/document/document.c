@@ -2,6 +2,9 @@
 
 #include <string.h>
 
+#include "reports/document/appendix.h"
+#include "reports/document/clock.h"
+
 struct cs_report cs_report_make(const struct cs_story *story, const struct cs_judgement *judgement,
                                 const struct cs_cover *cover, const char *replay)
 {
@@ -313,13 +316,6 @@ void cs_doc_clock(cs_time at, struct cs_text *out)
     out->bytes[out->length] = '\0';
 }
 
-void cs_doc_from_to(cs_time from, cs_time to, struct cs_text *out)
-{
-    cs_doc_clock(from, out);
-    cs_text_puts(out, "\xe2\x80\x93"); /* a dash, as between all numbers */
-    cs_doc_clock(to, out);
-}
-
 const char *cs_doc_title(const struct cs_report *report)
 {
     const char *scenario = report->n_others > 0 ? NULL : report->story->begin->rule;
@@ -349,6 +345,35 @@ static const struct cs_report *with_origins(const struct cs_report *report)
     return mixed;
 }
 
+/* For a section that other documents have under a title that this one's summary has taken. */
+static void add_as(struct cs_document *document, void add(struct cs_document *document),
+                   enum cs_fixed_text title)
+{
+    size_t first = document->count;
+    add(document);
+    if (document->count > first) {
+        document->blocks[first].words[0].text = cs_doc_fixed(document, title);
+    }
+}
+
+static void add_full_appendix(struct cs_document *document)
+{
+    cs_doc_test_section(document);
+    cs_doc_timeline_section(document);
+    cs_doc_outages_section(document);
+    cs_doc_phases_section(document);
+    cs_doc_happened_section(document);
+    cs_doc_verdicts_section(document);
+    cs_doc_review_section(document);
+    if (!document->report->story->is_real) {
+        cs_doc_assumed_section(document);
+    }
+    add_as(document, cs_doc_design_section, CS_T_APPENDIX_DESIGN);
+    cs_doc_events_section(document);
+    add_as(document, cs_doc_advice_section, CS_T_APPENDIX_ADVICE);
+    cs_doc_terms_section(document);
+}
+
 struct cs_document *cs_document_make(const struct cs_report *report)
 {
     report = with_origins(report);
@@ -365,6 +390,7 @@ struct cs_document *cs_document_make(const struct cs_report *report)
                                                      : report->story->begin->what});
     }
     document->deeds = cs_deeds_find(report->story);
+    document->clock = cs_clock_of(report);
     if (report->n_others > 0) {
         cs_doc_comparison(document);
         return document;
@@ -375,19 +401,10 @@ struct cs_document *cs_document_make(const struct cs_report *report)
         return document;
     }
     cs_doc_part(document, cs_doc_fixed(document, CS_T_LEAD_APPENDIX));
-    cs_doc_test_section(document);
-    cs_doc_timeline_section(document);
-    cs_doc_outages_section(document);
-    cs_doc_phases_section(document);
-    cs_doc_happened_section(document);
-    cs_doc_verdicts_section(document);
-    cs_doc_review_section(document);
-    if (!report->story->is_real) {
-        cs_doc_assumed_section(document);
+    if (report->cover->is_full) {
+        add_full_appendix(document);
+    } else {
+        cs_doc_appendix(document, summary);
     }
-    cs_doc_design_section(document);
-    cs_doc_events_section(document);
-    cs_doc_advice_section(document);
-    cs_doc_terms_section(document);
     return document;
 }

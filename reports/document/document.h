@@ -37,6 +37,7 @@ struct cs_cover {
 };
 
 struct cs_advice_list;
+struct cs_clock;
 struct cs_control_rooms;
 struct cs_design_review;
 struct cs_spread;
@@ -179,6 +180,8 @@ struct cs_document {
     const struct cs_report *report; /* NULL: it is not of a run */
     const char *title;
     const struct cs_deeds *deeds; /* what was done in the run */
+    const struct cs_clock
+        *clock; /* reports/document/clock.h; NULL: it has the times of the trace */
     /* Of a comparison, for each run: whether it did what it was for. Only then do its times say
      * anything against others'. */
     const bool *done;
@@ -363,14 +366,8 @@ bool cs_doc_has_people(const struct cs_report *report);
  * nothing. */
 size_t cs_doc_deed_number(const struct cs_document *document, const struct cs_record *root);
 
-/* When it was done, and what: "00:10:00, 00:13:00 The process of …"; at most so many times, which
- * are CS_MOST_TIMES or fewer. */
-void cs_doc_deed(const struct cs_report *report, const struct cs_deed *deed, size_t most,
-                 struct cs_text *out);
-
-/* Times for who does not look for milliseconds: "00:10:04". */
+/* A time of the trace without its milliseconds: "00:10:04". */
 void cs_doc_clock(cs_time at, struct cs_text *out);
-void cs_doc_from_to(cs_time from, cs_time to, struct cs_text *out);
 
 /* A sentence on the parts that waited for others without anybody going without them; NULL: none
  * did. */
@@ -389,6 +386,9 @@ void cs_doc_spread(struct cs_document *document);
 /* "Different outcome in 18 of 100 runs: ...": how often this end came, and what it was. */
 const char *cs_doc_spread_other(const struct cs_document *document,
                                 const struct cs_spread_end *end);
+
+/* Whether the repetitions had other outcomes, and which. The report must have repetitions. */
+void cs_doc_spread_ends(struct cs_document *document);
 
 /* The commands that repeat runs of which something else came. */
 void cs_doc_spread_commands(struct cs_document *document);

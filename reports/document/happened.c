@@ -3,12 +3,14 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "reports/document/pages.h"
+#include "reports/document/appendix.h"
+#include "reports/document/clock.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/timeline.h"
 
 /* Who has read so many sentences has understood, or uses the timeline. */
 enum { MOST_SENTENCES = 250 };
+enum { LONGEST_ROW = 200 }; /* bytes, from which on a row takes no further sentence */
 
 /* Something that turned the run, in a sentence. */
 struct moment {
@@ -29,6 +31,7 @@ struct telling {
     const struct cs_record *record; /* of the line */
     struct cs_text sentence;        /* stays empty when the line turns nothing */
     enum cs_ink ink;
+    bool only_main; /* of the services, the less important ones are left out */
 };
 
 static const char *number(const struct telling *telling, int64_t value)
@@ -225,25 +228,23 @@ static void tell_state(struct telling *telling)
     }
 }
 
-/* A line that tells how people see something, and that it is another way than before. */
-static bool is_use(const struct cs_line *line)
+/* A record that tells how people see something, and that it is another way than before. */
+static bool is_use(const struct cs_record *record)
 {
-    const struct cs_record *record = line->record;
     return record->kind == CS_KIND_WORK && cs_story_is(record->subject, "client") &&
            strcmp(record->from, record->to) != 0;
 }
 
 /* True when both tell that something works, or both that it does not, at the same instant. */
-static bool is_same_use(const struct cs_line *a, const struct cs_line *b)
+static bool is_same_use(const struct cs_record *a, const struct cs_record *b)
 {
-    return is_use(a) && is_use(b) && a->record->t_us == b->record->t_us &&
-           (strcmp(a->record->to, "working") == 0) == (strcmp(b->record->to, "working") == 0);
+    return is_use(a) && is_use(b) && a->t_us == b->t_us &&
+           (strcmp(a->to, "working") == 0) == (strcmp(b->to, "working") == 0);
 }
 
 /* Why it does not work, or on which machine it works. */
-static const char *reason_of(const struct cs_line *line)
+static const char *reason_of(const struct cs_record *record)
 {
-    const struct cs_record *record = line->record;
     return strcmp(record->to, "working") != 0 ? record->what : name_of(record->object);
 }
 
@@ -255,8 +256,8 @@ static bool is_first(const struct telling *telling, const struct cs_line *line, 
         if (before->record->t_us != line->record->t_us) {
             return true;
         }
-        if (is_same_use(before, line) &&
-            (!reason || strcmp(reason_of(before), reason_of(line)) == 0)) {
+        if (is_same_use(before->record, line->record) &&
+            (!reason || strcmp(reason_of(before->record), reason_of(line->record)) == 0)) {
             return false;
         }
     }
@@ -268,27 +269,36 @@ static bool is_first(const struct telling *telling, const struct cs_line *line, 
 static void add_alike(const struct telling *telling, const struct cs_line *line,
                       struct cs_text *out)
 {
-    struct cs_text names = {0};
-    bool works = strcmp(line->record->to, "working") == 0;
-    for (const struct cs_line *at = line;
-         at < telling->last && at->record->t_us == line->record->t_us; at++) {
-        if (is_same_use(at, line) && strcmp(reason_of(at), reason_of(line)) == 0) {
-            cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ", at->who);
+    const struct cs_story *story = telling->document->report->story;
+    const struct cs_record *end = line->record; /* a line stands for several records */
+    while (end <= story->end && end->t_us == line->record->t_us) {
+        end++;
+    }
+    const char **ids = CS_NEW_ARRAY(story->arena, const char *, (size_t)(end - line->record));
+    size_t count = 0;
+    for (const struct cs_record *at = line->record; at < end; at++) {
+        if (is_same_use(at, line->record) && strcmp(reason_of(at), reason_of(line->record)) == 0 &&
+            !cs_is_one_of(at->subject, ids, count) &&
+            (!telling->only_main || cs_service_class_of(at->subject) != CS_SERVICE_OTHER)) {
+            ids[count++] = at->subject;
         }
     }
+    if (count == 0) {
+        return;
+    }
+    const char *names = cs_doc_service_names(telling->document->report, ids, count);
+    bool works = strcmp(line->record->to, "working") == 0;
     cs_text_puts(out, out->length == 0 ? "" : "; ");
-    if (reason_of(line)[0] == '\0') {
-        cs_text_puts(out, names.bytes);
+    if (reason_of(line->record)[0] == '\0') {
+        cs_text_puts(out, names);
     } else if (works) {
         CS_FILL(out, telling->document->report->cover->language, CS_T_TELL_SERVED_BY,
-                {"names", names.bytes}, {"machine", reason_of(line)});
+                {"names", names}, {"machine", reason_of(line->record)});
     } else {
-        CS_FILL(out, telling->document->report->cover->language, CS_T_TELL_WHY,
-                {"names", names.bytes},
-                {"why",
-                 cs_language_reason(telling->document->report->cover->language, reason_of(line))});
+        CS_FILL(out, telling->document->report->cover->language, CS_T_TELL_WHY, {"names", names},
+                {"why", cs_language_reason(telling->document->report->cover->language,
+                                           reason_of(line->record))});
     }
-    cs_text_free(&names);
 }
 
 /* What people notice: one sentence for all that stops, or works again, at one instant. */
@@ -296,24 +306,27 @@ static void tell_use(struct telling *telling)
 {
     const struct cs_line *line = telling->line;
     struct cs_text all = {0};
-    if (!is_use(line) || !is_first(telling, line, false)) {
+    if (!is_use(line->record) || !is_first(telling, line, false)) {
         return;
     }
     for (const struct cs_line *at = line;
          at < telling->last && at->record->t_us == line->record->t_us; at++) {
-        if (is_same_use(at, line) && is_first(telling, at, true)) {
+        if (is_same_use(at->record, line->record) && is_first(telling, at, true)) {
             add_alike(telling, at, &all);
         }
     }
-    TELL(telling, strcmp(line->record->to, "working") == 0 ? CS_T_TELL_BACK : CS_T_TELL_OUT,
-         {"names", all.bytes});
+    if (all.length > 0) {
+        TELL(telling, strcmp(line->record->to, "working") == 0 ? CS_T_TELL_BACK : CS_T_TELL_OUT,
+             {"names", all.bytes});
+    }
     cs_text_free(&all);
 }
 
 /* As the line has it. */
 static void tell_line(struct telling *telling)
 {
-    cs_text_printf(&telling->sentence, "%s: %s", telling->line->who, telling->line->what);
+    cs_text_printf(&telling->sentence, "%s: %s", telling->line->who,
+                   cs_clock_translate(telling->document->clock, telling->line->what));
 }
 
 static void tell_idle(struct telling *telling)
@@ -325,7 +338,11 @@ static void tell_idle(struct telling *telling)
 /* A step of what somebody does: the line has its number. */
 static void tell_step(struct telling *telling)
 {
-    cs_text_puts(&telling->sentence, telling->line->what);
+    cs_text_puts(
+        &telling->sentence,
+        telling->document->cover->is_full
+            ? cs_clock_translate(telling->document->clock, telling->line->what)
+            : cs_language_reason(telling->document->cover->language, telling->record->what));
     cs_story_enlarge(&telling->sentence, 0);
     cs_text_puts(&telling->sentence, ".");
 }
@@ -334,10 +351,8 @@ static void tell_wait(struct telling *telling)
 {
     const struct cs_record *record = telling->record;
     if (cs_story_is_retry(record)) {
-        struct cs_text clock = {0};
-        cs_doc_clock(record->value, &clock);
-        TELL(telling, CS_T_TELL_RETRY, {"name", name_of(record->subject)}, {"time", clock.bytes});
-        cs_text_free(&clock);
+        TELL(telling, CS_T_TELL_RETRY, {"name", name_of(record->subject)},
+             {"time", cs_doc_time(telling->document, record->value)});
     }
 }
 
@@ -366,10 +381,50 @@ static void say_that_it_is_cut(struct cs_document *document, enum cs_fixed_text 
                           {"count", cs_arena_printf(document->arena, "%zu", count)}));
 }
 
+/* The cluster's own group serves nobody. */
+static bool is_for_specialists(const struct cs_story *story, const struct cs_record *record)
+{
+    const struct cs_told *told = cs_story_entity(story, record->subject);
+    return told != NULL && told->is_core_group &&
+           (record->kind == CS_KIND_OWNER || cs_same_text(record->to, "Online"));
+}
+
+/* For the customer, what is alike and happens in the same second shares a row. */
+static void add_moment(struct cs_document *document, struct moments *moments, struct moment moment)
+{
+    struct moment *last = moments->count == 0 ? NULL : &moments->list[moments->count - 1];
+    if (!document->cover->is_full) {
+        moment.text = cs_doc_short_names(document->arena, moment.text);
+        if (last != NULL && last->ink == moment.ink && strlen(last->text) < LONGEST_ROW &&
+            strcmp(cs_doc_time(document, last->record->t_us),
+                   cs_doc_time(document, moment.record->t_us)) == 0) {
+            last->text = cs_arena_printf(document->arena, "%s %s", last->text, moment.text);
+            return;
+        }
+    }
+    moments->list[moments->count++] = moment;
+}
+
+/* The customer's table of services has the outages of the less important ones. The story has them
+ * only if nothing else was interrupted. */
+static bool leaves_services_out(const struct cs_document *document)
+{
+    const struct cs_outages *outages = document->report->outages;
+    bool was_out[2] = {false, false};
+    for (size_t i = 0; i < outages->count; i++) {
+        const struct cs_served *served = &outages->served[i];
+        if (served->kind == CS_SERVED_CLIENT && served->n_outages > 0) {
+            was_out[cs_service_class_of(served->told->id) == CS_SERVICE_OTHER] = true;
+        }
+    }
+    return !document->cover->is_full && was_out[0] && was_out[1];
+}
+
 static struct moments *find_moments(struct cs_document *document,
                                     const struct cs_timeline *timeline, size_t most)
 {
     struct moments *moments = CS_NEW(document->arena, struct moments);
+    bool only_main = leaves_services_out(document);
     size_t room = most < timeline->count ? most : timeline->count;
     moments->list = CS_NEW_ARRAY(document->arena, struct moment, room + 1);
     for (size_t i = 0; i < timeline->count && moments->count < most; i++) {
@@ -378,12 +433,18 @@ static struct moments *find_moments(struct cs_document *document,
                                   .first = timeline->lines,
                                   .last = timeline->lines + timeline->count,
                                   .line = line,
+                                  .only_main = only_main,
                                   .record = line->record,
                                   .ink = cs_timeline_ink(line->record)};
-        tell(&telling);
+        if (document->cover->is_full ||
+            !is_for_specialists(document->report->story, line->record)) {
+            tell(&telling);
+        }
         if (telling.sentence.length > 0) {
-            moments->list[moments->count++] = (struct moment){
-                line->record, cs_text_keep(document->arena, &telling.sentence), telling.ink};
+            add_moment(document, moments,
+                       (struct moment){line->record,
+                                       cs_text_keep(document->arena, &telling.sentence),
+                                       telling.ink});
         }
         cs_text_free(&telling.sentence);
     }
@@ -399,11 +460,8 @@ static void tell_story(struct cs_document *document, const struct cs_timeline *t
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < moments->count; i++) {
         const struct moment *moment = &moments->list[i];
-        struct cs_text clock = {0};
-        cs_doc_clock(moment->record->t_us, &clock);
-        cs_doc_add(document, clock.bytes, CS_INK_FAINT, 0);
+        cs_doc_add(document, cs_doc_time(document, moment->record->t_us), CS_INK_FAINT, 0);
         cs_doc_add(document, moment->text, moment->ink, moment->record->seq);
-        cs_text_free(&clock);
     }
     if (cs_doc_drop_if_empty(document)) {
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_STORY_NONE));
@@ -437,6 +495,7 @@ static void list_steps(struct cs_document *document, const struct cs_timeline *t
         cs_doc_add(document, line->who, CS_INK_PLAIN, 0);
         cs_doc_add(document, line->what, cs_timeline_ink(line->record), seq);
     }
+    cs_doc_translate_times(document, document->count - 1);
     (void)cs_doc_drop_if_empty(document);
 }
 
@@ -445,6 +504,11 @@ void cs_doc_happened_section(struct cs_document *document)
     const struct cs_timeline *timeline = cs_timeline_make(document->report->story,
                                                           document->report->has_all);
     cs_doc_section(document, "happened", CS_T_HAPPENED);
+    if (leaves_services_out(document)) {
+        cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_APPENDIX_MAIN_SERVICES));
+    }
     tell_story(document, timeline);
-    list_steps(document, timeline);
+    if (document->cover->is_full) {
+        list_steps(document, timeline);
+    }
 }

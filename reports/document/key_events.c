@@ -504,7 +504,7 @@ static void tell_move(const struct teller *teller, struct cs_key_event *event, b
     if (together && last->t_us - record->t_us >= CS_SECOND) {
         event->repetitions = FILLED(
             teller, CS_T_STEP_LAST_AT, {"name", name_of(teller, last->subject)},
-            {"time", cs_summary_clock(teller->arena, teller->zero, last->t_us)});
+            {"time", cs_summary_clock(teller->story, teller->zero, last->t_us)});
         add_detail(teller, event, event->repetitions);
     } else if (event->count == 1 && strcmp(record->what, "Failover") == 0) {
         add_counts(teller, event, record);
@@ -584,7 +584,7 @@ static void add_impact(const struct teller *teller, struct cs_key_event *event)
                                ? first->told->name
                                : FILLED(
                                      teller, CS_T_STEP_FROM, {"name", first->told->name},
-                                     {"time", cs_summary_clock(teller->arena, teller->zero, from)});
+                                     {"time", cs_summary_clock(teller->story, teller->zero, from)});
         add_detail(teller, event,
                    FILLED(teller, CS_T_STEP_IMPACT, {"name", name},
                           {"count", number(teller, count)}, {"others", number(teller, count - 1)}));
@@ -653,7 +653,7 @@ static void add_repetitions(const struct teller *teller, struct cs_key_event *ev
     if (event->kind == CS_EVENT_TAKEOVER) {
         event->repetitions = FILLED(teller, CS_T_POOL_STEPS,
                                     {"count", number(teller, (int64_t)event->count)},
-                                    {"time", cs_summary_clock(teller->arena, teller->zero, last)});
+                                    {"time", cs_summary_clock(teller->story, teller->zero, last)});
         add_detail(teller, event, event->repetitions);
         return;
     }
@@ -664,7 +664,7 @@ static void add_repetitions(const struct teller *teller, struct cs_key_event *ev
     size_t shown = event->count < CS_MOST_TIMES ? event->count : CS_MOST_TIMES;
     for (size_t i = 1; i < shown; i++) {
         cs_name_list_add(&times,
-                         cs_summary_clock(teller->arena, teller->zero, event->records[i]->t_us));
+                         cs_summary_clock(teller->story, teller->zero, event->records[i]->t_us));
     }
     enum cs_fixed_text text = is_told_last(event->kind) ? CS_T_STEP_LAST_OF
                               : shown < event->count    ? CS_T_STEP_AGAIN_MORE
@@ -696,7 +696,7 @@ static void add_companions(const struct teller *teller, const struct item *item,
                                                     : CS_T_STEP_SAME_UNTIL,
                                 {"names", names_in(teller, event, 1)},
                                 {"count", number(teller, (int64_t)event->count)},
-                                {"time", cs_summary_clock(teller->arena, teller->zero, last)});
+                                {"time", cs_summary_clock(teller->story, teller->zero, last)});
     add_detail(teller, event, event->repetitions);
 }
 

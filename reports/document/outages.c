@@ -1,9 +1,12 @@
 /* Who was out, and for how long. */
 #include <string.h>
 
+#include "reports/document/appendix.h"
+#include "reports/document/clock.h"
 #include "reports/document/spread.h"
 
-enum { MOST_OUTAGES = 3 };
+/* In a row. Specialists have the trace for the others. */
+enum { MOST_OUTAGES = 3, MOST_FOR_CUSTOMER = 24 };
 
 static size_t place_of_longest(const struct cs_served *served)
 {
@@ -73,14 +76,7 @@ static void add_outage(const struct cs_document *document, const struct shape *s
                        struct cs_text *out)
 {
     cs_text_puts(out, out->length == 0 ? "" : "; ");
-    if (outage->lasts) {
-        struct cs_text clock = {0};
-        cs_doc_clock(outage->from, &clock);
-        CS_FILL(out, document->report->cover->language, CS_T_OUT_SINCE, {"time", clock.bytes});
-        cs_text_free(&clock);
-    } else {
-        cs_doc_from_to(outage->from, outage->to, out);
-    }
+    cs_text_puts(out, cs_doc_outage_times(document, outage));
     add_cause(document, shape, served, outage, out);
 }
 
@@ -92,11 +88,12 @@ static void list_outages(const struct cs_document *document, const struct shape 
     size_t last = served->n_outages - 1;
     bool last_is_due = served->outages[last].lasts && last != longest;
     size_t due = 1 + (size_t)last_is_due;
+    size_t most = document->cover->is_full ? MOST_OUTAGES : MOST_FOR_CUSTOMER;
     size_t others = 0;
     size_t shown = 0;
     for (size_t i = 0; i < served->n_outages; i++) {
         bool is_due = i == longest || (last_is_due && i == last);
-        if (is_due || others + due < MOST_OUTAGES) {
+        if (is_due || others + due < most) {
             others += !is_due;
             add_outage(document, shape, served, &served->outages[i], out);
             shown++;
@@ -180,6 +177,16 @@ static void add_names(const struct cs_report *report, const struct cs_served *se
                       struct cs_text *out)
 {
     const struct cs_served *end = report->outages->served + report->outages->count;
+    if (served->kind == CS_SERVED_CLIENT) {
+        const char **ids = CS_NEW_ARRAY(report->story->arena, const char *, (size_t)(end - served));
+        size_t count = 0;
+        for (const struct cs_served *other = served; other < end; other++) {
+            ids[count] = other->told->id;
+            count += other == served || is_out_alike(report->story, served, other);
+        }
+        cs_text_puts(out, cs_doc_service_names(report, ids, count));
+        return;
+    }
     add_name(report, served, out);
     for (const struct cs_served *other = served + 1; other < end; other++) {
         if (is_out_alike(report->story, served, other)) {
@@ -204,15 +211,20 @@ static void add_served(struct cs_document *document, const struct shape *shape,
         cs_doc_set_below(document);
     }
     text.length = 0;
-    cs_story_short_span(document->report->story, served->total, &text);
-    cs_doc_add(document, text.bytes, lasts ? CS_INK_BAD : below ? CS_INK_PLAIN : CS_INK_BOLD, 0);
+    cs_doc_add(document,
+               document->cover->is_full ? cs_doc_span(document->report, served->total)
+                                        : cs_doc_downtime(document->report, served),
+               lasts   ? CS_INK_BAD
+               : below ? CS_INK_PLAIN
+                       : CS_INK_BOLD,
+               0);
     if (shape->ranged) {
         const struct cs_spread_service *spread = cs_spread_find(document->report->spread,
                                                                 served->told->id);
         cs_doc_add(document, spread == NULL ? "" : cs_doc_range(document->report, spread),
                    CS_INK_PLAIN, 0);
     }
-    if (shape->several) {
+    if (shape->several && document->cover->is_full) {
         cs_doc_add(document, cs_doc_number(document, served->n_outages), CS_INK_PLAIN, 0);
         text.length = 0;
         const struct cs_outage *longest = cs_doc_longest(served);
@@ -284,23 +296,32 @@ static void begin_table(struct cs_document *document, enum cs_fixed_text title,
     /* A time needs less room than a time and a cause; two outages with causes fit on a line. */
     unsigned names = shape->several ? 5 : 3;
     unsigned times = shape->alike && !shape->several ? 3 : shape->several ? 9 : 5;
-    columns[count++] = (struct cs_column){cs_doc_fixed(document, CS_T_WHAT), CS_ALIGN_START,
-                                          shape->alike && !shape->several ? 5 : names};
+    bool of_people = shape->kinds[0] == CS_SERVED_CLIENT && !document->cover->is_full;
+    columns[count++] = (struct cs_column){
+        cs_doc_fixed(document, of_people ? CS_T_FIRST_SERVICE : CS_T_WHAT), CS_ALIGN_START,
+        shape->alike && !shape->several ? 5 : names};
     columns[count++] = (struct cs_column){
         cs_doc_fixed(document, shape->several ? CS_T_OUT_IN_ALL : CS_T_OUT_FOR), CS_ALIGN_END, 0};
     if (shape->ranged) {
-        columns[count++] = (struct cs_column){cs_doc_fixed(document, CS_T_FIRST_RANGE),
-                                              CS_ALIGN_START, 0};
+        const struct cs_spread *spread = document->report->spread;
+        const char *range = cs_spread_tail(spread) > 0
+                                ? cs_doc_fixed(document, CS_T_FIRST_RANGE)
+                                : CS_FILLED(document->arena, document->cover->language,
+                                            CS_T_LEAD_RANGE_ALL,
+                                            {"count", cs_doc_number(document, spread->count)});
+        columns[count++] = (struct cs_column){range, CS_ALIGN_START, 0};
     }
-    if (shape->several) {
+    if (shape->several && document->cover->is_full) {
         columns[count++] = (struct cs_column){cs_doc_fixed(document, CS_T_OUTAGES), CS_ALIGN_END,
                                               0};
         columns[count++] = (struct cs_column){cs_doc_fixed(document, CS_T_LONGEST), CS_ALIGN_END,
                                               0};
     }
-    columns[count++] = (struct cs_column){
-        cs_doc_fixed(document, shape->alike ? CS_T_WHEN : CS_T_WHEN_AND_WHY), CS_ALIGN_START,
-        times};
+    columns[count++] = (struct cs_column){cs_doc_fixed(document, shape->alike ? CS_T_WHEN
+                                                                 : document->cover->is_full
+                                                                     ? CS_T_WHEN_AND_TRIGGER
+                                                                     : CS_T_APPENDIX_WHEN),
+                                          CS_ALIGN_START, times};
     const char *caption = cs_doc_fixed(document, title);
     if (shape->alike) {
         struct cs_text cause = {0};
@@ -316,7 +337,8 @@ static void begin_table(struct cs_document *document, enum cs_fixed_text title,
                             {"cause", cause.bytes});
         cs_text_free(&cause);
     }
-    cs_doc_table(document, caption, columns, count);
+    /* The customer's appendix has this one table, below the steps of the test. */
+    cs_doc_table(document, document->cover->is_full ? caption : NULL, columns, count);
 }
 
 /* A table of those of the given kinds that were out: services below their role, the cluster's own

@@ -61,7 +61,7 @@ static void add_procedure(struct cs_document *document, const struct cs_summary 
     for (size_t i = 0; i < summary->events.count; i++) {
         const struct cs_key_event *event = &summary->events.list[i];
         if (event->kind <= CS_EVENT_ACTION || event->kind == CS_EVENT_OMITTED) {
-            cs_doc_add(document, cs_summary_clock(document->arena, summary->zero, event->at),
+            cs_doc_add(document, cs_summary_clock(summary->report->story, summary->zero, event->at),
                        CS_INK_PLAIN, 0);
             cs_doc_add(document, event->text, CS_INK_PLAIN, event->records[0]->seq);
             cs_doc_set_more(document, event->repetitions[0] == '\0' ? NULL : event->repetitions);
@@ -72,7 +72,6 @@ static void add_procedure(struct cs_document *document, const struct cs_summary 
 
 static void add_advice(struct cs_document *document, const struct cs_summary *summary)
 {
-    enum { MOST = 3 };
     const struct cs_advice_list *advice = document->report->advice;
     if (advice == NULL) {
         add_procedure(document, summary);
@@ -94,19 +93,42 @@ static void add_advice(struct cs_document *document, const struct cs_summary *su
         return;
     }
     bool simulated = true;
-    for (size_t i = 0; i < advice->count && i < MOST; i++) {
+    for (size_t i = 0; i < advice->count && i < CS_SUMMARY_ADVICE; i++) {
         simulated = simulated && advice->list[i].kind != CS_ADVICE_NOT_SIMULATED;
     }
     cs_doc_set_more(document, simulated ? cs_doc_fixed(document, CS_T_LEAD_ADVICE_NOTE) : NULL);
     cs_doc_recommendations(document);
     size_t missed = cs_targets_missed_here(summary->services.targets);
-    for (size_t i = 0; i < advice->count && i < MOST; i++) {
+    for (size_t i = 0; i < advice->count && i < CS_SUMMARY_ADVICE; i++) {
         cs_doc_add(document, advice->list[i].title, CS_INK_BOLD, 0);
         cs_doc_add(document, cs_doc_advice_effect(document, &advice->list[i], missed), CS_INK_PLAIN,
                    0);
         cs_doc_add(document, cs_advice_drawbacks(document->arena, &advice->list[i]), CS_INK_FAINT,
                    0);
     }
+}
+
+static void add_diagram(struct cs_document *document, const struct cs_summary *summary)
+{
+    cs_doc_section(document, "plan", CS_T_LEAD_DESIGN);
+    cs_doc_set_more(document, summary->moment_name);
+    cs_doc_picture(document, CS_PICTURE_DESIGN_BRIEF,
+                   cs_doc_fixed(document, CS_T_LEAD_DESIGN_SHOWS));
+}
+
+/* With rooms in the diagram, or with many lines above it, it would push the recommendations beside
+ * it off the first page. They then stand before the pictures. */
+static bool is_first_page_crowded(const struct cs_summary *summary)
+{
+    enum { MOST_LINES = 7 };
+    const struct cs_story *story = summary->report->story;
+    bool has_domains = false;
+    for (size_t i = 0; i < story->n_told; i++) {
+        has_domains = has_domains || cs_story_is(story->told[i].id, "domain");
+    }
+    size_t paragraphs = summary->notices.count + summary->risks.count +
+                        (summary->report->cover->conclusion != NULL);
+    return has_domains || summary->services.n_main + 2 * paragraphs > MOST_LINES;
 }
 
 static void add_first_page(struct cs_document *document, const struct cs_summary *summary)
@@ -116,19 +138,22 @@ static void add_first_page(struct cs_document *document, const struct cs_summary
     add_services(document, summary);
     cs_doc_failures(document, "");
     cs_doc_cautions(document, summary);
+    bool is_crowded = is_first_page_crowded(summary);
+    if (is_crowded) {
+        add_advice(document, summary);
+    }
     if (summary->outage != NULL) {
         cs_doc_section(document, "overview", CS_T_LEAD_TIMELINE);
         cs_doc_picture(document, CS_PICTURE_PHASES_BRIEF,
                        cs_doc_fixed(document, CS_T_LEAD_TIMELINE_SHOWS));
     }
-    cs_doc_columns(document, 52);
-    cs_doc_section(document, "plan", CS_T_LEAD_DESIGN);
-    cs_doc_set_more(document, summary->moment_name);
-    cs_doc_picture(document, CS_PICTURE_DESIGN_BRIEF,
-                   cs_doc_fixed(document, CS_T_LEAD_DESIGN_SHOWS));
-    cs_doc_column(document);
-    add_advice(document, summary);
-    cs_doc_columns_end(document);
+    if (!is_crowded) {
+        cs_doc_columns(document, 52);
+        add_diagram(document, summary);
+        cs_doc_column(document);
+        add_advice(document, summary);
+        cs_doc_columns_end(document);
+    }
     cs_doc_simulated(document, summary);
 }
 
@@ -137,13 +162,7 @@ static void add_first_page(struct cs_document *document, const struct cs_summary
 static void add_happened(struct cs_document *document, const struct cs_summary *summary)
 {
     cs_doc_section(document, "steps", CS_T_LEAD_HAPPENED);
-    struct cs_text zero = {0};
-    cs_doc_clock(summary->zero, &zero);
-    cs_doc_set_more(document, document->cover->is_short || summary->zero == 0
-                                  ? summary->clock
-                                  : FILLED(document, CS_T_CLOCK_NOTE, {"clock", summary->clock},
-                                           {"zero", zero.bytes}));
-    cs_text_free(&zero);
+    cs_doc_set_more(document, summary->clock);
     cs_doc_key_events(document, summary, true);
     if (summary->events.count == 0) {
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_STORY_NONE));
@@ -211,11 +230,22 @@ void cs_doc_summary_pages(struct cs_document *document, const struct cs_summary 
 {
     add_first_page(document, summary);
     cs_doc_part(document, "");
-    cs_doc_columns(document, 55);
-    add_happened(document, summary);
-    cs_doc_column(document);
-    cs_doc_glance(document);
-    cs_doc_columns_end(document);
+    if (is_first_page_crowded(summary)) {
+        cs_doc_columns(document, 52);
+        add_diagram(document, summary);
+        cs_doc_column(document);
+        add_happened(document, summary);
+        cs_doc_columns_end(document);
+        if (document->cover->is_short) { /* else the appendix has the design */
+            cs_doc_glance(document);
+        }
+    } else {
+        cs_doc_columns(document, 55);
+        add_happened(document, summary);
+        cs_doc_column(document);
+        cs_doc_glance(document);
+        cs_doc_columns_end(document);
+    }
     cs_doc_main_assumptions(document, summary);
     cs_doc_columns(document, 50);
     add_limits(document, summary);

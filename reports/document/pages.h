@@ -3,7 +3,11 @@
 #ifndef CS_DOCUMENT_PAGES_H
 #define CS_DOCUMENT_PAGES_H
 
+#include "reports/document/sources.h"
 #include "reports/document/summary.h"
+
+/* Recommendations, and pages of Microsoft's. The appendix has the others. */
+enum { CS_SUMMARY_ADVICE = 3, CS_SUMMARY_SOURCES = 3 };
 
 /* The first page: the verdict, the services with their targets, the timeline, the design and what
  * to do. The second: what happened, the design's main facts, assumptions, limits and sources. */
@@ -47,6 +51,10 @@ const char *cs_doc_phase_text(const struct cs_document *document, const struct c
 
 /* Its parts that nobody documents, with their ranges. */
 void cs_doc_main_assumptions(struct cs_document *document, const struct cs_summary *summary);
+
+/* The pages of Microsoft's on which its documented parts rest. */
+const struct cs_sources *cs_doc_outage_sources(const struct cs_document *document,
+                                               const struct cs_summary *summary);
 
 /* The documents for the other parts, with title and link. */
 void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *summary);

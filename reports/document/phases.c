@@ -1,6 +1,6 @@
 #include <string.h>
 
-#include "reports/document/document.h"
+#include "reports/document/clock.h"
 
 /* A report with every breakdown of a year of trouble would be a book. */
 enum { MOST_BREAKDOWNS = 40 };
@@ -136,18 +136,9 @@ static const char *title_of(const struct cs_document *document,
 {
     const struct cs_language *language = document->report->cover->language;
     const struct cs_outage *outage = breakdown->outage;
-    struct cs_text span = {0};
-    if (outage->lasts) {
-        struct cs_text clock = {0};
-        cs_doc_clock(outage->from, &clock);
-        CS_FILL(&span, language, CS_T_OUT_SINCE, {"time", clock.bytes});
-        cs_text_free(&clock);
-    } else {
-        cs_doc_from_to(outage->from, outage->to, &span);
-    }
     const char *title = CS_FILLED(document->arena, language, CS_T_OUTAGE_FROM_TO,
-                                  {"what", breakdown->names}, {"span", span.bytes});
-    cs_text_free(&span);
+                                  {"what", breakdown->names},
+                                  {"span", cs_doc_outage_times(document, outage)});
     if (outage->ended == NULL) {
         return title;
     }
@@ -258,6 +249,7 @@ static void add_breakdown(struct cs_document *document, const struct cs_breakdow
     cs_doc_add(document, "", CS_INK_PLAIN, 0);
     cs_doc_add(document, "", CS_INK_PLAIN, 0);
     cs_text_free(&span);
+    cs_doc_translate_times(document, document->count - 1);
 }
 
 void cs_doc_phases_section(struct cs_document *document)

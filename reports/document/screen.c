@@ -115,6 +115,10 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
                     best.side_effects == NULL
                         ? text
                         : cs_arena_printf(document->arena, "%s %s", text, best.side_effects->text));
+    } else if (advice != NULL && advice->count > 0 && advice->list[0].kind == CS_ADVICE_PROCEDURE) {
+        cs_doc_text(document, CS_INK_PLAIN,
+                    FILLED(document, CS_T_PROCEDURE_FIRST, {"title", advice->list[0].title},
+                           {"effect", advice->list[0].effect}));
     } else if (advice != NULL && advice->count > 0 &&
                advice->list[0].kind == CS_ADVICE_NOT_SIMULATED) {
         cs_doc_text(document, CS_INK_PLAIN,

@@ -194,8 +194,7 @@ const char *cs_doc_spread_other(const struct cs_document *document, const struct
                      {"what", what_came(document, end)});
 }
 
-/* What else came of it, and how often. */
-static void say_ends(struct cs_document *document)
+void cs_doc_spread_ends(struct cs_document *document)
 {
     const struct cs_spread *spread = document->report->spread;
     const struct cs_language *language = document->report->cover->language;
@@ -242,7 +241,7 @@ void cs_doc_spread(struct cs_document *document)
                               CS_T_SPREAD_NOBODY,
                               {"count", cs_doc_number(document, spread->count)}));
     }
-    say_ends(document);
+    cs_doc_spread_ends(document);
 }
 
 void cs_doc_spread_commands(struct cs_document *document)

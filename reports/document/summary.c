@@ -56,9 +56,11 @@ const char *cs_doc_minutes(struct cs_arena *arena, cs_time span)
                                             seconds / 60 % 60, seconds % 60);
 }
 
-const char *cs_summary_clock(struct cs_arena *arena, cs_time zero, cs_time at)
+const char *cs_summary_clock(const struct cs_story *story, cs_time zero, cs_time at)
 {
-    return at < zero ? cs_arena_printf(arena, "-%s", cs_doc_minutes(arena, zero - at))
+    struct cs_arena *arena = story->arena;
+    return at < zero ? CS_FILLED(arena, story->language, CS_T_CLOCK_BEFORE,
+                                 {"time", cs_doc_minutes(arena, zero - at)})
                      : cs_doc_minutes(arena, at - zero);
 }
 
@@ -80,10 +82,23 @@ static const struct cs_record *first_cause(const struct cs_report *report)
     return deeds->count == 0 ? NULL : cs_story_root(report->story, deeds->list[0].times[0]);
 }
 
+/* Planned work begins with what prepares it: the actions of the hour before. */
+static cs_time zero_of(const struct cs_report *report, const struct cs_record *cause)
+{
+    if (cause == NULL || cause->kind != CS_KIND_ACTION) {
+        return cause == NULL ? 0 : cause->t_us;
+    }
+    const struct cs_trace *trace = report->story->trace;
+    size_t place = cs_story_place(report->story, cause->t_us - CS_HOUR);
+    while (place < trace->count && trace->records[place].kind != CS_KIND_ACTION) {
+        place++;
+    }
+    return place < trace->count ? trace->records[place].t_us : cause->t_us;
+}
+
 cs_time cs_doc_fault_time(const struct cs_report *report)
 {
-    const struct cs_record *cause = first_cause(report);
-    return cause == NULL ? 0 : cause->t_us;
+    return zero_of(report, first_cause(report));
 }
 
 enum cs_fixed_text cs_phase_source(const struct cs_phase *phase)
@@ -631,7 +646,7 @@ static void set_moment(struct cs_summary *summary, cs_time at, enum cs_fixed_tex
     const struct cs_served *lead = summary->services.lead;
     summary->moment = at;
     summary->moment_name = FILLED(
-        report, name, {"time", cs_summary_clock(report->story->arena, summary->zero, at)},
+        report, name, {"time", cs_summary_clock(report->story, summary->zero, at)},
         {"name", lead == NULL ? "" : cs_doc_short_names(report->story->arena, lead->told->name)});
 }
 
@@ -783,7 +798,8 @@ const struct cs_summary *cs_summary_make(const struct cs_report *report)
         summary->outage = outage_to_explain(lead);
     }
     summary->trigger = summary->outage == NULL ? first : summary->outage->root;
-    summary->zero = first == NULL ? 0 : first->t_us;
+    summary->first_cause = first == NULL ? 0 : first->t_us;
+    summary->zero = zero_of(report, first);
     summary->clock = fixed(report, first == NULL                  ? CS_T_LEAD_SINCE_START
                                    : first->kind == CS_KIND_FAULT ? CS_T_LEAD_SINCE
                                                                   : CS_T_CLOCK_WORK);

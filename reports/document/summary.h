@@ -174,6 +174,7 @@ struct cs_summary {
      * NULL: nothing was interrupted. */
     const struct cs_outage *outage;
     const struct cs_record *trigger; /* its fault or action; else the first one; NULL: none */
+    cs_time first_cause;             /* when the fault or action behind the first outage happened */
     cs_time zero;                    /* of the clock */
     const char *clock;               /* "Time since the failure" */
     const char *impact;              /* "Nobody can log in for 33 min. Recording continues." */
@@ -199,11 +200,12 @@ struct cs_summary {
 const struct cs_summary *cs_summary_make(const struct cs_report *report);
 
 /* When the fault or action behind the first outage happened; without an outage the first thing that
- * was done; 0: nothing was. The zero of the clock. */
+ * was done; 0: nothing was. Planned work counts from its first action of the hour before.
+ * The zero of the clock. */
 cs_time cs_doc_fault_time(const struct cs_report *report);
 
-/* A time of the run on the clock that begins at `zero`: "2:48", "1:02:48", "-5:00". */
-const char *cs_summary_clock(struct cs_arena *arena, cs_time zero, cs_time at);
+/* A time of the run on the clock that begins at `zero`: "2:48", "1:02:48", "5:00 before". */
+const char *cs_summary_clock(const struct cs_story *story, cs_time zero, cs_time at);
 
 /* "2:48", "1:02:48" from an hour on; rounded to the second. */
 const char *cs_doc_minutes(struct cs_arena *arena, cs_time span);

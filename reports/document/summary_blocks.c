@@ -187,7 +187,7 @@ void cs_doc_key_events(struct cs_document *document, const struct cs_summary *su
         if (event->is_minor && !all) {
             continue;
         }
-        cs_doc_add(document, cs_summary_clock(document->arena, summary->zero, event->at),
+        cs_doc_add(document, cs_summary_clock(summary->report->story, summary->zero, event->at),
                    CS_INK_PLAIN, 0);
         bool is_return = event->kind == CS_EVENT_RECOVERY || event->kind == CS_EVENT_ALL_BACK;
         cs_doc_add(document, event->text, CS_INK_PLAIN,

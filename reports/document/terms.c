@@ -1,6 +1,7 @@
 /* What a reader of the report cannot know: whose the marks of sources are, and a few words. */
 #include <string.h>
 
+#include "reports/document/clock.h"
 #include "reports/document/sources.h"
 
 struct term {
@@ -66,6 +67,13 @@ void cs_doc_terms_section(struct cs_document *document)
     }
     cs_doc_section(document, "terms", CS_T_TERMS);
     cs_doc_facts(document);
+    if (document->clock != NULL) {
+        struct cs_text zero = {0};
+        cs_doc_clock(document->clock->zero, &zero);
+        cs_doc_fact(document, CS_T_GLANCE_TIMES,
+                    CS_FILLED(document->arena, document->cover->language, CS_T_CLOCK_IN_TRACE,
+                              {"time", cs_text_keep(document->arena, &zero)}));
+    }
     for (size_t i = 0; i < CS_LEN(terms); i++) {
         if (used[i]) {
             cs_doc_fact(document, terms[i].mark, cs_doc_fixed(document, terms[i].meaning));

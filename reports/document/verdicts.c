@@ -1,6 +1,6 @@
 #include <string.h>
 
-#include "reports/document/document.h"
+#include "reports/document/clock.h"
 
 static const enum cs_ink inks[CS_VERDICTS] = {
     [CS_VERDICT_PASS] = CS_INK_GOOD,
@@ -246,7 +246,9 @@ static void add_rules(struct cs_document *document, const struct cs_judgement *j
 void cs_doc_verdicts_section(struct cs_document *document)
 {
     const struct cs_judgement *judgement = document->report->judgement;
+    size_t first = document->count;
     cs_doc_section(document, "verdicts", CS_T_VERDICTS);
     add_expectations(document, judgement);
     add_rules(document, judgement);
+    cs_doc_translate_times(document, first);
 }

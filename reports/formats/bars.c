@@ -1,6 +1,8 @@
 /* A timeline of letters, for tickets: who was out, and when. */
 #include <string.h>
 
+#include "reports/document/clock.h"
+#include "reports/document/summary.h"
 #include "reports/formats/format.h"
 
 enum { COLUMNS = 60, WIDEST_NAME = 40 };
@@ -15,6 +17,11 @@ struct bars {
 static bool is_shown(const struct bars *bars, const struct cs_served *served)
 {
     return served->kind == bars->kind && served->n_outages > 0 && !served->told->is_core_group;
+}
+
+static const char *name_of(const struct bars *bars, const struct cs_served *served)
+{
+    return cs_service_name(bars->run->story->arena, bars->run->story->language, served->told->id);
 }
 
 /* The column that a time falls into. */
@@ -37,7 +44,7 @@ static void measure(struct bars *bars)
         cs_time from = first->root != NULL && first->root->t_us < first->from ? first->root->t_us
                                                                               : first->from;
         cs_time to = served->outages[served->n_outages - 1].to;
-        unsigned columns = cs_paper_columns(served->told->name);
+        unsigned columns = cs_paper_columns(name_of(bars, served));
         bars->from = bars->names == 0 || from < bars->from ? from : bars->from;
         bars->to = to > bars->to ? to : bars->to;
         bars->names = columns > bars->names ? columns : bars->names;
@@ -52,17 +59,13 @@ static void put_name(const struct bars *bars, const char *name, struct cs_text *
     cs_text_printf(out, "%*s", columns < bars->names ? (int)(bars->names - columns) + 2 : 2, "");
 }
 
-/* "00:10:00                 00:12:44": when it begins and ends. */
-static void put_head(const struct bars *bars, struct cs_text *out)
+/* "0:00                 2:44": when it begins and ends. */
+static void put_head(const struct bars *bars, cs_time zero, struct cs_text *out)
 {
-    struct cs_text from = {0};
-    struct cs_text to = {0};
-    cs_doc_clock(bars->from, &from);
-    cs_doc_clock(bars->to, &to);
+    const char *from = cs_summary_clock(bars->run->story, zero, bars->from);
+    const char *to = cs_summary_clock(bars->run->story, zero, bars->to);
     put_name(bars, "", out);
-    cs_text_printf(out, "%s%*s\n", from.bytes, COLUMNS - (int)from.length, to.bytes);
-    cs_text_free(&from);
-    cs_text_free(&to);
+    cs_text_printf(out, "%s%*s\n", from, COLUMNS - (int)strlen(from), to);
 }
 
 static void put_bar(const struct bars *bars, const struct cs_served *served, struct cs_text *out)
@@ -75,7 +78,7 @@ static void put_bar(const struct bars *bars, const struct cs_served *served, str
         size_t last = column_of(bars, served->outages[i].to);
         memset(bar + first, '#', last - first + 1);
     }
-    put_name(bars, served->told->name, out);
+    put_name(bars, name_of(bars, served), out);
     cs_text_printf(out, "%s  ", bar);
     cs_story_short_span(bars->run->story, served->total, out);
     cs_text_puts(out, "\n");
@@ -100,7 +103,7 @@ bool cs_text_bars(const struct cs_report *run, const struct cs_report *whole, st
         cs_time length = other.to - other.from;
         bars.to = bars.to - bars.from < length ? bars.from + length : bars.to;
     }
-    put_head(&bars, out);
+    put_head(&bars, cs_clock_of(whole)->zero, out);
     for (size_t i = 0; i < run->outages->count; i++) {
         if (is_shown(&bars, &run->outages->served[i])) {
             put_bar(&bars, &run->outages->served[i], out);

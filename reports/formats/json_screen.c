@@ -50,7 +50,7 @@ static void put_events(struct cs_text *out, const struct cs_summary *summary)
         cs_json_begin(out, NULL, "{");
         cs_json_integer(out, "t_us", event->at);
         cs_json_text(out, "time",
-                     cs_summary_clock(summary->report->story->arena, summary->zero, event->at));
+                     cs_summary_clock(summary->report->story, summary->zero, event->at));
         cs_json_text(out, "kind", cs_event_kind_name(event->kind));
         cs_json_text(out, "subject", event->subject);
         cs_json_text(out, "text", event->text);
@@ -149,7 +149,7 @@ static void put_summary(struct cs_text *out, const struct cs_summary *summary)
     cs_json_integer(out, "moment_us", summary->moment);
     cs_json_text(out, "moment", summary->moment_name);
     cs_text_puts(out, "}");
-    cs_json_integer(out, "fault_us", summary->zero);
+    cs_json_integer(out, "fault_us", summary->first_cause);
 }
 
 static void put_table(struct cs_text *out, const struct cs_summary *summary)

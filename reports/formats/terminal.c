@@ -149,7 +149,7 @@ void cs_report_text(struct cs_paper *paper, const struct cs_story *story,
 {
     static const enum cs_report_part parts[] = {CS_PART_TIMELINE, CS_PART_RULES,
                                                 CS_PART_ASSUMPTIONS};
-    const struct cs_cover cover = {.language = story->language};
+    const struct cs_cover cover = {.language = story->language, .is_full = true};
     const char *replay = options->replay == NULL ? cs_report_replay(story) : options->replay;
     struct cs_report report = cs_report_make(story, judgement, &cover, replay);
     report.spread = options->spread;

@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "reports/document/clock.h"
 #include "reports/document/summary.h"
 
 enum {
@@ -273,44 +274,26 @@ int cs_axis_at(const struct cs_axis *axis, cs_time at)
 
 /* ---- Ticks ---- */
 
-/* "2:48", "-5:00"; "0:01.500" between seconds. */
+/* "2:48"; "0:01.500" between seconds. */
 static const char *since_zero(struct cs_arena *arena, cs_time span)
 {
-    cs_time length = span < 0 ? -span : span;
-    int ms = (int)(length % SECOND / 1000);
-    const char *whole = cs_doc_minutes(arena, length - length % SECOND);
-    const char *sign = span < 0 ? "-" : "";
-    return ms == 0 ? cs_arena_printf(arena, "%s%s", sign, whole)
-                   : cs_arena_printf(arena, "%s%s.%03d", sign, whole, ms);
+    int ms = (int)(span % SECOND / 1000);
+    const char *whole = cs_doc_minutes(arena, span - span % SECOND);
+    return ms == 0 ? whole : cs_arena_printf(arena, "%s.%03d", whole, ms);
 }
 
-/* "00:10:00" rather than "00:10:00.000", "30d" rather than "30d 00:00:00". */
-static const char *text_of(struct cs_arena *arena, cs_time time)
-{
-    char clock[48];
-    cs_clock_text(time, clock, sizeof clock);
-    size_t length = strlen(clock);
-    if (length > 4 && strcmp(clock + length - 4, ".000") == 0) {
-        clock[length - 4] = '\0';
-    }
-    char *midnight = strstr(clock, "d 00:00:00");
-    if (midnight != NULL && midnight[10] == '\0') {
-        midnight[1] = '\0';
-    }
-    return cs_arena_printf(arena, "%s", clock);
-}
-
-/* `shown` is the time on the clock of the axis: a rounded one where that is near enough. */
+/* `shown` is the time on the clock of the axis: a rounded one where that is near enough. The
+ * time before its zero has no ticks. */
 static void add_tick(struct cs_arena *arena, struct cs_axis *axis, cs_time time, cs_time shown,
                      int *coarse)
 {
     int at = cs_axis_at(axis, time);
     struct cs_tick *last = axis->n_ticks == 0 ? NULL : &axis->ticks[axis->n_ticks - 1];
-    if (last != NULL && at - last->at < TICK_ROOM) {
+    if (shown < 0 || (last != NULL && at - last->at < TICK_ROOM)) {
         return;
     }
     bool is_coarse = at >= *coarse;
-    const char *text = axis->zero == NULL ? text_of(arena, shown) : since_zero(arena, shown);
+    const char *text = since_zero(arena, shown);
     axis->ticks[axis->n_ticks++] = (struct cs_tick){at, time, text, is_coarse};
     *coarse = is_coarse ? at + COARSE_ROOM : *coarse;
 }
@@ -391,7 +374,7 @@ struct cs_axis *cs_axis_make_for_all(const struct cs_report *comparison)
     struct cs_arena *arena = comparison->story->arena;
     size_t runs = comparison->n_others + 1;
     const struct cs_lanes **own = CS_NEW_ARRAY(arena, const struct cs_lanes *, runs);
-    struct cs_lanes all = {0};
+    struct cs_lanes all = {.zero = &cs_clock_of(comparison)->zero};
     for (size_t i = 0; i < runs; i++) {
         const struct cs_report *run = i == 0 ? comparison : comparison->others[i - 1];
         own[i] = cs_lanes_make(run->story, run->outages);

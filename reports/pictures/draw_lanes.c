@@ -60,10 +60,7 @@ static int weight(enum cs_tone tone)
 static const char *words_of(const struct cs_drawing *drawing, const struct crowd *crowd)
 {
     const struct cs_bar *bar = crowd->first;
-    struct cs_text text = {0};
-    cs_story_from_to(bar->from, crowd->last->to, &text);
-    const char *span = cs_arena_text(drawing->arena, text.bytes, text.length);
-    cs_text_free(&text);
+    const char *span = cs_drawing_from_to(drawing, bar->from, crowd->last->to);
     if (crowd->count > 1) {
         return CS_FILLED(drawing->arena, drawing->language, CS_T_LANE_CROWD,
                          {"count", cs_arena_printf(drawing->arena, "%zu", crowd->count)},

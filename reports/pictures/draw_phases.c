@@ -179,7 +179,8 @@ static const char *tell(const struct scene *scene, const char *subtitle)
     for (size_t i = 0; i < scene->n_rows; i++) {
         const struct cs_breakdown *breakdown = scene->rows[i].content;
         cs_text_printf(&text, "; %s, ", scene->rows[i].label);
-        cs_story_from_to(breakdown->outage->from, breakdown->outage->to, &text);
+        cs_text_puts(&text,
+                     cs_drawing_from_to(drawing, breakdown->outage->from, breakdown->outage->to));
         for (size_t j = 0; j < breakdown->phases->count; j++) {
             const struct cs_phase *phase = &breakdown->phases->list[j];
             if (!phase->parallel) {

@@ -247,17 +247,27 @@ static const char *trace_clock(struct cs_arena *arena, cs_time at)
 
 const char *cs_drawing_clock(const struct cs_drawing *drawing, cs_time at)
 {
-    return drawing->wish->beside != NULL
-               ? trace_clock(drawing->arena, at)
-               : cs_summary_clock(drawing->arena, drawing->summary->zero, at);
+    const cs_time *zero = drawing->common_axis != NULL ? drawing->common_axis->zero
+                                                       : &drawing->summary->zero;
+    return cs_summary_clock(drawing->report->story, *zero, at);
+}
+
+const char *cs_drawing_from_to(const struct cs_drawing *drawing, cs_time from, cs_time to)
+{
+    const char *end = cs_drawing_clock(drawing, to);
+    return from == 0 && drawing->summary->zero > 0
+               ? CS_FILLED(drawing->arena, drawing->language, CS_T_UNTIL_DEED, {"what", end})
+               : cs_arena_printf(drawing->arena, "%s\xe2\x80\x93%s",
+                                 cs_drawing_clock(drawing, from), end);
 }
 
 const char *cs_drawing_clock_note(const struct cs_drawing *drawing)
 {
-    return drawing->wish->beside != NULL
-               ? ""
-               : CS_FILLED(drawing->arena, drawing->language, CS_T_PICTURE_CLOCK,
-                           {"clock", drawing->summary->clock},
+    const char *clock = drawing->wish->beside != NULL ? drawing->language->texts[CS_T_CLOCK_OF_RUNS]
+                                                      : drawing->summary->clock;
+    return drawing->wish->bare /* in a report, which has no other clock */
+               ? CS_FILLED(drawing->arena, drawing->language, CS_T_CLOCK_NAMED, {"clock", clock})
+               : CS_FILLED(drawing->arena, drawing->language, CS_T_PICTURE_CLOCK, {"clock", clock},
                            {"time", trace_clock(drawing->arena, drawing->summary->zero)});
 }
 

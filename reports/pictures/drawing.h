@@ -81,10 +81,13 @@ int cs_note_height(const struct cs_drawing *drawing, const char *text);
  */
 void cs_draw_end(struct cs_drawing *drawing);
 
-/* A time of the run on the clock of the picture: the summary's, or in a comparison the trace's. */
+/* A time of the run on the clock of the picture: the summary's, or that of the comparison. */
 const char *cs_drawing_clock(const struct cs_drawing *drawing, cs_time at);
 
-/* A sentence that says which clock that is; "" in a comparison. */
+/* "0:05–1:49". What began with the run, before 0:00, is told by its end: "until 0:05". */
+const char *cs_drawing_from_to(const struct cs_drawing *drawing, cs_time from, cs_time to);
+
+/* A sentence that says which clock that is. */
 const char *cs_drawing_clock_note(const struct cs_drawing *drawing);
 
 /* A bar of a tone, around y. */

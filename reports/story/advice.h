@@ -38,6 +38,9 @@ enum cs_advice_kind {
     /* Removes a cause in a way that can't be simulated, as its `effect` says. `before` and `after`
      * are both the downtime of the run; there is no option. */
     CS_ADVICE_NOT_SIMULATED,
+    /* Completes planned work in a way that is possible in practice. It was simulated, but `after`
+     * may exceed `before`; there is no option. */
+    CS_ADVICE_PROCEDURE,
     CS_ADVICE_KINDS
 };
 

@@ -377,7 +377,9 @@ bool cs_advise_run(const struct cs_advised_run *run, const struct cs_workers *wo
         if (!run_trials(&advisor, room) || !confirm(&advisor)) {
             return false;
         }
-        if (!prefer_guidance(&advisor)) {
+        if (cs_advise_procedure(run, &advisor.evidence, &result->list[result->count])) {
+            result->count++;
+        } else if (!prefer_guidance(&advisor)) {
             add_guidance(&advisor);
         }
         const char *service = result->count == 0 ? NULL : result->list[0].service;

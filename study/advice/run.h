@@ -14,4 +14,9 @@ const struct cs_scenario *cs_changed_run(struct cs_arena *arena, const struct cs
 bool cs_advise_measuring(const struct cs_advised_run *run, const struct cs_story *story,
                          const char *service, struct cs_advice *advice);
 
+/* For a run of the Server Configurator alone, the procedure that Windows allows, with its downtime
+ * (procedure.c); false for other runs, and if it doesn't complete the work either. */
+bool cs_advise_procedure(const struct cs_advised_run *run, const struct cs_evidence *e,
+                         struct cs_advice *advice);
+
 #endif

@@ -20,9 +20,10 @@ const addressOf = name => pathToFileURL(join(reports, `${name}.html`)).href;
 const opened = (name, { fragment = '', ...options }, use) =>
     openedIn(browser, addressOf(name) + fragment, options, use);
 
+// Of a time on the report's clock: "1:02:48.250", "5:00.000 before".
 const seconds = text => {
-    const parts = /^(?:(\d+)d )?(\d+):(\d+):(\d+)\.(\d+)$/.exec(text).slice(1).map(n => +(n || 0));
-    return parts[0] * 86400 + parts[1] * 3600 + parts[2] * 60 + parts[3] + parts[4] / 1000;
+    const [, hours, minutes, rest, before] = /^(?:(\d+):)?(\d+):(\d+\.\d+)( before)?$/.exec(text);
+    return (before ? -1 : 1) * ((hours ?? 0) * 3600 + minutes * 60 + Number(rest));
 };
 
 // The stretch of time that is shown, in seconds.
@@ -249,7 +250,7 @@ test('the pointer is told what it is over', () =>
         await page.mouse.move(bar.x + bar.width / 2, bar.y + bar.height / 2);
         assert.ok(await tip.isVisible());
         const text = await tip.innerText();
-        assert.match(text, /^Events and alarms\n.+\n\d\d:\d\d:\d\d\.\d{3} to .+\nsince record #\d+$/);
+        assert.match(text, /^Events and alarms\n.+\n\d+:\d\d\.\d{3} to .+\nsince record #\d+$/);
         await page.mouse.move(10, 10);
         assert.equal(await tip.isVisible(), false);
     }));

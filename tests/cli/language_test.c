@@ -25,10 +25,12 @@
 /* Words of no trace and no rule that stay in every language: units, and how Windows names its logs
  * and levels. */
 static const char *const allowed[] = {
-    "KB/s",        "System",    "Microsoft-Windows-FailoverClustering/Operational",
-    "Critical",    "Error",     "Warning",
-    "Information", "h",         "min",
-    "s",           "Recording", /* the same in several names, of which it is left */
+    "KB/s",     "MB/s",
+    "System",   "Microsoft-Windows-FailoverClustering/Operational",
+    "Critical", "Error",
+    "Warning",  "Information",
+    "h",        "min",
+    "s",        "Recording", /* the same in several names, of which it is left */
 };
 
 /* ---- The language ---- */
@@ -182,7 +184,11 @@ static void add_forms(struct strings *strings, struct cs_arena *arena, const cha
 /* Titles of pages are the same in every language. */
 static void add_sources(struct strings *strings, const struct cs_report *report)
 {
-    const struct cs_sources *sources = cs_sources_of(cs_document_make(report));
+    struct cs_cover cover = *report->cover;
+    struct cs_report full = *report;
+    cover.is_full = true; /* which has the keys of all sources */
+    full.cover = &cover;
+    const struct cs_sources *sources = cs_sources_of(cs_document_make(&full));
     for (size_t i = 0; i < sources->count; i++) {
         add(strings, sources->list[i].key);
         add(strings, sources->list[i].title);
@@ -194,7 +200,12 @@ static void what_others_say(struct strings *strings, const struct cs_report *rep
     add_sources(strings, report);
     const struct cs_story *story = report->story;
     for (size_t i = 0; i < story->trace->count; i++) {
-        add_record(strings, &story->trace->records[i]);
+        const struct cs_record *record = &story->trace->records[i];
+        add_record(strings, record);
+        if (record->kind == CS_KIND_STEP) { /* it also begins sentences */
+            add(strings,
+                cs_doc_sentence(&(struct cs_document){.arena = story->arena}, record->what));
+        }
     }
     for (size_t i = 0; i < story->n_told; i++) {
         add(strings, story->told[i].name);
@@ -416,7 +427,7 @@ static struct cs_report report_of(struct cs_arena *arena, const char *scenario,
     return cs_report_make(story, cs_oracle_judge(arena, trace), cover, "");
 }
 
-static void expect_no_leak(const struct cs_report *report, const struct strings *others)
+static void expect_no_leak_in(const struct cs_report *report, const struct strings *others)
 {
     static cs_format_make *const formats[] = {cs_format_markdown, cs_format_html};
     for (size_t i = 0; i < CS_LEN(formats); i++) {
@@ -434,6 +445,16 @@ static void expect_no_leak(const struct cs_report *report, const struct strings 
                   report->story->begin->what, i, leak);
         cs_text_free(&out);
     }
+}
+
+static void expect_no_leak(const struct cs_report *report, const struct strings *others)
+{
+    struct cs_cover cover = *report->cover;
+    struct cs_report full = *report;
+    cover.is_full = true;
+    full.cover = &cover;
+    expect_no_leak_in(report, others);
+    expect_no_leak_in(&full, others);
 }
 
 Test(language, no_word_of_a_report_stands_outside_of_its_table, .timeout = 300)

@@ -27,7 +27,8 @@ Test(pdf, the_answer_is_on_the_first_page)
            " | grep -o \"Page 2 of $n\" && echo numbered",
            0, "numbered");
     /* All that another format says is there as well. */
-    expect("@ report " TRACE " -o o.md; for text in 'Downtime by phase' 'Sequence of events' "
+    expect("@ report " TRACE
+           " --full -o o.md -o o.pdf; for text in 'Downtime by phase' 'Sequence of events' "
            "'Windows events' 'How to reproduce' 'Services run only on running machines'; do "
            "grep -qF \"$text\" o.md && pdftotext o.pdf -" WORDS
            " | grep -qF \"$text\" && echo there; done | wc -l",
@@ -50,7 +51,7 @@ Test(pdf, without_fonts_it_names_their_packages)
 
 Test(pdf, it_says_what_it_is)
 {
-    expect("@ report " TRACE " -o o.pdf --title 'A title' --author 'A. Writer' "
+    expect("@ report " TRACE " --full -o o.pdf --title 'A title' --author 'A. Writer' "
            "--date 2026-01-31 && pdfinfo o.pdf" WORDS,
            0, "Title: A title Author: A. Writer Creator: clustersim");
     expect("TZ=UTC pdfinfo o.pdf | grep -a CreationDate" WORDS, 0, "Jan 31 ");
@@ -123,16 +124,18 @@ Test(pdf, long_names_squeeze_no_other_column)
     expect("name=$(printf 'abcdefghij%.0s' 1 2 3 4 5 6); "
            "@ run " CS_SOURCE_DIR "/scenarios/xprotect/xp-disk-lost.json --runs 1 --trace a.jsonl "
            ">/dev/null; sed \"s/Cluster[12]/&$name/g; s/Cluster Disk 2/D$name/g; "
-           "s/SQL Server (SQLCLUSTER)/S$name/g\" a.jsonl >b.jsonl; @ report b.jsonl -o o.pdf && "
-           "pdftotext -layout o.pdf - | grep -oE ' (a resource of a|the disk was not)$' | sort -u",
+           "s/SQL Server (SQLCLUSTER)/S$name/g\" a.jsonl >b.jsonl; @ report b.jsonl -o o.pdf "
+           "--full && pdftotext -layout o.pdf - | grep -oE ' (a resource of a|the disk was not)$' "
+           "| sort -u",
            0, " a resource of a\n the disk was not\n");
 }
 
 Test(pdf, a_long_table_has_its_head_on_every_page)
 {
-    expect("@ run " CS_SOURCE_DIR "/scenarios/xprotect/xp-six-hour-threshold.json --report o.pdf "
-           ">/dev/null && pdftotext -layout o.pdf - | grep -cE '^ *Verdict +ID +Expectation'",
-           0, "2\n");
+    expect(
+        "@ run " CS_SOURCE_DIR "/scenarios/xprotect/xp-six-hour-threshold.json --report o.pdf "
+        "--full >/dev/null && pdftotext -layout o.pdf - | grep -cE '^ *Verdict +ID +Expectation'",
+        0, "2\n");
 }
 
 Test(pdf, a_short_one_has_two_or_three_pages)
@@ -160,7 +163,7 @@ Test(pdf, first_pages_of_campaigns_fit)
 
 Test(pdf, without_gnuplot_it_says_where_pictures_would_be)
 {
-    expect("mkdir none; PATH=$PWD/none @ report " TRACE " -o o.pdf", 0,
+    expect("mkdir none; PATH=$PWD/none @ report " TRACE " --full -o o.pdf", 0,
            "clustersim: o.pdf was written without pictures: ");
     expect("pdftotext o.pdf -" WORDS " | grep -o 'This picture could not be drawn' | wc -l", 0,
            "2\n");
@@ -189,7 +192,7 @@ Test(pdf, logos)
 
 Test(pdf, comparisons)
 {
-    expect("@ report " TRACE " " TRACE " -o o.pdf && pdftotext -layout o.pdf -" WORDS, 0,
+    expect("@ report " TRACE " " TRACE " --full -o o.pdf && pdftotext -layout o.pdf -" WORDS, 0,
            "Both runs have the same sequence of events");
 }
 

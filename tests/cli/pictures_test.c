@@ -36,7 +36,7 @@ Test(pictures, each_is_what_its_name_says_and_the_same_every_time)
            0, "power-loss\npower-loss\npower-loss\npower-loss\n");
     expect("xmllint --xpath 'string(/*[local-name()=\"svg\"]/*[local-name()=\"desc\"])' "
            "one/a.outages.svg",
-           0, "Management Server: 38 s, 00:10:00.000-00:10:37.650");
+           0, "Management Server: 38 s, 0:00–0:38");
     /* Nothing is fetched, nothing runs. */
     expect("grep -icE '<script|<image|href=.http|@import|<foreignObject' one/*.svg | grep -v :0", 1,
            "");
@@ -246,26 +246,27 @@ Test(pictures, characters_without_a_font_are_small_boxes_and_named)
 Test(pictures, what_a_machine_had_is_unavailable_as_soon_as_its_power_is_lost)
 {
     expect("@ run " CS_SOURCE_DIR
-           "/scenarios/xprotect/xp-owner-power-loss.json --runs 1 --report x.html "
+           "/scenarios/xprotect/xp-owner-power-loss.json --runs 1 --full --report x.html "
            ">/dev/null; @ run " CS_SOURCE_DIR "/scenarios/nodes/owner-power-loss.json --runs 1 "
            "--report x.svg >/dev/null; grep -c '<title>.*unavailable (not yet detected)' x.html; "
-           "grep -oE '(Cluster IP Address|Quorum): [^,]*, 00:10:00' x.svg | sort -u",
+           "grep -oE '(Cluster IP Address|Quorum): [^,]*, 0:00' x.svg | sort -u",
            0,
-           "17\nCluster IP Address: unavailable (not yet detected), 00:10:00\n"
-           "Quorum: unavailable, 00:10:00\n");
+           "17\nCluster IP Address: unavailable (not yet detected), 0:00\n"
+           "Quorum: unavailable, 0:00\n");
 }
 
 Test(pictures, what_no_longer_works_is_not_drawn_as_online_whatever_the_fault)
 {
     expect("for i in frozen-node data-disk-path-lost last-network-lost; do @ run " CS_SOURCE_DIR
            "/scenarios/$i.json --runs 1 --report x.svg >/dev/null; "
-           "grep -oE '(Cluster Disk 2|App IP|disk Data): unavailable[^,]*, [0-9:.-]*' x.svg; done",
+           "grep -oE '(Cluster Disk 2|App IP|disk Data): unavailable[^,]*, [0-9:]*–[0-9:]*' x.svg; "
+           "done",
            0,
-           "Cluster Disk 2: unavailable (not yet detected), 00:10:00.000-00:10:27.478\n"
-           "disk Data: unavailable, 00:10:00.000-00:10:27.478\n"
-           "Cluster Disk 2: unavailable (not yet detected), 00:10:00.000-00:10:03.290\n"
-           "disk Data: unavailable, 00:10:00.000-00:10:07.321\n"
-           "App IP: unavailable (not yet detected), 03:00:00.000-03:00:04.070\n");
+           "Cluster Disk 2: unavailable (not yet detected), 0:00–0:27\n"
+           "disk Data: unavailable, 0:00–0:27\n"
+           "Cluster Disk 2: unavailable (not yet detected), 0:00–0:03\n"
+           "disk Data: unavailable, 0:00–0:07\n"
+           "App IP: unavailable (not yet detected), 0:00–0:04\n");
 }
 
 /* The survivor's log has it; of the machine without power, frozen or without its Cluster service

@@ -254,7 +254,9 @@ Test(remedies, own_changes_can_be_stored_and_their_titles_can_have_any_sign)
 
 Test(remedies, what_is_not_simulated_promises_no_effect)
 {
-    expect("@ run " CS_SOURCE_DIR "/scenarios/*/xp-configuration-unpaused.json --runs 2 --json | "
+    /* With a further action, the procedure isn't simulated. */
+    expect("@ run " CS_SOURCE_DIR "/scenarios/*/xp-configuration-unpaused.json --runs 2 --json "
+           "--set 'actions[+]={at: 30m, do: Suspend-ClusterNode, node: Cluster2}' | "
            "jq -r '.recommendations[0] | .title, (.effect | test(\"should|shorten|prevent\"))'",
            "Take the services of the role offline before you run the Server Configurator\nfalse\n");
     expect(INIT "--mirror >o; @ run d.json --fault 'FailDisk Data' --runs 2 --json | "

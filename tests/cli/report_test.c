@@ -83,7 +83,9 @@ Test(report, several_traces_are_compared)
 {
     expect(KEEP "@ run " SCENARIO " --set Cluster.SameSubnetThreshold=7 --trace b.jsonl "
                 ">/dev/null; @ report a.jsonl b.jsonl -o x.md && cat x.md",
-           0, "SameSubnetThreshold** | 20 (default) | 7 (given) |", "");
+           0, "SameSubnetThreshold** | 20 | 7 |", "");
+    expect("@ report a.jsonl b.jsonl --full -o x.md && cat x.md", 0,
+           "SameSubnetThreshold** | 20 (default) | 7 (given) |", "");
 }
 
 Test(report, compared_runs_are_called_what_the_sender_says_or_as_their_files)
@@ -167,7 +169,7 @@ Test(report, each_page_that_is_a_source_is_a_link_once)
     const char *address =
         "https://learn.microsoft.com/en-us/previous-versions/windows/desktop/mscs/"
         "groups-failoverthreshold";
-    expect("@ run " SCENARIO " --runs 1 --report x.md --report x.html >/dev/null; "
+    expect("@ run " SCENARIO " --runs 1 --full --report x.md --report x.html >/dev/null; "
            "grep '^| W32:groups-failoverthreshold | .FailoverThreshold.(https' x.md",
            0, address, "");
     expect("grep -o '<a href=.https://learn[^>]*/groups-failoverthreshold.>' x.html", 0, address,

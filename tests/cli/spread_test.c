@@ -135,7 +135,7 @@ Test(spread, a_run_of_which_something_else_came_can_be_had)
 Test(spread, is_in_every_report_that_is_read)
 {
     struct outcome *outcome = shell(
-        "@ run " UNSURE " --quiet --runs 100 --report r.html --report r.md --report r.json "
+        "@ run " UNSURE " --quiet --runs 100 --full --report r.html --report r.md --report r.json "
         "--report r.pdf >t && @ run " UNSURE " --runs 100 --short --trace - --report s.md >u && "
         "grep -l 'Typical range' r.html r.md s.md && grep -l '\"spread\":{\"runs\":100' r.json && "
         "grep -c -e '--replication' r.md && tail -1 u | grep -o run.end");

@@ -90,7 +90,7 @@ Test(document, has_every_section_once_and_in_order)
                                       "test",        "timeline", "phases", "happened",  "verdicts",
                                       "assumptions", "design",   "events", "terms"};
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {0};
+    struct cs_cover cover = {.is_full = true};
     struct cs_report report = power_loss_report(arena, &cover);
     const struct cs_document *document = cs_document_make(&report);
     size_t found = 0;
@@ -157,7 +157,7 @@ Test(document, the_story_is_told_in_sentences_and_every_step_is_for_the_screen)
         "Role Milestone XProtect Management Server is online.",
     };
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {0};
+    struct cs_cover cover = {.is_full = true};
     struct cs_report report = power_loss_report(arena, &cover);
     const struct cs_document *document = cs_document_make(&report);
     for (size_t i = 0; i < CS_LEN(sentences); i++) {
@@ -209,7 +209,7 @@ static const char *at_a_glance(const struct cs_document *document, const char *l
 Test(document, the_answer_says_at_a_glance_what_came_of_it)
 {
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {0};
+    struct cs_cover cover = {.is_full = true};
     const struct made often = {
         .clients = 2, .outages = 2, .horizon = 800 * CS_SECOND, .name = "Door"};
     const struct cs_report report = made_report(arena, &often, &cover);
@@ -245,7 +245,7 @@ Test(document, the_answer_says_at_a_glance_what_came_of_it)
 Test(document, the_answer_says_when_the_cluster_tries_again_by_itself)
 {
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {0};
+    struct cs_cover cover = {.is_full = true};
     const struct made made = {
         .clients = 1, .outages = 1, .actions = 1, .horizon = 800 * CS_SECOND, .name = "Door"};
     const struct cs_report report = made_report(arena, &made, &cover);
@@ -295,7 +295,7 @@ static const struct cs_block *table_called(const struct cs_document *document, c
 Test(document, what_is_out_at_the_same_times_shares_a_row)
 {
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {0};
+    struct cs_cover cover = {.is_full = true};
     const struct made made = {
         .clients = 3, .outages = 1, .horizon = 400 * CS_SECOND, .name = "Door"};
     const struct cs_report report = made_report(arena, &made, &cover);
@@ -316,7 +316,7 @@ Test(document, what_is_out_at_the_same_times_shares_a_row)
 Test(document, the_longest_outage_of_each_comes_first)
 {
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {0};
+    struct cs_cover cover = {.is_full = true};
     const struct made made = {
         .clients = 2, .outages = 60, .horizon = 60 * 400 * CS_SECOND, .name = "Door"};
     const struct cs_report report = made_report(arena, &made, &cover);
@@ -340,7 +340,7 @@ Test(document, the_longest_outage_of_each_comes_first)
 Test(document, an_outage_that_lasts_has_its_phases)
 {
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {0};
+    struct cs_cover cover = {.is_full = true};
     const struct made made = {
         .clients = 1, .outages = 2, .horizon = 800 * CS_SECOND, .name = "Door"};
     const struct cs_report report = made_report(arena, &made, &cover);
@@ -359,7 +359,7 @@ Test(document, an_outage_that_lasts_has_its_phases)
     cr_expect_eq(phase->to, 800 * CS_SECOND);
     cr_expect_str_eq(cs_doc_length_text(&report, found->list[0].outage), "5 min, ongoing");
     cr_expect(table_called(cs_document_make(&report),
-                           "Door 0, from 00:08:20 until the end of the run") != NULL);
+                           "Door 0, from 6:40 until the end of the run") != NULL);
     cs_arena_free(arena);
 }
 
@@ -413,9 +413,8 @@ Test(document, who_reads_minutes_is_spared_milliseconds)
         cs_text_free(&text);
     }
     struct cs_text when = {0};
-    cs_doc_from_to(604646000, 708826000, &when);
-    cr_expect_str_eq(when.bytes, "00:10:05\xe2\x80\x93"
-                                 "00:11:49");
+    cs_doc_clock(604646000, &when);
+    cr_expect_str_eq(when.bytes, "00:10:05");
     cs_text_free(&when);
     const struct cs_document *document = cs_document_make(&report);
     cr_expect_str_eq(
@@ -501,7 +500,7 @@ static bool has(const struct cs_document *document, const char *text)
 Test(comparison, a_run_tells_the_same_story_as_itself)
 {
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {0};
+    struct cs_cover cover = {.is_full = true};
     struct cs_report a = power_loss_report(arena, &cover);
     struct cs_report b = power_loss_report(arena, &cover);
     const struct cs_report *others[] = {&b};
@@ -518,7 +517,7 @@ Test(comparison, a_run_tells_the_same_story_as_itself)
 Test(comparison, the_first_difference_is_found_and_explained)
 {
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {0};
+    struct cs_cover cover = {.is_full = true};
     struct cs_report a = power_loss_report(arena, &cover);
     struct cs_report b = power_loss_report(arena, &cover);
     const struct cs_report *others[] = {&b};
@@ -561,8 +560,8 @@ Test(comparison, begins_with_what_people_went_without)
     const struct cs_document *document = cs_document_make(&a);
     cr_expect_str_eq(document->title, "Comparison: before, after");
     cr_expect_str_eq(document->blocks[1].words[0].text,
-                     "Longest outage (Door 1): 2 min 30 s in A (before), 5 min in B (after).");
-    const struct cs_block *table = table_called(document, "Services affected");
+                     "Downtime of Door 1: 2 min 30 s in A (before), 5 min in B (after).");
+    const struct cs_block *table = table_called(document, "Downtime by service");
     cr_expect_eq(table->depth, CS_DEPTH_ALL);
     cr_expect_str_eq(table->words[4].text, "2 min 30 s");
     cr_expect_eq(table->words[4].ink, CS_INK_GOOD);
@@ -575,7 +574,7 @@ Test(comparison, begins_with_what_people_went_without)
 Test(comparison, parts_that_were_out_alike_are_left_out)
 {
     struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
-    struct cs_cover cover = {0};
+    struct cs_cover cover = {.is_full = true};
     const struct made made = {
         .clients = 4, .outages = 1, .horizon = 400 * CS_SECOND, .name = "Door"};
     struct cs_report a = made_report(arena, &made, &cover);
@@ -593,7 +592,7 @@ Test(comparison, parts_that_were_out_alike_are_left_out)
     const struct cs_block *table = table_called(cs_document_make(&a), "Roles, services");
     cr_assert_not_null(table);
     cr_expect_eq(table->n_words, 3);
-    cr_expect_str_eq(table->words[0].text, "Door 3");
+    cr_expect_str_eq(table->words[0].text, "service Door 3");
     /* Nor does a part that nobody missed: who depends on it was served all the time. */
     outages->served[3].told = &(struct cs_told){.id = "component/X", .name = "X"};
     ((struct cs_outages *)(uintptr_t)b.outages)->served[3].told = outages->served[3].told;
@@ -621,7 +620,7 @@ Test(comparison, what_still_lasts_is_never_the_better_one)
     outages->served[0].outages[0].lasts = true;
     a.others = others;
     a.n_others = 1;
-    const struct cs_block *table = table_called(cs_document_make(&a), "Services affected");
+    const struct cs_block *table = table_called(cs_document_make(&a), "Downtime by service");
     cr_expect_str_eq(table->words[1].text, "1 min 40 s (ongoing at the end of the run)");
     cr_expect_eq(table->words[1].ink, CS_INK_BAD);
     cr_expect_eq(table->words[2].ink, CS_INK_PLAIN);
@@ -656,14 +655,15 @@ Test(comparison, a_run_that_did_not_do_its_work_is_never_the_better_one)
     b.label = "after";
     const struct cs_document *document = cs_document_make(&a);
     cr_expect_str_eq(document->blocks[1].words[0].text,
-                     "A (before): the planned work was not completed. action Door 0, but this has "
-                     "no effect: nobody was there.");
-    cr_expect_eq(document->blocks[1].words[0].ink, CS_INK_BAD);
-    const struct cs_block *table = table_called(document, "Services affected");
-    cr_expect_str_eq(table->columns[1].title, "A (before): not completed");
+                     "A (before): the planned work was not completed.");
     cr_expect_str_eq(document->blocks[2].words[0].text,
+                     "action Door 0, but this has no effect: nobody was there.");
+    cr_expect_eq(document->blocks[1].words[0].ink, CS_INK_BAD);
+    const struct cs_block *table = table_called(document, "Downtime by service");
+    cr_expect_str_eq(table->columns[1].title, "A (before): not completed");
+    cr_expect_str_eq(document->blocks[3].words[0].text,
                      "Only B (after) is possible in practice and completes the planned work. "
-                     "Longest outage (Door 1): 5 min in B (after).");
+                     "Downtime of Door 1: 5 min in B (after).");
     cr_expect_str_eq(table->words[4].text, "2 min 30 s");
     cr_expect_eq(table->words[4].ink, CS_INK_PLAIN);
     cr_expect_eq(table->words[5].ink, CS_INK_PLAIN);

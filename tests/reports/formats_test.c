@@ -24,8 +24,8 @@ Test(markdown, a_timeline_is_made_of_letters_or_left_out)
     char *ticket = markdown_of(&report);
     cr_expect(strstr(ticket,
                      "## Timeline\n\n```\n"
-                     "          00:01:40                                            "
-                     "00:03:20\n"
+                     "          0:00                                                    "
+                     "1:40\n"
                      "D``oor 0  ############################################################"
                      "  1 min 40 s\n# unavailable   . available\n```\n") != NULL,
               "%s", ticket);

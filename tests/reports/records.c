@@ -217,7 +217,7 @@ void print_section(struct cs_paper *paper, const struct cs_story *story,
                    const struct cs_judgement *judgement,
                    void (*section)(struct cs_document *document))
 {
-    const struct cs_cover cover = {.language = story->language};
+    const struct cs_cover cover = {.language = story->language, .is_full = true};
     const struct cs_report report = cs_report_make(story, judgement, &cover, "");
     struct cs_document document = {
         .arena = story->arena, .cover = &cover, .report = &report, .deeds = cs_deeds_find(story)};

@@ -132,11 +132,11 @@ Test(reports, a_broken_rule_names_its_time_once)
     struct cs_judgement judgement = *judgement_of(story);
     judgement.rules[2].sentence = "disk Q was lost at 00:10:19.700";
     cs_report_text(&paper, story, &judgement, &options);
-    cr_expect(strstr(paper.out->bytes, ": disk Q was lost at 00:10:19.700") != NULL);
+    cr_expect(strstr(paper.out->bytes, ": disk Q was lost at 0:19.700") != NULL);
     judgement.rules[2].sentence = "disk Q was lost";
     cs_text_free(paper.out);
     cs_report_text(&paper, story, &judgement, &options);
-    cr_expect(strstr(paper.out->bytes, ": at 00:10:19.700 disk Q was lost") != NULL);
+    cr_expect(strstr(paper.out->bytes, ": at 0:19.700 disk Q was lost") != NULL);
     cs_text_free(paper.out);
     cs_arena_free(arena);
 }

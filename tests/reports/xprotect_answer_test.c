@@ -147,24 +147,21 @@ Test(answer, of_many_outages_the_longest_and_the_one_that_lasts_are_shown)
         STOPS(5000, 9, "client/Log in", "away"),
         END(5200),
     };
-    expect_people(
-        records, CS_LEN(records),
-        "\n"
-        "Test and result\n"
-        "  Test procedure\n"
-        "  (1) 00:00:01  M crashes\n"
-        "  Services affected when M crashes\n"
-        "  Component  Total  Outages  Longest  When\n"
-        "  Log in       1 s        5    0.5 s  00:00:01\xe2\x80\x93"
-        "00:00:01; "
-        "00:00:04\xe2\x80\x93"
-        "00:00:05; from 00:00:05 until the end of the run; and 2 more\n"
-        "  Result\n"
-        "  Impact       Log-in is still unavailable after 0.2 s, when the run ends.\n"
-        "  Final state  Still unavailable: Log in\n"
-        "  Times        Hours:minutes:seconds since the start of the run. Durations are rounded, "
-        "so totals may differ by a second.\n"
-        "  Verification\n");
+    expect_people(records, CS_LEN(records),
+                  "\n"
+                  "Test and result\n"
+                  "  Test procedure\n"
+                  "  (1) 00:00:01  M crashes\n"
+                  "  Services affected when M crashes\n"
+                  "  Component  Total  Outages  Longest  When\n"
+                  "  Log in       1 s        5    0.5 s  00:00:01\xe2\x80\x93"
+                  "00:00:01; "
+                  "00:00:04\xe2\x80\x93"
+                  "00:00:05; from 00:00:05 until the end of the run; and 2 more\n"
+                  "  Result\n"
+                  "  Impact       Log-in is still unavailable after 0.2 s, when the run ends.\n"
+                  "  Final state  Still unavailable: Log in\n"
+                  "  Verification\n");
 }
 
 Test(answer, the_last_reason_is_told_where_it_is_not_the_first)
@@ -186,8 +183,6 @@ Test(answer, the_last_reason_is_told_where_it_is_not_the_first)
         "  Result\n"
         "  Impact       API is still unavailable after 14 min 50 s, when the run ends.\n"
         "  Final state  Still unavailable: API, Logging\n"
-        "  Times        Hours:minutes:seconds since the start of the run. Durations are rounded, "
-        "so totals may differ by a second.\n"
         "  Verification\n");
 }
 
@@ -270,9 +265,6 @@ Test(answer, two_management_servers_and_actions_that_changed_nothing_are_told)
         "Test and result\n"
         "  Test procedure\n"
         "  (1) 00:00:01  The Server Configurator is run on N1 (http://M)\n"
-        "  Result\n"
-        "  Times  Hours:minutes:seconds since the start of the run. Durations are rounded, so "
-        "totals may differ by a second.\n"
         "  Important\n"
         "  Two Management Servers were active at the same time, from 00:00:02.000 to "
         "00:00:03.000.\n"
@@ -302,8 +294,6 @@ Test(answer, a_role_that_was_never_out_is_so_in_the_clusters_view)
         "  No role or service was interrupted.\n"
         "  Result\n"
         "  Not affected  Log in\n"
-        "  Times         Hours:minutes:seconds since the start of the run. Durations are\n"
-        "                rounded, so totals may differ by a second.\n"
         "  Verification\n",
         "\n"
         "Test and result\n"
@@ -315,8 +305,6 @@ Test(answer, a_role_that_was_never_out_is_so_in_the_clusters_view)
         "  Result\n"
         "  Impact       Log-in is still unavailable after 0 s, when the run ends.\n"
         "  Final state  Still unavailable: Log in\n"
-        "  Times        Hours:minutes:seconds since the start of the run. Durations are\n"
-        "               rounded, so totals may differ by a second.\n"
         "  Verification\n"};
     for (size_t i = 0; i < CS_LEN(wants); i++) {
         struct cs_arena *arena = cs_arena_new(1 << 26);

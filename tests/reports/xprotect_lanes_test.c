@@ -184,7 +184,7 @@ Test(answer, a_pause_that_windows_does_not_have_is_no_plain_success)
             some[7].what = "Stop-ClusterGroup";
         }
         struct cs_story *story = story_of(arena, some, CS_LEN(some));
-        const struct cs_cover cover = {.language = cs_language_find("en")};
+        const struct cs_cover cover = {.language = cs_language_find("en"), .is_full = true};
         const struct cs_report report = cs_report_make(story, &judgement, &cover, "");
         const struct cs_document *document = cs_document_make(&report);
         cr_expect_eq(cs_doc_answer_of(&report).text,
@@ -193,11 +193,11 @@ Test(answer, a_pause_that_windows_does_not_have_is_no_plain_success)
                      left_out == 0);
         /* Only what an administrator can type stands like a command. */
         const struct cs_words *first = words_with(document, "(1) ");
-        cr_expect_str_eq(first[0].text, "(1) 00:00:00");
+        cr_expect_str_eq(first[0].text, "(1) 0:00");
         cr_expect_str_eq(first[1].text, left_out == 0
                                             ? "Cluster control and monitoring of role R are paused"
                                             : "Role R is taken offline (Stop-ClusterGroup)");
-        cr_expect_str_eq(first[2].text, "(2) 00:00:00");
+        cr_expect_str_eq(first[2].text, "(2) 0:00");
         cr_expect_str_eq(first[3].text, "Role R is moved to another node (Move-ClusterGroup)");
         cs_arena_free(arena);
     }
@@ -264,7 +264,7 @@ Test(outages, what_the_cluster_did_not_see_is_said)
             records[CS_LEN(records) - 2].subject = "group/R";
         }
         struct cs_story *story = story_of(arena, records, CS_LEN(records));
-        const struct cs_cover cover = {.language = cs_language_find("en")};
+        const struct cs_cover cover = {.language = cs_language_find("en"), .is_full = true};
         const struct cs_report report = cs_report_make(story, &judgement, &cover, "");
         cr_expect_eq(
             words_with(cs_document_make(&report), "The cluster did not detect the outage") != NULL,
@@ -401,8 +401,6 @@ Test(answer, a_role_that_the_cluster_gave_up_is_told)
         "  No role or service was interrupted.\n"
         "  Result\n"
         "  Not affected  Log in\n"
-        "  Times         Hours:minutes:seconds since the start of the run. Durations are rounded, "
-        "so totals may differ by a second.\n"
         "  Important\n"
         "  00:00:02.000 R: the cluster stopped trying after 2 failovers (FailoverThreshold: 2 in "
         "6 hours). It does not retry: a manual start is necessary as soon as the fault is fixed.\n"
@@ -416,8 +414,6 @@ Test(answer, a_role_that_the_cluster_gave_up_is_told)
                   "  No role or service was interrupted.\n"
                   "  Result\n"
                   "  Not affected  Log in\n"
-                  "  Times         Hours:minutes:seconds since the start of the run. Durations "
-                  "are rounded, so totals may differ by a second.\n"
                   "  Verification\n");
 }
 
@@ -503,7 +499,7 @@ Test(outages, a_component_that_nobody_missed_was_interrupted_without_effect)
     };
     struct cs_arena *arena = cs_arena_new((size_t)1 << 26);
     struct cs_story *story = story_of(arena, records, CS_LEN(records));
-    const struct cs_cover cover = {.language = cs_language_find("en")};
+    const struct cs_cover cover = {.language = cs_language_find("en"), .is_full = true};
     const struct cs_report report = cs_report_make(story, &nothing_judged, &cover, "");
     cr_expect_str_eq(cs_doc_worked_on(&report), "Interrupted with no effect on users: REC.");
     cs_arena_free(arena);

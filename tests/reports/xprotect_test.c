@@ -63,8 +63,6 @@ Test(people, the_answer_says_who_went_without_what_and_what_was_never_out)
         "  Sessions       Live and playback (users already logged in; a session lasts\n"
         "                 4 h, assumed; new log-ins were not possible)\n"
         "  Final state    All services recovered automatically\n"
-        "  Times          Hours:minutes:seconds since the start of the run. Durations are\n"
-        "                 rounded, so totals may differ by a second.\n"
         "  Verification\n");
     cs_text_free(&out);
     cs_arena_free(arena);
@@ -78,31 +76,27 @@ Test(people, each_cause_is_told_once_and_what_was_lost_or_logged_stands_in_the_a
     struct cs_paper paper = paper_of(&out, 100);
     print_section(&paper, story, &nothing_judged, cs_doc_test_section);
     cr_expect_str_eq(
-        out.bytes,
-        "\n"
-        "Test and result\n"
-        "  Test procedure\n"
-        "  (1) 00:00:01  The certificate is removed from N2\n"
-        "  (2) 00:00:05  Database Surveillance is restored from its last backup "
-        "(Restore-SqlDatabase)\n"
-        "  Services affected\n"
-        "  Component  Total  Outages  Longest  When, and trigger\n"
-        "  Log in       5 s        2      4 s  00:00:01\xe2\x80\x93"
-        "00:00:02\xc2\xa0(1); from 00:00:05 until the end of the\n"
-        "                                      run\xc2\xa0(2)\n"
-        "  API        0.4 s        1    0.4 s  00:00:00\xe2\x80\x93"
-        "00:00:00: from the start\n"
-        "  Result\n"
-        "  Impact       Log-in is still unavailable after 4 s, when the run ends.\n"
-        "  Final state  Still unavailable: Log in\n"
-        "  Times        Hours:minutes:seconds since the start of the run. Durations are rounded, "
-        "so totals\n"
-        "               may differ by a second.\n"
-        "  Important\n"
-        "  00:00:01.500 Idp.log on N2: Keyset does not exist [guide, page 23].\n"
-        "  00:00:06.000 Data loss: 3 h 12 min of Surveillance, since the last backup.\n"
-        "  00:00:06.000 Data loss: all of Surveillance.\n"
-        "  Verification\n");
+        out.bytes, "\n"
+                   "Test and result\n"
+                   "  Test procedure\n"
+                   "  (1) 00:00:01  The certificate is removed from N2\n"
+                   "  (2) 00:00:05  Database Surveillance is restored from its last backup "
+                   "(Restore-SqlDatabase)\n"
+                   "  Services affected\n"
+                   "  Component  Total  Outages  Longest  When, and trigger\n"
+                   "  Log in       5 s        2      4 s  00:00:01\xe2\x80\x93"
+                   "00:00:02\xc2\xa0(1); from 00:00:05 until the end of the\n"
+                   "                                      run\xc2\xa0(2)\n"
+                   "  API        0.4 s        1    0.4 s  00:00:00\xe2\x80\x93"
+                   "00:00:00: from the start\n"
+                   "  Result\n"
+                   "  Impact       Log-in is still unavailable after 4 s, when the run ends.\n"
+                   "  Final state  Still unavailable: Log in\n"
+                   "  Important\n"
+                   "  00:00:01.500 Idp.log on N2: Keyset does not exist [guide, page 23].\n"
+                   "  00:00:06.000 Data loss: 3 h 12 min of Surveillance, since the last backup.\n"
+                   "  00:00:06.000 Data loss: all of Surveillance.\n"
+                   "  Verification\n");
     cs_text_free(&out);
     cs_arena_free(arena);
 }

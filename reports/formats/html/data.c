@@ -8,6 +8,7 @@
 
 #include <string.h>
 
+#include "reports/document/clock.h"
 #include "reports/language/paper.h"
 #include "reports/story/explain.h"
 #include "sim/base/json_writer.h"
@@ -83,6 +84,7 @@ struct writer {
     const struct cs_trace *trace;
     const struct cs_lanes *lanes;
     const struct cs_language *language;
+    const struct cs_clock *clock;
     struct cs_names *names;
     struct numbers texts, tales, looks, shapes, sentences, subjects;
     size_t *alike;         /* by shape: how many sentences have it */
@@ -168,7 +170,8 @@ static void read_sentence(struct writer *writer, const struct cs_record *record)
     struct cs_text clean = {0};
     cs_story_what(writer->story, record, &what);
     cs_story_after(writer->story, record, &what);
-    cs_paper_clean_for_file(&clean, what.bytes == NULL ? "" : what.bytes);
+    cs_paper_clean_for_file(
+        &clean, cs_clock_translate(writer->clock, what.bytes == NULL ? "" : what.bytes));
     const char *sentence = keep(writer, &clean);
     cs_text_free(&what);
     cs_text_free(&clean);
@@ -455,6 +458,7 @@ static void write_words(struct writer *writer)
         {"more", CS_T_LIVE_MORE},
         {"close", CS_T_LIVE_CLOSE},
         {"unknown", CS_T_LIVE_UNKNOWN},
+        {"before", CS_T_CLOCK_BEFORE},
         {"fault", CS_T_MARK_FAULT},
         {"repair", CS_T_MARK_REPAIR},
         {"action", CS_T_MARK_ACTION},
@@ -485,6 +489,7 @@ void cs_html_timeline_data(struct cs_text *out, const struct cs_story *story,
                             .trace = story->trace,
                             .lanes = lanes,
                             .language = language,
+                            .clock = cs_clock_exact(story, fault),
                             .names = cs_names_new(story->arena)};
     struct numbers *const all[] = {&writer.texts,  &writer.tales,     &writer.looks,
                                    &writer.shapes, &writer.sentences, &writer.subjects};

@@ -48,24 +48,15 @@ function element(name, attributes, ...children) {
 
 const two = number => String(number).padStart(2, '0');
 
-/* As the report's tables have it: "2d 03:00:00.000". */
+/* On the report's clock: "2:48.250", "5:00.000 before". */
 function clock(time, digits = 3) {
-    const days = Math.floor(time / DAY);
-    const inDay = time % DAY;
-    const text = two(Math.floor(inDay / HOUR)) + ':' + two(Math.floor(inDay % HOUR / MINUTE)) +
-        ':' + two(Math.floor(inDay % MINUTE / SECOND));
-    const fraction = String(Math.floor(inDay % SECOND)).padStart(6, '0').slice(0, digits);
-    return (days > 0 ? days + 'd ' : '') + text + (digits > 0 ? '.' + fraction : '');
-}
-
-/* "T+0:27", as on the report's first page: moments are rounded, then subtracted. */
-function sinceFault(time) {
-    const seconds = Math.round(time / SECOND) - Math.round(data.fault / SECOND);
-    const length = Math.abs(seconds);
-    const minutes = Math.floor(length / 60) % 60;
-    const hours = Math.floor(length / 3600);
-    return (seconds < 0 ? 'T\u2212' : 'T+') + (hours > 0 ? hours + ':' + two(minutes) : minutes) +
-        ':' + two(length % 60);
+    const length = Math.abs(time - data.fault);
+    const hours = Math.floor(length / HOUR);
+    const minutes = Math.floor(length / MINUTE) % 60;
+    const fraction = String(Math.floor(length % SECOND)).padStart(6, '0').slice(0, digits);
+    const text = (hours > 0 ? hours + ':' + two(minutes) : minutes) + ':' +
+        two(Math.floor(length / SECOND) % 60) + (digits > 0 ? '.' + fraction : '');
+    return time < data.fault ? fill(words.before, { time: text }) : text;
 }
 
 /* "1 min 52.3 s", exact to the microsecond. */
@@ -989,16 +980,10 @@ function ticksOf(context) {
     return ticks;
 }
 
-/* On the clock of the report's first page: "T+2:48"; "T+0:01.500" between seconds. */
+/* "2:48"; "0:01.500" between seconds. */
 function tickText(time, step) {
-    const since = time - data.fault;
-    const length = step < SECOND ? Math.abs(since) : Math.round(Math.abs(since) / SECOND) * SECOND;
-    const hours = Math.floor(length / HOUR);
-    const minutes = Math.floor(length / MINUTE) % 60;
-    const digits = step < 1000 ? 6 : step < SECOND ? 3 : 0;
-    const fraction = String(Math.floor(length % SECOND)).padStart(6, '0').slice(0, digits);
-    return (since < 0 ? 'T\u2212' : 'T+') + (hours > 0 ? hours + ':' + two(minutes) : minutes) +
-        ':' + two(Math.floor(length / SECOND) % 60) + (digits > 0 ? '.' + fraction : '');
+    const rounded = data.fault + Math.round((time - data.fault) / SECOND) * SECOND;
+    return clock(step < SECOND ? time : rounded, step < 1000 ? 6 : step < SECOND ? 3 : 0);
 }
 
 function drawAxis(context) {
@@ -1280,7 +1265,6 @@ function storyLine(index, isIt) {
         : null;
     const basis = basisOf(index);
     const parts = [element('span', { class: 'live-time' }, clock(timeOf[index])), ' ',
-        element('span', { class: 'live-since' }, sinceFault(timeOf[index])), ' ',
         element('span', { class: 'live-who' }, whoOf(index)), ' ', sign, sign ? ' ' : null,
         element('span', { class: 'live-what' }, whatOf(index)),
         basis === '' ? null : element('span', { class: 'live-basis' }, ' [' + basis + ']')];

@@ -186,11 +186,12 @@ void cs_brief_axis_draw(const struct cs_brief *brief, const struct cs_brief_axis
     for (size_t i = 0; i < axis->count; i++) {
         const struct cs_brief_stretch *stretch = &axis->list[i];
         cs_time since = stretch->begins - axis->zero;
-        const char *text = cs_summary_clock(brief->arena, axis->zero, stretch->begins);
+        const char *text = since < 0 ? "" : cs_doc_minutes(brief->arena, since);
         int end = draw_time(brief, text, cs_brief_axis_x(axis, stretch->begins), top, bottom, true);
-        for (cs_time at = (since / step + 1) * step; axis->zero + at <= stretch->to; at += step) {
+        for (cs_time at = since < 0 ? 0 : (since / step + 1) * step; axis->zero + at <= stretch->to;
+             at += step) {
             int x = cs_brief_axis_x(axis, axis->zero + at);
-            text = cs_summary_clock(brief->arena, 0, at);
+            text = cs_doc_minutes(brief->arena, at);
             int half = cs_brief_width(&times, text) / 2;
             if (x - half > end + GAP && (i + 1 == axis->count || x + half < stretch->right)) {
                 end = draw_time(brief, text, x, top, bottom, false);

@@ -89,7 +89,7 @@ Test(check_report, several_designs_share_a_table)
 
 Test(check_report, the_report_of_a_run_has_the_findings_by_impact)
 {
-    expect("@ run " SCENARIO " --runs 1 --report x.md >/dev/null; "
+    expect("@ run " SCENARIO " --runs 1 --full --report x.md >/dev/null; "
            "sed -n '/^## Design review/,/^## [^D]/p' x.md",
            0, "| 1 | All shared disks are in one storage system", "");
 }

@@ -1,0 +1,180 @@
+#include "reports/document/settings.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#define FILLED(story, text, ...) CS_FILLED((story)->arena, (story)->language, (text), __VA_ARGS__)
+
+/* What the number of a setting counts. */
+enum unit { PLAIN, MICROSECONDS, KILOBYTES, SWITCH };
+
+static const struct own_setting {
+    const char *name;
+    enum cs_fixed_text label;
+    enum unit unit;
+} own_settings[] = {
+    {"AnalysisTime", CS_T_SETTING_ANALYSIS, MICROSECONDS},
+    {"AppPoolRecycle", CS_T_SETTING_RECYCLE, MICROSECONDS},
+    {"BackupInterval", CS_T_SETTING_BACKUP_INTERVAL, MICROSECONDS},
+    {"BackupTime", CS_T_SETTING_BACKUP, MICROSECONDS},
+    {"Boot", CS_T_SETTING_BOOT, MICROSECONDS},
+    {"Capacity", CS_T_SETTING_CAPACITY, PLAIN},
+    {"ChkDskTime", CS_T_SETTING_CHKDSK, MICROSECONDS},
+    {"CrashDump", CS_T_SETTING_CRASH_DUMP, MICROSECONDS},
+    {"DetectionTime", CS_T_SETTING_DETECTION, MICROSECONDS},
+    {"HighAvailability", CS_T_SETTING_HIGH_AVAILABILITY, SWITCH},
+    {"Join", CS_T_SETTING_JOIN, MICROSECONDS},
+    {"LogRate", CS_T_SETTING_LOG_RATE, KILOBYTES},
+    {"OfflineTime", CS_T_SETTING_OFFLINE, MICROSECONDS},
+    {"OnlineTime", CS_T_SETTING_ONLINE, MICROSECONDS},
+    {"ReconnectTime", CS_T_SETTING_RECONNECT, MICROSECONDS},
+    {"RedoRate", CS_T_SETTING_REDO, KILOBYTES},
+    {"ResponseTime", CS_T_SETTING_RESPONSE, MICROSECONDS},
+    {"RestartTime", CS_T_SETTING_VM_RESTART, MICROSECONDS},
+    {"RestoreTime", CS_T_SETTING_RESTORE, MICROSECONDS},
+    {"ResyncTime", CS_T_SETTING_RESYNC, MICROSECONDS},
+    {"Routes", CS_T_SETTING_ROUTES, PLAIN},
+    {"ServiceRestartDelay", CS_T_SETTING_SERVICE_RESTART, MICROSECONDS},
+    {"ServiceStart", CS_T_SETTING_SERVICE_START, MICROSECONDS},
+    {"Shutdown", CS_T_SETTING_SHUTDOWN, MICROSECONDS},
+    {"StartTime", CS_T_SETTING_START, MICROSECONDS},
+    {"StartupType", CS_T_SETTING_STARTUP, PLAIN},
+    {"SwitchTime", CS_T_SETTING_SWITCH, MICROSECONDS},
+    {"SystemConfigurationPassword", CS_T_SETTING_PASSWORD, SWITCH},
+    {"TakeoverTime", CS_T_SETTING_TAKEOVER, MICROSECONDS},
+    {"TokenLifetime", CS_T_SETTING_SESSION, MICROSECONDS},
+    {"UndoTime", CS_T_SETTING_UNDO, MICROSECONDS},
+};
+
+static const struct own_setting *own_setting(const struct cs_record *set)
+{
+    for (size_t i = 0; i < CS_LEN(own_settings); i++) {
+        if (strcmp(own_settings[i].name, set->what) == 0) {
+            return &own_settings[i];
+        }
+    }
+    return NULL;
+}
+
+const char *cs_setting_label(const struct cs_story *story, const struct cs_record *set)
+{
+    const struct own_setting *own = own_setting(set);
+    return own == NULL ? NULL : story->language->texts[own->label];
+}
+
+const char *cs_setting_name(const struct cs_story *story, const struct cs_record *set)
+{
+    const char *label = cs_setting_label(story, set);
+    return label == NULL ? set->what : label;
+}
+
+static const char *span_text(const struct cs_story *story, cs_time span)
+{
+    struct cs_text text = {0};
+    cs_story_short_span(story, span, &text);
+    return cs_text_keep(story->arena, &text);
+}
+
+/* "0.5" of "0.5 s", if the end of the range has the same single unit. */
+static const char *start_of_range(const struct cs_story *story, const char *from, const char *to)
+{
+    const char *unit = strchr(from, ' ');
+    return unit != NULL && strchr(unit + 1, ' ') == NULL && cs_same_text(unit, strchr(to, ' '))
+               ? cs_arena_text(story->arena, from, (size_t)(unit - from))
+               : from;
+}
+
+/* "30s", "triangular(30s, 1m, 2m)"; the text itself if it is nothing of the kind. */
+static const char *duration_text(const struct cs_story *story, const char *text)
+{
+    enum { MOST = 3 };
+    const char *spans[MOST];
+    size_t count = 0;
+    cs_time span = 0;
+    const char *at = strchr(text, '(');
+    if (at == NULL) {
+        return cs_duration_read(text, &span) ? span_text(story, span) : text;
+    }
+    while (count < MOST && (*at == '(' || *at == ',')) {
+        at += 1 + strspn(at + 1, " ");
+        size_t length = strcspn(at, ",)");
+        if (!cs_duration_read(cs_arena_text(story->arena, at, length), &span)) {
+            break;
+        }
+        spans[count++] = span_text(story, span);
+        at += length;
+    }
+    if (count == 3 && strncmp(text, "triangular(", strlen("triangular(")) == 0) {
+        return FILLED(story, CS_T_VALUE_TYPICAL,
+                      {"from", start_of_range(story, spans[0], spans[2])}, {"to", spans[2]},
+                      {"typical", spans[1]});
+    }
+    if (count == 2 && strncmp(text, "uniform(", strlen("uniform(")) == 0) {
+        return FILLED(story, CS_T_VALUE_RANGE, {"from", start_of_range(story, spans[0], spans[1])},
+                      {"to", spans[1]});
+    }
+    return count == 1 && strncmp(text, "exponential(", strlen("exponential(")) == 0
+               ? FILLED(story, CS_T_VALUE_MEAN, {"mean", spans[0]})
+               : text;
+}
+
+/* Of a number that stands for a choice; NULL: it is none that is known here. */
+static const char *choice_of(const struct cs_story *story, const struct cs_record *set)
+{
+    static const struct {
+        const char *name;
+        int64_t value;
+        enum cs_fixed_text text;
+    } choices[] = {
+        {"RestartAction", 0, CS_T_VALUE_NO_RESTART}, {"RestartAction", 1, CS_T_VALUE_RESTART},
+        {"RestartAction", 2, CS_T_VALUE_FAILOVER},   {"Priority", 0, CS_T_VALUE_NO_AUTO_START},
+        {"Priority", 1000, CS_T_VALUE_LOW},          {"Priority", 2000, CS_T_VALUE_MEDIUM},
+        {"Priority", 3000, CS_T_VALUE_HIGH},         {"StartupType", 2, CS_T_VALUE_AUTOMATIC},
+        {"StartupType", 3, CS_T_VALUE_MANUAL},
+    };
+    for (size_t i = 0; i < CS_LEN(choices); i++) {
+        if (choices[i].value == set->value && strcmp(choices[i].name, set->what) == 0) {
+            return story->language->texts[choices[i].text];
+        }
+    }
+    return NULL;
+}
+
+static const char *meaning_of(const struct cs_story *story, const struct cs_record *set)
+{
+    static const char *const milliseconds[] = {
+        "CrossSiteDelay",      "CrossSubnetDelay",       "DeadlockTimeout", "HealthCheckTimeout",
+        "IsAlivePollInterval", "LooksAlivePollInterval", "PendingTimeout",  "RestartDelay",
+        "RestartPeriod",       "RetryPeriodOnFailure",   "SameSubnetDelay"};
+    bool is_time = cs_is_one_of(set->what, milliseconds, CS_LEN(milliseconds)) && set->value > 0 &&
+                   set->value < UINT32_MAX; /* which means "never" or "the type's default" */
+    return is_time ? span_text(story, set->value * CS_MS) : choice_of(story, set);
+}
+
+const char *cs_setting_value(const struct cs_story *story, const struct cs_record *set)
+{
+    const struct own_setting *own = own_setting(set);
+    enum unit unit = own == NULL ? PLAIN : own->unit;
+    if (set->to != NULL || !set->has_value) {
+        return set->to == NULL        ? ""
+               : unit == MICROSECONDS ? duration_text(story, set->to)
+                                      : set->to;
+    }
+    const char *number = cs_arena_printf(story->arena, "%" PRId64, set->value);
+    const char *meaning = meaning_of(story, set);
+    switch (unit) {
+    case MICROSECONDS:
+        return set->value <= 0 ? story->language->texts[CS_T_NONE] : span_text(story, set->value);
+    case KILOBYTES:
+        return set->value % 1000 == 0
+                   ? cs_arena_printf(story->arena, "%" PRId64 " MB/s", set->value / 1000)
+                   : cs_arena_printf(story->arena, "%s KB/s", number);
+    case SWITCH:
+        return story->language->texts[set->value != 0 ? CS_T_VALUE_YES : CS_T_VALUE_NO];
+    case PLAIN:
+        break;
+    }
+    return meaning == NULL ? number
+           : own != NULL   ? meaning
+                         : FILLED(story, CS_T_VALUE_MEANS, {"value", number}, {"meaning", meaning});
+}

@@ -1,0 +1,128 @@
+/* The way to run the Server Configurator that Windows allows. It is simulated for its figure: it
+ * completes the work, although it takes longer than the ways that don't. */
+#include "study/advice/finders.h"
+#include "study/advice/run.h"
+
+static bool is_pause(const struct cs_action_spec *action)
+{
+    return action->verb == CS_V_SUSPEND_MONITORING || action->verb == CS_V_RESUME_MONITORING;
+}
+
+/* The place of the scenario's one run of the Server Configurator on a node, if it does nothing else
+ * but pause the monitoring; else CS_NONE. */
+static int configurator_of(const struct cs_scenario *scenario)
+{
+    int found = CS_NONE;
+    for (int i = 0; i < scenario->n_actions; i++) {
+        const struct cs_action_spec *action = &scenario->actions[i];
+        bool is_it = action->verb == CS_V_CONFIGURE_SERVER && action->node != CS_NONE &&
+                     action->account == CS_NONE && action->flags == 0 && found == CS_NONE;
+        if (!is_it && !is_pause(action)) {
+            return CS_NONE;
+        }
+        found = is_it ? i : found;
+    }
+    return found;
+}
+
+/* Adds an action on a resource; `more` is further members, each after a comma. */
+static void add_action(const struct cs_evidence *e, struct cs_candidate *c, const char *at,
+                       const char *verb, int resource, const char *more)
+{
+    const char *name = cs_as_json(e->arena, e->scenario->design->resources[resource].name);
+    cs_candidate_set(e->arena, c,
+                     cs_arena_printf(e->arena,
+                                     "{\"at\":\"%s\",\"do\":\"%s\",\"resource\":%s,"
+                                     "\"mayHaveNoEffect\":true%s}",
+                                     at, verb, name, more),
+                     "actions[+]");
+}
+
+static void add_for_services(const struct cs_evidence *e, struct cs_candidate *c, int group,
+                             const char *at, const char *verb)
+{
+    const struct cs_design *design = e->scenario->design;
+    for (int i = 0; i < design->n_components; i++) {
+        int resource = design->components[i].resource;
+        if (resource != CS_NONE && design->resources[resource].group == group) {
+            add_action(e, c, at, verb, resource, "");
+        }
+    }
+}
+
+/* The steps and the times of the scenario xp-configuration-windows-way. */
+static void replace_actions(const struct cs_evidence *e, struct cs_candidate *c, int configurator,
+                            int manager)
+{
+    const struct cs_action_spec *action = &e->scenario->actions[configurator];
+    const struct cs_design *design = e->scenario->design;
+    struct cs_text object = {0};
+    cs_member_add(&object, "at", "11m");
+    cs_member_add(&object, "do", cs_verbs[action->verb].name);
+    cs_member_add(&object, "node", design->nodes[action->node].name);
+    cs_member_add(&object, "address", action->address.text);
+    cs_candidate_set(e->arena, c, "[]", "expect");
+    cs_candidate_set(e->arena, c, "[]", "actions");
+    cs_candidate_set(e->arena, c, "40m", "until");
+    int group = design->resources[manager].group;
+    add_action(e, c, "9m", "Set-Property", manager, ",\"property\":\"RestartAction\",\"value\":0");
+    add_for_services(e, c, group, "10m", "Stop-ClusterResource");
+    cs_candidate_set(e->arena, c, cs_object_end(e->arena, &object), "actions[+]");
+    add_for_services(e, c, group, "13m", "Start-ClusterResource");
+}
+
+/* Whether the Server Configurator did its work, and all services are back. */
+static bool has_worked(const struct cs_story *story, const struct cs_outages *outages)
+{
+    for (size_t i = 0; i < story->trace->count; i++) {
+        const struct cs_record *record = &story->trace->records[i];
+        if (record->kind == CS_KIND_NO_EFFECT &&
+            cs_same_text(cs_story_root(story, record)->what,
+                         cs_verbs[CS_V_CONFIGURE_SERVER].name)) {
+            return false;
+        }
+    }
+    for (size_t i = 0; i < outages->count; i++) {
+        if (outages->served[i].kind == CS_SERVED_CLIENT && cs_served_is_down(&outages->served[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool cs_advise_procedure(const struct cs_advised_run *run, const struct cs_evidence *e,
+                         struct cs_advice *advice)
+{
+    const struct cs_design *design = e->scenario->design;
+    struct cs_candidate candidate = cs_candidate_of(CS_R_PAUSE_FIRST);
+    const struct cs_served *log_in = cs_served_find(e->outages, "client/Log in");
+    int configurator = configurator_of(e->scenario);
+    int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
+    if (configurator == CS_NONE || manager == CS_NONE || log_in == NULL || design->n_nodes < 2 ||
+        design->components[manager].resource == CS_NONE || cs_is_forbidden(design, candidate.id)) {
+        return false;
+    }
+    if (e->scenario->n_actions == 1 && has_worked(e->story, e->outages)) {
+        return false;
+    }
+    *advice = cs_advice_of(e->arena, design, &candidate);
+    replace_actions(e, &candidate, configurator, design->components[manager].resource);
+    const struct cs_scenario *scenario = cs_changed_run(e->arena, run, candidate.changes);
+    if (scenario == NULL) {
+        return false;
+    }
+    const struct cs_story *story = cs_trial_story(e->arena, scenario, run->options,
+                                                  run->options.replication);
+    const struct cs_outages *outages = cs_outages_find(story);
+    if (!has_worked(story, outages)) {
+        return false;
+    }
+    advice->kind = CS_ADVICE_PROCEDURE;
+    advice->service = log_in->told->id;
+    advice->before = log_in->total;
+    advice->after = cs_served_find(outages, log_in->told->id)->total;
+    advice->effect = CS_FILLED(e->arena, cs_advice_language(), CS_T_PROCEDURE_EFFECT,
+                               {"span", cs_advice_span(story, advice->after)});
+    advice->drawback = cs_advice_language()->texts[CS_T_PROCEDURE_TIMES];
+    return true;
+}
