@@ -213,6 +213,13 @@ static bool *choose_cuts(struct cs_arena *arena, const struct times *times, cons
         *shown -= cut[i] ? length : 0;
         *count += cut[i];
     }
+    /* An axis of gaps alone has no scale: what lies between the first and last change stays. */
+    size_t end = *shown == 0 ? times->count : 0;
+    for (size_t i = 1; i + 2 < end; i++) {
+        *shown += times->list[i + 1] - times->list[i];
+        *count -= cut[i];
+        cut[i] = false;
+    }
     return cut;
 }
 

@@ -54,9 +54,7 @@ void cs_drawing_place(struct cs_drawing *drawing, struct cs_row *rows, size_t co
         struct cs_lettering small = cs_layer_lettering(CS_ON_SMALL);
         const char *label = cs_letters_fit(drawing->arena, &lettering, rows[i].label,
                                            drawing->width);
-        if (!rows[i].heading) {
-            widest = max(widest, cs_letters_width(&lettering, label));
-        }
+        widest = max(widest, cs_letters_width(&lettering, label));
         if (rows[i].small != NULL) {
             widest = max(widest, cs_letters_width(&small, rows[i].small));
         }

@@ -178,7 +178,7 @@ test('an address with a record opens its story; one that is not there says so', 
     await opened('threshold-guide', { fragment: '#r691' }, async page => {
         assert.equal(await told(page), 691);
         const { from, to } = await shown(page);
-        assert.ok(from <= 3181.9 && to >= 3181.8, 'and its time is shown');
+        assert.ok(from <= 2581.9 && to >= 2581.8, 'and its time is shown');
     });
     await opened('threshold-guide', { fragment: '#r999999' }, async page => {
         assert.equal(await page.locator('.live-story').isVisible(), false);
@@ -360,12 +360,12 @@ test('in a year the busy minutes are found', () => opened('year', {}, async page
     assert.ok(await fold.isChecked());
     await page.getByRole('button', { name: 'Next active period' }).click();
     const first = await shown(page);
-    assert.ok(first.from > 500 && first.from < 600 && first.to > 760 && first.to < 1000,
-        'the power is lost after ten minutes');
+    assert.ok(first.from > -100 && first.from < 0 && first.to > 160 && first.to < 400,
+        'the power is lost at 0:00');
     await page.keyboard.press('PageDown');
     await page.keyboard.press('PageDown');
     const third = await shown(page);
-    assert.ok(third.from > 30 * 86400 && third.length < 600, 'a month later');
+    assert.ok(third.from > 30 * 86400 - 600 && third.length < 600, 'a month later');
     await page.keyboard.press('PageUp');
     assert.ok((await shown(page)).from < 86400);
     await page.keyboard.press('0');

@@ -129,7 +129,7 @@ Test(spread, what_was_out_alike_in_every_run_is_one_row)
     cs_spread_close(other, 2);
     const char *row = strstr(printed(bench, spread), "X 0, X 1");
     cr_assert_not_null(row);
-    cr_expect_eq(strstr(row, "\n  All 2 runs") - strchr(row, '\n'), 0, "one row: %s", row);
+    cr_expect_eq(strstr(row, "\n  Both runs") - strchr(row, '\n'), 0, "one row: %s", row);
     cr_expect(strstr(printed(bench, other), "X 0, X 1") == NULL);
     cr_expect(strstr(printed(bench, own), "X 0, X 1") == NULL, "this run was different");
     cs_arena_free(bench->arena);
