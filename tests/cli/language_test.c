@@ -9,6 +9,7 @@
 
 #include "oracle/oracle.h"
 #include "reports/campaigns/files.h"
+#include "reports/document/clock.h"
 #include "reports/document/sources.h"
 #include "reports/document/summary.h"
 #include "reports/formats/format.h"
@@ -215,7 +216,19 @@ static void what_others_say(struct strings *strings, const struct cs_report *rep
     for (size_t i = 0; i < CS_LEN(allowed); i++) {
         add(strings, allowed[i]);
     }
+    size_t first = strings->count;
     add_judgement(strings, story->arena, report->judgement);
+    const struct cs_clock *clock = cs_clock_exact(story, cs_doc_fault_time(report));
+    for (size_t i = first, end = strings->count; i < end; i++) {
+        /* A time before 0:00 has words of the table, which divide the sentence. */
+        for (const char *at = cs_clock_translate(clock, strings->list[i]); *at != '\0';) {
+            const char *open = strstr(at, OPEN);
+            size_t length = open == NULL ? strlen(at) : (size_t)(open - at);
+            add(strings, cs_arena_text(story->arena, at, length));
+            const char *close = open == NULL ? NULL : strstr(open, CLOSE);
+            at = close == NULL ? "" : close + strlen(CLOSE);
+        }
+    }
     qsort(strings->list, strings->count, sizeof *strings->list, by_length);
 }
 

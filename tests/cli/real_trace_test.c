@@ -71,7 +71,7 @@ Test(real_trace, a_role_without_known_resources_has_the_outages_of_its_state)
 {
     EXPECT("sed '6s,group/Files,group/Other,;9s,resource/Share,group/Files,;"
            "12s,resource/Share,group/Files,' " BY_HAND " | @ judge - --details",
-           0, "Files unavailable; the trace ends after 20 s");
+           0, "Files is unavailable; the trace ends after 20 s");
 }
 
 Test(real_trace, explain_shows_dates_files_and_lines)
@@ -110,5 +110,5 @@ Test(real_trace, a_lost_quorum_in_the_middle_of_a_long_story_is_not_omitted)
            "'what':'failure'\"; "
            "add \"'kind':'run.end','subject':'cluster/Grove','what':'horizon','value':$n\"; } | "
            "tr \\' '\"' | @ judge -",
-           0, "Files unavailable", "more events", "Quorum is lost on ALDER.");
+           0, "Files is unavailable", "more events", "Quorum is lost on ALDER.");
 }
