@@ -33,7 +33,13 @@ static size_t count_of(const struct cs_story *story, const char *type)
     return count;
 }
 
-/* The first names of what `is_meant` says, and how many more there are. */
+static bool is_network(const struct cs_story *story, const struct cs_told *told)
+{
+    (void)story;
+    return strcmp(told->type, "network") == 0;
+}
+
+/* The names of what `is_meant` says; of many servers, their number. */
 static const char *names_of(const struct cs_document *document,
                             bool is_meant(const struct cs_story *story, const struct cs_told *told))
 {
@@ -48,13 +54,10 @@ static const char *names_of(const struct cs_document *document,
                                  : told->name);
         }
     }
-    return cs_few_names_text(story, &names, ", ");
-}
-
-static bool is_network(const struct cs_story *story, const struct cs_told *told)
-{
-    (void)story;
-    return strcmp(told->type, "network") == 0;
+    return names.count > CS_NAMES_SHOWN && is_meant != is_network
+               ? FILLED(document, CS_T_BRIEF_SERVERS,
+                        {"count", cs_doc_number(document, names.count)})
+               : cs_few_names_text(story, &names, ", ");
 }
 
 static bool is_recorder(const struct cs_story *story, const struct cs_told *told)

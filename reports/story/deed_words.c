@@ -195,7 +195,8 @@ void cs_story_deed_alone(const struct cs_story *story, const struct cs_record *r
     struct details details;
     const char *sentence = find_deed(story, record, &details);
     size_t begin = out->length;
-    bool begins_with_name = sentence == NULL || sentence[0] == '{';
+    bool begins_with_name = sentence == NULL ? !cs_same_text(record->to, "Expired")
+                                             : sentence[0] == '{';
     (void)cs_consequence_text(story, record, &begins_with_name);
     cs_story_deed(story, record, out);
     bool has_article = sentence != NULL && sentence[1] == '~' && begins_with_name &&

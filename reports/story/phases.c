@@ -670,13 +670,9 @@ static void tell_lasting(struct cs_phases *phases, const struct cs_story *story,
         add_reasons(phases, story, served, reason, story->end, NULL, outage->from);
     } else {
         const struct cs_record *state = last_state(story, served->told->id, outage->from);
-        struct cs_text text = {0};
-        if (state != NULL) {
-            cs_story_what(story, state, &text);
-        }
         const struct cs_phase phase = {.from = outage->from,
                                        .to = outage->to,
-                                       .text = kept(story, &text),
+                                       .text = state == NULL ? "" : state->to,
                                        .basis = "",
                                        .brief = "",
                                        .ended_by = story->end};

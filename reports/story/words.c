@@ -721,6 +721,11 @@ void cs_story_brief(const struct cs_story *story, const struct cs_record *record
         if (record->object != NULL) {
             SAY(story, out, CS_T_SAY_FOR, {"who", cs_story_name(record->object)});
         }
+    } else if (record->kind == CS_KIND_STATE && cs_same_text(record->to, "Expired")) { /* by date */
+        SAY(story, out,
+            cs_story_is(record->subject, "account") ? CS_T_PASSWORD_EXPIRES
+                                                    : CS_T_CERTIFICATE_EXPIRES,
+            {"name", cs_story_name(record->subject)});
     } else if (record->kind == CS_KIND_ACTION) {
         cs_text_printf(out, "%s%s%s", record->what, record->object == NULL ? "" : " ",
                        record->object == NULL ? "" : cs_story_name(record->object));

@@ -6,7 +6,7 @@ const HINTS: readonly (readonly [RegExp, string])[] = [
             '"Recording servers" on the tab Design.',
     ],
     [
-        /Set "FaultDomain" of [^:]*:/g,
+        /Add their place to the design:/g,
         'Answer "Where is the control room?" on the tab Design:',
     ],
 ];

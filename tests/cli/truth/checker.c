@@ -78,12 +78,12 @@ const char *clock_text(const struct evidence *evidence, int64_t at)
 {
     int64_t since = at - number_in(member(evidence->json, "summary"), "zero_us");
     long long seconds = (llabs(since) + CS_SECOND / 2) / CS_SECOND;
-    const char *sign = since < 0 ? "-" : "";
+    const char *sign = since < 0 ? " before" : "";
     struct cs_arena *arena = evidence->facts->arena;
     return seconds < 3600
-               ? cs_arena_printf(arena, "%s%lld:%02lld", sign, seconds / 60, seconds % 60)
-               : cs_arena_printf(arena, "%s%lld:%02lld:%02lld", sign, seconds / 3600,
-                                 seconds / 60 % 60, seconds % 60);
+               ? cs_arena_printf(arena, "%lld:%02lld%s", seconds / 60, seconds % 60, sign)
+               : cs_arena_printf(arena, "%lld:%02lld:%02lld%s", seconds / 3600, seconds / 60 % 60,
+                                 seconds % 60, sign);
 }
 
 /* Reads "12 min" and moves on; false when something else stands there. */

@@ -152,8 +152,9 @@ static void check_further_times(struct evidence *evidence, const cJSON *event)
 {
     const char *detail = text_in(event, "detail");
     for (const char *at = strchr(detail, ' '); at != NULL; at = strchr(at + 1, ' ')) {
-        size_t length = strspn(at + 1, "-0123456789:");
-        const char *time = cs_arena_text(evidence->facts->arena, at + 1, length);
+        size_t length = strspn(at + 1, "0123456789:");
+        size_t sign = begins(at + 1 + length, " before") ? strlen(" before") : 0;
+        const char *time = cs_arena_text(evidence->facts->arena, at + 1, length + sign);
         if (length > 3 && time[length - 3] == ':') {
             bool is_start = at - detail >= 5 && begins(at - 5, "(from");
             require(evidence,

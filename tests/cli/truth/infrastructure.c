@@ -234,7 +234,9 @@ static void check_pool(struct evidence *evidence, const cJSON *pool, const char 
             "pool: %ld are replaced, and %ld are not", replaced, unrecorded);
     require(evidence,
             has(sentence, text) &&
-                (left < 2 || has(text, cs_arena_printf(facts->arena, " %ld ", left))),
+                (left < 2 ||
+                 (left == 2 && number_in(pool, "failed") == 2 && begins(text, "Neither ")) ||
+                 has(text, cs_arena_printf(facts->arena, " %ld ", left))),
             "pool: the summary does not say so: %s", text);
 }
 
