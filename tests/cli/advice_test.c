@@ -405,7 +405,7 @@ Test(advice, says_which_single_failures_a_change_makes_worse)
     cr_expect(has_power_loss);
     cJSON_Delete(run);
     struct outcome *outcome = shell(
-        PAUSE "--report r.md | tr -s ' \n' ' ' >t; "
+        PAUSE "--full --report r.md | tr -s ' \n' ' ' >t; "
               "grep -c 'It makes [0-9][0-9]* single failures\\|It makes one single' t r.md");
     cr_expect_str_eq(outcome->out, "t:1\nr.md:2\n", "%s%s", outcome->out, outcome->err);
     free(outcome);

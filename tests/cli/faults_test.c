@@ -262,11 +262,13 @@ Test(faults, that_are_left_out_are_named_by_each_result)
          "network of their own.\nAt risk: The network cable of REC1 is still unplugged.\n"},
         {"@ campaign " TWO_NODES " --years 2 --width 400", "failures without a rate are not incl"},
         {"@ campaign " TWO_NODES " --years 2 --details --width 400",
-         "because they have no rate: Not responding (Cluster1, Cluster2); "},
+         "how often they happen:\n  Failure "},
+        {"@ campaign " TWO_NODES " --years 2 --details --width 400 | tr -s ' '",
+         "Not responding; Cluster service hangs; Network traffic blocked Cluster1, Cluster2\n"},
         {"@ campaign " TWO_NODES " --years 2 --json --set " PAUSES,
          "\"failuresWithoutRate\":[\"HangClusterService Cluster1\","},
         {"@ compare " TWO_NODES " --with " PAUSES " --years 2 --details --width 400",
-         "no rate in at least one design: Not responding (Cluster1, Cluster2); "},
+         "these failures in at least one design, because"},
     };
     for (size_t i = 0; i < CS_LEN(cases); i++) {
         struct outcome *outcome = shell(cases[i].command);
