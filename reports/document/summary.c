@@ -264,6 +264,18 @@ static bool is_by_token(const struct cs_story *story, const struct cs_outage *ou
            outage->root != NULL && outage->from - outage->root->t_us > CS_MINUTE;
 }
 
+/* Whether the service and its equals, `count` in all, are log-in on every workstation. */
+static bool stops_every_log_in(const struct cs_summary_services *services,
+                               const struct cs_summary_service *service, size_t count)
+{
+    size_t workstations = 0;
+    for (size_t i = 0; i < services->count; i++) {
+        workstations += services->list[i].rank == CS_SERVICE_LOG_IN &&
+                        cs_service_server(services->list[i].served->told->id) != NULL;
+    }
+    return service->rank == CS_SERVICE_LOG_IN && count >= workstations;
+}
+
 /* What became of a service, and of those like it. */
 static const char *fate_of(const struct cs_summary *summary, size_t place)
 {
@@ -290,16 +302,16 @@ static const char *fate_of(const struct cs_summary *summary, size_t place)
                       {"name", cs_summary_name(report, &summary->services, served, count)},
                       {"span", cs_doc_span(report, last->from - summary->zero)});
     }
+    bool for_all = stops_every_log_in(&summary->services, service, count);
     const char *until = cs_outage_until(report->story, served, last);
     if (until != NULL) { /* its length would only be that of the run */
         const char *name = cs_summary_name(report, &summary->services, served, count);
-        bool for_all = service->rank == CS_SERVICE_LOG_IN && strcmp(name, served->told->name) == 0;
         return FILLED(report, for_all ? CS_T_HEAD_LOG_IN_UNTIL : CS_T_HEAD_UNTIL, {"name", name},
                       {"until", until});
     }
     const char *span = cs_doc_span(report, last->lasts ? last->to - last->from : served->total);
     size_t form = last->lasts ? 2 : served->n_outages > 1;
-    return FILLED(report, texts[service->rank == CS_SERVICE_LOG_IN][form],
+    return FILLED(report, texts[for_all][form],
                   {"name", cs_summary_name(report, &summary->services, served, count)},
                   {"span", differs ? FILLED(report, CS_T_HEAD_UP_TO, {"span", span}) : span},
                   {"count", number(report, served->n_outages)});

@@ -64,3 +64,11 @@ Test(control_room, a_cut_link_without_an_outage_calls_for_a_second_route)
     expect_of(0, "Recommendation: Connect Site A and Site B over a second link",
               SITES("") "@ run d.json --runs 2 --width 400 --fault 'CutLink Site A Site B'");
 }
+
+Test(control_room, nobody_can_log_in_only_if_that_holds_for_all_workstations)
+{
+    expect_of(0, "Log-in at OPS1 will be unavailable until",
+              SITES("--control-room A,B") RUN("FailDomain Site A") "| cat");
+    expect_of(0, "Log-in at OPS1 is unavailable for", RUN("Crash OPS1") "| cat");
+    expect_of(0, "Nobody can log in until", RUN("FailStorage") "| cat");
+}
