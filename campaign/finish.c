@@ -44,7 +44,7 @@ const char *cs_cause_title(struct cs_arena *arena, const struct cs_campaign *cam
     }
     const struct cs_hazard *hazard = &campaign->scenario->design->hazards[cause];
     return pool != NULL && pool->is_own[cause]
-               ? cs_arena_printf(arena, "%s (own machine)", cs_hazard_kind_title(hazard))
+               ? cs_arena_printf(arena, "%s (the server itself)", cs_hazard_kind_title(hazard))
                : cs_hazard_title(arena, hazard);
 }
 

@@ -452,6 +452,9 @@ cs_time cs_outage_limit(const struct cs_service_target *target, enum cs_failure_
 enum cs_failure_type cs_outage_limit_type(const struct cs_service_target *target,
                                           enum cs_failure_type type);
 
+/* The reverse: bits of the types of failure after which the limit given for `type` applies. */
+unsigned cs_types_limited_by(const struct cs_service_target *target, enum cs_failure_type type);
+
 /* What the author of a design doesn't know about the cluster: the words of "Unknown". */
 enum cs_unknown_subject {
     CS_UNKNOWN_BACKUPS,

@@ -307,7 +307,7 @@ static void add_introduction(const struct layout *layout)
     cs_doc_text(document, CS_INK_PLAIN,
                 SAY(layout,
                     plan->n_changes > 0 ? CS_T_PLAN_FOR_CHANGED_DESIGN : CS_T_PLAN_FOR_DESIGN,
-                    {"file", plan->file}, {"count", cs_doc_number(document, plan->n_changes)}));
+                    {"count", cs_doc_number(document, plan->n_changes)}));
     if (plan->n_changes > 0) {
         cs_doc_table(document, NULL, columns, CS_LEN(columns));
     }

@@ -53,6 +53,7 @@ static void add_confirmation(const struct cs_assessment_layout *layout)
     for (int side = 0; side < cs_assessment_sides(layout); side++) {
         cs_tell_cell(document, say_confirmed(layout, side));
     }
+    cs_tell_cell(document, cs_doc_fixed(document, CS_T_ASSESS_WHY_NARROW));
     if (assessment->n_steps > 0) {
         cs_tell_cell(document, cs_doc_fixed(document, CS_T_ASSESS_CHECKED));
     }

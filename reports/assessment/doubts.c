@@ -178,7 +178,8 @@ static const char *say_reversal(const struct cs_assessment_summary *summary, boo
                ? NULL
                : cs_join(words, text, " ",
                          CS_SAID(words, CS_T_ASSESS_MEASURE,
-                                 {"kinds", cs_say_series(words, kinds, count, CS_T_ASSESS_AND)}));
+                                 {"kinds", cs_say_series(words, kinds, count, CS_T_ASSESS_AND)},
+                                 {"count", cs_doc_number(words, count)}));
 }
 
 static struct cs_doubt_row row_of(const struct cs_assessment_summary *summary,

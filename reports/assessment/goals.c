@@ -117,6 +117,7 @@ static struct cs_goal_row row_of(const struct cs_assessment_summary *summary, si
                                      : cs_say_worst(words, goal, &standing->all);
         bool is_uncertain = is_yearly && standing->result == CS_TARGET_MET &&
                             subject->services[side]->target.result == CS_TARGET_UNCERTAIN;
+        row.is_uncertain = row.is_uncertain || is_uncertain;
         row.results[side] =
             is_yearly
                 ? cs_say_result(words, is_uncertain ? CS_TARGET_UNCERTAIN : standing->result,

@@ -97,6 +97,13 @@ void cs_select_types(const struct cs_assessment_summary *summary, struct cs_goal
     }
 }
 
+static const char *say_type(const struct cs_document *words, enum cs_failure_type type)
+{
+    return type == CS_AFTER_OTHER  ? cs_doc_fixed(words, CS_T_ASSESS_OTHER_TYPE)
+           : type == CS_AFTER_NODE ? cs_doc_fixed(words, CS_T_ASSESS_SERVER_TYPE)
+                                   : cs_failure_types[type].wire;
+}
+
 /* "a storage or site failure" */
 static const char *say_types(const struct cs_document *words, unsigned types)
 {
@@ -108,32 +115,31 @@ static const char *say_types(const struct cs_document *words, unsigned types)
     for (int i = 0; i < CS_AFTER_TYPES; i++) {
         enum cs_failure_type type = type_at(i);
         if ((types >> type & 1) != 0) {
-            names[count++] = type == CS_AFTER_OTHER  ? cs_doc_fixed(words, CS_T_ASSESS_OTHER_TYPE)
-                             : type == CS_AFTER_NODE ? cs_doc_fixed(words, CS_T_ASSESS_SERVER_TYPE)
-                                                     : cs_failure_types[type].wire;
+            names[count++] = say_type(words, type);
         }
     }
     return CS_SAID(words, CS_T_ASSESS_A_FAILURE,
                    {"types", cs_say_series(words, names, count, CS_T_ASSESS_OR)});
 }
 
-/* It names the fewer. Types that never interrupt the subject are no news by themselves. */
+/* It names the types that are met only if several are not. Types that never interrupt the subject
+ * are no news by themselves. */
 const char *cs_say_exception(const struct cs_document *words, const struct cs_goal_row *row,
                              int side)
 {
     unsigned met = 0, missed = 0;
-    int balance = 0;
+    size_t n_missed = 0;
     for (const struct cs_type_row *it = row->types; it < row->types + row->n_types; it++) {
         enum cs_target_result result = row->standings[side]->after[it->type].result;
         met |= result == CS_TARGET_MET && it->has_outage ? 1U << it->type : 0;
         missed |= result == CS_TARGET_MISSED ? 1U << it->type : 0;
-        balance += (result == CS_TARGET_MET) - (result == CS_TARGET_MISSED);
+        n_missed += result == CS_TARGET_MISSED;
     }
     bool misses_own = row->goal->given != CS_AFTER_OTHER && (missed >> row->goal->given & 1) != 0;
     return missed == 0 || met == 0 || misses_own
                ? NULL
-               : CS_SAID(words, balance >= 0 ? CS_T_ASSESS_EXCEPT_AFTER : CS_T_ASSESS_ONLY_AFTER,
-                         {"failure", say_types(words, balance >= 0 ? missed : met)});
+               : CS_SAID(words, n_missed <= 2 ? CS_T_ASSESS_EXCEPT_AFTER : CS_T_ASSESS_ONLY_AFTER,
+                         {"failure", say_types(words, missed)}, {"met", say_types(words, met)});
 }
 
 const char *cs_say_missed_by(const struct cs_assessment_summary *summary,
@@ -183,24 +189,31 @@ static const char *say_gain(const struct cs_assessment_summary *summary, const s
     bool is_notable = from->result != to->result || from->lasts != to->lasts ||
                       (!to->lasts && differ((double)from->value, (double)to->value)) ||
                       differ(from->misses, to->misses);
-    bool by_count = !is_notable && from->n_missed_by > to->n_missed_by;
+    bool by_count = !is_notable && goal->types != 0 && from->n_missed_by > to->n_missed_by;
     if ((!is_notable && !by_count) || (from->result == to->result && to->n_missed_by == 0) ||
         (from->result == CS_TARGET_NONE && to->result == CS_TARGET_MET)) {
         return NULL;
     }
+    bool by_frequency = from->result == to->result && from->misses > 0 && to->misses > 0 &&
+                        from->lasts == to->lasts &&
+                        (to->lasts || !differ((double)from->value, (double)to->value));
+    enum cs_fixed_text text = goal->types == 0 ? CS_T_ASSESS_GAIN_OF
+                              : by_count       ? CS_T_ASSESS_GAIN_COUNT
+                              : by_frequency   ? CS_T_ASSESS_GAIN_OFTEN
+                                               : CS_T_ASSESS_GAIN_AFTER;
     const char *texts[CS_BOTH];
     for (int side = 0; side < CS_BOTH; side++) {
-        texts[side] = by_count ? CS_SAID(words, CS_T_ASSESS_MISSING_COUNT,
-                                         {"count", cs_doc_number(words, both[side]->n_missed_by)})
-                      : both[side]->result == CS_TARGET_UNDECIDED
+        const struct cs_single_standing *it = both[side];
+        texts[side] = text == CS_T_ASSESS_GAIN_COUNT   ? cs_doc_number(words, it->n_missed_by)
+                      : text == CS_T_ASSESS_GAIN_OFTEN ? say_frequency(summary, goal, it->misses)
+                      : it->result == CS_TARGET_UNDECIDED
                           ? cs_doc_fixed(words, CS_T_ASSESS_NOT_KNOWN)
-                          : say_outcome(summary, goal, both[side]);
+                          : say_outcome(summary, goal, it);
     }
     return cs_doc_sentence(
-        words, CS_SAID(words, goal->types == 0 ? CS_T_ASSESS_GAIN_OF : CS_T_ASSESS_GAIN_AFTER,
-                       {"name", summary->subjects[goal->subject].in_text},
-                       {"failure", say_types(words, 1U << type)}, {"before", texts[CS_BEFORE]},
-                       {"after", texts[CS_AFTER]}));
+        words, CS_SAID(words, text, {"name", summary->subjects[goal->subject].in_text},
+                       {"failure", say_types(words, 1U << type)}, {"type", say_type(words, type)},
+                       {"before", texts[CS_BEFORE]}, {"after", texts[CS_AFTER]}));
 }
 
 static bool is_harm(const struct cs_single_standing *from, const struct cs_single_standing *to)

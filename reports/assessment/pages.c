@@ -165,9 +165,13 @@ static void add_review(const struct cs_assessment_layout *layout)
     cs_doc_text(document, CS_INK_PLAIN,
                 cs_join(document, say_review(document, CS_BEFORE, report->review), " ",
                         has_after ? say_review(document, CS_AFTER, report->review_after) : NULL));
-    (void)cs_doc_findings(
-        document,
-        cs_review_summary_make(document->arena, document->cover->language, report->review));
+    const struct cs_review_summary *review = cs_review_summary_make(
+        document->arena, document->cover->language, report->review);
+    if (layout->is_terminal || document->cover->is_full) {
+        (void)cs_doc_findings(document, review);
+    } else {
+        cs_doc_main_findings(document, review);
+    }
 }
 
 static void add_scenario(const struct cs_assessment_layout *layout, size_t place)
@@ -186,7 +190,7 @@ static void add_scenario(const struct cs_assessment_layout *layout, size_t place
                      summary->sentence[0] == '\0' ? NULL : summary->sentence);
     cs_doc_services(document, summary, layout->is_terminal ? TERMINAL_WIDTH : 0);
     cs_doc_failures(document, "");
-    cs_doc_cautions(document, summary);
+    cs_doc_cautions(document, summary, layout->is_terminal);
     if (summary->events.count > 0) {
         cs_doc_heading(document, summary->clock);
         cs_doc_key_events(document, summary, false);

@@ -85,7 +85,8 @@ static const char *say_cause(const struct cs_document *words, const struct cs_up
                           ? NULL
                           : CS_SAID(words,
                                     step->n_removes > 0 ? CS_T_ASSESS_REMOVES : CS_T_ASSESS_AGAINST,
-                                    {"causes", causes});
+                                    {"causes", causes},
+                                    {"count", cs_doc_number(words, step->n_removes)});
     if (upgrade->is_correction) {
         const char *corrects = cs_doc_fixed(words, CS_T_ASSESS_CORRECTS);
         aim = aim == NULL ? corrects

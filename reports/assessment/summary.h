@@ -35,6 +35,7 @@ struct cs_goal_row {
     const struct cs_goal_standing *standings[CS_BOTH];
     const char *values[CS_BOTH];  /* "4 h 27 min", "until repair" */
     const char *results[CS_BOTH]; /* "Missed: 4 h 27 min" */
+    bool is_uncertain;            /* it is met only if the assumed failure rates are about right */
     struct cs_type_row *types;    /* those that either design can have */
     size_t n_types;
 };

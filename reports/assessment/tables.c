@@ -129,7 +129,7 @@ static void add_types(const struct cs_assessment_layout *layout, const struct cs
 {
     struct cs_document *document = layout->document;
     const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_WEAK_FAILURE), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_WEAK_WORST_AFTER), CS_ALIGN_START, 1},
         {cs_assessment_side(document, CS_BEFORE), CS_ALIGN_START, 2},
         {cs_assessment_side(document, CS_AFTER), CS_ALIGN_START, 2}};
     const struct cs_type_row *calm = NULL;
@@ -155,6 +155,15 @@ static void add_types(const struct cs_assessment_layout *layout, const struct cs
         add_type_row(layout, row, calm, labels);
     }
     cs_assessment_gap(layout);
+}
+
+/* Only in reports: a terminal has no room. */
+static void add_note(const struct cs_assessment_layout *layout, bool applies,
+                     enum cs_fixed_text text)
+{
+    if (applies && !layout->is_terminal) {
+        cs_doc_text(layout->document, CS_INK_FAINT, cs_doc_fixed(layout->document, text));
+    }
 }
 
 void cs_assessment_add_goals(const struct cs_assessment_layout *layout, bool all)
@@ -185,10 +194,17 @@ void cs_assessment_add_goals(const struct cs_assessment_layout *layout, bool all
     if (!cs_doc_drop_if_empty(document)) {
         cs_assessment_gap(layout);
     }
+    bool is_uncertain = false, has_types = false;
+    for (const struct cs_goal_row *row = rows->list; row < end; row++) {
+        is_uncertain = is_uncertain || row->is_uncertain;
+    }
+    add_note(layout, is_uncertain, CS_T_ASSESS_UNCERTAIN_IS);
     for (const struct cs_goal_row *row = rows->list; row < end; row++) {
         if (row->n_types > 1) {
             add_types(layout, row);
+            has_types = true;
         }
     }
+    add_note(layout, has_types, CS_T_ASSESS_TYPES_ARE);
     cs_tell_optional(document, CS_INK_FAINT, all ? NULL : rows->left_out);
 }

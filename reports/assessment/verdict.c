@@ -113,12 +113,13 @@ static const char *say_some_beyond(const struct cs_assessment_summary *summary)
     }
     const char *text = NULL;
     if (assessment->n_steps > 0) {
-        text = say(summary,
-                   met <= cs_count_goals(assessment, assessment->before.combination, CS_TARGET_MET)
-                       ? CS_T_ASSESS_COMES_CLOSER
-
-                       : CS_T_ASSESS_REACHES_SOME,
-                   first, met);
+        const struct cs_combination *before = assessment->before.combination;
+        bool meets_more = met > cs_count_goals(assessment, before, CS_TARGET_MET);
+        bool misses_fewer = missed < cs_count_goals(assessment, before, CS_TARGET_MISSED);
+        text = meets_more && misses_fewer && met + missed == assessment->n_goals
+                   ? say(summary, CS_T_ASSESS_LEAVES_SOME, first, missed)
+                   : say(summary, meets_more ? CS_T_ASSESS_REACHES_SOME : CS_T_ASSESS_COMES_CLOSER,
+                         first, met);
     }
     for (int kind = 0; kind < KINDS; kind++) {
         if (counts[kind] > 0) {

@@ -5,7 +5,6 @@
 #include "reports/document/advice.h"
 #include "reports/document/pages.h"
 #include "reports/document/review_summary.h"
-#include "reports/document/sources.h"
 
 #define FILLED(document, text, ...)                                                                \
     CS_FILLED((document)->arena, (document)->cover->language, (text), __VA_ARGS__)
@@ -17,16 +16,22 @@ const char *cs_doc_service_names(const struct cs_report *report, const char *con
 {
     const struct cs_story *story = report->story;
     struct cs_text names = {0};
+    bool has_lists = false; /* of machines, with commas of their own */
+    for (size_t i = 1; i < count; i++) {
+        has_lists = has_lists || cs_is_same_service_family(ids[i - 1], ids[i]);
+    }
     for (size_t i = 0; i < count; i++) {
         const char *server = cs_service_server(ids[i]);
+        const char *workstation = cs_service_workstation(ids[i]);
         bool goes_on = i > 0 && server != NULL && cs_service_server(ids[i - 1]) != NULL &&
                        cs_is_same_service_family(ids[i - 1], ids[i]);
-        bool ends_servers = i > 0 && !goes_on && cs_service_server(ids[i - 1]) != NULL;
+        bool ends_servers = !goes_on && has_lists;
         cs_text_printf(&names, "%s%s",
                        i == 0         ? ""
                        : ends_servers ? "; "
                                       : ", ",
-                       goes_on ? server : cs_service_name(story->arena, story->language, ids[i]));
+                       goes_on ? (workstation != NULL ? workstation : server)
+                               : cs_service_name(story->arena, story->language, ids[i]));
     }
     return cs_text_keep(story->arena, &names);
 }
@@ -69,69 +74,20 @@ static void add_services(struct cs_document *document, const struct cs_summary *
     }
 }
 
-/* ---- Lists of sources ---- */
-
-static void add_source(struct cs_document *document, const char *title, const char *address)
-{
-    if (cs_doc_is_page(address)) {
-        cs_doc_add(document, title, CS_INK_PLAIN, 0);
-        cs_doc_set_link(document, address);
-    }
-}
-
-static void begin_sources(struct cs_document *document, enum cs_fixed_text title)
-{
-    cs_doc_heading(document, cs_doc_fixed(document, title));
-    cs_doc_list(document);
-}
-
-static void end_sources(struct cs_document *document)
-{
-    if (cs_doc_drop_if_empty(document)) {
-        document->count--; /* the heading, too */
-    }
-}
-
 /* ---- The review and the recommendations ---- */
 
-/* A row for each check, the gravest first. */
 static void add_review(struct cs_document *document)
 {
-    static const enum cs_ink inks[CS_PRIORITIES] = {CS_INK_BAD, CS_INK_DOUBT, CS_INK_PLAIN};
     if (document->report->review == NULL) {
         return;
     }
     const struct cs_review_summary *review = cs_review_summary_make(
         document->arena, document->cover->language, document->report->review);
-    const struct cs_column columns[] = {
-        {cs_doc_fixed(document, CS_T_APPENDIX_SEVERITY), CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_REVIEW_FINDING), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_REVIEW_TO_DO), CS_ALIGN_START, 1}};
-    uint32_t used = 0;
     cs_doc_section(document, "review", CS_T_REVIEW);
     cs_doc_text(document, CS_INK_PLAIN,
                 cs_doc_fixed(document, review->n_checks == 0 ? CS_T_APPENDIX_REVIEW_NONE
                                                              : CS_T_APPENDIX_REVIEW_INTRO));
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
-    for (enum cs_priority priority = CS_PRIORITY_ERROR; priority < CS_PRIORITIES; priority++) {
-        for (size_t i = 0; i < review->n_checks; i++) {
-            const struct cs_review_item *item = &review->checks[i];
-            if (item->first->check->priority == priority) {
-                cs_doc_add(document, item->severity, inks[priority], 0);
-                cs_doc_add(document, item->found, CS_INK_PLAIN, 0);
-                cs_doc_add(document, item->first_step, CS_INK_PLAIN, 0);
-                (void)cs_review_source_text(document, item->first->check->source, &used);
-            }
-        }
-    }
-    (void)cs_doc_drop_if_empty(document);
-    begin_sources(document, CS_T_APPENDIX_REVIEW_SOURCES);
-    for (size_t i = 0; cs_review_source_at(i) != NULL; i++) {
-        if ((used >> i & 1) != 0) {
-            add_source(document, cs_review_source_at(i)->title, cs_review_source_at(i)->address);
-        }
-    }
-    end_sources(document);
+    cs_doc_main_findings(document, review);
 }
 
 static void add_further_advice(struct cs_document *document)
@@ -150,24 +106,17 @@ static void add_further_advice(struct cs_document *document)
     }
 }
 
-/* ---- Sources and terms ---- */
+/* ---- Terms ---- */
 
-/* The summary has the guide and the first pages. */
-static void add_terms(struct cs_document *document, const struct cs_summary *summary)
+static void add_terms(struct cs_document *document)
 {
-    cs_doc_section(document, "terms", CS_T_TERMS);
+    cs_doc_section(document, "terms", CS_T_APPENDIX_TERMS);
     cs_doc_facts(document);
     cs_doc_fact(document, CS_T_APPENDIX_TERM_ROLE, cs_doc_fixed(document, CS_T_TERM_ROLE_IS));
     cs_doc_fact(document, CS_T_APPENDIX_TERM_QUORUM,
                 cs_doc_fixed(document, CS_T_APPENDIX_TERM_QUORUM_IS));
     cs_doc_fact(document, CS_T_APPENDIX_TERM_FAILOVER,
                 cs_doc_fixed(document, CS_T_APPENDIX_TERM_FAILOVER_IS));
-    const struct cs_sources *sources = cs_doc_outage_sources(document, summary);
-    begin_sources(document, CS_T_APPENDIX_SOURCES);
-    for (size_t i = CS_SUMMARY_SOURCES; i < sources->count; i++) {
-        add_source(document, sources->list[i].title, sources->list[i].address);
-    }
-    end_sources(document);
 }
 
 void cs_doc_appendix(struct cs_document *document, const struct cs_summary *summary)
@@ -183,5 +132,5 @@ void cs_doc_appendix(struct cs_document *document, const struct cs_summary *summ
     if (!document->report->story->is_real) {
         cs_doc_assumed_times_section(document);
     }
-    add_terms(document, summary);
+    add_terms(document);
 }

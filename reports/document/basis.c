@@ -316,7 +316,7 @@ void cs_doc_main_assumptions(struct cs_document *document, const struct cs_summa
 
 /* ---- Sources ---- */
 
-enum { GUIDE_PAGES = 100 };
+enum { GUIDE_PAGES = 100, MOST_SOURCES = 3 /* the full report has all */ };
 
 /* Marks the pages that a source names: "guide, pages 7, 18; X45", "GUIDE p.5, p.7; X18". */
 static void find_pages(const char *source, bool *pages)
@@ -367,7 +367,8 @@ static const char *guide_text(const struct cs_document *document)
                                {"title", guide}, {"pages", cs_text_keep(document->arena, &list)});
 }
 
-const struct cs_sources *cs_doc_outage_sources(const struct cs_document *document,
+/* The pages of Microsoft's on which the documented parts of the outage rest. */
+static const struct cs_sources *outage_sources(const struct cs_document *document,
                                                const struct cs_summary *summary)
 {
     const struct basis basis = basis_of(summary);
@@ -380,7 +381,7 @@ const struct cs_sources *cs_doc_outage_sources(const struct cs_document *documen
 
 void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *summary)
 {
-    const struct cs_sources *sources = cs_doc_outage_sources(document, summary);
+    const struct cs_sources *sources = outage_sources(document, summary);
     const char *guide = guide_text(document);
     if (guide == NULL && sources->count == 0) {
         return;
@@ -390,7 +391,7 @@ void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *
     if (guide != NULL) {
         cs_doc_add(document, guide, CS_INK_PLAIN, 0);
     }
-    for (size_t i = 0; i < sources->count && i < CS_SUMMARY_SOURCES; i++) {
+    for (size_t i = 0; i < sources->count && i < MOST_SOURCES; i++) {
         cs_doc_add(document, FILLED(document, CS_T_LEAD_SOURCE, {"title", sources->list[i].title}),
                    CS_INK_PLAIN, 0);
         cs_doc_set_link(document, sources->list[i].address);

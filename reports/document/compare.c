@@ -21,7 +21,12 @@ static const struct cs_report *run_at(const struct cs_report *report, size_t pla
 
 static const char *name_of(const struct cs_report *run)
 {
-    return run->label != NULL ? run->label : run->story->begin->what;
+    static const char *const endings[] = {".jsonl", ".trace"}; /* of the file that it is from */
+    const char *name = run->label != NULL ? run->label : run->story->begin->what;
+    const char *dot = strrchr(name, '.');
+    return dot != NULL && dot > name && cs_is_one_of(dot, endings, CS_LEN(endings))
+               ? cs_arena_text(run->story->arena, name, (size_t)(dot - name))
+               : name;
 }
 
 const char *cs_doc_compared(const struct cs_report *report)

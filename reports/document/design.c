@@ -138,8 +138,7 @@ static void add_domains(struct cs_document *document)
     const struct cs_story *story = document->report->story;
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_FAULT_DOMAIN), CS_ALIGN_START, 2},
-        {cs_doc_fixed(document, CS_T_TYPE), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_DOMAIN_PARENT), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_TYPE), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_DOMAIN_CONTENT), CS_ALIGN_START, 6}};
     cs_doc_table(document, cs_doc_fixed(document, CS_T_FAULT_DOMAINS), columns, CS_LEN(columns));
     for (size_t i = 0; i < story->n_told; i++) {
@@ -147,8 +146,12 @@ static void add_domains(struct cs_document *document)
         if (cs_story_is(told->id, "domain")) {
             const char *parent = cs_domain_at(story, told->id, 0);
             cs_doc_add(document, told->name, CS_INK_BOLD, 0);
-            cs_doc_add(document, told->type, CS_INK_PLAIN, 0);
-            cs_doc_add(document, parent == NULL ? "" : cs_story_name(parent), CS_INK_PLAIN, 0);
+            cs_doc_add(document,
+                       parent == NULL
+                           ? told->type
+                           : CS_FILLED(document->arena, story->language, CS_T_DOMAIN_PARENT,
+                                       {"type", told->type}, {"name", cs_story_name(parent)}),
+                       CS_INK_PLAIN, 0);
             cs_doc_add(document, cs_domain_content(story, told->id, 0), CS_INK_PLAIN, 0);
         }
     }
@@ -294,7 +297,7 @@ static void add_role_contents(struct cs_document *document)
         {cs_doc_fixed(document, CS_T_ROLE), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_RESOURCES), CS_ALIGN_START, 5},
         {cs_doc_fixed(document, CS_T_APPENDIX_TERM_FAILOVER), CS_ALIGN_END, 0}};
-    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    cs_doc_table(document, cs_doc_fixed(document, CS_T_ROLES), columns, CS_LEN(columns));
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *role = &story->told[i];
         if (strcmp(role->type, "group") != 0 || role->is_core_group) {

@@ -7,6 +7,7 @@
 #include "reports/document/clock.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/timeline.h"
+#include "sim/base/map.h"
 
 /* Who has read so many sentences has understood, or uses the timeline. */
 enum { MOST_SENTENCES = 250 };
@@ -420,11 +421,61 @@ static bool leaves_services_out(const struct cs_document *document)
     return !document->cover->is_full && was_out[0] && was_out[1];
 }
 
+/* What the cluster does again and again while nobody changes anything, such as retrying a role. */
+struct cycle {
+    struct cs_map *said; /* how often each sentence was, since the last fault, repair or action */
+    bool is_known;       /* it was told in full twice */
+    struct moment *row;  /* stands for the repetitions since the last news; NULL: none yet */
+};
+
+/* Whether the sentence only repeats a cycle that the reader knows. */
+static bool repeats_cycle(struct cycle *cycle, const struct telling *telling)
+{
+    enum { RETRIES = 2, TIMES = 8 }; /* after which a retry, or any sentence, shows a cycle */
+    const struct cs_record *record = telling->record;
+    struct cs_arena *arena = telling->document->arena;
+    bool is_deed = record->kind == CS_KIND_ACTION || record->kind == CS_KIND_FAULT ||
+                   record->kind == CS_KIND_REPAIR;
+    if (cycle->said == NULL || (is_deed && !cs_is_consequence(record))) {
+        *cycle = (struct cycle){.said = cs_map_new(arena, 0)};
+    }
+    bool is_retry = record->kind == CS_KIND_WAIT; /* its sentence has a time */
+    const char *key = is_retry
+                          ? record->subject
+                          : cs_arena_text(arena, telling->sentence.bytes, telling->sentence.length);
+    int64_t times = cs_map_get(cycle->said, key, strlen(key), 0) + 1;
+    bool repeats = cycle->is_known && times > 1 && record->kind != CS_KIND_WORK &&
+                   telling->ink != CS_INK_GOOD;
+    cs_map_put(cycle->said, key, times);
+    cycle->is_known = cycle->is_known || times >= (is_retry ? RETRIES : TIMES);
+    return repeats;
+}
+
+/* Adds the sentence, or lets one row stand for it and the other repetitions of a cycle. */
+static void add_sentence(struct moments *moments, struct cycle *cycle, struct telling *telling)
+{
+    struct cs_document *document = telling->document;
+    if (document->cover->is_full || !repeats_cycle(cycle, telling)) {
+        const struct moment moment = {
+            telling->record, cs_text_keep(document->arena, &telling->sentence), telling->ink};
+        add_moment(document, moments, moment);
+        cycle->row = NULL;
+        return;
+    }
+    if (cycle->row == NULL) {
+        cycle->row = &moments->list[moments->count++];
+        *cycle->row = (struct moment){.record = telling->record, .ink = CS_INK_FAINT};
+    }
+    cycle->row->text = CS_FILLED(document->arena, document->cover->language, CS_T_APPENDIX_REPEATS,
+                                 {"time", cs_doc_time(document, telling->record->t_us)});
+}
+
 static struct moments *find_moments(struct cs_document *document,
                                     const struct cs_timeline *timeline, size_t most)
 {
     struct moments *moments = CS_NEW(document->arena, struct moments);
     bool only_main = leaves_services_out(document);
+    struct cycle cycle = {0};
     size_t room = most < timeline->count ? most : timeline->count;
     moments->list = CS_NEW_ARRAY(document->arena, struct moment, room + 1);
     for (size_t i = 0; i < timeline->count && moments->count < most; i++) {
@@ -441,10 +492,7 @@ static struct moments *find_moments(struct cs_document *document,
             tell(&telling);
         }
         if (telling.sentence.length > 0) {
-            add_moment(document, moments,
-                       (struct moment){line->record,
-                                       cs_text_keep(document->arena, &telling.sentence),
-                                       telling.ink});
+            add_sentence(moments, &cycle, &telling);
         }
         cs_text_free(&telling.sentence);
     }

@@ -8,6 +8,7 @@
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
+#include "reports/story/until.h"
 #include "sim/base/map.h"
 
 #define FILLED(teller, text, ...)                                                                  \
@@ -209,8 +210,8 @@ static void add_services(struct teller *teller)
         bool is_told = i == 0 || services->list[i].rank == CS_SERVICE_LOG_IN;
         for (size_t j = 0; j < served->n_outages; j++) {
             const struct cs_outage *outage = &served->outages[j];
-            if (is_told && outage->root != NULL &&
-                outage->from - outage->root->t_us > LATE * CS_SECOND) {
+            if ((is_told || (outage->lasts && cs_outage_is_by_token(teller->story, outage))) &&
+                outage->root != NULL && outage->from - outage->root->t_us > LATE * CS_SECOND) {
                 add(teller, CS_EVENT_OUTAGE, outage->began, served);
             }
             if (outage->lasts) {
@@ -585,9 +586,12 @@ static void add_impact(const struct teller *teller, struct cs_key_event *event)
                                : FILLED(
                                      teller, CS_T_STEP_FROM, {"name", first->told->name},
                                      {"time", cs_summary_clock(teller->story, teller->zero, from)});
-        add_detail(teller, event,
-                   FILLED(teller, CS_T_STEP_IMPACT, {"name", name},
-                          {"count", number(teller, count)}, {"others", number(teller, count - 1)}));
+        add_detail(
+            teller, event,
+            FILLED(teller,
+                   services->kind == CS_SERVED_CLIENT ? CS_T_STEP_IMPACT : CS_T_STEP_IMPACT_ROLES,
+                   {"name", name}, {"count", number(teller, count)},
+                   {"others", number(teller, count - 1)}));
     }
 }
 
@@ -672,7 +676,6 @@ static void add_repetitions(const struct teller *teller, struct cs_key_event *ev
     const char *list = shown < event->count ? cs_name_list_text(teller->report, &times)
                                             : cs_name_list_and(teller->report, &times);
     const char *sentence = FILLED(teller, text, {"times", list},
-                                  {"before", number(teller, (int64_t)event->count - 1)},
                                   {"count", number(teller, (int64_t)event->count)});
     add_detail(teller, event, sentence);
     event->repetitions = is_told_last(event->kind) ? "" : sentence;

@@ -6,6 +6,8 @@
 #include <string.h>
 
 #include "reports/document/advice.h"
+#include "reports/story/index.h"
+#include "reports/story/infrastructure.h"
 
 #define FILLED(document, text, ...)                                                                \
     CS_FILLED((document)->arena, (document)->cover->language, (text), __VA_ARGS__)
@@ -36,17 +38,17 @@ const char *cs_doc_advice_effect(const struct cs_document *document, const struc
                                  size_t missed)
 {
     bool is_run = document->report != NULL; /* other runs may not */
+    size_t given = is_run ? cs_targets_asked(cs_targets_find(document->report), CS_VERDICT_FAIL)
+                          : missed;
     enum cs_fixed_text text = advice->fixes >= missed
                                   ? (is_run ? CS_T_LEAD_FIXES_RUN : CS_T_LEAD_FIXES_ALL)
                               : advice->fixes > 0 ? CS_T_LEAD_FIXES
-                              : missed == 1       ? CS_T_LEAD_FIXES_NOT
+                              : given == 1        ? CS_T_LEAD_FIXES_NOT
                                                   : CS_T_LEAD_FIXES_NONE;
     if (missed == 0 || advice->kind != CS_ADVICE_CHANGE) {
         return advice->effect;
     }
-    return CS_FILLED(document->arena, document->cover->language, text, {"effect", advice->effect},
-                     {"count", cs_doc_number(document, advice->fixes)},
-                     {"total", cs_doc_number(document, missed)});
+    return CS_FILLED(document->arena, document->cover->language, text, {"effect", advice->effect});
 }
 
 /* What was tested, where no recommendation was tried. */
@@ -137,7 +139,7 @@ static void add_first_page(struct cs_document *document, const struct cs_summary
                     summary->sentence[0] == '\0' ? NULL : summary->sentence);
     add_services(document, summary);
     cs_doc_failures(document, "");
-    cs_doc_cautions(document, summary);
+    cs_doc_cautions(document, summary, false);
     bool is_crowded = is_first_page_crowded(summary);
     if (is_crowded) {
         add_advice(document, summary);
@@ -193,6 +195,19 @@ static void add_origin(struct cs_document *document)
     }
 }
 
+/* Whether a disk or the storage fails, and the run loses no data by it. */
+static bool assumes_intact_storage(const struct cs_story *story)
+{
+    const struct cs_records faults = cs_records_of(story, CS_KIND_FAULT);
+    bool fails = false;
+    for (size_t i = 0; i < faults.count; i++) {
+        const struct cs_record *fault = faults.list[i];
+        fails = fails || (!cs_is_consequence(fault) && (strcmp(fault->what, "FailDisk") == 0 ||
+                                                        strcmp(fault->what, "FailStorage") == 0));
+    }
+    return fails && !story->is_real && cs_records_of(story, CS_KIND_LOSS).count == 0;
+}
+
 static void add_limits(struct cs_document *document, const struct cs_summary *summary)
 {
     const struct cs_spread *spread = document->report->spread;
@@ -207,6 +222,9 @@ static void add_limits(struct cs_document *document, const struct cs_summary *su
                                           {"count", cs_doc_number(document, spread->count)}),
                CS_INK_PLAIN, 0);
     cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_LIMIT_FAILURES), CS_INK_PLAIN, 0);
+    if (summary->outage != NULL && assumes_intact_storage(document->report->story)) {
+        cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_LIMIT_DATA), CS_INK_PLAIN, 0);
+    }
     add_origin(document);
 }
 
@@ -221,9 +239,9 @@ static void add_command(struct cs_document *document)
     } else {
         cs_doc_command(document, report->replay);
     }
-    cs_doc_text(document, CS_INK_FAINT,
-                CS_FILLED(document->arena, document->cover->language, CS_T_LEAD_DIGEST,
-                          {"digest", digest}));
+    if (document->cover->is_full) {
+        cs_doc_text(document, CS_INK_FAINT, FILLED(document, CS_T_LEAD_DIGEST, {"digest", digest}));
+    }
 }
 
 void cs_doc_summary_pages(struct cs_document *document, const struct cs_summary *summary)

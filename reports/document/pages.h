@@ -7,7 +7,7 @@
 #include "reports/document/summary.h"
 
 /* Recommendations, and pages of Microsoft's. The appendix has the others. */
-enum { CS_SUMMARY_ADVICE = 3, CS_SUMMARY_SOURCES = 3 };
+enum { CS_SUMMARY_ADVICE = 3 };
 
 /* The first page: the verdict, the services with their targets, the timeline, the design and what
  * to do. The second: what happened, the design's main facts, assumptions, limits and sources. */
@@ -27,8 +27,10 @@ void cs_doc_key_events(struct cs_document *document, const struct cs_summary *su
  * Each item begins with `mark`. */
 void cs_doc_failures(struct cs_document *document, const char *mark);
 
-/* A list of the summary's notices and remaining risks. */
-void cs_doc_cautions(struct cs_document *document, const struct cs_summary *summary);
+/* The summary's notices and remaining risks. The risks have a heading; on a terminal each has a
+ * label. */
+void cs_doc_cautions(struct cs_document *document, const struct cs_summary *summary,
+                     bool is_terminal);
 
 /* The main facts of the design: nodes, quorum, software, roles. */
 void cs_doc_glance(struct cs_document *document);
@@ -51,10 +53,6 @@ const char *cs_doc_phase_text(const struct cs_document *document, const struct c
 
 /* Its parts that nobody documents, with their ranges. */
 void cs_doc_main_assumptions(struct cs_document *document, const struct cs_summary *summary);
-
-/* The pages of Microsoft's on which its documented parts rest. */
-const struct cs_sources *cs_doc_outage_sources(const struct cs_document *document,
-                                               const struct cs_summary *summary);
 
 /* The documents for the other parts, with title and link. */
 void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *summary);

@@ -1,6 +1,8 @@
 /* The findings of a design review: a table for its own report and for that of a run. */
 #include "reports/document/review_summary.h"
 
+static const enum cs_ink inks[CS_PRIORITIES] = {CS_INK_BAD, CS_INK_DOUBT, CS_INK_PLAIN};
+
 void cs_doc_finding_sources(struct cs_document *document, uint32_t used)
 {
     cs_doc_facts(document);
@@ -33,7 +35,6 @@ static const char *to_do_text(const struct cs_document *document, const struct c
 
 uint32_t cs_doc_findings(struct cs_document *document, const struct cs_review_summary *summary)
 {
-    static const enum cs_ink inks[CS_PRIORITIES] = {CS_INK_BAD, CS_INK_DOUBT, CS_INK_PLAIN};
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_REVIEW_NUMBER), CS_ALIGN_START, 0},
         {cs_doc_fixed(document, CS_T_REVIEW_FINDING), CS_ALIGN_START, 8},
@@ -59,6 +60,45 @@ uint32_t cs_doc_findings(struct cs_document *document, const struct cs_review_su
     }
     (void)cs_doc_drop_if_empty(document);
     return used;
+}
+
+static void add_source_links(struct cs_document *document, uint32_t used)
+{
+    cs_doc_heading(document, cs_doc_fixed(document, CS_T_APPENDIX_REVIEW_SOURCES));
+    cs_doc_list(document);
+    for (size_t i = 0; cs_review_source_at(i) != NULL; i++) {
+        const struct cs_review_source *source = cs_review_source_at(i);
+        if ((used >> i & 1) != 0 && cs_doc_is_page(source->address)) {
+            cs_doc_add(document, source->title, CS_INK_PLAIN, 0);
+            cs_doc_set_link(document, source->address);
+        }
+    }
+    if (cs_doc_drop_if_empty(document)) {
+        document->count--; /* the heading, too */
+    }
+}
+
+void cs_doc_main_findings(struct cs_document *document, const struct cs_review_summary *summary)
+{
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_APPENDIX_SEVERITY), CS_ALIGN_START, 0},
+        {cs_doc_fixed(document, CS_T_REVIEW_FINDING), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_REVIEW_TO_DO), CS_ALIGN_START, 1}};
+    uint32_t used = 0;
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (enum cs_priority priority = CS_PRIORITY_ERROR; priority < CS_PRIORITIES; priority++) {
+        for (size_t i = 0; i < summary->n_checks; i++) {
+            const struct cs_review_item *item = &summary->checks[i];
+            if (item->first->check->priority == priority) {
+                cs_doc_add(document, item->severity, inks[priority], 0);
+                cs_doc_add(document, item->found, CS_INK_PLAIN, 0);
+                cs_doc_add(document, item->first_step, CS_INK_PLAIN, 0);
+                (void)cs_review_source_text(document, item->first->check->source, &used);
+            }
+        }
+    }
+    (void)cs_doc_drop_if_empty(document);
+    add_source_links(document, used);
 }
 
 void cs_doc_review_section(struct cs_document *document)

@@ -61,7 +61,7 @@ static void say_verdict(struct cs_document *document, const struct cs_summary *s
     if (summary->explanation[0] != '\0') {
         cs_doc_text(document, CS_INK_PLAIN, summary->explanation);
     }
-    cs_doc_cautions(document, summary);
+    cs_doc_cautions(document, summary, true);
 }
 
 /* The most frequent outcome but the run's own, unless the table of targets has it. */

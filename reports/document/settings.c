@@ -3,6 +3,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "reports/language/distributions.h"
+
 #define FILLED(story, text, ...) CS_FILLED((story)->arena, (story)->language, (text), __VA_ARGS__)
 
 /* What the number of a setting counts. */
@@ -75,49 +77,6 @@ static const char *span_text(const struct cs_story *story, cs_time span)
     return cs_text_keep(story->arena, &text);
 }
 
-/* "0.5" of "0.5 s", if the end of the range has the same single unit. */
-static const char *start_of_range(const struct cs_story *story, const char *from, const char *to)
-{
-    const char *unit = strchr(from, ' ');
-    return unit != NULL && strchr(unit + 1, ' ') == NULL && cs_same_text(unit, strchr(to, ' '))
-               ? cs_arena_text(story->arena, from, (size_t)(unit - from))
-               : from;
-}
-
-/* "30s", "triangular(30s, 1m, 2m)"; the text itself if it is nothing of the kind. */
-static const char *duration_text(const struct cs_story *story, const char *text)
-{
-    enum { MOST = 3 };
-    const char *spans[MOST];
-    size_t count = 0;
-    cs_time span = 0;
-    const char *at = strchr(text, '(');
-    if (at == NULL) {
-        return cs_duration_read(text, &span) ? span_text(story, span) : text;
-    }
-    while (count < MOST && (*at == '(' || *at == ',')) {
-        at += 1 + strspn(at + 1, " ");
-        size_t length = strcspn(at, ",)");
-        if (!cs_duration_read(cs_arena_text(story->arena, at, length), &span)) {
-            break;
-        }
-        spans[count++] = span_text(story, span);
-        at += length;
-    }
-    if (count == 3 && strncmp(text, "triangular(", strlen("triangular(")) == 0) {
-        return FILLED(story, CS_T_VALUE_TYPICAL,
-                      {"from", start_of_range(story, spans[0], spans[2])}, {"to", spans[2]},
-                      {"typical", spans[1]});
-    }
-    if (count == 2 && strncmp(text, "uniform(", strlen("uniform(")) == 0) {
-        return FILLED(story, CS_T_VALUE_RANGE, {"from", start_of_range(story, spans[0], spans[1])},
-                      {"to", spans[1]});
-    }
-    return count == 1 && strncmp(text, "exponential(", strlen("exponential(")) == 0
-               ? FILLED(story, CS_T_VALUE_MEAN, {"mean", spans[0]})
-               : text;
-}
-
 /* Of a number that stands for a choice; NULL: it is none that is known here. */
 static const char *choice_of(const struct cs_story *story, const struct cs_record *set)
 {
@@ -157,7 +116,7 @@ const char *cs_setting_value(const struct cs_story *story, const struct cs_recor
     enum unit unit = own == NULL ? PLAIN : own->unit;
     if (set->to != NULL || !set->has_value) {
         return set->to == NULL        ? ""
-               : unit == MICROSECONDS ? duration_text(story, set->to)
+               : unit == MICROSECONDS ? cs_say_distribution(story->arena, story->language, set->to)
                                       : set->to;
     }
     const char *number = cs_arena_printf(story->arena, "%" PRId64, set->value);

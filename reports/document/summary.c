@@ -254,16 +254,6 @@ struct cs_final cs_summary_ending(const struct cs_report *report,
 
 /* ---- The headline ---- */
 
-/* Whether the outage is of live video, and began when the operators' tokens expired. */
-static bool is_by_token(const struct cs_story *story, const struct cs_outage *outage)
-{
-    const struct cs_record *cause = outage == NULL || outage->began == NULL
-                                        ? NULL
-                                        : cs_story_cause(story, outage->began);
-    return cause != NULL && cause->kind == CS_KIND_STATE && strcmp(cause->to, "LoggedOut") == 0 &&
-           outage->root != NULL && outage->from - outage->root->t_us > CS_MINUTE;
-}
-
 /* Whether the service and its equals, `count` in all, are log-in on every workstation. */
 static bool stops_every_log_in(const struct cs_summary_services *services,
                                const struct cs_summary_service *service, size_t count)
@@ -276,8 +266,9 @@ static bool stops_every_log_in(const struct cs_summary_services *services,
     return service->rank == CS_SERVICE_LOG_IN && count >= workstations;
 }
 
-/* What became of a service, and of those like it. */
-static const char *fate_of(const struct cs_summary *summary, size_t place)
+/* What became of a service, and of those like it. `said` is what the sentence before waits for, or
+ * NULL; it becomes that of this sentence. */
+static const char *fate_of(const struct cs_summary *summary, size_t place, const char **said)
 {
     static const enum cs_fixed_text texts[2][3] = {
         {CS_T_HEAD_OUT, CS_T_HEAD_OUT_OFTEN, CS_T_HEAD_ONGOING},
@@ -286,8 +277,10 @@ static const char *fate_of(const struct cs_summary *summary, size_t place)
     const struct cs_summary_service *service = &summary->services.list[place];
     const struct cs_served *served = service->served;
     const struct cs_outage *last = &served->outages[served->n_outages - 1];
+    const char *before = *said;
     size_t count = 0;
     bool differs = false;
+    *said = NULL;
     for (size_t i = 0; i < summary->services.interrupted; i++) {
         const struct cs_summary_service *other = &summary->services.list[i];
         if (other == service || (other->rank == service->rank && other->rank != CS_SERVICE_OTHER &&
@@ -296,7 +289,7 @@ static const char *fate_of(const struct cs_summary *summary, size_t place)
             differs = differs || other->served->total != served->total;
         }
     }
-    if (last->lasts && count == 1 && is_by_token(report->story, last)) {
+    if (last->lasts && count == 1 && cs_outage_is_by_token(report->story, last)) {
         /* "Still unavailable after" would say that it was lost at once. */
         return FILLED(report, CS_T_HEAD_LATE,
                       {"name", cs_summary_name(report, &summary->services, served, count)},
@@ -306,7 +299,9 @@ static const char *fate_of(const struct cs_summary *summary, size_t place)
     const char *until = cs_outage_until(report->story, served, last);
     if (until != NULL) { /* its length would only be that of the run */
         const char *name = cs_summary_name(report, &summary->services, served, count);
-        return FILLED(report, for_all ? CS_T_HEAD_LOG_IN_UNTIL : CS_T_HEAD_UNTIL, {"name", name},
+        enum cs_fixed_text text = cs_same_text(before, until) ? CS_T_HEAD_SO_WILL : CS_T_HEAD_UNTIL;
+        *said = for_all ? NULL : until;
+        return FILLED(report, for_all ? CS_T_HEAD_LOG_IN_UNTIL : text, {"name", name},
                       {"until", until});
     }
     const char *span = cs_doc_span(report, last->lasts ? last->to - last->from : served->total);
@@ -350,15 +345,17 @@ static const char *impact_of(const struct cs_summary *summary)
     struct cs_text text = {0};
     size_t log_in = place_of(services, CS_SERVICE_LOG_IN);
     size_t recording = place_of(services, CS_SERVICE_RECORDING);
-    say(&text, fate_of(summary, 0));
+    const char *until = NULL;
+    say(&text, fate_of(summary, 0, &until));
     say(&text, summary->database.text);
+    until = summary->database.text == NULL ? until : NULL;
     if (log_in > 0 && log_in < services->interrupted &&
         (cs_doc_is_still_out(services->list[log_in].served) ||
          services->list[0].rank < CS_SERVICE_LOG_IN)) {
-        say(&text, fate_of(summary, log_in));
+        say(&text, fate_of(summary, log_in, &until));
     }
     if (recording > 0 && recording < services->count) {
-        say(&text, recording < services->interrupted ? fate_of(summary, recording)
+        say(&text, recording < services->interrupted ? fate_of(summary, recording, &until)
                                                      : fixed(report, CS_T_HEAD_RECORDS));
     }
     return cs_text_keep(report->story->arena, &text);
@@ -525,6 +522,50 @@ static void say_reactions(const struct cs_summary *summary, struct cs_text *out)
     }
 }
 
+/* If log-in is lost for good at some workstations only: how the others fare. */
+static void say_other_workstations(const struct cs_summary *summary, struct cs_text *out)
+{
+    const struct cs_summary_services *services = &summary->services;
+    struct cs_name_list names = {0};
+    bool is_lost = false;
+    cs_time longest = 0;
+    for (size_t i = 0; i < services->count; i++) {
+        const struct cs_served *served = services->list[i].served;
+        const char *workstation = cs_service_workstation(served->told->id);
+        if (services->list[i].rank != CS_SERVICE_LOG_IN || workstation == NULL) {
+            continue;
+        }
+        if (cs_doc_is_still_out(served)) {
+            is_lost = true;
+        } else {
+            cs_name_list_add(&names, workstation);
+            longest = served->longest > longest ? served->longest : longest;
+        }
+    }
+    const char *list = cs_name_list_and(summary->report, &names);
+    if (is_lost && list[0] != '\0') {
+        say(out, FILLED(summary->report,
+                        longest > 0 ? CS_T_HEAD_OTHERS_LOG_IN_AGAIN : CS_T_HEAD_OTHERS_LOG_IN,
+                        {"names", list}, {"span", cs_doc_span(summary->report, longest)}));
+    }
+}
+
+/* Live video outlasts the Management Server until the operators' tokens expire. */
+static void say_late_video(const struct cs_summary *summary, struct cs_text *out)
+{
+    const struct cs_report *report = summary->report;
+    size_t place = place_of(&summary->services, CS_SERVICE_VIDEO);
+    if (cs_outage_is_by_token(report->story, summary->outage)) {
+        say(out, fixed(report, CS_T_HEAD_TOKENS));
+    } else if (place < summary->services.interrupted) {
+        const struct cs_outage *outage = summary->services.list[place].served->outages;
+        if (cs_outage_is_by_token(report->story, outage)) {
+            say(out, FILLED(report, CS_T_HEAD_LATE_VIDEO,
+                            {"span", cs_doc_span(report, outage->from - outage->root->t_us)}));
+        }
+    }
+}
+
 static const char *explanation_of(const struct cs_summary *summary)
 {
     const struct cs_report *report = summary->report;
@@ -547,9 +588,8 @@ static const char *explanation_of(const struct cs_summary *summary)
         say_standby(summary, &text);
     }
     say(&text, summary->pool.delay);
-    if (is_by_token(report->story, summary->outage)) {
-        say(&text, fixed(report, CS_T_HEAD_TOKENS));
-    }
+    say_other_workstations(summary, &text);
+    say_late_video(summary, &text);
     say(&text, summary->ending.text);
     return cs_text_keep(report->story->arena, &text);
 }

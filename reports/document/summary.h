@@ -217,7 +217,7 @@ const char *cs_doc_short_names(struct cs_arena *arena, const char *text);
 /* A duration as cs_story_short_span has it. */
 const char *cs_doc_span(const struct cs_report *report, cs_time span);
 
-/* The downtime of a service: "2 min", "1 h, ongoing", "none". */
+/* The downtime of a service: "2 min", "1 h, ongoing", "stops after 4 h", "none". */
 const char *cs_doc_downtime(const struct cs_report *report, const struct cs_served *served);
 
 /* Where the length of a phase comes from: one of CS_T_FIRST_ASSUMED, CS_T_FIRST_MEASURED,

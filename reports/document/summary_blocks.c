@@ -221,16 +221,22 @@ void cs_doc_failures(struct cs_document *document, const char *mark)
     (void)cs_doc_drop_if_empty(document);
 }
 
-void cs_doc_cautions(struct cs_document *document, const struct cs_summary *summary)
+void cs_doc_cautions(struct cs_document *document, const struct cs_summary *summary,
+                     bool is_terminal)
 {
     cs_doc_list(document);
     for (size_t i = 0; i < summary->notices.count; i++) {
         cs_doc_add(document, summary->notices.list[i].text, CS_INK_DOUBT,
                    summary->notices.list[i].seq);
     }
+    if (summary->risks.count > 0 && !is_terminal) {
+        (void)cs_doc_drop_if_empty(document);
+        cs_doc_heading(document, cs_doc_fixed(document, CS_T_LEAD_RISKS));
+        cs_doc_list(document);
+    }
     for (size_t i = 0; i < summary->risks.count; i++) {
-        cs_doc_add(document,
-                   FILLED(document, CS_T_LEAD_RISK, {"text", summary->risks.list[i].text}),
+        const char *text = summary->risks.list[i].text;
+        cs_doc_add(document, is_terminal ? FILLED(document, CS_T_LEAD_RISK, {"text", text}) : text,
                    CS_INK_DOUBT, summary->risks.list[i].seq);
     }
     (void)cs_doc_drop_if_empty(document);

@@ -4,6 +4,7 @@
 
 #include "reports/document/summary.h"
 #include "reports/story/importance.h"
+#include "reports/story/until.h"
 
 #define FILLED(report, text, ...)                                                                  \
     CS_FILLED((report)->story->arena, (report)->story->language, (text), __VA_ARGS__)
@@ -23,6 +24,11 @@ const char *cs_doc_downtime(const struct cs_report *report, const struct cs_serv
     if (served->n_outages == 0) {
         return report->story->language
             ->texts[served->partial == NULL ? CS_T_FIRST_NONE : CS_T_FIRST_PARTLY];
+    }
+    const struct cs_outage *first = served->outages;
+    if (first->lasts && cs_outage_is_by_token(report->story, first)) {
+        return FILLED(report, CS_T_FIRST_STOPS,
+                      {"span", cs_doc_span(report, first->from - first->root->t_us)});
     }
     const char *span = cs_doc_span(report, served->total);
     return cs_doc_is_still_out(served) ? FILLED(report, CS_T_FIRST_ONGOING, {"span", span}) : span;
@@ -125,8 +131,15 @@ const char *cs_summary_name(const struct cs_report *report,
     static const enum cs_fixed_text texts[2][2] = {
         {CS_T_FIRST_SOME_OF, CS_T_FIRST_ALL_OF}, {CS_T_FIRST_SOME_SERVERS, CS_T_FIRST_ALL_SERVERS}};
     bool at_client = cs_service_workstation(id) != NULL;
-    return FILLED(report, texts[!at_client][count == total], {"name", family_name(report, id)},
-                  {"count", number(report, count)}, {"total", number(report, total)});
+    size_t interrupted = 0;
+    for (size_t i = 0; i < services->interrupted; i++) {
+        interrupted += cs_is_same_service_family(services->list[i].served->told->id, id);
+    }
+    bool is_rest = !at_client && served->n_outages == 0 && interrupted > 0 &&
+                   count + interrupted == total;
+    return FILLED(report, is_rest ? CS_T_FIRST_OTHER_SERVERS : texts[!at_client][count == total],
+                  {"name", family_name(report, id)}, {"count", number(report, count)},
+                  {"total", number(report, total)});
 }
 
 /* ---- The rows ---- */

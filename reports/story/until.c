@@ -105,3 +105,12 @@ const char *cs_outage_until(const struct cs_story *story, const struct cs_served
     return CS_FILLED(story->arena, story->language, text,
                      {"name", cs_text_keep(story->arena, &name)});
 }
+
+bool cs_outage_is_by_token(const struct cs_story *story, const struct cs_outage *outage)
+{
+    const struct cs_record *cause = outage == NULL || outage->began == NULL
+                                        ? NULL
+                                        : cs_story_cause(story, outage->began);
+    return cause != NULL && cause->kind == CS_KIND_STATE && strcmp(cause->to, "LoggedOut") == 0 &&
+           outage->root != NULL && outage->from - outage->root->t_us > CS_MINUTE;
+}

@@ -12,4 +12,8 @@ const char *cs_outage_until(const struct cs_story *story, const struct cs_served
 /* Whether the cluster will try again what it has given up, after the end of the run. */
 bool cs_retry_is_pending(const struct cs_story *story);
 
+/* Whether the outage is of live video, and began long after its cause, when the operators' tokens
+ * expired. `outage` may be NULL. */
+bool cs_outage_is_by_token(const struct cs_story *story, const struct cs_outage *outage);
+
 #endif

@@ -247,6 +247,7 @@ void cs_weak_add_method(const struct cs_weak_layout *layout)
     const struct cs_weak_words *words = &summary->words;
     const struct cs_weak_points *points = summary->points;
     struct cs_arena *arena = words->arena;
+    bool is_for_specialists = layout->paper != NULL || document->cover->is_full;
     const char *const items[] = {
         summary->partial,
         CS_WEAK_SAY(words,
@@ -263,11 +264,11 @@ void cs_weak_add_method(const struct cs_weak_layout *layout)
         cs_doc_fixed(document, CS_T_WEAK_METHOD_RANK),
         layout->paper != NULL ? points->operators : NULL,
         cs_doc_fixed(document, CS_T_WEAK_METHOD_RATES),
-        layout->paper != NULL || document->cover->is_full
-            ? cs_doc_fixed(document, CS_T_WEAK_METHOD_REPLAY)
-            : NULL,
-        CS_WEAK_SAY(words, CS_T_WEAK_METHOD_SEED,
-                    {"seed", cs_arena_printf(arena, "%" PRIu64, points->seed)}),
+        is_for_specialists ? cs_doc_fixed(document, CS_T_WEAK_METHOD_REPLAY) : NULL,
+        cs_doc_fixed(document, CS_T_WEAK_METHOD_SEED),
+        is_for_specialists ? CS_WEAK_SAY(words, CS_T_WEAK_METHOD_SEED_IS,
+                                         {"seed", cs_arena_printf(arena, "%" PRIu64, points->seed)})
+                           : NULL,
         points->n_targets == 0 ? NULL : cs_doc_fixed(document, CS_T_WEAK_METHOD_TARGETS),
         layout->paper != NULL ? summary->left_out : NULL}; /* a report has it on page one */
     cs_doc_section(document, "method", CS_T_WEAK_METHOD);

@@ -29,6 +29,33 @@ static void add_changes(const struct cs_weak_layout *layout)
     }
 }
 
+/* Explains only what the table of the largest weak points has. */
+static void add_table_note(const struct cs_weak_layout *layout)
+{
+    const struct cs_weak_summary *summary = layout->summary;
+    bool has_two = false, has_unrated = false;
+    for (size_t i = 0; i < summary->points->n_findings; i++) {
+        const struct cs_weak_row *row = &summary->rows[i];
+        has_two = has_two || (row->is_shown && row->finding->n_steps == 2);
+        has_unrated = has_unrated || (row->is_shown && row->period == NULL);
+    }
+    const struct {
+        bool applies;
+        enum cs_fixed_text text;
+    } sentences[] = {{summary->points->findings->defeats_domains, CS_T_WEAK_DOMAINS_FIRST},
+                     {true, CS_T_WEAK_FIGURES_ARE},
+                     {has_two, CS_T_WEAK_KINDS_ARE},
+                     {has_unrated, CS_T_WEAK_NO_RATE_IS}};
+    struct cs_text note = {0};
+    for (size_t i = 0; i < CS_LEN(sentences); i++) {
+        if (sentences[i].applies) {
+            cs_text_printf(&note, "%s%s", note.length == 0 ? "" : " ",
+                           cs_doc_fixed(layout->document, sentences[i].text));
+        }
+    }
+    cs_doc_text(layout->document, CS_INK_FAINT, cs_text_keep(summary->words.arena, &note));
+}
+
 static void add_summary(const struct cs_weak_layout *layout)
 {
     const struct cs_weak_summary *summary = layout->summary;
@@ -51,14 +78,8 @@ static void add_summary(const struct cs_weak_layout *layout)
     }
     if (summary->points->n_findings > 0) {
         cs_doc_section(layout->document, "summary", CS_T_WEAK_SUMMARY);
-
         cs_weak_add_first_rows(layout);
-        if (summary->points->findings->defeats_domains) {
-            cs_doc_text(layout->document, CS_INK_FAINT,
-                        cs_doc_fixed(layout->document, CS_T_WEAK_DOMAINS_FIRST));
-        }
-        cs_doc_text(layout->document, CS_INK_FAINT,
-                    cs_doc_fixed(layout->document, CS_T_WEAK_KINDS_ARE));
+        add_table_note(layout);
     }
     add_changes(layout);
     cs_weak_add_text(layout, CS_INK_DOUBT, summary->points->operators);
@@ -161,7 +182,7 @@ static void add_reasons(const struct cs_weak_layout *layout)
         if (row->is_shown) {
             cs_doc_add(document, row->number, CS_INK_PLAIN, 0);
             cs_doc_add(document, row->label, CS_INK_PLAIN, 0);
-            cs_doc_add(document, row->finding->reason, CS_INK_PLAIN, 0);
+            cs_doc_add(document, row->reason, CS_INK_PLAIN, 0);
         }
     }
 }
@@ -192,7 +213,7 @@ static void add_all_changes(const struct cs_weak_layout *layout)
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_WEAK_CHANGE), CS_ALIGN_START, 3},
         {cs_doc_fixed(document, CS_T_WEAK_HELPS), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_ADVICE_DRAWBACK), CS_ALIGN_START, 3}};
+        {cs_doc_fixed(document, CS_T_WEAK_NEEDS), CS_ALIGN_START, 3}};
     cs_doc_section(document, "recommendations", CS_T_WEAK_ALL_CHANGES);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (const struct cs_weak_row *it = summary->rows;

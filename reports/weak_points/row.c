@@ -179,6 +179,19 @@ static const char *without_same_words(const char *first, const char *second)
     return rest;
 }
 
+/* "N1" of "N1 - Public" before "N2 - Public". */
+static const char *without_same_end(struct cs_arena *arena, const char *first, const char *second)
+{
+    static const char *const joints[] = {" - ", ", "};
+    for (size_t i = 0; second != NULL && i < CS_LEN(joints); i++) {
+        const char *end = strstr(first, joints[i]);
+        if (end != NULL && cs_same_text(end, strstr(second, joints[i]))) {
+            return cs_arena_text(arena, first, (size_t)(end - first));
+        }
+    }
+    return first;
+}
+
 /* Of `count` parts that fail in this way; `other` is the second of two, or NULL. */
 static const char *say_any(const struct cs_weak_words *words, const struct cs_weak_failure *failure,
                            const char *other, size_t count)
@@ -186,10 +199,11 @@ static const char *say_any(const struct cs_weak_words *words, const struct cs_we
     if (count < 2 || failure->subject == NULL) {
         return cs_weak_label(words, failure->title, count);
     }
-    return CS_WEAK_SAY(words, count == 2 && other != NULL ? CS_T_WEAK_EITHER : CS_T_WEAK_ANY,
-                       {"kind", failure->kind}, {"first", failure->subject},
-                       {"second", without_same_words(failure->subject, other)},
-                       {"count", cs_say_whole(words->arena, count - 1)});
+    const char *second = count == 2 ? without_same_words(failure->subject, other) : NULL;
+    return CS_WEAK_SAY(words, second != NULL ? CS_T_WEAK_EITHER : CS_T_WEAK_ANY,
+                       {"kind", failure->kind},
+                       {"first", without_same_end(words->arena, failure->subject, second)},
+                       {"second", second}, {"count", cs_say_whole(words->arena, count - 1)});
 }
 
 const char *cs_weak_failure_label(const struct cs_weak_words *words,
@@ -338,6 +352,10 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
                               .until = option_time(arena, finding->until),
                               .advice = best_advice(finding->advice)};
     row.ending = words->language->texts[endings[finding->recovery]];
+    row.reason = finding->placement == NULL || finding->names_placement
+                     ? finding->reason
+                     : CS_WEAK_SAY(words, CS_T_WEAK_WORST_CASE, {"reason", finding->reason},
+                                   {"condition", finding->placement->condition});
     row.is_flaw = row.advice != NULL && row.advice->corrects_flaw;
     cs_weak_add_effects(words, &row);
     add_services(words, &row);

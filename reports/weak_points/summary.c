@@ -395,7 +395,7 @@ static void select_headline(struct cs_weak_summary *summary)
     }
     const struct cs_weak_finding *worst = summary->rows[0].finding;
     summary->sentence = cs_arena_printf(words->arena, "%s %s", summary->rows[0].impact,
-                                        worst->reason);
+                                        summary->rows[0].reason);
     if (worst->kind == CS_WEAK_SINGLE) {
         summary->headline = CS_WEAK_SAY(words, CS_T_WEAK_WORST_SINGLE,
                                         {"title", summary->rows[0].label});

@@ -41,6 +41,7 @@ struct cs_weak_row {
     const char *outage;    /* of that: "2 min 3 s", "until repair" */
     const char *brief;     /* the lines that are named, for one cell */
     const char *impact;    /* "This interrupts Log in until repair, and affects 8 more services." */
+    const char *reason;    /* the finding's, with where the roles run if the label doesn't say it */
     const char *ending;    /* "automatically", "after repair" */
     const char *frequency; /* "once in 5 years"; NULL: no rate is known */
     const char *period;    /* the same below the title "Once in": "5 years", "60 days" */

@@ -91,7 +91,8 @@ void cs_weak_add_first_rows(const struct cs_weak_layout *layout)
     const struct cs_weak_list *all = layout->summary->lists;
     const struct cs_weak_list *const lists[] = {&all[CS_WEAK_SINGLE], &all[CS_WEAK_PAIR],
                                                 &all[CS_WEAK_LATENT]};
-    add_lists(layout, lists, CS_LEN(lists));
+    bool only_singles = layout->paper == NULL && layout->summary->points->is_single_only;
+    add_lists(layout, lists, only_singles ? 1 : CS_LEN(lists));
 }
 
 void cs_weak_add_differences(const struct cs_weak_layout *layout)

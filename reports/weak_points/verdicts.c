@@ -205,6 +205,9 @@ void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout)
         cs_doc_table(document, NULL, columns, CS_LEN(columns));
         for (const struct cs_weak_judgement *it = judged->types;
              it < judged->types + judged->n_types; it++) {
+            if (is_harmless_rest(&judged, 1, (size_t)(it - judged->types))) {
+                continue;
+            }
             const char *unrated = it->result == CS_WEAK_TARGETS_MISSED
                                       ? cs_doc_fixed(document, it->verdict->failure->per_year > 0
                                                                    ? CS_T_WEAK_REPAIRED_IN_TIME

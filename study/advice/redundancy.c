@@ -25,6 +25,14 @@ static const char *add_network(const struct cs_evidence *e, const char *prefix, 
 
 /* ---- Storage ---- */
 
+/* A design uses all its paths, unless it has turned MPIO off. */
+static bool include_mpio(const struct cs_evidence *e, struct cs_candidate *c)
+{
+    c->includes = e->scenario->design->multipath == CS_MULTIPATH_NONE ? cs_remedies[CS_R_MPIO].id
+                                                                      : NULL;
+    return c->includes == NULL || cs_propose_mpio(e, 0, c);
+}
+
 /* `place`: of the network. */
 bool cs_propose_storage_network(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
@@ -35,7 +43,7 @@ bool cs_propose_storage_network(const struct cs_evidence *e, int place, struct c
     }
     const char *name = add_network(e, "Storage path ", NOT_USED, c);
     cs_candidate_set(e->arena, c, name, "Storage.Networks[+]");
-    return true;
+    return include_mpio(e, c);
 }
 
 /* In a run in which no controller fails, a second one could only change the timing by accident. A
@@ -57,8 +65,7 @@ bool cs_propose_controller(const struct cs_evidence *e, int place, struct cs_can
         cs_candidate_set(e->arena, c, cs_same_name(design->controllers[0].name, "B") ? "A" : "B",
                          "Storage.Controllers[+]");
     }
-    c->includes = design->multipath == CS_MULTIPATH_NONE ? cs_remedies[CS_R_MPIO].id : NULL;
-    return c->includes == NULL || cs_propose_mpio(e, 0, c);
+    return include_mpio(e, c);
 }
 
 bool cs_propose_mpio(const struct cs_evidence *e, int place, struct cs_candidate *c)

@@ -290,12 +290,14 @@ bool cs_propose_standbys(const struct cs_evidence *e, int place, struct cs_candi
     if (size > 1) {
         c->title = CS_T_ADVICE_STANDBYS;
         c->drawback = CS_T_ADVICE_STANDBYS_BUT;
+    } else if (count_type(design, CS_C_RECORDING_SERVER) > 1) {
+        c->title = count_type(design, CS_C_FAILOVER_RECORDING_SERVER) > 0
+                       ? CS_T_ADVICE_FURTHER_STANDBY
+                       : CS_T_ADVICE_SHARED_STANDBY;
     }
     c->purchases = size;
     c->words.value = c->detail = cs_arena_printf(e->arena, "%d", size);
-    c->words.name = count_type(design, CS_C_RECORDING_SERVER) == 1
-                        ? design->components[s.like].name
-                        : cs_advice_language()->texts[CS_T_ADVICE_ALL_RECORDERS];
+    c->words.name = design->components[s.like].name;
     c->words.where = places_text(&s);
     if (s.is_for_any_domain) {
         c->words.where = cs_advice_text(e->arena, CS_T_ADVICE_FOR_ANY_PLACE,

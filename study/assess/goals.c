@@ -12,17 +12,6 @@ static void add(struct cs_goals *goals, struct cs_goal goal, enum cs_goal_test t
     goals->list[goals->count++] = goal;
 }
 
-/* The types of failure after which the limit that was given for `type` applies. */
-static unsigned types_under(const struct cs_service_target *target, enum cs_failure_type type)
-{
-    unsigned types = 0;
-    for (int other = 0; other < CS_AFTER_MAINTENANCE; other++) {
-        types |= cs_outage_limit_type(target, (enum cs_failure_type)other) == type ? 1U << other
-                                                                                   : 0;
-    }
-    return types;
-}
-
 static void add_outages(struct cs_arena *arena, const struct cs_service_target *target,
                         struct cs_goal goal, struct cs_goals *goals)
 {
@@ -31,7 +20,7 @@ static void add_outages(struct cs_arena *arena, const struct cs_service_target *
         bool is_planned = type == CS_AFTER_MAINTENANCE;
         goal.allowed = type == CS_AFTER_OTHER ? target->longest_outage : target->after[type];
         goal.given = (enum cs_failure_type)type;
-        goal.types = is_planned ? 1U << type : types_under(target, goal.given);
+        goal.types = is_planned ? 1U << type : cs_types_limited_by(target, goal.given);
         goal.text = cs_say_span(arena, (double)goal.allowed);
         if (type != CS_AFTER_OTHER) {
             goal.text = cs_arena_printf(arena, "%s %s %s", goal.text, is_planned ? "in" : "after a",

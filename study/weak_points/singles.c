@@ -56,8 +56,9 @@ static void find_lead(struct cs_weak_outage *outages, size_t count)
     move_up(outages, lead, 0);
 }
 
-/* If such a failure stops the cluster's work for good, that outage leads: recorders that are lost
- * with their room are no news. A cut link that matters only after a failover is not so grave. */
+/* If such a failure stops the cluster's work for good, that outage leads: recorders and one of
+ * several control rooms that are lost with their room are no news. A cut link that matters only
+ * after a failover is not so grave. */
 static void find_flaw(struct alone *alone)
 {
     const struct cs_failure *failure = alone->single->failure;
@@ -66,9 +67,11 @@ static void find_flaw(struct alone *alone)
     }
     for (size_t i = 0; i < alone->failure.n_outages; i++) {
         const struct cs_weak_outage *outage = &alone->outages[i];
-        if (outage->lasts && (!outage->needs_placement || failure->after != CS_AFTER_NETWORK) &&
-            (outage->service->rank == CS_SERVICE_LOG_IN ||
-             cs_story_is(outage->service->id, "group"))) {
+        bool stops_all = outage->service->rank == CS_SERVICE_LOG_IN
+                             ? outage->servers >= outage->service->subject->n_services
+                             : cs_story_is(outage->service->id, "group");
+        if (outage->lasts && stops_all &&
+            (!outage->needs_placement || failure->after != CS_AFTER_NETWORK)) {
             move_up(alone->outages, i, 0);
             alone->single->defeats_domains = true;
             return;

@@ -27,7 +27,7 @@ static unsigned types_of(const struct cs_service_target *target, unsigned limits
 {
     unsigned types = 0;
     for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
-        types |= (limits >> cs_outage_limit_type(target, type) & 1) << type;
+        types |= (limits >> type & 1) != 0 ? cs_types_limited_by(target, type) : 0;
     }
     return types;
 }

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/campaigns/summary/parts.h"
+#include "reports/language/distributions.h"
 
 enum { NAMED = 3 }; /* items of a short list */
 
@@ -95,61 +96,11 @@ const char *cs_say_simulated_years(struct cs_arena *arena, double years)
     return whole ? cs_say_whole(arena, (uint64_t)years) : cs_say_count(arena, years);
 }
 
-static bool is_kind(const char *distribution, const char *opening)
-{
-    return strncmp(distribution, opening, strlen(opening)) == 0;
-}
-
-/* Whether its first argument is a shape, and no duration. */
-static bool has_shape(const char *distribution)
-{
-    return is_kind(distribution, "weibull(") || is_kind(distribution, "gamma(");
-}
-
-/* The durations among the arguments of a distribution, in words. Returns their number. */
-static size_t say_arguments(const struct cs_document *words, const char *distribution,
-                            const char *spans[3])
-{
-
-    const char *at = distribution + strcspn(distribution, has_shape(distribution) ? "," : "(");
-    size_t count = 0;
-    cs_time time = 0;
-    for (; count < 3 && (*at == '(' || *at == ','); count++) {
-        at += 1 + strspn(at + 1, " ");
-        size_t length = strcspn(at, ",)");
-        if (!cs_duration_read(cs_arena_text(words->arena, at, length), &time)) {
-            break;
-        }
-        spans[count] = cs_say_length(words->arena, words->cover->language, (double)time);
-        at += length;
-    }
-    return count;
-}
-
 const char *cs_say_parameter(const struct cs_document *words, const char *distribution)
 {
     const char *mean = cs_say_mean(words->arena, words->cover->language, distribution);
-    const char *spans[3];
-    size_t count = say_arguments(words, distribution, spans);
-    if (mean != NULL || count == 0) {
-        return mean != NULL ? mean : distribution;
-    }
-    if (count == 3 && is_kind(distribution, "triangular(")) {
-        return CS_SAID(words, CS_T_ASSESS_USUALLY, {"low", spans[0]}, {"usual", spans[1]},
-                       {"high", spans[2]});
-    }
-    if (count == 2 && is_kind(distribution, "uniform(")) {
-        return CS_SAID(words, CS_T_SIZE_FROM_TO, {"low", spans[0]}, {"high", spans[1]});
-    }
-    if (is_kind(distribution, "lognormal(")) {
-        return CS_SAID(words, count == 2 ? CS_T_ASSESS_RARELY_OVER : CS_T_ASSESS_TYPICALLY,
-                       {"usual", spans[0]}, {"high", spans[count - 1]});
-    }
-    const char *shape = strchr(distribution, '(') + 1;
-    return has_shape(distribution)
-               ? CS_SAID(words, CS_T_ASSESS_SHAPED, {"usual", spans[0]},
-                         {"shape", cs_arena_text(words->arena, shape, strcspn(shape, ","))})
-               : distribution;
+    return mean != NULL ? mean
+                        : cs_say_distribution(words->arena, words->cover->language, distribution);
 }
 
 struct cs_document cs_draft(const struct cs_document *words)

@@ -251,8 +251,8 @@ static void select_font(struct cs_metafile *file, const struct cs_emf_font *font
     select_object(file, FONT, &body);
 }
 
-void cs_metafile_text(struct cs_metafile *file, const struct cs_emf_font *font, struct cs_point at,
-                      const char *text)
+void cs_metafile_text(struct cs_metafile *file, const struct cs_emf_font *font,
+                      struct cs_emf_point at, const char *text)
 {
     enum { GM_COMPATIBLE = 1, STRING_OFFSET = 76, PLANE = 0x10000 };
     const uint32_t unit = 0x3EB49F4AU; /* the float 0.3528: hundredths of a millimetre */
@@ -306,7 +306,7 @@ static void add_settings(struct cs_metafile *file)
 }
 
 struct cs_emf cs_metafile_end(struct cs_arena *arena, struct cs_metafile *file,
-                              struct cs_point size)
+                              struct cs_emf_point size)
 {
     enum {
         HEADER_SIZE = 108,

@@ -29,11 +29,11 @@ void cs_metafile_stroke(struct cs_metafile *file, const struct cs_shape *shape, 
 
 /* Text is set in Arial, which every Word has. It is valid UTF-8, and `at` begins its baseline. */
 double cs_metafile_text_width(const struct cs_emf_font *font, const char *text);
-void cs_metafile_text(struct cs_metafile *file, const struct cs_emf_font *font, struct cs_point at,
-                      const char *text);
+void cs_metafile_text(struct cs_metafile *file, const struct cs_emf_font *font,
+                      struct cs_emf_point at, const char *text);
 
 /* The whole file, for a picture of this size. Frees `file`. */
 struct cs_emf cs_metafile_end(struct cs_arena *arena, struct cs_metafile *file,
-                              struct cs_point size);
+                              struct cs_emf_point size);
 
 #endif

@@ -6,22 +6,23 @@
 
 struct pen {
     struct cs_shape *shape;
-    struct cs_point at, first; /* of the figure */
-    struct cs_point control;   /* the last one of the previous curve */
-    char previous;             /* command, in upper case */
+    struct cs_emf_point at, first; /* of the figure */
+    struct cs_emf_point control;   /* the last one of the previous curve */
+    char previous;                 /* command, in upper case */
 };
 
-static struct cs_point between(struct cs_point from, struct cs_point to, double part)
+static struct cs_emf_point between(struct cs_emf_point from, struct cs_emf_point to, double part)
 {
-    return (struct cs_point){from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part};
+    return (struct cs_emf_point){from.x + (to.x - from.x) * part, from.y + (to.y - from.y) * part};
 }
 
-static void add_curve(struct pen *pen, struct cs_point one, struct cs_point two, struct cs_point to)
+static void add_curve(struct pen *pen, struct cs_emf_point one, struct cs_emf_point two,
+                      struct cs_emf_point to)
 {
     enum { LINES = 12 };
     for (int i = 1; i <= LINES; i++) {
         const double t = (double)i / LINES;
-        const struct cs_point middle = between(one, two, t);
+        const struct cs_emf_point middle = between(one, two, t);
         cs_shape_line(pen->shape, between(between(between(pen->at, one, t), middle, t),
                                           between(middle, between(two, to, t), t), t));
     }
@@ -31,32 +32,33 @@ static void add_curve(struct pen *pen, struct cs_point one, struct cs_point two,
 
 /* From one point of the unit circle to another; `sense` is 1 where angles grow, else -1. */
 static void add_halves(struct cs_shape *shape, const struct cs_matrix *ellipse,
-                       const struct cs_point ends[2], double sense, int depth)
+                       const struct cs_emf_point ends[2], double sense, int depth)
 {
     /* The middle of an arc is at a right angle to its chord. */
-    const struct cs_point out = {(ends[1].y - ends[0].y) * sense, (ends[0].x - ends[1].x) * sense};
+    const struct cs_emf_point out = {(ends[1].y - ends[0].y) * sense,
+                                     (ends[0].x - ends[1].x) * sense};
     const double square = out.x * out.x + out.y * out.y;
     if (depth == 0 || !(square > 0.0 && square < 5.0)) {
         cs_shape_line(shape, cs_point_mapped(ellipse, ends[1]));
         return;
     }
-    const struct cs_point middle = {out.x / cs_sqrt(square), out.y / cs_sqrt(square)};
-    add_halves(shape, ellipse, (const struct cs_point[]){ends[0], middle}, sense, depth - 1);
-    add_halves(shape, ellipse, (const struct cs_point[]){middle, ends[1]}, sense, depth - 1);
+    const struct cs_emf_point middle = {out.x / cs_sqrt(square), out.y / cs_sqrt(square)};
+    add_halves(shape, ellipse, (const struct cs_emf_point[]){ends[0], middle}, sense, depth - 1);
+    add_halves(shape, ellipse, (const struct cs_emf_point[]){middle, ends[1]}, sense, depth - 1);
 }
 
 /* `n`: both radii, the rotation, and the flags for the large arc and for its sense. */
-static void add_arc(struct pen *pen, const double *n, struct cs_point to)
+static void add_arc(struct pen *pen, const double *n, struct cs_emf_point to)
 {
     enum { HALVINGS = 5 };
-    const struct cs_point turn = cs_direction(n[2]);
-    const struct cs_point half = {(pen->at.x - to.x) / 2, (pen->at.y - to.y) / 2};
-    struct cs_point radii = {n[0] < 0.0 ? -n[0] : n[0], n[1] < 0.0 ? -n[1] : n[1]};
+    const struct cs_emf_point turn = cs_direction(n[2]);
+    const struct cs_emf_point half = {(pen->at.x - to.x) / 2, (pen->at.y - to.y) / 2};
+    struct cs_emf_point radii = {n[0] < 0.0 ? -n[0] : n[0], n[1] < 0.0 ? -n[1] : n[1]};
     /* Half of the chord, where the ellipse is the unit circle. */
-    struct cs_point chord = {0.0, 0.0};
+    struct cs_emf_point chord = {0.0, 0.0};
     if (radii.x > 0.0 && radii.y > 0.0) {
-        chord = (struct cs_point){(turn.x * half.x + turn.y * half.y) / radii.x,
-                                  (turn.x * half.y - turn.y * half.x) / radii.y};
+        chord = (struct cs_emf_point){(turn.x * half.x + turn.y * half.y) / radii.x,
+                                      (turn.x * half.y - turn.y * half.x) / radii.y};
     }
     double square = chord.x * chord.x + chord.y * chord.y;
     if (!(square > 1e-18 && square < 1e18)) {
@@ -65,19 +67,19 @@ static void add_arc(struct pen *pen, const double *n, struct cs_point to)
     }
     if (square > 1.0) {
         const double more = cs_sqrt(square);
-        radii = (struct cs_point){radii.x * more, radii.y * more};
-        chord = (struct cs_point){chord.x / more, chord.y / more};
+        radii = (struct cs_emf_point){radii.x * more, radii.y * more};
+        chord = (struct cs_emf_point){chord.x / more, chord.y / more};
         square = 1.0;
     }
     const double aside = cs_sqrt((1.0 - square) / square) * (n[3] == n[4] ? -1.0 : 1.0);
-    const struct cs_point centre = {aside * chord.y, -aside * chord.x};
+    const struct cs_emf_point centre = {aside * chord.y, -aside * chord.x};
     struct cs_matrix ellipse = {turn.x * radii.x, turn.y * radii.x, -turn.y * radii.y,
                                 turn.x * radii.y, to.x + half.x,    to.y + half.y};
-    const struct cs_point origin = cs_point_mapped(&ellipse, centre);
+    const struct cs_emf_point origin = cs_point_mapped(&ellipse, centre);
     ellipse.e = origin.x;
     ellipse.f = origin.y;
-    const struct cs_point ends[] = {{chord.x - centre.x, chord.y - centre.y},
-                                    {-chord.x - centre.x, -chord.y - centre.y}};
+    const struct cs_emf_point ends[] = {{chord.x - centre.x, chord.y - centre.y},
+                                        {-chord.x - centre.x, -chord.y - centre.y}};
     add_halves(pen->shape, &ellipse, ends, n[4] != 0.0 ? 1.0 : -1.0, HALVINGS);
 }
 
@@ -98,13 +100,13 @@ static bool read_numbers(const char **at, char command, size_t count, double *nu
 }
 
 /* `points` are its numbers in pairs, as absolute places. */
-static void add_any_curve(struct pen *pen, char command, const struct cs_point *points)
+static void add_any_curve(struct pen *pen, char command, const struct cs_emf_point *points)
 {
     const double two_thirds = 2.0 / 3.0;
     const bool is_cubic = command == 'C' || command == 'S';
     const bool goes_on = strchr(is_cubic ? "CS" : "QT", pen->previous) != NULL;
-    const struct cs_point mirrored = goes_on ? between(pen->control, pen->at, 2.0) : pen->at;
-    const struct cs_point first = command == 'C' || command == 'Q' ? *points++ : mirrored;
+    const struct cs_emf_point mirrored = goes_on ? between(pen->control, pen->at, 2.0) : pen->at;
+    const struct cs_emf_point first = command == 'C' || command == 'Q' ? *points++ : mirrored;
     if (is_cubic) {
         add_curve(pen, first, points[0], points[1]);
         pen->control = points[0];
@@ -117,20 +119,22 @@ static void add_any_curve(struct pen *pen, char command, const struct cs_point *
 
 static void run(struct pen *pen, char command, bool is_relative, const double *n, size_t count)
 {
-    const struct cs_point base = is_relative ? pen->at : (struct cs_point){0.0, 0.0};
-    const struct cs_point to = command == 'Z'   ? pen->first
-                               : command == 'H' ? (struct cs_point){base.x + n[0], pen->at.y}
-                               : command == 'V' ? (struct cs_point){pen->at.x, base.y + n[0]}
-                                                : (struct cs_point){base.x + n[count - 2],
-                                                                    base.y + n[count - 1]};
+    const struct cs_emf_point base = is_relative ? pen->at : (struct cs_emf_point){0.0, 0.0};
+    const struct cs_emf_point to = command == 'Z' ? pen->first
+                                   : command == 'H'
+                                       ? (struct cs_emf_point){base.x + n[0], pen->at.y}
+                                   : command == 'V'
+                                       ? (struct cs_emf_point){pen->at.x, base.y + n[0]}
+                                       : (struct cs_emf_point){base.x + n[count - 2],
+                                                               base.y + n[count - 1]};
     if (command == 'M') {
         cs_shape_move(pen->shape, pen->first = to);
     } else if (command == 'A') {
         add_arc(pen, n, to);
     } else if (strchr("CSQT", command) != NULL) {
-        const struct cs_point points[] = {{base.x + n[0], base.y + n[1]},
-                                          {base.x + n[2], base.y + n[3]},
-                                          {base.x + n[4], base.y + n[5]}};
+        const struct cs_emf_point points[] = {{base.x + n[0], base.y + n[1]},
+                                              {base.x + n[2], base.y + n[3]},
+                                              {base.x + n[4], base.y + n[5]}};
         add_any_curve(pen, command, points);
     } else {
         cs_shape_line(pen->shape, to);

@@ -10,10 +10,10 @@
 
 /* ---- Matrices ---- */
 
-struct cs_point cs_point_mapped(const struct cs_matrix *matrix, struct cs_point point)
+struct cs_emf_point cs_point_mapped(const struct cs_matrix *matrix, struct cs_emf_point point)
 {
-    return (struct cs_point){matrix->a * point.x + matrix->c * point.y + matrix->e,
-                             matrix->b * point.x + matrix->d * point.y + matrix->f};
+    return (struct cs_emf_point){matrix->a * point.x + matrix->c * point.y + matrix->e,
+                                 matrix->b * point.x + matrix->d * point.y + matrix->f};
 }
 
 double cs_matrix_scale(const struct cs_matrix *matrix)
@@ -24,16 +24,16 @@ double cs_matrix_scale(const struct cs_matrix *matrix)
 }
 
 /* By the series of sine and cosine: those of the C library differ in their last bits. */
-struct cs_point cs_direction(double degrees)
+struct cs_emf_point cs_direction(double degrees)
 {
     enum { TERMS = 40, CIRCLE = 360 };
     const double radians = (degrees - CIRCLE * (double)(int64_t)(degrees / CIRCLE)) *
                            0.017453292519943295;
-    struct cs_point sum = {0.0, 0.0};
-    struct cs_point term = {1.0, 0.0};
+    struct cs_emf_point sum = {0.0, 0.0};
+    struct cs_emf_point term = {1.0, 0.0};
     for (int i = 1; i <= TERMS; i++) {
-        sum = (struct cs_point){sum.x + term.x, sum.y + term.y};
-        term = (struct cs_point){-term.y * radians / i, term.x * radians / i};
+        sum = (struct cs_emf_point){sum.x + term.x, sum.y + term.y};
+        term = (struct cs_emf_point){-term.y * radians / i, term.x * radians / i};
     }
     return sum;
 }
@@ -60,7 +60,8 @@ bool cs_next_number(const char **at, double *number)
 
 static struct cs_matrix product(struct cs_matrix outer, struct cs_matrix inner)
 {
-    const struct cs_point origin = cs_point_mapped(&outer, (struct cs_point){inner.e, inner.f});
+    const struct cs_emf_point origin = cs_point_mapped(&outer,
+                                                       (struct cs_emf_point){inner.e, inner.f});
     return (struct cs_matrix){outer.a * inner.a + outer.c * inner.b,
                               outer.b * inner.a + outer.d * inner.b,
                               outer.a * inner.c + outer.c * inner.d,
@@ -85,7 +86,7 @@ static struct cs_matrix matrix_of(const char *name, const double *n, size_t coun
     if (begins(name, "scale")) {
         return (struct cs_matrix){n[0], 0, 0, count > 1 ? n[1] : n[0], 0, 0};
     }
-    const struct cs_point turn = cs_direction(n[0]);
+    const struct cs_emf_point turn = cs_direction(n[0]);
     if (begins(name, "rotate")) {
         return product((struct cs_matrix){turn.x, turn.y, -turn.y, turn.x, n[1], n[2]},
                        (struct cs_matrix){1, 0, 0, 1, -n[1], -n[2]});
@@ -125,32 +126,33 @@ static void add(struct cs_shape *shape, struct cs_vertex vertex)
     shape->vertices[shape->count++] = vertex;
 }
 
-void cs_shape_move(struct cs_shape *shape, struct cs_point to)
+void cs_shape_move(struct cs_shape *shape, struct cs_emf_point to)
 {
     shape->count -= shape->count > 0 && shape->vertices[shape->count - 1].begins;
     add(shape, (struct cs_vertex){to, true});
 }
 
-void cs_shape_line(struct cs_shape *shape, struct cs_point to)
+void cs_shape_line(struct cs_shape *shape, struct cs_emf_point to)
 {
     add(shape, (struct cs_vertex){to, shape->count == 0});
 }
 
-void cs_shape_box(struct cs_shape *shape, struct cs_point corner, struct cs_point size,
-                  struct cs_point radii)
+void cs_shape_box(struct cs_shape *shape, struct cs_emf_point corner, struct cs_emf_point size,
+                  struct cs_emf_point radii)
 {
     enum { CORNERS = 4, QUARTER = 90, STEP = 10 };
     radii.x = radii.x < size.x / 2 ? radii.x : size.x / 2;
     radii.y = radii.y < size.y / 2 ? radii.y : size.y / 2;
     const int arc = radii.x > 0.0 && radii.y > 0.0 ? QUARTER : 0;
-    radii = arc > 0 ? radii : (struct cs_point){0.0, 0.0};
-    struct cs_point first = {0};
+    radii = arc > 0 ? radii : (struct cs_emf_point){0.0, 0.0};
+    struct cs_emf_point first = {0};
     for (int i = 0; i < CORNERS; i++) { /* clockwise from the lower right one */
-        const struct cs_point centre = {corner.x + (i == 0 || i == 3 ? size.x - radii.x : radii.x),
-                                        corner.y + (i < 2 ? size.y - radii.y : radii.y)};
+        const struct cs_emf_point centre = {corner.x +
+                                                (i == 0 || i == 3 ? size.x - radii.x : radii.x),
+                                            corner.y + (i < 2 ? size.y - radii.y : radii.y)};
         for (int degrees = 0; degrees <= arc; degrees += STEP) {
-            const struct cs_point out = cs_direction(i * QUARTER + degrees);
-            const struct cs_point at = {centre.x + out.x * radii.x, centre.y + out.y * radii.y};
+            const struct cs_emf_point out = cs_direction(i * QUARTER + degrees);
+            const struct cs_emf_point at = {centre.x + out.x * radii.x, centre.y + out.y * radii.y};
             first = i + degrees == 0 ? at : first;
             (i + degrees == 0 ? cs_shape_move : cs_shape_line)(shape, at);
         }
@@ -166,9 +168,9 @@ struct dashing {
     size_t spare;        /* more dashes and gaps that may begin */
 };
 
-static void dash_line(struct dashing *it, struct cs_point from, struct cs_point to)
+static void dash_line(struct dashing *it, struct cs_emf_point from, struct cs_emf_point to)
 {
-    const struct cs_point way = {to.x - from.x, to.y - from.y};
+    const struct cs_emf_point way = {to.x - from.x, to.y - from.y};
     const double square = way.x * way.x + way.y * way.y;
     const double length = square < LARGEST * LARGEST ? cs_sqrt(square) : 0.0;
     double done = 0.0;
@@ -176,7 +178,7 @@ static void dash_line(struct dashing *it, struct cs_point from, struct cs_point 
         done += it->left;
         (it->place % 2 == 0 ? cs_shape_line : cs_shape_move)(
             &it->dashes,
-            (struct cs_point){from.x + way.x * done / length, from.y + way.y * done / length});
+            (struct cs_emf_point){from.x + way.x * done / length, from.y + way.y * done / length});
         it->left = it->pattern[++it->place % it->count];
     }
     it->left -= length - done;

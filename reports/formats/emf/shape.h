@@ -5,7 +5,7 @@
 
 #include "sim/base/text.h"
 
-struct cs_point {
+struct cs_emf_point {
     double x, y;
 };
 
@@ -14,13 +14,13 @@ struct cs_matrix {
     double a, b, c, d, e, f;
 };
 
-struct cs_point cs_point_mapped(const struct cs_matrix *matrix, struct cs_point point);
+struct cs_emf_point cs_point_mapped(const struct cs_matrix *matrix, struct cs_emf_point point);
 
 /* By how much the matrix enlarges lengths, on average. */
 double cs_matrix_scale(const struct cs_matrix *matrix);
 
 /* The point of the unit circle at this angle. */
-struct cs_point cs_direction(double degrees);
+struct cs_emf_point cs_direction(double degrees);
 
 /* `outer` with the transformations of an SVG attribute "transform" inside of it. */
 struct cs_matrix cs_matrix_transformed(struct cs_matrix outer, const char *transform);
@@ -30,7 +30,7 @@ struct cs_matrix cs_matrix_transformed(struct cs_matrix outer, const char *trans
 bool cs_next_number(const char **at, double *number);
 
 struct cs_vertex {
-    struct cs_point at;
+    struct cs_emf_point at;
     bool begins; /* a figure */
 };
 
@@ -40,12 +40,12 @@ struct cs_shape {
     size_t count, room;
 };
 
-void cs_shape_move(struct cs_shape *shape, struct cs_point to);
-void cs_shape_line(struct cs_shape *shape, struct cs_point to);
+void cs_shape_move(struct cs_shape *shape, struct cs_emf_point to);
+void cs_shape_line(struct cs_shape *shape, struct cs_emf_point to);
 
 /* Adds a rectangle whose corners have these radii: an ellipse, if they are half of its size. */
-void cs_shape_box(struct cs_shape *shape, struct cs_point corner, struct cs_point size,
-                  struct cs_point radii);
+void cs_shape_box(struct cs_shape *shape, struct cs_emf_point corner, struct cs_emf_point size,
+                  struct cs_emf_point radii);
 
 /* Adds the SVG path, up to its first error. */
 void cs_shape_path(struct cs_shape *shape, const char *data);

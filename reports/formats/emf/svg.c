@@ -25,8 +25,8 @@ struct walk {
     struct level levels[DEEPEST];
     size_t depth; /* of open elements, which may be more than there are levels */
     struct cs_text characters;
-    struct cs_point pen;  /* where the next text goes, in its element's units */
-    struct cs_point size; /* in points; 0 until the root has one */
+    struct cs_emf_point pen;  /* where the next text goes, in its element's units */
+    struct cs_emf_point size; /* in points; 0 until the root has one */
     double scale;
     bool is_whole;
 };
@@ -36,17 +36,17 @@ static double length(const char *const *attributes, const char *name)
     return cs_length_of(cs_attribute(attributes, name), 0.0);
 }
 
-static struct cs_point point(const char *const *attributes, const char *x, const char *y)
+static struct cs_emf_point point(const char *const *attributes, const char *x, const char *y)
 {
-    return (struct cs_point){length(attributes, x), length(attributes, y)};
+    return (struct cs_emf_point){length(attributes, x), length(attributes, y)};
 }
 
 /* ---- Shapes ---- */
 
 static void add_rect(struct cs_shape *shape, const char *const *attributes)
 {
-    const struct cs_point size = point(attributes, "width", "height");
-    const struct cs_point radii = {
+    const struct cs_emf_point size = point(attributes, "width", "height");
+    const struct cs_emf_point radii = {
         cs_length_of(cs_attribute(attributes, "rx"), length(attributes, "ry")),
         cs_length_of(cs_attribute(attributes, "ry"), length(attributes, "rx"))};
     if (size.x > 0.0 && size.y > 0.0) {
@@ -54,17 +54,18 @@ static void add_rect(struct cs_shape *shape, const char *const *attributes)
     }
 }
 
-static void add_ellipse(struct cs_shape *shape, struct cs_point centre, struct cs_point radii)
+static void add_ellipse(struct cs_shape *shape, struct cs_emf_point centre,
+                        struct cs_emf_point radii)
 {
     if (radii.x > 0.0 && radii.y > 0.0) {
-        cs_shape_box(shape, (struct cs_point){centre.x - radii.x, centre.y - radii.y},
-                     (struct cs_point){2 * radii.x, 2 * radii.y}, radii);
+        cs_shape_box(shape, (struct cs_emf_point){centre.x - radii.x, centre.y - radii.y},
+                     (struct cs_emf_point){2 * radii.x, 2 * radii.y}, radii);
     }
 }
 
 static void add_points(struct cs_shape *shape, const char *points, bool is_closed)
 {
-    struct cs_point at = {0};
+    struct cs_emf_point at = {0};
     while (points != NULL && cs_next_number(&points, &at.x) && cs_next_number(&points, &at.y)) {
         cs_shape_line(shape, at);
     }
@@ -131,7 +132,7 @@ static int degrees_of(const struct cs_matrix *matrix)
     int best = 0;
     double most = matrix->a;
     for (int degrees = 1; (matrix->b != 0.0 || matrix->a < 0.0) && degrees < CIRCLE; degrees++) {
-        const struct cs_point way = cs_direction(degrees);
+        const struct cs_emf_point way = cs_direction(degrees);
         const double along = way.x * matrix->a - way.y * matrix->b;
         best = along > most ? degrees : best;
         most = along > most ? along : most;
@@ -207,7 +208,7 @@ static struct cs_matrix read_size(struct walk *walk, const char *const *attribut
         width = height > 0.0 ? height * box[2] / box[3] : box[2];
     }
     height = has_box && height <= 0.0 ? width * box[3] / box[2] : height;
-    walk->size = (struct cs_point){width * walk->scale, height * walk->scale};
+    walk->size = (struct cs_emf_point){width * walk->scale, height * walk->scale};
     if (!has_box) {
         return (struct cs_matrix){walk->scale, 0, 0, walk->scale, 0, 0};
     }
@@ -223,7 +224,8 @@ static struct cs_matrix read_size(struct walk *walk, const char *const *attribut
 
 static void place_text(struct walk *walk, const char *name, const char *const *attributes)
 {
-    const struct cs_point from = strcmp(name, "text") == 0 ? (struct cs_point){0} : walk->pen;
+    const struct cs_emf_point from = strcmp(name, "text") == 0 ? (struct cs_emf_point){0}
+                                                               : walk->pen;
     walk->pen.x = cs_length_of(cs_attribute(attributes, "x"), from.x) + length(attributes, "dx");
     walk->pen.y = cs_length_of(cs_attribute(attributes, "y"), from.y) + length(attributes, "dy");
 }
@@ -310,7 +312,7 @@ bool cs_emf_from_svg(struct cs_arena *arena, const char *svg, size_t length, dou
                       XML_Parse(parser, svg, (int)length, XML_TRUE) == XML_STATUS_OK &&
                       walk->size.x >= 1.0 && walk->size.x <= LARGEST && walk->size.y >= 1.0 &&
                       walk->size.y <= LARGEST;
-    *emf = cs_metafile_end(arena, &walk->file, good ? walk->size : (struct cs_point){0});
+    *emf = cs_metafile_end(arena, &walk->file, good ? walk->size : (struct cs_emf_point){0});
     if (is_whole != NULL) {
         *is_whole = walk->is_whole;
     }

@@ -130,15 +130,27 @@ static void keep_ranges(PangoAttrList *list, const char *text)
     }
 }
 
+/* So does a name such as "HB-MGT1". */
+static void keep_names(PangoAttrList *list, const char *text)
+{
+    for (const char *at = strchr(text, '-'); at != NULL; at = strchr(at + 1, '-')) {
+        if (at > text && (g_ascii_isupper(at[-1]) || g_ascii_isdigit(at[-1])) &&
+            g_ascii_isalnum(at[1])) {
+            keep_whole(list, (size_t)(at - text), (size_t)(at + 2 - text));
+        }
+    }
+}
+
 PangoLayout *cs_pdf_set(struct cs_pdf *pdf, enum cs_pdf_face face, enum cs_pdf_ink ink,
                         const char *text, double width)
 {
     PangoLayout *layout = pango_layout_new(pdf->context);
     pango_layout_set_font_description(layout, pdf->fonts[face][is_bold(face, ink)]);
     pango_layout_set_attributes(layout, pdf->attributes[face]);
-    if (text != NULL && strstr(text, "\xe2\x80\x93") != NULL) {
+    if (text != NULL && (strstr(text, "\xe2\x80\x93") != NULL || strchr(text, '-') != NULL)) {
         PangoAttrList *list = pango_attr_list_copy(pdf->attributes[face]);
         keep_ranges(list, text);
+        keep_names(list, text);
         pango_layout_set_attributes(layout, list);
         pango_attr_list_unref(list);
     }

@@ -135,7 +135,7 @@ static void add_block(struct cs_word *word, size_t place)
         break;
     case CS_BLOCK_HEADLINE:
         cs_word_paragraph(word, CS_STYLE_HEADLINE, block->words[0].text);
-        cs_word_paragraph(word, CS_STYLE_SUBTITLE, block->words[0].more);
+        cs_word_paragraph(word, CS_STYLE_HEADLINE_TEXT, block->words[0].more);
         break;
     case CS_BLOCK_SECTION:
     case CS_BLOCK_HEADING:

@@ -27,6 +27,7 @@ static bool text_for(const struct cs_word *word, const char *name, const char **
         {"Report number", cover->number},
         {"Confidentiality", cover->confidentiality},
         {"Notice", word->notice},
+        {"Simulation note", cs_doc_fixed(word->document, CS_T_SIMULATED)},
     };
     for (size_t i = 0; i < CS_LEN(texts); i++) {
         if (cs_same_name(name, texts[i][0])) {
@@ -82,11 +83,14 @@ static void fill_control(const struct cs_word *word, struct cs_xml *control, con
     erase(cs_xml_child(properties, "w:dataBinding"));
 }
 
-/* Fills those of a template. Returns whether one tells how confidential the report is. */
-static bool fill_controls(const struct cs_word *word, struct cs_xml *tree)
+/* What every page must show, as bits. */
+enum { SHOWS_CONFIDENTIALITY = 1, SHOWS_SIMULATED = 2, SHOWS_NOTICE = 3, SHOWS_PAGE = 4 };
+
+/* Fills those of a template. Returns what they show. */
+static unsigned fill_controls(const struct cs_word *word, struct cs_xml *tree)
 {
     static const char *const keys[] = {"w:tag", "w:alias"};
-    bool has_notice = false;
+    unsigned shows = 0;
     for (struct cs_xml *at = tree; (at = cs_xml_next(tree, at, "w:sdt")) != NULL;) {
         for (size_t i = 0; i < CS_LEN(keys); i++) {
             const char *name = cs_xml_value(cs_xml_child(cs_xml_child(at, "w:sdtPr"), keys[i]),
@@ -94,21 +98,22 @@ static bool fill_controls(const struct cs_word *word, struct cs_xml *tree)
             const char *text = NULL;
             if (text_for(word, name, &text)) {
                 fill_control(word, at, text);
-                has_notice = has_notice || cs_same_name(name, "Notice") ||
-                             cs_same_name(name, "Confidentiality");
+                shows |= cs_same_name(name, "Notice") ? SHOWS_NOTICE : 0;
+                shows |= cs_same_name(name, "Simulation note") ? SHOWS_SIMULATED : 0;
+                shows |= cs_same_name(name, "Confidentiality") ? SHOWS_CONFIDENTIALITY : 0;
                 break;
             }
         }
     }
-    return has_notice;
+    return shows;
 }
 
 /* LibreOffice drops the names of controls when it saves a report. Its title and customer are then
  * recognised by its properties, in the paragraphs that have our styles. Returns as above. */
-static bool renew_texts(const struct cs_word *word, struct cs_xml *tree)
+static unsigned renew_texts(const struct cs_word *word, struct cs_xml *tree)
 {
     const char *note = cs_doc_fixed(word->document, CS_T_SIMULATED);
-    bool has_notice = false;
+    unsigned shows = 0;
     for (struct cs_xml *line = tree->first; line != NULL; line = line->next) {
         const char *style = cs_xml_value(cs_xml_child(cs_xml_child(line, "w:pPr"), "w:pStyle"),
                                          "w:val");
@@ -122,11 +127,30 @@ static bool renew_texts(const struct cs_word *word, struct cs_xml *tree)
                 set_text(word, at, cs_word_place(word));
             } else if (is_footer && strstr(text, note) != NULL) {
                 set_text(word, at, word->notice);
-                has_notice = true;
+                shows = SHOWS_NOTICE;
             }
         }
     }
-    return has_notice;
+    return shows;
+}
+
+static bool is_page_field(const char *instruction)
+{
+    instruction = instruction == NULL ? "" : instruction + strspn(instruction, " ");
+    return cs_caseless_begins(instruction, "PAGE") &&
+           strchr(" \\", instruction[strlen("PAGE")]) != NULL;
+}
+
+static bool shows_page_number(const struct cs_word *word, const struct cs_xml *tree)
+{
+    bool shows = cs_xml_next(tree, tree, "w:pgNum") != NULL;
+    for (const struct cs_xml *at = tree; (at = cs_xml_next(tree, at, "w:fldSimple")) != NULL;) {
+        shows = shows || is_page_field(cs_xml_value(at, "w:instr"));
+    }
+    for (const struct cs_xml *at = tree; (at = cs_xml_next(tree, at, "w:instrText")) != NULL;) {
+        shows = shows || is_page_field(cs_xml_text(word->arena, at));
+    }
+    return shows;
 }
 
 /* ---- Our own ---- */
@@ -151,14 +175,21 @@ static void add_header(struct cs_word *word)
     cs_word_end(word);
 }
 
-static void add_footer(struct cs_word *word)
+/* A line with what the template doesn't show. */
+static void add_footer(struct cs_word *word, enum cs_word_style style, unsigned shows)
 {
     const char *text = CS_FILLED(word->arena, word->cover->language, CS_T_PAGE_OF, {"page", "\1"},
                                  {"pages", "\2"});
-    cs_word_begin(word, (struct cs_word_paragraph){.style = CS_STYLE_FOOTER});
-    add_control(word, "Notice", CS_STYLE_NONE);
-    add_tab(word, word->notice, text);
-    while (*text != '\0') {
+    cs_word_begin(word, (struct cs_word_paragraph){.style = style});
+    if ((shows & SHOWS_CONFIDENTIALITY) == 0) {
+        add_control(word, "Notice", CS_STYLE_NONE);
+    } else if ((shows & SHOWS_SIMULATED) == 0) {
+        add_control(word, "Simulation note", CS_STYLE_NONE);
+    }
+    if ((shows & SHOWS_PAGE) == 0) {
+        add_tab(word, word->notice, text);
+    }
+    while ((shows & SHOWS_PAGE) == 0 && *text != '\0') {
         size_t length = strcspn(text, "\1\2");
         cs_word_run(word, CS_STYLE_NONE, cs_arena_text(word->arena, text, length));
         text += length;
@@ -178,7 +209,11 @@ static struct cs_part *make_edge(struct cs_word *word, enum cs_word_edge edge,
         cs_arena_printf(word->arena, "word/%s%d.xml", cs_word_edge_names[edge], (int)pages + 1),
         is_header ? CS_WORD_TYPE("header") : CS_WORD_TYPE("footer"));
     cs_text_printf(&word->xml, CS_XML_HEAD "<w:%s" NAMESPACE ">", is_header ? "hdr" : "ftr");
-    (is_header ? add_header : add_footer)(word);
+    if (is_header) {
+        add_header(word);
+    } else {
+        add_footer(word, CS_STYLE_FOOTER, 0);
+    }
     cs_text_printf(&word->xml, "</w:%s>", is_header ? "hdr" : "ftr");
     cs_part_fill(word->arena, part, &word->xml);
     return part;
@@ -186,12 +221,9 @@ static struct cs_part *make_edge(struct cs_word *word, enum cs_word_edge edge,
 
 /* ---- Ours and the template's ---- */
 
-/* The line that the sender wants on every page goes below a template's footer. */
-static void append_notice(struct cs_word *word, struct cs_xml *footer)
+static void append_footer(struct cs_word *word, struct cs_xml *footer, unsigned shows)
 {
-    cs_word_begin(word, (struct cs_word_paragraph){.style = CS_STYLE_FOOTER_NOTE});
-    add_control(word, "Confidentiality", CS_STYLE_NONE);
-    cs_word_end(word);
+    add_footer(word, CS_STYLE_FOOTER_NOTE, shows);
     cs_xml_insert(
         word->arena, footer, NULL,
         cs_arena_printf(word->arena, "<w:p" NAMESPACE "%s", word->xml.bytes + strlen("<w:p")));
@@ -202,17 +234,18 @@ static void append_notice(struct cs_word *word, struct cs_xml *footer)
 static void complete(struct cs_word *word, struct cs_part *parts[CS_EDGES],
                      enum cs_word_pages pages)
 {
-    bool has_notice = false;
+    unsigned shows = pages == CS_PAGES_FIRST ? SHOWS_PAGE : 0; /* it needs no number */
     for (enum cs_word_edge edge = 0; edge < CS_EDGES; edge++) {
         if (parts[edge] != NULL) {
-            has_notice = fill_controls(word, parts[edge]->tree) || has_notice;
-            has_notice = renew_texts(word, parts[edge]->tree) || has_notice;
+            shows |= fill_controls(word, parts[edge]->tree);
+            shows |= renew_texts(word, parts[edge]->tree);
+            shows |= shows_page_number(word, parts[edge]->tree) ? SHOWS_PAGE : 0;
         }
     }
     if (parts[CS_EDGE_FOOTER] == NULL) {
         parts[CS_EDGE_FOOTER] = make_edge(word, CS_EDGE_FOOTER, pages);
-    } else if (!has_notice && cs_word_is_given(word->cover->confidentiality)) {
-        append_notice(word, parts[CS_EDGE_FOOTER]->tree);
+    } else if (shows != (SHOWS_NOTICE | SHOWS_PAGE)) {
+        append_footer(word, parts[CS_EDGE_FOOTER]->tree, shows);
     }
     if (parts[CS_EDGE_HEADER] == NULL && pages != CS_PAGES_FIRST) {
         parts[CS_EDGE_HEADER] = make_edge(word, CS_EDGE_HEADER, pages);

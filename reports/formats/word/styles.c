@@ -144,7 +144,7 @@ static struct cs_part *empty_styles(const struct cs_word *word)
     const char *xml = cs_arena_printf(
         word->arena,
         "<w:styles xmlns:w=\"" CS_XML_W "\"><w:docDefaults><w:rPrDefault><w:rPr><w:rFonts "
-        "w:ascii=\"Arial\" w:hAnsi=\"Arial\" w:cs=\"Arial\"/><w:color w:val=\"" INK "\"/><w:sz "
+        "w:ascii=\"Arial\" w:hAnsi=\"Arial\" w:cs=\"Arial\"/><w:sz "
         "w:val=\"20\"/><w:szCs w:val=\"20\"/><w:lang w:val=\"%s\"/></w:rPr></w:rPrDefault>"
         "<w:pPrDefault><w:pPr><w:widowControl/><w:spacing w:line=\"264\" w:lineRule=\"auto\"/>"
         "</w:pPr></w:pPrDefault></w:docDefaults></w:styles>",

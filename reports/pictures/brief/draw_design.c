@@ -612,7 +612,7 @@ static void note_new_parts(struct diagram *diagram, bool has_places)
                         cs_story_is(told->id, "mirror-witness") || cs_brief_is(told, "target");
         if ((cs_brief_is(told, "network") || cs_brief_is(told, "controller") ||
              cs_brief_is(told, "disk") || (is_boxed && !has_places)) &&
-            cs_story_entity(diagram->marks.earlier, told->id) == NULL) {
+            cs_brief_is_new(&diagram->marks, told->id)) {
             cs_text_puts(&names, names.length == 0 ? "" : ", ");
             cs_story_who(story, told->id, &names);
         }

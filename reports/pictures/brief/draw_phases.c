@@ -180,9 +180,12 @@ static int draw_rows(const struct timeline *timeline, int *y)
     const char *phases = "";
     bool misses = false;
     int top = AXIS_TOP + 4 * CS_POINT;
-    *y = cs_brief_phases_draw(
-        &timeline->brief, timeline->story, &timeline->axis,
-        cs_phases_find(timeline->story, summary->services.lead, summary->outage), top, &phases);
+    const struct cs_phases *all = cs_phases_find(timeline->story, summary->services.lead,
+                                                 summary->outage);
+    bool repeats_bar = summary->outage->lasts && all->count == 1;
+    *y = repeats_bar ? top
+                     : cs_brief_phases_draw(&timeline->brief, timeline->story, &timeline->axis, all,
+                                            top, &phases);
     if (*y > top) {
         const struct cs_brief_paragraph label = {
             .class = "b-ink",

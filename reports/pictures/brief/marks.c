@@ -50,6 +50,40 @@ const struct cs_brief_mark *cs_brief_mark_of(const struct cs_brief_marks *marks,
     return mark;
 }
 
+/* The first entity of the type in the container, which may be NULL. */
+static const struct cs_told *first_in(const struct cs_story *story, const char *type,
+                                      const char *container)
+{
+    for (size_t i = 0; i < story->n_told; i++) {
+        const struct cs_told *told = &story->told[i];
+        if (cs_story_is(told->id, type) &&
+            (container == NULL || cs_same_text(told->container, container))) {
+            return told;
+        }
+    }
+    return NULL;
+}
+
+bool cs_brief_is_new(const struct cs_brief_marks *marks, const char *subject)
+{
+    /* A design names these only if it has several: the first is the one that was there. */
+    static const char *const unnamed[] = {"array", "controller", "switch"};
+    if (marks->earlier == NULL || cs_story_entity(marks->earlier, subject) != NULL) {
+        return false;
+    }
+    const struct cs_told *told = cs_story_entity(marks->story, subject);
+    for (size_t i = 0; told != NULL && i < CS_LEN(unnamed); i++) {
+        if (cs_story_is(subject, unnamed[i])) {
+            const char *network = cs_story_is(subject, "switch") ? told->container : NULL;
+            bool was_there = network != NULL ? cs_story_entity(marks->earlier, network) != NULL
+                                             : first_in(marks->earlier, "disk", NULL) != NULL;
+            return !was_there || first_in(marks->earlier, unnamed[i], network) != NULL ||
+                   first_in(marks->story, unnamed[i], network) != told;
+        }
+    }
+    return true;
+}
+
 const char *cs_brief_change_of(const struct cs_brief_marks *marks, const char *subject)
 {
     const struct cs_story *story = marks->story;
@@ -57,7 +91,7 @@ const char *cs_brief_change_of(const struct cs_brief_marks *marks, const char *s
         return NULL;
     }
     if (cs_story_entity(marks->earlier, subject) == NULL) {
-        return story->language->texts[CS_T_DIAGRAM_NEW];
+        return cs_brief_is_new(marks, subject) ? story->language->texts[CS_T_DIAGRAM_NEW] : NULL;
     }
     const char *before = cs_domain_at(marks->earlier, subject, 0);
     if (cs_same_text(before, cs_domain_at(story, subject, 0))) {

@@ -46,4 +46,7 @@ bool cs_brief_is_linked(const struct cs_story *story, const char *subject, const
 /* True for a "node", a "disk" …, and for no resource of the cluster that has such a type. */
 bool cs_brief_is(const struct cs_told *told, const char *type);
 
+/* Whether the earlier design lacks the part; false without such a design. */
+bool cs_brief_is_new(const struct cs_brief_marks *marks, const char *subject);
+
 #endif
