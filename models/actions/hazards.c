@@ -1,5 +1,6 @@
 /* models/actions/hazards.c: which failure processes a design has. */
 #include "models/actions/hazards.h"
+#include "models/actions/imitations.h"
 
 #include "models/actions/hazards_maker.h"
 #include "models/state.h"
@@ -514,6 +515,10 @@ static int kind_of(const struct cs_hazard *hazard, const char **target)
     if (kind == CS_NONE && strcmp(hazard->name, "SQL Server hangs") == 0) { /* as `init` has it */
         *target = "SQL Server";
         return CS_HZ_SERVICE_HANG;
+    }
+    if (kind == CS_NONE && cs_imitation_of(hazard->name, hazard->steps) == CS_IMITATES_VOLUME) {
+        *target = strstr(hazard->name, of) + strlen(of);
+        return CS_HZ_DISK_FAILURE;
     }
     for (int i = 0; kind == CS_NONE && i < CS_HAZARD_KINDS; i++) {
         size_t length = strlen(cs_hazard_kinds[i].name);

@@ -486,7 +486,10 @@ struct cs_document *cs_acceptance_document(struct cs_arena *arena,
 {
     struct cs_document *document = CS_NEW(arena, struct cs_document);
     *document = (struct cs_document){.arena = arena, .cover = report->cover};
-    document->title = report->cover->title != NULL ? report->cover->title : report->plan->title;
+    document->title = report->cover->title != NULL
+                          ? report->cover->title
+                          : CS_FILLED(arena, report->cover->language, CS_T_PLAN_TITLE_OF,
+                                      {"design", report->plan->title});
     const struct layout layout = layout_of(document, report, false);
     cs_doc_headline(document, CS_INK_BOLD, cs_doc_fixed(document, CS_T_PLAN_TITLE),
                     extent_of(&layout));

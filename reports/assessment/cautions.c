@@ -22,7 +22,7 @@ static bool has_check(const struct cs_design_review *review, const struct cs_des
 
 /* The first warning of each check that the changes add, or that is grave and that they leave. */
 static void tell_warnings(struct cs_document *draft, const struct cs_design_review *before,
-                          const struct cs_design_review *after)
+                          const struct cs_design_review *after, enum cs_fixed_text old)
 {
     size_t grave = 0;
     for (size_t i = 0; i < after->n_findings; i++) {
@@ -32,9 +32,9 @@ static void tell_warnings(struct cs_document *draft, const struct cs_design_revi
         }
         bool is_new = !has_check(before, it->check);
         if (is_new || (it->check->impact >= GRAVE && grave++ < MOST_GRAVE)) {
-            cs_doc_text(draft, CS_INK_DOUBT,
-                        CS_SAID(draft, is_new ? CS_T_ASSESS_REVIEW_NEW : CS_T_ASSESS_WARNING,
-                                {"finding", it->plain}));
+            cs_doc_text(
+                draft, CS_INK_DOUBT,
+                CS_SAID(draft, is_new ? CS_T_ASSESS_REVIEW_NEW : old, {"finding", it->plain}));
         }
     }
     if (grave > MOST_GRAVE) {
@@ -83,7 +83,9 @@ static void select_warnings(struct cs_assessment_summary *summary)
                             {"error", review->findings[0].plain}));
     }
     if (review != NULL && summary->report->review_after != NULL) {
-        tell_warnings(&draft, review, summary->report->review_after);
+        tell_warnings(&draft, review, summary->report->review_after,
+                      summary->assessment->n_steps > 0 ? CS_T_ASSESS_WARNING_STAYS
+                                                       : CS_T_ASSESS_WARNING);
     }
     if (!cs_tell_nothing_fails(&draft, &sizing, 1) && !cs_tell_check(&draft, sizing, NULL) &&
         summary->assessment->n_steps > 0) {

@@ -65,7 +65,7 @@ static void describe(const struct misses *misses, struct miss *miss, int side)
 static bool is_alike(const struct miss *a, const struct miss *b)
 {
     bool alike = cs_is_same_service_family(a->outage->service->id, b->outage->service->id) &&
-                 a->outage->limit == b->outage->limit;
+                 a->outage->limit == b->outage->limit && a->outage->servers == b->outage->servers;
     for (int side = 0; side < CS_BOTH; side++) {
         alike = alike && a->missed[side] == b->missed[side] &&
                 strcmp(a->texts[side], b->texts[side]) == 0;
@@ -155,7 +155,8 @@ static void add_table(const struct cs_assessment_layout *layout)
     for (const struct miss *miss = misses.list; miss < misses.list + misses.count; miss++) {
 
         cs_tell_cell(document, cs_weak_label(&misses.words, miss->failure->title, miss->count));
-        cs_tell_cell(document, cs_service_label(document, miss->outage->service->id));
+        cs_tell_cell(document,
+                     cs_weak_affected(&misses.words, miss->outage->service, miss->outage->servers));
         cs_tell_cell(document, cs_weak_span(&misses.words, miss->outage->limit));
         for (int side = 0; side < sides; side++) {
             cs_doc_add(document, miss->texts[side], miss->missed[side] ? CS_INK_BAD : CS_INK_PLAIN,

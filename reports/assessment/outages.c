@@ -224,7 +224,7 @@ static bool is_harm(const struct cs_single_standing *from, const struct cs_singl
     return from->lasts != to->lasts ? to->lasts
            : !to->lasts && differ((double)from->value, (double)to->value)
                ? to->value > from->value
-               : to->misses > from->misses;
+               : to->misses > from->misses && differ(from->misses, to->misses);
 }
 
 /* Verdicts that improve come first. Each harm is told, at the end. */

@@ -43,13 +43,15 @@ static void add_first_page(const struct cs_assessment_layout *layout)
                            cs_doc_fixed(document, CS_T_ASSESS_STEPS_ARE));
         cs_assessment_add_steps(layout);
         cs_tell_optional(document, CS_INK_PLAIN,
-                         layout->is_terminal ? NULL
-                                             : cs_doc_fixed(document, CS_T_ASSESS_SEE_PROPOSED));
+                         layout->is_terminal || !cs_doc_keeps(document, CS_T_ASSESS_PROPOSED)
+                             ? NULL
+                             : cs_doc_fixed(document, CS_T_ASSESS_SEE_PROPOSED));
     }
     cs_tell_optional(document, CS_INK_PLAIN, summary->budget);
-    const char *untried = summary->not_tried == NULL ? NULL
-                                                     : cs_say_counted(document, summary->n_untried,
-                                                                      CS_T_ASSESS_NOT_TRIED_BRIEF);
+    const char *untried = summary->not_tried == NULL || !cs_doc_keeps(document, CS_T_ASSESS_OPTIONS)
+                              ? NULL
+                              : cs_say_counted(document, summary->n_untried,
+                                               CS_T_ASSESS_NOT_TRIED_BRIEF);
     cs_tell_optional(document, CS_INK_FAINT,
                      cs_join(document, cs_join(document, summary->choice, " ", summary->excluded),
                              " ", untried));
@@ -117,8 +119,8 @@ static void add_proposal(const struct cs_assessment_layout *layout)
     const struct cs_assessment_summary *summary = layout->summary;
     const struct cs_column columns[] = {
         {"", CS_ALIGN_START, 0},
-        {cs_doc_fixed(document, CS_T_ASSESS_CHANGE), CS_ALIGN_START, 1},
-        {cs_doc_fixed(document, CS_T_ASSESS_EFFECT), CS_ALIGN_START, 2}};
+        {cs_doc_fixed(document, CS_T_ASSESS_CHANGE), CS_ALIGN_START, 2},
+        {cs_doc_fixed(document, CS_T_ASSESS_EFFECT), CS_ALIGN_START, 3}};
     if (summary->assessment->n_steps == 0) {
         return;
     }
@@ -144,12 +146,24 @@ static void add_costs(const struct cs_assessment_layout *layout)
     }
 }
 
-static const char *say_review(const struct cs_document *words, int side,
+static bool has_all_findings(const struct cs_assessment_layout *layout)
+{
+    return layout->is_terminal || layout->document->cover->is_full;
+}
+
+static const char *say_review(const struct cs_assessment_layout *layout, int side,
                               const struct cs_design_review *review)
 {
-    return CS_SAID(
-        words, CS_T_ASSESS_REVIEW_FINDS, {"design", cs_assessment_side(words, side)},
-        {"counts", cs_review_summary_make(words->arena, words->cover->language, review)->totals});
+    const struct cs_document *words = layout->document;
+    const struct cs_review_summary *summary = cs_review_summary_make(
+        words->arena, words->cover->language, review);
+    size_t count = cs_count_main_findings(summary);
+    return CS_SAID(words, CS_T_ASSESS_REVIEW_FINDS, {"design", cs_assessment_side(words, side)},
+                   {"counts", has_all_findings(layout)
+                                  ? summary->totals
+                                  : cs_say_counted(words, count,
+                                                   count == 0 ? CS_T_ASSESS_NO_FINDINGS
+                                                              : CS_T_ASSESS_FINDINGS)});
 }
 
 static void add_review(const struct cs_assessment_layout *layout)
@@ -163,11 +177,11 @@ static void add_review(const struct cs_assessment_layout *layout)
     cs_summary_section(document, "review", cs_doc_fixed(document, CS_T_REVIEW),
                        has_after ? cs_doc_fixed(document, CS_T_ASSESS_WITHOUT_CHANGES) : NULL);
     cs_doc_text(document, CS_INK_PLAIN,
-                cs_join(document, say_review(document, CS_BEFORE, report->review), " ",
-                        has_after ? say_review(document, CS_AFTER, report->review_after) : NULL));
+                cs_join(document, say_review(layout, CS_BEFORE, report->review), " ",
+                        has_after ? say_review(layout, CS_AFTER, report->review_after) : NULL));
     const struct cs_review_summary *review = cs_review_summary_make(
         document->arena, document->cover->language, report->review);
-    if (layout->is_terminal || document->cover->is_full) {
+    if (has_all_findings(layout)) {
         (void)cs_doc_findings(document, review);
     } else {
         cs_doc_main_findings(document, review);

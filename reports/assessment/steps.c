@@ -1,5 +1,6 @@
 /* The recommended changes as rows: what each is for, and the downtime that it leaves. */
 #include "reports/assessment/summary.h"
+#include "reports/language/names.h"
 
 const struct cs_combination *cs_step_reached(const struct cs_assessment *assessment, size_t steps)
 {
@@ -78,15 +79,18 @@ static const char *say_cause(const struct cs_document *words, const struct cs_up
                              const char *number)
 {
     const struct cs_upgrade *upgrade = step->upgrades[0];
+    const char **plurals = CS_NEW_ARRAY(words->arena, const char *, step->n_removes + 1);
+    for (size_t i = 0; i < step->n_removes; i++) {
+        plurals[i] = cs_plural_of(words->arena, step->removes[i]);
+    }
     const char *causes = step->n_removes > 0
-                             ? cs_say_series(words, step->removes, step->n_removes, CS_T_ASSESS_AND)
+                             ? cs_say_series(words, plurals, step->n_removes, CS_T_ASSESS_AND)
                              : upgrade->removes;
     const char *aim = causes == NULL
                           ? NULL
                           : CS_SAID(words,
                                     step->n_removes > 0 ? CS_T_ASSESS_REMOVES : CS_T_ASSESS_AGAINST,
-                                    {"causes", causes},
-                                    {"count", cs_doc_number(words, step->n_removes)});
+                                    {"causes", causes});
     if (upgrade->is_correction) {
         const char *corrects = cs_doc_fixed(words, CS_T_ASSESS_CORRECTS);
         aim = aim == NULL ? corrects
@@ -212,6 +216,7 @@ static const char *say_progress(const struct cs_assessment_summary *summary, siz
                    cs_count_goals(assessment, assessment->after.combination, CS_TARGET_MET) == 0
                ? NULL
                : CS_SAID(summary->words, CS_T_ASSESS_FOR_PROGRESS,
+                         {"count", cs_doc_number(summary->words, names.count)},
                          {"names", cs_short_list_text(summary->words, &names)});
 }
 

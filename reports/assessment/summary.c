@@ -7,16 +7,12 @@
 
 enum { CAUSES_NAMED = 3, MISSES_TOLD = 3 };
 
-/* Where its servers differ, the figures are those of the worst, which changes may make others. */
+/* Where its servers differ, the figures are those of the worst. */
 static const char *name_of(const struct cs_document *words, const struct cs_subject *subject,
                            const struct cs_subject_row *row)
 {
     if (subject->n_services == 1) {
         return cs_service_label(words, subject->services[0]);
-    }
-    const char *worst = row->services[CS_BEFORE]->name;
-    if (worst != NULL && cs_same_text(worst, row->services[CS_AFTER]->name)) {
-        return worst;
     }
     for (int side = 0; side < CS_BOTH; side++) {
         if (row->services[side]->n_members < subject->n_services) {

@@ -5,6 +5,7 @@
 #include "reports/document/advice.h"
 #include "reports/document/pages.h"
 #include "reports/document/review_summary.h"
+#include "reports/story/lookup.h"
 
 #define FILLED(document, text, ...)                                                                \
     CS_FILLED((document)->arena, (document)->cover->language, (text), __VA_ARGS__)
@@ -85,8 +86,9 @@ static void add_review(struct cs_document *document)
         document->arena, document->cover->language, document->report->review);
     cs_doc_section(document, "review", CS_T_REVIEW);
     cs_doc_text(document, CS_INK_PLAIN,
-                cs_doc_fixed(document, review->n_checks == 0 ? CS_T_APPENDIX_REVIEW_NONE
-                                                             : CS_T_APPENDIX_REVIEW_INTRO));
+                cs_doc_fixed(document, cs_count_main_findings(review) == 0
+                                           ? CS_T_APPENDIX_REVIEW_NONE
+                                           : CS_T_APPENDIX_REVIEW_INTRO));
     cs_doc_main_findings(document, review);
 }
 
@@ -132,5 +134,7 @@ void cs_doc_appendix(struct cs_document *document, const struct cs_summary *summ
     if (!document->report->story->is_real) {
         cs_doc_assumed_times_section(document);
     }
-    add_terms(document);
+    if (cs_single_server(document->report->story) == NULL) {
+        add_terms(document);
+    }
 }

@@ -4,6 +4,7 @@
 #include "reports/document/appendix.h"
 #include "reports/document/settings.h"
 #include "reports/story/index.h"
+#include "reports/story/lookup.h"
 
 static const char *subjects_of(const struct cs_document *document, const struct cs_assumption *line)
 {
@@ -111,14 +112,17 @@ static bool has_disk_check(const struct cs_story *story)
     return false;
 }
 
-static void add_time(struct cs_document *document, const struct cs_assumption *line)
+static void add_time(struct cs_document *document, const struct cs_assumption *line, bool is_first)
 {
     const struct cs_report *report = document->report;
     const struct cs_record *set = line->set;
-    if (set->kind == CS_KIND_STEP) {
+    if (set->kind == CS_KIND_STEP && is_first) { /* the trace has only the time that was drawn */
         const char *what = cs_language_reason(report->story->language, set->what);
         cs_doc_add(document, cs_doc_sentence(document, what), CS_INK_PLAIN, 0);
-        cs_doc_add(document, cs_doc_span(report, set->value), CS_INK_PLAIN, 0);
+        cs_doc_add(document,
+                   CS_FILLED(document->arena, report->story->language, CS_T_APPENDIX_IN_THIS_RUN,
+                             {"span", cs_doc_span(report, set->value)}),
+                   CS_INK_PLAIN, 0);
     } else if (cs_setting_label(report->story, set) != NULL &&
                (strcmp(set->what, "ChkDskTime") != 0 || has_disk_check(report->story))) {
         cs_doc_add(document, step_of(document, line), CS_INK_PLAIN, 0);
@@ -171,7 +175,7 @@ void cs_doc_assumed_times_section(struct cs_document *document)
         size_t end = begins_group(found, i) ? found->count : i;
         for (size_t j = i; j < end; j++) {
             if (strcmp(found->list[j].set->what, found->list[i].set->what) == 0) {
-                add_time(document, &found->list[j]);
+                add_time(document, &found->list[j], j == i);
             }
         }
     }
@@ -179,5 +183,7 @@ void cs_doc_assumed_times_section(struct cs_document *document)
         document->count--; /* the introduction, too */
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_ASSUMED_NONE));
     }
-    name_unconfirmed(document, found);
+    if (cs_single_server(document->report->story) == NULL) {
+        name_unconfirmed(document, found);
+    }
 }

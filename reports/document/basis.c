@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "reports/document/own_words.h"
 #include "reports/document/pages.h"
 #include "reports/document/sources.h"
 
@@ -121,10 +122,14 @@ void cs_doc_simulated(struct cs_document *document, const struct cs_summary *sum
                                            ? CS_T_LEAD_SIMULATED_MEASURED
                                            : CS_T_LEAD_SIMULATED));
     if (basis.worst != NULL) {
+        bool refers = cs_doc_keeps(document, CS_T_LEAD_ASSUMPTIONS);
         cs_doc_set_more(document,
-                        FILLED(document, CS_T_LEAD_BASIS, {"outage", outage_text(document, &basis)},
+                        FILLED(document, refers ? CS_T_LEAD_BASIS : CS_T_LEAD_BASIS_ALONE,
+                               {"outage", outage_text(document, &basis)},
                                {"shares", shares_of(document, &basis)}, {"section", section}));
-        cs_doc_set_section(document, "matters", section);
+        if (refers) {
+            cs_doc_set_section(document, "matters", section);
+        }
     }
 }
 

@@ -86,12 +86,22 @@ static bool is_a_choice(const struct cs_report *run)
     return undone_in(run) == NULL && no_command_in(run) == NULL;
 }
 
+/* Whether an expectation, a rule or an action failed. A missed target is a result like any other.
+ */
+static bool has_failed(const struct cs_report *run)
+{
+    const struct cs_score failed = cs_doc_score(run->judgement, CS_VERDICT_FAIL);
+    return run->judgement->exit_status == 1 &&
+           (failed.expectations > cs_targets_find(run)->failures ||
+            failed.documented + failed.always + run->judgement->no_effect_count > 0);
+}
+
 static const bool *find_done(const struct cs_document *document, size_t runs)
 {
     bool *done = CS_NEW_ARRAY(document->arena, bool, runs);
     for (size_t i = 0; i < runs; i++) {
         const struct cs_report *run = run_at(document->report, i);
-        done[i] = run->judgement->exit_status != 1 && is_a_choice(run);
+        done[i] = !has_failed(run) && is_a_choice(run);
     }
     return done;
 }
@@ -114,7 +124,9 @@ static const char *first_failure(const struct cs_report *run)
 {
     const struct cs_judgement *judgement = run->judgement;
     for (size_t i = 0; i < judgement->expectation_count; i++) {
-        if (judgement->expectations[i].verdict == CS_VERDICT_FAIL) {
+        const struct cs_record *expect = judgement->expectations[i].expect;
+        if (judgement->expectations[i].verdict == CS_VERDICT_FAIL &&
+            (expect == NULL || strncmp(expect->what, "target-", strlen("target-")) != 0)) {
             return judgement->expectations[i].sentence;
         }
     }
@@ -141,7 +153,7 @@ static void add_caveats(struct cs_document *document, size_t runs)
                                     {"run", label_of(document, i)}));
             cs_doc_text(document, CS_INK_PLAIN,
                         CS_FILLED(document->arena, language, CS_T_SENTENCE, {"text", why}));
-        } else if (run->judgement->exit_status == 1) {
+        } else if (has_failed(run)) {
             const char *first = first_failure(run);
             cs_doc_answer(
                 document, CS_INK_BAD,
@@ -152,6 +164,12 @@ static void add_caveats(struct cs_document *document, size_t runs)
                 cs_doc_text(document, CS_INK_PLAIN,
                             cs_doc_sentence(document, cs_doc_without_types(document, first)));
             }
+        }
+        if (cs_targets_find(run)->missed > 0) {
+            cs_doc_answer(document, CS_INK_BAD,
+                          CS_FILLED(document->arena, language, CS_T_RUN_FAILED,
+                                    {"run", label_of(document, i)},
+                                    {"answer", cs_summary_make(run)->missed}));
         }
         if (no_command_in(run) != NULL) {
             cs_doc_answer(document, CS_INK_DOUBT,
@@ -478,6 +496,25 @@ static const struct cs_phase *most_differing(const struct cs_phases *a, const st
     return most;
 }
 
+/* An outage that lasts has no phases to compare: says what keeps it from ending. Returns whether it
+ * lasts. */
+static bool add_obstacle(struct cs_document *document, const char *id, size_t place, bool is_told)
+{
+    const struct cs_report *run = run_at(document->report, place);
+    const struct cs_served *served = served_of(run, id);
+    if (!cs_doc_is_still_out(served)) {
+        return false;
+    }
+    const struct cs_summary *summary = cs_summary_make(run);
+    if (!is_told && summary->services.lead == served && summary->delays.count > 0) {
+        cs_doc_text(document, CS_INK_PLAIN,
+                    CS_FILLED(document->arena, document->cover->language, CS_T_COMPARED_OBSTACLE,
+                              {"run", label_of(document, place)},
+                              {"why", summary->delays.list[0].text}));
+    }
+    return true;
+}
+
 /* "Largest difference between A and B: detection, 20 s in A and 7 s in B." */
 static void add_reason(struct cs_document *document, const struct cs_served *longest, size_t place)
 {
@@ -544,7 +581,9 @@ static void add_headline(struct cs_document *document, size_t runs)
                       {"name", cs_service_name(document->arena, language, longest->told->id)},
                       {"spans", spans.bytes}, {"run", label_of(document, choice)}));
         for (size_t i = 1; is_a_choice(document->report) && i < runs; i++) {
-            if (is_a_choice(run_at(document->report, i))) {
+            bool lasts = add_obstacle(document, longest->told->id, 0, i > 1);
+            if (is_a_choice(run_at(document->report, i)) &&
+                !add_obstacle(document, longest->told->id, i, false) && !lasts) {
                 add_reason(document, longest, i);
             }
         }
@@ -623,9 +662,46 @@ static size_t own_settings(const struct cs_report *report, size_t runs)
     return count;
 }
 
+/* The machines, networks and storage that only some runs have. Returns whether there are any. */
+static bool add_own_parts(struct cs_document *document, size_t runs)
+{
+    static const char *const types[] = {"node",  "computer",   "domain", "network", "switch",
+                                        "array", "controller", "disk",   "group"};
+    bool any = false;
+    for (size_t i = 0; i < runs; i++) {
+        const struct cs_report *run = run_at(document->report, i);
+        struct cs_name_list names = {0};
+        for (const struct cs_told *it = run->story->told;
+             it < run->story->told + run->story->n_told; it++) {
+            bool is_part = false, is_shared = true;
+            for (size_t k = 0; k < CS_LEN(types); k++) {
+                is_part = is_part || cs_story_is(it->id, types[k]);
+            }
+            for (size_t k = 0; is_part && k < runs; k++) {
+                is_shared = is_shared &&
+                            cs_story_entity(run_at(document->report, k)->story, it->id) != NULL;
+            }
+            if (!is_shared) {
+                struct cs_text who = {0};
+                cs_story_who(run->story, it->id, &who);
+                cs_name_list_add(&names, cs_text_keep(document->arena, &who));
+            }
+        }
+        if (names.count > 0) {
+            any = true;
+            cs_doc_text(document, CS_INK_PLAIN,
+                        CS_FILLED(document->arena, document->cover->language,
+                                  CS_T_COMPARED_OWN_PARTS, {"run", label_of(document, i)},
+                                  {"names", cs_name_list_and(run, &names)}));
+        }
+    }
+    return any;
+}
+
 static void add_settings(struct cs_document *document, size_t runs)
 {
     size_t count = 0;
+    bool has_own_parts = add_own_parts(document, runs);
     cs_doc_table(document, cs_doc_fixed(document, CS_T_SETTINGS_DIFFER),
                  columns_of(document, CS_T_NUMBER, CS_ALIGN_START, runs), runs + 1);
     const struct cs_story *story = document->report->story;
@@ -640,16 +716,16 @@ static void add_settings(struct cs_document *document, size_t runs)
     }
     size_t own = own_settings(document->report, runs);
     if (cs_doc_drop_if_empty(document)) {
-        cs_doc_text(
-            document, CS_INK_PLAIN,
-            cs_doc_fixed(document, own == 0 ? CS_T_SETTINGS_SAME : CS_T_SETTINGS_SHARED_SAME));
+        cs_doc_text(document, CS_INK_PLAIN,
+                    cs_doc_fixed(document, own == 0 && !has_own_parts ? CS_T_SETTINGS_SAME
+                                                                      : CS_T_SETTINGS_SHARED_SAME));
     } else if (count > MOST_DIFFERENCES) {
         cs_doc_text(document, CS_INK_DOUBT,
                     CS_FILLED(document->arena, document->report->cover->language, CS_T_AND_MORE,
                               {"count",
                                cs_arena_printf(document->arena, "%zu", count - MOST_DIFFERENCES)}));
     }
-    if (own > 0) {
+    if (own > 0 && (document->cover->is_full || !has_own_parts)) {
         cs_doc_text(document, CS_INK_PLAIN,
                     CS_FILLED(document->arena, document->report->cover->language, CS_T_SETTINGS_OWN,
                               {"count", cs_doc_number(document, own)}));

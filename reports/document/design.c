@@ -5,6 +5,7 @@
 #include "reports/document/pages.h"
 #include "reports/document/settings.h"
 #include "reports/story/infrastructure.h"
+#include "reports/story/lookup.h"
 
 static const char *set_text(const struct cs_story *story, const char *subject, const char *property)
 {
@@ -31,6 +32,9 @@ const char *cs_doc_quorum(const struct cs_document *document)
                  {"NodeAndFileShareMajority", CS_T_QUORUM_SHARE},
                  {"NodeAndCloudMajority", CS_T_QUORUM_CLOUD},
                  {"DiskOnly", CS_T_QUORUM_DISK_ONLY}};
+    if (cs_single_server(story) != NULL) {
+        return NULL;
+    }
     const char *quorum = set_text(story, story->cluster, "QuorumType");
     for (size_t i = 0; i < CS_LEN(types); i++) {
         quorum = cs_same_text(quorum, types[i].type) ? cs_doc_fixed(document, types[i].text)
@@ -110,13 +114,17 @@ static void add_setting(struct cs_document *document)
 {
     const struct cs_story *story = document->report->story;
     struct cs_text span = {0};
+    const char *server = cs_single_server(story);
     bool seeded = !story->is_real && cs_story_is(story->begin->object, "seed");
     cs_story_short_span(story, story->horizon, &span);
     cs_doc_facts(document);
-    cs_doc_fact(document, CS_T_CLUSTER, cs_story_name(story->cluster));
+    cs_doc_fact(document, CS_T_CLUSTER,
+                server == NULL ? cs_story_name(story->cluster)
+                               : CS_FILLED(document->arena, story->language, CS_T_LEAD_NO_CLUSTER,
+                                           {"name", server}));
     cs_doc_fact(document, CS_T_WINDOWS, set_text(story, story->cluster, "WindowsServer"));
     cs_doc_fact(document, CS_T_QUORUM, cs_doc_quorum(document));
-    cs_doc_fact(document, CS_T_NODES, names_of(document, "node"));
+    cs_doc_fact(document, CS_T_NODES, server == NULL ? names_of(document, "node") : NULL);
     cs_doc_fact(document, CS_T_COMPUTERS, names_of(document, "computer"));
     cs_doc_fact(document, CS_T_NETWORKS, names_of(document, "network"));
     cs_doc_fact(document, CS_T_DISKS, names_of(document, "disk"));

@@ -4,6 +4,7 @@
 
 #include "reports/document/appendix.h"
 #include "reports/document/clock.h"
+#include "reports/story/lookup.h"
 
 struct cs_report cs_report_make(const struct cs_story *story, const struct cs_judgement *judgement,
                                 const struct cs_cover *cover, const char *replay)
@@ -324,25 +325,33 @@ const char *cs_doc_title(const struct cs_report *report)
                                                      : NULL;
 }
 
-/* A comparison of simulated runs with traces of real clusters says that it has both. */
+/* The report with the texts that fit its origin: a comparison of simulated runs with traces of real
+ * clusters says that it has both, and the report on a single server speaks of no cluster. */
 static const struct cs_report *with_origins(const struct cs_report *report)
 {
     bool is_mixed = false;
+    bool has_cluster = cs_single_server(report->story) == NULL;
     for (size_t i = 0; i < report->n_others; i++) {
         is_mixed |= report->others[i]->story->is_real != report->story->is_real;
+        has_cluster |= cs_single_server(report->others[i]->story) == NULL;
     }
-    if (!is_mixed) {
+    if (!is_mixed && has_cluster) {
         return report;
     }
     struct cs_arena *arena = report->story->arena;
-    struct cs_report *mixed = CS_COPY_ARRAY(arena, report, 1);
+    struct cs_report *own = CS_COPY_ARRAY(arena, report, 1);
     struct cs_cover *cover = CS_COPY_ARRAY(arena, report->cover, 1);
     struct cs_language *language = CS_COPY_ARRAY(arena, cover->language, 1);
-    language->texts[CS_T_SIMULATED] = language->texts[CS_T_PARTLY_SIMULATED];
-    language->texts[CS_T_LIMIT_MODEL] = language->texts[CS_T_PARTLY_SIMULATED];
+    const char **texts = language->texts;
+    if (is_mixed) {
+        texts[CS_T_SIMULATED] = texts[CS_T_LIMIT_MODEL] = texts[CS_T_PARTLY_SIMULATED];
+    } else {
+        texts[CS_T_LEAD_LIMIT_SIMULATED] = texts[CS_T_LEAD_LIMIT_SERVER];
+        texts[CS_T_APPENDIX_DOCUMENTED] = texts[CS_T_APPENDIX_DOCUMENTED_SERVER];
+    }
     cover->language = language;
-    mixed->cover = cover;
-    return mixed;
+    own->cover = cover;
+    return own;
 }
 
 /* For a section that other documents have under a title that this one's summary has taken. */

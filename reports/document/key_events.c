@@ -199,30 +199,46 @@ static bool is_last_to_end(const struct teller *teller, const struct cs_outage *
     return true;
 }
 
+/* Whether a failover recording server ends that outage of that service. */
+static bool is_takeover(const struct teller *teller, size_t service, size_t outage)
+{
+    const struct cs_summary_service *it = &teller->services->list[service];
+    return it->rank == CS_SERVICE_RECORDING &&
+           cs_takeover_of(teller->story, &it->served->outages[outage]) != NULL;
+}
+
 /* The most important service and log-in have steps of their own: their return, and their loss if
  * it comes long after what caused it. */
 static void add_services(struct teller *teller)
 {
     const struct cs_summary_services *services = teller->services;
     bool lasts = false;
+    size_t takeovers = 0;
+    for (size_t i = 0; i < services->interrupted; i++) {
+        for (size_t j = 0; j < services->list[i].served->n_outages; j++) {
+            takeovers += is_takeover(teller, i, j);
+        }
+    }
     for (size_t i = 0; i < services->interrupted; i++) {
         const struct cs_served *served = services->list[i].served;
         bool is_told = i == 0 || services->list[i].rank == CS_SERVICE_LOG_IN;
         for (size_t j = 0; j < served->n_outages; j++) {
             const struct cs_outage *outage = &served->outages[j];
-            if ((is_told || (outage->lasts && cs_outage_is_by_token(teller->story, outage))) &&
-                outage->root != NULL && outage->from - outage->root->t_us > LATE * CS_SECOND) {
+            if ((is_told || cs_outage_is_by_token(teller->story, outage)) && outage->root != NULL &&
+                outage->from - outage->root->t_us > LATE * CS_SECOND) {
                 add(teller, CS_EVENT_OUTAGE, outage->began, served);
             }
-            if (outage->lasts) {
-                lasts = true;
-            } else if (is_last_to_end(teller, outage)) {
-                add(teller, CS_EVENT_ALL_BACK, outage->ended, NULL);
-            } else if (is_told) {
-                add(teller, CS_EVENT_RECOVERY, outage->ended, served);
-            } else if (services->list[i].rank == CS_SERVICE_RECORDING &&
-                       cs_takeover_of(teller->story, outage) != NULL) {
+            bool is_last = !outage->lasts && is_last_to_end(teller, outage);
+            /* Of several takeovers all are counted; a single one is told by what it ends. */
+            bool takes_over = is_takeover(teller, i, j) && (takeovers > 1 || !(is_last || is_told));
+            lasts = lasts || outage->lasts;
+            if (takes_over) {
                 add(teller, CS_EVENT_TAKEOVER, outage->ended, NULL);
+            }
+            if (is_last) {
+                add(teller, CS_EVENT_ALL_BACK, outage->ended, NULL);
+            } else if (is_told && !outage->lasts && !takes_over) {
+                add(teller, CS_EVENT_RECOVERY, outage->ended, served);
             }
         }
     }
@@ -235,7 +251,9 @@ static int by_record(const void *a, const void *b)
 {
     const struct item *left = a;
     const struct item *right = b;
+    int takes_over = (right->kind == CS_EVENT_TAKEOVER) - (left->kind == CS_EVENT_TAKEOVER);
     return left->record != right->record ? (left->record < right->record ? -1 : 1)
+           : takes_over != 0             ? takes_over
                                          : (int)left->kind - (int)right->kind;
 }
 
@@ -244,7 +262,7 @@ static void find_items(struct teller *teller)
     const struct cs_trace *trace = teller->story->trace;
     size_t room = 1;
     for (size_t i = 0; i < teller->services->interrupted; i++) {
-        room += 2 * teller->services->list[i].served->n_outages;
+        room += 3 * teller->services->list[i].served->n_outages;
     }
     teller->items = CS_NEW_ARRAY(teller->arena, struct item, trace->count + room);
     for (size_t i = 0; i < trace->count; i++) {
@@ -565,7 +583,7 @@ static void add_impact(const struct teller *teller, struct cs_key_event *event)
     const struct cs_summary_services *services = teller->services;
     const struct cs_served *first = NULL;
     cs_time from = 0;
-    int64_t count = 0;
+    size_t count = 0, alike = 0; /* of those, the same service on other machines */
     for (size_t i = 0; i < services->interrupted; i++) {
         const struct cs_served *served = services->list[i].served;
         size_t j = 0;
@@ -579,19 +597,21 @@ static void add_impact(const struct teller *teller, struct cs_key_event *event)
             first = served;
             from = served->outages[j].from;
         }
+        alike += j < served->n_outages &&
+                 cs_is_same_service_family(first->told->id, served->told->id);
     }
     if (first != NULL) {
-        const char *name = from - event->at < CS_SECOND
-                               ? first->told->name
-                               : FILLED(
-                                     teller, CS_T_STEP_FROM, {"name", first->told->name},
-                                     {"time", cs_summary_clock(teller->story, teller->zero, from)});
+        const char *name = cs_summary_name(teller->report, services, first, alike);
+        if (from - event->at >= CS_SECOND) {
+            name = FILLED(teller, CS_T_STEP_FROM, {"name", name},
+                          {"time", cs_summary_clock(teller->story, teller->zero, from)});
+        }
         add_detail(
             teller, event,
             FILLED(teller,
                    services->kind == CS_SERVED_CLIENT ? CS_T_STEP_IMPACT : CS_T_STEP_IMPACT_ROLES,
-                   {"name", name}, {"count", number(teller, count)},
-                   {"others", number(teller, count - 1)}));
+                   {"name", name}, {"count", number(teller, (int64_t)(count - alike + 1))},
+                   {"others", number(teller, (int64_t)(count - alike))}));
     }
 }
 

@@ -108,9 +108,8 @@ static bool is_named(const char *title, struct cs_section_list list)
 }
 
 /* The answer and the sender's own sections can't be chosen, so they stay. */
-static bool is_wanted(const struct cs_cover *cover, const struct cs_block *section)
+static bool is_wanted(const struct cs_cover *cover, const char *title)
 {
-    const char *title = section->words[0].text;
     bool can_be_chosen = false;
     for (size_t i = 0; i < CS_LEN(section_titles); i++) {
         can_be_chosen = can_be_chosen ||
@@ -118,6 +117,11 @@ static bool is_wanted(const struct cs_cover *cover, const struct cs_block *secti
     }
     return !can_be_chosen || (!is_named(title, cover->without) &&
                               (cover->sections.count == 0 || is_named(title, cover->sections)));
+}
+
+bool cs_doc_keeps(const struct cs_document *document, enum cs_fixed_text section)
+{
+    return is_wanted(document->cover, cs_doc_fixed(document, section));
 }
 
 static bool is_frame(enum cs_block_kind kind)
@@ -165,7 +169,7 @@ static void choose_sections(struct cs_document *document)
     for (size_t i = 0; i < count; i++) {
         const struct cs_block block = document->blocks[i];
         if (block.kind == CS_BLOCK_SECTION) {
-            is_kept = is_wanted(document->cover, &block);
+            is_kept = is_wanted(document->cover, block.words[0].text);
         } else if (block.kind == CS_BLOCK_PART || block.kind == CS_BLOCK_HEADLINE) {
             is_kept = true;
         }

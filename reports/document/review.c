@@ -1,4 +1,6 @@
 /* The findings of a design review: a table for its own report and for that of a run. */
+#include <string.h>
+
 #include "reports/document/review_summary.h"
 
 static const enum cs_ink inks[CS_PRIORITIES] = {CS_INK_BAD, CS_INK_DOUBT, CS_INK_PLAIN};
@@ -78,6 +80,21 @@ static void add_source_links(struct cs_document *document, uint32_t used)
     }
 }
 
+/* These are about the design's file, and for its author. */
+static bool is_for_author(const struct cs_review_item *item)
+{
+    return strncmp(item->first->check->id, "CHK-ASSUMED-", strlen("CHK-ASSUMED-")) == 0;
+}
+
+size_t cs_count_main_findings(const struct cs_review_summary *summary)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < summary->n_checks; i++) {
+        count += !is_for_author(&summary->checks[i]);
+    }
+    return count;
+}
+
 void cs_doc_main_findings(struct cs_document *document, const struct cs_review_summary *summary)
 {
     const struct cs_column columns[] = {
@@ -89,7 +106,7 @@ void cs_doc_main_findings(struct cs_document *document, const struct cs_review_s
     for (enum cs_priority priority = CS_PRIORITY_ERROR; priority < CS_PRIORITIES; priority++) {
         for (size_t i = 0; i < summary->n_checks; i++) {
             const struct cs_review_item *item = &summary->checks[i];
-            if (item->first->check->priority == priority) {
+            if (item->first->check->priority == priority && !is_for_author(item)) {
                 cs_doc_add(document, item->severity, inks[priority], 0);
                 cs_doc_add(document, item->found, CS_INK_PLAIN, 0);
                 cs_doc_add(document, item->first_step, CS_INK_PLAIN, 0);

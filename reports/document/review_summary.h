@@ -47,7 +47,9 @@ const struct cs_review_summary *cs_review_summary_make(struct cs_arena *arena,
 /* A table of all findings. Returns the set of their sources, as cs_review_source_text adds them. */
 uint32_t cs_doc_findings(struct cs_document *document, const struct cs_review_summary *summary);
 
-/* The same for a customer: a row for each check, the gravest first, and links to the sources. */
+/* The same for a customer: a row for each check, the gravest first, and links to the sources.
+ * What only the design's author can complete is left out. The second returns the number of rows. */
 void cs_doc_main_findings(struct cs_document *document, const struct cs_review_summary *summary);
+size_t cs_count_main_findings(const struct cs_review_summary *summary);
 
 #endif

@@ -19,6 +19,8 @@ static const char *cell_of(const struct cs_document *document, const struct cs_s
     const struct cs_report *report = document->report;
     const struct cs_target *target = row->target;
     bool is_judged = summary->services.targets->count > 0;
+    bool is_partial = row->served != NULL && row->served->n_outages == 0 &&
+                      row->served->partial != NULL;
     switch (column) {
     case NAME:
         return row->name;
@@ -29,9 +31,9 @@ static const char *cell_of(const struct cs_document *document, const struct cs_s
     case LONGEST:
         return cs_doc_span(report, row->longest);
     case RANGE:
-        return row->spread == NULL ? ""
-               : is_judged         ? cs_doc_longest_range(report, row->spread)
-                                   : cs_doc_range(report, row->spread);
+        return row->spread == NULL || is_partial ? ""
+               : is_judged                       ? cs_doc_longest_range(report, row->spread)
+                                                 : cs_doc_range(report, row->spread);
     case TOTAL:
         return row->served == NULL || (target != NULL && target->kind == CS_TARGET_DATA)
                    ? ""
@@ -40,7 +42,10 @@ static const char *cell_of(const struct cs_document *document, const struct cs_s
     case COLUMNS:
         break;
     }
-    return target == NULL ? "" : cs_target_verdict(report, target);
+    const char *verdict = target == NULL ? "" : cs_target_verdict(report, target);
+    return is_partial && target != NULL && target->overall == CS_VERDICT_PASS
+               ? FILLED(document, CS_T_LEAD_MET_PARTLY, {"verdict", verdict})
+               : verdict;
 }
 
 static enum cs_ink ink_of(const struct cs_summary_row *row, enum column column)

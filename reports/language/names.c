@@ -150,3 +150,13 @@ size_t cs_without_kind(const char *text, size_t length, const char *name)
     }
     return length;
 }
+
+const char *cs_plural_of(struct cs_arena *arena, const char *kind)
+{
+    size_t length = strlen(kind);
+    if (length < 2 || strspn(kind, "abcdefghijklmnopqrstuvwxyz ") < length ||
+        kind[length - 1] == 's') {
+        return kind;
+    }
+    return cs_arena_printf(arena, "%s%s", kind, kind[length - 1] == 'h' ? "es" : "s");
+}

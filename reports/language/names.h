@@ -3,6 +3,7 @@
 #ifndef CS_LANGUAGE_NAMES_H
 #define CS_LANGUAGE_NAMES_H
 
+#include "sim/base/arena.h"
 #include "sim/base/text.h"
 
 /* Adds a label, or a list of labels, as a sentence has it: "log-in" of "Log in", "the Event Server"
@@ -15,5 +16,8 @@ bool cs_is_plural(const char *labels);
 /* How many of the `length` bytes of `text` are said before `name`: all, unless they end with a kind
  * of part that the name says itself, as "disk " does before "Witness Disk". */
 size_t cs_without_kind(const char *text, size_t length, const char *name);
+
+/* "service crashes" of "service crash". A name that users gave, with capitals or digits, stays. */
+const char *cs_plural_of(struct cs_arena *arena, const char *kind);
 
 #endif

@@ -588,6 +588,36 @@ static void see_workstation(struct finder *finder, const struct cs_served *serve
     }
 }
 
+/* The Management Server works, but not for this workstation. */
+static void see_operators_cut(struct finder *finder, const struct cs_served *served)
+{
+    const struct cs_story *story = finder->story;
+    const struct cs_outage *outage = finder->outage;
+    const struct cs_record *seen = cs_next_link(story, NULL, served->told->id, "seen-by", NULL);
+    if (!outage->lasts || seen == NULL || finder->by_kind[CS_OBSTACLE_UNMONITORED].record != NULL ||
+        !cs_is_component(story, seen->object, "Smart Client")) {
+        return;
+    }
+    const char *workstation = cs_arena_printf(story->arena, "computer/%s",
+                                              cs_machine_name_of(story, seen->object));
+    for (const struct cs_record *on = NULL;
+         (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL;) {
+        const struct cs_record *cut = cs_is_component(story, on->subject, "Management Server") &&
+                                              cs_is_in_state(story, on->subject, "Running",
+                                                             outage->to)
+                                          ? cs_cut_between(story, workstation, on->object,
+                                                           outage->to)
+                                          : NULL;
+        if (cut != NULL) {
+            note(finder, CS_OBSTACLE_UNMONITORED, cut, CS_T_OBSTACLE_OPERATORS_CUT, NULL);
+            finder->by_kind[CS_OBSTACLE_UNMONITORED].text = CS_FILLED(
+                story->arena, story->language, CS_T_OBSTACLE_OPERATORS_CUT,
+                {"name", cs_story_name(workstation)}, {"other", cs_story_name(on->object)});
+            return;
+        }
+    }
+}
+
 /* Live video outlasts the Management Server by hours: what matters began with the failure. */
 static cs_time start_of(const struct cs_outage *outage)
 {
@@ -612,6 +642,7 @@ const struct cs_obstacles *cs_obstacles_find(const struct cs_story *story,
         }
     }
     see_end(&finder);
+    see_operators_cut(&finder, served);
     if (cs_is_client(served, "Recording")) {
         see_recording(&finder, served);
     }

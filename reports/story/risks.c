@@ -265,8 +265,9 @@ static void note_computer(struct finder *finder, const struct cs_record *state)
         return;
     }
     const struct cs_record *copy = cs_next_link(story, NULL, NULL, "on", state->subject);
-    if (copy == NULL || !(cs_is_component(story, copy->subject, "Failover Recording Server") ||
-                          cs_is_component(story, copy->subject, "Recording Server"))) {
+    if (copy == NULL ||
+        !(cs_is_component(story, copy->subject, "Failover Recording Server") ||
+          (cs_is_component(story, copy->subject, "Recording Server") && !finder->has_pool))) {
         note(finder, CS_T_RISK_NOT_REPAIRED, cs_story_name(state->subject), state);
     }
 }

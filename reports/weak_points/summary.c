@@ -205,6 +205,9 @@ static void select_lists(struct cs_weak_summary *summary, size_t room)
     }
     choose_shown(summary, points->against == NULL ? room : 0);
     for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
+        if (room != SCREEN_LINES) { /* a page keeps the order of the ranks */
+            summary->lists[kind].n_shown = 0;
+        }
         list_shown(&summary->lists[kind]);
         list_end(summary, &summary->lists[kind],
                  kind == CS_WEAK_SINGLE ? CS_T_WEAK_NONE : no_pairs);

@@ -479,7 +479,10 @@ void cs_plan_announce(const struct cs_planner *planner, struct cs_acceptance_pla
         add_outages(planner, drill, plan->repetitions, test);
         add_recording(planner, drill, plan->repetitions, test);
         add_effects(planner, drill, test);
-        test->not_proven = drill->nodes == 0 ? NULL : cs_place_not_proven(planner, drill);
+        test->not_proven = drill->kind == CS_DRILL_PATH
+                               ? CS_PLAN_TEXT(planner, CS_T_PLAN_PATH_LIMIT)
+                           : drill->nodes == 0 ? NULL
+                                               : cs_place_not_proven(planner, drill);
         cs_drill_checks(planner, drill, test);
         plan->length += test->pause + test->length;
     }

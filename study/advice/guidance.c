@@ -358,6 +358,9 @@ static bool found_no_host(struct incident *it)
 static bool lost_domain(struct incident *it)
 {
     const struct cs_action_spec *fault = name_domain(it, CS_V_FAIL_DOMAIN);
+    if (fault != NULL && it->design->infrastructure.domains[fault->domain].type == CS_DOMAIN_HOST) {
+        return it->design->n_nodes > 1 && obstacle(it, CS_OBSTACLE_ONE_DOMAIN) != NULL;
+    }
     return fault != NULL && it->design->n_nodes > 1 &&
            ((shares_data(it->design) && !is_recording(it) &&
              cs_domain_within(it->design, cs_storage_domain(it->design), fault->domain)) ||

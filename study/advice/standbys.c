@@ -66,8 +66,9 @@ struct siting {
     int places[CS_DOMAINS_MAX], n_places;
     int unreplaced[CS_DOMAINS_MAX]; /* recording servers without a standby when the domain fails */
     int added[CS_DOMAINS_MAX];
-    int number;             /* in the last new name */
-    bool is_for_any_domain; /* there are more than the run's own failure needs */
+    int number;                /* in the last new name */
+    bool is_for_any_domain;    /* there are more than the run's own failure needs */
+    bool leaves_other_domains; /* the loss of another one needs more */
 };
 
 /* A standby can go where recording servers are, and to like places with nodes. A host whose
@@ -249,8 +250,10 @@ static int size_for_run(struct siting *s)
     const struct siting own = for_lost_domains(s);
     int needed = size_for_domains(own);
     if (needed > 0) {
-        s->is_for_any_domain = s->e->is_example && size_for_domains(*s) > needed;
+        bool others_need_more = size_for_domains(*s) > needed;
+        s->is_for_any_domain = s->e->is_example && others_need_more;
         *s = s->is_for_any_domain ? *s : own;
+        s->leaves_other_domains = others_need_more && !s->is_for_any_domain;
         return size_for_domains(*s);
     }
     int lost = 0;
@@ -299,9 +302,10 @@ bool cs_propose_standbys(const struct cs_evidence *e, int place, struct cs_candi
     c->words.value = c->detail = cs_arena_printf(e->arena, "%d", size);
     c->words.name = design->components[s.like].name;
     c->words.where = places_text(&s);
-    if (s.is_for_any_domain) {
-        c->words.where = cs_advice_text(e->arena, CS_T_ADVICE_FOR_ANY_PLACE,
-                                        &(struct cs_advice_words){.name = c->words.where});
+    if (s.is_for_any_domain || (s.leaves_other_domains && c->words.where != NULL)) {
+        c->words.where = cs_advice_text(
+            e->arena, s.is_for_any_domain ? CS_T_ADVICE_FOR_ANY_PLACE : CS_T_ADVICE_FOR_THIS_PLACE,
+            &(struct cs_advice_words){.name = c->words.where});
     }
     return true;
 }

@@ -35,7 +35,8 @@ static const char *title_of(struct cs_arena *arena, const char *kind, const char
 }
 
 /* What campaigns call the fault, if their kind of failure is the same thing and not one of its
- * causes, as a faulty update is of a failed start; NULL: they have none. */
+ * causes, as a faulty update is of a failed start; else a noun for a title that is a sentence.
+ * NULL: the title stays. */
 static const char *synonym_of(const struct cs_fault *fault)
 {
     static const int kinds[] = {
@@ -45,9 +46,22 @@ static const char *synonym_of(const struct cs_fault *fault)
         CS_HZ_COMPONENT_CRASH, CS_HZ_PASSWORD_EXPIRY,       CS_HZ_CONTROLLER_FAILURE,
         CS_HZ_LINK_FAILURE,    CS_HZ_ROUTE_FAILURE,         CS_HZ_MIRROR_WITNESS_FAILURE,
         CS_HZ_LOG_FULL};
+    static const struct {
+        enum cs_verb_id verb;
+        const char *title;
+    } nouns[] = {{CS_V_FREEZE, "unresponsive node"},
+                 {CS_V_HANG_CLUSTER_SERVICE, "Cluster service hang"},
+                 {CS_V_HANG_MONITOR, "health check hang"},
+                 {CS_V_KILL_SERVICE, "SQL Server crash"},
+                 {CS_V_HANG_SERVICE, "SQL Server hang"}};
     for (size_t i = 0; i < CS_LEN(kinds) && fault->type->part != CS_FAULT_OF_SQL_OUTSIDE; i++) {
         if (cs_hazard_kinds[kinds[i]].strike == fault->action.verb) {
             return cs_hazard_kinds[kinds[i]].title;
+        }
+    }
+    for (size_t i = 0; i < CS_LEN(nouns); i++) {
+        if (nouns[i].verb == fault->action.verb) {
+            return nouns[i].title;
         }
     }
     return NULL;

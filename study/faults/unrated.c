@@ -2,6 +2,7 @@
  */
 #include "study/faults/unrated.h"
 
+#include "reports/language/language.h"
 #include "study/faults/catalogue.h"
 
 void cs_sizing_add_left_out(struct cs_arena *arena, const struct cs_design *design,
@@ -13,8 +14,13 @@ void cs_sizing_add_left_out(struct cs_arena *arena, const struct cs_design *desi
     for (size_t i = 0; i < catalogue->count; i++) {
         const struct cs_failure *failure = &catalogue->list[i];
         if (cs_failure_is_unrated(failure)) {
+            bool is_mirrored = design->infrastructure.mirror.present &&
+                               failure->fault.steps->verb == CS_V_FAIL_DISK;
             sizing->unrated[sizing->n_unrated++] = (struct cs_sizing_unrated){
-                failure->fault.name, failure->label,
+                failure->fault.name,
+                is_mirrored ? CS_FILLED(arena, cs_languages[0], CS_T_FINDING_BOTH_ARRAYS,
+                                        {"kind", failure->label})
+                            : failure->label,
                 failure->part == NULL ? NULL : failure->part->name};
         }
     }

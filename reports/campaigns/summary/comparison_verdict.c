@@ -97,6 +97,12 @@ static const char *say_dependencies(const struct cs_document *words,
     return count == 0 ? NULL : CS_SAID(words, text, {"number", numbers[0]}, {"second", numbers[1]});
 }
 
+static bool is_uncertain(const struct cs_sizing *design, const char *subject)
+{
+    const struct cs_sizing_service *service = cs_sizing_subject(design, subject);
+    return service != NULL && service->target.result == CS_TARGET_UNCERTAIN;
+}
+
 static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
                                              const struct cs_comparison_summary *summary)
 {
@@ -133,9 +139,13 @@ static struct cs_sizing_verdict find_verdict(const struct cs_document *words,
                                    {"other", close->letters[1]},
                                    {"name", cs_service_label(words, pair->difference->subject)});
     } else if (only != SIZE_MAX) {
-        verdict.headline = CS_SAID(words, CS_T_FRONT_ONLY_MEETS,
-                                   {"design", name_of(words, comparison, only)},
-                                   {"name", cs_service_label(words, pair->difference->subject)});
+        verdict.headline = CS_SAID(
+            words,
+            is_uncertain(comparison->designs[only], pair->difference->subject)
+                ? CS_T_FRONT_ONLY_MEETS_IF
+                : CS_T_FRONT_ONLY_MEETS,
+            {"design", name_of(words, comparison, only)},
+            {"name", cs_service_label(words, pair->difference->subject)});
     }
     for (size_t i = 0; i < CS_LEN(sentences); i++) {
         verdict.sentence = cs_join(words, verdict.sentence, " ", sentences[i]);

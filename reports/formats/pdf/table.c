@@ -347,12 +347,35 @@ static void add_caption(struct cs_pdf *pdf, const char *caption)
     cs_pdf_add(pdf, &row);
 }
 
+/* Whether it has few rows, and those little text. */
+static bool is_short(const struct cs_pdf_table *table)
+{
+    enum { ROWS = 6, BYTES = 900 };
+    size_t bytes = 0;
+    for (size_t i = 0; i < table->n_cells && bytes <= BYTES; i++) {
+        bytes += strlen(table->cells[i].text);
+    }
+    return table->n_cells / table->n_columns <= ROWS && bytes <= BYTES;
+}
+
+/* Whether the row has nothing but a title for the rows below it. */
+static bool is_subtitle(const struct cs_pdf_words *cells, size_t count)
+{
+    size_t texts = 0, bold = 0;
+    for (size_t i = 0; i < count; i++) {
+        texts += cells[i].text[0] != '\0';
+        bold += cells[i].text[0] != '\0' && cells[i].ink == CS_PDF_BOLD;
+    }
+    return count > 1 && texts == 1 && bold == 1;
+}
+
 /* Whether the row stays with the next: a short table is not broken, and of a long one neither the
  * first row nor the last stands alone. */
-static bool keeps(size_t row, size_t rows)
+static bool keeps(const struct cs_pdf_table *table, size_t row)
 {
-    enum { SHORT = 6 };
-    return row + 1 < rows && (rows <= SHORT || row == 0 || row + 2 == rows);
+    size_t rows = table->n_cells / table->n_columns;
+    return row + 1 < rows && (row == 0 || row + 2 == rows || is_short(table) ||
+                              is_subtitle(&table->cells[row * table->n_columns], table->n_columns));
 }
 
 void cs_pdf_table(struct cs_pdf *pdf, const struct cs_pdf_table *table)
@@ -371,7 +394,7 @@ void cs_pdf_table(struct cs_pdf *pdf, const struct cs_pdf_table *table)
     cs_pdf_add(pdf, &head);
     for (size_t i = 0; i + columns <= table->n_cells; i += columns) {
         struct cs_pdf_row row = body_row(pdf, table, i, &shape);
-        row.keeps = keeps(i / columns, table->n_cells / columns);
+        row.keeps = keeps(table, i / columns);
         cs_pdf_add(pdf, &row);
         if (pdf->n_waiting == 0 && !pdf->in_column) { /* the head itself is on paper */
             cs_pdf_repeat(pdf, &again);

@@ -232,8 +232,10 @@ void cs_word_body(struct cs_word *word)
         }
     }
     word->breaks_page = false;
-    if (word->after_table) { /* Word needs a paragraph behind a table */
-        cs_word_gap(word);
+    if (word->after_table) { /* Word needs a paragraph behind a table; hidden, it begins no page */
+        cs_text_puts(&word->xml,
+                     "<w:p><w:pPr><w:spacing w:before=\"0\" w:after=\"0\" w:line=\"1\" "
+                     "w:lineRule=\"exact\"/><w:rPr><w:vanish/></w:rPr></w:pPr></w:p>\n");
     }
     if (outline.contents != SIZE_MAX) {
         cs_text_printf(&word->xml, "<w:bookmarkEnd w:id=\"%d\"/>", FIRST_BOOKMARK);

@@ -4,8 +4,9 @@
 #include "reports/formats/word/writer.h"
 
 enum {
-    MEASURED = 300, /* rows; the others are broken to fit */
-    SHORT_TABLE = 6,
+    MEASURED = 300,  /* rows; the others are broken to fit */
+    SHORT_TABLE = 6, /* rows, with at most so much text: */
+    SHORT_BYTES = 600,
     LONG_ROW = 1500, /* bytes of a cell: such a row may be higher than a page */
     BAR = 1400,      /* the room that the longest asks for */
     GAUGE = 2400,
@@ -304,11 +305,21 @@ static size_t rows_joined(const struct table *table, size_t row)
 static bool is_subtitle(const struct table *table, size_t row)
 {
     const struct cs_words *cells = &table->block->words[row * table->columns];
-    bool is = cells[0].ink == CS_INK_BOLD && table->columns > 1;
-    for (size_t i = 1; i < table->columns; i++) {
-        is = is && cells[i].text[0] == '\0';
+    size_t texts = 0, bold = 0;
+    for (size_t i = 0; i < table->columns; i++) {
+        texts += cells[i].text[0] != '\0';
+        bold += cells[i].text[0] != '\0' && cells[i].ink == CS_INK_BOLD;
     }
-    return is;
+    return table->columns > 1 && texts == 1 && bold == 1;
+}
+
+static bool is_short(const struct table *table)
+{
+    size_t bytes = 0;
+    for (size_t i = 0; i < table->block->n_words && bytes <= SHORT_BYTES; i++) {
+        bytes += strlen(table->block->words[i].text);
+    }
+    return table->rows <= SHORT_TABLE && bytes <= SHORT_BYTES;
 }
 
 static void add_row(const struct table *table, size_t row, size_t joined, bool keeps)
@@ -349,7 +360,7 @@ void cs_word_table(struct cs_word *word, const struct cs_block *block, bool is_f
     for (size_t row = 0, joined = 1; row < table.rows; row += joined) {
         joined = rows_joined(&table, row);
         size_t below = table.rows - row - joined;
-        bool keeps = is_form || table.rows <= SHORT_TABLE || row == 0 || below == 1 ||
+        bool keeps = is_form || is_short(&table) || row == 0 || below == 1 ||
                      is_subtitle(&table, row);
         add_row(&table, row, joined, below > 0 ? keeps : goes_on);
     }
