@@ -1,8 +1,8 @@
 /* models/actions/hazards.c: which failure processes a design has. */
 #include "models/actions/hazards.h"
-#include "models/actions/imitations.h"
 
 #include "models/actions/hazards_maker.h"
+#include "models/actions/imitations.h"
 #include "models/state.h"
 
 #include <string.h>

@@ -684,7 +684,8 @@ static bool add_own_parts(struct cs_document *document, size_t runs)
             if (!is_shared) {
                 struct cs_text who = {0};
                 cs_story_who(run->story, it->id, &who);
-                cs_name_list_add(&names, cs_text_keep(document->arena, &who));
+                const char *text = cs_text_keep(document->arena, &who);
+                cs_name_list_add(&names, cs_story_is(it->id, "computer") ? it->name : text);
             }
         }
         if (names.count > 0) {

@@ -561,7 +561,7 @@ static void say_late_video(const struct cs_summary *summary, struct cs_text *out
         const struct cs_outage *outage = summary->services.list[place].served->outages;
         if (cs_outage_is_by_token(report->story, outage)) {
             say(out, FILLED(report, CS_T_HEAD_LATE_VIDEO,
-                            {"span", cs_doc_span(report, outage->from - outage->root->t_us)}));
+                            {"span", cs_doc_span(report, outage->from - summary->zero)}));
         }
     }
 }

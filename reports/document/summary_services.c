@@ -28,7 +28,7 @@ const char *cs_doc_downtime(const struct cs_report *report, const struct cs_serv
     const struct cs_outage *first = served->outages;
     if (first->lasts && cs_outage_is_by_token(report->story, first)) {
         return FILLED(report, CS_T_FIRST_STOPS,
-                      {"span", cs_doc_span(report, first->from - first->root->t_us)});
+                      {"span", cs_doc_span(report, first->from - cs_doc_fault_time(report))});
     }
     const char *span = cs_doc_span(report, served->total);
     return cs_doc_is_still_out(served) ? FILLED(report, CS_T_FIRST_ONGOING, {"span", span}) : span;

@@ -255,6 +255,10 @@ static void write_block(const struct cs_document *document, const struct cs_bloc
         break;
     case CS_BLOCK_TEXT:
         inked(out, &block->words[0]);
+        if (block->words[0].more != NULL) {
+            cs_text_puts(out, " ");
+            plain(out, block->words[0].more);
+        }
         cs_text_puts(out, "\n\n");
         break;
     case CS_BLOCK_LIST:

@@ -40,7 +40,11 @@ static const char *say_duration(struct cs_arena *arena, const struct cs_language
                                 const char *text)
 {
     cs_time time = 0;
-    return cs_duration_read(text, &time) ? cs_say_length(arena, language, (double)time) : text;
+    if (!cs_duration_read(text, &time)) {
+        return text;
+    }
+    return time > 0 && time < CS_SECOND ? cs_arena_printf(arena, "%g s", (double)time / CS_SECOND)
+                                        : cs_say_length(arena, language, (double)time);
 }
 
 /* "0.5 to 2 s": a unit that both ends have alone is said once. */

@@ -239,7 +239,7 @@ Test(advice, names_the_flaw_of_a_design_first)
          "Add a second storage controller, with MPIO"},
         {"xprotect.json", "\"XProtect.Components[Failover Recording Server FOREC1]\": null",
          "{\"at\": \"10m\", \"do\": \"PowerLoss\", \"computer\": \"REC1\"}",
-         "Add a failover recording server for all recording servers"},
+         "Add a shared failover recording server"},
         {"xprotect.json", "\"" SQL "FailureConditionLevel\": 1", HANG,
          "Raise FailureConditionLevel of SQL Server from 1 to 3"},
         {"xprotect.json", "\"" SQL "HealthCheckTimeout\": 600000", HANG,
@@ -345,7 +345,8 @@ Test(advice, simulates_monitoring_and_a_second_switch)
 Test(advice, names_the_remedy_for_a_cause_that_no_setting_removes)
 {
     static const char *const cases[][2] = {
-        {"xp-password-expired", "Give TESTDOMAIN\\xprotect a password that does not expire"},
+        {"xp-password-expired",
+         "Make sure that the password of TESTDOMAIN\\xprotect cannot expire"},
         {"xp-certificate-expires", "Renew the Identity Provider's certificate"},
         {"xp-upgrade-not-stopped", "Take the role offline before you uninstall"},
         {"xp-upgrade-no-backup", "Back up database Surveillance"},

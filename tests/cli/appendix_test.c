@@ -24,8 +24,8 @@ Test(appendix, has_the_customers_sections_and_no_title_twice)
 {
     expect(RESTART "--report r.md >o; sed -n '/^# Appendix/,$s/^## //p' r.md",
            "What was tested\nAll services\nSequence of events\n"
-           "Windows events to look for\nDesign and settings\nDesign review\nAssumed times\n"
-           "Sources and terms\n");
+           "Windows events to look for\nDesign and settings\nDesign review\nAssumed values\n"
+           "Terms\n");
     expect(RESTART "--full --report f.md >o; for f in r.md f.md; do grep '^## ' $f | "
                    "sed 's/ (.*//' | sort | uniq -d; done",
            "");

@@ -86,9 +86,11 @@ Test(assess, a_narrowly_met_target_depends_on_the_assumed_rates)
 {
     expect(DESIGN ASSESS FEW
            "--target App=99.98% --save s.json | tr -s ' \\n' ' ' >o; grep -o "
-           "-e 'only if the assumed failure rates' -e '3 times higher' -e 'of . cases' "
+           "-e 'only if the assumed failure rates' -e '3 times higher' -e 'of the . variations' "
            "-e 'saved unchanged' o",
-           0, "only if the assumed failure rates\n3 times higher\nof 3 cases\nsaved unchanged\n");
+           0,
+           "only if the assumed failure rates\n3 times higher\nof the 3 variations\nsaved "
+           "unchanged\n");
 }
 
 Test(assess, footage_that_is_not_recorded_is_not_destroyed)
@@ -112,8 +114,8 @@ Test(assess, each_step_has_a_figure_for_each_target_as_given)
         0,
         "2\nclient/Recording\nThe design misses 1 of 2 targets. With 1 change, both targets are "
         "met.\nLog in\n"
-        "Recording (each of 3 servers)\nthe same\nChange 1 reduces the downtime caused by computer "
-        "hardware failure.\n");
+        "Recording (each of 3 servers)\nthe same\nChange 1 reduces the downtime from computer "
+        "hardware failures.\n");
     expect("grep -c '^| Causes as designed' r.md; grep -c REC2.*misses r.md; "
            "for side in before after; do c=$(jq -r .$side.campaign a); eval \"@ ${c#clustersim} "
            "--json\" | "
@@ -147,10 +149,11 @@ Test(assess, progress_counts_and_each_type_of_failure_has_a_verdict)
 
 Test(assess, a_limit_that_is_narrowly_missed_says_by_how_much_and_how_often)
 {
-    expect(DESIGN "for limit in 1s 2s; do @ assess d.json --years 1 --jobs 1 " FEW
-                  "--target \"App=node $limit\" --json >$limit; done; "
-                  "jq .before.targets[0].value_us.value 1s 2s | uniq | wc -l; "
-                  "jq -r .summary.remaining 1s | grep -c '(in all .* year.*: by up to .* s[.]$'",
+    expect(DESIGN
+           "for limit in 1s 2s; do @ assess d.json --years 1 --jobs 1 " FEW
+           "--target \"App=node $limit\" --json >$limit; done; "
+           "jq .before.targets[0].value_us.value 1s 2s | uniq | wc -l; "
+           "jq -r .summary.remaining 1s | grep -c 'together happen .* year.*: .* s too much[.]$'",
            0, "1\n1\n");
 }
 
@@ -198,7 +201,7 @@ Test(assess, a_step_that_only_an_outage_limit_needs_says_so)
     expect(TWO_CHANGES "--target Recording=3m >a; "
                        "jq -c '[.summary.steps[].reason | test(\"chosen to come closer\")]' a; "
                        "grep 'All assumed failures 3 times less often |' r.md | cut -d'|' -f5",
-           0, "[true,false]\n None; change 1 stays for the outage limits \n");
+           0, "[true,false]\n None. Only the outage limits then need change 1 \n");
 }
 
 Test(assess, a_step_after_a_figure_within_the_limit_only_makes_it_certain)

@@ -264,7 +264,7 @@ Test(faults, that_are_left_out_are_named_by_each_result)
         {"@ campaign " TWO_NODES " --years 2 --details --width 400",
          "how often they happen:\n  Failure "},
         {"@ campaign " TWO_NODES " --years 2 --details --width 400 | tr -s ' '",
-         "Not responding; Cluster service hangs; Network traffic blocked Cluster1, Cluster2\n"},
+         "Unresponsive node; Cluster service hang; Network traffic blocked Cluster1, Cluster2\n"},
         {"@ campaign " TWO_NODES " --years 2 --json --set " PAUSES,
          "\"failuresWithoutRate\":[\"HangClusterService Cluster1\","},
         {"@ compare " TWO_NODES " --with " PAUSES " --years 2 --details --width 400",

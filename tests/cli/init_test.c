@@ -347,18 +347,19 @@ Test(init, takes_the_names_of_the_catalogue)
 /* old.json imitates the update with a power loss, as `init` did until version 1.1. */
 Test(init, the_faults_of_a_single_server_have_their_own_reasons_and_remedies)
 {
-    expect("@ init design d.json --nodes SRV && "
-           "jq -e '.Failures[\"BadUpdate of SQL Server\"].Do[0].do == \"KillService\"' d.json && "
-           "jq '.Failures[\"BadUpdate of SQL Server\"] |= (.Do[0].do = \"PowerLoss\" | "
-           ".Undo[0].do = \"PowerOn\")' d.json >old.json && for d in d.json old.json; do "
-           "@ weak-points $d --single-only --details >w; "
-           "grep -A16 '[0-9]\\. Faulty update (SQL' w | grep -q 'Test each update of SQL' && "
-           "grep -A5 '[0-9]\\. Faulty update (Man' w | grep -q 'Log in: until repair' && "
-           "grep -A5 '[0-9]\\. Service hang (SQL' w | grep -q 'until an operator acts' && "
-           "grep -A16 '[0-9]\\. Volume of' w | grep -q 'Protect the volume' || exit 9; done; "
-           "@ run d.json --fault 'Volume of SRV' --until 2h --runs 1 "
-           "--target 'Log in=10h, storage 5m' | grep -q FAILED",
-           0);
+    expect(
+        "@ init design d.json --nodes SRV && "
+        "jq -e '.Failures[\"BadUpdate of SQL Server\"].Do[0].do == \"KillService\"' d.json && "
+        "jq '.Failures[\"BadUpdate of SQL Server\"] |= (.Do[0].do = \"PowerLoss\" | "
+        ".Undo[0].do = \"PowerOn\")' d.json >old.json && for d in d.json old.json; do "
+        "@ weak-points $d --single-only --details >w; "
+        "grep -A16 '[0-9]\\. Faulty update (SQL' w | grep -q 'Test each update of SQL' && "
+        "grep -A5 '[0-9]\\. Faulty update (Man' w | grep -q 'Log in: until repair' && "
+        "grep -A5 '[0-9]\\. Service hang (SQL' w | grep -q 'until an operator acts' && "
+        "grep -A16 '[0-9]\\. Disk failure (SRV' w | grep -q 'Protect the volume' || exit 9; done; "
+        "@ run d.json --fault 'Volume of SRV' --until 2h --runs 1 "
+        "--target 'Log in=10h, storage 5m' | grep -q FAILED",
+        0);
 }
 
 Test(init, a_scenario_for_a_design_that_exists_refers_to_it)

@@ -134,7 +134,7 @@ Test(report, documents_of_campaigns_name_no_folders)
            "/scenarios/designs/*.json Fabrikam/designs; "
            "cp " CS_SOURCE_DIR "/scenarios/availability/guide.json Fabrikam/a; "
            "w='--years 50 --quiet'; "
-           "@ campaign Fabrikam/a/x.json $w --keep-worst 1 --traces Fabrikam "
+           "@ campaign Fabrikam/a/x.json $w --full --keep-worst 1 --traces Fabrikam "
            "--report c.html --report c.md --report c.json; "
            "@ compare Fabrikam/a/x.json Fabrikam/b/x.json $w --report d.html --report d.md; "
            "@ sweep Fabrikam/a/x.json --vary Cluster.SameSubnetThreshold=10,20 $w "

@@ -168,7 +168,8 @@ Test(summary, says_once_what_ended_or_prolonged_an_outage)
 
 Test(summary, a_lost_workstation_is_not_taken_for_a_server)
 {
-    expect_of(0, "OPS1 runs the Smart Client", GUIDE "--fault 'PowerLoss OPS1'");
+    expect_of(0, "The operators at OPS1 have lost their workstation",
+              GUIDE "--fault 'PowerLoss OPS1'");
 }
 
 Test(summary, shows_the_figure_that_is_judged)
@@ -186,7 +187,7 @@ Test(summary, says_what_a_lasting_outage_waits_for)
 {
     expect_of(0, "Nobody can log in until disk Data is repaired.", GUIDE "--fault 'FailDisk Data'");
     expect_of(0, "Nobody can log in until the storage is repaired.", GUIDE "--fault FailStorage");
-    expect_of(0, "\nAlso interrupted, and not restored: ", GUIDE "--fault FailStorage");
+    expect_of(0, "\nAlso interrupted until the end: ", GUIDE "--fault FailStorage");
     expect_of(0, "unavailable until REC2 has power again.", GUIDE "--fault 'PowerLoss REC2'");
     expect_of(0,
               "Log-in is still unavailable after 1 min, when the run ends.", /* it will fail over */
@@ -199,7 +200,7 @@ Test(summary, says_what_a_lasting_outage_waits_for)
 
 Test(summary, says_what_failover_recording_servers_wait_for_and_cover)
 {
-    expect_of(0, "A takeover needs the Management Server, so it could only begin after ",
+    expect_of(0, "A takeover needs the Management Server, so it could only begin 2 min ",
               ROOMS("--standby-pool 4") "--fault 'FailDomain Room A'");
     expect_of(0, "",
               ROOMS("--standby-pool 4") "--fault 'FailDomain Room B' | (! grep 'takeover needs')");

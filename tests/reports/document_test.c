@@ -261,7 +261,7 @@ Test(document, the_answer_says_when_the_cluster_tries_again_by_itself)
     wait->what = "RetryPeriodOnFailure";
     wait->value = 900 * CS_SECOND;
     cr_expect_str_eq(at_a_glance(cs_document_make(&report), "Final state"),
-                     "Still unavailable: Door 0; the cluster retries after the end of this run");
+                     "Still unavailable: Door 0. The cluster will try again");
     wait->value = 700 * CS_SECOND;
     cr_expect_str_eq(at_a_glance(cs_document_make(&report), "Final state"),
                      "Still unavailable: Door 0");

@@ -145,7 +145,7 @@ Test(spread, nothing_was_out_in_any_run)
     cs_spread_close(spread, 2);
     expect_said(printed(bench, spread), "No service was interrupted in any of 2 runs");
     expect_said(printed(bench, spread),
-                "Both runs had the same outcome; only the durations differ.");
+                "Both runs took the same course; only the durations differ.");
     cs_arena_free(bench->arena);
 }
 

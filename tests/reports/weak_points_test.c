@@ -457,7 +457,7 @@ Test(weak_report, a_row_of_identical_recording_servers_says_how_many_it_has)
     findings[0].n_failures = CS_LEN(members);
     findings[0].outages = outages;
     findings[0].n_outages = CS_LEN(outages);
-    has(screen(), "1  Power loss (N0 or 99 more)");
+    has(screen(), "1  Power loss (N0 or 99 others)");
     has(screen(), "This interrupts log-in and recording on 29 of 100 servers until repair.");
     has(screen(), "40 failures, which stand for 138");
     has(details(), "Recording on 29 servers, Log in: 1 h, ongoing");

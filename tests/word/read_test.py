@@ -27,8 +27,8 @@ YEARS = ["--years", "20"]
 # The order of the children of these elements in ECMA-376, as far as clustersim writes them.
 ORDERS = {
     "pPr": "pStyle keepNext keepLines pageBreakBefore widowControl numPr pBdr tabs "
-           "suppressAutoHyphens spacing ind jc outlineLvl",
-    "rPr": "rStyle rFonts b bCs noProof color sz szCs u rtl lang",
+           "suppressAutoHyphens spacing ind jc outlineLvl rPr",
+    "rPr": "rStyle rFonts b bCs noProof vanish color sz szCs u rtl lang",
     "style": "name basedOn next qFormat pPr rPr tblPr",
     "tblPr": "tblStyle tblW tblInd tblBorders tblLayout tblCellMar tblLook",
     "tcPr": "tcW tcMar vAlign",
@@ -203,7 +203,10 @@ class WordFiles(unittest.TestCase):
         self.assertAlmostEqual(section.left_margin.cm, 4, 2)
         self.assertEqual(section.orientation, WD_ORIENT.PORTRAIT)
         self.assertEqual(text_of(section.first_page_header._element), "First page")
-        self.assertEqual(text_of(section.footer._element), "Ortega Consulting")
+        self.assertEqual(
+            text_of(section.footer._element),
+            "Ortega Consulting\nSimulation result, not measured on a live system.Page 1 of 1",
+        )
         self.assertEqual([r.target_part.blob for r in section.header.part.rels.values()], [png(30, 10)])
         self.assertNotIn("Text of the template", text_of(document.element))
         room = section.page_width - section.left_margin - section.right_margin

@@ -40,6 +40,9 @@ static long number_named(const char *list, const char *name, const struct family
     if (begins(after, "both ") || begins(after, "all ")) {
         return begins(after, "both ") ? 2 : strtol(after + strlen("all "), NULL, 10);
     }
+    if (begins(after, "the other ")) {
+        return strtol(after + strlen("the other "), NULL, 10);
+    }
     char *end = NULL;
     long count = strtol(after, &end, 10);
     return count > 0 && begins(end, " of ") ? count : 1;
@@ -123,6 +126,14 @@ static void check_row(struct evidence *evidence, const cJSON *row)
     if (service->n_gaps == 0) {
         require(evidence, is(figure, "none") != is_partly_lost(evidence->facts, service),
                 "unaffected: %s: %s", service->id, figure);
+        return;
+    }
+    if (begins(figure, "stops after ")) {
+        const int64_t zero = number_in(member(evidence->json, "summary"), "zero_us");
+        require(evidence, service->lasts && service->n_gaps == 1, "return: %s: %s", service->id,
+                figure);
+        require(evidence, states_span(figure, service->gaps->from - zero), "time: %s: %s",
+                service->id, figure);
         return;
     }
     require(evidence,

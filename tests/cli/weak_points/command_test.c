@@ -110,11 +110,11 @@ Test(weak_points, a_class_of_recorders_a_short_ttl_and_sql_server_outside)
            "--recording-servers 4 >o\n" QUICK " --target 'Log in=5m' --json >j\n"
            "jq -r '.findings[].text | .label, .recommendation' j",
            0,
-           "Computer hardware failure (REC1 or 3 more)\n"
-           "Add a failover recording server for all recording servers, in Site A");
+           "Computer hardware failure (REC1 or 3 others)\n"
+           "Add a shared failover recording server, in Site A");
     expect("jq -r '.findings[0].text.label' j", 0, "Site power failure (Site A)"); /* it has SQL1 */
     expect("jq -r '.findings[].text.recommendation' j", 0, "HostRecordTTL of VMS from 300 to 60 s");
-    expect("jq -c '[.failures[] | select(.title | test(\"hang .SQL Server|crash .SQL1\")) | "
+    expect("jq -c '[.failures[] | select(.title | test(\"hang .SQL Server|system crash .SQL1\")) | "
            ".perYear > 0]' j",
            0, "[true,true]");
 }

@@ -45,7 +45,7 @@ Test(weak_conclusions, a_role_is_tried_on_each_node_of_a_large_cluster)
 {
     expect("@ init design d.json --nodes N1,N2,N3,N4,N5,N6 >o\n" QUICK " --json >j\n"
            "jq -r '.findings[] | select(.failures | index(\"PowerLoss N1\")) | .text.label' j",
-           0, "Server hardware failure (N1 or 5 more)");
+           0, "Server hardware failure (N1 or 5 others)");
     /* It is on one of them at any time, so the six shares add up to one failure in ten years. */
     expect("jq '[.failures[] | select(.name | test(\"^PowerLoss N\")) | .outages[0] |\n"
            "  .downtimePerYear_us / .downtime_us] | add | . > 0.04 and . < 0.1' j",
@@ -78,13 +78,13 @@ Test(weak_conclusions, a_limit_for_a_failure_that_the_design_lacks_is_not_met)
 Test(weak_conclusions, recording_is_counted_for_one_server_and_causes_keep_their_names)
 {
     /* Once in ten years for 19 h 20 min, however many servers there are. */
-    expect("@ init design d.json --template xprotect --recording-servers 6 >o\n" QUICK
-           " --json >j\n"
-           "jq -r '.findings[] | select(.failures | index(\"PowerLoss REC1\")) |\n"
-           "  .text.label, .text.brief, (.downtimePerYear_us / 6e7 | round)' j",
-           0,
-           "Computer hardware failure (REC1 or 5 more)\nRecording on 1 of 6 servers: until repair\n"
-           "116\n");
+    expect(
+        "@ init design d.json --template xprotect --recording-servers 6 >o\n" QUICK " --json >j\n"
+        "jq -r '.findings[] | select(.failures | index(\"PowerLoss REC1\")) |\n"
+        "  .text.label, .text.brief, (.downtimePerYear_us / 6e7 | round)' j",
+        0,
+        "Computer hardware failure (REC1 or 5 others)\nRecording on 1 of 6 servers: until repair\n"
+        "116\n");
     expect(
         "@ campaign d.json --years 50 --width 300 >c\n"
         "jq -r '.findings[].title' j | grep -iFf - c | grep -c 'service hang (Management Server)'",

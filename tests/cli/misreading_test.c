@@ -1,0 +1,89 @@
+/* Statements of documents that a customer could take for something else than was simulated. */
+#include <criterion/criterion.h>
+#include <stdlib.h>
+
+#include "tests/cli/support.h"
+
+#define INIT "@ init design d.json --force --template xprotect "
+#define TWO_CONTROL_ROOMS                                                                          \
+    INIT "--rooms 2 --recording-servers 4 --standby-pool 1 --control-room A,B "                    \
+         "--target 'Log in=5m;Recording=2m' >o; "
+#define RUN "@ run d.json --runs 1 --quiet --report r.md "
+/* Prints each of the texts that r.md has, with plain blanks. */
+#define FIND ">o; sed 's/\\xc2\\xa0/ /g' r.md | grep -o "
+
+static void expect(const char *command, const char *out)
+{
+    struct outcome *outcome = shell(command);
+    cr_expect_str_eq(outcome->out, out, "%s\nprints\n%s%s", command, outcome->out, outcome->err);
+    free(outcome);
+}
+
+Test(misreading, retries_are_told_twice_and_late_video_is_no_short_outage)
+{
+    expect(INIT ">o; " RUN "--fault 'FailDisk Data' --until 5h " FIND
+                "-e '[*]stops after 3 h' -e 'retries Data Disk automatically' -e 'steps repeat' "
+                "-e 'assumed to keep its data' | LC_ALL=C sort | uniq -c | tr -s ' '",
+           " 2 *stops after 3 h\n 1 assumed to keep its data\n 2 retries Data Disk automatically\n "
+           "2 steps repeat\n");
+    expect(RUN "--fault 'FailDisk Data' --until 5h --full " FIND "'steps repeat'", "");
+}
+
+Test(misreading, the_other_control_room_goes_on)
+{
+    expect(TWO_CONTROL_ROOMS RUN "--fault 'FailDomain Room B' " FIND
+                                 "-e 'So will log-in at OPS2' -e 'at OPS1 can still log in' "
+                                 "-e 'the other 2 servers |' -e 'Smart Client OPS'",
+           "So will log-in at OPS2\nat OPS1 can still log in\nthe other 2 servers |\n");
+}
+
+Test(misreading, one_of_two_control_rooms_is_not_the_worst_weak_point)
+{
+    expect(TWO_CONTROL_ROOMS
+           "@ weak-points d.json --single-only --jobs 1 --report r.md " FIND
+           "-e 'worst case, while the roles run in Room B' -e 'Pairs of failures' "
+           "-e '^| [123] | Room failure' | sort -u",
+           "worst case, while the roles run in Room B\n");
+}
+
+Test(misreading, operators_beyond_a_cut_link_are_the_reason)
+{
+    expect(INIT "--rooms 2 --witness-in A --control-room B >o; " RUN
+                "--fault 'CutLink Room A Room B' " FIND "'OPS1 are beyond the cut link from N1'",
+           "OPS1 are beyond the cut link from N1\n");
+}
+
+Test(misreading, a_single_server_has_no_cluster)
+{
+    expect(INIT "--nodes SRV >o; " RUN "--fault 'Crash SRV' " FIND
+                "-E 'SRV is a single server|Unused|Spare|[Qq]uorum|(real|simulated) cluster'",
+           "SRV is a single server\nSRV is a single server\n");
+}
+
+Test(misreading, a_comparison_names_missed_targets_new_parts_and_all_takeovers)
+{
+    expect(
+        "for n in 2 8; do " INIT "--rooms 2 --recording-servers 8 --standby-pool $n >o; "
+        "@ run d.json --runs 1 --fault 'FailDomain Room B' --target Recording=2m "
+        "--trace p$n.jsonl >o; done; @ report p2.jsonl p8.jsonl --report r.md " FIND
+        "-e 'A (p2): Recording on . of 8 servers misses' -e expectations -e ': failed' "
+        "-e 'Main reason' -e 'B (p8) also has FOREC3' -e '. takeovers in all' | sort -u",
+        "4 takeovers in all\nA (p2): Recording on 3 of 8 servers misses\nB (p8) also has FOREC3\n");
+}
+
+Test(misreading, no_text_refers_to_a_section_that_is_left_out)
+{
+    expect(INIT ">o; for w in Terms 'Assumptions that matter'; do " RUN
+                "--fault 'PowerLoss N1' --without \"$w\" " FIND
+                "-c 'Assumptions that matter'; done",
+           "2\n0\n");
+}
+
+Test(misreading, measured_and_mixed_durations_are_in_words)
+{
+    expect(INIT ">o; " RUN "--fault 'Crash N1' --set 'Nodes[N1].Boot=empirical(2m, 1m, 3m)' "
+                "--set 'Nodes[N2].Boot=mixture(0.9 uniform(1m, 2m), 0.1 1h)' " FIND
+                "'Start of Windows.. | [^|]*'",
+           "Start of Windows** | 1 to 3 min (3 measurements) \n"
+           "Start of Windows** | 1 to 2 min in 90 % of the cases; 1 h in 10 % of the cases \n");
+}
