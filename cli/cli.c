@@ -99,7 +99,8 @@ static int take_option(struct cs_args *args, int argc, char **argv, int *at)
     if (strcmp(word, "-o") == 0 && find_option(args->command, "out", 3) != NULL) {
         word = "--out";
     }
-    if (strcmp(word, "--report") == 0 && strcmp(args->command->name, "report") == 0) {
+    if (strcmp(word, "--report") == 0 && find_option(args->command, "report", 6) == NULL &&
+        strcmp(args->command->name, "report") == 0) {
         word = "--out"; /* as the other commands call it */
     }
     if (word[1] != '-') {

@@ -7,6 +7,6 @@ export interface View {
     readonly scenario: Scenario;
     /** What "Undo" leads back to, the latest last. */
     readonly past: readonly Scenario[];
-    /** One step of undo and redo. */
-    readonly change: (next: Scenario) => void;
+    /** One step of undo and redo. A function gets the scenario as it is by then. */
+    readonly change: (next: Scenario | ((now: Scenario) => Scenario)) => void;
 }

@@ -10,10 +10,10 @@ enum {
     MOST_GRAVE = 3
 };
 
-static bool has_check(const struct cs_design_review *review, const struct cs_design_check *check)
+static bool has_check(const struct cs_design_review *review, const char *id)
 {
     for (size_t i = 0; i < review->n_findings; i++) {
-        if (strcmp(review->findings[i].check->id, check->id) == 0) {
+        if (strcmp(review->findings[i].check->id, id) == 0) {
             return true;
         }
     }
@@ -30,7 +30,7 @@ static void tell_warnings(struct cs_document *draft, const struct cs_design_revi
         if (it->check->priority != CS_PRIORITY_WARNING || (i > 0 && it[-1].check == it->check)) {
             continue;
         }
-        bool is_new = !has_check(before, it->check);
+        bool is_new = !has_check(before, it->check->id);
         if (is_new || (it->check->impact >= GRAVE && grave++ < MOST_GRAVE)) {
             cs_doc_text(
                 draft, CS_INK_DOUBT,
@@ -41,6 +41,31 @@ static void tell_warnings(struct cs_document *draft, const struct cs_design_revi
         cs_doc_text(draft, CS_INK_DOUBT,
                     CS_SAID(draft, CS_T_ASSESS_MORE_WARNINGS,
                             {"count", cs_doc_number(draft, grave - MOST_GRAVE)}));
+    }
+}
+
+/* The review's remedy for a witness does harm by itself where a cut link can part the cluster from
+ * its storage. */
+static void tell_witness_link(struct cs_document *draft, const struct cs_design_review *review)
+{
+    if (has_check(review, "CHK-DOMAIN-SAME-SIDE") &&
+        (has_check(review, "CHK-DOMAIN-WITNESS") ||
+         has_check(review, "CHK-DOMAIN-MIRROR-WITNESS"))) {
+        cs_doc_text(draft, CS_INK_DOUBT, cs_doc_fixed(draft, CS_T_ASSESS_WITNESS_NEEDS_LINK));
+    }
+}
+
+static void tell_video_scope(struct cs_document *draft, const struct cs_assessment *assessment)
+{
+    bool has_video = false;
+    bool has_recording = false;
+    for (size_t i = 0; i < assessment->n_subjects; i++) {
+        const char *id = assessment->subjects[i].id;
+        has_video = has_video || cs_is_same_service_family(id, "client/Live and playback");
+        has_recording = has_recording || cs_service_class_of(id) == CS_SERVICE_RECORDING;
+    }
+    if (has_video && !has_recording) {
+        cs_doc_text(draft, CS_INK_DOUBT, cs_doc_fixed(draft, CS_T_ASSESS_VIDEO_IS_ALL));
     }
 }
 
@@ -86,6 +111,7 @@ static void select_warnings(struct cs_assessment_summary *summary)
         tell_warnings(&draft, review, summary->report->review_after,
                       summary->assessment->n_steps > 0 ? CS_T_ASSESS_WARNING_STAYS
                                                        : CS_T_ASSESS_WARNING);
+        tell_witness_link(&draft, summary->report->review_after);
     }
     if (!cs_tell_nothing_fails(&draft, &sizing, 1) && !cs_tell_check(&draft, sizing, NULL) &&
         summary->assessment->n_steps > 0) {
@@ -93,6 +119,7 @@ static void select_warnings(struct cs_assessment_summary *summary)
                             cs_doc_fixed(&draft, CS_T_SIZE_DISAGREES_CHANGED));
     }
     tell_narrow(&draft, &summary->goals);
+    tell_video_scope(&draft, summary->assessment);
     tell_backup_premise(&draft, summary->assessment->after.points);
     summary->warnings = cs_paragraphs_of(&draft);
 }

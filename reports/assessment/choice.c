@@ -178,8 +178,16 @@ static const char *say_next(const struct cs_assessment_summary *summary)
     const struct cs_combination *from = assessment->after.combination;
     const struct cs_combination *next = assessment->next.combination;
     const char *text = CS_SAID(words, CS_T_ASSESS_NEXT,
-                               {"price", cs_say_price(words, &next->price)},
-                               {"changes", cs_say_difference(summary, next)});
+                               {"price", cs_say_price(words, &next->price)});
+    const char *dropped = cs_say_dropped(summary, next);
+    const char *added = cs_say_added(summary, next);
+    if (dropped != NULL) {
+        text = cs_join(words, text, " ",
+                       CS_SAID(words, CS_T_ASSESS_NEXT_DROPS, {"numbers", dropped}));
+    }
+    if (added != NULL) {
+        text = cs_join(words, text, " ", CS_SAID(words, CS_T_ASSESS_NEXT_ADDS, {"names", added}));
+    }
     for (size_t s = 0; s < assessment->n_subjects; s++) {
         if (!assessment->next.is_same[s]) {
             text = cs_join(

@@ -88,6 +88,7 @@ static double nines_of(double availability)
 /* Whole nines around all that is known; one nine is there at least. */
 static struct scale scale_of(const struct dots *dots, const struct cs_drawing *drawing)
 {
+    enum { MOST_STEPS = 5 }; /* the labels of more would overlap */
     struct scale scale = {12, 1, drawing->left, drawing->right};
     for (size_t i = 0; i < dots->count; i++) {
         const struct cs_sizing_service *service = dots->list[i].service;
@@ -98,6 +99,7 @@ static struct scale scale_of(const struct dots *dots, const struct cs_drawing *d
         scale.to = fmax(scale.to, ceil(high));
     }
     scale.from = fmin(scale.from, scale.to - 1);
+    scale.to = fmin(scale.to, scale.from + MOST_STEPS);
     return scale;
 }
 

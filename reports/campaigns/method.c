@@ -70,9 +70,10 @@ static void tell_guesses(struct cs_document *document, const struct cs_sizing *s
                                        : guess->value);
             cs_doc_add(document, guess->provenance,
                        cs_sizing_is_assumed(guess->provenance) ? CS_INK_DOUBT : CS_INK_PLAIN, 0);
+            const struct cs_sizing_guess ends = cs_guess_as_simulated(first, guess);
             cs_tell_cell(document, CS_SAID(document, CS_T_SIZE_BETWEEN,
-                                           {"low", cs_say_span(arena, guess->low_us)},
-                                           {"high", cs_say_span(arena, guess->high_us)}));
+                                           {"low", cs_say_span(arena, ends.low_us)},
+                                           {"high", cs_say_span(arena, ends.high_us)}));
         }
     }
     (void)cs_doc_drop_if_empty(document);

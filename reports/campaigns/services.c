@@ -96,17 +96,27 @@ static void tell_table(struct cs_document *document, const struct cs_sizing *siz
     }
 }
 
+/* Whether the downtime is more than its outages would have if all were as long as the longest. */
+static bool exceeds_durations(const struct cs_sizing_service *service)
+{
+    const double rounding = 1.05;
+    return service->seen > 0 && service->downtime_us.value >
+                                    rounding * service->outages.value * (double)service->longest_us;
+}
+
 void cs_tell_services(struct cs_document *document, const struct cs_sizing *sizing,
                       const struct cs_sizing_wish *wish)
 {
     bool bounds = false;
     bool seen = false;
     bool pools = false;
+    bool has_rare = false;
     for (size_t i = 0; i < sizing->n_services; i++) {
         const struct cs_sizing_service *service = &sizing->services[i];
         pools = pools || service->n_members > 1;
         bounds = bounds || (service->seen == 0 && service->availability.known);
         seen = seen || service->seen > 0;
+        has_rare = has_rare || exceeds_durations(service);
     }
     cs_doc_section(document, "services", CS_T_SIZE_SERVICES);
     cs_tell_picture(document, wish, CS_DRAWING_NINES);
@@ -122,6 +132,9 @@ void cs_tell_services(struct cs_document *document, const struct cs_sizing *sizi
     if (seen && wish->pictured == NULL) {
         cs_doc_section(document, "durations", CS_T_SIZE_DURATIONS);
         tell_table(document, sizing, MEDIAN, COLUMNS);
+    }
+    if (has_rare) {
+        cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_SIZE_RARE_INCLUDED));
     }
     cs_tell_picture(document, wish, CS_DRAWING_LENGTHS);
 }

@@ -12,6 +12,15 @@ const char *cs_say_target(struct cs_arena *arena, double share)
 
 /* ---- What decides ---- */
 
+struct cs_sizing_guess cs_guess_as_simulated(const struct cs_sizing_service *service,
+                                             const struct cs_sizing_guess *guess)
+{
+    struct cs_sizing_guess moved = *guess;
+    moved.low_us = fmax(0, guess->low_us + service->sensitivity.offset_us);
+    moved.high_us = fmax(0, guess->high_us + service->sensitivity.offset_us);
+    return moved;
+}
+
 const struct cs_sizing_guess *cs_sizing_decisive(const struct cs_sizing *sizing)
 {
     const struct cs_sizing_service *headline = cs_sizing_headline(sizing);
@@ -20,9 +29,9 @@ const struct cs_sizing_guess *cs_sizing_decisive(const struct cs_sizing *sizing)
     }
     double limit = cs_allowed_downtime(headline);
     for (size_t i = 0; i < sizing->n_guesses; i++) {
-        const struct cs_sizing_guess *guess = &sizing->guesses[i];
-        if (guess->low_us <= limit && guess->high_us > limit) {
-            return guess;
+        const struct cs_sizing_guess guess = cs_guess_as_simulated(headline, &sizing->guesses[i]);
+        if (guess.low_us <= limit && guess.high_us > limit) {
+            return &sizing->guesses[i];
         }
     }
     return NULL;

@@ -170,6 +170,10 @@ const char *cs_say_target(struct cs_arena *arena, double share);
 /* If the target of the headline is uncertain: the number that alone decides it; else NULL. */
 const struct cs_sizing_guess *cs_sizing_decisive(const struct cs_sizing *sizing);
 
+/* The guess with its ends moved, so that they start from the downtime that the tables show. */
+struct cs_sizing_guess cs_guess_as_simulated(const struct cs_sizing_service *service,
+                                             const struct cs_sizing_guess *guess);
+
 /* Whether all outages have the same limit, whatever they follow from. */
 bool cs_sizing_has_one_limit(const struct cs_sizing_target *target);
 

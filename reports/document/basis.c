@@ -315,7 +315,7 @@ void cs_doc_main_assumptions(struct cs_document *document, const struct cs_summa
     }
     if (basis.documented > 0) {
         add_row(document, cs_doc_fixed(document, CS_T_LEAD_DOCUMENTED_PARTS), basis.documented, "",
-                cs_doc_fixed(document, CS_T_LEAD_NO_MEASURE));
+                cs_doc_fixed(document, CS_T_LEAD_LOOK_UP));
     }
 }
 

@@ -157,7 +157,7 @@ static bool is_same_verdict(const struct cs_target *one, const struct cs_target 
 static bool is_replaced(const struct cs_report *report, const struct cs_served *served)
 {
     return served->n_outages > 0 && cs_service_class_of(served->told->id) == CS_SERVICE_RECORDING &&
-           cs_takeover_of(report->story, &served->outages[served->n_outages - 1]) != NULL;
+           cs_is_replaced(report->story, served, &served->outages[served->n_outages - 1]);
 }
 
 /* The row of such a target says nothing about outages. */

@@ -77,6 +77,17 @@ static void add_auxiliary(const struct cs_story *story, const struct cs_outages 
     }
 }
 
+static bool has_target(const struct cs_story *story, const struct cs_served *served)
+{
+    const struct cs_records expected = cs_records_about(story, CS_KIND_EXPECT, served->told->id);
+    for (size_t i = 0; i < expected.count; i++) {
+        if (strcmp(expected.list[i]->what, "target-outage") == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* Several Smart Clients miss the same cameras: the one that missed them longest speaks for all. */
 static void add_partial(const struct cs_story *story, const struct cs_outages *outages,
                         struct cs_notices *found)
@@ -95,6 +106,9 @@ static void add_partial(const struct cs_story *story, const struct cs_outages *o
     bool lasts = loss->ongoing > 0;
     struct cs_text text = {0};
     const char *span = cs_span_text(story, loss->total);
+    if (video->n_outages > 0 && !loss->stops) {
+        span = CS_FILLED(story->arena, story->language, CS_T_CAVEAT_VIDEO_FURTHER, {"span", span});
+    }
     CS_FILL(&text, story->language,
             lasts          ? CS_T_CAVEAT_VIDEO_LASTS
             : loss->varies ? CS_T_CAVEAT_VIDEO_VARIES
@@ -107,6 +121,9 @@ static void add_partial(const struct cs_story *story, const struct cs_outages *o
     if (lasts && loss->affected > loss->ongoing) {
         CS_FILL(&text, story->language, CS_T_CAVEAT_VIDEO_RESTORED,
                 {"count", cs_count_text(story, loss->affected - loss->ongoing)});
+    }
+    if (has_target(story, video)) {
+        cs_text_puts(&text, story->language->texts[CS_T_CAVEAT_VIDEO_TARGET]);
     }
     cs_notice_add(story, found, CS_NOTICE_PARTIAL, cs_text_keep(story->arena, &text), loss->began);
     found->list[found->count - 1].subject = video->told->id;

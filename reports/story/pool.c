@@ -109,6 +109,29 @@ const struct cs_record *cs_takeover_of(const struct cs_story *story, const struc
                : NULL;
 }
 
+/* Whether the recording server's computer was repaired in the second half of its outage. */
+static bool waited_for_repair(const struct cs_story *story, const struct cs_served *recording,
+                              const struct cs_outage *outage)
+{
+    const struct cs_records repairs = cs_records_until(cs_records_of(story, CS_KIND_REPAIR),
+                                                       outage->to);
+    const cs_time middle = outage->from + (outage->to - outage->from) / 2;
+    const char *machine = NULL;
+    for (size_t i = repairs.count; i-- > 0 && repairs.list[i]->t_us > middle;) {
+        machine = machine != NULL ? machine : cs_machine_name_of(story, recording->told->container);
+        if (strcmp(cs_story_name(repairs.list[i]->subject), machine) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool cs_is_replaced(const struct cs_story *story, const struct cs_served *recording,
+                    const struct cs_outage *outage)
+{
+    return cs_takeover_of(story, outage) != NULL && !waited_for_repair(story, recording, outage);
+}
+
 const char *cs_machine_name_of(const struct cs_story *story, const char *component)
 {
     const struct cs_record *on = NULL;
@@ -172,6 +195,7 @@ struct tally {
     size_t left[REASONS]; /* those that are not replaced */
     size_t waited;        /* of those that are replaced: no standby was free at first */
     cs_time unmanaged;    /* the shortest wait of a takeover for the Management Server */
+    bool had_old_address; /* that wait ended when the DNS record expired */
 };
 
 static const char *all_replaced_text(const struct tally *tally)
@@ -245,16 +269,21 @@ static enum reason reason_for(const struct tally *tally, const struct cs_outage 
                                                                                     : reason;
 }
 
-/* How long the outage had lasted when its standby last got the Management Server back; 0: it had
- * it all the time. */
-static cs_time wait_for_manager(const struct cs_story *story, const struct cs_outage *outage,
-                                const struct cs_record *takeover)
+/* Counts how long the outage had lasted when its standby last got the Management Server back. */
+static void count_wait(struct tally *tally, const struct cs_outage *outage,
+                       const struct cs_record *takeover)
 {
-    const struct cs_record *ready = cs_last_record(story, CS_KIND_STATE, takeover->subject,
+    const struct cs_record *ready = cs_last_record(tally->story, CS_KIND_STATE, takeover->subject,
                                                    takeover->t_us - 1);
-    return ready != NULL && cs_same_text(ready->from, "Waiting") && ready->t_us > outage->from
-               ? ready->t_us - outage->from
-               : 0;
+    if (ready == NULL || !cs_same_text(ready->from, "Waiting") || ready->t_us <= outage->from) {
+        return;
+    }
+    if (tally->unmanaged == 0 || ready->t_us - outage->from < tally->unmanaged) {
+        const struct cs_record *cause = cs_story_cause(tally->story, ready);
+        const struct cs_record *wait = cause == NULL ? NULL : cs_story_cause(tally->story, cause);
+        tally->unmanaged = ready->t_us - outage->from;
+        tally->had_old_address = wait != NULL && cs_same_text(wait->what, "HostRecordTTL");
+    }
 }
 
 static void count_recorder(struct tally *tally, const struct cs_served *recording,
@@ -268,15 +297,13 @@ static void count_recorder(struct tally *tally, const struct cs_served *recordin
                                                                         : recorder->standby;
     tally->pool.failed += outage != NULL || standby != NULL;
     tally->standby = standby == NULL ? tally->standby : standby;
-    if (outage != NULL && (outage->lasts || standby == NULL)) {
+    bool is_late = takeover != NULL && !cs_is_replaced(story, recording, outage);
+    if (outage != NULL && (outage->lasts || standby == NULL || is_late)) {
         tally->pool.not_replaced++;
         tally->left[reason_for(tally, outage, recorder->copy)]++;
     } else if (takeover != NULL) {
         tally->waited += reason_in(&tally->periods, outage->from, outage->from + 1) == EXHAUSTED;
-        cs_time wait = wait_for_manager(story, outage, takeover);
-        if (wait > 0 && (tally->unmanaged == 0 || wait < tally->unmanaged)) {
-            tally->unmanaged = wait;
-        }
+        count_wait(tally, outage, takeover);
     }
 }
 
@@ -309,7 +336,8 @@ struct cs_pool_result cs_pool_find(const struct cs_story *story, const struct cs
         pool->text = pool->not_replaced == 0 ? all_replaced_text(&tally) : some_left_text(&tally);
     }
     if (tally.unmanaged > 0) {
-        pool->delay = FILLED(story, CS_T_POOL_DELAYED,
+        pool->delay = FILLED(story,
+                             tally.had_old_address ? CS_T_POOL_DELAYED_BY_DNS : CS_T_POOL_DELAYED,
                              {"span", cs_span_text(story, tally.unmanaged)});
     }
     return *pool;

@@ -23,6 +23,11 @@ struct cs_pool_result cs_pool_find(const struct cs_story *story, const struct cs
 const struct cs_record *cs_takeover_of(const struct cs_story *story,
                                        const struct cs_outage *outage);
 
+/* Whether a failover recording server ended the outage. One that only bridges the start of the
+ * repaired server doesn't count. */
+bool cs_is_replaced(const struct cs_story *story, const struct cs_served *recording,
+                    const struct cs_outage *outage);
+
 /* The name of the machine that a component, or a copy of one, is on; without one its own. */
 const char *cs_machine_name_of(const struct cs_story *story, const char *component);
 

@@ -365,7 +365,8 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
     }
     if (finding->per_year > 0) {
         row.frequency = cs_weak_frequency(words, finding->per_year);
-        row.period = say_period(words, finding->per_year);
+        bool is_part = finding->names_placement && finding->outages_per_year > 0;
+        row.period = say_period(words, is_part ? finding->outages_per_year : finding->per_year);
     }
     if (finding->n_steps == 2) {
         add_pair(words, &row);

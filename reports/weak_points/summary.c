@@ -163,9 +163,10 @@ static void list_shown(struct cs_weak_list *list)
 }
 
 /* The numbers of rows: "1, 3 and 14 other rows". Those that the summary lacks are only counted,
- * unless it lacks all. */
+ * unless it lacks all; `others` is the text for them. */
 static const char *say_numbers(const struct cs_weak_summary *summary,
-                               const struct cs_weak_row *const *rows, size_t count)
+                               const struct cs_weak_row *const *rows, size_t count,
+                               enum cs_fixed_text others)
 {
     const struct cs_weak_words *words = &summary->words;
     const char **numbers = CS_NEW_ARRAY(words->arena, const char *, count + 1);
@@ -180,7 +181,7 @@ static const char *say_numbers(const struct cs_weak_summary *summary,
     }
     const char *list = cs_weak_join(words, numbers, named, named, ", ");
     return named == count ? list
-                          : CS_WEAK_SAY(words, CS_T_WEAK_OTHER_ROWS, {"list", list},
+                          : CS_WEAK_SAY(words, others, {"list", list},
                                         {"count", whole(summary, count - named)});
 }
 
@@ -205,7 +206,7 @@ static void select_lists(struct cs_weak_summary *summary, size_t room)
     }
     choose_shown(summary, points->against == NULL ? room : 0);
     for (size_t kind = 0; kind < CS_WEAK_KINDS; kind++) {
-        if (room != SCREEN_LINES) { /* a page keeps the order of the ranks */
+        if (summary->is_for_page) { /* a page keeps the order of the ranks */
             summary->lists[kind].n_shown = 0;
         }
         list_shown(&summary->lists[kind]);
@@ -333,7 +334,8 @@ static void add_change(struct cs_weak_summary *summary, const struct cs_weak_row
             rows[count++] = &summary->rows[i];
         }
     }
-    const char *list = say_numbers(summary, rows, count);
+    const char *list = say_numbers(
+        summary, rows, count, summary->is_for_page ? CS_T_WEAK_AMONG_OTHERS : CS_T_WEAK_OTHER_ROWS);
     const char *what = say_change(words, row);
     enum cs_fixed_text flaw = row->advice->purchases == 0 ? CS_T_WEAK_FREE_FOR : CS_T_WEAK_FLAW_FOR;
     summary->changes[summary->n_changes++] = (struct cs_weak_change){
@@ -464,7 +466,8 @@ static void select_targets(struct cs_weak_summary *summary)
     }
     summary->targets = CS_WEAK_SAY(
         &summary->words, text, {"count", whole(summary, points->n_missed)},
-        {"all", whole(summary, judged)}, {"numbers", say_numbers(summary, rows, count)});
+        {"all", whole(summary, judged)},
+        {"numbers", say_numbers(summary, rows, count, CS_T_WEAK_OTHER_ROWS)});
     if (points->n_losses > 0) {
         select_loss(summary);
     }
@@ -555,6 +558,7 @@ static const struct cs_weak_summary *make(struct cs_arena *arena,
     summary->words = (struct cs_weak_words){arena, report->cover == NULL ? cs_language_find("en")
                                                                          : report->cover->language};
     summary->report = report;
+    summary->is_for_page = room != SCREEN_LINES;
     summary->points = points;
     summary->title = title_of(summary);
     summary->rows = CS_NEW_ARRAY(arena, struct cs_weak_row, points->n_findings + 1);

@@ -106,6 +106,7 @@ struct cs_weak_judged {
 struct cs_weak_summary {
     struct cs_weak_words words;
     const struct cs_weak_report *report;
+    bool is_for_page; /* of a report, which doesn't list every row */
     const struct cs_weak_points *points;
     const char *title;       /* of a report */
     const char *headline;    /* no full stop */

@@ -199,8 +199,8 @@ static void check_sides(struct cs_checking *c)
         !cs_domain_within(c->design, second, first) && !has_two_routes(c, first, second)) {
         cs_find(
             c, CS_K_DOMAIN_SAME_SIDE, cs_place_of(c->storage, "Mirror"),
-            "If the link between %s and %s is cut, the cluster can go on in one while the array "
-            "in the other serves",
+            "If the link between %s and %s is cut, the cluster and the serving array can end up "
+            "on different sides",
             name_of(c, first), name_of(c, second));
     }
 }

@@ -127,15 +127,18 @@ void cs_advice_add_price(struct cs_arena *arena, const struct cs_design *design,
                          struct cs_advice *advice)
 {
     enum { LARGE = 10000 }; /* hundredths from which on a quotient has none */
-    const struct cs_change_cost *cost = cs_quote_currency(cs_quote_of(design, NULL, 0, candidate),
-                                                          candidate);
+    const struct cs_quote quote = cs_quote_of(design, NULL, 0, candidate);
+    const struct cs_change_cost *cost = cs_quote_currency(quote, candidate);
     int64_t minutes = (advice->before - advice->after + CS_MINUTE / 2) / CS_MINUTE;
     if (cost != NULL && advice->cents > 0) {
         int64_t each = advice->cents / (minutes < 1 ? 1 : minutes);
         each = each < LARGE ? each : (each + 50) / 100 * 100;
-        advice->drawback = CS_FILLED(
-            arena, cs_advice_language(), text, {"drawback", advice->drawback},
-            {"cost", advice->cents == cost->cents ? cost->text : advice->price},
-            {"each", cs_price_text(arena, cost, each)});
+        const char *price = advice->cents == cost->cents ? cost->text : advice->price;
+        if (candidate->includes != NULL && (quote.own == NULL || quote.included == NULL)) {
+            price = CS_FILLED(arena, cs_advice_language(), CS_T_ADVICE_AT_LEAST, {"cost", price});
+        }
+        advice->drawback = CS_FILLED(arena, cs_advice_language(), text,
+                                     {"drawback", advice->drawback}, {"cost", price},
+                                     {"each", cs_price_text(arena, cost, each)});
     }
 }

@@ -389,7 +389,20 @@ static struct cs_advice alert_on(const struct advisor *advisor,
     return advice;
 }
 
-/* For the row's service. If that recovers as fast as it can, for the first one that stays down. */
+/* The first recording that stays down; NULL: none does. */
+static const struct cs_weak_outage *lost_recording(const struct cs_weak_finding *finding)
+{
+    for (size_t i = 0; i < finding->n_outages; i++) {
+        const struct cs_weak_outage *outage = &finding->outages[i];
+        if (outage->lasts && outage->service->rank == CS_SERVICE_RECORDING) {
+            return outage;
+        }
+    }
+    return NULL;
+}
+
+/* For the row's service. If that recovers as fast as it can, for the first one that stays down.
+ * If nothing helps these, for recording. */
 static bool advise_row(void *context, size_t job, const void *result)
 {
     struct advisor *advisor = context;
@@ -403,6 +416,11 @@ static bool advise_row(void *context, size_t job, const void *result)
         row.outage++;
     }
     if (advice->count == 0 && row.outage != outages && row.outage->lasts) {
+        advise(advisor, &row, advice);
+    }
+    const struct cs_weak_outage *recording = lost_recording(row.finding);
+    if (advice->count == 0 && recording != NULL && recording > row.outage) {
+        row.outage = recording;
         advise(advisor, &row, advice);
     }
     if (advice->count == 0 && row.finding->kind != CS_WEAK_LATENT &&

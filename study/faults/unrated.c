@@ -5,6 +5,20 @@
 #include "reports/language/language.h"
 #include "study/faults/catalogue.h"
 
+/* Says how the failure differs from one with the same label that has a rate. */
+static const char *kind_of(struct cs_arena *arena, const struct cs_design *design,
+                           const struct cs_failure *failure)
+{
+    const struct cs_action_spec *step = failure->fault.steps;
+    bool is_mirrored = design->infrastructure.mirror.present && step->verb == CS_V_FAIL_DISK;
+    bool is_cut_off = step->verb == CS_V_CUT_LINK && step->to_domain == CS_NONE;
+    return is_mirrored || is_cut_off
+               ? CS_FILLED(arena, cs_languages[0],
+                           is_mirrored ? CS_T_FINDING_BOTH_ARRAYS : CS_T_FINDING_ALL_LINKS,
+                           {"kind", failure->label})
+               : failure->label;
+}
+
 void cs_sizing_add_left_out(struct cs_arena *arena, const struct cs_design *design,
                             struct cs_sizing *sizing)
 {
@@ -14,13 +28,8 @@ void cs_sizing_add_left_out(struct cs_arena *arena, const struct cs_design *desi
     for (size_t i = 0; i < catalogue->count; i++) {
         const struct cs_failure *failure = &catalogue->list[i];
         if (cs_failure_is_unrated(failure)) {
-            bool is_mirrored = design->infrastructure.mirror.present &&
-                               failure->fault.steps->verb == CS_V_FAIL_DISK;
             sizing->unrated[sizing->n_unrated++] = (struct cs_sizing_unrated){
-                failure->fault.name,
-                is_mirrored ? CS_FILLED(arena, cs_languages[0], CS_T_FINDING_BOTH_ARRAYS,
-                                        {"kind", failure->label})
-                            : failure->label,
+                failure->fault.name, kind_of(arena, design, failure),
                 failure->part == NULL ? NULL : failure->part->name};
         }
     }

@@ -257,6 +257,9 @@ static void explain(const struct cs_weak_search *search, const struct cs_story *
         bool of_pool = obstacle->kind == CS_OBSTACLE_NO_STANDBY && pool.failed > 1 &&
                        pool.not_replaced > 0;
         finding->reason = of_pool ? pool.text : obstacle->text;
+        if (obstacle->kind == CS_OBSTACLE_UNMONITORED && pool.failed > 1 && pool.not_replaced > 0) {
+            finding->reason = cs_arena_printf(story->arena, "%s %s", obstacle->text, pool.text);
+        }
     } else {
         explain_recovery(story, outage, finding);
     }

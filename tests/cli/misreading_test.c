@@ -87,3 +87,41 @@ Test(misreading, measured_and_mixed_durations_are_in_words)
            "Start of Windows** | 1 to 3 min (3 measurements) \n"
            "Start of Windows** | 1 to 2 min in 90 % of the cases; 1 h in 10 % of the cases \n");
 }
+
+#define TWO_SITES INIT "--sites 2 --control-room A --recording-servers 12 --standby-pool 2 >o; "
+
+Test(misreading, a_takeover_after_the_repair_is_no_replacement)
+{
+    expect(TWO_SITES "for r in 0 1 2 3; do " RUN "--replication $r --fault 'FailDomain Site A' "
+                     "--fault 'RepairDomain Site A after 2h' " FIND
+                     "'replace . of 6'; done | sort -u",
+           "replace 1 of 6\n");
+}
+
+Test(misreading, a_takeover_that_waits_for_dns_says_so)
+{
+    expect(TWO_SITES RUN "--fault 'FailDomain Site A' " FIND "'stayed in the DNS cache'",
+           "stayed in the DNS cache\n");
+}
+
+Test(misreading, a_target_for_video_says_that_it_ignores_single_servers)
+{
+    expect(INIT "--recording-servers 4 >o; for t in 'Log in' 'Live and playback'; do " RUN
+                "--fault 'PowerLoss REC2' --target \"$t=2m\" " FIND
+                "'counts only the loss of all video' | sort -u | wc -l; done",
+           "0\n1\n");
+}
+
+Test(misreading, the_loss_of_the_control_room_still_gets_advice_for_recording)
+{
+    expect(TWO_SITES "@ weak-points d.json --single-only --jobs 1 --report r.md " FIND
+                     "'^| Add a pool[^|]*| 1,' | wc -l",
+           "1\n");
+}
+
+Test(misreading, a_witness_is_to_be_moved_only_with_a_second_link)
+{
+    expect(INIT "--rooms 2 --witness-in A >o; @ assess d.json --years 20 --jobs 1 "
+                "--target 'Log in=99%' --report r.md " FIND "'only together with a second link'",
+           "only together with a second link\n");
+}

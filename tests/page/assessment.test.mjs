@@ -140,6 +140,16 @@ test('a wrong price stays out of the design; prices and forbidden changes are ke
     assert.equal((await stateOf(page)).design.Costs, undefined);
 }, withYears(YEARS)));
 
+test('prices are kept if the user leaves the tab before they are checked', () => opening(async page => {
+    await price(page, 'mirror').waitFor();
+    await hold(page, /^assess /);
+    await enter(price(page, 'mirror'), '18000');
+    await enter(price(page, 'switch:Public'), '2500');
+    await tab(page, 'Design');
+    await hold(page, ASSESSMENT);
+    assert.deepEqual((await stateOf(page)).design.Costs, { mirror: '18000', 'switch:Public': '2500' });
+}, withYears(YEARS)));
+
 test('data loss, the budget and the price of one standby go into the design', () => opening(async page => {
     await page.getByRole('radio', { name: 'Data loss' }).check();
     const losses = page.getByRole('group', { name: 'Targets: data loss' });

@@ -81,8 +81,8 @@ export function usePrices(view: View) {
             note(id, { text, error: withoutPlace(err.split('\n', 1).join('')) });
             return;
         }
-        const { scenario, change } = latest.current;
-        change({ ...scenario, design: withPrice(scenario.design, id, text) });
+        // The user may be on another tab by now, which leaves `latest` behind.
+        view.change((now) => ({ ...now, design: withPrice(now.design, id, text) }));
         note(id, undefined);
     };
     const enter = (id: string, text: string) => {

@@ -6,7 +6,7 @@ import type { Scenario } from './scenario';
 export interface ScenarioState {
     readonly scenario: Scenario;
     readonly past: readonly Scenario[];
-    readonly change: (next: Scenario) => void;
+    readonly change: (next: Scenario | ((now: Scenario) => Scenario)) => void;
     /** Undefined if there is nothing to undo or redo. */
     readonly undo: (() => void) | undefined;
     readonly redo: (() => void) | undefined;
@@ -24,7 +24,7 @@ export function useScenario(): ScenarioState {
         scenario: history.now,
         past: history.past,
         change: (next) => {
-            setHistory((before) => change(before, next));
+            setHistory((before) => change(before, typeof next === 'function' ? next(before.now) : next));
         },
         undo: history.past.length ? step(undo) : undefined,
         redo: history.future.length ? step(redo) : undefined,

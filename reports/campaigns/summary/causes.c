@@ -232,6 +232,8 @@ struct cs_campaign_doubt cs_campaign_doubt_of(const struct cs_document *words,
     if (service == NULL || sizing->n_guesses == 0 || !(guess->high_us > guess->low_us)) {
         return (struct cs_campaign_doubt){0};
     }
+    const struct cs_sizing_guess moved = cs_guess_as_simulated(service, guess);
+    guess = CS_COPY_ARRAY(arena, &moved, 1);
     bool assumed = cs_sizing_is_assumed(guess->provenance);
     const struct cs_hole holes[] = {
         {"number", cs_say_guess(words, guess)},

@@ -205,18 +205,13 @@ static bool overlaps(const char *name, const char *other)
     return strncmp(name, other, length) == 0 && strncmp(longer + length, " of ", 4) == 0;
 }
 
-/* An end of a guess, moved so that it starts from the simulated downtime that the tables show. */
-static double as_simulated(const struct cs_sizing_service *service, double us)
-{
-    return fmax(0, us + service->sensitivity.offset_us);
-}
-
 /* Adds by how much a guess changes the downtime at each of its ends. */
 static void add_ends(const struct cs_sizing_service *service, const struct cs_sizing_guess *guess,
                      double *low, double *high)
 {
-    *low = fmax(0, *low - service->downtime_us.value + as_simulated(service, guess->low_us));
-    *high = *high - service->downtime_us.value + as_simulated(service, guess->high_us);
+    const struct cs_sizing_guess ends = cs_guess_as_simulated(service, guess);
+    *low = fmax(0, *low - service->downtime_us.value + ends.low_us);
+    *high = *high - service->downtime_us.value + ends.high_us;
 }
 
 /* No guess if the designs share the value only in part: its effect on the difference is unknown.
@@ -225,8 +220,9 @@ static struct hinge weigh(const struct cs_pair *pair, int side, const struct cs_
 {
     double low[2], high[2];
     struct hinge hinge = {.guess = guess, .side = side};
-    low[side] = as_simulated(pair->services[side], guess->low_us);
-    high[side] = as_simulated(pair->services[side], guess->high_us);
+    const struct cs_sizing_guess ends = cs_guess_as_simulated(pair->services[side], guess);
+    low[side] = ends.low_us;
+    high[side] = ends.high_us;
     low[!side] = high[!side] = pair->services[!side]->downtime_us.value;
     for (size_t i = 0; i < pair->designs[!side]->n_guesses; i++) {
         const struct cs_sizing_guess *other = &pair->designs[!side]->guesses[i];

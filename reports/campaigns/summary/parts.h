@@ -84,6 +84,11 @@ enum cs_sizing_importance cs_sizing_importance_of(const struct cs_sizing_service
 /* Whether more servers provide this kind of service than get a row each. */
 bool cs_has_many_servers(const struct cs_sizing *sizing, const struct cs_sizing_service *service);
 
+/* "Recording on REC7 (worst of 40)"; if the worst is a pool, "Recording (worst of 40)". `text` has
+ * the words in parentheses. */
+const char *cs_say_one_of(const struct cs_document *words, enum cs_fixed_text text,
+                          const struct cs_sizing_service *first, size_t machines);
+
 struct cs_service_rows cs_campaign_services(const struct cs_document *words,
                                             const struct cs_sizing *sizing,
                                             const struct cs_sizing_service *headline);

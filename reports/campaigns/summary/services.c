@@ -38,6 +38,15 @@ bool cs_has_many_servers(const struct cs_sizing *sizing, const struct cs_sizing_
     return count > FEW_SERVERS;
 }
 
+const char *cs_say_one_of(const struct cs_document *words, enum cs_fixed_text text,
+                          const struct cs_sizing_service *first, size_t machines)
+{
+    const char *kind = cs_arena_text(words->arena, cs_service_id(first), cs_length_of_kind(first));
+    return CS_SAID(words, text,
+                   {"name", cs_service_label(words, first->n_members > 1 ? kind : first->subject)},
+                   {"count", cs_say_whole(words->arena, machines)});
+}
+
 /* ---- The order ---- */
 
 static enum cs_sizing_standing worst_standing(const struct cs_service_row *row)
@@ -127,7 +136,7 @@ static bool shares_row(const struct cs_service_row *row, const struct cs_service
 }
 
 static const char *name_row(const struct cs_document *words, const struct cs_service_row *row,
-                            size_t named)
+                            size_t named, size_t machines)
 {
     if (named == row->count) {
         return row->name;
@@ -136,9 +145,9 @@ static const char *name_row(const struct cs_document *words, const struct cs_ser
         return CS_SAID(words, CS_T_FRONT_AND_MORE, {"names", row->name},
                        {"count", cs_say_whole(words->arena, row->count - named)});
     }
-    return CS_SAID(words,
-                   cs_is_significant(row->means) ? CS_T_FRONT_MOST_CHANGED : CS_T_FRONT_WORST_OF,
-                   {"name", row->name}, {"count", cs_say_whole(words->arena, row->count)});
+    return cs_say_one_of(
+        words, cs_is_significant(row->means) ? CS_T_FRONT_MOST_CHANGED : CS_T_FRONT_WORST_OF,
+        row->services[0], machines);
 }
 
 /* `all` is sorted. */
@@ -148,6 +157,7 @@ static struct cs_service_rows group(const struct cs_document *words, const struc
     struct cs_service_rows rows = {
         CS_NEW_ARRAY(words->arena, struct cs_service_row, all->count + 1), 0};
     size_t *named = CS_NEW_ARRAY(words->arena, size_t, all->count + 1);
+    size_t *machines = CS_NEW_ARRAY(words->arena, size_t, all->count + 1);
     for (size_t i = 0; i < all->count; i++) {
         const struct cs_service_row *one = &all->list[i];
         bool many = cs_has_many_servers(sizing, one->services[0]);
@@ -166,9 +176,10 @@ static struct cs_service_rows group(const struct cs_document *words, const struc
             named[at]++;
         }
         row->count++;
+        machines[at] += (size_t)cs_count_machines(one->services[0]);
     }
     for (size_t i = 0; i < rows.count; i++) {
-        rows.list[i].name = name_row(words, &rows.list[i], named[i]);
+        rows.list[i].name = name_row(words, &rows.list[i], named[i], machines[i]);
     }
     return rows;
 }

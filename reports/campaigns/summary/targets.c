@@ -81,11 +81,13 @@ static void group(const struct cs_document *words, const struct cs_sizing *sizin
                   struct cs_target_rows *rows)
 {
     size_t count = 0;
+    size_t *machines = CS_NEW_ARRAY(words->arena, size_t, rows->count + 1);
     for (size_t i = 0; i < rows->count; i++) {
         size_t at = cs_has_many_servers(sizing, owner_of(&rows->list[i])) ? 0 : count;
         while (at < count && !is_alike(&rows->list[at], &rows->list[i])) {
             at++;
         }
+        machines[at] += (size_t)cs_count_machines(owner_of(&rows->list[i]));
         if (at == count) {
             rows->list[count++] = rows->list[i];
         } else {
@@ -95,8 +97,8 @@ static void group(const struct cs_document *words, const struct cs_sizing *sizin
     rows->count = count;
     for (struct cs_target_row *row = rows->list; row < rows->list + count; row++) {
         if (row->count > 1) {
-            row->name = CS_SAID(words, CS_T_FRONT_WORST_OF, {"name", row->name},
-                                {"count", cs_say_whole(words->arena, row->count)});
+            row->name = cs_say_one_of(words, CS_T_FRONT_WORST_OF, owner_of(row),
+                                      machines[row - rows->list]);
         }
     }
 }

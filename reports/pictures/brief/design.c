@@ -348,22 +348,47 @@ struct cs_brief_machines cs_brief_all_servers(const struct cs_brief_marks *marks
     return servers;
 }
 
+/* A computer that only has the witness share is named in the box of the witness. */
+static void join_witness(const struct cs_story *story, struct cs_brief_machines *servers)
+{
+    struct cs_brief_machine *const end = servers->list + servers->count;
+    struct cs_brief_machine *witness = servers->list;
+    while (witness < end && !witness->told->is_resource) {
+        witness++;
+    }
+    const char *host = witness == end ? NULL
+                                      : cs_brief_linked(story, witness->told->id, "stored-on");
+    for (struct cs_brief_machine *it = servers->list; host != NULL && it < end; it++) {
+        if (strcmp(it->told->id, host) == 0 && it->purpose == NULL && it->mark == NULL &&
+            it->change == NULL) {
+            witness->purpose = it->name;
+            memmove(it, it + 1, (size_t)(end - it - 1) * sizeof *it);
+            servers->count--;
+            return;
+        }
+    }
+}
+
 struct cs_brief_machines cs_brief_servers(const struct cs_brief_marks *marks,
                                           const struct cs_brief_machines *nodes)
 {
     const struct cs_story *story = marks->story;
     struct cs_brief_machines servers = cs_brief_all_servers(marks, nodes);
     size_t count = 0;
+    bool is_all_recorded = true;
+    join_witness(story, &servers);
     for (size_t i = 0; i < servers.count; i++) {
         struct cs_brief_machine server = servers.list[i];
         bool only_clients = server.has_clients && server.purpose == NULL;
         bool matters = server.change != NULL ||
                        (server.mark != NULL && (server.mark->failed || server.is_recorder));
-        server.rank = matters                    ? 0
-                      : server.told->is_resource ? 1
-                      : server.mark != NULL      ? 2
-                      : server.is_recorder       ? 4
-                                                 : 3;
+        bool has_sql = server.purpose == story->language->texts[CS_T_BRIEF_SQL];
+        is_all_recorded = is_all_recorded && !(matters && server.is_recorder);
+        server.rank = matters                               ? 0
+                      : server.told->is_resource || has_sql ? 1
+                      : server.mark != NULL                 ? 2
+                      : server.is_recorder                  ? 4
+                                                            : 3;
         if (!only_clients || server.mark != NULL) {
             servers.list[count++] = server;
         }
@@ -373,6 +398,8 @@ struct cs_brief_machines cs_brief_servers(const struct cs_brief_marks *marks,
     if (cs_count_components(story, "Failover Recording Server") > 2) {
         merge(story, &servers, false);
         merge(story, &servers, true);
+    } else if (is_all_recorded && servers.count > marks->most) {
+        merge(story, &servers, false);
     }
     keep(&servers, marks->most);
     return servers;
