@@ -516,7 +516,8 @@ static int kind_of(const struct cs_hazard *hazard, const char **target)
         *target = "SQL Server";
         return CS_HZ_SERVICE_HANG;
     }
-    if (kind == CS_NONE && cs_imitation_of(hazard->name, hazard->steps) == CS_IMITATES_VOLUME) {
+    if (kind == CS_NONE && hazard->steps != NULL &&
+        cs_imitation_of(hazard->name, hazard->steps) == CS_IMITATES_VOLUME) {
         *target = strstr(hazard->name, of) + strlen(of);
         return CS_HZ_DISK_FAILURE;
     }

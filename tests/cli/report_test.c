@@ -190,7 +190,7 @@ Test(report, a_comparison_says_why_and_compares_what_all_have)
            "/scenarios/xprotect/xp-owner-power-loss.json --quiet --runs 1 --trace "
            "xp.jsonl >/dev/null; @ report xp.jsonl 20.jsonl -o y.md; "
            "grep -c '^Only in A (xp), and not compared: Log in (2 min), ' y.md; "
-           "grep -c 'settings are not compared: not every design has them[.]' y.md; "
+           "grep -c 'A (xp) also has ' y.md; "
            "grep -c 'not present' y.md",
            1, "1\n1\n0\n", "");
 }

@@ -99,7 +99,7 @@ Test(weak_points, a_latent_row_names_the_second_failure_and_recommends_an_alert)
         "@ init design d.json --storage mpio --controllers 2 >o; @ weak-points d.json --json >j\n"
         "jq -c '[.findings[] | select(.kind == \"latent\") | (.title | test(\", unnoticed until "
         "\")) and "
-        "(.recommendations[-1].title | test(\"^Alert on\"))] | unique' j",
+        "(.recommendations[-1].title | test(\"^Check regularly for\"))] | unique' j",
         0, "[true]");
     expect("jq -r '.failures[].group' j", 0, "\nController A\n");
 }

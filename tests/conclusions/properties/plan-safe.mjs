@@ -81,8 +81,9 @@ function shutdownsSpareData(sample, expect) {
     for (const test of assessment.testPlan.tests) {
         for (const command of commandsOf(test.steps).filter(text => text.includes('Stop-Computer'))) {
             const names = [...command.matchAll(/'([^']*)'/g)].map(match => match[1]);
-            const isEmpty = (/** @type {string | undefined} */ name) => name !== undefined && nodes.includes(name) && test.checks?.some(
-                (/** @type {Json} */ { text }) => text.startsWith(`${name} must run no role,`));
+            const isEmpty = (/** @type {string | undefined} */ name) =>
+                name !== undefined && nodes.includes(name) && test.checks?.some(
+                    (/** @type {Json} */ { text }) => text.startsWith(`${name} must run no role,`));
             expect(names.length < nodes.length && names.every(isEmpty) && !command.includes('-Force'),
                 `this may shut down something that holds data: ${command}`, assessment);
         }
