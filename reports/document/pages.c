@@ -8,6 +8,7 @@
 #include "reports/document/advice.h"
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
+#include "reports/story/lookup.h"
 
 #define FILLED(document, text, ...)                                                                \
     CS_FILLED((document)->arena, (document)->cover->language, (text), __VA_ARGS__)
@@ -221,7 +222,11 @@ static void add_limits(struct cs_document *document, const struct cs_summary *su
                                                                         : CS_T_LEAD_LIMIT_RUNS,
                                           {"count", cs_doc_number(document, spread->count)}),
                CS_INK_PLAIN, 0);
-    cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_LIMIT_FAILURES), CS_INK_PLAIN, 0);
+    bool has_roles = cs_single_server(document->report->story) == NULL;
+    cs_doc_add(
+        document,
+        cs_doc_fixed(document, has_roles ? CS_T_LEAD_LIMIT_PLACEMENT : CS_T_LEAD_LIMIT_FAILURES),
+        CS_INK_PLAIN, 0);
     if (summary->outage != NULL && assumes_intact_storage(document->report->story)) {
         cs_doc_add(document, cs_doc_fixed(document, CS_T_LEAD_LIMIT_DATA), CS_INK_PLAIN, 0);
     }

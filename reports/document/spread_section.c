@@ -160,9 +160,10 @@ static const char *what_came(const struct cs_document *document, const struct cs
         return other_services(document, end);
     }
     struct cs_text text = {0};
+    bool is_met = end->answer == CS_T_ANSWER_PASS && own->answer == CS_T_ANSWER_FAIL_EXPECTED;
     bool other_work = end->undone != own->undone && end->answer != CS_T_ANSWER_PASS_UNDONE;
     if (!other_work || end->answer != CS_T_ANSWER_PASS) { /* what held is no difference */
-        cs_text_puts(&text, cs_doc_fixed(document, end->answer));
+        cs_text_puts(&text, cs_doc_fixed(document, is_met ? CS_T_SPREAD_ALL_MET : end->answer));
     }
     if (other_work) {
         cs_text_printf(&text, "%s%s", text.length == 0 ? "" : "; ",

@@ -83,12 +83,10 @@ static void add_facts(const struct cs_weak_layout *layout, const char *lead,
     cs_text_free(&rest);
 }
 
-/* Not every failure meets the roles, or the array that serves. */
 static const char *say_frequency(const struct cs_weak_words *words, const struct cs_weak_row *row)
 {
-    const double nearly_all = 0.9;
     double outages = row->finding->outages_per_year;
-    return outages > 0.0 && outages < nearly_all * row->finding->per_year
+    return cs_weak_is_sometimes(row->finding)
                ? CS_WEAK_SAY(words, CS_T_WEAK_ONLY_SOME, {"frequency", row->frequency},
                              {"often", cs_weak_frequency(words, outages)})
                : row->frequency;

@@ -128,6 +128,13 @@ const char *cs_weak_frequency(const struct cs_weak_words *words, double per_year
     return cs_say_how_often(words->arena, words->language, per_year);
 }
 
+bool cs_weak_is_sometimes(const struct cs_weak_finding *finding)
+{
+    const double nearly_all = 0.9;
+    return finding->outages_per_year > 0 &&
+           finding->outages_per_year < nearly_all * finding->per_year;
+}
+
 static const char *say_period(const struct cs_weak_words *words, double per_year)
 {
     if (per_year >= 1.05) {
@@ -365,8 +372,8 @@ struct cs_weak_row cs_weak_row_make(const struct cs_weak_words *words,
     }
     if (finding->per_year > 0) {
         row.frequency = cs_weak_frequency(words, finding->per_year);
-        bool is_part = finding->names_placement && finding->outages_per_year > 0;
-        row.period = say_period(words, is_part ? finding->outages_per_year : finding->per_year);
+        row.period = say_period(words, cs_weak_is_sometimes(finding) ? finding->outages_per_year
+                                                                     : finding->per_year);
     }
     if (finding->n_steps == 2) {
         add_pair(words, &row);

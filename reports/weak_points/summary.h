@@ -156,6 +156,10 @@ const char *cs_weak_outage_replay(const struct cs_weak_summary *summary,
 /* "once in 25 years", "3 times a year". */
 const char *cs_weak_frequency(const struct cs_weak_words *words, double per_year);
 
+/* Whether only some of its failures cause the outage: not all meet the roles or the serving array.
+ */
+bool cs_weak_is_sometimes(const struct cs_weak_finding *finding);
+
 /* The title of what stands for `count` failures or pairs, itself included. */
 const char *cs_weak_label(const struct cs_weak_words *words, const char *title, size_t count);
 

@@ -179,6 +179,23 @@ void cs_recorders_unreplaced(struct cs_arena *arena, const struct cs_design *des
     }
 }
 
+/* Whether the domain has every standby, but only `count` of the recorders. Standbys with none but
+ * these to replace have a finding of their own. */
+static bool has_whole_pool(const struct cs_recorders *all, int domain, int count)
+{
+    bool serves_others = false;
+    for (int s = 0; s < all->n_standbys; s++) {
+        if (!is_in(all, all->standbys[s], domain)) {
+            return false;
+        }
+        for (int r = 0; r < all->n_recorders; r++) {
+            serves_others = serves_others ||
+                            (covers(all, s, r) && !is_in(all, all->recorders[r], domain));
+        }
+    }
+    return count > 0 && serves_others;
+}
+
 static void check_pool(struct cs_checking *c, const struct cs_recorders *all)
 {
     const struct cs_infrastructure *places = &c->design->infrastructure;
@@ -191,7 +208,8 @@ static void check_pool(struct cs_checking *c, const struct cs_recorders *all)
         if (replaced > 0) {
             cs_applies(c, CS_K_XP_POOL);
         }
-        if (replaced > 0 && count - replaced > worst_count - worst_replaced) {
+        if ((replaced > 0 || has_whole_pool(all, d, count)) &&
+            count - replaced > worst_count - worst_replaced) {
             worst = d;
             worst_count = count;
             worst_replaced = replaced;
@@ -199,9 +217,11 @@ static void check_pool(struct cs_checking *c, const struct cs_recorders *all)
     }
     if (worst != CS_NONE) {
         cs_find(c, CS_K_XP_POOL, cs_place_of(c->xprotect, "Components"),
-                "If %s fails, the failover recording servers outside it can replace %d of its %d "
+                "If %s fails, the failover recording servers outside it can replace %s of its %d "
                 "recording servers",
-                places->domains[worst].name, worst_replaced, worst_count);
+                places->domains[worst].name,
+                worst_replaced == 0 ? "none" : cs_arena_printf(c->arena, "%d", worst_replaced),
+                worst_count);
     }
 }
 

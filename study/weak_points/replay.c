@@ -228,7 +228,9 @@ static const struct cs_obstacle *main_obstacle(const struct cs_obstacles *obstac
 {
     for (size_t i = 1; i < obstacles->count; i++) {
         if (obstacles->list[i].kind == CS_OBSTACLE_WITNESS_IN_DOMAIN ||
-            obstacles->list[i].kind == CS_OBSTACLE_ONE_DOMAIN) {
+            obstacles->list[i].kind == CS_OBSTACLE_ONE_DOMAIN ||
+            (obstacles->list[i].kind == CS_OBSTACLE_DATASTORE &&
+             obstacles->list->kind == CS_OBSTACLE_QUORUM_LOST)) {
             return &obstacles->list[i];
         }
     }

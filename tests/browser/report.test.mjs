@@ -120,6 +120,9 @@ function rows(list) {
     return begins;
 }
 
+// A report counts from the failure, `explain` from the start of the run.
+const withoutClock = text => text.replace(/until \d[\d:.]*/, 'until TIME');
+
 for (const name of ['threshold-guide', 'xp-owner-power-loss']) {
     test(`the stories of ${name} are those of "clustersim explain"`, () =>
         opened(name, {}, async page => {
@@ -140,9 +143,10 @@ for (const name of ['threshold-guide', 'xp-owner-power-loss']) {
                 const chain = explained(name, seq);
                 const seqs = chain.map(one => one.seq);
                 assert.deepEqual(causes.length === 0 ? [seq] : causes, seqs, `causes of ${seq}`);
-                assert.deepEqual(whats, causes.length === 0 ? [] : chain.map(one => one.text));
-                const { text } = chain.at(seqs.indexOf(seq));
-                assert.ok(sentence.startsWith(text), `${sentence} is not ${text}`);
+                assert.deepEqual(whats.map(withoutClock),
+                    causes.length === 0 ? [] : chain.map(one => withoutClock(one.text)));
+                const text = withoutClock(chain.at(seqs.indexOf(seq)).text);
+                assert.ok(withoutClock(sentence).startsWith(text), `${sentence} is not ${text}`);
             }
         }));
 }

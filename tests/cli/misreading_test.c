@@ -125,3 +125,18 @@ Test(misreading, a_witness_is_to_be_moved_only_with_a_second_link)
                 "--target 'Log in=99%' --report r.md " FIND "'only together with a second link'",
            "only together with a second link\n");
 }
+
+Test(misreading, the_review_names_the_room_that_has_the_whole_pool)
+{
+    expect(
+        INIT "--rooms 2 --recording-servers 6 --standby-pool 1 >o; "
+             "@ check d.json --report r.md " FIND "'If Room . fails.* of its 3' | sort -u",
+        "If Room B fails, the failover recording servers outside it can replace none of its 3\n");
+}
+
+Test(misreading, an_outage_without_an_end_has_no_price_per_minute)
+{
+    expect(INIT "--recording-servers 2 >o; @ run d.json --runs 2 --set 'Costs.standby=EUR 7,000' "
+                "--fault 'PowerLoss REC2' --report r.md " FIND "'Costs EUR 7,000.' | sort -u",
+           "Costs EUR 7,000.\n");
+}

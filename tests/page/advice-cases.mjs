@@ -120,6 +120,7 @@ export const KINDS = [...new Set([...readFileSync('study/advice/advice.def', 'ut
 // What the titles of a kind look like.
 export function titleOf(kind) {
     const texts = readFileSync('reports/language/english_advice.def', 'utf8');
-    const [, title] = new RegExp(`^TEXT\\(ADVICE_${kind}, "(.*)"\\)`, 'm').exec(texts);
-    return new RegExp(`^${title.replaceAll(/[().]/g, '\\$&').replaceAll(/\{\w+\}/g, '.+')}(, .+)?$`);
+    const name = kind === 'STANDBY' ? 'FURTHER_STANDBY' : kind; // the design of its case has one
+    const [, title] = new RegExp(`^TEXT\\(ADVICE_${name}, "(.*)"\\)`, 'm').exec(texts);
+    return new RegExp(`^${title.replaceAll(/[().]/g, '\\$&').replaceAll(/\{[~^]*\w+\}/g, '.+')}(, .+)?$`);
 }

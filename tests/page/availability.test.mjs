@@ -82,11 +82,13 @@ test('the last change is compared like with like', () => opening(async page => {
     await below.filter({ hasText: /^Log in: .* per year instead of / }).waitFor();
     await page.getByRole('radio', { name: 'JSON' }).check();
     const text = page.getByRole('textbox', { name: 'Design as JSON' });
-    const larger = (await text.inputValue()).replace('8 GB', '16 GB');
-    await changing(page, () => paste(text, larger));
+    const before = await text.inputValue();
+    const readdressed = before.replace('.214"', '.219"');
+    assert.notEqual(readdressed, before);
+    await changing(page, () => paste(text, readdressed));
     await below.filter({ hasText: /^No significant change for Log in or Recording/ }).waitFor();
     await page.getByRole('radio', { name: 'Essentials' }).check();
     await hold(page, /^(campaign|compare)/);
     await enter(page.getByRole('group', { name: /^Targets/ }).getByLabel('Log in', { exact: true }), '3');
-    await below.filter({ hasText: /^Targets and prices do not change the downtime/ }).waitFor();
+    await below.filter({ hasText: /^The name, targets and prices do not change the downtime/ }).waitFor();
 }, { fragment: '#design', held: MORE_YEARS, edited: args => args }));

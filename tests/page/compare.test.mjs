@@ -31,6 +31,8 @@ const unlistedOf = ({ components, failures }) => failures
         fault: { title: component === null ? title : kind, action: steps[0].action, steps },
     }));
 
+const labelOf = ({ type, name, detail }) => (type === 'mirror-witness' ? detail : name);
+
 // The failure that an item of a menu names: one of the menu's component, of the role that has the same
 // name, of a part of the component, or of a process on it.
 function failureOf({ id, group, title }, components, failures) {
@@ -38,7 +40,7 @@ function failureOf({ id, group, title }, components, failures) {
     const owner = withId(id);
     const isInside = one => one !== undefined && (one === owner || isInside(withId(one.parent)));
     const found = failures.filter(({ component, fault }) => !component ? fault.title === title :
-        (group === PLANNED ? component.operations.includes(fault) : component.name === group) &&
+        (group === PLANNED ? component.operations.includes(fault) : labelOf(component) === group) &&
         fault.title === title && (isInside(component) ||
             component.id === owner.parent ||
             (component.parent === null && fault.action.node === owner.name)));

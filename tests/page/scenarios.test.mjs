@@ -90,9 +90,9 @@ test('a scenario finds the design that was opened before, and other files are re
         await drop(page, { 'own.json': scenario });
         await alert('Open plan.json first');
         await drop(page, { 'report.pdf': '%PDF-1.7' });
-        await alert(/Nothing was imported.*report\.pdf: /);
+        await alert(/The file was not opened.*report\.pdf: /);
         await drop(page, { 'package.json': readFileSync('page/package.json', 'utf8') });
-        await alert(/Nothing was imported.*package\.json: /);
+        await alert(/The file was not opened.*package\.json: /);
         await drop(page, {
             'plan.json': textOf('designs/xprotect').replaceAll('Cluster1', 'Berlin'),
             'notes.txt': 'A design is opened beside files of no use.',

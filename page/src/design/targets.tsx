@@ -66,11 +66,11 @@ function typesOf(design: Design): readonly (readonly [member: string, words: str
 /** What customers ask about first. */
 const LEADING = ['Log in', 'Recording', 'Live and playback', 'Events and alarms'];
 
-/** "Recording (REC1)" and "Recording (REC2)" have the same target. */
+/** "Recording on REC1" and "Recording on REC2" have the same target. */
 function namesOf({ services }: Cluster, limit: Limit): readonly string[] {
     const names = services
         .filter(({ storesData }) => limit !== 'DataLoss' || storesData)
-        .map(({ id, name }) => (id.startsWith('client/') ? name.replace(/ \(.*\)$/, '') : name));
+        .map(({ id, name }) => /^client\/([^,]+)/.exec(id)?.[1] ?? name);
     return [...new Set([...LEADING.filter((name) => names.includes(name)), ...names])];
 }
 

@@ -70,7 +70,7 @@ export function CoverFields({ hasConclusion, onError }: Props) {
     return (
         <>
             <fieldset class="report-cover">
-                <legend>Cover (optional)</legend>
+                <legend>Cover (optional, the same for all documents)</legend>
                 {Object.entries(LINES).map(([member, label]) => (
                     <label key={member}>
                         {label}
@@ -88,7 +88,7 @@ export function CoverFields({ hasConclusion, onError }: Props) {
                 <Attached member="wordTemplate" onError={onError} />
             </fieldset>
             <fieldset class="report-cover">
-                <legend>Your own words (optional)</legend>
+                <legend>Your own words (optional, the same for all documents)</legend>
                 {words.map(([member, label]) => (
                     <label key={member} class="wide">
                         {label}

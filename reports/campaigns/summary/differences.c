@@ -356,12 +356,16 @@ struct cs_close_call cs_find_close_call(const struct cs_document *words, const s
         bool is_first = design < best;
         const struct cs_pair two = pair_of(words->arena, pair, is_first ? design : best,
                                            is_first ? best : design);
+        /* Nor is what the random variation of their difference explains. */
+        const struct cs_estimate *change = &pair->difference->less_us[design == 0 ? best : design];
+        const double chance = change->known ? (change->high - change->low) / 2 : 0;
         for (int side = 0; design != best && side < 2; side++) {
             for (size_t i = 0; i < two.designs[side]->n_guesses; i++) {
                 const struct hinge hinge = weigh(&two, side, &two.designs[side]->guesses[i]);
                 double loss = is_first ? fmax(hinge.best_us, hinge.worst_us)
                                        : -fmin(hinge.best_us, hinge.worst_us);
-                if (hinge.guess != NULL && loss > most && two.services[!is_first]->seen > 0) {
+                if (hinge.guess != NULL && loss > fmax(most, chance) &&
+                    two.services[!is_first]->seen > 0) {
                     found = (struct cs_close_call){.is_close = true,
                                                    .has_third = design != 0 &&
                                                                 design != pair->rival,

@@ -61,7 +61,7 @@ void require_in_formats(struct evidence *evidence, const char *text)
  * NULL: it does not. */
 static const char *pass_cell(const char *at, const char *cell, bool may_skip)
 {
-    size_t most = may_skip ? strspn(at, "0123456789.dehminsog") : 0;
+    size_t most = may_skip ? strspn(at, "0123456789.dehminsogtpafr") : 0;
     for (size_t skipped = 0; skipped <= most; skipped++) {
         if (begins(at + skipped, cell) && (skipped == 0 || isalpha(at[skipped - 1]))) {
             return at + skipped + strlen(cell);

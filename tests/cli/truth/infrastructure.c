@@ -205,6 +205,7 @@ static void check_pool(struct evidence *evidence, const cJSON *pool, const char 
 {
     const struct facts *facts = evidence->facts;
     long replaced = 0;
+    long early = 0;      /* of these, before any repair: a later takeover may only bridge a start */
     long unrecorded = 0; /* at the end, because the server is down */
     for (size_t i = 0; i < facts->count && facts->list[i].at == 0; i++) {
         const struct fact *client = &facts->list[i];
@@ -213,9 +214,13 @@ static void check_pool(struct evidence *evidence, const cJSON *pool, const char 
         }
         bool has_link = false;
         bool is_down = false;
+        bool is_early = false;
+        bool has_repair = false;
         for (size_t k = 0; k < facts->count; k++) {
             const struct fact *fact = &facts->list[k];
             has_link = has_link || (is(fact->what, "replaces") && is(fact->object, client->object));
+            has_repair = has_repair || is(fact->kind, "repair");
+            is_early = is_early || (has_link && !has_repair);
             if (is(fact->what, "copy") && is(fact->object, client->object)) {
                 is_down = !has("Running Waiting",
                                last_value(facts, "state", fact->subject, facts->end));
@@ -223,14 +228,15 @@ static void check_pool(struct evidence *evidence, const cJSON *pool, const char 
         }
         bool lasts = service_with_id(facts, client->subject)->lasts;
         replaced += has_link && !lasts;
+        early += is_early && !lasts;
         unrecorded += lasts && is_down;
     }
     long left = (long)number_in(pool, "notReplaced");
     const char *text = text_in(pool, "text");
     require(evidence,
-            number_in(pool, "replaced") >= replaced && left >= unrecorded &&
+            number_in(pool, "replaced") >= early && left >= unrecorded &&
                 number_in(pool, "replaced") + left == number_in(pool, "failed") &&
-                (unrecorded == 0 || number_in(pool, "replaced") == replaced),
+                (unrecorded == 0 || number_in(pool, "replaced") <= replaced),
             "pool: %ld are replaced, and %ld are not", replaced, unrecorded);
     require(evidence,
             has(sentence, text) &&

@@ -129,7 +129,7 @@ Test(told, why_recorders_are_not_replaced)
 {
     static const struct telling tellings[] = {
         {ROOM_A_RETURNS,
-         {"12 are not replaced, because no failover recording server is available",
+         {"16 are not replaced, because no failover recording server is available",
           "up to 20 of 40 recording servers were missing at a time", "8 takeovers in all"},
          "because a takeover needs the Management Server",
          "\"takeover\""},

@@ -60,12 +60,14 @@ Test(weak_remedies, an_outage_that_begins_when_a_token_expires_counts_with_every
 
 Test(weak_remedies, a_pool_for_a_lost_room_stands_elsewhere_or_says_why_not)
 {
-    expect(INIT "--rooms 2 --mirror --recording-servers 4 >o\n"
-                "jq '.Costs = {standby: \"EUR 7,000\"} | .Assessment.Budget = \"EUR 15,000\"' "
-                "d.json >e.json; mv e.json d.json\n"
-                "@ run d.json --fault 'FailDomain Room A' --runs 2 --json |\n"
-                "  jq -r '.recommendations[0] | .title, (.drawback | test(\"budget\"))'",
-           0, "Add a pool of 2 failover recording servers, in Room B\nfalse\n");
+    expect(
+        INIT "--rooms 2 --mirror --recording-servers 4 >o\n"
+             "jq '.Costs = {standby: \"EUR 7,000\"} | .Assessment.Budget = \"EUR 15,000\"' "
+             "d.json >e.json; mv e.json d.json\n"
+             "@ run d.json --fault 'FailDomain Room A' --runs 2 --json |\n"
+             "  jq -r '.recommendations[0] | .title, (.drawback | test(\"budget\"))'",
+        0,
+        "Add a pool of 2 failover recording servers, in Room B, to cover this loss only\nfalse\n");
     expect(QUICK " --json | jq -r '.findings[] | select(.failures | index(\"FailDomain Room B\")) |"
                  " .recommendations[0] | .title, (.drawback | split(\". \")[-1])'",
            0,
