@@ -215,7 +215,12 @@ static void check_pool(struct cs_checking *c, const struct cs_recorders *all)
             worst_replaced = replaced;
         }
     }
-    if (worst != CS_NONE) {
+    if (worst != CS_NONE && worst_count == 1) {
+        cs_find(c, CS_K_XP_POOL, cs_place_of(c->xprotect, "Components"),
+                "If %s fails, no failover recording server outside it can replace its recording "
+                "server",
+                places->domains[worst].name);
+    } else if (worst != CS_NONE) {
         cs_find(c, CS_K_XP_POOL, cs_place_of(c->xprotect, "Components"),
                 "If %s fails, the failover recording servers outside it can replace %s of its %d "
                 "recording servers",

@@ -24,7 +24,9 @@ export function useScenario(): ScenarioState {
         scenario: history.now,
         past: history.past,
         change: (next) => {
-            setHistory((before) => change(before, typeof next === 'function' ? next(before.now) : next));
+            setHistory((before) =>
+                change(before, typeof next === 'function' ? next(before.now) : next),
+            );
         },
         undo: history.past.length ? step(undo) : undefined,
         redo: history.future.length ? step(redo) : undefined,
