@@ -115,7 +115,8 @@ complete_with() { # WORD…: the completions of the last word
 }
 [ "$(complete_with clustersim expl)" = explain ] || fail "a subcommand is not completed"
 [ "$(complete_with clustersim run --se)" = "--set
---seed" ] || fail "options are not completed: $(complete_with clustersim run --se)"
+--seed
+--sections" ] || fail "options are not completed: $(complete_with clustersim run --se)"
 [ "$(complete_with clustersim run scenarios/nodes/node-res)" = scenarios/nodes/node-restart.json ] ||
     fail "files are not completed"
 
