@@ -32,14 +32,17 @@ bool cs_told_witness_checked(const struct cs_observed *world, uint64_t seq)
 bool cs_told_left_stopped(const struct cs_observed *world, int copy)
 {
     const struct cs_ow_copy *it = &world->copies[copy];
+    const struct cs_record *last = NULL;
     for (int i = 0; it->state == CS_OWS_STOPPED && i < world->counts[CS_OW_ACTION]; i++) {
         const struct cs_ow_action *action = &world->actions[i];
         if (action->record != NULL && action->object.type == CS_OW_COPY &&
-            action->object.index == copy && cs_same_text(action->record->what, "Stop-Service")) {
-            return true;
+            action->object.index == copy && (last == NULL || last->seq < action->record->seq) &&
+            (cs_same_text(action->record->what, "Stop-Service") ||
+             cs_same_text(action->record->what, "Start-Service"))) {
+            last = action->record;
         }
     }
-    return false;
+    return last != NULL && cs_same_text(last->what, "Stop-Service");
 }
 
 bool cs_told_earlier_work(const struct cs_observed *world, const struct cs_record *record)

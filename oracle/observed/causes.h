@@ -16,7 +16,7 @@ bool cs_told_taken_down(const struct cs_observed *world, const struct cs_record 
  * was moved before a health check saw the damage (facts 4.1.l). */
 bool cs_told_witness_checked(const struct cs_observed *world, uint64_t seq);
 
-/* Whether somebody has stopped this copy of a component, and it is still stopped. */
+/* Whether somebody has stopped this copy of a component, and nobody has started it since. */
 bool cs_told_left_stopped(const struct cs_observed *world, int copy);
 
 /* Whether the present record is a step of a procedure that began before the last action. */

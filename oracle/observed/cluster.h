@@ -109,6 +109,7 @@ enum cs_ow_prop {
     X(MANAGEMENT_SERVER, "Management Server")                                                      \
     X(RECORDING_SERVER, "Recording Server")                                                        \
     X(IDENTITY_PROVIDER, "Identity Provider")                                                      \
+    X(IIS, "IIS")                                                                                  \
     X(TRUSTED_SERVER, "Trusted Server")                                                            \
     X(EVENT_SERVER, "Event Server")                                                                \
     X(API_GATEWAY, "API Gateway")                                                                  \

@@ -98,6 +98,13 @@ bool cs_told_same_needs(const struct cs_observed *world, int copy, int other);
  * copy of a component) runs, an instance or a computer runs. */
 bool cs_told_software_works(const struct cs_observed *world, struct cs_ow_ref who);
 
+/* Whether a copy is installed on a computer or node; a host stands for its node. */
+static inline bool cs_told_copy_on(const struct cs_ow_copy *copy, struct cs_ow_ref machine)
+{
+    enum cs_ow_type type = machine.type == CS_OW_HOST ? CS_OW_NODE : machine.type;
+    return copy->machine.type == type && copy->machine.index == machine.index;
+}
+
 /* Whether a copy runs, waits or starts: its process is there. */
 bool cs_told_copy_lives(const struct cs_ow_copy *copy);
 

@@ -323,13 +323,32 @@ static void see_mitigated(struct cs_case *of, const struct cs_record *record)
     }
 }
 
-/* Whether somebody has stopped a service on a node that still runs, such as IIS. */
-static bool is_service_stopped(const struct cs_observed *world)
+/* Whether the Management Server has to run on this machine: its role is there, or it has none. */
+static bool is_place_of_manager(const struct cs_observed *world, struct cs_ow_ref machine)
 {
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
-        struct cs_ow_ref machine = world->copies[i].machine;
-        if (machine.type == CS_OW_NODE && cs_told_machine_runs(world, machine) &&
-            cs_told_left_stopped(world, i)) {
+        const struct cs_ow_copy *it = &world->copies[i];
+        if (cs_told_is_a(world, it->component, CS_OWT_MANAGEMENT_SERVER) &&
+            cs_told_copy_on(it, machine)) {
+            int resource = world->components[it->component].resource;
+            int group = resource < 0 ? -1 : world->resources[resource].group;
+            return group < 0 || world->groups[group].owner == machine.index;
+        }
+    }
+    return false;
+}
+
+/* Log-in needs the Management Server, and on its machine the Identity Provider, which runs in IIS
+ * (xprotect-facts X4, X125). */
+static bool is_log_in_stopped(const struct cs_observed *world)
+{
+    for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
+        const struct cs_ow_copy *it = &world->copies[i];
+        bool needed = cs_told_is_a(world, it->component, CS_OWT_MANAGEMENT_SERVER) ||
+                      cs_told_is_a(world, it->component, CS_OWT_IDENTITY_PROVIDER) ||
+                      cs_told_is_a(world, it->component, CS_OWT_IIS);
+        if (needed && cs_told_machine_runs(world, it->machine) && cs_told_left_stopped(world, i) &&
+            is_place_of_manager(world, it->machine)) {
             return true;
         }
     }
@@ -343,7 +362,7 @@ static void due_mitigated(struct cs_case *of, const struct cs_duty *duty)
     if (it->state == CS_OWS_WORKING) {
         cs_case_kept(of, duty->seq);
     } else if (cs_told_quorate(world) != 0 && !cs_told_old_addresses(world) &&
-               cs_told_one_version(world) && !is_service_stopped(world)) {
+               cs_told_one_version(world) && !is_log_in_stopped(world)) {
         cs_case_broken(of, duty->seq, duty->due,
                        "a node failed at %s, and %s does not work at %s although another node "
                        "could take over", cs_case_clock(of, duty->since), it->name,
@@ -665,7 +684,9 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "a node that runs the Management Server or SQL Server fails, with no other fault, and "
       "clients use the role's address",
       "log-in works again within 10 min, while the cluster has quorum, unless somebody has "
-      "stopped the clients or a service on the remaining nodes", "log-in does not work"},
+      "stopped the clients or, on the node that then has its role, the Management Server, the "
+      "Identity Provider or IIS",
+      "log-in does not work"},
      .kinds = CS_SEES(STATE) | CS_SEES(WORK),
      .see = see_mitigated,
      .due = due_mitigated},

@@ -1,7 +1,7 @@
 /* tests/oracle/spared_test.c: where a rule does not apply. Each tale would break its rule but for
  * one thing that it tells as well, for which the documents promise nothing; without that it breaks
  * it. */
-#include "tests/oracle/tale.h"
+#include "tests/oracle/exceptions.h"
 
 #include <criterion/criterion.h>
 
@@ -374,4 +374,9 @@ Test(spared, each_breaks_its_rule_without_what_spares_it)
 Test(spared, what_random_scenarios_met_breaks_its_rule_without_what_spares_it)
 {
     break_without_what_spares(by_chance, CS_LEN(by_chance));
+}
+
+Test(spared, a_trace_just_outside_an_exception_breaks_the_rule)
+{
+    break_without_what_spares(exception_edges, exception_edges_count);
 }
