@@ -381,14 +381,22 @@ void cs_actions_missed(struct cs_world *w)
     }
 }
 
+static bool has_values_of_repair(const struct cs_action_spec *action)
+{
+    return (action->verb == CS_V_LOSE_PACKETS && action->value == 0) ||
+           (action->verb == CS_V_SET_DIAGNOSTICS && action->state == CS_DIAGNOSIS_CLEAN);
+}
+
 void cs_actions_left_out(struct cs_world *w)
 {
     for (int i = 0; i < w->scenario->n_actions; i++) {
         const struct cs_action_spec *spec = &w->scenario->actions[i];
         if (w->actions[i].done != CS_DONE && !spec->of_hazard) {
+            const char *as = has_values_of_repair(spec) ? CS_NOTE_OF_REPAIR : NULL;
             (void)cs_emit(&w->kernel, (struct cs_record){.kind = CS_KIND_NOTE,
                                                          .subject = w->names.action[i],
                                                          .object = object_of(w, spec),
+                                                         .from = as,
                                                          .to = cs_verbs[spec->verb].name,
                                                          .what = CS_NOTE_LEFT_OUT});
             cs_because(&w->kernel, 0);

@@ -61,6 +61,8 @@ bool cs_is_repair(const char *verb)
                                           "Import-",
                                           "Grant",
                                           "RemoveDuplicate",
+                                          "AcceptDnsUpdate",
+                                          "RestoreComputerObject",
                                           "FreeLog",
                                           "FreeDisk",
                                           "Switch-Mirror",
@@ -76,7 +78,8 @@ bool cs_is_repair(const char *verb)
 bool cs_is_left_out_fault(const struct cs_record *record)
 {
     return record->kind == CS_KIND_NOTE && record->what != NULL && record->to != NULL &&
-           strcmp(record->what, CS_NOTE_LEFT_OUT) == 0 && !cs_is_repair(record->to);
+           strcmp(record->what, CS_NOTE_LEFT_OUT) == 0 && !cs_is_repair(record->to) &&
+           !cs_same_text(record->from, CS_NOTE_OF_REPAIR);
 }
 
 enum cs_failure_type cs_failure_type_of(const char *verb, const char *action)

@@ -50,6 +50,8 @@ enum cs_failure_type cs_failure_type_of(const char *verb, const char *action);
 
 /* `what` of a note about an action that an early end of the run left out; `to` is its verb. */
 #define CS_NOTE_LEFT_OUT "left out: the run ended before"
+/* Its `from`, if only its values make the action a repair, as with LosePackets 0. */
+#define CS_NOTE_OF_REPAIR "repair"
 
 /* Whether the record is such a note, and the action is not a repair. */
 bool cs_is_left_out_fault(const struct cs_record *record);

@@ -1,6 +1,7 @@
 /* Targets for the longest outage: from a design, a scenario or the command line to every result. */
 #include <cjson/cJSON.h>
 #include <criterion/criterion.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -182,4 +183,25 @@ Test(targets, are_undecided_if_the_last_backup_is_unknown)
            4, "UNDECIDED: The last backup of Surveillance is not known", "");
     expect("@ run lost.json --runs 1 --width 200 --target 'Configuration=data loss 1h' --details",
            4, "Set BackupInterval of the database.", "");
+}
+
+Test(targets, a_repair_after_the_end_leaves_no_target_untested)
+{
+    static const char *const pairs[][2] = {
+        {"RefuseDnsUpdate\",\"resource\":\"App Name\"",
+         "AcceptDnsUpdate\",\"resource\":\"App Name\""},
+        {"DeleteComputerObject\",\"resource\":\"App Name\"",
+         "RestoreComputerObject\",\"resource\":\"App Name\""},
+        {"LosePackets\",\"network\":\"Heartbeat\",\"value\":1000",
+         "LosePackets\",\"network\":\"Heartbeat\",\"value\":0"}};
+    for (size_t i = 0; i < sizeof pairs / sizeof *pairs; i++) {
+        char command[1024];
+        (void)snprintf(command, sizeof command,
+                       "echo '{\"design\":\"" CS_SOURCE_DIR "/scenarios/designs/three-nodes.json\","
+                       "\"title\":\"T\",\"until\":\"2h\",\"actions\":[{\"at\":\"5m\",\"do\":\"%s},"
+                       "{\"at\":\"60m\",\"do\":\"%s}]}' >s.json; "
+                       "@ run s.json --runs 1 --until 30m --target App=10m --require-targets",
+                       pairs[i][0], pairs[i][1]);
+        expect(command, 0, "Met", "");
+    }
 }
