@@ -73,6 +73,7 @@ struct cs_observed *cs_told_new(struct cs_arena *arena, const struct cs_trace *t
     world->states = cs_map_new(arena, CS_OWS_COUNT);
     world->props = cs_map_new(arena, CS_OWP_COUNT);
     world->witness = -1;
+    world->camera_network = -1;
     world->cluster_state = CS_OWS_UNKNOWN;
     for (int i = 0; i < CS_OWS_COUNT; i++) {
         cs_map_put(world->states, state_texts[i], i);
@@ -513,6 +514,10 @@ static void view(struct cs_observed *world, const struct cs_record *record)
         view = keep_unaware(world, view, members);
     }
     set_members(world, view, members, forms);
+    for (uint64_t n = members; n != 0; n &= n - 1) {
+        world->nodes[cs_told_first(n)].last_view = members;
+        world->nodes[cs_told_first(n)].last_view_at = record->t_us;
+    }
     view->number = record->value;
     world->view_seq = record->seq;
     world->view_at = record->t_us;

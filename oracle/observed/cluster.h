@@ -160,6 +160,8 @@ struct cs_ow_node {
     uint64_t left_seq; /* the last record by which it was active no longer; 0: none */
     int vote; /* -1 = not said */
     int view; /* -1 = in none */
+    uint64_t last_view;   /* the members of the last view that it was in, also after it has left */
+    cs_time last_view_at; /* when they agreed on it */
     struct cs_ow_props props;
 };
 
@@ -173,6 +175,7 @@ struct cs_ow_group {
     uint64_t owner_seq;
     int *preferred;
     int preferred_count;
+    bool depends; /* on another role */
     int *resources;
     int resource_count;
     int failovers;          /* own count of attempts to fail over in the present period */
@@ -315,6 +318,7 @@ struct cs_ow_database {
     cs_time content_since, restore_at; /* the last restore began; -1 = none */
     cs_time backup_at;      /* a backup ended that others followed; -1 = none */
     cs_time backup_until, restore_until; /* when the last one ends, or ended; -1 = none */
+    cs_time analysis_most, undo_least, undo_most; /* as declared; 0 = no bound */
     struct cs_ow_props props;
 };
 
@@ -384,6 +388,7 @@ struct cs_observed {
     int version; /* 20080, 20085 (R2), 20120, 20125, 20160, 20190, …; 0 = not said */
     enum cs_ow_state cluster_state;
     int witness; /* the resource that is the witness */
+    int camera_network;
     struct cs_ow_fault *faults; /* in force */
     int fault_count, fault_room;
     uint64_t won_seq;       /* the last contest for the witness that was won */

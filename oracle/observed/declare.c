@@ -382,6 +382,10 @@ void cs_observed_link(struct cs_observed *world, const struct cs_record *record)
         world->resources[a.index].network = b.index;
     } else if (a.type == CS_OW_RESOURCE && !strcmp(how, "stored-on")) {
         world->resources[a.index].stored_on = b;
+    } else if (a.type == CS_OW_GROUP && b.type == CS_OW_GROUP && !strcmp(how, "depends-on")) {
+        world->groups[a.index].depends = true;
+    } else if (b.type == CS_OW_NETWORK && !strcmp(how, "cameras-on")) {
+        world->camera_network = b.index;
     } else if (a.type == CS_OW_DISK && b.type == CS_OW_NODE && !strcmp(how, "seen-by")) {
         world->disks[a.index].seen_by |= UINT64_C(1) << b.index;
     } else if (a.type == CS_OW_DISK && b.type == CS_OW_NETWORK && !strcmp(how, "reached-by")) {

@@ -254,7 +254,7 @@ static void take_down(struct cs_observed *world, int part, const struct cs_recor
 }
 
 /* What else changes the reason why a part is down: notes of its own faults while it lacks its
- * supply (docs/infrastructure.md, F4), and a shutdown. */
+ * supply (infrastructure F4), and a shutdown. */
 static void note_reason(struct cs_observed *world, struct cs_ow_part *it,
                         const struct cs_record *record)
 {
@@ -404,6 +404,25 @@ bool cs_told_parts_cut(const struct cs_observed *world, int a, int b)
 int cs_told_node_part(const struct cs_observed *world, int node)
 {
     return world->infrastructure == NULL || node < 0 ? -1 : world->infrastructure->of_node[node];
+}
+
+int cs_told_machine_part(const struct cs_observed *world, struct cs_ow_ref machine)
+{
+    for (int i = 0; world->infrastructure != NULL && i < world->infrastructure->count; i++) {
+        const struct cs_ow_part *it = &world->infrastructure->parts[i];
+        if (it->kind == CS_PART_MACHINE && it->is.type == machine.type &&
+            it->is.index == machine.index) {
+            return i;
+        }
+    }
+    return -1;
+}
+
+bool cs_told_cut_from_cameras(const struct cs_observed *world, struct cs_ow_ref machine)
+{
+    return cs_told_any_cut(world) && machine.index >= 0 &&
+           cs_told_cut_from_switches(world, cs_told_machine_part(world, machine),
+                                     world->camera_network);
 }
 
 bool cs_told_nodes_cut(const struct cs_observed *world, int a, int b)

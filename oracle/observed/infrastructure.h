@@ -107,6 +107,9 @@ bool cs_told_part_down(const struct cs_observed *world, int part);
 /* Whether the network has switches, and cut links keep the part from all that work. */
 bool cs_told_cut_from_switches(const struct cs_observed *world, int part, int network);
 
+/* Whether cut links keep a node or computer from all working switches of the camera network. */
+bool cs_told_cut_from_cameras(const struct cs_observed *world, struct cs_ow_ref machine);
+
 /* Whether the storage has controllers, and all have failed. */
 bool cs_told_no_controller(const struct cs_observed *world);
 
@@ -117,7 +120,8 @@ bool cs_told_second_array_serves(const struct cs_observed *world);
  * datastore. */
 bool cs_told_has_datastore(const struct cs_observed *world, int domain);
 
-/* The part of a node; -1 if it is in no domain. */
+/* The part of a node or computer; -1 if it is in no domain. */
+int cs_told_machine_part(const struct cs_observed *world, struct cs_ow_ref machine);
 int cs_told_node_part(const struct cs_observed *world, int node);
 
 /* Whether any link is cut; whether one is cut between two parts, or between two nodes. The part

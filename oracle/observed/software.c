@@ -186,6 +186,14 @@ void cs_software_set(struct cs_observed *world, const struct cs_record *record)
     world->software_dirty = true;
     if (who.type == CS_OW_COMPONENT) {
         set_component(world, record);
+    } else if (who.type == CS_OW_DATABASE && record->to != NULL &&
+               strcmp(record->what, "AnalysisTime") == 0) {
+        cs_time least = 0;
+        cs_software_bounds(world, record->to, &least, &world->databases[who.index].analysis_most);
+    } else if (who.type == CS_OW_DATABASE && record->to != NULL &&
+               strcmp(record->what, "UndoTime") == 0) {
+        struct cs_ow_database *it = &world->databases[who.index];
+        cs_software_bounds(world, record->to, &it->undo_least, &it->undo_most);
     } else if (who.type == CS_OW_COMPUTER && strcmp(record->what, "DomainController") == 0) {
         cs_ow_set_add(world->arena, &world->domain_controllers, who.index);
     } else if (who.type == CS_OW_COMPUTER && strcmp(record->what, "DnsServer") == 0) {

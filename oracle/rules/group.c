@@ -1,6 +1,7 @@
 /* oracle/rules/group.c: states, dependencies, moves and failback of roles. */
 #include "oracle/observed/faults.h"
 #include "oracle/observed/infrastructure.h"
+#include "oracle/observed/placement.h"
 #include "oracle/rules/rule.h"
 
 #include <string.h>
@@ -315,6 +316,9 @@ static void see_o58(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
     struct parked *parked = of->memory;
+    if (record->kind == CS_KIND_SET && parked->by_hand == NULL) {
+        return; /* nothing is parked, and not all resources may be declared yet */
+    }
     if (parked->by_hand == NULL) {
         parked->room = world->counts[CS_OW_RESOURCE];
         parked->by_hand = CS_NEW_ARRAY(world->arena, bool, (size_t)parked->room + 1);
@@ -322,6 +326,11 @@ static void see_o58(struct cs_case *of, const struct cs_record *record)
     }
     if (record->kind == CS_KIND_NO_EFFECT) {
         see_unparked(parked, world, record);
+    } else if (record->kind == CS_KIND_SET) {
+        if (world->subject.type == CS_OW_RESOURCE && world->subject.index < parked->room &&
+            cs_same_text(record->what, "PersistentState") && record->value == 1) {
+            parked->by_hand[world->subject.index] = false;
+        }
     } else if (record->kind == CS_KIND_ACTION) {
         bool online = cs_ow_has(record->what, "online") || cs_ow_has(record->what, "start");
         for (int i = 0; i < parked->room; i++) {
@@ -570,6 +579,7 @@ struct drained {
     uint64_t from; /* nodes that are still paused */
     int asked_by;  /* the action that asks the role back, from 1 on; 0: none */
     cs_time asked_at;
+    int asked_to; /* the resumed node */
 };
 
 static struct drained *drained_of(struct cs_case *of, int group)
@@ -594,6 +604,7 @@ static void see_resumption(struct cs_case *of, const struct cs_record *record)
         } else if (asks && (it->from >> node.index & 1) != 0) {
             it->asked_by = action;
             it->asked_at = record->t_us;
+            it->asked_to = node.index;
         }
     }
 }
@@ -610,7 +621,10 @@ static bool comes_back_by_hand(struct cs_case *of, const struct cs_record *recor
         return false;
     }
     it->asked_by = 0;
-    return record->t_us <= it->asked_at + 10 * CS_MINUTE;
+    bool takes_it = (cs_told_takers(world, world->subject.index) & cs_ow_bit(it->asked_to)) != 0 &&
+                    world->nodes[it->asked_to].service == CS_OWS_RUNNING;
+    return (world->to_node == it->asked_to || !takes_it) &&
+           record->t_us <= it->asked_at + 10 * CS_MINUTE;
 }
 
 static void see_o61(struct cs_case *of, const struct cs_record *record)
@@ -740,8 +754,9 @@ const struct cs_rule_code cs_rules_group[] = {
     {{"WSFC-O58", "Resources that were taken offline manually stay offline after a move",
       "facts O58, 6.3 (4), CMRP ApiMoveGroup",
       "a role moves with a resource that someone took offline",
-      "the resource is not brought online within 1 min", "it is brought online"},
-     .kinds = CS_SEES(ACTION) | CS_SEES(NO_EFFECT) | CS_SEES(OWNER) | CS_SEES(STATE),
+      "the resource is not brought online within 1 min, unless its PersistentState was set to 1",
+      "it is brought online"},
+     .kinds = CS_SEES(ACTION) | CS_SEES(NO_EFFECT) | CS_SEES(OWNER) | CS_SEES(STATE) | CS_SEES(SET),
      .memory = sizeof(struct parked),
      .see = see_o58},
     {{"WSFC-O59", "Calls in the wrong state are refused with the documented error code",

@@ -215,7 +215,7 @@ void cs_guide_excuse_witness(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
     if (world->subject.type == CS_OW_CLUSTER && world->to == CS_OWS_DOWN && world->witness >= 0 &&
-        !cs_told_witness_works(world)) {
+        cs_told_witness_vote(world) == 1 && !cs_told_witness_works(world)) {
         while (of->duty_count > 0) {
             cs_duty_drop(of, &of->duties[0]);
         }

@@ -47,8 +47,8 @@ static inline bool cs_guide_client(const struct cs_observed *world, int client,
     return world->things[CS_OW_CLIENT][client].client_type == type;
 }
 
-/* Voids all duties if by the present record the cluster stops while its witness is away, as when
- * the computer of a share was shut down: the next cluster may put a role anywhere. */
+/* Voids all duties if by the present record the cluster stops while a witness with a vote is away,
+ * as when the computer of a share was shut down: the next cluster may put a role anywhere. */
 void cs_guide_excuse_witness(struct cs_case *of);
 
 static inline bool cs_guide_on_its_way(const struct cs_ow_copy *copy)

@@ -1,6 +1,7 @@
 /* oracle/rules/guide_databases.c: what the guide promises of databases after a failover, page 11.
  */
 #include "oracle/observed/faults.h"
+#include "oracle/observed/infrastructure.h"
 #include "oracle/rules/guide_common.h"
 
 struct where {
@@ -123,6 +124,24 @@ static void see_same_name(struct cs_case *of, const struct cs_record *record)
     }
 }
 
+/* Whether a stale array begins to serve now, and an operator has asked for that. */
+static bool is_switched_by_hand(const struct cs_observed *world)
+{
+    int serving = cs_told_serving_array(world);
+    const struct cs_ow_part *array = serving < 0 ? NULL : &world->infrastructure->parts[serving];
+    if (array == NULL || array->since != world->now || array->state_before == CS_ARRAY_IN_STEP) {
+        return false;
+    }
+    for (int i = 0; i < world->counts[CS_OW_ACTION]; i++) {
+        const struct cs_record *action = world->actions[i].record;
+        if (action != NULL && cs_same_text(action->what, "Switch-Mirror") &&
+            !cs_told_refused(world, action)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void see_one_copy(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
@@ -131,9 +150,8 @@ static void see_one_copy(struct cs_case *of, const struct cs_record *record)
         return;
     }
     const struct cs_ow_database *it = &world->databases[who];
-    if (record->kind == CS_KIND_LOSS &&
-        cs_same_text(record->what, "since the mirror was in step")) {
-        return; /* an operator has let a stale array serve: SAFE-STALE-ARRAY */
+    if (record->kind == CS_KIND_LOSS && is_switched_by_hand(world)) {
+        return; /* SAFE-STALE-ARRAY judges that */
     }
     if (record->kind == CS_KIND_LOSS) { /* what it is for is said in the same instant */
         cs_duty_open(
@@ -301,7 +319,8 @@ const struct cs_rule_code cs_rules_guide_databases[] = {
     {{"GUIDE-P11-ONE-COPY", "A failover loses no data, because all nodes use the same copy",
       "GUIDE p.11 (only one copy of the data, active from any node)",
       "a database comes ONLINE on another node than before, or loses data",
-      "no data is lost, unless someone restores or replaces the database",
+      "no data is lost, unless someone restores or replaces the database, or switches the mirror "
+      "to an array that has missed writes",
       "data is lost for another reason"},
      .kinds = CS_SEES(STATE) | CS_SEES(LOSS),
      .memory = sizeof(struct where),

@@ -22,7 +22,6 @@ struct servers {
     bool dirty;
     uint64_t seq;
     bool was_cut; /* any link, at any time so far */
-    int cameras;  /* their network + 1 */
 };
 
 static struct server *server_of(struct cs_case *of, int component)
@@ -136,14 +135,7 @@ static int part_of(const struct cs_observed *world, int component)
             copies++;
         }
     }
-    for (int i = 0; copies == 1 && i < world->infrastructure->count; i++) {
-        const struct cs_ow_part *it = &world->infrastructure->parts[i];
-        if (it->kind == CS_PART_MACHINE && it->is.type == machine.type &&
-            it->is.index == machine.index) {
-            return i;
-        }
-    }
-    return -1;
+    return copies == 1 ? cs_told_machine_part(world, machine) : -1;
 }
 
 /* Whether a cut link separates a standby from the place of a recording server, which is no host. */
@@ -337,31 +329,11 @@ static void see_cameras(struct cs_case *of, const struct cs_record *record)
 {
     const struct cs_observed *world = of->world;
     struct servers *all = of->memory;
-    if (record->kind == CS_KIND_LINK && world->object.type == CS_OW_NETWORK &&
-        cs_same_text(record->what, "cameras-on")) {
-        all->cameras = world->object.index + 1;
-    } else if (all->cameras != 0 &&
-               (record->kind == CS_KIND_FAULT || record->kind == CS_KIND_REPAIR ||
-                (record->kind == CS_KIND_WORK && world->subject.type == CS_OW_CLIENT))) {
+    if (world->camera_network >= 0 &&
+        (record->kind != CS_KIND_WORK || world->subject.type == CS_OW_CLIENT)) {
         all->dirty = true;
         all->seq = record->seq;
     }
-}
-
-/* Whether cut links separate the machine from all working switches of the network. */
-static bool is_cut_off(const struct cs_observed *world, struct cs_ow_ref machine, int network)
-{
-    if (!cs_told_any_cut(world)) {
-        return false;
-    }
-    const struct cs_ow_infrastructure *all = world->infrastructure;
-    int own = -1;
-    for (int i = 0; i < all->count; i++) {
-        struct cs_ow_ref is = all->parts[i].is;
-        bool same = is.type == machine.type && is.index == machine.index;
-        own = all->parts[i].kind == CS_PART_MACHINE && same ? i : own;
-    }
-    return own >= 0 && cs_told_cut_from_switches(world, own, network);
 }
 
 /* Whether nothing is broken that could keep any machine from the network. */
@@ -388,7 +360,7 @@ static void settle_cameras(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
     const struct servers *all = of->memory;
-    int network = all->cameras - 1;
+    int network = world->camera_network;
     if (!was_dirty(of)) {
         return;
     }
@@ -402,7 +374,7 @@ static void settle_cameras(struct cs_case *of)
         if (recorder < 0) {
             continue;
         }
-        if (works ? failed || is_cut_off(world, it->machine, network)
+        if (works ? failed || cs_told_cut_from_cameras(world, it->machine)
                   : whole && runs_somewhere(world, recorder)) {
             cs_case_broken(of, all->seq, world->now, "%s %s at %s although %s %s", it->name,
                            works ? "works" : "does not work", cs_case_clock(of, world->now),
@@ -512,7 +484,7 @@ const struct cs_rule_code cs_rules_guide_recording[] = {
       "nothing is recorded on a machine that reaches none of its working switches; without such a "
       "fault, every running recording server records",
       "recording continues, or stops without a reason"},
-     .kinds = CS_SEES(LINK) | CS_SEES(FAULT) | CS_SEES(REPAIR) | CS_SEES(WORK),
+     .kinds = CS_SEES(FAULT) | CS_SEES(REPAIR) | CS_SEES(WORK),
      .memory = sizeof(struct servers),
      .see = see_cameras,
      .settle = settle_cameras},

@@ -94,40 +94,41 @@ static void due_takeover(struct cs_case *of, const struct cs_duty *duty)
 
 /* ---- GUIDE-P7-RECORDING, GUIDE-P7-VIDEO ---- */
 
-static bool recorders_stand_apart(const struct cs_observed *world, struct cs_ow_ref fallen)
+/* Whether the client is one of the component's. */
+static bool is_seen_by(const struct cs_ow_thing *client, int component)
+{
+    return (client->in.type == CS_OW_COMPONENT && client->in.index == component) ||
+           cs_ow_set_has(&client->seen_by, component);
+}
+
+/* Recording rests on its recording server or a standby that stands in, and video on the Smart
+ * Client and on all of these. */
+static bool rests_on(const struct cs_observed *world, int client, const struct cs_ow_copy *copy)
+{
+    return is_seen_by(&world->things[CS_OW_CLIENT][client], copy->component) ||
+           copy->state == CS_OWS_STANDING_IN ||
+           (!cs_guide_client(world, client, CS_OWC_RECORDING) &&
+            cs_told_is_a(world, copy->component, CS_OWT_RECORDING_SERVER));
+}
+
+static bool stands_apart(const struct cs_observed *world, int client)
 {
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
         const struct cs_ow_copy *it = &world->copies[i];
-        if (cs_told_is_a(world, it->component, CS_OWT_RECORDING_SERVER) &&
-            (!cs_told_machine_runs(world, it->machine) ||
-             (it->machine.type == CS_OW_NODE && fallen.type == CS_OW_HOST &&
-              it->machine.index == fallen.index))) {
+        if (rests_on(world, client, it) && !cs_told_machine_runs(world, it->machine)) {
             return false;
         }
     }
     return true;
 }
 
-/* What may touch recorders themselves: their computers, their programs, networks. */
-#define NEAR_RECORDERS (CS_OF(COMPUTER) | CS_OF(COMPONENT) | CS_OF(COPY) | CS_OF(NETWORK))
-
-static bool near_recorders(struct cs_ow_ref who)
-{
-    return (NEAR_RECORDERS >> who.type & 1) != 0;
-}
-
-static void drop_all(struct cs_case *of)
-{
-    while (of->duty_count > 0) {
-        cs_duty_drop(of, &of->duties[0]);
-    }
-}
-
-static bool anybody_logs_in(const struct cs_observed *world)
+/* Whether this operator could log in until now, so that the token is fresh. */
+static bool has_fresh_token(const struct cs_observed *world, int client)
 {
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
         const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
         if (cs_guide_client(world, i, CS_OWC_LOG_IN) &&
+            is_seen_by(&world->things[CS_OW_CLIENT][client], it->in.index) &&
             (it->state == CS_OWS_WORKING || it->since == world->now)) {
             return true;
         }
@@ -135,14 +136,61 @@ static bool anybody_logs_in(const struct cs_observed *world)
     return false;
 }
 
-/* Whether the client's own program is on the machine that falls by the present record. */
-static bool falls_too(const struct cs_observed *world, int client)
+/* Whether a thing is the copy, its component, its machine or that one's camera interface. */
+static bool belongs_to(const struct cs_observed *world, struct cs_ow_ref thing, int copy)
 {
-    enum cs_ow_type type = world->subject.type == CS_OW_HOST ? CS_OW_NODE : world->subject.type;
-    for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
-        const struct cs_ow_copy *it = &world->copies[i];
-        if (it->machine.type == type && it->machine.index == world->subject.index &&
-            cs_ow_set_has(&world->things[CS_OW_CLIENT][client].seen_by, it->component)) {
+    const struct cs_ow_copy *it = &world->copies[copy];
+    switch ((int)thing.type) {
+    case CS_OW_COPY: return thing.index == copy;
+    case CS_OW_COMPONENT: return thing.index == it->component;
+    case CS_OW_INTERFACE:
+        return world->interfaces[thing.index].network == world->camera_network &&
+               cs_told_copy_on(
+                   it, (struct cs_ow_ref){CS_OW_NODE, world->interfaces[thing.index].node});
+    default: return cs_told_copy_on(it, thing);
+    }
+}
+
+/* Voids the duties of the clients that rest on a thing to which something happens. */
+static void excuse_near(struct cs_case *of, struct cs_ow_ref thing)
+{
+    const struct cs_observed *world = of->world;
+    for (int k = thing.type == CS_OW_NETWORK ? of->duty_count - 1 : -1; k >= 0; k--) {
+        /* the trace doesn't say by which network an operator reaches the recording servers */
+        if (thing.index == world->camera_network ||
+            !cs_guide_client(world, of->duties[k].who, CS_OWC_RECORDING)) {
+            cs_duty_drop(of, &of->duties[k]);
+        }
+    }
+    for (int i = 0; of->duty_count > 0 && thing.index >= 0 && i < world->counts[CS_OW_COPY]; i++) {
+        for (int k = belongs_to(world, thing, i) ? of->duty_count - 1 : -1; k >= 0; k--) {
+            if (rests_on(world, of->duties[k].who, &world->copies[i])) {
+                cs_duty_drop(of, &of->duties[k]);
+            }
+        }
+    }
+}
+
+/* Whether a cut link keeps a recording server of the client from the cameras, or from the
+ * operator (infrastructure F5, F25). */
+static bool is_beyond_cut(const struct cs_observed *world, int client)
+{
+    const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][client];
+    bool watches = !cs_guide_client(world, client, CS_OWC_RECORDING);
+    int seat = -1;
+    for (int i = 0; watches && i < world->counts[CS_OW_COPY]; i++) {
+        if (is_seen_by(it, world->copies[i].component)) {
+            seat = cs_told_machine_part(world, world->copies[i].machine);
+        }
+    }
+    for (int i = 0; cs_told_any_cut(world) && i < world->counts[CS_OW_COPY]; i++) {
+        const struct cs_ow_copy *copy = &world->copies[i];
+        bool records = copy->state == CS_OWS_STANDING_IN ||
+                       cs_told_is_a(world, copy->component, CS_OWT_RECORDING_SERVER);
+        if (records && rests_on(world, client, copy) &&
+            (cs_told_cut_from_cameras(world, copy->machine) ||
+             (watches &&
+              cs_told_parts_cut(world, seat, cs_told_machine_part(world, copy->machine))))) {
             return true;
         }
     }
@@ -153,14 +201,10 @@ static void open_unaffected(struct cs_case *of, const struct cs_record *record,
                             enum cs_ow_client_type what, cs_time during)
 {
     const struct cs_observed *world = of->world;
-    if (!cs_told_nothing_but(
-            world, (struct cs_faults){.types = ~NEAR_RECORDERS, .thing = world->subject})) {
-        return;
-    }
     for (int i = 0; i < world->counts[CS_OW_CLIENT]; i++) {
         if (cs_guide_client(world, i, what) &&
-            world->things[CS_OW_CLIENT][i].state == CS_OWS_WORKING &&
-            (what == CS_OWC_RECORDING || !falls_too(world, i))) {
+            world->things[CS_OW_CLIENT][i].state == CS_OWS_WORKING && stands_apart(world, i) &&
+            (what == CS_OWC_RECORDING || has_fresh_token(world, i))) {
             cs_duty_open(of, (struct cs_duty){.who = i, .since = record->t_us, .seq = record->seq,
                 .due = record->t_us + during});
         }
@@ -172,29 +216,25 @@ static void see_unaffected(struct cs_case *of, const struct cs_record *record,
 {
     struct cs_observed *world = of->world;
     if (record->kind == CS_KIND_WORK) {
-        struct cs_duty *duty = world->subject.type == CS_OW_CLIENT &&
-                               world->to == CS_OWS_NOT_WORKING
-                                   ? cs_duty_find(of, world->subject.index, 0) : NULL;
-        if (duty != NULL) {
+        struct cs_duty *duty =
+            world->to == CS_OWS_NOT_WORKING ? cs_duty_of_subject(of, CS_OW_CLIENT) : NULL;
+        if (duty != NULL && !is_beyond_cut(world, duty->who)) {
             cs_case_broken(of, record->seq, record->t_us,
                            "%s stops at %s, after a machine of the Management Server or SQL Server "
                            "failed at %s",
                            record->subject, cs_case_clock(of, record->t_us),
                            cs_case_clock(of, duty->since));
-            cs_duty_drop(of, duty);
         }
+        cs_duty_drop(of, duty);
     } else if (record->kind != CS_KIND_STATE) {
-        if (near_recorders(world->subject) || near_recorders(world->object) ||
-            cs_told_any_cut(world)) {
-            drop_all(of);
-        }
-    } else if (cs_guide_machine_fell(world)) {
-        bool begin = what == CS_OWC_RECORDING || anybody_logs_in(world); /* tokens are fresh */
-        if (begin && recorders_stand_apart(world, world->subject)) {
+        excuse_near(of, world->subject);
+        excuse_near(of, world->object);
+    } else if ((world->subject.type == CS_OW_COMPUTER || world->subject.type == CS_OW_HOST) &&
+               world->from == CS_OWS_RUNNING) {
+        excuse_near(of, world->subject);
+        if (cs_guide_machine_fell(world)) {
             open_unaffected(of, record, what, during);
         }
-    } else if (world->subject.type == CS_OW_COMPUTER && world->from == CS_OWS_RUNNING) {
-        drop_all(of);
     }
 }
 
@@ -650,19 +690,22 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "GUIDE p.7, System setup: hardware failures of the server that runs the management server "
       "and SQL Server do not affect recordings or the recording server; xprotect-facts X40, X17; "
       "the limit of 10 min is assumed",
-      "a machine that runs the Management Server or SQL Server fails, and the recording servers "
-      "are on other machines",
-      "recording continues for 10 min, unless something happens to the recording servers, their "
-      "computers or networks",
+      "a machine that runs the Management Server or SQL Server fails, and a recording server "
+      "is on another machine",
+      "its recording continues for 10 min, unless something happens to it, to a failover recording "
+      "server that stands in, to their machines or to the camera network, or a cut link keeps them "
+      "from that network",
       "recording stops"},
      .kinds = OUTSIDE,
      .see = see_recording},
     {{"GUIDE-P7-VIDEO", "Operators who are already logged in keep live view and playback",
       "GUIDE p.7, System setup (downtime for operators that are not already logged in); "
       "xprotect-facts X41 to X44 (I/A); the limit of 10 min is assumed",
-      "as in GUIDE-P7-RECORDING, the Smart Client is on another machine, and log-in was possible "
-      "until then",
-      "live view and playback continue for 10 min (or half of TokenLifetime)", "they stop"},
+      "as in GUIDE-P7-RECORDING, all recording servers and the Smart Client are on other machines "
+      "that run, and its operator could log in until then",
+      "live view and playback continue for 10 min (or half of TokenLifetime), unless something "
+      "happens to these or to a network, or a cut link is between them",
+      "they stop"},
      .kinds = OUTSIDE,
      .see = see_video},
     {{"GUIDE-P7-OTHERS", "The failure of one recording server leaves the video of the others",

@@ -143,7 +143,6 @@ static void due_without_network(struct cs_case *of, const struct cs_duty *duty)
 struct left {
     uint64_t now;    /* stopped in order in this instant */
     uint64_t behind; /* had stopped when others went on with the cluster */
-    bool told;       /* in this instant the members of a view went on without one that left */
 };
 
 static void see_left(struct cs_case *of, const struct cs_record *record)
@@ -152,7 +151,6 @@ static void see_left(struct cs_case *of, const struct cs_record *record)
     struct left *left = of->memory;
     if (record->kind == CS_KIND_VIEW) {
         bool joins = cs_same_text(record->what, "join"); /* and gets the newest configuration */
-        left->told |= cs_same_text(record->what, "leave");
         left->behind &= joins ? ~cs_told_nodes(world, record->to) : ~UINT64_C(0);
         return;
     }
@@ -177,7 +175,7 @@ static void see_left(struct cs_case *of, const struct cs_record *record)
         return;
     }
     if (world->from == CS_OWS_STOPPING && world->to == CS_OWS_STOPPED) {
-        left->now |= cs_ow_bit(who);
+        left->now |= world->nodes[who].host == CS_OWS_RUNNING ? cs_ow_bit(who) : 0; /* no crash */
     } else if (world->to == CS_OWS_FORMING && (left->behind & cs_ow_bit(who)) != 0 &&
                cs_told_quorate(world) == 0) {
         cs_duty_open(of, (struct cs_duty){.who = who,
@@ -192,13 +190,13 @@ static void settle_left(struct cs_case *of)
 {
     struct left *left = of->memory;
     uint64_t others = cs_told_quorate(of->world) & ~left->now & cs_told_live(of->world);
-    for (uint64_t n = others != 0 && left->told ? left->now : 0; n != 0; n &= n - 1) {
-        int node = cs_told_first(n); /* beside a witness it may keep its vote (3.2.f) */
-        bool keeps = of->world->witness >= 0 && of->world->nodes[node].vote == 1;
-        left->behind |= keeps ? 0 : cs_ow_bit(node);
+    for (uint64_t n = left->now; n != 0; n &= n - 1) {
+        const struct cs_ow_node *node = &of->world->nodes[cs_told_first(n)];
+        bool keeps = of->world->witness >= 0 && node->vote == 1; /* its vote (3.2.f) */
+        bool go_on = (others & node->last_view) != 0;            /* and are no second cluster */
+        left->behind |= go_on && !keeps ? cs_ow_bit(cs_told_first(n)) : 0;
     }
     left->now = 0;
-    left->told = false;
 }
 
 /* ---- an old configuration ---- */
@@ -457,7 +455,7 @@ const struct cs_rule_code cs_rules_membership[] = {
       "A node that was stopped first and gave up its vote doesn't start the cluster alone",
       "facts 2.2.h, 3.2.a, ORDER",
       "2012 R2 or later, dynamic quorum: a node was stopped in order and lost its vote while "
-      "others continued, and starts while no node runs the cluster",
+      "other members of its view continued, and starts while no node runs the cluster",
       "it waits for a node that has the newest configuration, or for a forced start",
       "such nodes form the cluster"},
      .kinds = CS_SEES(STATE) | CS_SEES(VIEW) | CS_SEES(QUORUM),

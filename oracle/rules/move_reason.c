@@ -24,8 +24,8 @@ struct reasons {
 struct came {
     cs_time at;
     int by_hand, by_hand_before; /* the last actions that move or make it, from 1 on; 0: none */
-    bool waits; /* for a node that can have the role, or for another role, and starts nothing */
-    bool lost;  /* it came because its node was lost, and nothing of it has started since */
+    bool lost;                   /* its node was lost, and nothing of it has started since */
+    bool parked; /* no node could take it then, or it was given to one that was not Up */
 };
 
 /* When the roles that were drained from a node were last asked back by hand. */
@@ -244,6 +244,29 @@ static void judge_reason(struct cs_case *of, uint64_t seq, cs_time at, int group
                    record == NULL || record->what == NULL ? "-" : record->what, wrong);
 }
 
+/* A role may wait from the loss of its node until the cluster starts one of its resources. */
+static void follow_waiting(struct cs_case *of, const struct cs_record *record)
+{
+    struct reasons *memory = of->memory;
+    const struct cs_observed *world = of->world;
+    bool falls = world->subject.type == CS_OW_NODE && world->to == CS_OWS_DOWN;
+    for (int i = 0; falls && i < world->counts[CS_OW_GROUP]; i++) {
+        struct came *came = cs_case_cell(of, &memory->came, i, sizeof *came);
+        if (world->groups[i].owner == world->subject.index) {
+            came->lost = true;
+            came->parked = cs_told_takers(world, i) == 0;
+        }
+    }
+    int resource = world->subject.type == CS_OW_RESOURCE ? world->subject.index : -1;
+    int group = resource < 0 ? -1 : world->resources[resource].group;
+    bool starts = world->from == CS_OWS_OFFLINE && world->to == CS_OWS_ONLINE_PENDING;
+    if (group >= 0 && starts && !cs_told_by_action(world, record)) {
+        struct came *came = cs_case_cell(of, &memory->came, group, sizeof *came);
+        came->parked = false;
+        came->lost = false;
+    }
+}
+
 static void see_reason(struct cs_case *of, const struct cs_record *record)
 {
     struct reasons *memory = of->memory;
@@ -261,28 +284,18 @@ static void see_reason(struct cs_case *of, const struct cs_record *record)
             cs_time *left = cs_case_cell(of, &memory->left, world->subject.index, sizeof *left);
             *left = record->t_us + 1; /* 0: never */
         }
-        int resource = world->subject.type == CS_OW_RESOURCE ? world->subject.index : -1;
-        int group = resource < 0 ? -1 : world->resources[resource].group;
-        bool starts = world->from == CS_OWS_OFFLINE && world->to == CS_OWS_ONLINE_PENDING;
-        if (group >= 0 && starts && !cs_told_by_action(world, record)) { /* the wait is over */
-            struct came *came = cs_case_cell(of, &memory->came, group, sizeof *came);
-            came->waits = false;
-            came->lost = false;
-        }
+        follow_waiting(of, record);
         return;
     }
     if (world->subject.type != CS_OW_GROUP || world->subject.index < 0) {
         return;
     }
     struct came *came = cs_case_cell(of, &memory->came, world->subject.index, sizeof *came);
-    if (record->kind == CS_KIND_WAIT) {
-        came->waits |= cs_same_text(record->what, "candidates") ||
-                       cs_same_text(record->what, "GroupDependencyTimeout");
-        return;
-    }
     enum reason reason = reason_of(record->what);
-    bool late = reason == R_NODE_DOWN && /* the node left long ago */
-                (came->waits || (came->lost && is_outranked(world)));
+    bool is_down = world->from_node < 0 || world->nodes[world->from_node].state == CS_OWS_DOWN;
+    bool late = reason == R_NODE_DOWN && !is_down && came->lost && /* its node left long ago */
+                (came->parked || world->groups[world->subject.index].depends ||
+                 is_outranked(world));
     if (record->t_us > 0 && reason >= R_MANUAL) {
         bool untold = reason == R_MANUAL && !of->world->told[CS_KIND_ACTION];
         if (!untold) {
@@ -298,8 +311,9 @@ static void see_reason(struct cs_case *of, const struct cs_record *record)
                                           .number = (int64_t)reason});
     }
     /* who waits may be given to a node that cannot run it yet, and waits on (facts 2.5.c, 6.3) */
-    bool goes_on = came->waits && (reason == R_NODE_DOWN || reason == R_LEAVES);
-    *came = (struct came){.at = record->t_us, .waits = goes_on, .lost = reason == R_NODE_DOWN};
+    bool lost = reason == R_NODE_DOWN || (reason == R_LEAVES && came->lost);
+    bool parked = lost && world->to_node >= 0 && world->nodes[world->to_node].state != CS_OWS_UP;
+    *came = (struct came){.at = record->t_us, .lost = lost, .parked = parked};
 }
 
 static void due_reason(struct cs_case *of, const struct cs_duty *duty)
@@ -324,8 +338,7 @@ const struct cs_rule_code cs_rules_move_reason[] = {
       "Failback: AutoFailbackType is 1 and the new owner is preferred to the previous one (another "
       "node if no preferred one is available any more), or a node was resumed with failback",
       "a reason that does not apply, or an unknown one"},
-     .kinds = CS_SEES(OWNER) | CS_SEES(STATE) | CS_SEES(WAIT) | CS_SEES(ACTION) |
-              CS_SEES(NO_EFFECT),
+     .kinds = CS_SEES(OWNER) | CS_SEES(STATE) | CS_SEES(ACTION) | CS_SEES(NO_EFFECT),
      .memory = sizeof(struct reasons),
      .see = see_reason,
      .due = due_reason},

@@ -349,6 +349,7 @@ static void see_o38(struct cs_case *of, const struct cs_record *record)
             if (world->groups[g].owner == world->subject.index && !cs_told_is_core(world, g) &&
                 only_paused(world, g) != 0) {
                 cs_duty_open(of, (struct cs_duty){.who = g, .since = record->t_us,
+                    .number = world->subject.index,
                     .seq = record->seq, .fragile = true, .due = record->t_us + CS_MINUTE});
             }
         }
@@ -366,11 +367,17 @@ static void see_o38(struct cs_case *of, const struct cs_record *record)
     }
 }
 
-/* Whether one of the nodes was forced to start: its cluster is a new one. */
-static bool is_forced(const struct cs_observed *world, uint64_t nodes)
+/* Whether one of the nodes was forced to start, and `owner` never joined it: its cluster is a new
+ * one, which has not lost the role. */
+static bool is_forced_apart(const struct cs_observed *world, uint64_t nodes, int owner)
 {
+    const struct cs_ow_node *lost = &world->nodes[owner];
     for (int i = 0; i < world->counts[CS_OW_VIEW]; i++) {
-        if (world->views[i].standing == CS_OWS_FORCED && (world->views[i].members & nodes) != 0) {
+        uint64_t forced =
+            world->views[i].standing == CS_OWS_FORCED ? world->views[i].members & nodes : 0;
+        if (forced != 0 &&
+            ((lost->last_view & forced) == 0 ||
+             lost->last_view_at < world->nodes[cs_told_first(forced)].service_since)) {
             return true;
         }
     }
@@ -384,7 +391,7 @@ static void due_o38(struct cs_case *of, const struct cs_duty *duty)
     uint64_t paused = only_paused(world, duty->who) & cs_told_quorate(world);
     if ((paused & cs_ow_bit(group->owner)) != 0) {
         cs_case_kept(of, duty->seq);
-    } else if (paused != 0 && !is_forced(world, paused)) {
+    } else if (paused != 0 && !is_forced_apart(world, paused, (int)duty->number)) {
         cs_case_broken(of, duty->seq, duty->due,
                        "%s lost its node at %s, but no paused node owns it at %s", group->name,
                        cs_case_clock(of, duty->since), cs_case_clock(of, duty->due));
@@ -555,12 +562,6 @@ static void see_o41(struct cs_case *of, const struct cs_record *record)
         }
         return;
     }
-    if (record->kind == CS_KIND_WAIT) {
-        if (world->subject.type == CS_OW_GROUP && cs_same_text(record->what, "candidates")) {
-            cs_duty_drop(of, cs_duty_find(of, world->subject.index, 0)); /* apart from another */
-        }
-        return;
-    }
     if (world->subject.type != CS_OW_NODE || world->to != CS_OWS_DOWN || world->version < 20160) {
         return;
     }
@@ -717,7 +718,7 @@ const struct cs_rule_code cs_rules_node[] = {
       "facts O38, 2.5.c, CMRP ApiPauseNode",
       "the owner of a role leaves, and only paused nodes are left, one of them a possible owner",
       "60 s later a paused node owns the role, and none of its resources was brought online, if "
-      "nothing else happens",
+      "nothing else happens. Not if that node was forced to start a cluster without the owner",
       "no paused node owns it, or a resource is brought online"},
      .kinds = CS_SEES(STATE),
      .see = see_o38,
@@ -747,7 +748,7 @@ const struct cs_rule_code cs_rules_node[] = {
       "the roles move within QuorumArbitrationTimeMax + 10 s, long before ResiliencyDefaultPeriod "
       "is over",
       "a role is still on the removed node"},
-     .kinds = CS_SEES(STATE) | CS_SEES(OWNER) | CS_SEES(WAIT),
+     .kinds = CS_SEES(STATE) | CS_SEES(OWNER),
      .see = see_o41,
      .due = due_o41},
     {{"WSFC-O65", "A hung Cluster service is tolerated for ClusSvcHangTimeout",

@@ -356,8 +356,12 @@ static bool only_its_disk(const struct cs_observed *world, uint64_t down)
 static bool is_only_tested(const struct cs_observed *world)
 {
     const struct cs_record *last = cs_trace_find(world->trace, world->disturbed_seq);
-    return last != NULL && last->t_us == world->now &&
-           cs_same_text(last->what, "Test-ClusterResourceFailure");
+    if (last == NULL || last->t_us != world->now || last->object == NULL ||
+        !cs_same_text(last->what, "Test-ClusterResourceFailure")) {
+        return false;
+    }
+    struct cs_ow_ref tested = cs_told_find(world, last->object);
+    return tested.type == CS_OW_RESOURCE && tested.index == world->witness;
 }
 
 static void settle_o12(struct cs_case *of)
@@ -525,7 +529,9 @@ const struct cs_rule_code cs_rules_node_loss[] = {
      LOSS(settle_o11)},
     {{"WSFC-O12", "Two nodes and a witness: the cluster survives the loss of the witness disk",
       "facts O12, Q2, 4.3.a, UQ, EVT; 180 s (two IsAlive polls and the restart) is assumed",
-      "two nodes and a witness disk: only the witness disk fails, and no node is shutting down",
+      "two nodes and a witness disk: only the witness disk fails, and no node is shutting down. "
+      "Not "
+      "if Test-ClusterResourceFailure fails its resource: the disk is still there",
       "within 180 s event 1069 is logged about it, and event 1558; no node leaves and no role "
       "moves. A damaged volume that is moved first is checked instead (facts 4.1.l)",
       "a node leaves, a role moves, or an event is missing"},

@@ -288,28 +288,29 @@ static void due_o32(struct cs_case *of, const struct cs_duty *duty)
 
 struct voted {
     uint64_t seq;
-    cs_time contested_until; /* the winner of the witness waits for its challengers */
+    bool by_vote;            /* a vote has changed in this instant */
+    cs_time contested_until; /* the latest end of the contest for the witness after a split */
 };
 
 static void see_votes(struct cs_case *of, const struct cs_record *record)
 {
     struct voted *voted = of->memory;
-    if (record->kind != CS_KIND_WAIT) {
-        voted->seq = record->kind == CS_KIND_VOTE || record->t_us >= voted->contested_until
-                         ? record->seq
-                         : voted->seq;
-    } else if (of->world->subject.type == CS_OW_VIEW) {
-        voted->contested_until = record->value;
-    }
+    voted->by_vote = (voted->seq != 0 && voted->by_vote) || record->kind == CS_KIND_VOTE;
+    voted->seq = record->seq;
 }
 
-static bool one_view(const struct cs_observed *world)
+static int live_views(const struct cs_observed *world)
 {
     int views = 0;
     for (int i = 0; i < world->counts[CS_OW_VIEW]; i++) {
         views += (world->views[i].members & cs_told_live(world)) != 0;
     }
-    return views == 1 && cs_told_quorate(world) != 0 && !some_forced(world);
+    return views;
+}
+
+static bool one_view(const struct cs_observed *world)
+{
+    return live_views(world) == 1 && cs_told_quorate(world) != 0 && !some_forced(world);
 }
 
 static void settle_witness_vote(struct cs_case *of)
@@ -337,25 +338,47 @@ static void settle_witness_vote(struct cs_case *of)
 }
 
 /* Votes of nodes that left count only where there would be fewer than three (3.2.f). */
+static void judge_gone(struct cs_case *of, uint64_t seq, cs_time at, cs_time not_before)
+{
+    const struct cs_observed *world = of->world;
+    if (!cs_told_dynamic_votes(world) || cs_told_disk_only(world) || !one_view(world)) {
+        return;
+    }
+    uint64_t members = cs_told_quorate(world);
+    int gone = cs_told_votes(world, ~members);
+    int total = cs_told_votes(world, members) + gone + cs_told_witness_vote(world);
+    if (gone == 0 || (world->witness >= 0 && total <= 3)) {
+        cs_case_kept(of, seq);
+    } else if (at < not_before) {
+        cs_duty_open(of, (struct cs_duty){.since = at, .seq = seq, .due = not_before});
+    } else {
+        cs_case_broken(of, seq, at,
+                       "%d of %d votes belong to nodes that are no longer members at %s", gone,
+                       total, cs_case_clock(of, at));
+    }
+}
+
+/* A change of membership is successful only when the contest for the witness is decided (3.2.b).
+ * That takes up to QuorumArbitrationTimeMax (3.4.b), and the challengers may regroup meanwhile. */
 static void settle_gone(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
     struct voted *voted = of->memory;
     uint64_t seq = voted->seq;
     voted->seq = 0;
-    if (seq == 0 || !cs_told_dynamic_votes(world) || cs_told_disk_only(world) || !one_view(world)) {
+    if (seq == 0) {
         return;
     }
-    uint64_t members = cs_told_quorate(world);
-    int gone = cs_told_votes(world, ~members);
-    int total = cs_told_votes(world, members) + gone + cs_told_witness_vote(world);
-    if (gone > 0 && (world->witness < 0 || total > 3)) {
-        cs_case_broken(of, seq, world->now,
-                       "%d of %d votes belong to nodes that are no longer members at %s", gone,
-                       total, cs_case_clock(of, world->now));
-    } else {
-        cs_case_kept(of, seq);
+    cs_duty_drop(of, cs_duty_find(of, 0, 0));
+    if (world->witness >= 0 && world->view_at == world->now && live_views(world) > 1) {
+        voted->contested_until = world->now + cs_told_arbitration(world) + cs_told_regroup(world);
     }
+    judge_gone(of, seq, world->now, voted->by_vote ? 0 : voted->contested_until);
+}
+
+static void due_gone(struct cs_case *of, const struct cs_duty *duty)
+{
+    judge_gone(of, duty->seq, duty->due, 0);
 }
 
 /* Never fewer than three votes beside a witness, whether it works or not (3.2.f). */
@@ -463,15 +486,17 @@ const struct cs_rule_code cs_rules_quorum[] = {
      .see = see_o32,
      .due = due_o32},
     {{"WSFC-3.2.b", "With dynamic quorum, nodes that have left have no vote",
-      "facts 3.2.b, 3.2.f, UQ, WSD:manage-cluster-quorum",
+      "facts 3.2.b, 3.2.f, 3.4.b, N11, UQ, WSD:manage-cluster-quorum",
       "votes or members change, 2012 R2 or later, one view",
       "only its members have a vote; with a witness, others can keep theirs if there would be "
-      "fewer than three votes",
+      "fewer than three votes, or after a split for QuorumArbitrationTimeMax and the regroup "
+      "timeouts, unless votes change earlier",
       "a node that is not a member has a vote"},
-     .kinds = CS_SEES(VOTE) | CS_SEES(VIEW) | CS_SEES(QUORUM) | CS_SEES(WAIT),
+     .kinds = CS_SEES(VOTE) | CS_SEES(VIEW) | CS_SEES(QUORUM),
      .memory = sizeof(struct voted),
      .see = see_votes,
-     .settle = settle_gone},
+     .settle = settle_gone,
+     .due = due_gone},
     {{"WSFC-3.2.c", "The witness has a vote only if an even number of nodes have one",
       "facts 3.2.c, 3.2.e (F), 3.2.f, UQ, DW",
       "votes or members change, 2012 R2 or later, one view",

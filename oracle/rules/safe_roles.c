@@ -423,7 +423,7 @@ static void see_pending(struct cs_case *of, const struct cs_record *record)
                    resource->state == CS_OWS_OFFLINE_PENDING;
     if (!pending) {
         cs_duty_kept(of, cs_duty_find(of, who, 0));
-    } else if (record->kind == CS_KIND_WAIT || cs_told_reports_progress(world, who)) {
+    } else if (cs_told_reports_progress(world, who)) {
         cs_duty_drop(of, cs_duty_find(of, who, 0));
     } else if (cs_told_call_limit(world, who) >= 0) {
         cs_time limit = cs_told_call_limit(world, who);
@@ -529,7 +529,7 @@ const struct cs_rule_code cs_rules_safe_roles[] = {
       "it leaves that state within PendingTimeout of the last call; only time during which its "
       "node and Cluster service run counts, and the call ends with that service",
       "it is still pending after PendingTimeout"},
-     .kinds = CS_SEES(STATE) | CS_SEES(CALL) | CS_SEES(WAIT) | CS_SEES(OWNER),
+     .kinds = CS_SEES(STATE) | CS_SEES(CALL) | CS_SEES(OWNER),
      .see = see_pending,
      .due = due_pending},
 };

@@ -564,36 +564,54 @@ static void open_redo(struct cs_case *of, const struct cs_record *record, cs_tim
         .seq = record->seq, .number = bound, .due = from + bound + CS_SECOND});
 }
 
+/* The node that has the instance of a database; NULL if it is not in the cluster. */
+static const struct cs_ow_node *node_of(const struct cs_observed *world, int database)
+{
+    int instance = world->databases[database].instance;
+    int resource = instance < 0 ? -1 : world->instances[instance].resource;
+    int group = resource < 0 ? -1 : world->resources[resource].group;
+    int owner = group < 0 ? -1 : world->groups[group].owner;
+    return owner < 0 ? NULL : &world->nodes[owner];
+}
+
+static void excuse_hung_redo(struct cs_case *of)
+{
+    const struct cs_observed *world = of->world;
+    int hung = about_server(world) >= 0 ? cs_told_instance_of(world, world->subject.index) : -1;
+    hung = world->subject.type == CS_OW_INSTANCE ? world->subject.index : hung;
+    for (int i = of->duty_count - 1; hung >= 0 && i >= 0; i--) {
+        if (world->databases[of->duties[i].who].instance == hung) {
+            cs_duty_drop(of, &of->duties[i]);
+        }
+    }
+}
+
 static void see_redo(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
-    int who = world->subject.index;
-    bool hangs = cs_same_text(record->what, "HangService") &&
-                 (world->subject.type == CS_OW_INSTANCE || about_server(world) >= 0);
-    while (hangs && of->duty_count > 0) {
-        cs_duty_drop(of, &of->duties[0]);
+    if (record->kind == CS_KIND_FAULT && cs_same_text(record->what, "HangService")) {
+        excuse_hung_redo(of);
     }
     if (world->subject.type != CS_OW_DATABASE || record->kind == CS_KIND_FAULT) {
         return;
     }
-    struct cs_duty *duty = cs_duty_find(of, who, 0);
+    const struct cs_ow_database *it = &world->databases[world->subject.index];
+    const struct cs_ow_node *node = node_of(world, world->subject.index);
+    struct cs_duty *duty = cs_duty_find(of, world->subject.index, 0);
+    /* The trace may put the start of redo off only if no AnalysisTime limits it. */
+    bool limited = duty != NULL && it->analysis_most > 0 &&
+                   (node == NULL || node->host_seq < duty->seq); /* and it was not frozen */
     if (record->kind == CS_KIND_STATE && world->to != CS_OWS_DB_ONLINE) {
         cs_duty_drop(of, duty); /* it was cut short */
         if (world->to == CS_OWS_DB_RECOVERING) {
-            open_redo(of, record, record->t_us);
+            open_redo(of, record, record->t_us + it->analysis_most);
         }
-        return;
-    }
-    if (record->kind == CS_KIND_STATE || cs_same_text(record->what, "undo")) {
+    } else if (record->kind == CS_KIND_STATE || cs_same_text(record->what, "undo")) {
         cs_duty_kept(of, duty); /* it can be used, or its next phase begins */
-        return;
-    }
-    if (cs_same_text(record->what, "redo")) {
+    } else if (cs_same_text(record->what, "redo") && (!limited || record->t_us < duty->since)) {
         open_redo(of, record, record->t_us);
-    } else if (cs_same_text(record->what, "analysis") && record->has_value) {
+    } else if (cs_same_text(record->what, "analysis") && record->has_value && !limited) {
         open_redo(of, record, record->value);
-    } else {
-        cs_duty_drop(of, duty);
     }
 }
 
@@ -602,10 +620,8 @@ static void due_redo(struct cs_case *of, const struct cs_duty *duty)
     const struct cs_observed *world = of->world;
     const struct cs_ow_database *it = &world->databases[duty->who];
     struct dead dead = {NULL, 0, false};
-    int resource = it->instance < 0 ? -1 : world->instances[it->instance].resource;
-    int group = resource < 0 ? -1 : world->resources[resource].group;
-    int owner = group < 0 ? -1 : world->groups[group].owner;
-    bool frozen = owner >= 0 && world->nodes[owner].host == CS_OWS_FROZEN;
+    const struct cs_ow_node *node = node_of(world, duty->who);
+    bool frozen = node != NULL && node->host == CS_OWS_FROZEN;
     if (!frozen && !instance_dead(world, it->instance, &dead)) {
         cs_case_broken(of, duty->seq, duty->due,
                        "redo of %s takes longer than from %s to %s; TargetRecoveryTime allows %s",
@@ -719,8 +735,11 @@ static void see_undo(struct cs_case *of, const struct cs_record *record)
         cs_duty_open(of, (struct cs_duty){.who = who, .whom = 1, .since = record->t_us,
             .seq = record->seq, .due = record->t_us});
     } else if (cs_ow_has(edition, "Standard")) {
+        cs_time least = record->t_us + it->undo_least;
+        cs_time most = it->undo_most > 0 ? record->t_us + it->undo_most : CS_TIME_MAX;
+        cs_time end = record->value < least ? least : record->value > most ? most : record->value;
         cs_duty_open(of, (struct cs_duty){.who = who, .since = record->t_us, .seq = record->seq,
-            .number = record->value, .due = record->value});
+            .number = end, .due = end});
     }
 }
 
@@ -832,8 +851,8 @@ const struct cs_rule_code cs_rules_sql[] = {
      .due = due_back},
     {{"SQL-O78", "Redo after a crash stays within TargetRecoveryTime",
       "facts O78, 7.3, N48, N49, ms189262", "a database starts to recover, or to redo",
-      "redo ends within TargetRecoveryTime (0: about one minute) after the analysis, with a "
-      "tolerance of 1 s, unless SQL Server hangs",
+      "redo ends within TargetRecoveryTime (0: about one minute) after the analysis, which takes "
+      "at most AnalysisTime, with a tolerance of 1 s, unless its SQL Server hangs",
       "redo takes longer"},
      .kinds = CS_SEES(WAIT) | CS_SEES(STATE) | CS_SEES(FAULT),
      .see = see_redo,

@@ -137,7 +137,8 @@ static void see_restart(struct cs_case *of, const struct cs_record *record)
     }
 }
 
-/* Whether nodes that wait for their restart need all free places (F19). */
+/* Whether nodes that wait for their restart need all free places (F19). A node whose own host works
+ * needs none: its place there is kept. */
 static bool nodes_need_all(const struct cs_observed *world)
 {
     const struct cs_ow_infrastructure *all = world->infrastructure;
@@ -146,7 +147,7 @@ static bool nodes_need_all(const struct cs_observed *world)
         if (can_run_machines(world, i)) {
             left += all->parts[i].capacity > 0 ? room_of(all, i) : all->count;
         } else if (is_virtual(all, i) && all->parts[i].is.type == CS_OW_NODE) {
-            left -= waits(world, i);
+            left -= waits(world, i) && !can_run_machines(world, all->parts[i].home);
         }
     }
     return left <= 0;
@@ -284,10 +285,11 @@ const struct cs_rule_code cs_rules_virtual_machines[] = {
      .kinds = CS_SEES(LINK),
      .see = see_move},
     {{"INFRA-VM-RESTART", "High availability restarts the machines of a lost host",
-      "infrastructure F14, F16 (D), F15 (F), F21 (assumed)",
+      "infrastructure F14, F16 (D), F15 (F), F19, F21 (assumed)",
       "a virtual machine under high availability is lost with its host or datastore",
       "it is switched on after RestartTime, if a host has power, the datastore and capacity; else "
-      "within RestartTime of when one has. The last places go to nodes first",
+      "within RestartTime of when one has. Not if it is a computer, and nodes that wait need all "
+      "free places",
       "it is switched on earlier, or stays off"},
      .kinds = HOSTS,
      .see = see_restart,

@@ -126,13 +126,13 @@ const struct claim claims_told[] = {
     {"SAFE-REASON", TWO, "11 state node/N1~~Up~Paused~x\n" TO_N2("Drain"), "~Up~Paused", "~Up~Up",
      60},
     {"SAFE-REASON", TWO, /* it waits, is given to a paused node, and goes on to one that is not */
-     "8 state node/N1~~Up~Down~x\n8 wait group/Role~~~~candidates~-1\n"
+     "5 state node/N2~~Up~Paused~x\n8 state node/N1~~Up~Down~x\n"
      "8 owner group/Role~~node/N1~node/N2~NodeDown~0\n11 state node/N1~~Down~Up~x\n"
      "11 owner group/Role~~node/N2~node/N1~NodeDown~0\n"
      "20 state resource/Event~~Online~Failed~x\n20 owner group/Role~~node/N1~node/N2~Failover~1\n",
-     "8 wait group/Role~~~~candidates~-1\n", "", 60},
+     "5 state node/N2~~Up~Paused~x\n", "5 wait group/Role~~~~candidates~-1\n", 60},
     {"SAFE-REASON", TWO,
-     "8 state node/N1~~Up~Down~x\n8 wait group/Role~~~~candidates~-1\n"
+     "5 state node/N2~~Up~Paused~x\n8 state node/N1~~Up~Down~x\n"
      "8 owner group/Role~~node/N1~node/N2~NodeDown~0\n11 state node/N1~~Down~Up~x\n"
      "11 owner group/Role~~node/N2~node/N1~NodeDown~0\n"
      "20 state resource/Event~~Online~Failed~x\n20 owner group/Role~~node/N1~node/N2~Failover~1\n",

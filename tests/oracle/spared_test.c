@@ -4,6 +4,7 @@
 #include "tests/oracle/exceptions.h"
 
 #include <criterion/criterion.h>
+#include <string.h>
 
 #define TWO                                                                                        \
     {                                                                                              \
@@ -205,10 +206,6 @@ static const struct claim by_chance[] = {
      "11 quorum view/1~N1, N2~none~quorum~of 3, 2 needed~2\n" COMES("100") LEAVES("600")
      COMES("700") LEAVES("1200"),
      "10 quorum view/1~N1, N2~quorum~lost~of 3, 2 needed~1\n", "", 1300},
-    {"WSFC-O41", TWO, /* it waits for a node that it may have */
-     "10 state node/N1~~Up~Down~x\n10 wait group/Role~~~~candidates~-1\n"
-     "10 wait group/Data~~~~candidates~-1\n",
-     "10 wait group/Role~~~~candidates~-1\n", "", 100},
     {"WSFC-O42", TWO, /* who would notice hangs */
      KILLED("Svc") "11 state service/N1~~Running~Hung~x\n", "11 state service/N1~~Running~Hung~x\n",
      "", 60},
@@ -379,4 +376,39 @@ Test(spared, what_random_scenarios_met_breaks_its_rule_without_what_spares_it)
 Test(spared, a_trace_just_outside_an_exception_breaks_the_rule)
 {
     break_without_what_spares(exception_edges, exception_edges_count);
+}
+
+static size_t count_words(const char *text, const char *word)
+{
+    size_t count = 0;
+    for (const char *at = strstr(text, word); at != NULL; at = strstr(at + 1, word)) {
+        count++;
+    }
+    return count;
+}
+
+static size_t count_about(const char *rule, const struct claim *claims, size_t count)
+{
+    size_t about = 0;
+    for (size_t i = 0; i < count; i++) {
+        about += strcmp(claims[i].rule, rule) == 0;
+    }
+    return about;
+}
+
+Test(spared, each_exception_in_the_text_of_a_rule_has_a_trace_just_outside)
+{
+    static const char *const words[] = {"unless", "except", "Not if", "left out", "Left out"};
+    for (size_t i = 0; i < cs_oracle_rule_count(); i++) {
+        const struct cs_rule *rule = cs_oracle_rule(i);
+        size_t stated = 0;
+        for (size_t k = 0; k < CS_LEN(words); k++) {
+            stated += count_words(rule->when, words[k]) + count_words(rule->then, words[k]);
+        }
+        size_t edges = count_about(rule->id, exception_edges, exception_edges_count) +
+                       count_about(rule->id, spared, CS_LEN(spared)) +
+                       count_about(rule->id, by_chance, CS_LEN(by_chance));
+        cr_expect_geq(edges, stated, "%s has %zu exceptions and %zu traces: add one to %s",
+                      rule->id, stated, edges, "tests/oracle/exceptions.c");
+    }
 }
