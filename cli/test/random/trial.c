@@ -27,7 +27,7 @@ struct work {
     struct cs_random_trial *trial;
 };
 
-const char CS_EXCEPTION_REST[] = "each other rule but SAFE-";
+const char CS_EXCEPTION_REST[] = "each other WSFC-, SQL- or GUIDE- rule";
 
 static const struct cs_exception exceptions[] = {
 #define EXCEPTION(rule, most, why) {rule, most, why},
