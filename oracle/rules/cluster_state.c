@@ -184,7 +184,8 @@ static void settle_cluster(struct cs_case *of)
 
 const struct cs_rule_code cs_rules_cluster_state[] = {
     {{"SAFE-VIEW", "View numbers increase, and members change as recorded",
-      "docs/trace.md (view, quorum); facts 1.4", "the members or the quorum of a view change",
+      "docs/specification/trace-records.md (view, quorum); facts 1.4",
+      "the members or the quorum of a view change",
       "its number increases; a join only adds nodes, a regroup or leave only removes them; the "
       "view is named after its lowest node ID; its quorum is recorded for its own nodes",
       "a number that does not increase, or nodes that join in a regroup or leave in a join"},

@@ -144,7 +144,8 @@ static void due_cmdlet(struct cs_case *of, const struct cs_duty *duty)
 
 const struct cs_rule_code cs_rules_cmdlets[] = {
     {{"WSFC-CMDLETS", "What a cmdlet asks for begins immediately, or is refused",
-      "facts 2.5.a, 2.5.i, 2.5.j, 5.5, 6.6.b, CMRP; docs/trace.md (no-effect); the limit of 1 s is "
+      "facts 2.5.a, 2.5.i, 2.5.j, 5.5, 6.6.b, CMRP; docs/specification/trace-records.md "
+      "(no-effect); the limit of 1 s is "
       "assumed",
       "someone starts, stops, suspends or resumes a node, a role or its monitoring, or a resource, "
       "or moves a role",

@@ -671,7 +671,7 @@ const struct cs_rule_code cs_rules_consistency[] = {
      .see = see_continuity},
     {{"SAFE-CALLS", "A resource's state follows the calls to its entry points",
       "facts 5.3.d, 5.3.f, 5.1 (RHS calls a resource's entry points), "
-      "W32:implementing-isalive, W32:failover; docs/trace.md (call)",
+      "W32:implementing-isalive, W32:failover; docs/specification/trace-records.md (call)",
       "a resource becomes OnlinePending, OfflinePending or Failed, or an entry point is called",
       "Online is called with OnlinePending, Offline with OfflinePending, Terminate with Failed or "
       "Offline, and none of them at other times; the call is made on the current or previous owner "
@@ -680,13 +680,14 @@ const struct cs_rule_code cs_rules_consistency[] = {
      .kinds = CS_SEES(STATE) | CS_SEES(CALL),
      .see = see_calls},
     {{"SAFE-ROUTES", "A route goes down when its heartbeats are missed",
-      "facts 1.1.a, 1.2.a; docs/trace.md (detect, heartbeat)",
+      "facts 1.1.a, 1.2.a; docs/specification/trace-records.md (detect, heartbeat)",
       "a route goes Down, or missed heartbeats are detected on it",
       "both happen at the same instant", "one happens without the other"},
      .kinds = CS_SEES(STATE) | CS_SEES(DETECT),
      .see = see_routes},
     {{"SAFE-DEEDS", "Each fault and repair has an action as its cause, and takes effect",
-      "docs/trace.md (fault and repair follow the action that did it); facts 2.1",
+      "docs/specification/trace-records.md (fault and repair follow the action that did it); "
+      "facts 2.1",
       "something fails or is repaired, or an action asks for it",
       "an action causes it at the same instant, or a start fails by chance (StartFails), or chkdsk "
       "repairs a volume as its disk comes online. A host or computer that loses power is Off; a "
@@ -711,7 +712,7 @@ const struct cs_rule_code cs_rules_consistency[] = {
      .kinds = CS_SEES(STATE) | CS_SEES(COUNT),
      .see = see_logged},
     {{"SAFE-COUNT", "Restarts, failovers and node departures are counted correctly",
-      "facts 2.4.b, 5.4.a, 6.4.a, N17, N25, N30; docs/trace.md (count)",
+      "facts 2.4.b, 5.4.a, 6.4.a, N17, N25, N30; docs/specification/trace-records.md (count)",
       "a restart, a failover or a node that leaves is counted",
       "the limit is the configured one. Each allowed restart or failover adds one; the count "
       "starts again when the period is over, and for restarts when the role moves. Up to the limit "

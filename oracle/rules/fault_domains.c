@@ -217,7 +217,7 @@ const struct cs_rule_code cs_rules_fault_domains[] = {
      .see = see_return,
      .due = due_return},
     {{"SAFE-CONSEQUENCE", "A fault or repair without an action follows from the infrastructure",
-      "docs/trace.md; infrastructure F2, F4, F21, F36",
+      "docs/specification/trace-records.md; infrastructure F2, F4, F21, F36",
       "a fault or repair names what brought it about",
       "the part is in that domain, which has failed, or depends on that switch, array, controller "
       "or storage, or monitoring ends it; what returns has its supply",

@@ -327,7 +327,8 @@ static void due_reason(struct cs_case *of, const struct cs_duty *duty)
 
 const struct cs_rule_code cs_rules_move_reason[] = {
     {{"SAFE-REASON", "Each move of a role has the recorded reason",
-      "facts 6.4, 6.5, 6.6, 6.7, 6.8.g, W32:failover; docs/trace.md (owner)", "a role moves",
+      "facts 6.4, 6.5, 6.6, 6.7, 6.8.g, W32:failover; docs/specification/trace-records.md (owner)",
+      "a role moves",
       "NodeDown: the previous owner is Down, or the role has lost its node and waits for a "
       "suitable one, for a role that it depends on or for one of higher priority. Failover: one of "
       "its resources failed there. Drain, Shutdown: the "
