@@ -61,9 +61,9 @@ Test(outputs, a_failed_command_leaves_earlier_results_and_says_so)
 Test(outputs, ctrl_c_leaves_earlier_results_and_says_so)
 {
     expect_unchanged("echo old >old.html; mkfifo pipe",
-                     "@ run - --report old.html <pipe & run=$!; exec 3>pipe; until grep -q "
-                     "'Threads:.[2-9]' /proc/$run/status && grep -q 'State:.S' /proc/$run/status; "
-                     "do sleep 0.1; done; sleep 0.3; kill -TERM $run; wait $run",
+                     /* More than a pipe holds: when printf ends, the program reads its input. */
+                     "@ run - --report old.html <pipe & run=$!; exec 3>pipe; "
+                     "printf %2000000s '' >&3; kill -TERM $run; wait $run",
                      130, "interrupted\nclustersim: earlier results are unchanged: old.html\n");
 }
 

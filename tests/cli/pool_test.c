@@ -18,6 +18,7 @@ struct work {
     size_t last_wanted;    /* `done` returns false after this one */
     size_t interrupted_by; /* this job presses Ctrl-C */
     size_t waits;          /* job 0 goes on when so many have begun */
+    atomic_bool is_heard;  /* the pool has noticed Ctrl-C */
     unsigned wrong;        /* handed over in another order, or not done */
 };
 
@@ -31,8 +32,8 @@ static void job(void *context, size_t number)
     if (number == w->interrupted_by) {
         (void)kill(getpid(), SIGINT);
     }
-    if (number >= w->interrupted_by) {
-        (void)usleep(50000); /* the rest would take seconds, so the signal arrives before its end */
+    while (number >= w->interrupted_by && !atomic_load(&w->is_heard)) {
+        (void)usleep(100);
     }
     while (number == 0 && atomic_load(&w->begun) < w->waits) {
         (void)usleep(100);
@@ -50,9 +51,28 @@ static bool done(void *context, size_t number)
     return number < w->last_wanted;
 }
 
+/* After Ctrl-C, the pool starts a timer that doesn't repeat: the time that running jobs have left.
+ * A tick is always due before it, and stops it, so that the jobs may take any time. */
+static void stop_grace_timer(uv_handle_t *handle, void *context)
+{
+    struct work *w = context;
+    if (uv_handle_get_type(handle) == UV_TIMER && uv_is_active(handle) &&
+        uv_timer_get_repeat((uv_timer_t *)handle) == 0) {
+        (void)uv_timer_stop((uv_timer_t *)handle);
+        atomic_store(&w->is_heard, true);
+    }
+}
+
+static void listen_for_ctrl_c(void *context, size_t taken)
+{
+    (void)taken;
+    uv_walk(uv_default_loop(), stop_grace_timer, context);
+}
+
 static enum cs_pool_end run(unsigned threads)
 {
-    struct cs_pool pool = {.threads = threads, .job = job, .done = done, .context = &work};
+    struct cs_pool pool = {
+        .threads = threads, .job = job, .done = done, .tick = listen_for_ctrl_c, .context = &work};
     if (work.last_wanted == 0) {
         work.last_wanted = NEVER;
     }
@@ -105,47 +125,13 @@ Test(pool, hands_over_what_had_begun_when_it_is_interrupted)
     cr_expect_eq(work.wrong, 0U);
 }
 
-static atomic_bool is_heard;
-
-static void count_timer(uv_handle_t *handle, void *count)
-{
-    *(int *)count += uv_handle_get_type(handle) == UV_TIMER && uv_is_active(handle);
-}
-
-/* After Ctrl-C, the pool has a second timer: that of the time which running jobs have left. */
-static void listen_for_ctrl_c(void *context, size_t taken)
-{
-    (void)context;
-    (void)taken;
-    int timers = 0;
-    uv_walk(uv_default_loop(), count_timer, &timers);
-    atomic_store(&is_heard, timers != 1);
-}
-
-static void press_ctrl_c(void *context, size_t number)
-{
-    atomic_store(&is_heard, false);
-    (void)kill(getpid(), SIGINT);
-    for (int i = 0; i < 2000 && !atomic_load(&is_heard); i++) {
-        (void)usleep(1000);
-    }
-    job(context, number);
-}
-
 Test(pool, an_interruption_during_the_last_job_ends_the_next_pool)
 {
-    const struct cs_pool last = {.threads = 1,
-                                 .job = press_ctrl_c,
-                                 .done = done,
-                                 .tick = listen_for_ctrl_c,
-                                 .context = &work};
-    enum cs_pool_end end = CS_POOL_INTERRUPTED; /* if a busy machine ended the job too late */
+    const struct cs_pool last = {
+        .threads = 1, .job = job, .done = done, .tick = listen_for_ctrl_c, .context = &work};
+    work = (struct work){.last_wanted = NEVER, .interrupted_by = 0};
     cs_os_init();
-    for (int i = 0; i < 20 && end == CS_POOL_INTERRUPTED; i++) {
-        work = (struct work){.last_wanted = NEVER, .interrupted_by = NEVER};
-        end = cs_pool_run(&last, 1);
-    }
-    cr_assert_eq(end, CS_POOL_ALL);
+    cr_assert_eq(cs_pool_run(&last, 1), CS_POOL_ALL);
     work = (struct work){0};
     cr_assert_eq(run(2), CS_POOL_INTERRUPTED);
     cr_expect_eq(atomic_load(&work.begun), (size_t)0);
