@@ -5,6 +5,7 @@
 #include "campaign/opinion.h"
 #include "models/actions/hazards.h"
 #include "tests/campaign/support.h"
+#include "tests/size.h"
 
 static struct cs_arena *arena;
 
@@ -147,7 +148,7 @@ Test(campaign, a_rare_outage_is_met_and_weighted)
     } cases[] = {{CS_METHOD_SPLITTING, 10, 0, 400, 0.25},
                  {CS_METHOD_SPLITTING, 66, 0, 10000, 0.1},
                  {CS_METHOD_SPLITTING, 66, 2000000, 10000, 0.1}};
-    for (size_t i = 0; i < CS_LEN(cases); i++) {
+    for (size_t i = 0; i < SIZED(CS_LEN(cases), 1); i++) {
         const struct cs_campaign *campaign = NULL;
         const struct cs_scenario *scenario = cs_test_years(arena, "two-node", "ServerHardware",
                                                            cases[i].years);
@@ -238,8 +239,8 @@ Test(campaign, a_role_is_with_the_older_node)
 static void expect_same_means(const struct cs_scenario *scenario, enum cs_method method)
 {
     const struct cs_campaign *campaign = NULL;
-    struct cs_sizing *plain = size(scenario, CS_METHOD_PLAIN, 300, &campaign);
-    struct cs_sizing *other = size(scenario, method, 300, &campaign);
+    struct cs_sizing *plain = size(scenario, CS_METHOD_PLAIN, SIZED(300, 30), &campaign);
+    struct cs_sizing *other = size(scenario, method, SIZED(300, 30), &campaign);
     for (size_t s = 0; s < plain->n_services; s++) {
         const struct cs_estimate *a = &plain->services[s].downtime_us;
         const struct cs_estimate *b = &other->services[s].downtime_us;

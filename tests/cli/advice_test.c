@@ -136,7 +136,7 @@ static int check_each(const char *command, const cJSON *result, const char *key)
 static int check_scenarios(const char *pattern, const char *options)
 {
     char command[2000];
-    (void)snprintf(command, sizeof command, "ls " LIBRARY "%s", pattern);
+    (void)snprintf(command, sizeof command, "ls " LIBRARY "%s" SAMPLED, pattern);
     struct outcome *files = shell(command);
     int count = 0;
     char *rest = files->out;
@@ -153,17 +153,17 @@ static int check_scenarios(const char *pattern, const char *options)
 
 Test(advice, printed_options_give_the_printed_durations)
 {
-    cr_expect_geq(check_scenarios("[!adr]*/*.json", ""), 30);
+    cr_expect_geq(check_scenarios("[!adr]*/*.json", ""), 30 / STRIDE);
 }
 
 Test(advice, printed_options_give_them_in_regressions)
 {
-    cr_expect_geq(check_scenarios("regressions/*/*.json", ""), 10);
+    cr_expect_geq(check_scenarios("regressions/*/*.json", ""), SIZED(10, 1));
 }
 
 Test(advice, campaigns_with_printed_options_have_the_printed_downtimes)
 {
-    struct outcome *files = shell("ls " LIBRARY "designs/*.json");
+    struct outcome *files = shell("ls " LIBRARY "designs/" SIZED("*", "xprotect") ".json");
     int count = 0;
     char *rest = files->out;
     for (char *file = next_line(&rest); file != NULL; file = next_line(&rest)) {
@@ -178,7 +178,7 @@ Test(advice, campaigns_with_printed_options_have_the_printed_downtimes)
         count += check_each(command, campaign, "budgetYear_us");
         cJSON_Delete(campaign);
     }
-    cr_expect_geq(count, 5);
+    cr_expect_geq(count, SIZED(5, 1));
     free(files);
 }
 

@@ -671,7 +671,7 @@ Test(failure, an_interruption_at_any_moment_ends_as_promised_or_comes_too_late)
         struct attempt attempt = {0};
         memcpy(attempt.words, words[w], sizeof attempt.words);
         try(&attempt, &whole);
-        for (long us = 500; us < 40000; us += us / 4) {
+        for (long us = 500; us < 40000; us += SIZED(us / 4, 2 * us)) {
             attempt.signal_after_us = us;
             attempt.signal = us % 2 == 0 ? SIGINT : SIGTERM;
             try(&attempt, &result);

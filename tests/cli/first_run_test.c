@@ -36,10 +36,11 @@ Test(first_run, every_scenario_of_the_library_is_answered_on_one_screen)
 {
     int screens = check_screens(
         "cd " CS_SOURCE_DIR
-        "; for f in $(grep -rl '\"actions\"' scenarios --include='*.json'); do echo \"## $f\"; "
+        "; for f in $(grep -rl '\"actions\"' scenarios --include='*.json'" SAMPLED
+        "); do echo \"## $f\"; "
         "@ run $f --runs 10; done",
         MOST_LINES);
-    cr_expect_gt(screens, 200, "%d", screens);
+    cr_expect_gt(screens, 200 / STRIDE, "%d", screens);
 }
 
 Test(first_run, so_is_a_stored_trace)
@@ -70,8 +71,9 @@ Test(first_run, so_is_a_cluster_of_64_nodes_with_long_names)
         ">big.json; ";
     char command[2048];
     (void)snprintf(command, sizeof command,
-                   "%s for o in '' '--runs 1' '--runs 20'; do echo \"## 64 nodes $o\"; "
-                   "@ run big.json $o; done",
+                   "%s for o in " SIZED(
+                       "''", "'--runs 2'") " '--runs 1' '--runs 20'; do echo \"## 64 nodes $o\"; "
+                                           "@ run big.json $o; done",
                    made);
     cr_expect_eq(check_screens(command, MOST_LINES + USUAL_LINES), 3);
 }

@@ -51,13 +51,14 @@ Test(first_suite, the_library_fits)
 {
     measure_one(LIBRARY "@ test scenarios", "\n  clustersim test scenarios --details\n");
     measure_one(LIBRARY "@ check scenarios/designs/*.json", "Show all details of the first file:");
-    cr_expect_gt(measure(LIBRARY "for f in scenarios/*/*.json; do " NAMED "@ check $f; done"), 150);
-    cr_expect_gt(
-        measure(LIBRARY
-                "for f in $(grep -rl '\"expect\"' scenarios "
-                "--include=*.json --exclude-dir=availability); do @ explain $f e1 >/dev/null "
-                "2>&1 && " NAMED "@ explain $f e1; done"),
-        150);
+    cr_expect_gt(measure(LIBRARY "for f in $(ls scenarios/*/*.json" SAMPLED "); do " NAMED
+                                 "@ check $f; done"),
+                 150 / STRIDE);
+    cr_expect_gt(measure(LIBRARY "for f in $(grep -rl '\"expect\"' scenarios "
+                                 "--include=*.json --exclude-dir=availability" SAMPLED "); do "
+                                 "@ explain $f e1 >$OLDPWD/o 2>/dev/null && " NAMED
+                                 "cat $OLDPWD/o; done"),
+                 150 / STRIDE);
     measure_one("@ test --random 20 --lazy", "Show all details:\n  clustersim test --random 20 ");
     measure_one("@ test --random 30 --lazy --strict", "\n  clustersim test --random 1 --seed ");
 }

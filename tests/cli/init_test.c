@@ -34,7 +34,7 @@ Test(choices, of_init_run_or_are_refused_with_a_reason)
 {
     for (int t = 0; t < 3; t++) {
         for (int w = 0; w < 4; w++) {
-            for (int v = 0; v < 7; v++) {
+            for (int v = SIZED(0, (t + 2 * w) % 7); v < 7; v += SIZED(1, 7)) {
                 char command[512];
                 int refused = versions[v].year < 2016 && (t == 2 || w == 2);
                 int n_faults = t == 0 && w != 0 ? 4 : 6; /* the last two need shared storage */
@@ -75,7 +75,7 @@ static const char *const roles[] = {
 Test(choices, of_the_surroundings_run_without_errors)
 {
     static const char *const storages[] = {"direct", "iscsi", "mpio"};
-    for (int i = 0; i < 4 * 3 * 4; i++) {
+    for (int i = 0; i < 4 * 3 * 4; i += SIZED(1, 5)) {
         char command[512];
         int t = i % 4;
         int w = i / 12;

@@ -132,7 +132,7 @@ Test(risks, are_named_for_every_failure_that_spoils_a_failover)
     struct cs_arena *arena = cs_arena_new(1 << 30);
     const struct template_design made = template_design(arena, "guide", "--template guide");
     size_t spoiled = 0;
-    for (size_t i = 0; i < made.n_faults; i += SANITIZED ? 5 : 1) {
+    for (size_t i = 0; i < made.n_faults; i += SIZED(1, 5)) {
         const char *first = cs_arena_printf(
             arena, "guide.json --fault '%s'",
             cs_fault_spelling(arena, made.design, &made.faults[i]->action));
@@ -148,7 +148,7 @@ Test(risks, are_named_for_every_failure_that_spoils_a_failover)
                       strstr(first, "gent") != NULL,
                   "%s: %s", first, alone.texts);
     }
-    cr_expect_gt(spoiled, SANITIZED ? 0 : 20);
+    cr_expect_gt(spoiled, SIZED(20, 0));
     cs_arena_free(arena);
 }
 

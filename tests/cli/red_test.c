@@ -401,7 +401,7 @@ Test(red, every_scenario_has_a_wrong_outcome_here)
 
 Test(red, a_wrong_outcome_fails_the_expectation_that_says_so)
 {
-    for (size_t i = 0; i < N_WRONGS; i++) {
+    for (size_t i = 0; i < N_WRONGS; i += STRIDE) {
         struct outcome *outcome = run(&wrongs[i]);
         cr_expect_eq(outcome->status, 0, "%s, %s under%s: %s%s", wrongs[i].scenario,
                      wrongs[i].expectation, wrongs[i].changes, outcome->out, outcome->err);

@@ -51,7 +51,7 @@ Test(remedies, add_no_error_and_only_the_warnings_that_they_announce)
     static const char *const designs[] = {
         "--sql outside --nodes A,B,C", "--sites 2 --sql outside --recording-servers 3",
         "--rooms 2 --hosts 2 --witness-in A", "--nodes SERVER", "--storage iscsi --witness none"};
-    for (size_t i = 0; i < sizeof designs / sizeof *designs; i++) {
+    for (size_t i = 0; i < sizeof designs / sizeof *designs; i += SIZED(1, 3)) {
         char command[2000];
         (void)snprintf(
             command, sizeof command,

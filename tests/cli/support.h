@@ -2,20 +2,10 @@
 #ifndef CS_TEST_CLI_SUPPORT_H
 #define CS_TEST_CLI_SUPPORT_H
 
+#include "tests/size.h"
+
 #define TRACE    CS_SOURCE_DIR "/tests/reports/data/power-loss.jsonl"
 #define SCENARIO CS_SOURCE_DIR "/tests/cli/data/power-loss.json"
-
-/* Whether memory is watched: then it cannot be limited. */
-#if defined(__SANITIZE_ADDRESS__)
-#define SANITIZED 1
-#elif defined(__has_feature)
-#if __has_feature(address_sanitizer)
-#define SANITIZED 1
-#endif
-#endif
-#ifndef SANITIZED
-#define SANITIZED 0
-#endif
 
 /* Skips the rest of the test if `ulimit -v` can't be used. */
 void need_memory_limits(void);

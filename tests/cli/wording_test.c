@@ -48,10 +48,11 @@ Test(wording, each_rule_finds_its_example)
 Test(wording, of_the_library, .timeout = 600)
 {
     expect_natural("cd '" LIBRARY "'; find . -name '*.json' | grep -vE "
-                   "'^./(designs|check|availability|regressions|reader)/' >\"$OLDPWD/list\"; cd - "
+                   "'^./(designs|check|availability|regressions|reader)/'" SAMPLED
+                   " >\"$OLDPWD/list\"; cd - "
                    ">/dev/null; while read -r f; do @ run \"" LIBRARY "/$f\" --runs 1 --quiet "
                    "--report \"$(basename \"$f\").md\"; done <list >/dev/null",
-                   200);
+                   200 / STRIDE);
 }
 
 Test(wording, of_runs_with_rooms_and_advice, .timeout = 600)

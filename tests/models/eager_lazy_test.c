@@ -6,6 +6,7 @@
 #include "oracle/oracle.h"
 #include "tests/models/compare.h"
 #include "tests/models/support.h"
+#include "tests/size.h"
 
 /* Whether the rule is known to fail with this seed. */
 static bool is_known(uint64_t seed, const char *rule)
@@ -37,7 +38,7 @@ static void expect_safe(uint64_t seed, const struct cs_comparison *result)
 Test(eager_lazy, a_run_that_skips_idle_beats_and_polls_tells_the_same_story)
 {
     static struct cs_comparison result;
-    for (uint64_t seed = 1; seed <= 300; seed++) {
+    for (uint64_t seed = 1; seed <= SIZED(300, 60); seed++) {
         struct cs_arena *arena = cs_arena_new((size_t)1 << 28);
         cs_compare(cs_test_random(arena, seed), NULL, &result);
         cr_assert(result.equal, "seed %llu\nlazy  %seager %s", (unsigned long long)seed,

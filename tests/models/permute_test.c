@@ -6,6 +6,7 @@
 #include "oracle/oracle.h"
 #include "scenarios/reader/load.h"
 #include "tests/models/support.h"
+#include "tests/size.h"
 
 enum { ORDERS = 8 }; /* besides the usual one */
 
@@ -65,9 +66,9 @@ Test(permute, no_verdict_depends_on_the_order_of_what_happens_at_the_same_instan
     glob_t files;
     size_t differ = 0;
     cs_test_library(&files);
-    for (size_t i = 0; i < files.gl_pathc; i++) {
+    for (size_t i = 0; i < files.gl_pathc; i += SIZED(1, 5)) {
         differ += try_orders(files.gl_pathv[i]) ? 1 : 0;
     }
-    cr_expect_geq(differ, 5, "%zu of %zu", differ, files.gl_pathc);
+    cr_expect_geq(differ, SIZED(5, 1), "%zu of %zu", differ, files.gl_pathc);
     globfree(&files);
 }

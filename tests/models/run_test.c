@@ -10,6 +10,7 @@
 #include "scenarios/reader/load.h"
 #include "sim/kernel/machine.h"
 #include "tests/models/support.h"
+#include "tests/size.h"
 
 /* ---- time ---- */
 
@@ -107,7 +108,7 @@ Test(machines, the_oracle_knows_every_state)
     cs_arena_free(arena);
 }
 
-enum { ROWS_MOST = 1024, RANDOM_RUNS = 10000 };
+enum { ROWS_MOST = 1024, RANDOM_RUNS = SIZED(10000, 1000) };
 
 static void run_and_count(struct cs_arena *arena, const struct cs_scenario *scenario,
                           uint64_t *uses)
@@ -338,7 +339,8 @@ Test(machines, every_row_of_every_table_is_taken_by_some_run)
                        row->guard != NULL ? ", " : "", row->guard != NULL ? row->guard_name : "",
                        machine->states[row->to].name);
         bool never = is_never_taken(text);
-        cr_expect(uses[i] > 0 || never, "no run takes {\"%s\", \"\"},", text);
+        /* The rarest rows need the full number of random runs. */
+        cr_expect(uses[i] > 0 || never || SANITIZED, "no run takes {\"%s\", \"\"},", text);
         cr_expect(uses[i] == 0 || !never, "%" PRIu64 " runs take NEVER(\"%s\")", uses[i], text);
     }
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "study/side_effects.h"
+#include "tests/size.h"
 #include "tests/study/support.h"
 
 #define SMALL   "scenarios/designs/quorum-2-witness.json"
@@ -136,7 +137,7 @@ Test(flaws, of_a_small_cluster_are_found_and_removed)
          CS_WEAK_SINGLE,
          "Add a second network for heartbeats"},
     };
-    for (size_t i = 0; i < CS_LEN(flaws); i++) {
+    for (size_t i = 0; i < CS_LEN(flaws); i += SIZED(1, 3)) {
         expect_found_and_removed(&flaws[i], FIRST_ROWS);
     }
 }
@@ -164,7 +165,7 @@ Test(flaws, of_an_xprotect_installation_are_found_and_removed)
          CS_WEAK_SINGLE,
          "Use the role's name MILESTONE"},
     };
-    for (size_t i = 0; i < CS_LEN(flaws); i++) {
+    for (size_t i = 0; i < CS_LEN(flaws); i += SIZED(1, 3)) {
         expect_found_and_removed(&flaws[i], FIRST_ROWS);
     }
 }
@@ -180,7 +181,7 @@ Test(flaws, of_rooms_and_hosts_are_found_and_removed)
         {GUIDE, {NULL}, CS_WEAK_SINGLE, "Mirror the shared storage"},
         {GUIDE, {NULL}, CS_WEAK_SINGLE, "Monitor the services"},
     };
-    for (size_t i = 0; i < CS_LEN(flaws); i++) {
+    for (size_t i = 0; i < CS_LEN(flaws); i += SIZED(1, 3)) {
         expect_found_and_removed(&flaws[i], FIRST_ROWS);
     }
 }

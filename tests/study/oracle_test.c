@@ -12,9 +12,10 @@
 #include "sim/base/random.h"
 #include "study/faults/catalogue.h"
 #include "study/weak_points/phases.h"
+#include "tests/size.h"
 #include "tests/study/support.h"
 
-enum { SAMPLE = 300, DESIGN_BYTES = 1 << 16 };
+enum { SAMPLE = SIZED(300, 60), DESIGN_BYTES = 1 << 16 };
 
 /* After the second failure: long enough for tokens and DNS records to expire. */
 #define WATCH (5 * CS_HOUR)

@@ -10,6 +10,7 @@
 #define AVAILABILITY CS_SOURCE_DIR "/scenarios/availability/"
 #define GUIDE        AVAILABILITY "guide.json"
 #define BOTH         AVAILABILITY "both-nodes.json"
+#define YEARS        SIZED("--years 1000 ", "--years 200 ")
 
 Test(compare, equal_designs_do_not_differ)
 {
@@ -49,16 +50,17 @@ Test(compare, the_result_is_the_same_on_any_number_of_threads)
 
 Test(compare, a_verdict_names_what_it_hangs_on)
 {
-    struct outcome *outcome = shell(
-        "@ compare " GUIDE
-        " --with Failures.StorageFailure.Every=never --years 1000 --quiet --width 1000");
+    struct outcome *outcome = shell("@ compare " GUIDE
+                                    " --with Failures.StorageFailure.Every=never " YEARS
+                                    "--quiet --width 1000");
     cr_expect_eq(outcome->status, 0, "%s", outcome->err);
     cr_expect_not_null(strstr(outcome->out, " less downtime per year than with A ("), "%s",
                        outcome->out);
     cr_expect_not_null(strstr(outcome->out, "Main difference: storage failure. "));
     free(outcome);
-    outcome = shell("@ compare " GUIDE " --with Failures.StorageFailure.Every='exponential(200d)' "
-                    "--years 1000 --quiet --width 1000");
+    outcome = shell("@ compare " GUIDE
+                    " --with Failures.StorageFailure.Every='exponential(200d)' " YEARS
+                    "--quiet --width 1000");
     cr_expect_not_null(strstr(outcome->out, " more downtime per year than with A ("), "%s",
                        outcome->out);
     cr_expect_not_null(strstr(outcome->out, "Main difference: storage failure. "));
@@ -68,20 +70,20 @@ Test(compare, a_verdict_names_what_it_hangs_on)
     free(outcome);
     /* both say how often, and neither how long a repair takes */
     outcome = shell("@ compare " GUIDE " --set Failures.StorageFailure.Every='exponential(5y)' "
-                    "--with Failures.StorageFailure.Every='exponential(200d)' --years 1000 --quiet "
+                    "--with Failures.StorageFailure.Every='exponential(200d)' " YEARS "--quiet "
                     "--width 1000");
     cr_expect_not_null(
         strstr(outcome->out, " Assumed repair time: triangular(1h, 4h, 1d) in both."), "%s",
         outcome->out);
     free(outcome);
     /* the number that was changed is named, not the one that is the same in both */
-    outcome = shell("@ compare " GUIDE " --with 'Failures.StorageFailure.Repair=\"2h\"' "
-                    "--years 1000 --quiet --width 1000");
+    outcome = shell("@ compare " GUIDE " --with 'Failures.StorageFailure.Repair=\"2h\"' " YEARS
+                    "--quiet --width 1000");
     cr_expect_not_null(strstr(outcome->out, " Repair time: triangular(1h, 4h, 1d) in A "
                                             "(assumed), 2 h in B."),
                        "%s", outcome->out);
     free(outcome);
-    outcome = shell("@ compare " GUIDE " " AVAILABILITY "redundant-storage.json --years 1000 "
+    outcome = shell("@ compare " GUIDE " " AVAILABILITY "redundant-storage.json " YEARS
                     "--quiet --width 1000");
     cr_expect_not_null(strstr(outcome->out, " Assumed MTBF: 5 years in A, 30 years in B."), "%s",
                        outcome->out);
@@ -125,9 +127,11 @@ Test(compare, what_cannot_fail_is_not_better)
 Test(compare, what_hardly_matters_is_told_so_everywhere)
 {
     struct outcome *outcome = shell(
-        "@ compare " GUIDE " --with Cluster.SameSubnetThreshold=19 --years 3000 --json | jq -c '"
-        "(.verdicts[0] | test(\"no meaningful difference\")), (.differences[] | "
-        "select(.id == \"client/Log in\") | .designs[1] | [.means, .better, .worse])'");
+        "@ compare " GUIDE " --with Cluster.SameSubnetThreshold=19 --years " SIZED(
+            "3000",
+            "300") " --json | jq -c '"
+                   "(.verdicts[0] | test(\"no meaningful difference\")), (.differences[] | "
+                   "select(.id == \"client/Log in\") | .designs[1] | [.means, .better, .worse])'");
     cr_expect_str_eq(outcome->out, "true\n[\"hardly\",0,0]\n", "%s%s", outcome->out, outcome->err);
     free(outcome);
 }
@@ -324,7 +328,7 @@ Test(sweep, knows_differences_as_compare_does)
         "-1 a | cut -c1-7 && cut -c1-7 b");
     cr_expect_str_eq(outcome->out, "[\"best\"\n[\"more\"\n", "%s%s", outcome->out, outcome->err);
     free(outcome);
-    outcome = shell("@ sweep " GUIDE " --vary Cluster.SameSubnetThreshold=10,15 --years 1000 "
+    outcome = shell("@ sweep " GUIDE " --vary Cluster.SameSubnetThreshold=10,15 " YEARS
                     "--quiet --width 999; @ sweep " GUIDE
                     " --vary Failures.Defaults=true,false --years 100 --quiet --width 999");
     cr_expect_eq(outcome->status, 4);

@@ -10,6 +10,7 @@
 
 #define AVAILABILITY CS_SOURCE_DIR "/scenarios/availability/"
 #define GUIDE        AVAILABILITY "guide.json"
+#define YEARS        SIZED(" --years 1000 ", " --years 200 ")
 
 /* Measures what the command prints at 80 columns. */
 static void expect_screen(unsigned most, const char *command, const char *what)
@@ -27,7 +28,7 @@ static void expect_screen(unsigned most, const char *command, const char *what)
 
 Test(first_years, every_design_of_the_library)
 {
-    struct outcome *list = shell("cd " AVAILABILITY " && ls *.json");
+    struct outcome *list = shell("cd " AVAILABILITY " && ls *.json" SAMPLED);
     size_t count = 0;
     char *rest = NULL;
     for (char *name = strtok_r(list->out, "\n", &rest); name != NULL;
@@ -37,7 +38,7 @@ Test(first_years, every_design_of_the_library)
         expect_screen(36, command, name);
         count++;
     }
-    cr_expect_geq(count, 14);
+    cr_expect_geq(count, 14 / STRIDE);
     free(list);
 }
 
@@ -45,7 +46,7 @@ Test(first_years, every_design_of_the_library)
  * outage lasts, nobody takes the downtime of a year for one that comes every year. */
 Test(first_years, what_customers_ask_about)
 {
-    struct outcome *outcome = shell("@ campaign " GUIDE " --years 1000 --width 999");
+    struct outcome *outcome = shell("@ campaign " GUIDE YEARS "--width 999");
     static const char *const expected[] = {
         "\n  Service ",           "\n  Recording on REC2 ", "\n  Recording on REC1 ",
         "\n  Live and playback ", "\n  Log in, ",           "\n  Events and alarms ",
@@ -70,9 +71,9 @@ Test(first_years, what_customers_ask_about)
 Test(first_years, a_cause_has_one_share_everywhere)
 {
     struct outcome *outcome = shell(
-        "@ campaign " GUIDE " --years 1000 | grep -o '[0-9]* %  storage failure'; "
-        "@ campaign " GUIDE " --years 1000 --details | grep -o '^  storage failure .* %'; "
-        "@ compare " GUIDE " " GUIDE " --years 1000 --width 999 | grep -o 'storage failure (.*%)'");
+        "@ campaign " GUIDE YEARS "| grep -o '[0-9]* %  storage failure'; "
+        "@ campaign " GUIDE YEARS "--details | grep -o '^  storage failure .* %'; "
+        "@ compare " GUIDE " " GUIDE YEARS "--width 999 | grep -o 'storage failure (.*%)'");
     char share[8];
     int shares = 0;
     (void)snprintf(share, sizeof share, "%.4s", outcome->out); /* "43 %" */

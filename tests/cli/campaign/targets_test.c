@@ -9,7 +9,7 @@
 
 #define AVAILABILITY CS_SOURCE_DIR "/scenarios/availability/"
 #define GUIDE        AVAILABILITY "guide.json"
-#define YEARS        " --years 1000 "
+#define YEARS        SIZED(" --years 1000 ", " --years 200 ")
 
 /* Runs it; each text must be in what it prints. */
 static void expect(const char *command, const char *const *texts)
@@ -51,7 +51,7 @@ Test(years_targets, of_both_kinds_stand_together)
         "@ campaign " GUIDE YEARS "--target 'Log-in=99.99%' --target 'Log in=5m' --details",
         "@ campaign " GUIDE YEARS
         "--set 'Targets={\"Log in\":\"5m\"}' --target 'Log in=99.99%' --details"};
-    for (size_t i = 0; i < sizeof commands / sizeof *commands; i++) {
+    for (size_t i = 0; i < sizeof commands / sizeof *commands; i += SIZED(1, 3)) {
         EXPECT(commands[i], "\nTargets\n", "  99.99 % (53 min)  ", "  Missed by 3 h ",
                "  Missed in ", "  outages up to 5 min  ");
     }
@@ -69,7 +69,7 @@ Test(years_targets, can_differ_by_type_of_failure)
     EXPECT("@ campaign " GUIDE YEARS "--target 'Log in=5m, storage 1d' --details --width 999",
            "  outages up to 5 min  ", "  outages up to 1 d (storage failure)  ");
     struct outcome *outcome = shell(
-        "share() { @ campaign " GUIDE " --years 1000 --json --target \"$1\" | "
+        "share() { @ campaign " GUIDE YEARS "--json --target \"$1\" | "
         "jq -c '.targets[0] | [.longerShare, .longestOutageAfter_us.storage, .dataLoss_us, "
         ".largerLossesYear]'; }; share 'Log in=5m'; share 'Log in=5m, storage 1d'; "
         "share 'Recording=data loss 1h'");

@@ -11,7 +11,7 @@
 enum { ARENA = 1 << 30, PAIRS = 120 };
 
 /* Every so many cases are checked: by the quick tests, and by the slow ones. */
-enum { SAMPLE = SANITIZED ? 160 : 16, WHOLE = SANITIZED ? 10 : 1 };
+enum { SAMPLE = SIZED(16, 160), WHOLE = SIZED(1, 20) };
 
 static void expect_true(const char *arguments, bool with_pdf)
 {
