@@ -3,41 +3,49 @@
 set(TESTS ${SOURCE}/tests)
 set(PROGRAM ${BUILD}/clustersim)
 set(OTHER ${BUILD}/check)  # further builds, and what checks keep
-cmake_host_system_information(RESULT CORES QUERY NUMBER_OF_LOGICAL_CORES)
 
-# check(NAME LABEL [NEEDS builds…] [COST seconds] [ALL_CORES] RUN command…). The longest start first.
-# A command reports with exit status 77 that it was skipped.
+# check(NAME LABEL [NEEDS builds…] [COST seconds] RUN command…). The longest start first.
+# A command reports with exit status 77 that it was skipped. One that uses all cores doesn't reserve
+# them: they would be idle whenever it waits.
 function(check name label)
-  cmake_parse_arguments(PARSE_ARGV 2 check ALL_CORES COST "NEEDS;RUN")
+  cmake_parse_arguments(PARSE_ARGV 2 check "" COST "NEEDS;RUN")
   add_test(${name} ${check_RUN})
   set_tests_properties(${name} PROPERTIES LABELS ${label} WORKING_DIRECTORY "${SOURCE}" TIMEOUT 1800
     SKIP_RETURN_CODE 77 FIXTURES_REQUIRED "${check_NEEDS}")
   if(check_COST)
     set_tests_properties(${name} PROPERTIES COST ${check_COST})
   endif()
-  if(check_ALL_CORES)
-    set_tests_properties(${name} PROPERTIES PROCESSORS ${CORES})
-  endif()
 endfunction()
 
-# build(NAME LABEL SOURCE-FOLDER CMAKE-OPTION…): a build in OTHER/NAME, which checks can need.
-function(build name label source)
-  check(build/${name} ${label} COST 1000 ALL_CORES
-        RUN ${TESTS}/build.sh "${source}" "${OTHER}/${name}" ${ARGN})
+# fixture(NAME LABEL command…): makes something that checks can need.
+function(fixture name label)
+  check(build/${name} ${label} COST 1000 RUN ${ARGN})
   set_tests_properties(build/${name} PROPERTIES FIXTURES_SETUP ${name})
+endfunction()
+
+# build(NAME LABEL SOURCE-FOLDER CMAKE-OPTION…): a fixture that is a build in OTHER/NAME.
+function(build name label source)
+  fixture(${name} ${label} ${TESTS}/build.sh "${source}" "${OTHER}/${name}" ${ARGN})
 endfunction()
 
 # --- The Criterion tests: FOLDER/SUITE, and sanitized/FOLDER/SUITE -----------------------------------
 file(STRINGS "${SOURCE}/tests/slow.txt" SLOW REGEX "^[^#]")
 set(NOT_SANITIZED campaign/closed_forms campaign/coverage)  # many seeds for each; other suites run the same code
+# These suites start early, so that none of them runs alone at the end.
+set(LONG cli/assess cli/compare cli/examples cli/failure cli/pages cli/readme cli/weak_conclusions
+         cli/years_targets study/assessing study/weak_search)
 
 function(suite folder suite)
   set(name ${folder}/${suite})
   set(run ${TESTS}/suite.sh "${BUILD}/test_${folder}")
   set(quick "")
+  set(cost 0)
+  if(name IN_LIST LONG)
+    set(cost 60)
+  endif()
   foreach(test IN LISTS ARGN)
     if(${name}/${test} IN_LIST SLOW)
-      check(${name}/${test} slow RUN ${run} ${suite}/${test})
+      check(${name}/${test} slow COST 5 RUN ${run} ${suite}/${test})
       list(REMOVE_ITEM SLOW ${name}/${test})
     else()
       list(APPEND quick ${test})
@@ -45,10 +53,10 @@ function(suite folder suite)
   endforeach()
   if(quick)
     string(REPLACE ";" "|" quick "${quick}")
-    check(${name} quick RUN ${run} "${suite}/@(${quick})")
+    check(${name} quick COST ${cost} RUN ${run} "${suite}/@(${quick})")
   endif()
   if(NOT name IN_LIST NOT_SANITIZED)
-    check(sanitized/${name} sanitizers NEEDS asan
+    check(sanitized/${name} sanitizers NEEDS asan COST ${cost}
           RUN ${TESTS}/suite.sh "${OTHER}/asan/test_${folder}" "${suite}/*")
   endif()
   set(SLOW "${SLOW}" PARENT_SCOPE)
@@ -72,18 +80,21 @@ if(SLOW)
 endif()
 
 # --- The other checks of ./run-tests ------------------------------------------------------------------
-check(library  quick RUN "${PROGRAM}" test scenarios --require-golden --strict)
-check(random   quick COST 6 RUN "${PROGRAM}" test --random 500)
-check(launcher quick RUN ${TESTS}/launcher.sh "${PROGRAM}")
+check(library     quick RUN "${PROGRAM}" test scenarios --require-golden --strict)
+check(random      quick COST 6 RUN "${PROGRAM}" test --random 500)
+check(launcher    quick RUN ${TESTS}/launcher.sh "${PROGRAM}")
+check(conventions quick COST 10 RUN ${TESTS}/conventions.sh)
 
 # --- The other checks of ./run-tests --all ------------------------------------------------------------
 check(random/more slow COST 20 RUN "${PROGRAM}" test --random 1500 --seed 501)
 check(benchmarks  slow RUN "${BUILD}/clustersim-bench" --tiny)
 
-check(lint   lint COST 200 ALL_CORES RUN ${TESTS}/tidy.sh)
+check(lint   lint COST 200 RUN ${TESTS}/tidy.sh)
 check(layers lint COST 20 RUN ${TESTS}/layers.sh)
 
-build(asan sanitizers "${SOURCE}" -DCMAKE_C_COMPILER=clang -DCS_SANITIZE=ON -DCMAKE_C_FLAGS_RELEASE=-O1)
+# At a fixed address, the program starts a quarter faster: the sanitizers' tables need no relocation.
+build(asan sanitizers "${SOURCE}" -DCMAKE_C_COMPILER=clang -DCS_SANITIZE=ON
+      -DCMAKE_C_FLAGS_RELEASE=-O1 -DCMAKE_EXE_LINKER_FLAGS=-no-pie)
 build(tsan sanitizers "${SOURCE}" -DCMAKE_C_COMPILER=clang -DCS_TESTS=OFF
       "-DCMAKE_C_FLAGS_RELEASE=-O0 -gline-tables-only" -DCMAKE_C_FLAGS=-fsanitize=thread)
 check(sanitized/random sanitizers NEEDS asan COST 20
@@ -100,9 +111,10 @@ check(determinism determinism NEEDS gcc-O0 clang-O3 COST 60 RUN ${TESTS}/determi
 check(installation  installation NEEDS gcc-O0 COST 30 RUN ${TESTS}/install.sh "${BUILD}" "${OTHER}/gcc-O0")
 check(other-systems installation COST 10 RUN ${TESTS}/building.sh)
 
-check(browser/reports browsers COST 60 RUN ${TESTS}/browser/run "${BUILD}" "${OTHER}/browser")
-check(browser/page    browsers COST 300 ALL_CORES RUN ${TESTS}/page/run "${PROGRAM}" "${OTHER}/page")
-set_tests_properties(browser/reports browser/page PROPERTIES RESOURCE_LOCK node_modules)
+fixture(playwright browsers ${TESTS}/browser/install)
+fixture(page       browsers ${SOURCE}/tools/build-page "${OTHER}/page")
+check(browser/reports browsers NEEDS playwright COST 60 RUN ${TESTS}/browser/run "${BUILD}" "${OTHER}/browser")
+check(browser/page    browsers NEEDS playwright page COST 400 RUN ${TESTS}/page/run "${PROGRAM}" "${OTHER}/page")
 
 # A few designs, chosen so that every check applies to one.
 check(conclusions conclusions COST 90
@@ -114,6 +126,7 @@ check(word slow COST 20 RUN /usr/bin/python3 ${TESTS}/word/read_test.py "${PROGR
 
 check(collector collector COST 60 RUN ${TESTS}/collector/run "${PROGRAM}" "${OTHER}/collector")
 
-check(windows   windows COST 200 ALL_CORES RUN ${TESTS}/windows.sh "${PROGRAM}" "${OTHER}/windows")
-check(mutations mutations COST 200 ALL_CORES
-      RUN env "CS_MUTATION_BUILD=${OTHER}/mutation" tests/mutation.sh)
+fixture(windows windows ${SOURCE}/tools/build-windows "${OTHER}/windows")
+check(windows windows NEEDS windows COST 100 RUN ${TESTS}/windows.sh "${PROGRAM}" "${OTHER}/windows")
+
+check(mutations mutations COST 200 RUN env "CS_MUTATION_BUILD=${OTHER}/mutation" tests/mutation.sh)

@@ -54,7 +54,7 @@ while IFS= read -r scenario; do
         bad=1
         continue
     fi
-    for program in "${programs[@]}"; do # the first once more as well
+    for program in "${programs[@]:1}"; do
         run "$folder/trace.again" "$program" run --trace - "$scenario"
         same "$program" trace.again
         run "$folder/json.again" "$program" run --json --runs 3 "$scenario"

@@ -12,9 +12,15 @@ build() { # TARGET
     cmake --build "$copy/build" --target "$1" 2>&1
 }
 
+# write FILE LAYER-LIBRARY INCLUDE-LINE. The file may be no newer than the layer's last check.
+write() {
+    echo "$3" >"$copy/tree/$1"
+    rm -f "$copy/build/$2.layer"
+}
+
 # refuses FILE LAYER-LIBRARY INCLUDE-LINE SENTENCE
 refuses() {
-    echo "$3" >"$copy/tree/$1"
+    write "$@"
     # The library itself must not be built, not only the check fail.
     if words=$(build "$2"); then
         echo "$1: $3 is accepted"
@@ -23,16 +29,22 @@ refuses() {
         echo "$1: the words '$4' are missing in: $words"
         bad=1
     fi
-    rm -f "$copy/tree/$1"
+    : >"$copy/tree/$1"
 }
 
 accepts() {
-    echo "$3" >"$copy/tree/$1"
+    write "$@"
     words=$(build "$2_layer") || { echo "$1: $3 is refused: $words"; bad=1; }
-    rm -f "$copy/tree/$1"
+    : >"$copy/tree/$1"
 }
 
-cmake -S "$copy/tree" -B "$copy/build" -G Ninja -DCS_TESTS=OFF >"$copy/log" 2>&1 ||
+# Each new file makes CMake run again, so most exist from the start. No object needs real contents.
+touch "$copy/tree"/{sim/base,oracle,models,reports/{story,pictures,weak_points}}/bad.h \
+    "$copy/tree"/{reports/{story,formats,campaigns},scenarios}/good.h
+# shellcheck disable=SC2016
+echo 'while [ "$1" != -o ]; do shift; done; : >"$2"' >"$copy/compile"
+cmake -S "$copy/tree" -B "$copy/build" -G Ninja -DCS_TESTS=OFF "-DCMAKE_C_COMPILER_LAUNCHER=sh;$copy/compile" \
+    >"$copy/log" 2>&1 ||
     { cat "$copy/log"; exit 1; }
 for layer in sim_base sim_trace sim_kernel models scenarios campaign oracle import reports_{language,story,document,pictures,formats} \
     reports_{campaigns,review,suite,weak_points,incident} study cli; do

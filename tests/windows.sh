@@ -1,13 +1,11 @@
 #!/bin/bash
-# tests/windows.sh PROGRAM FOLDER: builds the program for Windows in FOLDER and uses it under Wine as
-# people use it there: from a folder whose name has blanks and umlauts, with backslashes in paths. Its
-# results must be those of PROGRAM, the native one.
+# tests/windows.sh PROGRAM FOLDER: uses the program that tools/build-windows made in FOLDER under Wine,
+# as people use it on Windows: from a folder whose name has blanks and umlauts, with backslashes in
+# paths. Its results must be those of PROGRAM, the native one.
 set -uo pipefail
 cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 3
 native=$(realpath -- "$1")
-folder=$2
-tools/build-windows "$folder" || exit 1
-folder=$(cd -- "$folder" && pwd)
+folder=$(cd -- "$2" && pwd) || exit 3
 export WINEPREFIX=$folder/wine WINEDEBUG=-all DISPLAY='' XDG_RUNTIME_DIR=$folder LC_ALL=C.UTF-8
 unset CLUSTERSIM_COMMAND
 bad=0
