@@ -81,12 +81,12 @@ endif()
 
 # --- The other checks of ./run-tests ------------------------------------------------------------------
 check(library     quick RUN "${PROGRAM}" test scenarios --require-golden --strict)
-check(random      quick COST 6 RUN "${PROGRAM}" test --random 500)
+check(random      quick COST 6 RUN ${TESTS}/oracle/random.sh "${PROGRAM}" 500)
 check(launcher    quick RUN ${TESTS}/launcher.sh "${PROGRAM}")
 check(conventions quick COST 10 RUN ${TESTS}/conventions.sh)
 
 # --- The other checks of ./run-tests --all ------------------------------------------------------------
-check(random/more slow COST 20 RUN "${PROGRAM}" test --random 1500 --seed 501)
+check(random/more slow COST 20 RUN ${TESTS}/oracle/random.sh "${PROGRAM}" 1500 501)
 check(benchmarks  slow RUN "${BUILD}/clustersim-bench" --tiny)
 
 check(lint   lint COST 200 RUN ${TESTS}/tidy.sh)
@@ -98,7 +98,7 @@ build(asan sanitizers "${SOURCE}" -DCMAKE_C_COMPILER=clang -DCS_SANITIZE=ON
 build(tsan sanitizers "${SOURCE}" -DCMAKE_C_COMPILER=clang -DCS_TESTS=OFF
       "-DCMAKE_C_FLAGS_RELEASE=-O0 -gline-tables-only" -DCMAKE_C_FLAGS=-fsanitize=thread)
 check(sanitized/random sanitizers NEEDS asan COST 20
-      RUN "${OTHER}/asan/clustersim" test --random 200 --seed 5001)
+      RUN ${TESTS}/oracle/random.sh "${OTHER}/asan/clustersim" 200 5001)
 check(races sanitizers NEEDS tsan COST 60 RUN ${TESTS}/races.sh "${OTHER}/tsan/clustersim")
 
 # Another project builds this one with FetchContent, so that this is tested, too.

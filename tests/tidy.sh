@@ -59,7 +59,8 @@ echo "clang-tidy: $(grep -cx unchanged <<<"$found") files are unchanged since th
 
 # Scripts are without warnings.
 mapfile -t scripts < <(grep -dskip -lE '^#!/bin/bash' clustersim run-tests .ci/run tools/* tests/*.sh \
-    tests/{browser,page,collector}/run tests/browser/install tests/conclusions/lint)
+    tests/{browser,page,collector}/run tests/browser/install tests/conclusions/lint \
+    tests/oracle/random.sh)
 shellcheck -x -S style "${scripts[@]}" || bad=1
 
 # JSON files are JSON. Each is a text of its own: jq would read its input files as one stream.
