@@ -49,7 +49,9 @@ Test(random, a_node_that_is_quarantined_while_it_is_healed_comes_back)
 
 Test(random, whatever_happens_what_must_hold_holds_and_leaving_out_idle_polls_changes_nothing)
 {
-    expect("@ test --random 300", 0, "PASSED: 300 random scenarios (seeds 1 to 300)\n", "");
+#define COUNT SIZED("300", "30")
+    expect("@ test --random " COUNT, 0,
+           "PASSED: " COUNT " random scenarios (seeds 1 to " COUNT ")\n", "");
 }
 
 Test(random, the_result_is_the_same_on_any_number_of_threads)
