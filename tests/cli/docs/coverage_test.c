@@ -1,5 +1,5 @@
-/* tests/cli/docs/coverage_test.c: docs/coverage.md leaves no statement of the guide over, and names
- * nothing that is not there. */
+/* tests/cli/docs/coverage_test.c: docs/specification/coverage.md leaves no statement of the guide
+ * over, and names nothing that is not there. */
 #include <criterion/criterion.h>
 #include <glob.h>
 #include <stdio.h>

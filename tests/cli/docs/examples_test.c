@@ -75,9 +75,9 @@ static void shorten(char *command)
         !manual_matches(command, "--part|--show|designs/quorum-")) {
         replace(command, "^clustersim weak-points ", "clustersim weak-points --single-only ");
     }
-    if (manual_matches(command, "^clustersim assess (design|plan)\\.json") &&
+    if (manual_matches(command, "^clustersim assess (design|plan|real)\\.json") &&
         strstr(command, "--list") == NULL) {
-        replace(command, " (design|plan)\\.json", " small.json --years 100");
+        replace(command, " (design|plan|real)\\.json", " small.json --years 100");
         replace(command, "Log in=", "App=");
     }
     if (manual_matches(command, "^clustersim test scenarios/?( |$)") &&

@@ -1,4 +1,5 @@
-/* tests/cli/docs/links_test.c: relative links in the manual lead to files and headings. */
+/* tests/cli/docs/links_test.c: links in the manual, and those that the program prints, lead to
+ * files and headings. */
 #include <criterion/criterion.h>
 #include <ctype.h>
 #include <stdio.h>
@@ -6,16 +7,21 @@
 #include <unistd.h>
 
 #include "tests/cli/docs/manual.h"
+#include "tests/cli/test/suite_support.h"
 
 struct search {
     const char *anchor;
     bool is_found;
 };
 
-/* GitHub's anchor of a heading: lower case, hyphens for blanks, no punctuation. */
-static void match_heading(const struct manual_line *line, void *context)
+/* An anchor is written as <a id="…">, or is GitHub's name of a heading: lower case, hyphens for
+ * blanks, no punctuation. */
+static void match_anchor(const struct manual_line *line, void *context)
 {
     struct search *search = context;
+    char tag[256];
+    (void)snprintf(tag, sizeof tag, "<a id=\"%s\">", search->anchor);
+    search->is_found |= line->fence == NULL && strstr(line->text, tag) != NULL;
     if (line->fence != NULL || line->text[0] != '#') {
         return;
     }
@@ -45,7 +51,7 @@ static void check_link(const struct manual_line *line, char *target)
         cr_expect_fail("%s:%d: there is no %s", line->page, line->number, target);
     } else if (anchor != NULL) {
         struct search search = {.anchor = anchor};
-        manual_read_page(path, match_heading, &search);
+        manual_read_page(path, match_anchor, &search);
         cr_expect(search.is_found, "%s:%d: there is no heading %s#%s", line->page, line->number,
                   target, anchor);
     }
@@ -70,4 +76,47 @@ Test(links, lead_to_files_and_headings)
     int count = 0;
     manual_read(check_links, &count);
     cr_expect_gt(count, 400, "only %d links were found", count);
+}
+
+#define RELEASED_LINKS CS_SOURCE_DIR "/tests/cli/docs/released-links.sh "
+
+Test(links, of_releases_lead_to_their_text)
+{
+    expect(RELEASED_LINKS CS_SOURCE_DIR " >&2 && echo found", 0, "found");
+}
+
+Test(links, of_releases_are_missed_without_their_page_anchor_or_text)
+{
+    expect("cp -R " CS_SOURCE_DIR "/docs . && rm docs/rules.md && " RELEASED_LINKS ".", 1,
+           "docs/rules.md: there is no such file");
+    expect("sed -i /what-fails-by-itself/d docs/scenarios.md && " RELEASED_LINKS ".", 1,
+           "docs/scenarios.md#what-fails-by-itself: there is no such anchor");
+    expect("echo '# Facts' >docs/specification/facts.md && " RELEASED_LINKS ".", 1,
+           "docs/facts.md: does not lead to");
+}
+
+Test(links, in_the_program_name_pages_that_exist)
+{
+    expect("pages=$(grep -aoE 'docs/[a-z/-]+[.]md' @ | sort -u) && cd " CS_SOURCE_DIR
+           " && ls $pages",
+           0, "docs/trace.md");
+}
+
+/* Every page can be reached from the index of its folder, unless it only points to another. */
+Test(links, of_the_indexes_reach_every_page)
+{
+    expect("cd " CS_SOURCE_DIR "/docs && for page in *.md specification/*.md; do "
+           "name=$(basename $page); [ $name = README.md ] || grep -q '^This page is now' $page || "
+           "grep -qF \"]($name)\" $(dirname $page)/README.md || echo $page; done | wc -l | "
+           "sed 's/^/missing: /'",
+           0, "missing: 0\n");
+}
+
+Test(links, of_the_list_of_assumptions_reach_each_one_in_order)
+{
+    expect("d=" CS_SOURCE_DIR "/docs; "
+           "sed -n 's/^| \\([0-9]*\\) | .*behaviour.md#.*/\\1/p' $d/model.md >listed; "
+           "grep -oE '[*]Assumption [0-9]+' $d/specification/behaviour.md | cut -d' ' -f2 | "
+           "sort -n | diff - listed && grep -x 13 listed",
+           0, "13\n");
 }

@@ -1,5 +1,5 @@
-/* tests/cli/docs/outcomes_test.c: docs/outcomes.md has a row for each documented outcome, and what
- * it says of rules and scenarios is so. */
+/* tests/cli/docs/outcomes_test.c: docs/specification/outcomes.md has a row for each documented
+ * outcome, and what it says of rules and scenarios is so. */
 #include <criterion/criterion.h>
 #include <stdio.h>
 #include <stdlib.h>

@@ -1,4 +1,4 @@
-/* tests/cli/docs/page.c: reads the tables of a page of docs/. */
+/* tests/cli/docs/page.c: reads the tables of a page of docs/specification/. */
 #include "tests/cli/docs/page.h"
 
 #include <criterion/criterion.h>
@@ -47,7 +47,7 @@ static char *slurp(const char *path)
 void page_read(struct page *page, const char *name, char letter, int cells)
 {
     char path[512];
-    (void)snprintf(path, sizeof path, CS_SOURCE_DIR "/docs/%s", name);
+    (void)snprintf(path, sizeof path, CS_SOURCE_DIR "/docs/specification/%s", name);
     page->n_rows = 0;
     page->text = slurp(path);
     for (char *line = page->text, *next; line != NULL; line = next) {

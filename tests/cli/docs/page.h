@@ -1,4 +1,4 @@
-/* tests/cli/docs/page.h: the tables of a page of docs/, and lists of ids. */
+/* tests/cli/docs/page.h: the tables of a page of docs/specification/, and lists of ids. */
 #ifndef CS_TEST_CLI_PAGE_H
 #define CS_TEST_CLI_PAGE_H
 
