@@ -3,7 +3,7 @@
  * A replication may have had more failures than are to be expected, or longer repairs. What that
  * surplus costs alone (single_costs.h) is subtracted from its downtime. Every surplus has the mean
  * 0, so the estimate stays unbiased, and only failovers and coincidences are left to chance.
- * docs/method.md has the formulas. */
+ * docs/specification/method.md has the formulas. */
 #ifndef CS_CONTROLS_H
 #define CS_CONTROLS_H
 

@@ -11,7 +11,7 @@
 #define MILLION 1e6
 
 /* The share of such faults that no repair brings the data back from. All are assumed, and listed in
- * docs/campaigns.md. */
+ * docs/targets.md. */
 static double destroying_share(const struct cs_design *design, const struct cs_action_spec *fault)
 {
     const double all = 1.0, hardware = 0.1, building = 0.01;

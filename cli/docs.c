@@ -256,7 +256,8 @@ void cs_document_components(struct cs_text *out)
         "- ReconnectTime: from the return of a component that it requires until it works "
         "again\n\n"
         "Sources: \"guide\" is the vendor's failover clustering guide. X… are rows of "
-        "[xprotect-facts.md](../xprotect-facts.md), which state how certain each fact is.\n");
+        "[xprotect-facts.md](../specification/xprotect-facts.md), which state how certain each "
+        "fact is.\n");
     component_table(out);
     client_table(out);
     step_table(out);
@@ -434,7 +435,7 @@ static void document_failures(struct cs_text *out)
         "they share: ");
     cs_text_dist(out, &cs_storage_without_controllers);
     cs_text_puts(out, ".\n- Rooms, hosts and redundant parts change some of these failures: "
-                      "[campaigns.md](../campaigns.md#rooms-hosts-and-redundant-parts).\n");
+                      "[infrastructure.md](../infrastructure.md#failure-rates).\n");
 }
 
 static int put_and_free(struct cs_text *out)

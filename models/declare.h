@@ -35,7 +35,7 @@ void cs_starts(struct cs_world *w, const char *subject, const char *state);
 enum { CS_MOMENT_TEXT = 32 };
 const char *cs_moment_text(cs_time moment, char buffer[CS_MOMENT_TEXT]);
 
-/* The parts that declare_software.c adds, in the order of docs/trace.md. */
+/* The parts that declare_software.c adds, in the order of docs/specification/trace-records.md. */
 void cs_declare_software(struct cs_world *w);
 void cs_set_software(struct cs_world *w);
 void cs_link_software(struct cs_world *w);

@@ -189,8 +189,8 @@ const char *cs_draft_finish_notes(struct cs_draft *draft, struct cs_imported_des
 
 /* ---- What is left out (left_out.c) ---- */
 
-/* Adds a part of the cluster to "NotSimulated", once. docs/import.md has the types. NULL: the
- * export has no name, or no type. */
+/* Adds a part of the cluster to "NotSimulated", once. docs/specification/import.md has the types.
+ * NULL: the export has no name, or no type. */
 void cs_draft_leave_out(struct cs_draft *draft, const char *name, const char *type);
 void cs_draft_put_left_out(const struct cs_draft *draft, struct cs_text *out);
 

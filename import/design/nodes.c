@@ -175,7 +175,8 @@ bool cs_draft_read_nodes(struct cs_draft *draft)
     return true;
 }
 
-/* Windows takes the vote from any one of an even number of nodes (3.2.d of docs/facts.md). */
+/* Windows takes the vote from any one of an even number of nodes (3.2.d of
+ * docs/specification/facts.md). */
 void cs_draft_note_votes(struct cs_draft *draft)
 {
     int64_t chosen = 0;

@@ -218,7 +218,7 @@ void cs_draft_put_accounts(struct cs_draft *draft, struct cs_text *out)
 
 static void put_databases(struct cs_draft *draft, struct cs_text *out)
 {
-    /* X9 of docs/xprotect-facts.md */
+    /* X9 of docs/specification/xprotect-facts.md */
     static const char *const names[] = {"Surveillance", "Surveillance_IDP",
                                         "SurveillanceLogServerV2"};
     const struct cs_draft_resource *disk = NULL;

@@ -1,5 +1,5 @@
 /* XProtect, recognised by its services. A cluster shows only a part of an installation; the least
- * that log-in needs is assumed around it. X… are rows of docs/xprotect-facts.md. */
+ * that log-in needs is assumed around it. X… are rows of docs/specification/xprotect-facts.md. */
 #include <string.h>
 
 #include "import/design/draft.h"

@@ -1,5 +1,5 @@
 /* import/logs/cluster_log_header.h: the sections and the header of a cluster log, which it has
- * since Windows Server 2016 (docs/facts.md, 9.1). */
+ * since Windows Server 2016 (docs/specification/facts.md, 9.1). */
 #ifndef CS_IMPORT_LOGS_CLUSTER_LOG_HEADER_H
 #define CS_IMPORT_LOGS_CLUSTER_LOG_HEADER_H
 

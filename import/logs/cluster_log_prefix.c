@@ -1,5 +1,5 @@
-/* import/logs/cluster_log_prefix.c: the forms of a record's prefix (docs/facts.md, 9.1), also as
- * people shorten and mask it. */
+/* import/logs/cluster_log_prefix.c: the forms of a record's prefix (docs/specification/facts.md,
+ * 9.1), also as people shorten and mask it. */
 #include "import/logs/cluster_log_prefix.h"
 
 #include <string.h>
@@ -36,7 +36,7 @@ enum cs_log_level cs_log_read_level(const char **text)
     return CS_LOG_NO_LEVEL;
 }
 
-/* Whether the text begins with a tag of the Cluster service (docs/facts.md, 9.2). */
+/* Whether the text begins with a tag of the Cluster service (docs/specification/facts.md, 9.2). */
 static bool has_known_tag(const char *text)
 {
     static const char *const tags[] = {

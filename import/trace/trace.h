@@ -1,4 +1,5 @@
-/* import/trace/trace.h: an incident as a trace, and back: see docs/trace.md. */
+/* import/trace/trace.h: an incident as a trace, and back: see
+ * docs/specification/trace-records.md. */
 #ifndef CS_IMPORT_TRACE_H
 #define CS_IMPORT_TRACE_H
 

@@ -1,7 +1,8 @@
 /* models/infrastructure/changes.h: how a change of the infrastructure takes effect, and its timers.
  *
  * Whatever changes in it, everything that depends on that is brought up to date at once, and only
- * then does the cluster notice. The facts F1 … are those of docs/infrastructure.md. */
+ * then does the cluster notice. The facts F1 … are those of
+ * docs/specification/infrastructure-facts.md. */
 #ifndef CS_INFRASTRUCTURE_CHANGES_H
 #define CS_INFRASTRUCTURE_CHANGES_H
 

@@ -1,5 +1,5 @@
 /* models/infrastructure/supply.h: things that are down for their own fault, for the lack of what
- * they depend on, or for both (F4 of docs/infrastructure.md).
+ * they depend on, or for both (F4 of docs/specification/infrastructure-facts.md).
  *
  * The rest of the model sees one flag, whatever the reason. The fault and repair records of a thing
  * alternate, and tell of that flag. */

@@ -1,4 +1,4 @@
-/* An assessment as JSON: the summary, and the figures behind it. docs/reports.md has the members.
+/* An assessment as JSON: the summary, and the figures behind it. docs/json.md has the members.
  */
 #include <inttypes.h>
 #include <math.h>

@@ -38,7 +38,7 @@ void cs_assessment_print_details(struct cs_paper *paper, const struct cs_assessm
 void cs_assessment_print_upgrades(struct cs_paper *paper, const struct cs_upgrade *upgrades,
                                   size_t count, const char *note);
 
-/* One JSON object and a newline; the order of the keys never changes. docs/reports.md lists the
+/* One JSON object and a newline; the order of the keys never changes. docs/json.md lists the
  * members. */
 void cs_assessment_json(struct cs_text *out, const struct cs_assessment_report *report);
 

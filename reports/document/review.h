@@ -79,8 +79,8 @@ struct cs_review_source {
     const char *address; /* or its full title, when it has none */
 };
 
-/* The source of a check for readers who do not know docs/facts.md: "Milestone guide, page 7;
- * Create a failover cluster". Adds to the set `used` a bit for each document, which
+/* The source of a check for readers who do not know docs/specification/facts.md: "Milestone guide,
+ * page 7; Create a failover cluster". Adds to the set `used` a bit for each document, which
  * cs_review_source_at has. */
 const char *cs_review_source_text(const struct cs_document *document, const char *source,
                                   uint32_t *used);

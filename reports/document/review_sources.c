@@ -1,5 +1,5 @@
-/* The documents behind the sources of design checks. Checks refer to docs/facts.md,
- * xprotect-facts.md and infrastructure.md; a customer reads which vendor's page says it. */
+/* The documents behind the sources of design checks. Checks refer to docs/specification/facts.md,
+ * xprotect-facts.md and infrastructure-facts.md; a customer reads which vendor's page says it. */
 #include <string.h>
 
 #include "reports/document/review.h"

@@ -6,7 +6,7 @@
 
 #define LEARN "https://learn.microsoft.com/en-us/"
 
-/* As docs/facts.md explains the keys. */
+/* As docs/specification/facts.md explains the keys. */
 static const struct {
     const char *key, *address;
     bool is_page; /* the address is whole; else the rest of the key ends it */

@@ -1,5 +1,5 @@
 /* reports/document/sources.h: the pages of Microsoft's documentation that a report rests on. Texts
- * name them by keys, which docs/facts.md explains: "W32:clusters-samesubnetdelay". */
+ * name them by keys, which docs/specification/facts.md explains: "W32:clusters-samesubnetdelay". */
 #ifndef CS_DOCUMENT_SOURCES_H
 #define CS_DOCUMENT_SOURCES_H
 

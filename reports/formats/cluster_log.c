@@ -1,7 +1,7 @@
-/* What the nodes' cluster.log would have, in the shape that docs/facts.md, section 9, gives: for
- * people whose eyes are trained on it. A section for each node. Only what the trace tells is there,
- * in the lines whose shape is published; process and thread numbers, which nobody simulates, are 0.
- */
+/* What the nodes' cluster.log would have, in the shape that docs/specification/facts.md, section 9,
+ * gives: for people whose eyes are trained on it. A section for each node. Only what the trace
+ * tells is there, in the lines whose shape is published; process and thread numbers, which nobody
+ * simulates, are 0. */
 #include <inttypes.h>
 #include <string.h>
 

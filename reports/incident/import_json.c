@@ -1,4 +1,4 @@
-/* All that `import` read, as JSON. docs/reports.md has the members. */
+/* All that `import` read, as JSON. docs/json.md has the members. */
 #include "reports/incident/clock.h"
 #include "reports/incident/import_summary.h"
 #include "reports/incident/layout.h"

@@ -1,4 +1,4 @@
-/* An incident as JSON: its data, and the sentences of its report. docs/reports.md has the members.
+/* An incident as JSON: its data, and the sentences of its report. docs/json.md has the members.
  */
 #include "import/messages.h"
 #include "reports/incident/clock.h"

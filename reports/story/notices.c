@@ -525,7 +525,7 @@ static void find_undone(struct finder *finder, struct cs_text *text)
 }
 
 /* The guide asks for a pause of control and monitoring that Failover Cluster Manager does not have
- * (docs/xprotect-facts.md, X180 to X183). */
+ * (docs/specification/xprotect-facts.md, X180 to X183). */
 static void find_no_command(struct finder *finder, struct cs_text *text)
 {
     const struct cs_trace *trace = finder->story->trace;

@@ -596,8 +596,9 @@ static bool is_out_in(const struct cs_served *served, cs_time from, cs_time to)
     return next < served->n_outages && served->outages[next].from < to;
 }
 
-/* Live video goes on for who is logged in, as long as his token lasts (docs/xprotect-facts.md, X23,
- * X42): while nobody can log in, nobody else sees any. */
+/* Live video goes on for who is logged in, as long as his token lasts
+ * (docs/specification/xprotect-facts.md, X23, X42): while nobody can log in, nobody else sees
+ * any. */
 const char *cs_served_unhurt(const struct cs_story *story, const struct cs_outages *outages,
                              const struct cs_served *served)
 {

@@ -472,9 +472,9 @@ void cs_check_document(struct cs_text *out)
         "| error | violates a requirement of the guide or of Microsoft, or cannot work |\n"
         "| warning | likely to cause an outage |\n"
         "| advice | a recommendation |\n\n"
-        "Sources: X… are facts in [xprotect-facts.md](../xprotect-facts.md), F… in "
-        "[infrastructure.md](../infrastructure.md); N… and other numbers are in "
-        "[facts.md](../facts.md).\n\n"
+        "Sources: X… are facts in [xprotect-facts.md](../specification/xprotect-facts.md), F… in "
+        "[infrastructure-facts.md](../specification/infrastructure-facts.md); N… and other numbers "
+        "are in [facts.md](../specification/facts.md).\n\n"
         "`\"XProtect\": null` states that a design has no XProtect. If no resource runs an "
         "XProtect "
         "component either, these checks do not apply: ",

@@ -1,5 +1,5 @@
 /* study/assess/assess.h: searches combinations of changes for the cheapest one that meets a
- * design's targets, and confirms it. docs/method.md has the method.
+ * design's targets, and confirms it. docs/specification/method.md has the method.
  *
  * goals.h turns targets into goals, and standings.h judges a design by them. evaluation.h simulates
  * one combination. space.h remembers such results; progress.h, choice.h and steps.h search in it,

@@ -1,5 +1,6 @@
 /* study/weak_points/weak_points.h: simulates every single failure of a design and every pair, and
- * merges what interrupts services into findings. docs/method.md has the definitions. */
+ * merges what interrupts services into findings. docs/specification/method.md has the
+ * definitions. */
 #ifndef CS_STUDY_WEAK_POINTS_H
 #define CS_STUDY_WEAK_POINTS_H
 

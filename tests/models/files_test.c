@@ -1,5 +1,5 @@
-/* tests/models/files_test.c: the disks that the databases lie on (docs/facts.md, 7.1), and the
- * check of a damaged one (4.1.l). */
+/* tests/models/files_test.c: the disks that the databases lie on (docs/specification/facts.md,
+ * 7.1), and the check of a damaged one (4.1.l). */
 #include <criterion/criterion.h>
 #include <string.h>
 

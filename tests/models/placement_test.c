@@ -1,6 +1,6 @@
-/* tests/models/placement_test.c: where a role may and should run (docs/facts.md, 6.5), asked of a
- * world that is put into one state after the other by hand; and a role's state, which follows from
- * its resources (6.2). */
+/* tests/models/placement_test.c: where a role may and should run (docs/specification/facts.md,
+ * 6.5), asked of a world that is put into one state after the other by hand; and a role's state,
+ * which follows from its resources (6.2). */
 #include <criterion/criterion.h>
 #include <string.h>
 

@@ -1,4 +1,5 @@
-/* tests/models/priority_test.c: who waits for whom when a cluster starts (docs/facts.md, 6.8.h). */
+/* tests/models/priority_test.c: who waits for whom when a cluster starts
+ * (docs/specification/facts.md, 6.8.h). */
 #include <criterion/criterion.h>
 #include <string.h>
 

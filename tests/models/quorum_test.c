@@ -1,4 +1,4 @@
-/* tests/models/quorum_test.c: the outcome tables of docs/facts.md, section 3.3. */
+/* tests/models/quorum_test.c: the outcome tables of docs/specification/facts.md, section 3.3. */
 #include <criterion/criterion.h>
 #include <string.h>
 

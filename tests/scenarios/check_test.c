@@ -348,11 +348,11 @@ Test(check, refuses_what_cannot_be_read_and_run_refuses_what_cannot_be_run)
     }
 }
 
-/* The page that says which check covers which page of the guide names checks that there are. */
-Test(check, the_page_about_the_checklist_names_checks_that_there_are)
+/* How often a page names a check; each must be one that there is. */
+static size_t checks_named_in(const char *path)
 {
     static char page[1 << 16];
-    FILE *file = fopen(CS_SOURCE_DIR "/docs/checklist.md", "r");
+    FILE *file = fopen(path, "r");
     cr_assert_not_null(file);
     page[fread(page, 1, sizeof page - 1, file)] = '\0';
     (void)fclose(file);
@@ -369,7 +369,13 @@ Test(check, the_page_about_the_checklist_names_checks_that_there_are)
         cr_expect(known, "there is no %.*s", (int)length, at);
         named++;
     }
-    cr_expect_gt(named, 100);
+    return named;
+}
+
+Test(check, the_pages_about_the_guide_name_checks_that_there_are)
+{
+    cr_expect_gt(checks_named_in(CS_SOURCE_DIR "/docs/checklist.md"), 10);
+    cr_expect_gt(checks_named_in(CS_SOURCE_DIR "/docs/specification/requirements.md"), 100);
 }
 
 Test(check, cuts_a_long_text_between_two_characters)

@@ -1,6 +1,6 @@
 /* A plain loop of ordinary traced runs finds the same single failures and pairs as the search. It
- * follows the definitions of docs/method.md, and uses neither the simulator nor study/weak_points/.
- */
+ * follows the definitions of docs/specification/method.md, and uses neither the simulator nor
+ * study/weak_points/. */
 #include <criterion/criterion.h>
 #include <string.h>
 
