@@ -17,7 +17,8 @@
 
 #define COMMAND "^(mpirun -n [0-9]+ )?(\\.[/\\\\])?clustersim "
 
-enum { COMMAND_MAX = 2048 };
+/* Examples rely on earlier ones of their page, so a sample has whole pages. */
+enum { COMMAND_MAX = 2048, PAGE_STRIDE = SIZED(1, 4) };
 
 /* The files that examples take for granted. Each page starts with a new copy of them. */
 static const char fixtures[] =
@@ -124,7 +125,7 @@ static void check_paths(const char *place, const char *command)
 
 struct session {
     char folder[256];
-    int count;
+    int pages, count;
 };
 
 static void must_work(const char *command)
@@ -188,8 +189,9 @@ static void run_line(const struct manual_line *line, void *context)
     struct session *session = context;
     if (line->number == 1) {
         enter_new_folder(session);
+        session->pages++;
     }
-    if (strstr(line->text, "clustersim ") == NULL) {
+    if (session->pages % PAGE_STRIDE != 0 || strstr(line->text, "clustersim ") == NULL) {
         return;
     }
     char place[4096];
@@ -215,7 +217,7 @@ Test(examples, of_the_manual_work)
     struct session session = {0};
     begin(&session);
     manual_read(run_line, &session);
-    cr_expect_gt(session.count, 70, "only %d examples were found", session.count);
+    cr_expect_gt(session.count, SIZED(70, 0), "only %d examples were found", session.count);
 }
 
 Test(examples, of_the_help_work)
@@ -226,14 +228,14 @@ Test(examples, of_the_help_work)
               "@ campaign a.json --years 20 --shard $k/3 --part part-$k || exit; done");
     for (size_t i = 0; i < cs_command_count; i++) {
         enter_new_folder(&session);
-        for (const char *const *example = cs_commands[i]->examples; *example != NULL;
-             example += 2) {
+        for (const char *const *example = cs_commands[i]->examples;
+             *example != NULL && !(SANITIZED && example > cs_commands[i]->examples); example += 2) {
             bool has_errors = strstr(*example, "checklist-printed") != NULL; /* as it says */
             run_example(&session, cs_commands[i]->name, *example,
                         has_errors ? "<!-- exit status 1 -->" : "");
         }
     }
-    cr_expect_gt(session.count, 40, "only %d examples were found", session.count);
+    cr_expect_gt(session.count, SIZED(40, 10), "only %d examples were found", session.count);
 }
 
 Test(examples, must_suit_every_shell)

@@ -9,17 +9,21 @@ Test(version, results_are_those_recorded_for_it)
 }
 
 #define RECORD "tools/record-results "
+/* In place of the program, whose campaigns the test above has run. */
+#define STUB                                                                                       \
+    "printf '#!/bin/bash\\n[ $1 = version ] && echo clustersim 1.0.0 || echo 1 >${*: -1}' >stub; " \
+    "chmod +x stub; "
 #define CHANGE "echo changed >>scenarios/golden/a.story; "
 
 Test(version, results_can_be_recorded_again_until_the_release)
 {
-    expect("s=" CS_SOURCE_DIR "; mkdir -p tools tests scenarios/golden; cp $s/" RECORD "tools; "
-           "ln -s $s/scenarios/availability $s/scenarios/designs scenarios; "
-           "echo 'version 0.1.0 released' >tests/results.txt; " CHANGE RECORD "--check @",
+    expect("s=" CS_SOURCE_DIR "; mkdir -p tools tests scenarios/golden; cp $s/" RECORD
+           "tools; " STUB "echo 'version 0.1.0 released' >tests/results.txt; " CHANGE RECORD
+           "--check stub",
            1, "is of version 0.1.0");
-    expect(RECORD "@", 0, ", unreleased");
-    expect(CHANGE RECORD "--check @", 1, "scenarios/golden/a.story");
-    expect(RECORD "--release @", 0, ", released");
-    expect("touch scenarios/golden/new.story; " RECORD "--check @ && echo same", 0, "same");
-    expect(CHANGE RECORD "@", 1, "raise the version");
+    expect(RECORD "stub", 0, ", unreleased");
+    expect(CHANGE RECORD "--check stub", 1, "scenarios/golden/a.story");
+    expect(RECORD "--release stub", 0, ", released");
+    expect("touch scenarios/golden/new.story; " RECORD "--check stub && echo same", 0, "same");
+    expect(CHANGE RECORD "stub", 1, "raise the version");
 }
