@@ -21,18 +21,20 @@ set(CS_MUTANTS "" CACHE PATH "Models that tests/mutation/mutants.pl made, in pla
 set(REPORTS reports/language reports/story reports/document reports/pictures reports/formats/pdf
             reports/formats reports/campaigns reports/review reports/suite reports/weak_points
             reports/acceptance reports/assessment reports/incident)
-set(LAYERS sim/base sim/trace sim/kernel models scenarios campaign oracle import ${REPORTS} study
-           cli/mpi cli)
+set(LAYERS sim/base vocabulary sim/trace sim/kernel models scenarios campaign oracle import ${REPORTS}
+           study cli/mpi cli)
 set(SEES_sim/base    "")
-set(SEES_sim/trace   sim/base)
+set(SEES_vocabulary  sim/base)
+set(SEES_sim/trace   sim/base vocabulary/failure_types.h)
 set(SEES_sim/kernel  sim/base sim/trace)
-set(SEES_models      sim/base sim/trace sim/kernel)
-set(SEES_scenarios   sim/base sim/trace sim/kernel models)
-set(SEES_campaign    sim/base sim/trace sim/kernel models)
-set(SEES_oracle      sim/base sim/trace)
-set(SEES_import      sim/base sim/trace models/design/props.def)  # a table: what a design can hold
+set(SEES_models      sim/base vocabulary sim/trace sim/kernel)
+set(SEES_scenarios   sim/base vocabulary sim/trace sim/kernel models)
+set(SEES_campaign    sim/base vocabulary sim/trace sim/kernel models)
+# Names only: what parts and verbs do, the oracle knows by itself.
+set(SEES_oracle      sim/base sim/trace vocabulary/parts.h vocabulary/verbs.h vocabulary/failure_types.h)
+set(SEES_import      sim/base vocabulary sim/trace models/design/props.def)  # what a design can hold
 # A report: first what is said, then what it looks like. Each of these sees those before it.
-set(SEES_reports/language sim/base sim/trace)
+set(SEES_reports/language sim/base vocabulary sim/trace)
 set(SEES_reports/story    ${SEES_reports/language} reports/language oracle/verdict.h)
 set(SEES_reports/document ${SEES_reports/story} reports/story)
 set(SEES_reports/pictures ${SEES_reports/document} reports/document)
@@ -53,10 +55,10 @@ set(SEES_reports/assessment ${SEES_reports/formats} reports/formats reports/camp
                             reports/weak_points reports/acceptance campaign/sizing.h
                             study/weak_points/result.h study/acceptance/result.h study/assess/result.h)
 # Many variants of one design: takes values and returns values.
-set(SEES_study       sim/base sim/trace sim/kernel models scenarios campaign oracle
+set(SEES_study       sim/base vocabulary sim/trace sim/kernel models scenarios campaign oracle
                      reports/language reports/story)
 set(SEES_cli/mpi     sim/base)
-set(SEES_cli         sim/base sim/trace sim/kernel models scenarios campaign oracle ${REPORTS}
+set(SEES_cli         sim/base vocabulary sim/trace sim/kernel models scenarios campaign oracle ${REPORTS}
                      import study cli/mpi/module.h)
 # --- And which layer may use which package. -------------------------------------------------------
 set(USES_scenarios   cjson uv)

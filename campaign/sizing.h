@@ -8,7 +8,7 @@
 #define CS_SIZING_H
 
 #include "sim/base/arena.h"
-#include "sim/trace/failure_type.h"
+#include "vocabulary/failure_types.h"
 
 #define CS_YEAR (365 * 24 * CS_HOUR)
 

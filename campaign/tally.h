@@ -11,7 +11,7 @@
 #include "sim/base/exact.h"
 #include "sim/base/stats.h"
 #include "sim/base/text.h"
-#include "sim/trace/failure_type.h"
+#include "vocabulary/failure_types.h"
 
 /* The units are 2^-60 of an outage and 2^-40 of a microsecond. */
 enum { CS_WEIGHT_BITS = 60, CS_TIME_BITS = 40 };

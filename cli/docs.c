@@ -263,17 +263,14 @@ void cs_document_components(struct cs_text *out)
     step_table(out);
 }
 
-static void members(uint64_t mask, struct cs_text *out)
+static void members(unsigned flags, unsigned options, struct cs_text *out)
 {
-    bool first = true;
-    cs_text_puts(out, "| ");
-    for (size_t i = 0; i < cs_member_count; i++) {
-        if ((mask & cs_members[i].flag) != 0) {
-            /* Members with one flag are alternatives: `node` or `computer`. */
-            bool other = i > 0 && cs_members[i].flag == cs_members[i - 1].flag;
-            const char *between = first ? "" : other ? " or " : ", ";
+    const char *between = (flags & CS_A_HOST) != 0 ? ", " : "";
+    cs_text_puts(out, (flags & CS_A_HOST) != 0 ? "| `node` or `computer`" : "| ");
+    for (size_t i = 0; i < CS_MEMBERS; i++) {
+        if ((flags & cs_members[i].flag) != 0 || (options & cs_members[i].option) != 0) {
             cs_text_printf(out, "%s`%s`", between, cs_members[i].name);
-            first = false;
+            between = ", ";
         }
     }
     cs_text_puts(out, " ");
@@ -289,8 +286,8 @@ void cs_document_actions(struct cs_text *out)
     for (int i = 0; i < CS_VERBS; i++) {
         cs_text_cell(out, cs_verbs[i].name);
         cs_text_cell(out, classes[cs_verbs[i].class]);
-        members(cs_verbs[i].needs, out);
-        members(cs_verbs[i].may, out);
+        members(cs_verbs[i].needs, 0, out);
+        members(cs_verbs[i].may, cs_verbs[i].options, out);
         cs_text_cell(out, cs_verbs[i].meaning);
         cs_text_puts(out, "|\n");
     }
@@ -347,40 +344,6 @@ static void document_exceptions(struct cs_text *out)
     }
 }
 
-static const char *target_name(enum cs_hazard_of of)
-{
-    static const char *const names[] = {
-        [CS_HAZARD_NODE] = "each node",
-        [CS_HAZARD_INTERFACE] = "each interface of a node",
-        [CS_HAZARD_NETWORK] = "each network",
-        [CS_HAZARD_STORAGE] = "the shared storage",
-        [CS_HAZARD_CONTROLLER] = "each controller of the shared storage",
-        [CS_HAZARD_DISK] = "each shared disk",
-        [CS_HAZARD_PATH] = "each path from a node to a disk",
-        [CS_HAZARD_WITNESS] = "the witness, if it is a file share or cloud witness",
-        [CS_HAZARD_SERVICE] = "each clustered service",
-        [CS_HAZARD_DATABASE] = "each database",
-        [CS_HAZARD_COMPUTER] = "each computer outside the cluster",
-        [CS_HAZARD_COMPONENT] = "each service that is not clustered",
-        [CS_HAZARD_CLUSTER] = "the cluster",
-        [CS_HAZARD_SITE] = "each site, and at once all machines that are in none",
-        [CS_HAZARD_ACCOUNT] = "each service account",
-        [CS_HAZARD_CERTIFICATE] = "each node with a certificate",
-        [CS_HAZARD_VIRTUAL_NODE] = "each virtual node",
-        [CS_HAZARD_HEARTBEATS] = "all cluster networks at once",
-        [CS_HAZARD_ROOM] = "each room",
-        [CS_HAZARD_RACK] = "each rack",
-        [CS_HAZARD_HOST] = "each virtualisation host",
-        [CS_HAZARD_LINK] = "each two sites, and each two rooms of a site",
-        [CS_HAZARD_ROUTES] = "each such link that has two routes",
-        [CS_HAZARD_SWITCH] = "each switch of a network that has several",
-        [CS_HAZARD_ADAPTER] = "each teamed adapter of a node",
-        [CS_HAZARD_ARRAY] = "each array of a mirror",
-        [CS_HAZARD_MIRROR_WITNESS] = "the witness of a mirror",
-    };
-    return names[of];
-}
-
 static void document_failures(struct cs_text *out)
 {
     cs_text_puts(
@@ -402,7 +365,7 @@ static void document_failures(struct cs_text *out)
         const struct cs_hazard_kind *kind = &cs_hazard_kinds[i];
         cs_text_cell(out, kind->name);
         cs_text_cell(out, kind->title);
-        cs_text_cell(out, target_name(kind->of));
+        cs_text_cell(out, kind->applies_to);
         cs_text_cell(out, kind->meaning);
         if (kind->never) {
             cs_text_cell(out, "never");

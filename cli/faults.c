@@ -50,7 +50,7 @@ static void put_part(struct cs_text *out, const struct cs_design *design,
 {
     cs_json_begin(out, NULL, "{");
     cs_json_text(out, "id", part->id);
-    cs_json_text(out, "type", part->type);
+    cs_json_text(out, "type", cs_part_kinds[part->kind].name);
     cs_json_text(out, "name", part->name);
     cs_json_text(out, "detail", part->detail);
     cs_json_text(out, "parent", part->parent);
@@ -225,7 +225,8 @@ static void print_details(struct cs_paper *paper, struct cs_arena *arena,
             }
             cs_paper_text(paper, 0, CS_INK_BOLD,
                           part == NULL ? "Other failures"
-                                       : cs_arena_printf(arena, "%s (%s)", part->name, part->type));
+                                       : cs_arena_printf(arena, "%s (%s)", part->name,
+                                                         cs_part_kinds[part->kind].name));
         }
         print_failure(paper, arena, catalogue->parts->design, &catalogue->list[i]);
     }
@@ -240,20 +241,15 @@ struct screen {
     const char *example; /* simulates a failure; NULL: the file is a scenario */
 };
 
-/* A row of the first screen: all parts of a type, or with NULL what affects several. */
-struct row {
-    const char *type, *one, *many;
-};
-
-static bool is_in_row(const struct cs_failure *failure, const struct row *row)
+/* The first screen has a row for each kind of part, and with CS_PT_NONE for what affects several.
+ */
+static bool is_in_row(const struct cs_failure *failure, enum cs_part_id row)
 {
-    return !failure->planned && (failure->part == NULL || row->type == NULL
-                                     ? failure->part == NULL && row->type == NULL
-                                     : strcmp(failure->part->type, row->type) == 0);
+    return !failure->planned && (failure->part == NULL ? CS_PT_NONE : failure->part->kind) == row;
 }
 
 /* "2 nodes  Server hardware failure, Not responding …". */
-static void print_row(struct cs_paper *paper, const struct screen *screen, const struct row *row)
+static void print_row(struct cs_paper *paper, const struct screen *screen, enum cs_part_id row)
 {
     enum { COUNT = 14, KINDS_SHOWN = 12 };
     const struct cs_catalogue *catalogue = screen->catalogue;
@@ -273,14 +269,16 @@ static void print_row(struct cs_paper *paper, const struct screen *screen, const
         }
     }
     size_t count = 0;
-    for (size_t i = 0; row->type != NULL && i < catalogue->parts->count; i++) {
+    for (size_t i = 0; i < catalogue->parts->count; i++) {
         const struct cs_design_part *part = &catalogue->parts->parts[i];
-        count += strcmp(part->type, row->type) == 0 && part->n_faults > 0;
+        count += part->kind == row && part->n_faults > 0;
     }
     if (n_kinds > 0) {
-        const char *label = row->type == NULL ? row->one
-                                              : cs_arena_printf(screen->arena, "%zu %s", count,
-                                                                count == 1 ? row->one : row->many);
+        const struct cs_part_kind *kind = &cs_part_kinds[row];
+        const char *label = row == CS_PT_NONE
+                                ? "Other"
+                                : cs_arena_printf(screen->arena, "%zu %s", count,
+                                                  count == 1 ? kind->one : kind->many);
         const struct cs_cell cells[] = {{label, COUNT, CS_INK_BOLD},
                                         {cs_text_keep(screen->arena, &titles), 0, CS_INK_PLAIN}};
         cs_paper_row(paper, 2, cells, CS_LEN(cells));
@@ -289,31 +287,22 @@ static void print_row(struct cs_paper *paper, const struct screen *screen, const
 
 static void print_screen(struct cs_paper *paper, const struct screen *screen)
 {
-    static const struct row rows[] = {{"node", "node", "nodes"},
-                                      {"computer", "computer", "computers"},
-                                      {"network", "network", "networks"},
-                                      {"switch", "switch", "switches"},
-                                      {"storage", "storage", "storages"},
-                                      {"array", "array", "arrays"},
-                                      {"mirror-witness", "witness", "witnesses"},
-                                      {"controller", "controller", "controllers"},
-                                      {"disk", "disk", "disks"},
-                                      {"witness", "witness", "witnesses"},
-                                      {"group", "role", "roles"},
-                                      {"resource", "service", "services"},
-                                      {"component", "component", "components"},
-                                      {"database", "database", "databases"},
-                                      {"domain", "domain", "domains"},
-                                      {NULL, "Other", NULL}};
-    const struct cs_design *design = screen->catalogue->parts->design;
+    const struct cs_part_list *parts = screen->catalogue->parts;
+    bool is_printed[CS_PART_KINDS] = {false};
+    const struct cs_design *design = parts->design;
     cs_paper_text(paper, 0, CS_INK_BOLD,
                   cs_arena_printf(screen->arena, "%s: %zu possible failures",
                                   design->title == NULL ? design->name : design->title,
                                   screen->catalogue->n_failures));
     cs_paper_gap(paper);
-    for (size_t i = 0; i < CS_LEN(rows); i++) {
-        print_row(paper, screen, &rows[i]);
+    for (size_t i = 0; i < parts->count; i++) {
+        enum cs_part_id kind = parts->parts[i].kind;
+        if (!is_printed[kind]) {
+            print_row(paper, screen, kind);
+            is_printed[kind] = true;
+        }
     }
+    print_row(paper, screen, CS_PT_NONE);
     print_left_out(paper, screen->arena, screen->catalogue);
     cs_paper_gap(paper);
     if (screen->example != NULL) {

@@ -71,24 +71,32 @@ static const char **name_all(struct cs_arena *arena, int count)
     return CS_NEW_ARRAY(arena, const char *, (size_t)count + 1);
 }
 
+/* The subjects of all parts of a kind that is named after parts of the design. */
+static const char **name_each(const struct cs_world *w, struct cs_arena *arena,
+                              enum cs_part_id kind)
+{
+    enum cs_part_id after = cs_part_kinds[kind].named_after;
+    int count = cs_count_parts(w->design, after);
+    const char **names = name_all(arena, count);
+    for (int i = 0; i < count; i++) {
+        names[i] = cs_subject_of(arena, kind, cs_part_name(w->design, after, i));
+    }
+    return names;
+}
+
 static void name_nodes(struct cs_world *w, struct cs_arena *arena)
 {
     const struct cs_design *d = w->design;
     struct cs_subjects *s = &w->names;
-    s->node = name_all(arena, d->n_nodes);
-    s->host = name_all(arena, d->n_nodes);
-    s->service = name_all(arena, d->n_nodes);
-    s->drain = name_all(arena, d->n_nodes);
-    s->status = name_all(arena, d->n_nodes);
+    s->node = name_each(w, arena, CS_PT_NODE);
+    s->host = name_each(w, arena, CS_PT_HOST);
+    s->service = name_each(w, arena, CS_PT_SERVICE);
+    s->drain = name_each(w, arena, CS_PT_DRAIN);
+    s->status = name_each(w, arena, CS_PT_STATUS);
     s->view = name_all(arena, d->n_nodes);
     s->interface = name_all(arena, d->n_nodes * d->n_networks);
     for (int n = 0; n < d->n_nodes; n++) {
         const char *name = d->nodes[n].name;
-        s->node[n] = cs_arena_printf(arena, "node/%s", name);
-        s->host[n] = cs_arena_printf(arena, "host/%s", name);
-        s->service[n] = cs_arena_printf(arena, "service/%s", name);
-        s->drain[n] = cs_arena_printf(arena, "drain/%s", name);
-        s->status[n] = cs_arena_printf(arena, "status/%s", name);
         s->view[n] = cs_arena_printf(arena, "view/%d", n + 1);
         for (int k = 0; k < d->n_networks; k++) {
             s->interface[n * d->n_networks + k] = cs_arena_printf(arena, "interface/%s - %s", name,
@@ -101,19 +109,10 @@ static void name_software(struct cs_world *w, struct cs_arena *arena)
 {
     const struct cs_design *d = w->design;
     struct cs_subjects *s = &w->names;
-    s->computer = name_all(arena, d->n_computers);
-    for (int i = 0; i < d->n_computers; i++) {
-        s->computer[i] = cs_arena_printf(arena, "computer/%s", d->computers[i].name);
-    }
-    s->instance = cs_arena_printf(arena, "instance/%s", d->sql.present ? d->sql.instance : "");
-    s->database = name_all(arena, d->sql.n_databases);
-    for (int i = 0; i < d->sql.n_databases; i++) {
-        s->database[i] = cs_arena_printf(arena, "database/%s", d->sql.databases[i].name);
-    }
-    s->component = name_all(arena, d->n_components);
-    for (int i = 0; i < d->n_components; i++) {
-        s->component[i] = cs_arena_printf(arena, "component/%s", d->components[i].name);
-    }
+    s->computer = name_each(w, arena, CS_PT_COMPUTER);
+    s->instance = cs_subject_of(arena, CS_PT_INSTANCE, d->sql.present ? d->sql.instance : "");
+    s->database = name_each(w, arena, CS_PT_DATABASE);
+    s->component = name_each(w, arena, CS_PT_COMPONENT);
     s->copy = name_all(arena, w->n_copies);
     for (int i = 0; i < w->n_copies; i++) {
         const struct cs_copy *copy = &w->copies[i];
@@ -127,7 +126,7 @@ static void name_software(struct cs_world *w, struct cs_arena *arena)
         const char *what = cs_client_types[client->type].name;
         bool alone = (i == 0 || client[-1].type != client->type) && /* they are sorted by type */
                      (i + 1 == w->n_clients || client[1].type != client->type);
-        s->client[i] = alone ? cs_arena_printf(arena, "client/%s", what)
+        s->client[i] = alone ? cs_subject_of(arena, CS_PT_CLIENT, what)
                              : cs_arena_printf(arena, "client/%s, %s", what,
                                                d->components[client->component].name);
     }
@@ -137,80 +136,46 @@ static void name_software(struct cs_world *w, struct cs_arena *arena)
         s->registered[i] = cs_arena_printf(
             arena, "registered/%s", trusted ? "Service address" : cs_component_types[i].name);
     }
-    s->account = name_all(arena, d->n_accounts);
-    for (int i = 0; i < d->n_accounts; i++) {
-        s->account[i] = cs_arena_printf(arena, "account/%s", d->accounts[i].name);
-    }
-    s->certificate = name_all(arena, d->n_nodes);
-    s->external = name_all(arena, d->n_nodes);
-    for (int i = 0; i < d->n_nodes; i++) {
-        s->certificate[i] = cs_arena_printf(arena, "certificate/%s", d->nodes[i].name);
-        s->external[i] = cs_arena_printf(arena, "external/%s", d->nodes[i].name);
-    }
-    s->monitoring = name_all(arena, d->n_groups);
-    for (int i = 0; i < d->n_groups; i++) {
-        s->monitoring[i] = cs_arena_printf(arena, "monitoring/%s", d->groups[i].name);
-    }
+    s->account = name_each(w, arena, CS_PT_ACCOUNT);
+    s->certificate = name_each(w, arena, CS_PT_CERTIFICATE);
+    s->external = name_each(w, arena, CS_PT_EXTERNAL);
+    s->monitoring = name_each(w, arena, CS_PT_MONITORING);
     for (int i = 0; i < CS_DIAGNOSTICS; i++) {
-        s->diagnostics[i] = cs_arena_printf(arena, "diagnostics/%s", cs_diagnostic_name(i));
+        s->diagnostics[i] = cs_subject_of(arena, CS_PT_DIAGNOSTICS, cs_diagnostic_name(i));
     }
 }
 
 static void name_infrastructure(struct cs_world *w, struct cs_arena *arena)
 {
     const struct cs_design *d = w->design;
-    const struct cs_infrastructure *all = &d->infrastructure;
     struct cs_subjects *s = &w->names;
-    s->domain = name_all(arena, all->n_domains);
-    for (int i = 0; i < all->n_domains; i++) {
-        s->domain[i] = cs_arena_printf(arena, "domain/%s", all->domains[i].name);
+    s->domain = name_each(w, arena, CS_PT_DOMAIN);
+    s->network_switch = name_each(w, arena, CS_PT_SWITCH);
+    s->array = name_each(w, arena, CS_PT_ARRAY);
+    if (d->infrastructure.mirror.present) {
+        s->mirror_witness = cs_subject_of(arena, CS_PT_MIRROR_WITNESS, d->storage);
     }
-    s->network_switch = name_all(arena, all->n_switches);
-    for (int i = 0; i < all->n_switches; i++) {
-        s->network_switch[i] = cs_arena_printf(arena, "switch/%s", all->switches[i].name);
-    }
-    if (all->mirror.present) {
-        s->array[0] = cs_arena_printf(arena, "array/%s", all->mirror.arrays[0].name);
-        s->array[1] = cs_arena_printf(arena, "array/%s", all->mirror.arrays[1].name);
-        s->mirror_witness = cs_arena_printf(arena, "mirror-witness/%s", d->storage);
-    }
-    s->hypervisor = cs_arena_printf(arena, "hypervisor/%s", d->name);
-    s->monitor = cs_arena_printf(arena, "monitor/%s", d->name);
+    s->hypervisor = cs_subject_of(arena, CS_PT_HYPERVISOR, d->name);
+    s->monitor = cs_subject_of(arena, CS_PT_MONITOR, d->name);
 }
 
 void cs_name_subjects(struct cs_world *w, struct cs_arena *arena)
 {
     const struct cs_design *d = w->design;
     struct cs_subjects *s = &w->names;
-    s->cluster = cs_arena_printf(arena, "cluster/%s", d->name);
-    s->second_cluster = cs_arena_printf(arena, "second/%s", d->name);
-    s->target = cs_arena_printf(arena, "target/%s", d->storage == NULL ? "storage" : d->storage);
+    s->cluster = cs_subject_of(arena, CS_PT_CLUSTER, d->name);
+    s->second_cluster = cs_subject_of(arena, CS_PT_SECOND, d->name);
+    s->target = cs_subject_of(arena, CS_PT_STORAGE, d->storage == NULL ? "storage" : d->storage);
     name_nodes(w, arena);
-    s->network = name_all(arena, d->n_networks);
-    for (int k = 0; k < d->n_networks; k++) {
-        s->network[k] = cs_arena_printf(arena, "network/%s", d->networks[k].name);
-    }
-    s->disk = name_all(arena, d->n_disks);
-    for (int i = 0; i < d->n_disks; i++) {
-        s->disk[i] = cs_arena_printf(arena, "disk/%s", d->disks[i].name);
-    }
-    s->controller = name_all(arena, d->n_controllers);
-    for (int i = 0; i < d->n_controllers; i++) {
-        s->controller[i] = cs_arena_printf(arena, "controller/%s", d->controllers[i].name);
-    }
-    s->group = name_all(arena, d->n_groups);
-    s->second = name_all(arena, d->n_groups);
-    for (int i = 0; i < d->n_groups; i++) {
-        s->second[i] = cs_arena_printf(arena, "second-role/%s", d->groups[i].name);
-        s->group[i] = cs_arena_printf(arena, "group/%s", d->groups[i].name);
-    }
-    s->resource = name_all(arena, d->n_resources);
-    for (int i = 0; i < d->n_resources; i++) {
-        s->resource[i] = cs_arena_printf(arena, "resource/%s", d->resources[i].name);
-    }
+    s->network = name_each(w, arena, CS_PT_NETWORK);
+    s->disk = name_each(w, arena, CS_PT_DISK);
+    s->controller = name_each(w, arena, CS_PT_CONTROLLER);
+    s->group = name_each(w, arena, CS_PT_GROUP);
+    s->second = name_each(w, arena, CS_PT_SECOND_ROLE);
+    s->resource = name_each(w, arena, CS_PT_RESOURCE);
     s->action = name_all(arena, w->scenario->n_actions);
     for (int i = 0; i < w->scenario->n_actions; i++) {
-        s->action[i] = cs_arena_printf(arena, "action/%s", w->scenario->actions[i].id);
+        s->action[i] = cs_subject_of(arena, CS_PT_ACTION, w->scenario->actions[i].id);
     }
     s->route = name_all(arena, w->n_routes);
     for (int i = 0; i < w->n_routes; i++) {

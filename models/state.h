@@ -249,8 +249,8 @@ struct cs_subjects {
         **monitoring;
     const char **component; /* "component/<name>": all its copies */
     const char *registered[CS_COMPONENT_TYPES];
-    const char **domain, **network_switch;
-    const char *array[2], *mirror_witness, *hypervisor, *monitor;
+    const char **domain, **network_switch, **array;
+    const char *mirror_witness, *hypervisor, *monitor;
 };
 
 /* A failure process. */

@@ -6,7 +6,7 @@
 #include "oracle/gaps.h"
 #include "oracle/observed/causes.h"
 #include "oracle/rules/rule.h"
-#include "sim/trace/failure_type.h"
+#include "vocabulary/failure_types.h"
 
 #include <stdarg.h>
 #include <stdio.h>

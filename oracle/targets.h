@@ -4,7 +4,7 @@
 #define CS_ORACLE_TARGETS_H
 
 #include "oracle/observed/cluster.h"
-#include "sim/trace/failure_type.h"
+#include "vocabulary/failure_types.h"
 
 /* The type of failure that the verb causes where the record says: an action, a fault, or the note
  * about an action that was left out. */

@@ -29,10 +29,10 @@ static bool can_affect_operators(const struct cs_design *design, const struct cs
         if (at->kind != CS_KIND_FAULT) {
             continue;
         }
-        bool matters = cs_same_text(at->what, "CutLink");
+        bool matters = cs_is_verb(at->what, CS_V_CUT_LINK);
         for (int i = 0; are_sites && i < open->n_places; i++) {
             matters = matters ||
-                      (cs_same_text(at->what, "FailDomain") &&
+                      (cs_is_verb(at->what, CS_V_FAIL_DOMAIN) &&
                        cs_same_text(cs_story_name(at->subject), name_of(design, open->places[i])));
         }
         if (matters) {

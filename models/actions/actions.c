@@ -6,7 +6,6 @@
 #include "models/sql/database.h"
 #include "models/xprotect/components.h"
 #include "sim/base/text.h"
-#include "sim/trace/failure_type.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -91,19 +90,12 @@ void cs_actions_place(struct cs_world *w)
 static const char *state_seen(const struct cs_world *w, const struct cs_action_spec *action)
 {
     int which = action->observed;
-    switch (action->observed_kind) {
-    case CS_ENTITY_NODE:
-        return cs_node_state_name(w->nodes[which].shown);
-    case CS_ENTITY_GROUP:
-        return cs_group_state_name(w->groups[which].shown);
-    case CS_ENTITY_RESOURCE:
-        return cs_machine_resource.states[w->resources[which].state].name;
-    case CS_ENTITY_NETWORK:
-        return cs_network_state_name(w->networks[which].shown);
-    case CS_ENTITY_DATABASE:
-        return cs_machine_database.states[w->databases[which].state].name;
-    }
-    return "";
+    enum cs_part_id kind = action->observed_kind;
+    return kind == CS_PT_NODE       ? cs_node_state_name(w->nodes[which].shown)
+           : kind == CS_PT_GROUP    ? cs_group_state_name(w->groups[which].shown)
+           : kind == CS_PT_RESOURCE ? cs_machine_resource.states[w->resources[which].state].name
+           : kind == CS_PT_NETWORK  ? cs_network_state_name(w->networks[which].shown)
+                                    : cs_machine_database.states[w->databases[which].state].name;
 }
 
 static bool is_seen(const struct cs_world *w, const struct cs_action_spec *action)
@@ -111,7 +103,7 @@ static bool is_seen(const struct cs_world *w, const struct cs_action_spec *actio
     if (strcmp(state_seen(w, action), action->observed_state) != 0) {
         return false;
     }
-    return action->observed_kind != CS_ENTITY_GROUP || action->observed_owner == CS_NONE ||
+    return action->observed_kind != CS_PT_GROUP || action->observed_owner == CS_NONE ||
            w->groups[action->observed].owner == action->observed_owner;
 }
 
@@ -223,29 +215,12 @@ static void add_sides(const struct cs_world *w, const struct cs_action_spec *act
 
 static void add_flags(const struct cs_action_spec *action, struct cs_text *text)
 {
-    static const struct {
-        unsigned flag;
-        const char *name;
-    } flags[] = {
-        {CS_A_FORCE_QUORUM, "forceQuorum"},
-        {CS_A_PREVENT_QUORUM, "preventQuorum"},
-        {CS_A_CLEAR_QUARANTINE, "clearQuarantine"},
-        {CS_A_DRAIN, "drain"},
-        {CS_A_FORCE_DRAIN, "forceDrain"},
-        {CS_A_UNKILLABLE, "unkillable"},
-        {CS_A_NEW_DATABASE, "newDatabase"},
-        {CS_A_PASSWORD, "password"},
-        {CS_A_FAILS, "fails"},
-        {CS_A_UPGRADE, "upgrade"},
-    };
-    static const char *const ways[] = {"NoFailback", "Immediate", "Policy"};
-    for (size_t i = 0; i < CS_LEN(flags); i++) {
-        if ((action->flags & flags[i].flag) != 0) {
-            add_option(text, "", flags[i].name);
+    for (int i = CS_REFERENCES; i < CS_MEMBERS; i++) {
+        if ((action->flags & cs_members[i].option) != 0) {
+            add_option(text, "",
+                       i == CS_M_FAILBACK ? cs_failback_names[action->failback]
+                                          : cs_members[i].name);
         }
-    }
-    if ((action->flags & CS_A_FAILBACK) != 0) {
-        add_option(text, "", ways[action->failback]);
     }
 }
 
@@ -320,13 +295,6 @@ static void release_others(struct cs_world *w, uint32_t i)
     }
 }
 
-static bool may_lose_data(enum cs_verb_id verb)
-{
-    return verb == CS_V_FAIL_DISK || verb == CS_V_FAIL_STORAGE || verb == CS_V_CORRUPT_VOLUME ||
-           verb == CS_V_DAMAGE_DATABASE || verb == CS_V_FAIL_ARRAY || verb == CS_V_FAIL_DOMAIN ||
-           verb == CS_V_POWER_LOSS;
-}
-
 void cs_action_perform(struct cs_world *w, uint32_t i)
 {
     const struct cs_action_spec *action = &w->scenario->actions[i];
@@ -357,7 +325,7 @@ void cs_action_perform(struct cs_world *w, uint32_t i)
                                             : cs_refused("it is not simulated", 0);
     if (outcome.why != NULL) {
         cs_action_failed(w, i, outcome);
-    } else if (may_lose_data(action->verb)) {
+    } else if (cs_verb_has(action->verb, CS_TRAIT_DESTROYS)) {
         cs_databases_lost(w, action, w->actions[i].record);
     }
 }

@@ -647,7 +647,7 @@ FAULT(hang_monitor)
     run->hung_by = cs_tell_fault(w, action, w->names.resource[action->resource], CS_NONE);
     run->hung = true;
     run->deadlocked = false;
-    run->unkillable = (action->flags & CS_A_UNKILLABLE) != 0;
+    run->unkillable = (action->flags & CS_O_UNKILLABLE) != 0;
     cs_health_arm(w, action->resource);
     return cs_done();
 }

@@ -19,11 +19,12 @@
 #define NEVER_NEVER       true
 
 const struct cs_hazard_kind cs_hazard_kinds[CS_HAZARD_KINDS] = {
-#define FAILURE(id, name, title, of, strike, e_family, e_a, e_b, e_c, r_family, r_a, r_b, r_c,     \
-                source, meaning)                                                                   \
+#define FAILURE(id, name, title, of, applies_to, strike, e_family, e_a, e_b, e_c, r_family, r_a,   \
+                r_b, r_c, source, meaning)                                                         \
     {name,                                                                                         \
      title,                                                                                        \
-     CS_HAZARD_##of,                                                                               \
+     CS_PT_##of,                                                                                   \
+     applies_to,                                                                                   \
      CS_V_##strike,                                                                                \
      NEVER_##e_family,                                                                             \
      {.family = CS_DIST_##e_family, .a = e_a * CS_HOUR, .b = e_b * CS_HOUR, .c = e_c * CS_HOUR},   \
@@ -44,21 +45,10 @@ struct cs_action_spec cs_no_action(void)
         .after = CS_NONE,
         .observed = CS_NONE,
         .observed_owner = CS_NONE,
-        .node = CS_NONE,
-        .network = CS_NONE,
-        .disk = CS_NONE,
-        .group = CS_NONE,
-        .resource = CS_NONE,
-        .to = CS_NONE,
-        .computer = CS_NONE,
-        .component = CS_NONE,
-        .database = CS_NONE,
-        .account = CS_NONE,
-        .controller = CS_NONE,
-        .domain = CS_NONE,
-        .to_domain = CS_NONE,
-        .network_switch = CS_NONE,
-        .array = CS_NONE,
+#define REFERENCE(id, name, field, part) .field = CS_NONE,
+#define VALUE(...)
+#define OPTION(...)
+#include "vocabulary/members.def"
         .service = CS_NONE,
         .diagnostic = CS_NONE,
         .state = CS_NONE,
@@ -257,7 +247,7 @@ static void add_updates(struct cs_hazard_maker *m, int kind)
         struct cs_action_spec node = cs_no_action();
         node.node = n;
         struct cs_action_spec drain = node;
-        drain.flags = CS_A_DRAIN;
+        drain.flags = CS_O_DRAIN;
         add_step(m, false, CS_V_SUSPEND_CLUSTER_NODE, drain, 0);
         add_step(m, false, CS_V_INSTALL_UPDATES, node, DRAINED * CS_MINUTE);
         add_step(m, false, CS_V_RESUME_CLUSTER_NODE, node, UPDATED * CS_MINUTE);
@@ -305,9 +295,9 @@ bool cs_is_workstation(const struct cs_design *d, int computer)
     return people;
 }
 
-/* Each described site, and at once all machines that are in none. The storage is not a machine, and
- * has a failure of its own. */
-static void add_sites(struct cs_hazard_maker *m, int kind)
+/* All machines that are in no site, at once. The storage is not a machine, and has a failure of its
+ * own. */
+static void add_rest_of_site(struct cs_hazard_maker *m, int kind)
 {
     const struct cs_design *d = m->design;
     struct cs_action_spec machines[CS_NODES_MAX + CS_COMPUTERS_MAX];
@@ -324,23 +314,48 @@ static void add_sites(struct cs_hazard_maker *m, int kind)
     if (n > 0) {
         add_all(m, kind, NULL, machines, n);
     }
-    cs_hazards_add_infrastructure(m, kind);
 }
 
-#define ADD_EACH(array, total, member)                                                             \
-    for (int i = 0; i < (total); i++) {                                                            \
-        struct cs_action_spec what = cs_no_action();                                               \
-        what.member = i;                                                                           \
-        cs_hazard_add(m, kind, (array)[i].name, what);                                             \
+static void add_domains(struct cs_hazard_maker *m, int kind)
+{
+    static const int kinds[CS_DOMAIN_TYPES] = {[CS_DOMAIN_SITE] = CS_HZ_SITE_POWER,
+                                               [CS_DOMAIN_ROOM] = CS_HZ_ROOM_FAILURE,
+                                               [CS_DOMAIN_RACK] = CS_HZ_RACK_FAILURE,
+                                               [CS_DOMAIN_HOST] = CS_HZ_HOST_FAILURE};
+    const struct cs_infrastructure *all = &m->design->infrastructure;
+    struct cs_action_spec what = cs_no_action();
+    if (kind == CS_HZ_SITE_POWER) {
+        add_rest_of_site(m, kind);
     }
+    for (what.domain = 0; what.domain < all->n_domains; what.domain++) {
+        if (kinds[all->domains[what.domain].type] == kind) {
+            cs_hazard_add(m, kind, all->domains[what.domain].name, what);
+        }
+    }
+}
+
+/* One for each part of its kind. */
+static void add_each(struct cs_hazard_maker *m, int kind)
+{
+    enum cs_part_id part = cs_hazard_kinds[kind].of;
+    int reference = 0;
+    while (cs_members[reference].part != part) {
+        reference++;
+        CS_ASSERT(reference < CS_REFERENCES);
+    }
+    struct cs_action_spec what = cs_no_action();
+    for (int i = 0; i < cs_count_parts(m->design, part); i++) {
+        what.references[reference] = i;
+        cs_hazard_add(m, kind, cs_part_name(m->design, part, i), what);
+    }
+}
 
 /* A design needs a cluster, also that of an installation without one: what happens to it is no
  * matter then. */
-static bool is_unused(const struct cs_design *d, enum cs_hazard_of of)
+static bool is_unused(const struct cs_design *d, enum cs_part_id of)
 {
     return d->n_resources == 0 && d->n_components > 0 &&
-           (of == CS_HAZARD_NODE || of == CS_HAZARD_INTERFACE || of == CS_HAZARD_ADAPTER ||
-            of == CS_HAZARD_VIRTUAL_NODE || of == CS_HAZARD_HEARTBEATS);
+           (of == CS_PT_NODE || of == CS_PT_INTERFACE || of == CS_PT_ADAPTER || of == CS_PT_ROUTE);
 }
 
 static void add_storage(struct cs_hazard_maker *m, int kind)
@@ -362,26 +377,6 @@ static void add_computers(struct cs_hazard_maker *m, int kind)
     }
 }
 
-static void add_networks(struct cs_hazard_maker *m, int kind)
-{
-    ADD_EACH(m->design->networks, m->design->n_networks, network)
-}
-
-static void add_controllers(struct cs_hazard_maker *m, int kind)
-{
-    ADD_EACH(m->design->controllers, m->design->n_controllers, controller)
-}
-
-static void add_disks(struct cs_hazard_maker *m, int kind)
-{
-    ADD_EACH(m->design->disks, m->design->n_disks, disk)
-}
-
-static void add_accounts(struct cs_hazard_maker *m, int kind)
-{
-    ADD_EACH(m->design->accounts, m->design->n_accounts, account)
-}
-
 static void add_witness(struct cs_hazard_maker *m, int kind)
 {
     const struct cs_design *d = m->design;
@@ -391,30 +386,37 @@ static void add_witness(struct cs_hazard_maker *m, int kind)
     }
 }
 
+static void add_mirror_witness(struct cs_hazard_maker *m, int kind)
+{
+    const struct cs_mirror *mirror = &m->design->infrastructure.mirror;
+    if (mirror->present && mirror->has_witness) {
+        cs_hazard_add(m, kind, NULL, cs_no_action());
+    }
+}
+
 static void add_kind(struct cs_hazard_maker *m, int kind)
 {
-    static void (*const adders[CS_HAZARD_TARGETS])(struct cs_hazard_maker *, int) = {
-        [CS_HAZARD_NODE] = add_nodes,
-        [CS_HAZARD_INTERFACE] = add_interfaces,
-        [CS_HAZARD_NETWORK] = add_networks,
-        [CS_HAZARD_STORAGE] = add_storage,
-        [CS_HAZARD_CONTROLLER] = add_controllers,
-        [CS_HAZARD_DISK] = add_disks,
-        [CS_HAZARD_PATH] = add_paths,
-        [CS_HAZARD_WITNESS] = add_witness,
-        [CS_HAZARD_SERVICE] = add_services,
-        [CS_HAZARD_DATABASE] = add_databases,
-        [CS_HAZARD_COMPUTER] = add_computers,
-        [CS_HAZARD_COMPONENT] = add_components,
-        [CS_HAZARD_CLUSTER] = add_updates,
-        [CS_HAZARD_SITE] = add_sites,
-        [CS_HAZARD_ACCOUNT] = add_accounts,
-        [CS_HAZARD_CERTIFICATE] = add_certificates,
-        [CS_HAZARD_VIRTUAL_NODE] = add_nodes,
-        [CS_HAZARD_HEARTBEATS] = add_heartbeats,
+    static void (*const adders[CS_PART_KINDS])(struct cs_hazard_maker *, int) = {
+        [CS_PT_NODE] = add_nodes,
+        [CS_PT_INTERFACE] = add_interfaces,
+        [CS_PT_ROUTE] = add_heartbeats,
+        [CS_PT_STORAGE] = add_storage,
+        [CS_PT_PATH] = add_paths,
+        [CS_PT_WITNESS] = add_witness,
+        [CS_PT_RESOURCE] = add_services,
+        [CS_PT_DATABASE] = add_databases,
+        [CS_PT_COMPUTER] = add_computers,
+        [CS_PT_COMPONENT] = add_components,
+        [CS_PT_CLUSTER] = add_updates,
+        [CS_PT_CERTIFICATE] = add_certificates,
+        [CS_PT_DOMAIN] = add_domains,
+        [CS_PT_LINK] = cs_hazards_add_links,
+        [CS_PT_SWITCH] = cs_hazards_add_switches,
+        [CS_PT_ADAPTER] = cs_hazards_add_adapters,
+        [CS_PT_MIRROR_WITNESS] = add_mirror_witness,
     };
-    enum cs_hazard_of of = cs_hazard_kinds[kind].of;
-    (adders[of] != NULL ? adders[of] : cs_hazards_add_infrastructure)(m, kind);
+    enum cs_part_id of = cs_hazard_kinds[kind].of;
+    (adders[of] != NULL ? adders[of] : add_each)(m, kind);
 }
 
 static void add_kinds(struct cs_hazard_maker *m)

@@ -7,45 +7,15 @@
 #ifndef CS_HAZARDS_H
 #define CS_HAZARDS_H
 
-#include "models/actions/fault_types.h"
-
-/* What each line of hazards.def makes a process for. */
-enum cs_hazard_of {
-    CS_HAZARD_NODE,
-    CS_HAZARD_INTERFACE,
-    CS_HAZARD_NETWORK,
-    CS_HAZARD_STORAGE,
-    CS_HAZARD_CONTROLLER,
-    CS_HAZARD_DISK,
-    CS_HAZARD_PATH,
-    CS_HAZARD_WITNESS,
-    CS_HAZARD_SERVICE,
-    CS_HAZARD_DATABASE,
-    CS_HAZARD_COMPUTER,
-    CS_HAZARD_COMPONENT,
-    CS_HAZARD_CLUSTER,
-    CS_HAZARD_SITE,
-    CS_HAZARD_ACCOUNT,
-    CS_HAZARD_CERTIFICATE,
-    CS_HAZARD_VIRTUAL_NODE,
-    CS_HAZARD_HEARTBEATS,
-    CS_HAZARD_ROOM,
-    CS_HAZARD_RACK,
-    CS_HAZARD_HOST,
-    CS_HAZARD_LINK,
-    CS_HAZARD_SWITCH,
-    CS_HAZARD_ADAPTER,
-    CS_HAZARD_ARRAY,
-    CS_HAZARD_MIRROR_WITNESS,
-    CS_HAZARD_ROUTES,
-    CS_HAZARD_TARGETS
-};
+#include "models/design/design.h"
+#include "vocabulary/faults.h"
 
 /* One line of hazards.def. */
 struct cs_hazard_kind {
     const char *name;  /* the identifier, "ServerHardware" */
     const char *title; /* for people, "server hardware failure" */
-    enum cs_hazard_of of;
+    enum cs_part_id of;
+    const char *applies_to; /* for people, "each node" */
     enum cs_verb_id strike; /* cs_repair_verb has its repair */
     bool never;             /* unless a design says how often */
     struct cs_dist every, takes;

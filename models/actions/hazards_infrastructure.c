@@ -37,21 +37,6 @@ bool cs_has_links_in_pairs(const struct cs_design *design, enum cs_domain_type t
            cs_count_domains(design, type) <= CS_LINKED_MOST;
 }
 
-static void add_domains(struct cs_hazard_maker *m, int kind, enum cs_hazard_of of)
-{
-    static const enum cs_hazard_of hazards[CS_DOMAIN_TYPES] = {[CS_DOMAIN_SITE] = CS_HAZARD_SITE,
-                                                               [CS_DOMAIN_ROOM] = CS_HAZARD_ROOM,
-                                                               [CS_DOMAIN_RACK] = CS_HAZARD_RACK,
-                                                               [CS_DOMAIN_HOST] = CS_HAZARD_HOST};
-    const struct cs_infrastructure *all = &m->design->infrastructure;
-    struct cs_action_spec what = cs_no_action();
-    for (what.domain = 0; what.domain < all->n_domains; what.domain++) {
-        if (hazards[all->domains[what.domain].type] == of) {
-            cs_hazard_add(m, kind, all->domains[what.domain].name, what);
-        }
-    }
-}
-
 /* Rooms of different sites are connected by the link between those. */
 static void add_links(struct cs_hazard_maker *m, int kind, enum cs_domain_type type)
 {
@@ -73,6 +58,12 @@ static void add_links(struct cs_hazard_maker *m, int kind, enum cs_domain_type t
     }
 }
 
+void cs_hazards_add_links(struct cs_hazard_maker *m, int kind)
+{
+    add_links(m, kind, CS_DOMAIN_SITE);
+    add_links(m, kind, CS_DOMAIN_ROOM);
+}
+
 /* ---- Redundant parts ---- */
 
 static bool is_teamed(const struct cs_design *d, int network)
@@ -80,7 +71,7 @@ static bool is_teamed(const struct cs_design *d, int network)
     return cs_network_switches(d, network, NULL) > 1;
 }
 
-static void add_switches(struct cs_hazard_maker *m, int kind)
+void cs_hazards_add_switches(struct cs_hazard_maker *m, int kind)
 {
     const struct cs_design *d = m->design;
     struct cs_action_spec what = cs_no_action();
@@ -93,7 +84,7 @@ static void add_switches(struct cs_hazard_maker *m, int kind)
     }
 }
 
-static void add_adapters(struct cs_hazard_maker *m, int kind)
+void cs_hazards_add_adapters(struct cs_hazard_maker *m, int kind)
 {
     const struct cs_design *d = m->design;
     struct cs_action_spec what = cs_no_action();
@@ -106,35 +97,6 @@ static void add_adapters(struct cs_hazard_maker *m, int kind)
             what.node = n;
             cs_hazard_add(m, kind, cs_hazard_pair(m, d->nodes[n].name, it->name), what);
         }
-    }
-}
-
-static void add_arrays(struct cs_hazard_maker *m, int kind)
-{
-    const struct cs_mirror *mirror = &m->design->infrastructure.mirror;
-    struct cs_action_spec what = cs_no_action();
-    for (what.array = 0; mirror->present && what.array < 2; what.array++) {
-        cs_hazard_add(m, kind, mirror->arrays[what.array].name, what);
-    }
-}
-
-void cs_hazards_add_infrastructure(struct cs_hazard_maker *m, int kind)
-{
-    const struct cs_mirror *mirror = &m->design->infrastructure.mirror;
-    const enum cs_hazard_of of = cs_hazard_kinds[kind].of;
-    if (of == CS_HAZARD_LINK || of == CS_HAZARD_ROUTES) {
-        add_links(m, kind, CS_DOMAIN_SITE);
-        add_links(m, kind, CS_DOMAIN_ROOM);
-    } else if (of == CS_HAZARD_SWITCH) {
-        add_switches(m, kind);
-    } else if (of == CS_HAZARD_ADAPTER) {
-        add_adapters(m, kind);
-    } else if (of == CS_HAZARD_ARRAY) {
-        add_arrays(m, kind);
-    } else if (of != CS_HAZARD_MIRROR_WITNESS) {
-        add_domains(m, kind, of);
-    } else if (mirror->present && mirror->has_witness) {
-        cs_hazard_add(m, kind, NULL, cs_no_action());
     }
 }
 

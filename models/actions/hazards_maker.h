@@ -21,9 +21,11 @@ struct cs_hazard *cs_hazard_add(struct cs_hazard_maker *m, int kind, const char 
 /* "<one> - <other>", the name of what belongs to two things. */
 const char *cs_hazard_pair(const struct cs_hazard_maker *m, const char *one, const char *other);
 
-/* Adds the processes of a kind for sites, rooms, racks, hosts, links, switches, adapters, arrays or
- * the mirror's witness. */
-void cs_hazards_add_infrastructure(struct cs_hazard_maker *m, int kind);
+/* Add the processes of a kind: for links between two sites or two rooms of one, and for the
+ * switches and adapters of teamed networks. */
+void cs_hazards_add_links(struct cs_hazard_maker *m, int kind);
+void cs_hazards_add_switches(struct cs_hazard_maker *m, int kind);
+void cs_hazards_add_adapters(struct cs_hazard_maker *m, int kind);
 
 /* Lowers the rate of each whole by those of its parts that the design describes, which have
  * processes of their own (hazards_shares.c). */

@@ -101,7 +101,7 @@ static void clear_quarantine(struct cs_world *w, int n)
                                                  .subject = w->names.status[n],
                                                  .from = "Quarantined",
                                                  .to = "Normal",
-                                                 .what = "Start-ClusterNode"});
+                                                 .what = cs_verbs[CS_V_START_CLUSTER_NODE].name});
 }
 
 /* Whether the Cluster service runs, and is no member yet. */
@@ -115,7 +115,7 @@ OPERATOR(start_cluster_node)
 {
     int n = action->node;
     struct cs_node_run *node = &w->nodes[n];
-    bool force = (action->flags & CS_A_FORCE_QUORUM) != 0;
+    bool force = (action->flags & CS_O_FORCE_QUORUM) != 0;
     bool forms = node->service == CS_SVC_FORMING && force;
     if (!cs_host_runs(w, n)) {
         return cs_refused("Windows does not run on the node", 0);
@@ -123,7 +123,7 @@ OPERATOR(start_cluster_node)
     if (node->evicted) {
         return cs_refused(was_evicted, ERROR_NODE_NOT_FOUND);
     }
-    if (!force && (action->flags & CS_A_PREVENT_QUORUM) != 0 && !node->prevent_quorum &&
+    if (!force && (action->flags & CS_O_PREVENT_QUORUM) != 0 && !node->prevent_quorum &&
         waits_for_others(node)) { /* it starts anew with that option (2.2.i) */
         node->prevent_quorum = true;
         node->forced = false;
@@ -135,13 +135,13 @@ OPERATOR(start_cluster_node)
         !loads) {
         return cs_refused("the Cluster service runs", 0);
     }
-    if (node->quarantined && (action->flags & CS_A_CLEAR_QUARANTINE) == 0) {
+    if (node->quarantined && (action->flags & CS_O_CLEAR_QUARANTINE) == 0) {
         return cs_refused("the node is quarantined", 0);
     }
     if (node->quarantined) {
         clear_quarantine(w, n);
     }
-    node->prevent_quorum = (action->flags & CS_A_PREVENT_QUORUM) != 0;
+    node->prevent_quorum = (action->flags & CS_O_PREVENT_QUORUM) != 0;
     if (force) {
         node->forced = true;
     }
@@ -183,14 +183,14 @@ static cs_nodes nodes_up(const struct cs_world *w)
 OPERATOR(suspend_cluster_node)
 {
     int n = action->node;
-    bool force = (action->flags & CS_A_FORCE_DRAIN) != 0;
+    bool force = (action->flags & CS_O_FORCE_DRAIN) != 0;
     if (!anybody_answers(w)) {
         return cs_refused(nobody_runs_it, 0);
     }
     if (!cs_has(w->g->authority, n)) {
         return cs_refused(service_down, CS_ERROR_CLUSTER_NODE_DOWN);
     }
-    bool drains = (action->flags & (CS_A_DRAIN | CS_A_FORCE_DRAIN)) != 0;
+    bool drains = (action->flags & (CS_O_DRAIN | CS_O_FORCE_DRAIN)) != 0;
     if (drains && w->design->windows < CS_WIN_2012) {
         return cs_refused("drains came with Windows Server 2012", 0);
     }
@@ -510,12 +510,12 @@ static struct cs_outcome set_maintenance(struct cs_world *w, int r, bool on)
                               : "the disk is not in maintenance mode");
     }
     w->resources[r].maintenance = on;
+    enum cs_verb_id by = on ? CS_V_SUSPEND_CLUSTER_RESOURCE : CS_V_RESUME_CLUSTER_RESOURCE;
     (void)cs_emit(&w->kernel, (struct cs_record){.kind = CS_KIND_SET,
                                                  .subject = w->names.resource[r],
                                                  .what = "MaintenanceMode",
                                                  .rule = "given",
-                                                 .from = on ? "Suspend-ClusterResource"
-                                                            : "Resume-ClusterResource",
+                                                 .from = cs_verbs[by].name,
                                                  .value = on ? 1 : 0,
                                                  .has_value = true});
     cs_health_arm(w, r);

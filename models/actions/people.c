@@ -204,7 +204,7 @@ PERSON(set_registered_service)
     }
     w->g->registered[action->service] = cs_endpoint_of(&action->address);
     cs_tell_set(w, w->names.registered[action->service], "Url", action->address.text,
-             "Set-RegisteredService");
+             cs_verbs[CS_V_SET_REGISTERED_SERVICE].name);
     return cs_done();
 }
 

@@ -207,7 +207,7 @@ static const char *choose_database(struct cs_world *w, uint32_t i)
     const struct cs_xprotect *xprotect = &w->design->xprotect;
     int manager = cs_component_of_type(w, CS_C_MANAGEMENT_SERVER);
     int database = manager == CS_NONE ? CS_NONE : w->design->components[manager].database;
-    bool renew = (action->flags & CS_A_NEW_DATABASE) != 0;
+    bool renew = (action->flags & CS_O_NEW_DATABASE) != 0;
     if (!xprotect->storage_access) {
         return "the service account has no access to the shared storage";
     }
@@ -217,17 +217,17 @@ static const char *choose_database(struct cs_world *w, uint32_t i)
         (!renew && !cs_database_usable(w, database, action->node))) {
         return "the database cannot be reached";
     }
-    if (xprotect->system_password && !renew && (action->flags & CS_A_PASSWORD) == 0) {
+    if (xprotect->system_password && !renew && (action->flags & CS_O_PASSWORD) == 0) {
         return "the system configuration password was not given";
     }
-    bool upgrade = (action->flags & CS_A_UPGRADE) != 0;
+    bool upgrade = (action->flags & CS_O_UPGRADE) != 0;
     if (w->g->upgraded && !upgrade && !renew) {
         return "the database belongs to a newer version of XProtect";
     }
     if (renew && !renew_databases(w, action->node)) {
         return "the new database could not be made";
     }
-    if ((action->flags & CS_A_FAILS) != 0) {
+    if ((action->flags & CS_O_FAILS) != 0) {
         cs_database_damage(w, database);
         return "the upgrade of the database failed";
     }
@@ -238,7 +238,7 @@ static const char *choose_database(struct cs_world *w, uint32_t i)
 static void install_services(struct cs_world *w, uint32_t i)
 {
     int node = w->scenario->actions[i].node;
-    w->nodes[node].upgraded = (w->scenario->actions[i].flags & CS_A_UPGRADE) != 0;
+    w->nodes[node].upgraded = (w->scenario->actions[i].flags & CS_O_UPGRADE) != 0;
     struct cs_address own = {.text = w->design->nodes[node].name,
                              .resource = CS_NONE,
                              .node = node,
@@ -252,7 +252,8 @@ static void install_services(struct cs_world *w, uint32_t i)
     for (int s = 0; s < CS_COMPONENT_TYPES; s++) {
         if (w->design->xprotect.registered[s].text != NULL) {
             w->g->registered[s] = cs_endpoint_of(&own);
-            cs_tell_set(w, w->names.registered[s], "Url", own.text, "Install-ManagementServer");
+            cs_tell_set(w, w->names.registered[s], "Url", own.text,
+                        cs_verbs[CS_V_INSTALL_MANAGEMENT_SERVER].name);
         }
     }
     w->g->login_node = (int8_t)node;

@@ -37,7 +37,7 @@ void cs_evict(struct cs_world *w, int node)
                                     .subject = w->names.status[node],
                                     .from = run->quarantined ? "Quarantined" : "Normal",
                                     .to = "Evicted",
-                                    .what = "Remove-ClusterNode",
+                                    .what = cs_verbs[CS_V_REMOVE_CLUSTER_NODE].name,
                                     .rule = "2.6.a",
                                 });
     run->evicted = true;

@@ -6,8 +6,6 @@
 
 #include <string.h>
 
-enum { DEFAULT_US = 1000 }; /* timings.def and types.def are in milliseconds */
-
 #define UNIT_(unit)     CS_UNIT_##unit
 #define PROV_DOCUMENTED CS_PROV_DEFAULT
 #define PROV_MEASURED   CS_PROV_MEASURED
@@ -35,11 +33,6 @@ const struct cs_prop cs_props[CS_PROPS] = {
 #include "models/design/props.def"
 };
 
-#define DIST_(which, first, second, third)                                                         \
-    {                                                                                              \
-        .family = CS_DIST_##which, .a = (cs_time)(first)*DEFAULT_US,                               \
-        .b = (cs_time)(second)*DEFAULT_US, .c = (cs_time)(third)*DEFAULT_US                        \
-    }
 #define CS_DIST_BY_TYPE    CS_DIST_CONSTANT
 #define BY_TYPE_BY_TYPE    true
 #define BY_TYPE_UNIFORM    false
@@ -48,128 +41,14 @@ const struct cs_prop cs_props[CS_PROPS] = {
 
 const struct cs_timing cs_timings[CS_TIMINGS] = {
 #define TIMING(scope, id, name, family, a, b, c, source, meaning)                                  \
-    {CS_SCOPE_##scope, name, DIST_(family, a, b, c), BY_TYPE_##family, source, meaning},
+    {CS_SCOPE_##scope, name, CS_DIST_IN_MS(family, a, b, c), BY_TYPE_##family, source, meaning},
 #include "models/design/timings.def"
-};
-
-const struct cs_type cs_types[CS_TYPES] = {
-#define TYPE(id, name, class, on_family, on_a, on_b, on_c, off_family, off_a, off_b, off_c,        \
-             meaning)                                                                              \
-    {name, CS_CLASS_##class, DIST_(on_family, on_a, on_b, on_c),                                   \
-     DIST_(off_family, off_a, off_b, off_c), meaning},
-#include "models/design/types.def"
-};
-
-#define NEEDS_NOTHING  CS_NEEDS_NOTHING
-#define NEEDS_DATABASE CS_NEEDS_DATABASE
-#define NEEDS_MANAGER  CS_NEEDS_MANAGER
-#define NEEDS_IIS      CS_NEEDS_IIS
-
-const struct cs_component_type cs_component_types[CS_COMPONENT_TYPES] = {
-#define COMPONENT(id, name, service, needs, s_family, s_a, s_b, s_c, r_family, r_a, r_b, r_c,      \
-                  where, does, without, notices, source)                                           \
-    {name,                                                                                         \
-     service,                                                                                      \
-     needs,                                                                                        \
-     DIST_(s_family, s_a, s_b, s_c),                                                               \
-     DIST_(r_family, r_a, r_b, r_c),                                                               \
-     where,                                                                                        \
-     does,                                                                                         \
-     without,                                                                                      \
-     notices,                                                                                      \
-     source},
-#include "models/xprotect/components.def"
-};
-
-const struct cs_client_type cs_client_types[CS_CLIENT_TYPES] = {
-#define CLIENT(id, name, users, seen_by, needs, source)                                            \
-    {name, users, CS_C_##seen_by, needs, source},
-#include "models/xprotect/clients.def"
 };
 
 const struct cs_step cs_steps[CS_STEPS] = {
 #define STEP(verb, id, what, family, a, b, c, source)                                              \
-    {CS_V_##verb, what, DIST_(family, a, b, c), source},
+    {CS_V_##verb, what, CS_DIST_IN_MS(family, a, b, c), source},
 #include "models/actions/procedures.def"
-};
-
-#define A_NODE             CS_A_NODE
-#define A_NETWORK          CS_A_NETWORK
-#define A_DISK             CS_A_DISK
-#define A_GROUP            CS_A_GROUP
-#define A_RESOURCE         CS_A_RESOURCE
-#define A_TO               CS_A_TO
-#define A_SIDES            CS_A_SIDES
-#define A_VALUE            CS_A_VALUE
-#define A_PROPERTY         CS_A_PROPERTY
-#define A_FORCE_QUORUM     CS_A_FORCE_QUORUM
-#define A_PREVENT_QUORUM   CS_A_PREVENT_QUORUM
-#define A_CLEAR_QUARANTINE CS_A_CLEAR_QUARANTINE
-#define A_DRAIN            CS_A_DRAIN
-#define A_FORCE_DRAIN      CS_A_FORCE_DRAIN
-#define A_FAILBACK         CS_A_FAILBACK
-#define A_UNKILLABLE       CS_A_UNKILLABLE
-#define A_COMPUTER         CS_A_COMPUTER
-#define A_HOST             CS_A_HOST
-#define A_COMPONENT        CS_A_COMPONENT
-#define A_DATABASE         CS_A_DATABASE
-#define A_ADDRESS          CS_A_ADDRESS
-#define A_SERVICE          CS_A_SERVICE
-#define A_DIAGNOSTIC       CS_A_DIAGNOSTIC
-#define A_STATE            CS_A_STATE
-#define A_NEW_DATABASE     CS_A_NEW_DATABASE
-#define A_PASSWORD         CS_A_PASSWORD
-#define A_FAILS            CS_A_FAILS
-#define A_UPGRADE          CS_A_UPGRADE
-#define A_ACCOUNT          CS_A_ACCOUNT
-#define A_CONTROLLER       CS_A_CONTROLLER
-#define A_DOMAIN           CS_A_DOMAIN
-#define A_TO_DOMAIN        CS_A_TO_DOMAIN
-#define A_SWITCH           CS_A_SWITCH
-#define A_ARRAY            CS_A_ARRAY
-
-const struct cs_member cs_members[] = {
-    {CS_A_NODE, "node"},
-    {CS_A_HOST, "node"},
-    {CS_A_HOST, "computer"},
-    {CS_A_COMPUTER, "computer"},
-    {CS_A_TO, "to"},
-    {CS_A_NETWORK, "network"},
-    {CS_A_DISK, "disk"},
-    {CS_A_CONTROLLER, "controller"},
-    {CS_A_DOMAIN, "domain"},
-    {CS_A_TO_DOMAIN, "toDomain"},
-    {CS_A_SWITCH, "switch"},
-    {CS_A_ARRAY, "array"},
-    {CS_A_GROUP, "group"},
-    {CS_A_RESOURCE, "resource"},
-    {CS_A_COMPONENT, "component"},
-    {CS_A_DATABASE, "database"},
-    {CS_A_ACCOUNT, "account"},
-    {CS_A_SIDES, "sides"},
-    {CS_A_VALUE, "value"},
-    {CS_A_PROPERTY, "property"},
-    {CS_A_ADDRESS, "address"},
-    {CS_A_SERVICE, "service"},
-    {CS_A_DIAGNOSTIC, "diagnostic"},
-    {CS_A_STATE, "state"},
-    {CS_A_FORCE_QUORUM, "forceQuorum"},
-    {CS_A_PREVENT_QUORUM, "preventQuorum"},
-    {CS_A_CLEAR_QUARANTINE, "clearQuarantine"},
-    {CS_A_DRAIN, "drain"},
-    {CS_A_FORCE_DRAIN, "forceDrain"},
-    {CS_A_FAILBACK, "failback"},
-    {CS_A_UNKILLABLE, "unkillable"},
-    {CS_A_NEW_DATABASE, "newDatabase"},
-    {CS_A_PASSWORD, "password"},
-    {CS_A_FAILS, "fails"},
-    {CS_A_UPGRADE, "upgrade"},
-};
-const size_t cs_member_count = CS_LEN(cs_members);
-
-const struct cs_verb cs_verbs[CS_VERBS] = {
-#define VERB(id, name, class, needs, may, meaning) {name, CS_VERB_##class, needs, may, meaning},
-#include "models/actions/verbs.def"
 };
 
 const char *cs_windows_name(enum cs_windows version)

@@ -8,8 +8,9 @@
 #include "models/design/infrastructure.h"
 #include "sim/base/arena.h"
 #include "sim/base/dist.h"
-#include "sim/trace/failure_type.h"
 #include "sim/base/caseless.h"
+#include "vocabulary/software.h"
+#include "vocabulary/verbs.h"
 
 /* What Windows itself allows, or what nobody has ever built; more is refused with a sentence. */
 enum {
@@ -27,8 +28,6 @@ enum {
     CS_ACCOUNTS_MAX = 64,
     CS_NAME_MAX = 128 /* bytes of a name */
 };
-
-#define CS_NONE (-1)
 
 typedef uint64_t cs_nodes; /* a set of nodes */
 
@@ -87,12 +86,6 @@ enum cs_unit {
 #define CS_ABSENT    INT64_MIN /* this Windows version does not have the property */
 #define CS_UNLIMITED INT64_C(4294967295)
 
-enum cs_type_id {
-#define TYPE(id, ...) CS_TYPE_##id,
-#include "models/design/types.def"
-    CS_TYPES
-};
-
 /* One line of props.def. Its values are in `unit`; a US property is a duration ("60s"). */
 struct cs_prop {
     enum cs_scope scope;
@@ -143,63 +136,7 @@ struct cs_duration {
     const char *source;
 };
 
-enum cs_class {
-    CS_CLASS_DISK,
-    CS_CLASS_ADDRESS,
-    CS_CLASS_NAME,
-    CS_CLASS_SERVICE,
-    CS_CLASS_WITNESS
-};
-
-struct cs_type {
-    const char *name;
-    enum cs_class class;
-    struct cs_dist online, offline;
-    const char *meaning;
-};
-
-extern const struct cs_type cs_types[CS_TYPES];
-
 /* ---- Software: what runs on the cluster and beside it ---- */
-
-/* What a component cannot do its work without. */
-enum {
-    CS_NEEDS_NOTHING = 0,
-    CS_NEEDS_DATABASE = 1, /* its database is ONLINE and can be reached */
-    CS_NEEDS_MANAGER = 2,  /* the address that it has leads to a Management Server that works */
-    CS_NEEDS_IIS = 4       /* IIS runs on the same machine */
-};
-
-/* One line of components.def. */
-struct cs_component_type {
-    const char *name;         /* "Management Server" */
-    const char *service_name; /* of the Windows service; "" where it has none */
-    unsigned needs;
-    struct cs_dist start, reconnect;
-    const char *where, *does, *without, *notices, *source;
-};
-
-enum cs_component_id {
-#define COMPONENT(id, ...) CS_C_##id,
-#include "models/xprotect/components.def"
-    CS_COMPONENT_TYPES
-};
-extern const struct cs_component_type cs_component_types[CS_COMPONENT_TYPES];
-
-/* One line of clients.def: something that people depend on, as those see it who use a component of
- * the type. */
-struct cs_client_type {
-    const char *name;
-    const char *users; /* "Operators" */
-    enum cs_component_id seen_by;
-    const char *needs, *source;
-};
-enum cs_client_id {
-#define CLIENT(id, ...) CS_CLIENT_##id,
-#include "models/xprotect/clients.def"
-    CS_CLIENT_TYPES
-};
-extern const struct cs_client_type cs_client_types[CS_CLIENT_TYPES];
 
 /* Where an address such as "http://MILESTONE.TESTDOMAIN.local:80/" leads: at most one of the three
  * is not CS_NONE; all are when nobody has that name. */
@@ -353,7 +290,7 @@ enum { CS_EXPR_AND = -1, CS_EXPR_OR = -2 };
 struct cs_resource {
     const char *name;
     enum cs_type_id type;
-    const char *other_type; /* a type that is not in types.def, simulated as `type`; else NULL */
+    const char *other_type; /* a type that is not in resource_types.def, simulated as `type`; else NULL */
     int group;
     struct cs_setting *props;
     struct cs_duration *timings;
@@ -516,6 +453,11 @@ struct cs_design {
     int n_not_simulated;
 };
 
+/* How many parts of the kind the design has, and the name of one. The kind is one that others can be
+ * named after (parts.def). */
+int cs_count_parts(const struct cs_design *design, enum cs_part_id kind);
+const char *cs_part_name(const struct cs_design *design, enum cs_part_id kind, int place);
+
 /* Whether resources of the type have a property of the scope RESOURCE. */
 bool cs_prop_fits(int property, enum cs_type_id type);
 
@@ -558,47 +500,6 @@ const char *cs_dns_name(const struct cs_design *design, int resource, struct cs_
 
 /* ---- What happens to it ---- */
 
-enum cs_verb_class { CS_VERB_FAULT, CS_VERB_REPAIR, CS_VERB_OPERATOR };
-
-/* The members of an action: bits of a uint64_t. Options that are true or false are among the first
- * 31, which are all that an enumeration can hold. */
-enum {
-    CS_A_NODE = 1,
-    CS_A_NETWORK = 2,
-    CS_A_DISK = 4,
-    CS_A_GROUP = 8,
-    CS_A_RESOURCE = 16,
-    CS_A_TO = 32,
-    CS_A_SIDES = 64,
-    CS_A_VALUE = 128,
-    CS_A_PROPERTY = 256,
-    CS_A_FORCE_QUORUM = 512,
-    CS_A_PREVENT_QUORUM = 1024,
-    CS_A_CLEAR_QUARANTINE = 2048,
-    CS_A_DRAIN = 4096,
-    CS_A_FORCE_DRAIN = 8192,
-    CS_A_FAILBACK = 16384,
-    CS_A_UNKILLABLE = 32768,
-    CS_A_COMPUTER = 1 << 16,
-    CS_A_HOST = 1 << 17, /* either "node" or "computer" */
-    CS_A_COMPONENT = 1 << 18,
-    CS_A_DATABASE = 1 << 19,
-    CS_A_ADDRESS = 1 << 20,
-    CS_A_SERVICE = 1 << 21,    /* a registered service, by its component type */
-    CS_A_DIAGNOSTIC = 1 << 22, /* a component of sp_server_diagnostics … */
-    CS_A_STATE = 1 << 23,      /* … and its state */
-    CS_A_NEW_DATABASE = 1 << 24,
-    CS_A_PASSWORD = 1 << 25, /* the system configuration password is at hand */
-    CS_A_FAILS = 1 << 26,
-    CS_A_ACCOUNT = 1 << 27,
-    CS_A_UPGRADE = 1 << 28,
-    CS_A_CONTROLLER = 1 << 29
-};
-#define CS_A_DOMAIN    (UINT64_C(1) << 32)
-#define CS_A_TO_DOMAIN (UINT64_C(1) << 33)
-#define CS_A_SWITCH    (UINT64_C(1) << 34)
-#define CS_A_ARRAY     (UINT64_C(1) << 35)
-
 /* What sp_server_diagnostics tells about, and how (facts 7.2). */
 enum cs_diagnostic {
     CS_DIAG_SYSTEM,
@@ -618,30 +519,6 @@ enum cs_diagnosis {
 const char *cs_diagnostic_name(int diagnostic); /* "system", "query_processing" … */
 const char *cs_diagnosis_name(int diagnosis);   /* "unknown", "clean", "warning", "error" */
 
-/* The members of an action that stand for one flag each, in the order of the documentation. A_HOST
- * stands for two: "node" and "computer". */
-struct cs_member {
-    uint64_t flag;
-    const char *name;
-};
-enum { CS_MEMBERS_MAX = 64 };
-extern const struct cs_member cs_members[];
-extern const size_t cs_member_count;
-
-enum cs_verb_id {
-#define VERB(id, ...) CS_V_##id,
-#include "models/actions/verbs.def"
-    CS_VERBS
-};
-
-struct cs_verb {
-    const char *name;
-    enum cs_verb_class class;
-    uint64_t needs, may;
-    const char *meaning;
-};
-extern const struct cs_verb cs_verbs[CS_VERBS];
-
 /* One line of procedures.def: a step of what a person does that takes time. */
 struct cs_step {
     enum cs_verb_id verb;
@@ -656,21 +533,11 @@ enum cs_step_id {
 };
 extern const struct cs_step cs_steps[CS_STEPS];
 
-enum cs_failback { CS_FAILBACK_NONE, CS_FAILBACK_IMMEDIATE, CS_FAILBACK_POLICY };
-
 enum cs_when {
     CS_WHEN_AT,      /* at `delay` */
     CS_WHEN_AFTER,   /* `delay` after action number `after` was performed */
     CS_WHEN_OBSERVED /* `delay` after the entity is seen in the state: the first time since the
                         action before it in the list was performed, or since the start */
-};
-
-enum cs_entity {
-    CS_ENTITY_NODE,
-    CS_ENTITY_GROUP,
-    CS_ENTITY_RESOURCE,
-    CS_ENTITY_NETWORK,
-    CS_ENTITY_DATABASE
 };
 
 struct cs_action_spec {
@@ -680,15 +547,19 @@ struct cs_action_spec {
     enum cs_when when;
     cs_time delay;
     int after; /* AFTER: an action with a smaller or larger number, never in a circle */
-    enum cs_entity observed_kind; /* OBSERVED */
+    enum cs_part_id observed_kind; /* OBSERVED */
     int observed;
     const char *observed_state; /* a static name of a state */
     int observed_owner;         /* groups: the node that must own it; CS_NONE: any */
-    int node, network, disk, group, resource, to; /* CS_NONE when absent */
-    int computer, component, database, account;   /* CS_NONE when absent */
-    int controller;            /* CS_NONE when absent */
-    int domain, to_domain;     /* fault domains; CS_NONE when absent */
-    int network_switch, array; /* CS_NONE when absent */
+    union { /* the places of what it names (members.def); CS_NONE when absent */
+        int references[CS_REFERENCES];
+        struct {
+#define REFERENCE(id, name, field, part) int field;
+#define VALUE(...)
+#define OPTION(...)
+#include "vocabulary/members.def"
+        };
+    };
     int service;               /* enum cs_component_id; CS_NONE */
     int diagnostic, state;     /* enum cs_diagnostic, enum cs_diagnosis; CS_NONE */
     struct cs_address address; /* its text is NULL when absent */
@@ -697,7 +568,7 @@ struct cs_action_spec {
     int64_t value;
     int property;   /* enum cs_prop_id; CS_NONE; CS_PROPS: PossibleOwners, which are … */
     cs_nodes owners; /* … these */
-    unsigned flags; /* the CS_A_… options that are true */
+    unsigned flags; /* the CS_O_… options that are true */
     enum cs_failback failback;
     bool may_have_no_effect; /* "mayHaveNoEffect": true; otherwise no effect fails the run */
     bool of_hazard;      /* not of the timeline: done whenever its hazard strikes or is mended */

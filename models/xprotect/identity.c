@@ -101,7 +101,7 @@ void cs_identity_enter_external(struct cs_world *w, int node)
     w->g->external_on = (int8_t)node;
     w->g->external_at = cs_world_now(w);
     w->g->external_shared = by_certificate(w, node);
-    cs_identity_look(w, "Set-ExternalProvider");
+    cs_identity_look(w, cs_verbs[CS_V_SET_EXTERNAL_PROVIDER].name);
 }
 
 /* IIS recycles the pool at its interval (X94). That an Identity Provider whose certificate is no

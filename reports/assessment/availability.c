@@ -41,7 +41,7 @@ static struct service_rows find_rows(const struct cs_assessment_layout *layout)
         rows.list[rows.count++] = (struct service_row){it->name,
                                                        {it->services[0], it->services[1]}};
     }
-    for (int rank = 0; rank <= (int)CS_SIZING_OTHER; rank++) {
+    for (int rank = 0; rank <= (int)CS_SERVICE_OTHER; rank++) {
         for (const struct cs_sizing_service *it = sizing->services;
              it < sizing->services + sizing->n_services + sizing->n_pools; it++) {
             if (it->kind == rows.list[0].services[CS_BEFORE]->kind && it->alike == NULL &&

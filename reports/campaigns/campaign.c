@@ -11,16 +11,17 @@ const char *cs_sizing_name(const struct cs_document *document, const char *subje
     if (cs_service_server(subject) != NULL) {
         return cs_service_name(document->arena, document->cover->language, subject);
     }
-    if (cs_story_is(subject, "group")) {
+    if (cs_is_part(subject, CS_PT_GROUP)) {
         return CS_SAID(document, CS_T_WHO_ROLE, {"name", name});
     }
-    if (cs_story_is(subject, "cluster")) {
+    if (cs_is_part(subject, CS_PT_CLUSTER)) {
         return CS_SAID(document, CS_T_WHO_CLUSTER, {"name", name});
     }
-    if (cs_story_is(subject, "database")) {
+    if (cs_is_part(subject, CS_PT_DATABASE)) {
         return CS_SAID(document, CS_T_WHO_DATABASE, {"name", name});
     }
-    return cs_story_is(subject, "node") ? CS_SAID(document, CS_T_WHO_NODE, {"name", name}) : name;
+    return cs_is_part(subject, CS_PT_NODE) ? CS_SAID(document, CS_T_WHO_NODE, {"name", name})
+                                           : name;
 }
 
 const struct cs_sizing_service *cs_sizing_find(const struct cs_sizing *sizing, const char *subject)

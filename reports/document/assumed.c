@@ -90,8 +90,8 @@ static const char *step_of(const struct cs_document *document, const struct cs_a
     cs_text_puts(&text, cs_setting_label(story, line->set));
     for (size_t i = 0; i < line->n_subjects; i++) {
         const char *id = line->subjects[i];
-        const char *name = by_name || cs_story_is(id, "computer") ? cs_story_name(id)
-                                                                  : type_of(story, id);
+        const char *name = by_name || cs_is_part(id, CS_PT_COMPUTER) ? cs_story_name(id)
+                                                                     : type_of(story, id);
         if (name != NULL && !cs_is_one_of(name, names, count)) {
             cs_text_printf(&text, "%s%s", count == 0 ? ": " : ", ", name);
             names[count++] = name;

@@ -665,8 +665,9 @@ static size_t own_settings(const struct cs_report *report, size_t runs)
 /* The machines, networks and storage that only some runs have. Returns whether there are any. */
 static bool add_own_parts(struct cs_document *document, size_t runs)
 {
-    static const char *const types[] = {"node",  "computer",   "domain", "network", "switch",
-                                        "array", "controller", "disk",   "group"};
+    static const enum cs_part_id types[] = {CS_PT_NODE,       CS_PT_COMPUTER, CS_PT_DOMAIN,
+                                            CS_PT_NETWORK,    CS_PT_SWITCH,   CS_PT_ARRAY,
+                                            CS_PT_CONTROLLER, CS_PT_DISK,     CS_PT_GROUP};
     bool any = false;
     for (size_t i = 0; i < runs; i++) {
         const struct cs_report *run = run_at(document->report, i);
@@ -675,7 +676,7 @@ static bool add_own_parts(struct cs_document *document, size_t runs)
              it < run->story->told + run->story->n_told; it++) {
             bool is_part = false, is_shared = true;
             for (size_t k = 0; k < CS_LEN(types); k++) {
-                is_part = is_part || cs_story_is(it->id, types[k]);
+                is_part = is_part || cs_is_part(it->id, types[k]);
             }
             for (size_t k = 0; is_part && k < runs; k++) {
                 is_shared = is_shared &&
@@ -685,7 +686,7 @@ static bool add_own_parts(struct cs_document *document, size_t runs)
                 struct cs_text who = {0};
                 cs_story_who(run->story, it->id, &who);
                 const char *text = cs_text_keep(document->arena, &who);
-                cs_name_list_add(&names, cs_story_is(it->id, "computer") ? it->name : text);
+                cs_name_list_add(&names, cs_is_part(it->id, CS_PT_COMPUTER) ? it->name : text);
             }
         }
         if (names.count > 0) {

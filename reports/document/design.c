@@ -82,7 +82,7 @@ static const char *instances_of(const struct cs_document *document)
     struct cs_text text = {0};
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        if (!cs_story_is(told->id, "instance")) {
+        if (!cs_is_part(told->id, CS_PT_INSTANCE)) {
             continue;
         }
         const char *const words[] = {set_text(story, told->id, "Version"),
@@ -98,7 +98,7 @@ static const char *instances_of(const struct cs_document *document)
         const char *before = ": ";
         for (size_t j = 0; j < story->n_told; j++) {
             const struct cs_told *database = &story->told[j];
-            if (cs_story_is(database->id, "database") &&
+            if (cs_is_part(database->id, CS_PT_DATABASE) &&
                 cs_same_text(database->container, told->id)) {
                 cs_text_printf(&text, "%s%s", before, database->name);
                 before = ", ";
@@ -115,7 +115,7 @@ static void add_setting(struct cs_document *document)
     const struct cs_story *story = document->report->story;
     struct cs_text span = {0};
     const char *server = cs_single_server(story);
-    bool seeded = !story->is_real && cs_story_is(story->begin->object, "seed");
+    bool seeded = !story->is_real && cs_story_seed(story) != NULL;
     cs_story_short_span(story, story->horizon, &span);
     cs_doc_facts(document);
     cs_doc_fact(document, CS_T_CLUSTER,
@@ -151,7 +151,7 @@ static void add_domains(struct cs_document *document)
     cs_doc_table(document, cs_doc_fixed(document, CS_T_FAULT_DOMAINS), columns, CS_LEN(columns));
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        if (cs_story_is(told->id, "domain")) {
+        if (cs_is_part(told->id, CS_PT_DOMAIN)) {
             const char *parent = cs_domain_at(story, told->id, 0);
             cs_doc_add(document, told->name, CS_INK_BOLD, 0);
             cs_doc_add(document,

@@ -49,7 +49,7 @@ static const char *names_of(const struct cs_document *document,
         const struct cs_told *told = &story->told[i];
         if (is_meant(story, told)) {
             cs_few_names_add(&names,
-                             cs_story_is(told->id, "component") && names.count < CS_NAMES_SHOWN
+                             cs_is_part(told->id, CS_PT_COMPONENT) && names.count < CS_NAMES_SHOWN
                                  ? cs_machine_name_of(story, told->id)
                                  : told->name);
         }
@@ -112,7 +112,7 @@ static const char *database_text(const struct cs_document *document)
     size_t databases = count_of(story, "database");
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
-        if (cs_story_is(id, "instance")) {
+        if (cs_is_part(id, CS_PT_INSTANCE)) {
             const char *version = cs_arena_printf(document->arena, "%s %s",
                                                   set_text(story, id, "Version"),
                                                   set_text(story, id, "Edition"));

@@ -61,7 +61,7 @@ static void tell_link(struct telling *telling)
     const struct cs_record *record = telling->record;
     if (!cs_story_is_setup(telling->document->report->story, record) &&
         ((strcmp(record->what, "in") == 0 && !cs_is_consequence(record + 1)) ||
-         cs_story_is(record->subject, "component"))) {
+         cs_is_part(record->subject, CS_PT_COMPONENT))) {
         cs_text_printf(&telling->sentence, "%s ", cs_story_name(record->subject));
         cs_story_what(telling->document->report->story, record, &telling->sentence);
         cs_text_puts(&telling->sentence, ".");
@@ -99,7 +99,7 @@ static void tell_detect(struct telling *telling)
         cs_story_brief(telling->document->report->story, record, &telling->sentence);
         cs_story_enlarge(&telling->sentence, 0);
         cs_text_puts(&telling->sentence, ".");
-    } else if (cs_story_is(record->subject, "resource")) {
+    } else if (cs_is_part(record->subject, CS_PT_RESOURCE)) {
         TELL(telling, CS_T_TELL_NOTICED, {"name", name_of(record->subject)});
     }
 }
@@ -191,30 +191,31 @@ static void tell_forming(struct telling *telling)
 static void tell_state(struct telling *telling)
 {
     static const struct {
-        const char *type, *to;
+        enum cs_part_id type;
+        const char *to;
         enum cs_fixed_text text;
     } words[] = {
-        {"group", "Online", CS_T_TELL_ROLE_ONLINE},
-        {"node", "Down", CS_T_TELL_NODE_DOWN},
-        {"node", "Up", CS_T_TELL_NODE_UP},
-        {"node", "Paused", CS_T_TELL_NODE_PAUSED},
-        {"node", "Isolated", CS_T_TELL_NODE_ISOLATED},
-        {"cluster", "Down", CS_T_TELL_CLUSTER_DOWN},
-        {"cluster", "Up", CS_T_TELL_CLUSTER_UP},
-        {"second", "Up", CS_T_TELL_SECOND_UP}, /* or it was, and grows */
-        {"second", "Down", CS_T_TELL_SECOND_DOWN},
-        {"second-role", "Online", CS_T_TELL_SECOND_ROLE},
-        {"second-role", "Failed", CS_T_TELL_SECOND_FAILED},
-        {"array", "Resyncing", CS_T_TELL_ARRAY_RESYNCS},
-        {"array", "InStep", CS_T_TELL_ARRAY_IN_STEP},
-        {"array", "Stale", CS_T_TELL_ARRAY_STALE},
-        {"array", "Suspended", CS_T_TELL_ARRAY_SUSPENDED},
+        {CS_PT_GROUP, "Online", CS_T_TELL_ROLE_ONLINE},
+        {CS_PT_NODE, "Down", CS_T_TELL_NODE_DOWN},
+        {CS_PT_NODE, "Up", CS_T_TELL_NODE_UP},
+        {CS_PT_NODE, "Paused", CS_T_TELL_NODE_PAUSED},
+        {CS_PT_NODE, "Isolated", CS_T_TELL_NODE_ISOLATED},
+        {CS_PT_CLUSTER, "Down", CS_T_TELL_CLUSTER_DOWN},
+        {CS_PT_CLUSTER, "Up", CS_T_TELL_CLUSTER_UP},
+        {CS_PT_SECOND, "Up", CS_T_TELL_SECOND_UP}, /* or it was, and grows */
+        {CS_PT_SECOND, "Down", CS_T_TELL_SECOND_DOWN},
+        {CS_PT_SECOND_ROLE, "Online", CS_T_TELL_SECOND_ROLE},
+        {CS_PT_SECOND_ROLE, "Failed", CS_T_TELL_SECOND_FAILED},
+        {CS_PT_ARRAY, "Resyncing", CS_T_TELL_ARRAY_RESYNCS},
+        {CS_PT_ARRAY, "InStep", CS_T_TELL_ARRAY_IN_STEP},
+        {CS_PT_ARRAY, "Stale", CS_T_TELL_ARRAY_STALE},
+        {CS_PT_ARRAY, "Suspended", CS_T_TELL_ARRAY_SUSPENDED},
     };
     if (cs_reaction_of(telling->document->report->story, telling->record) != CS_REACTION_NONE) {
         tell_deed(telling);
     }
     for (size_t i = 0; i < CS_LEN(words); i++) {
-        if (cs_story_is(telling->record->subject, words[i].type) &&
+        if (cs_is_part(telling->record->subject, words[i].type) &&
             strcmp(telling->record->to, words[i].to) == 0) {
             bool grows = words[i].text == CS_T_TELL_SECOND_UP &&
                          strcmp(telling->record->from, "Up") == 0;
@@ -223,7 +224,7 @@ static void tell_state(struct telling *telling)
                  {"nodes", name_of(telling->record->object)});
         }
     }
-    if (cs_story_is(telling->record->subject, "service") &&
+    if (cs_is_part(telling->record->subject, CS_PT_SERVICE) &&
         strcmp(telling->record->to, "Forming") == 0) {
         tell_forming(telling);
     }
@@ -232,7 +233,7 @@ static void tell_state(struct telling *telling)
 /* A record that tells how people see something, and that it is another way than before. */
 static bool is_use(const struct cs_record *record)
 {
-    return record->kind == CS_KIND_WORK && cs_story_is(record->subject, "client") &&
+    return record->kind == CS_KIND_WORK && cs_is_part(record->subject, CS_PT_CLIENT) &&
            strcmp(record->from, record->to) != 0;
 }
 

@@ -108,11 +108,11 @@ static enum cs_event_kind kind_of_state(const struct cs_story *story,
     if (cause != NULL && cs_story_is_retry(cause) && strcmp(cause->subject, record->subject) == 0) {
         return CS_EVENT_RETRY;
     }
-    if (cs_story_is(record->subject, "cluster") || cs_story_is(record->subject, "second")) {
+    if (cs_is_part(record->subject, CS_PT_CLUSTER) || cs_is_part(record->subject, CS_PT_SECOND)) {
         return (is_up || is_down) && strcmp(record->from, record->to) != 0 ? CS_EVENT_QUORUM
                                                                            : CS_EVENT_KINDS;
     }
-    if (!cs_story_is(record->subject, "node")) {
+    if (!cs_is_part(record->subject, CS_PT_NODE)) {
         return CS_EVENT_KINDS;
     }
     bool is_news = is_up ? strcmp(record->from, "Paused") != 0
@@ -553,9 +553,9 @@ static const char *state_text(const struct teller *teller, const struct cs_recor
     enum cs_fixed_text text = is_up ? CS_T_TELL_CLUSTER_UP : CS_T_TELL_CLUSTER_DOWN;
     if (record->kind == CS_KIND_QUORUM) {
         text = strcmp(record->to, "lost") == 0 ? CS_T_TELL_QUORUM_LOST : CS_T_TELL_QUORUM_FORCED;
-    } else if (cs_story_is(record->subject, "node")) {
+    } else if (cs_is_part(record->subject, CS_PT_NODE)) {
         text = is_up ? CS_T_TELL_NODE_UP : CS_T_TELL_NODE_DOWN;
-    } else if (cs_story_is(record->subject, "second")) {
+    } else if (cs_is_part(record->subject, CS_PT_SECOND)) {
         text = is_up ? CS_T_TELL_SECOND_UP : CS_T_TELL_SECOND_DOWN;
     }
     const char *name = cs_story_name(record->subject);

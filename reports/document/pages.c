@@ -127,7 +127,7 @@ static bool is_first_page_crowded(const struct cs_summary *summary)
     const struct cs_story *story = summary->report->story;
     bool has_domains = false;
     for (size_t i = 0; i < story->n_told; i++) {
-        has_domains = has_domains || cs_story_is(story->told[i].id, "domain");
+        has_domains = has_domains || cs_is_part(story->told[i].id, CS_PT_DOMAIN);
     }
     size_t paragraphs = summary->notices.count + summary->risks.count +
                         (summary->report->cover->conclusion != NULL);
@@ -203,8 +203,9 @@ static bool assumes_intact_storage(const struct cs_story *story)
     bool fails = false;
     for (size_t i = 0; i < faults.count; i++) {
         const struct cs_record *fault = faults.list[i];
-        fails = fails || (!cs_is_consequence(fault) && (strcmp(fault->what, "FailDisk") == 0 ||
-                                                        strcmp(fault->what, "FailStorage") == 0));
+        fails = fails ||
+                (!cs_is_consequence(fault) && (cs_is_verb(fault->what, CS_V_FAIL_DISK) ||
+                                               cs_is_verb(fault->what, CS_V_FAIL_STORAGE)));
     }
     return fails && !story->is_real && cs_records_of(story, CS_KIND_LOSS).count == 0;
 }

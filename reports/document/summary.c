@@ -8,7 +8,7 @@
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/until.h"
-#include "sim/trace/failure_type.h"
+#include "vocabulary/failure_types.h"
 
 #define FILLED(report, text, ...)                                                                  \
     CS_FILLED((report)->story->arena, (report)->story->language, (text), __VA_ARGS__)
@@ -191,7 +191,7 @@ static const char *helped_text(const struct cs_report *report, const struct cs_f
         return fixed(report, CS_T_FINAL_REPAIRED_ONCE);
     }
     if (final->state == CS_FINAL_AFTER_REPAIR) {
-        bool thaws = strcmp(final->help->what, "Thaw") == 0;
+        bool thaws = cs_is_verb(final->help->what, CS_V_THAW);
         return FILLED(report, thaws ? CS_T_FINAL_THAWED : CS_T_FINAL_REPAIRED,
                       {"span", cs_doc_span(report, last->to - final->help->t_us)});
     }
@@ -684,7 +684,7 @@ static void find_statements(struct cs_summary *summary)
      * names both. */
     size_t place = place_of(&summary->services, CS_SERVICE_LOG_IN);
     if (place > 0 && place < summary->services.interrupted && summary->trigger != NULL &&
-        cs_story_is(summary->trigger->subject, "domain")) {
+        cs_is_part(summary->trigger->subject, CS_PT_DOMAIN)) {
         const struct cs_served *log_in = summary->services.list[place].served;
         add_delays(summary, log_in, outage_to_explain(log_in));
     }

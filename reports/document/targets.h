@@ -3,7 +3,7 @@
 #define CS_REPORT_TARGETS_H
 
 #include "reports/document/spread.h"
-#include "sim/trace/failure_type.h"
+#include "vocabulary/failure_types.h"
 
 enum cs_target_kind {
     CS_TARGET_OUTAGE, /* how long a single outage may last */

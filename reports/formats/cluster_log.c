@@ -246,7 +246,7 @@ static void put_route(struct writer *writer, const struct cs_record *record)
 static void put_detect(struct writer *writer, const struct cs_record *record)
 {
     bool poll = strcmp(record->what, "IsAlive") == 0 || strcmp(record->what, "LooksAlive") == 0;
-    if (!poll || !cs_story_is(record->subject, "resource") ||
+    if (!poll || !cs_is_part(record->subject, CS_PT_RESOURCE) ||
         !is_mine(writer, owner_of(writer, record->subject))) {
         return;
     }
@@ -260,9 +260,9 @@ static void put_line(struct writer *writer, const struct cs_record *record)
 {
     switch ((int)record->kind) {
     case CS_KIND_STATE:
-        if (cs_story_is(record->subject, "resource")) {
+        if (cs_is_part(record->subject, CS_PT_RESOURCE)) {
             put_state(writer, record);
-        } else if (cs_story_is(record->subject, "route")) {
+        } else if (cs_is_part(record->subject, CS_PT_ROUTE)) {
             put_route(writer, record);
         }
         break;
@@ -291,8 +291,8 @@ static void put_line(struct writer *writer, const struct cs_record *record)
 static void follow_service(struct writer *writer, const struct cs_record *record)
 {
     static const char *const silent[] = {"Stopped", "RestartWait", "Hung"};
-    bool host = cs_story_is(record->subject, "host");
-    if (record->kind != CS_KIND_STATE || (!host && !cs_story_is(record->subject, "service")) ||
+    bool host = cs_is_part(record->subject, CS_PT_HOST);
+    if (record->kind != CS_KIND_STATE || (!host && !cs_is_part(record->subject, CS_PT_SERVICE)) ||
         strcmp(cs_story_name(record->subject), cs_story_name(writer->node)) != 0) {
         return;
     }

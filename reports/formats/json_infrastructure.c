@@ -47,7 +47,7 @@ static void put_moves(struct cs_text *out, const struct cs_story *story)
 void cs_infrastructure_json(struct cs_text *out, const struct cs_story *story)
 {
     const struct cs_design_facts facts = cs_infrastructure_facts(story);
-    if (facts.count == 0 && cs_first_of_type(story, "domain") == NULL) {
+    if (facts.count == 0 && cs_first_of_type(story, CS_PT_DOMAIN) == NULL) {
         return;
     }
     cs_json_begin(out, "infrastructure", "{");
@@ -61,7 +61,7 @@ void cs_infrastructure_json(struct cs_text *out, const struct cs_story *story)
     cs_text_puts(out, "]");
     cs_json_begin(out, "domains", "[");
     for (size_t i = 0; i < story->n_told; i++) {
-        if (cs_story_is(story->told[i].id, "domain")) {
+        if (cs_is_part(story->told[i].id, CS_PT_DOMAIN)) {
             put_domain(out, story, &story->told[i]);
         }
     }

@@ -48,8 +48,8 @@ const char *cs_report_replay_with(const struct cs_story *story, cs_option_writer
     struct cs_text command = {0};
     cs_text_puts(&command, "clustersim run ");
     cs_shell_word(&command, story->begin->to, CS_SHELL_HERE);
-    if (cs_story_is(story->begin->object, "seed")) {
-        write(&command, "seed", cs_story_name(story->begin->object));
+    if (cs_story_seed(story) != NULL) {
+        write(&command, "seed", cs_story_seed(story));
     }
     if (!add_changes(story->begin->from, write, &command)) {
         command.length = 0;

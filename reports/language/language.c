@@ -5,9 +5,9 @@
 #include "reports/language/names.h"
 
 static const struct cs_deed_text english_deeds[] = {
-#define DEED(verb, text) {verb, text},
+#define DEED(verb, text) {CS_V_##verb, text},
 #include "reports/language/english.def"
-    {NULL, NULL},
+    {CS_VERBS, NULL},
 };
 
 static const struct cs_reason_text english_reasons[] = {
@@ -100,8 +100,8 @@ static bool is_filled(const char *text, const struct cs_hole *holes, size_t coun
 const char *cs_language_deed(const struct cs_language *language, const char *verb,
                              const struct cs_hole *holes, size_t count)
 {
-    for (const struct cs_deed_text *deed = language->deeds; deed->verb != NULL; deed++) {
-        if (strcmp(deed->verb, verb) == 0 && is_filled(deed->text, holes, count)) {
+    for (const struct cs_deed_text *deed = language->deeds; deed->text != NULL; deed++) {
+        if (cs_is_verb(verb, deed->verb) && is_filled(deed->text, holes, count)) {
             return deed->text;
         }
     }

@@ -13,6 +13,7 @@
 #define CS_LANGUAGE_H
 
 #include "sim/base/text.h"
+#include "vocabulary/verbs.h"
 
 enum cs_fixed_text {
 #define TEXT(name, text) CS_T_##name,
@@ -22,7 +23,8 @@ enum cs_fixed_text {
 
 /* What a verb of scenarios does, as a sentence; its holes are described in english_actions.def. */
 struct cs_deed_text {
-    const char *verb, *text;
+    enum cs_verb_id verb;
+    const char *text;
 };
 
 /* What people read for a reason that a trace gives. */
@@ -34,7 +36,7 @@ struct cs_language {
     const char *code; /* "en", as BCP 47 has it: what HTML's lang says */
     const char *name; /* in the language itself */
     const char *texts[CS_FIXED_TEXTS];
-    const struct cs_deed_text *deeds;     /* ends with NULL */
+    const struct cs_deed_text *deeds;     /* ends with a text of NULL */
     const struct cs_reason_text *reasons; /* ends with NULL */
     const char *const *real_texts;        /* for cs_language_for_real; NULL: it has none */
 };

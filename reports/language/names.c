@@ -14,7 +14,7 @@ struct name {
     }
 #define PROGRAM(label) WITH_ARTICLE(label), WITH_ARTICLE("Milestone XProtect " label)
 
-/* The services of models/xprotect/clients.def, and the parts that take an article. "Configuration",
+/* The services of vocabulary/services.def, and the parts that take an article. "Configuration",
  * "Logging", "Reports" and "API" keep their spelling, because users give such names to roles. */
 static const struct name names[] = {
     {"Log in", "Log-in", "log-in", false},

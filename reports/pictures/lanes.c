@@ -6,18 +6,6 @@
 #include "reports/story/infrastructure.h"
 #include "sim/base/map.h"
 
-/* Which subjects have a lane. */
-static const struct {
-    const char *type;
-    enum cs_lane_kind kind;
-} types[] = {
-    {"client", CS_LANE_CLIENT},       {"group", CS_LANE_ROLE},
-    {"resource", CS_LANE_RESOURCE},   {"database", CS_LANE_DATABASE},
-    {"component", CS_LANE_COMPONENT}, {"node", CS_LANE_NODE},
-    {"host", CS_LANE_HOST},           {"computer", CS_LANE_HOST},
-    {"network", CS_LANE_NETWORK},     {"disk", CS_LANE_DISK},
-};
-
 bool cs_lanes_are_brief(enum cs_lane_kind kind)
 {
     return kind == CS_LANE_CLIENT || kind == CS_LANE_ROLE || kind == CS_LANE_NODE;
@@ -102,14 +90,17 @@ struct maker {
     size_t room, mark_room;
 };
 
-static size_t type_of(const char *subject)
+#define CS_LANE_NONE CS_LANES
+
+/* CS_LANES: the subject has no lane. */
+static enum cs_lane_kind kind_of(const char *subject)
 {
-    for (size_t i = 0; i < CS_LEN(types); i++) {
-        if (cs_story_is(subject, types[i].type)) {
-            return i;
-        }
-    }
-    return CS_LEN(types);
+    static const enum cs_lane_kind kinds[] = {
+#define PART(id, name, prefix, after, title, lane, ...) CS_LANE_##lane,
+#define ASPECT(id)                                      CS_LANE_NONE,
+#include "vocabulary/parts.def"
+        [CS_PT_NONE] = CS_LANE_NONE};
+    return kinds[cs_part_of(subject)];
 }
 
 static size_t find_lane(const struct maker *maker, const char *subject)
@@ -119,7 +110,7 @@ static size_t find_lane(const struct maker *maker, const char *subject)
 }
 
 /* The lane of a subject, a new one the first time. */
-static struct cs_lane *lane_of(struct maker *maker, const char *subject, size_t type)
+static struct cs_lane *lane_of(struct maker *maker, const char *subject, enum cs_lane_kind kind)
 {
     struct cs_lanes *lanes = maker->lanes;
     size_t place = find_lane(maker, subject);
@@ -138,7 +129,7 @@ static struct cs_lane *lane_of(struct maker *maker, const char *subject, size_t 
     cs_story_who(maker->story, subject, &label);
     cs_map_put(maker->places, subject, (int64_t)lanes->count);
     struct cs_lane *lane = &lanes->list[lanes->count++];
-    *lane = (struct cs_lane){.id = subject, .kind = types[type].kind};
+    *lane = (struct cs_lane){.id = subject, .kind = kind};
     lane->label = cs_arena_text(maker->story->arena, label.bytes, label.length);
     cs_text_free(&label);
     return lane;
@@ -207,9 +198,9 @@ static void take_disk(struct maker *maker, struct cs_lane *lane, const struct cs
         } else {
             begin_bar_of(maker, lane, record, texts[CS_T_DISK_RESERVED], CS_TONE_GOOD, holder);
         }
-    } else if (record->kind == CS_KIND_FAULT && strcmp(record->what, "FailDisk") == 0) {
+    } else if (record->kind == CS_KIND_FAULT && cs_is_verb(record->what, CS_V_FAIL_DISK)) {
         begin_bar_of(maker, lane, record, texts[CS_T_DISK_BROKEN], CS_TONE_BAD, NULL);
-    } else if (record->kind == CS_KIND_REPAIR && strcmp(record->what, "RepairDisk") == 0) {
+    } else if (record->kind == CS_KIND_REPAIR && cs_is_verb(record->what, CS_V_REPAIR_DISK)) {
         begin_bar_of(maker, lane, record, texts[CS_T_DISK_FREE], CS_TONE_OFF, NULL);
     }
 }
@@ -217,11 +208,10 @@ static void take_disk(struct maker *maker, struct cs_lane *lane, const struct cs
 /* What the record changes in its subject's lane. */
 static void take(struct maker *maker, const struct cs_record *record)
 {
-    size_t type = type_of(record->subject);
-    if (type == CS_LEN(types)) {
+    enum cs_lane_kind kind = kind_of(record->subject);
+    if (kind == CS_LANES) {
         return;
     }
-    enum cs_lane_kind kind = types[type].kind;
     bool state = record->kind == CS_KIND_STATE && kind != CS_LANE_DISK;
     bool work = record->kind == CS_KIND_WORK && kind == CS_LANE_CLIENT;
     bool owner = record->kind == CS_KIND_OWNER && kind == CS_LANE_ROLE;
@@ -231,7 +221,7 @@ static void take(struct maker *maker, const struct cs_record *record)
     if (!state && !work && !owner && !disk) {
         return;
     }
-    struct cs_lane *lane = lane_of(maker, record->subject, type);
+    struct cs_lane *lane = lane_of(maker, record->subject, kind);
     if (owner) {
         begin_bar(maker, lane, record, present_state(lane), name_or_none(record->to));
     } else if (disk) {

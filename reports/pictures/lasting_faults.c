@@ -4,80 +4,53 @@
 #include "reports/pictures/states.h"
 #include "reports/story/lookup.h"
 
-static const struct fault {
-    const char *what;
-    enum cs_fixed_text text;
-    bool whole;
-} faults[] = {
-    {"PowerLoss", CS_T_BRIEF_NO_POWER, true},
-    {"Crash", CS_T_BRIEF_CRASHED, true},
-    {"Freeze", CS_T_BRIEF_FROZEN, true},
-    {"HangClusterService", CS_T_BRIEF_CLUSTER_FAILED, true},
-    {"KillClusterService", CS_T_BRIEF_CLUSTER_FAILED, true},
-    {"FailDisk", CS_T_BRIEF_DISK_FAILED, true},
-    {"CorruptVolume", CS_T_BRIEF_VOLUME_DAMAGED, true},
-    {"DamageDatabase", CS_T_BRIEF_DATABASE_DAMAGED, true},
-    {"FailStorage", CS_T_BRIEF_STORAGE_FAILED, true},
-    {"FailController", CS_T_BRIEF_CONTROLLER_FAILED, true},
-    {"FailNetwork", CS_T_BRIEF_NETWORK_FAILED, true},
-    {"SplitNetwork", CS_T_BRIEF_NETWORK_SPLIT, true},
-    {"LosePackets", CS_T_BRIEF_PACKETS_LOST, true},
-    {"LoseOneWay", CS_T_BRIEF_ONE_WAY, true},
-    {"BlockInterface", CS_T_BRIEF_BLOCKED, false},
-    {"PullCable", CS_T_BRIEF_NO_CABLE, false},
-    {"FailPath", CS_T_BRIEF_NO_PATH, false},
-    {"FailDomain", CS_T_BRIEF_NO_POWER, true},
-    {"CutLink", CS_T_BRIEF_LINK_CUT, false},
-    {"CutRoute", CS_T_BRIEF_ROUTE_CUT, false},
-    {"FailAdapter", CS_T_BRIEF_ADAPTER_FAILED, false},
-    {"FillLog", CS_T_BRIEF_LOG_FULL, false},
-    {"FillDisk", CS_T_BRIEF_DISK_FULL, false},
-};
-
 /* Whether nothing but its own repair ends the fault, and that repair ends no other. */
 static bool is_paired(const struct cs_record *record)
 {
-    static const char *const verbs[] = {"FillLog", "FreeLog", "FillDisk", "FreeDisk"};
-    bool is_it = cs_story_is(record->subject, "domain") || cs_story_is(record->subject, "switch");
-    for (size_t i = 0; i < CS_LEN(verbs); i++) {
-        is_it = is_it || cs_same_text(record->what, verbs[i]);
-    }
-    return is_it;
+    return cs_is_part(record->subject, CS_PT_DOMAIN) || cs_is_part(record->subject, CS_PT_SWITCH) ||
+           (record->kind != CS_KIND_STATE &&
+            cs_verb_has(cs_verb_named(record->what), CS_TRAIT_ALONE));
 }
 
-static const struct fault *fault_of(const struct cs_record *record)
+static enum cs_fixed_text label_of(const struct cs_record *fault)
 {
-    static const struct fault of_service = {NULL, CS_T_BRIEF_SERVICE_FAILED, true};
-    static const struct fault of_instance = {NULL, CS_T_BRIEF_SERVICE_FAILED, false};
-    static const struct fault other = {NULL, CS_T_BRIEF_FAILED, true};
-    static const struct fault of_datastore = {NULL, CS_T_BRIEF_NO_DATASTORE, true};
-    if (cs_story_is(record->from, "target") && strcmp(record->what, "PowerLoss") == 0) {
-        return &of_datastore;
+    static const enum cs_fixed_text labels[CS_VERBS + 1] = {
+#define FAILED(verb, text) [CS_V_##verb] = CS_T_FAILED_##verb,
+#include "reports/language/english.def"
+    };
+    enum cs_verb_id verb = cs_verb_named(fault->what);
+    if (verb == CS_V_POWER_LOSS && cs_is_part(fault->from, CS_PT_STORAGE)) {
+        return CS_T_BRIEF_NO_DATASTORE;
     }
-    const struct fault *fault = cs_story_is(record->subject, "resource")   ? &of_service
-                                : cs_story_is(record->subject, "instance") ? &of_instance
-                                                                           : &other;
-    for (size_t i = 0; i < CS_LEN(faults); i++) {
-        fault = strcmp(faults[i].what, record->what) == 0 ? &faults[i] : fault;
-    }
-    return fault;
+    bool is_service = cs_is_part(fault->subject, CS_PT_RESOURCE) ||
+                      cs_is_part(fault->subject, CS_PT_INSTANCE);
+    return labels[verb] != 0 ? labels[verb]
+           : is_service      ? CS_T_BRIEF_SERVICE_FAILED
+                             : CS_T_BRIEF_FAILED;
+}
+
+/* An instance of SQL Server is only some of what its computer does. */
+static bool is_whole(const struct cs_record *fault)
+{
+    return !cs_verb_has(cs_verb_named(fault->what), CS_TRAIT_PARTLY) &&
+           !cs_is_part(fault->subject, CS_PT_INSTANCE);
 }
 
 /* The part of a diagram that a fault belongs to; NULL: none. */
 static const char *part_of(const struct cs_story *story, const struct cs_record *record)
 {
     const char *subject = record->subject;
-    if (cs_story_is(subject, "host") || cs_story_is(subject, "service")) {
+    if (cs_is_part(subject, CS_PT_HOST) || cs_is_part(subject, CS_PT_SERVICE)) {
         return cs_arena_printf(story->arena, "node/%s", cs_story_name(subject));
     }
-    if (cs_story_is(subject, "interface") || cs_story_is(subject, "instance")) {
+    if (cs_is_part(subject, CS_PT_INTERFACE) || cs_is_part(subject, CS_PT_INSTANCE)) {
         return cs_story_container(story, subject);
     }
-    if ((cs_story_is(subject, "disk") || cs_story_is(subject, "switch")) &&
+    if ((cs_is_part(subject, CS_PT_DISK) || cs_is_part(subject, CS_PT_SWITCH)) &&
         record->object != NULL) {
         return record->object; /* the node that lost its path, or an adapter */
     }
-    bool hidden = cs_story_is(subject, "account") || cs_story_is(subject, "certificate");
+    bool hidden = cs_is_part(subject, CS_PT_ACCOUNT) || cs_is_part(subject, CS_PT_CERTIFICATE);
     return hidden ? NULL : subject;
 }
 
@@ -89,25 +62,26 @@ static bool ends(const struct cs_record *record, const struct cs_lasting_fault *
     if (is_paired(record) || is_paired(fault->record)) {
         return cs_is_repair_of(record, fault->record);
     }
-    bool boots = record->kind == CS_KIND_STATE && cs_story_is(fault->source, "instance") &&
+    bool boots = record->kind == CS_KIND_STATE && cs_is_part(fault->source, CS_PT_INSTANCE) &&
                  strcmp(fault->id, record->subject) == 0;
     if (strcmp(fault->source, record->subject) != 0 && !boots) {
         return false;
     }
     /* A computer's cable and its power have nothing to do with each other. */
-    if (cs_story_is(record->subject, "computer") &&
-        cs_same_text(fault->record->what, "PullCable") != cs_same_text(record->what, "PlugCable")) {
+    if (cs_is_part(record->subject, CS_PT_COMPUTER) &&
+        cs_is_verb(fault->record->what, CS_V_PULL_CABLE) !=
+            cs_is_verb(record->what, CS_V_PLUG_CABLE)) {
         return false;
     }
     if (record->kind == CS_KIND_REPAIR) {
-        return !cs_story_is(record->subject, "disk") ||
+        return !cs_is_part(record->subject, CS_PT_DISK) ||
                cs_same_text(record->object, fault->record->object);
     }
     bool is_well = false;
     for (size_t i = 0; record->kind == CS_KIND_STATE && i < CS_LEN(states); i++) {
         is_well = is_well || strcmp(record->to, states[i]) == 0;
     }
-    return is_well && !cs_story_is(record->subject, "network");
+    return is_well && !cs_is_part(record->subject, CS_PT_NETWORK);
 }
 
 /* Those that have not ended so far. */
@@ -152,18 +126,18 @@ static void add_lost_quorum(const struct cs_story *story, struct cs_diagram_stat
 static bool is_node_lost(const struct cs_story *story, const struct cs_record *record)
 {
     return story->is_real && record->kind == CS_KIND_STATE &&
-           cs_story_is(record->subject, "node") && strcmp(record->to, "Down") == 0;
+           cs_is_part(record->subject, CS_PT_NODE) && strcmp(record->to, "Down") == 0;
 }
 
 /* A witness share is lost with the computer that has it. */
 static void add_share(const struct cs_story *story, struct cs_diagram_states *states,
                       const struct cs_record *fault)
 {
-    const struct cs_record *link = cs_story_is(fault->subject, "computer")
+    const struct cs_record *link = cs_is_part(fault->subject, CS_PT_COMPUTER)
                                        ? cs_next_link(story, NULL, NULL, "stored-on",
                                                       fault->subject)
                                        : NULL;
-    if (link != NULL && cs_story_is(link->subject, "resource")) {
+    if (link != NULL && cs_is_part(link->subject, CS_PT_RESOURCE)) {
         states->faults[states->n_faults++] = (struct cs_lasting_fault){
             link->subject, fault->subject, fault, CS_TIME_MAX, CS_T_BRIEF_UNAVAILABLE, true};
     }
@@ -189,9 +163,8 @@ void cs_lasting_faults_find(const struct cs_story *story, struct cs_diagram_stat
         size_t known = states->n_faults;
         const char *part = record->kind == CS_KIND_FAULT ? part_of(story, record) : NULL;
         if (part != NULL) {
-            const struct fault *fault = fault_of(record);
             states->faults[states->n_faults++] = (struct cs_lasting_fault){
-                part, record->subject, record, CS_TIME_MAX, fault->text, fault->whole};
+                part, record->subject, record, CS_TIME_MAX, label_of(record), is_whole(record)};
             add_share(story, states, record);
         } else if (is_quorum_lost(record)) {
             add_lost_quorum(story, states, record);

@@ -73,12 +73,12 @@ static const struct cs_lasting_fault *fault_at(struct finder *finder, cs_time at
 
 /* ---- One part at one time ---- */
 
-static const struct cs_lane *lane_of(const struct finder *finder, const char *type,
+static const struct cs_lane *lane_of(const struct finder *finder, enum cs_part_id type,
                                      const char *name)
 {
     for (size_t i = 0; i < finder->lanes->count; i++) {
         const struct cs_lane *lane = &finder->lanes->list[i];
-        if (cs_story_is(lane->id, type) && strcmp(cs_story_name(lane->id), name) == 0) {
+        if (cs_is_part(lane->id, type) && strcmp(cs_story_name(lane->id), name) == 0) {
             return lane;
         }
     }
@@ -325,9 +325,9 @@ static bool is_witness(const struct cs_story *story, const struct cs_told *told)
  * their lanes tell what nodes see of them. */
 static const struct cs_lane *own_lane(const struct finder *finder, const struct cs_told *told)
 {
-    const char *type = told->is_resource ? "resource" : told->type;
-    bool shared = cs_story_is(told->id, "domain") || strcmp(type, "network") == 0 ||
-                  strcmp(type, "disk") == 0 || (told->is_resource && !cs_story_is_service(told));
+    enum cs_part_id type = cs_part_of(told->id);
+    bool shared = type == CS_PT_DOMAIN || type == CS_PT_NETWORK || type == CS_PT_DISK ||
+                  (told->is_resource && !cs_story_is_service(told));
     return shared ? NULL : lane_of(finder, type, cs_story_name(told->id));
 }
 
@@ -339,8 +339,8 @@ static bool is_shown(const struct cs_story *story, const struct cs_told *told)
     if (told->is_resource) {
         return cs_story_is_service(told) || is_witness(story, told);
     }
-    bool shown = cs_story_is(told->id, "domain") || cs_story_is(told->id, "switch") ||
-                 cs_story_is(told->id, "mirror-witness");
+    bool shown = cs_is_part(told->id, CS_PT_DOMAIN) || cs_is_part(told->id, CS_PT_SWITCH) ||
+                 cs_is_part(told->id, CS_PT_MIRROR_WITNESS);
     for (size_t i = 0; i < CS_LEN(types); i++) {
         shown = shown || strcmp(told->type, types[i]) == 0;
     }
@@ -428,14 +428,15 @@ struct cs_diagram_states cs_states_find(const struct cs_story *story,
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
         struct part part = {.told = told, .component = component_of(&finder, told)};
-        if (cs_story_is(told->id, "array")) {
+        if (cs_is_part(told->id, CS_PT_ARRAY)) {
             add_array(&finder, &states, told->id);
         }
         if (part.component == NULL && !is_shown(story, told)) {
             continue;
         }
         part.lane = own_lane(&finder, told);
-        part.host = strcmp(told->type, "node") == 0 ? lane_of(&finder, "host", told->name) : NULL;
+        part.host = strcmp(told->type, "node") == 0 ? lane_of(&finder, CS_PT_HOST, told->name)
+                                                    : NULL;
         add_part(&finder, &states, &part);
     }
     return states;

@@ -10,50 +10,51 @@
 struct evidence {
     const char *property;
     enum cs_kind kind;
-    const char *type; /* of the subject; its name, or its component's, is that of the property's */
+    enum cs_part_id
+        type;         /* of the subject; its name, or its component's, is that of the property's */
     const char *from; /* a state left or entered, what happens, or its cause's type; NULL: any */
     bool anywhere;    /* of whichever subject: the property is the cluster's or a network's */
 };
 
 static const struct evidence table[] = {
-    {"Boot", CS_KIND_STATE, "host", "Booting", false},
-    {"Shutdown", CS_KIND_STATE, "host", "ShuttingDown", false},
-    {"CrashDump", CS_KIND_STATE, "host", "Dumping", false},
-    {"AutoReboot", CS_KIND_STATE, "host", "Dumping", false},
-    {"ServiceStart", CS_KIND_STATE, "service", "Starting", false},
-    {"Join", CS_KIND_STATE, "service", "Joining", false},
-    {"OnlineTime", CS_KIND_STATE, "resource", "OnlinePending", false},
-    {"OfflineTime", CS_KIND_STATE, "resource", "OfflinePending", false},
-    {"ServiceRestartDelay", CS_KIND_STATE, "service", "RestartWait", true},
-    {"MaxRequestHoldTime", CS_KIND_FAULT, "target", NULL, true},
-    {"MaxRequestHoldTime", CS_KIND_FAULT, "interface", NULL, true},
-    {"MaxRequestHoldTime", CS_KIND_FAULT, "network", NULL, true},
-    {"MaxRequestHoldTime", CS_KIND_FAULT, "disk", NULL, true},
-    {"NodeDownCountsAsFailover", CS_KIND_OWNER, "group", "NodeDown", true},
-    {"Latency", CS_KIND_DETECT, "node", "heartbeat", true},
-    {"Loss", CS_KIND_DETECT, "node", "heartbeat", true},
-    {"Boot", CS_KIND_STATE, "computer", "Booting", false},
-    {"Shutdown", CS_KIND_STATE, "computer", "ShuttingDown", false},
-    {"StartTime", CS_KIND_STATE, "component", "Starting", false},
-    {"ReconnectTime", CS_KIND_STATE, "component", "reconnected", false},
-    {"TakeoverTime", CS_KIND_STATE, "component", "StandingIn", false},
-    {"TokenLifetime", CS_KIND_STATE, "component", "Waiting", true},
-    {"AnalysisTime", CS_KIND_WAIT, "database", "analysis", false},
-    {"RedoRate", CS_KIND_WAIT, "database", "redo", false},
-    {"LogRate", CS_KIND_WAIT, "database", "redo", false},
-    {"UndoTime", CS_KIND_WAIT, "database", "undo", false},
-    {"BackupTime", CS_KIND_WAIT, "database", "backup", false},
-    {"RestoreTime", CS_KIND_WAIT, "database", "restore", false},
-    {"BackupInterval", CS_KIND_WAIT, "database", "backup", false},
-    {"BackupInterval", CS_KIND_LOSS, "database", NULL, false},
-    {"RestartTime", CS_KIND_REPAIR, "host", "hypervisor", true},
-    {"RestartTime", CS_KIND_REPAIR, "computer", "hypervisor", true},
-    {"SwitchTime", CS_KIND_STATE, "array", "Serving", true},
-    {"ResyncTime", CS_KIND_STATE, "array", "Resyncing", true},
-    {"DetectionTime", CS_KIND_DETECT, "monitor", "monitoring", true},
-    {"ResponseTime", CS_KIND_DETECT, "monitor", "monitoring", true},
-    {"CrossSiteDelay", CS_KIND_DETECT, "node", "heartbeat", true},
-    {"CrossSiteThreshold", CS_KIND_DETECT, "node", "heartbeat", true},
+    {"Boot", CS_KIND_STATE, CS_PT_HOST, "Booting", false},
+    {"Shutdown", CS_KIND_STATE, CS_PT_HOST, "ShuttingDown", false},
+    {"CrashDump", CS_KIND_STATE, CS_PT_HOST, "Dumping", false},
+    {"AutoReboot", CS_KIND_STATE, CS_PT_HOST, "Dumping", false},
+    {"ServiceStart", CS_KIND_STATE, CS_PT_SERVICE, "Starting", false},
+    {"Join", CS_KIND_STATE, CS_PT_SERVICE, "Joining", false},
+    {"OnlineTime", CS_KIND_STATE, CS_PT_RESOURCE, "OnlinePending", false},
+    {"OfflineTime", CS_KIND_STATE, CS_PT_RESOURCE, "OfflinePending", false},
+    {"ServiceRestartDelay", CS_KIND_STATE, CS_PT_SERVICE, "RestartWait", true},
+    {"MaxRequestHoldTime", CS_KIND_FAULT, CS_PT_STORAGE, NULL, true},
+    {"MaxRequestHoldTime", CS_KIND_FAULT, CS_PT_INTERFACE, NULL, true},
+    {"MaxRequestHoldTime", CS_KIND_FAULT, CS_PT_NETWORK, NULL, true},
+    {"MaxRequestHoldTime", CS_KIND_FAULT, CS_PT_DISK, NULL, true},
+    {"NodeDownCountsAsFailover", CS_KIND_OWNER, CS_PT_GROUP, "NodeDown", true},
+    {"Latency", CS_KIND_DETECT, CS_PT_NODE, "heartbeat", true},
+    {"Loss", CS_KIND_DETECT, CS_PT_NODE, "heartbeat", true},
+    {"Boot", CS_KIND_STATE, CS_PT_COMPUTER, "Booting", false},
+    {"Shutdown", CS_KIND_STATE, CS_PT_COMPUTER, "ShuttingDown", false},
+    {"StartTime", CS_KIND_STATE, CS_PT_COMPONENT, "Starting", false},
+    {"ReconnectTime", CS_KIND_STATE, CS_PT_COMPONENT, "reconnected", false},
+    {"TakeoverTime", CS_KIND_STATE, CS_PT_COMPONENT, "StandingIn", false},
+    {"TokenLifetime", CS_KIND_STATE, CS_PT_COMPONENT, "Waiting", true},
+    {"AnalysisTime", CS_KIND_WAIT, CS_PT_DATABASE, "analysis", false},
+    {"RedoRate", CS_KIND_WAIT, CS_PT_DATABASE, "redo", false},
+    {"LogRate", CS_KIND_WAIT, CS_PT_DATABASE, "redo", false},
+    {"UndoTime", CS_KIND_WAIT, CS_PT_DATABASE, "undo", false},
+    {"BackupTime", CS_KIND_WAIT, CS_PT_DATABASE, "backup", false},
+    {"RestoreTime", CS_KIND_WAIT, CS_PT_DATABASE, "restore", false},
+    {"BackupInterval", CS_KIND_WAIT, CS_PT_DATABASE, "backup", false},
+    {"BackupInterval", CS_KIND_LOSS, CS_PT_DATABASE, NULL, false},
+    {"RestartTime", CS_KIND_REPAIR, CS_PT_HOST, "hypervisor", true},
+    {"RestartTime", CS_KIND_REPAIR, CS_PT_COMPUTER, "hypervisor", true},
+    {"SwitchTime", CS_KIND_STATE, CS_PT_ARRAY, "Serving", true},
+    {"ResyncTime", CS_KIND_STATE, CS_PT_ARRAY, "Resyncing", true},
+    {"DetectionTime", CS_KIND_DETECT, CS_PT_MONITOR, "monitoring", true},
+    {"ResponseTime", CS_KIND_DETECT, CS_PT_MONITOR, "monitoring", true},
+    {"CrossSiteDelay", CS_KIND_DETECT, CS_PT_NODE, "heartbeat", true},
+    {"CrossSiteThreshold", CS_KIND_DETECT, CS_PT_NODE, "heartbeat", true},
 };
 
 /* A token matters to what a person is logged in with. */
@@ -69,7 +70,7 @@ static bool has_token(const struct cs_story *story, const struct cs_record *reco
 static bool shows(const struct cs_story *story, const struct evidence *evidence,
                   const struct cs_record *record)
 {
-    if (!cs_story_is(record->subject, evidence->type) || cs_story_is_setup(story, record)) {
+    if (!cs_is_part(record->subject, evidence->type) || cs_story_is_setup(story, record)) {
         return false;
     }
     if (strcmp(evidence->property, "TokenLifetime") == 0 && !has_token(story, record)) {
@@ -79,7 +80,7 @@ static bool shows(const struct cs_story *story, const struct evidence *evidence,
     const char *const said[] = {record->what, is_state ? record->from : NULL,
                                 is_state ? record->to : NULL};
     bool shown = evidence->from == NULL ||
-                 (record->kind == CS_KIND_REPAIR && cs_story_is(record->from, evidence->from));
+                 (record->kind == CS_KIND_REPAIR && cs_is_part(record->from, CS_PT_HYPERVISOR));
     for (size_t i = 0; i < CS_LEN(said) && !shown; i++) {
         shown = said[i] != NULL && strcmp(said[i], evidence->from) == 0;
     }
@@ -104,7 +105,7 @@ static struct shown find_shown(const struct cs_story *story, const struct eviden
         }
         shown.any = true;
         cs_map_put(shown.names, cs_story_name(subject), 1);
-        const char *component = cs_story_is(subject, "component")
+        const char *component = cs_is_part(subject, CS_PT_COMPONENT)
                                     ? cs_story_container(story, subject)
                                     : NULL;
         if (component != NULL) {

@@ -7,39 +7,15 @@
 
 enum { RESTART_AND_FAIL_OVER = 2 }; /* RestartAction */
 
-/* What a role has. */
-struct role {
-    bool sql, service, vital_service; /* whose failure makes it fail over */
-};
-
-static bool is_service(const struct cs_told *resource)
-{
-    static const char *const types[] = {"SQL Server", "Generic Service", "Generic Application",
-                                        "Generic Script"};
-    return cs_is_one_of(resource->type, types, CS_LEN(types));
-}
-
 static bool affects_role(const struct cs_story *story, const struct cs_told *resource)
 {
     const struct cs_record *set = cs_story_set(story, resource->id, "RestartAction", 0);
     return set == NULL || set->value == RESTART_AND_FAIL_OVER;
 }
 
-static bool is_main(const struct cs_story *story, const struct cs_told *resource,
-                    const struct role *role)
-{
-    if (role->sql) {
-        return strcmp(resource->type, "SQL Server") == 0;
-    }
-    bool is_other_type = cs_story_is_service(resource) && !is_service(resource);
-    return strcmp(resource->type, "SQL Server Agent") != 0 &&
-           (!role->vital_service || affects_role(story, resource)) &&
-           !(role->service && is_other_type);
-}
-
 /* By the place of the role in the story's entities; the last place is for resources without one. */
-static struct role *role_of(const struct cs_story *story, struct role *roles,
-                            const struct cs_told *resource)
+static struct cs_role_makeup *role_of(const struct cs_story *story, struct cs_role_makeup *roles,
+                                      const struct cs_told *resource)
 {
     const struct cs_told *role = cs_story_entity(story, resource->container);
     return &roles[role == NULL ? story->n_told : (size_t)(role - story->told)];
@@ -47,22 +23,22 @@ static struct role *role_of(const struct cs_story *story, struct role *roles,
 
 void cs_mark_auxiliary(struct cs_story *story)
 {
-    struct role *roles = CS_NEW_ARRAY(story->arena, struct role, story->n_told + 1);
+    struct cs_role_makeup *roles = CS_NEW_ARRAY(story->arena, struct cs_role_makeup,
+                                                story->n_told + 1);
     size_t *needed = CS_NEW_ARRAY(story->arena, size_t, story->n_told + 1);
     size_t count = 0;
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        if (told->is_resource && is_service(told)) {
-            struct role *role = role_of(story, roles, told);
-            role->service = true;
-            role->sql = role->sql || strcmp(told->type, "SQL Server") == 0;
-            role->vital_service = role->vital_service || affects_role(story, told);
+        if (told->is_resource) {
+            cs_makeup_add(role_of(story, roles, told), cs_story_purpose(told),
+                          affects_role(story, told));
         }
     }
     for (size_t i = 0; i < story->n_told; i++) {
         struct cs_told *told = &story->told[i];
-        told->is_auxiliary = told->is_resource &&
-                             !is_main(story, told, role_of(story, roles, told));
+        told->is_auxiliary = told->is_resource && !cs_is_main_resource(*role_of(story, roles, told),
+                                                                       cs_story_purpose(told),
+                                                                       affects_role(story, told));
         if (told->is_resource && !told->is_auxiliary) {
             needed[count++] = i;
         }

@@ -133,7 +133,8 @@ static bool is_recording_at(const struct cs_outages *outages, cs_time at)
 {
     for (size_t i = 0; i < outages->count; i++) {
         const struct cs_served *served = &outages->served[i];
-        if (cs_is_client(served, "Recording") && cs_time_available(served, at, at + 1) > 0) {
+        if (cs_is_client(served, CS_CLIENT_RECORDING) &&
+            cs_time_available(served, at, at + 1) > 0) {
             return true;
         }
     }
@@ -148,7 +149,7 @@ static void add_camera_network(const struct cs_story *story, const struct cs_out
     const struct cs_record *first = NULL;
     const struct cs_record *cameras = cs_next_link(story, NULL, story->cluster, "cameras-on", NULL);
     for (const struct cs_record *at = story->begin; at < story->end; at++) {
-        if (at->kind != CS_KIND_FAULT || strcmp(at->what, "FailNetwork") != 0) {
+        if (at->kind != CS_KIND_FAULT || !cs_is_verb(at->what, CS_V_FAIL_NETWORK)) {
             continue;
         }
         const struct cs_told *network = cs_story_entity(story, at->subject);
@@ -176,7 +177,7 @@ static void add_camera_link(const struct cs_story *story, const struct cs_outage
     const struct cs_records faults = cs_records_of(story, CS_KIND_FAULT);
     for (size_t i = 0; i < faults.count; i++) {
         const struct cs_record *fault = faults.list[i];
-        if (strcmp(fault->what, "CutLink") == 0 && is_recording_at(outages, fault->t_us)) {
+        if (cs_is_verb(fault->what, CS_V_CUT_LINK) && is_recording_at(outages, fault->t_us)) {
             cs_notice_add(story, found, CS_NOTICE_ASSUMED,
                           story->language->texts[CS_T_CAVEAT_CAMERA_LINK], fault);
             return;
@@ -236,7 +237,7 @@ static bool records(const struct cs_story *story, const struct cs_outages *outag
 {
     for (size_t i = 0; i < outages->count; i++) {
         const struct cs_served *served = &outages->served[i];
-        const struct cs_record *seen = cs_is_client(served, "Recording")
+        const struct cs_record *seen = cs_is_client(served, CS_CLIENT_RECORDING)
                                            ? cs_next_link(story, NULL, served->told->id, "seen-by",
                                                           NULL)
                                            : NULL;
@@ -254,8 +255,8 @@ static void add_camera_cable(const struct cs_story *story, const struct cs_outag
                              struct cs_notices *found)
 {
     for (const struct cs_record *at = story->begin; at < story->end; at++) {
-        if (at->kind == CS_KIND_FAULT && strcmp(at->what, "PullCable") == 0 &&
-            cs_story_is(at->subject, "computer") && records(story, outages, at->subject) &&
+        if (at->kind == CS_KIND_FAULT && cs_is_verb(at->what, CS_V_PULL_CABLE) &&
+            cs_is_part(at->subject, CS_PT_COMPUTER) && records(story, outages, at->subject) &&
             cs_next_link(story, NULL, story->cluster, "cameras-on", NULL) == NULL) {
             cs_notice_add(story, found, CS_NOTICE_ASSUMED,
                           CS_FILLED(story->arena, story->language, CS_T_CAVEAT_CAMERA_CABLE,

@@ -12,9 +12,9 @@
 #define FILLED(story, text, ...) CS_FILLED((story)->arena, (story)->language, (text), __VA_ARGS__)
 
 static bool is_seen_at(const struct cs_story *story, const struct cs_served *served,
-                       const char *name, const char *workstation)
+                       enum cs_client_id type, const char *workstation)
 {
-    return cs_is_client(served, name) && served->told->container != NULL &&
+    return cs_is_client(served, type) && served->told->container != NULL &&
            strcmp(cs_machine_name_of(story, served->told->container), workstation) == 0;
 }
 
@@ -26,10 +26,10 @@ struct cs_control_room cs_control_room_of(const struct cs_story *story,
     struct cs_control_room room = {0};
     for (const struct cs_served *it = outages->served; it < outages->served + outages->count;
          it++) {
-        if (is_seen_at(story, it, "Log in", workstation) && it->n_outages > 0) {
+        if (is_seen_at(story, it, CS_CLIENT_LOG_IN, workstation) && it->n_outages > 0) {
             room.log_in = it->total;
             room.lasts = it->outages[it->n_outages - 1].lasts;
-        } else if (is_seen_at(story, it, "Live and playback", workstation) && it->partial != NULL) {
+        } else if (is_seen_at(story, it, CS_CLIENT_VIDEO, workstation) && it->partial != NULL) {
             room.unseen = it->partial->most;
             room.servers = it->partial->servers;
         }
@@ -71,8 +71,8 @@ static const char *beside_cut(const struct cs_story *story)
     const struct cs_records faults = cs_records_of(story, CS_KIND_FAULT);
     bool is_cut = false;
     for (size_t i = 0; i < faults.count; i++) {
-        is_cut = is_cut ||
-                 (strcmp(faults.list[i]->what, "CutLink") == 0 && faults.list[i]->object != NULL);
+        is_cut = is_cut || (cs_is_verb(faults.list[i]->what, CS_V_CUT_LINK) &&
+                            faults.list[i]->object != NULL);
     }
     const struct cs_record *on = NULL;
     while (is_cut && (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL) {

@@ -64,7 +64,7 @@ struct cs_database_loss cs_database_loss_find(const struct cs_story *story,
                                               const struct cs_outages *outages)
 {
     struct cs_database_loss loss = {NULL, NULL, NULL};
-    bool has_clients = cs_first_of_type(story, "client") != NULL;
+    bool has_clients = cs_first_of_type(story, CS_PT_CLIENT) != NULL;
     for (size_t i = 0; i < outages->count && !has_clients; i++) {
         const struct cs_served *database = &outages->served[i];
         const char *engine = cs_story_container(story, database->told->container);

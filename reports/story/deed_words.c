@@ -56,19 +56,20 @@ static void find_details(struct details *details, const char *what, const char *
 {
     const char *equals = options == NULL ? NULL : strchr(options, '=');
     enum { NODE, TO, PROPERTY, PERCENT };
-    *details = (struct details){.holes = {{"what", cs_story_name(what)},
-                                          {"node", NULL},
-                                          {"to", NULL},
-                                          {"property", NULL},
-                                          {"value", NULL},
-                                          {"sides", NULL},
-                                          {"percent", NULL},
-                                          {"drain", NULL},
-                                          {"computer", cs_story_is(what, "computer") ? "" : NULL},
-                                          {"sql", cs_story_is(what, "instance") ? "" : NULL},
-                                          {"database", cs_story_is(what, "database") ? "" : NULL},
-                                          {"pool", NULL},
-                                          {"other", NULL}}};
+    *details = (struct details){
+        .holes = {{"what", cs_story_name(what)},
+                  {"node", NULL},
+                  {"to", NULL},
+                  {"property", NULL},
+                  {"value", NULL},
+                  {"sides", NULL},
+                  {"percent", NULL},
+                  {"drain", NULL},
+                  {"computer", cs_is_part(what, CS_PT_COMPUTER) ? "" : NULL},
+                  {"sql", cs_is_part(what, CS_PT_INSTANCE) ? "" : NULL},
+                  {"database", cs_is_part(what, CS_PT_DATABASE) ? "" : NULL},
+                  {"pool", NULL},
+                  {"other", NULL}}};
     if (options == NULL) {
         return;
     }
@@ -111,7 +112,7 @@ static const char *find_deed(const struct cs_story *story, const struct cs_recor
         return NULL;
     }
     find_details(details, what, options_of(story, record));
-    if (cs_story_is(what, "component")) { /* not "Recording Server REC1 on REC1" */
+    if (cs_is_part(what, CS_PT_COMPONENT)) { /* not "Recording Server REC1 on REC1" */
         struct cs_text who = {0};
         cs_story_who(story, what, &who);
         details->holes[0].text = cs_text_keep(story->arena, &who);
@@ -139,28 +140,6 @@ void cs_story_deed(const struct cs_story *story, const struct cs_record *record,
     }
 }
 
-/* The verbs of scenarios that an administrator can type as they are. */
-static bool is_command(const char *verb)
-{
-    static const char *const commands[] = {"Restart-Computer",     "Stop-Computer",
-                                           "Start-ClusterNode",    "Stop-ClusterNode",
-                                           "Suspend-ClusterNode",  "Resume-ClusterNode",
-                                           "Move-ClusterGroup",    "Start-ClusterGroup",
-                                           "Stop-ClusterGroup",    "Start-ClusterResource",
-                                           "Stop-ClusterResource", "Suspend-ClusterResource",
-                                           "Add-ClusterResource",  "Resume-ClusterResource",
-                                           "Start-Service",        "Test-ClusterResourceFailure",
-                                           "Stop-Service",         "Add-ClusterGenericServiceRole",
-                                           "Backup-SqlDatabase",   "Restore-SqlDatabase",
-                                           "Import-Certificate",   "Remove-ClusterNode"};
-    for (size_t i = 0; i < CS_LEN(commands); i++) {
-        if (strcmp(verb, commands[i]) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* Whether the sentence has more than the target: then it has the options. */
 static bool has_options(const char *sentence)
 {
@@ -181,7 +160,8 @@ void cs_story_command(const struct cs_story *story, const struct cs_record *reco
     const char *sentence = find_deed(story, record, &details);
     const char *how = record->kind == CS_KIND_ACTION ? record->to : NULL;
     how = sentence != NULL && has_options(sentence) ? NULL : how;
-    const char *command = is_command(record->what) ? record->what : NULL;
+    const char *command = cs_verb_has(cs_verb_named(record->what), CS_TRAIT_COMMAND) ? record->what
+                                                                                     : NULL;
     bool said = cs_story_target(record) == NULL; /* then the verb is the whole sentence */
     if (!said && (command != NULL || how != NULL)) {
         cs_text_printf(out, " (%s%s%s)", command == NULL ? "" : command,

@@ -48,7 +48,7 @@ static bool is_about(const struct cs_record *record, const char *subject)
 {
     size_t length = strlen(subject);
     return strncmp(record->subject, subject, length) == 0 &&
-           (record->subject[length] == '\0' || (cs_story_is(subject, "component") &&
+           (record->subject[length] == '\0' || (cs_is_part(subject, CS_PT_COMPONENT) &&
                                                 strncmp(record->subject + length, " on ", 4) == 0));
 }
 

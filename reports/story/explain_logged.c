@@ -48,7 +48,7 @@ static struct explanation explanation_of(const struct cs_story *story,
         .line = line_of(story, record),
         .relations = CS_NEW_ARRAY(story->arena, enum relation, trace->count),
     };
-    const char *subject = cs_story_is(record->subject, "cluster") ? NULL : record->subject;
+    const char *subject = cs_is_part(record->subject, CS_PT_CLUSTER) ? NULL : record->subject;
     for (size_t i = 0; i < trace->count; i++) {
         const struct cs_record *other = &trace->records[i];
         if (other->kind == CS_KIND_SOURCE && cs_same_text(other->what, "start")) {
@@ -84,7 +84,7 @@ static const char *time_of(const struct explanation *it, const struct cs_record 
 /* NULL: unknown. */
 static const char *writer_of(const struct cs_record *line)
 {
-    return cs_story_is(line->subject, "node") ? cs_story_name(line->subject) : NULL;
+    return cs_is_part(line->subject, CS_PT_NODE) ? cs_story_name(line->subject) : NULL;
 }
 
 /* ---- Text ---- */

@@ -22,36 +22,36 @@ const struct cs_record *cs_origin(const struct cs_story *story, const struct cs_
 enum cs_reaction cs_reaction_of(const struct cs_story *story, const struct cs_record *record)
 {
     if (record->kind == CS_KIND_STATE) {
-        bool takes_over = cs_story_is(record->subject, "array") &&
+        bool takes_over = cs_is_part(record->subject, CS_PT_ARRAY) &&
                           strcmp(record->to, "Serving") == 0 && !cs_story_is_setup(story, record);
         return takes_over ? CS_REACTION_TAKEOVER : CS_REACTION_NONE;
     }
     if (!cs_is_consequence(record)) {
         return CS_REACTION_NONE;
     }
-    if (cs_story_is(record->from, "monitor") && record->kind == CS_KIND_FAULT) {
+    if (cs_is_part(record->from, CS_PT_MONITOR) && record->kind == CS_KIND_FAULT) {
         const struct cs_record *action = cs_story_set(story, record->from, "Action", 0);
         return action != NULL && cs_same_text(action->to, "Alert") ? CS_REACTION_OPERATOR
                                                                    : CS_REACTION_MONITORING;
     }
-    if (cs_story_is(record->from, "hypervisor") && strcmp(record->what, "PowerOn") == 0) {
+    if (cs_is_part(record->from, CS_PT_HYPERVISOR) && cs_is_verb(record->what, CS_V_POWER_ON)) {
         return CS_REACTION_VM_RESTART;
     }
-    bool is_machine = cs_story_is(record->subject, "host") ||
-                      cs_story_is(record->subject, "computer");
-    return is_machine && cs_story_is(record->from, "target") ? CS_REACTION_DATASTORE
-                                                             : CS_REACTION_NONE;
+    bool is_machine = cs_is_part(record->subject, CS_PT_HOST) ||
+                      cs_is_part(record->subject, CS_PT_COMPUTER);
+    return is_machine && cs_is_part(record->from, CS_PT_STORAGE) ? CS_REACTION_DATASTORE
+                                                                 : CS_REACTION_NONE;
 }
 
 static enum cs_fixed_text text_of(const struct cs_story *story, const struct cs_record *record)
 {
     static const struct {
-        const char *what;
+        enum cs_verb_id verb;
         enum cs_fixed_text text;
-    } texts[] = {{"PowerOn", CS_T_EFFECT_POWER_BACK},
-                 {"FailStorage", CS_T_EFFECT_STORAGE_LOST},
-                 {"PullCable", CS_T_EFFECT_LINK_LOST},
-                 {"PlugCable", CS_T_EFFECT_LINK_BACK}};
+    } texts[] = {{CS_V_POWER_ON, CS_T_EFFECT_POWER_BACK},
+                 {CS_V_FAIL_STORAGE, CS_T_EFFECT_STORAGE_LOST},
+                 {CS_V_PULL_CABLE, CS_T_EFFECT_LINK_LOST},
+                 {CS_V_PLUG_CABLE, CS_T_EFFECT_LINK_BACK}};
     switch (cs_reaction_of(story, record)) {
     case CS_REACTION_VM_RESTART:
         return CS_T_EFFECT_RESTART;
@@ -68,7 +68,7 @@ static enum cs_fixed_text text_of(const struct cs_story *story, const struct cs_
         break;
     }
     for (size_t i = 0; cs_is_consequence(record) && i < CS_LEN(texts); i++) {
-        if (strcmp(texts[i].what, record->what) == 0) {
+        if (cs_is_verb(record->what, texts[i].verb)) {
             return texts[i].text;
         }
     }
@@ -77,7 +77,7 @@ static enum cs_fixed_text text_of(const struct cs_story *story, const struct cs_
 
 const struct cs_record *cs_switch_by(const struct cs_story *story, const struct cs_record *action)
 {
-    if (action->kind != CS_KIND_ACTION || strcmp(action->what, "Switch-Mirror") != 0) {
+    if (action->kind != CS_KIND_ACTION || !cs_is_verb(action->what, CS_V_SWITCH_MIRROR)) {
         return NULL;
     }
     const struct cs_records states = cs_records_after(cs_records_of(story, CS_KIND_STATE), action);
@@ -106,7 +106,7 @@ const char *cs_consequence_text(const struct cs_story *story, const struct cs_re
         *begins_with_name = story->language->texts[text][0] == '{';
     }
     const char *host = cs_domain_at(story, record->subject, record->t_us);
-    const char *program = cs_story_is(record->subject, "instance")
+    const char *program = cs_is_part(record->subject, CS_PT_INSTANCE)
                               ? story->language->texts[CS_T_BRIEF_SQL]
                               : cs_story_name(record->subject);
     return CS_FILLED(
@@ -118,11 +118,11 @@ const char *cs_consequence_text(const struct cs_story *story, const struct cs_re
 
 const char *cs_domain_at(const struct cs_story *story, const char *id, cs_time at)
 {
-    if (cs_story_is(id, "domain")) {
+    if (cs_is_part(id, CS_PT_DOMAIN)) {
         const char *parent = cs_story_container(story, id);
-        return cs_story_is(parent, "domain") ? parent : NULL;
+        return cs_is_part(parent, CS_PT_DOMAIN) ? parent : NULL;
     }
-    if (cs_story_is(id, "host")) {
+    if (cs_is_part(id, CS_PT_HOST)) {
         id = cs_arena_printf(story->arena, "node/%s", cs_story_name(id));
     }
     const struct cs_records links = cs_records_until(cs_records_about(story, CS_KIND_LINK, id), at);
@@ -162,7 +162,7 @@ const struct cs_record *cs_cut_between(const struct cs_story *story, const char 
     const struct cs_records faults = cs_records_until(cs_records_of(story, CS_KIND_FAULT), at);
     for (size_t i = 0; i < faults.count; i++) {
         const struct cs_record *cut = faults.list[i];
-        if (strcmp(cut->what, "CutLink") == 0 && cs_fault_stands(story, cut, at) &&
+        if (cs_is_verb(cut->what, CS_V_CUT_LINK) && cs_fault_stands(story, cut, at) &&
             (is_cut_off(story, cut, one, other, at) || is_cut_off(story, cut, other, one, at))) {
             return cut;
         }
@@ -174,17 +174,17 @@ const char *cs_serving_array(const struct cs_story *story, cs_time at)
 {
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
-        if (cs_story_is(id, "array") && cs_is_in_state(story, id, "Serving", at)) {
+        if (cs_is_part(id, CS_PT_ARRAY) && cs_is_in_state(story, id, "Serving", at)) {
             return id;
         }
     }
     return NULL;
 }
 
-const struct cs_told *cs_first_of_type(const struct cs_story *story, const char *type)
+const struct cs_told *cs_first_of_type(const struct cs_story *story, enum cs_part_id type)
 {
     for (size_t i = 0; i < story->n_told; i++) {
-        if (cs_story_is(story->told[i].id, type)) {
+        if (cs_is_part(story->told[i].id, type)) {
             return &story->told[i];
         }
     }
@@ -194,7 +194,7 @@ const struct cs_told *cs_first_of_type(const struct cs_story *story, const char 
 const char *cs_partner_array(const struct cs_story *story, const char *array)
 {
     for (size_t i = 0; i < story->n_told; i++) {
-        if (cs_story_is(story->told[i].id, "array") && strcmp(story->told[i].id, array) != 0) {
+        if (cs_is_part(story->told[i].id, CS_PT_ARRAY) && strcmp(story->told[i].id, array) != 0) {
             return story->told[i].id;
         }
     }

@@ -65,7 +65,7 @@ const char *cs_serving_array(const struct cs_story *story, cs_time at);
 const char *cs_domain_content(const struct cs_story *story, const char *domain, cs_time at);
 
 /* The first entity whose id begins with `type`/; NULL: none. */
-const struct cs_told *cs_first_of_type(const struct cs_story *story, const char *type);
+const struct cs_told *cs_first_of_type(const struct cs_story *story, enum cs_part_id type);
 
 /* The other array of the mirror. */
 const char *cs_partner_array(const struct cs_story *story, const char *array);

@@ -62,7 +62,7 @@ static void see_domain(const struct search *search)
 {
     const struct cs_story *story = search->story;
     const struct cs_record *root = search->outage->root;
-    if (root == NULL || root->kind != CS_KIND_FAULT || strcmp(root->what, "FailDomain") != 0 ||
+    if (root == NULL || root->kind != CS_KIND_FAULT || !cs_is_verb(root->what, CS_V_FAIL_DOMAIN) ||
         !has(search, CS_OBSTACLE_QUORUM_LOST)) {
         return;
     }
@@ -70,7 +70,7 @@ static void see_domain(const struct search *search)
     size_t inside = 0;
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
-        if (cs_story_is(id, "node")) {
+        if (cs_is_part(id, CS_PT_NODE)) {
             nodes++;
             inside += cs_is_in_domain(story, id, root->subject, root->t_us);
         }
@@ -94,7 +94,8 @@ static void see_witness_network(const struct search *search)
            (link = cs_next_link(story, link, NULL, "runs-on", NULL)) != NULL) {
         const struct cs_record *set = cs_story_set(story, link->subject, "IsWitness", 0);
         if (set != NULL && set->value == 1 &&
-            cs_standing_fault(story, link->object, "FailNetwork", quorum->record->t_us) != NULL) {
+            cs_standing_fault(story, link->object, CS_V_FAIL_NETWORK, quorum->record->t_us) !=
+                NULL) {
             quorum->text = CS_FILLED(story->arena, story->language, CS_T_OBSTACLE_WITNESS_NETWORK,
                                      {"text", quorum->text}, {"name", cs_story_name(link->object)});
             return;
@@ -110,7 +111,7 @@ static void correct_network(const struct search *search)
     struct cs_few_names switches = {0};
     for (size_t i = 0; network->record != NULL && i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        if (cs_story_is(told->id, "switch") && cs_same_text(told->container, network->subject)) {
+        if (cs_is_part(told->id, CS_PT_SWITCH) && cs_same_text(told->container, network->subject)) {
             cs_few_names_add(&switches, told->name);
         }
     }
@@ -143,7 +144,7 @@ static const char *waiting_like(const struct search *search, const struct cs_rec
         for (size_t i = 0; i < waits.count; i++) {
             const struct cs_record *other = waits.list[i];
             if (other->t_us >= search->outage->from && strcmp(other->what, wait->what) == 0 &&
-                cs_story_is(other->subject, "computer") == computers) {
+                cs_is_part(other->subject, CS_PT_COMPUTER) == computers) {
                 cs_few_names_add(&names, cs_story_name(other->subject));
             }
         }
@@ -154,7 +155,7 @@ static const char *waiting_like(const struct search *search, const struct cs_rec
 /* A node matters if no other one took over. */
 static bool matters(const struct search *search, const char *machine)
 {
-    if (cs_story_is(machine, "host") || cs_story_is(machine, "node")) {
+    if (cs_is_part(machine, CS_PT_HOST) || cs_is_part(machine, CS_PT_NODE)) {
         return has(search, CS_OBSTACLE_QUORUM_LOST) || has(search, CS_OBSTACLE_NO_OTHER_NODE);
     }
     const struct cs_record *on = NULL;
@@ -196,9 +197,9 @@ static void see_wait(const struct search *search, const struct cs_record *wait)
 static void see_power_loss(const struct search *search, const struct cs_record *loss)
 {
     const struct cs_story *story = search->story;
-    if (cs_story_is(loss->from, "target")) {
-        bool is_needed = cs_story_is(loss->subject, "host") ? needs_cluster(search)
-                                                            : matters(search, loss->subject);
+    if (cs_is_part(loss->from, CS_PT_STORAGE)) {
+        bool is_needed = cs_is_part(loss->subject, CS_PT_HOST) ? needs_cluster(search)
+                                                               : matters(search, loss->subject);
         if (is_needed && !is_restarted(search, loss)) {
             note(search, CS_OBSTACLE_DATASTORE, loss, CS_T_OBSTACLE_DATASTORE, NULL);
         }
@@ -209,7 +210,7 @@ static void see_power_loss(const struct search *search, const struct cs_record *
     if (host == NULL || strcmp(host->type, "host") != 0 || !matters(search, loss->subject)) {
         return;
     }
-    const struct cs_told *hypervisor = cs_first_of_type(story, "hypervisor");
+    const struct cs_told *hypervisor = cs_first_of_type(story, CS_PT_HYPERVISOR);
     const struct cs_record *restarts = hypervisor == NULL ? NULL
                                                           : cs_story_set(story, hypervisor->id,
                                                                          "HighAvailability", 0);
@@ -226,7 +227,7 @@ static const struct cs_record *survivor_at(const struct cs_story *story, cs_time
 {
     const struct cs_record *found = NULL;
     for (size_t i = 0; i < story->n_told; i++) {
-        const struct cs_record *state = cs_story_is(story->told[i].id, "array")
+        const struct cs_record *state = cs_is_part(story->told[i].id, CS_PT_ARRAY)
                                             ? cs_last_record(story, CS_KIND_STATE,
                                                              story->told[i].id, at)
                                             : NULL;
@@ -256,7 +257,7 @@ static const char *stale_after(const struct search *search, const struct cs_reco
         cs_records_after(cs_records_of(story, CS_KIND_STATE), fault), search->last);
     for (size_t i = 0; i < states.count; i++) {
         const struct cs_record *state = states.list[i];
-        if (cs_story_is(state->subject, "array") &&
+        if (cs_is_part(state->subject, CS_PT_ARRAY) &&
             cs_is_in_state(story, state->subject, "Stale", state->t_us) &&
             cs_is_in_state(story, cs_partner_array(story, state->subject), "Failed", state->t_us)) {
             return cs_story_name(state->subject);
@@ -270,7 +271,7 @@ static void see_mirror(const struct search *search, const struct cs_record *faul
     const struct cs_story *story = search->story;
     const struct cs_record *switched = switch_after(story, fault);
     const struct cs_record *state = survivor_at(story, fault->t_us);
-    const struct cs_told *witness = cs_first_of_type(story, "mirror-witness");
+    const struct cs_told *witness = cs_first_of_type(story, CS_PT_MIRROR_WITNESS);
     const char *name = state == NULL ? "" : cs_story_name(state->subject);
     if (switched != NULL) {
         if (has(search, CS_OBSTACLE_SHARED_STORAGE)) {
@@ -286,7 +287,8 @@ static void see_mirror(const struct search *search, const struct cs_record *faul
     } else if (witness == NULL) {
         note(search, CS_OBSTACLE_MIRROR, fault, CS_T_OBSTACLE_MIRROR_NO_WITNESS, name);
     } else if (strcmp(state->to, "Suspended") == 0 ||
-               cs_standing_fault(story, witness->id, "FailMirrorWitness", fault->t_us) != NULL) {
+               cs_standing_fault(story, witness->id, CS_V_FAIL_MIRROR_WITNESS, fault->t_us) !=
+                   NULL) {
         note(search, CS_OBSTACLE_MIRROR, fault, CS_T_OBSTACLE_MIRROR_WITNESS_LOST, name);
     }
 }
@@ -296,8 +298,8 @@ static void correct_storage(const struct search *search)
 {
     const struct cs_story *story = search->story;
     struct cs_obstacle *storage = &search->by_kind[CS_OBSTACLE_SHARED_STORAGE];
-    if (storage->record == NULL || cs_first_of_type(story, "array") == NULL ||
-        cs_story_is(storage->record->subject, "controller")) {
+    if (storage->record == NULL || cs_first_of_type(story, CS_PT_ARRAY) == NULL ||
+        cs_is_part(storage->record->subject, CS_PT_CONTROLLER)) {
         return;
     }
     if (cs_is_consequence(storage->record)) {
@@ -319,15 +321,15 @@ static void see_fault(const struct search *search, const struct cs_record *fault
         return;
     }
     bool is_needed = cs_is_needed(search->needs, fault->subject);
-    if (strcmp(fault->what, "FillLog") == 0 && is_needed) {
+    if (cs_is_verb(fault->what, CS_V_FILL_LOG) && is_needed) {
         note(search, CS_OBSTACLE_LOG_FULL, fault, CS_T_OBSTACLE_LOG_FULL, NULL);
-    } else if (strcmp(fault->what, "FillDisk") == 0 && is_needed) {
+    } else if (cs_is_verb(fault->what, CS_V_FILL_DISK) && is_needed) {
         note(search, CS_OBSTACLE_LOG_FULL, fault, CS_T_OBSTACLE_DISK_FULL, NULL);
-    } else if (fault->from != NULL && strcmp(fault->what, "PowerLoss") == 0) {
+    } else if (fault->from != NULL && cs_is_verb(fault->what, CS_V_POWER_LOSS)) {
         see_power_loss(search, fault);
-    } else if (fault->from != NULL && strcmp(fault->what, "FailStorage") == 0 &&
-               cs_first_of_type(story, "array") != NULL &&
-               (is_needed || cs_first_of_type(story, "hypervisor") != NULL)) {
+    } else if (fault->from != NULL && cs_is_verb(fault->what, CS_V_FAIL_STORAGE) &&
+               cs_first_of_type(story, CS_PT_ARRAY) != NULL &&
+               (is_needed || cs_first_of_type(story, CS_PT_HYPERVISOR) != NULL)) {
         see_mirror(search, fault);
     }
 }
@@ -337,7 +339,7 @@ static void see_databases(const struct search *search)
 {
     const struct cs_story *story = search->story;
     for (size_t i = 0; i < story->n_told; i++) {
-        if (!search->needs->needed[i] || !cs_story_is(story->told[i].id, "database")) {
+        if (!search->needs->needed[i] || !cs_is_part(story->told[i].id, CS_PT_DATABASE)) {
             continue;
         }
         const struct cs_records states = cs_records_until(

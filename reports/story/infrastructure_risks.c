@@ -29,7 +29,7 @@ static bool is_out_of_reach(const struct cs_story *story, const char *array)
     bool is_cut = false;
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
-        if (cs_story_is(id, "node") && !cs_is_in_state(story, id, "Down", story->horizon)) {
+        if (cs_is_part(id, CS_PT_NODE) && !cs_is_in_state(story, id, "Down", story->horizon)) {
             if (cs_cut_between(story, id, array, story->horizon) == NULL) {
                 return false;
             }
@@ -94,11 +94,11 @@ static void add_mirror(const struct cs_story *story, struct cs_notices *found)
     }
     const struct cs_record *other = cs_last_record(
         story, CS_KIND_STATE, cs_partner_array(story, serving), story->horizon);
-    const struct cs_told *witness = cs_first_of_type(story, "mirror-witness");
-    const struct cs_record *lost = witness == NULL
-                                       ? NULL
-                                       : cs_standing_fault(story, witness->id, "FailMirrorWitness",
-                                                           story->horizon);
+    const struct cs_told *witness = cs_first_of_type(story, CS_PT_MIRROR_WITNESS);
+    const struct cs_record *lost = witness == NULL ? NULL
+                                                   : cs_standing_fault(story, witness->id,
+                                                                       CS_V_FAIL_MIRROR_WITNESS,
+                                                                       story->horizon);
     if (other != NULL && strcmp(other->to, "InStep") != 0) {
         add(story, found, CS_T_RISK_ONE_ARRAY, cs_story_name(serving), other);
     } else if (lost != NULL) {
@@ -115,8 +115,8 @@ static const struct cs_record *last_but_one_switch(const struct cs_story *story,
     size_t left = 0;
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        if (cs_story_is(told->id, "switch") && cs_same_text(told->container, network)) {
-            const struct cs_record *fault = cs_standing_fault(story, told->id, "FailSwitch",
+        if (cs_is_part(told->id, CS_PT_SWITCH) && cs_same_text(told->container, network)) {
+            const struct cs_record *fault = cs_standing_fault(story, told->id, CS_V_FAIL_SWITCH,
                                                               story->horizon);
             left += fault == NULL;
             failed = fault == NULL ? failed : fault;
@@ -129,10 +129,10 @@ static void add_switches(const struct cs_story *story, struct cs_notices *found)
 {
     struct cs_few_names names = {0};
     const struct cs_record *first = NULL;
-    bool any = cs_first_of_type(story, "switch") != NULL;
+    bool any = cs_first_of_type(story, CS_PT_SWITCH) != NULL;
     for (size_t i = 0; any && i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        const struct cs_record *fault = cs_story_is(told->id, "network")
+        const struct cs_record *fault = cs_is_part(told->id, CS_PT_NETWORK)
                                             ? last_but_one_switch(story, told->id)
                                             : NULL;
         if (fault != NULL) {
@@ -146,7 +146,7 @@ static void add_switches(const struct cs_story *story, struct cs_notices *found)
 static bool has_all_nodes(const struct cs_story *story, const char *domain, cs_time at)
 {
     for (size_t i = 0; i < story->n_told; i++) {
-        if (cs_story_is(story->told[i].id, "node") &&
+        if (cs_is_part(story->told[i].id, CS_PT_NODE) &&
             !cs_is_in_domain(story, story->told[i].id, domain, at)) {
             return false;
         }
@@ -164,8 +164,8 @@ static void add_gathered(const struct cs_story *story, struct cs_notices *found)
     size_t nodes = 0;
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
-        nodes += cs_story_is(id, "node");
-        if (cs_story_is(id, "node") &&
+        nodes += cs_is_part(id, CS_PT_NODE);
+        if (cs_is_part(id, CS_PT_NODE) &&
             !cs_same_text(cs_domain_at(story, id, end), cs_domain_at(story, id, 0)) &&
             cs_domain_at(story, id, end) != NULL) {
             move = cs_last_record(story, CS_KIND_LINK, id, end);
@@ -178,7 +178,7 @@ static void add_gathered(const struct cs_story *story, struct cs_notices *found)
             continue;
         }
         if (!has_all_nodes(story, domain, 0) &&
-            cs_standing_fault(story, domain, "FailDomain", end) == NULL) {
+            cs_standing_fault(story, domain, CS_V_FAIL_DOMAIN, end) == NULL) {
             add(story, found, depth == 0 ? CS_T_RISK_ONE_HOST : CS_T_RISK_ONE_PLACE,
                 cs_story_name(domain), move);
         }
@@ -192,7 +192,7 @@ static void add_unmanaged(const struct cs_story *story, struct cs_notices *found
     const cs_time end = story->horizon;
     const char *manager = NULL;
     const struct cs_record *on = NULL;
-    bool has_domains = cs_first_of_type(story, "domain") != NULL;
+    bool has_domains = cs_first_of_type(story, CS_PT_DOMAIN) != NULL;
     while (has_domains && (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL) {
         if (cs_is_component(story, on->subject, "Management Server") &&
             cs_is_in_state(story, on->subject, "Running", end)) {
@@ -233,7 +233,8 @@ const struct cs_record *cs_eviction_of(const struct cs_story *story, const char 
     const struct cs_records actions = cs_records_of(story, CS_KIND_ACTION);
     for (size_t i = 0; i < actions.count; i++) {
         const struct cs_record *action = actions.list[i];
-        if (strcmp(action->what, "Remove-ClusterNode") == 0 && cs_same_text(action->object, node) &&
+        if (cs_is_verb(action->what, CS_V_REMOVE_CLUSTER_NODE) &&
+            cs_same_text(action->object, node) &&
             cs_records_about(story, CS_KIND_NO_EFFECT, action->subject).count == 0) {
             return action;
         }
@@ -247,7 +248,7 @@ static void add_evicted(const struct cs_story *story, struct cs_notices *found)
     const struct cs_record *first = NULL;
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        const struct cs_record *action = cs_story_is(told->id, "node")
+        const struct cs_record *action = cs_is_part(told->id, CS_PT_NODE)
                                              ? cs_eviction_of(story, told->id)
                                              : NULL;
         if (action != NULL) {

@@ -38,22 +38,22 @@ static struct parts no_parts(const struct cs_story *story)
 static void add_part(struct parts *parts, const char *id)
 {
     const struct cs_story *story = parts->story;
-    if (cs_story_is(id, "node") || cs_story_is(id, "host")) {
+    if (cs_is_part(id, CS_PT_NODE) || cs_is_part(id, CS_PT_HOST)) {
         cs_few_names_add(&parts->names[NODES], cs_story_name(id));
-    } else if (cs_story_is(id, "computer")) {
+    } else if (cs_is_part(id, CS_PT_COMPUTER)) {
         cs_few_names_add(&parts->names[cs_map_get(parts->purposes, id, strlen(id), COMPUTERS)],
                          cs_story_name(id));
-    } else if (cs_story_is(id, "resource")) {
+    } else if (cs_is_part(id, CS_PT_RESOURCE)) {
         cs_few_names_add(&parts->names[WITNESSES], story->language->texts[CS_T_WHO_SHARE]);
-    } else if (cs_story_is(id, "switch")) {
+    } else if (cs_is_part(id, CS_PT_SWITCH)) {
         cs_few_names_add(&parts->names[SWITCHES], cs_story_name(id));
     } else {
         struct cs_text who = {0};
         cs_story_who(story, id, &who);
-        bool stores = cs_story_is(id, "array") || cs_story_is(id, "target");
-        cs_few_names_add(&parts->names[stores                              ? STORAGE
-                                       : cs_story_is(id, "mirror-witness") ? WITNESSES
-                                                                           : OTHERS],
+        bool stores = cs_is_part(id, CS_PT_ARRAY) || cs_is_part(id, CS_PT_STORAGE);
+        cs_few_names_add(&parts->names[stores                                 ? STORAGE
+                                       : cs_is_part(id, CS_PT_MIRROR_WITNESS) ? WITNESSES
+                                                                              : OTHERS],
                          cs_text_keep(story->arena, &who));
     }
 }
@@ -83,18 +83,18 @@ const char *cs_consequences_list(const struct cs_story *story, const struct cs_r
 {
     bool is_deed = record->kind == CS_KIND_FAULT || record->kind == CS_KIND_REPAIR;
     if (!is_deed || record->from != NULL ||
-        !(cs_story_is(record->subject, "domain") || cs_story_is(record->subject, "switch"))) {
+        !(cs_is_part(record->subject, CS_PT_DOMAIN) || cs_is_part(record->subject, CS_PT_SWITCH))) {
         return NULL;
     }
     struct parts parts = no_parts(story);
-    const char *type = cs_story_is(record->subject, "domain") ? "domain" : "switch";
+    enum cs_part_id type = cs_part_of(record->subject);
     const struct cs_records later = cs_records_until(
         cs_records_after(cs_records_of(story, record->kind), record), record->t_us);
     for (size_t i = 0; i < later.count; i++) {
-        if (!cs_story_is(later.list[i]->from, type) || cs_origin(story, later.list[i]) != record) {
+        if (!cs_is_part(later.list[i]->from, type) || cs_origin(story, later.list[i]) != record) {
             continue;
         }
-        if (cs_story_is(record->subject, "domain")) {
+        if (cs_is_part(record->subject, CS_PT_DOMAIN)) {
             add_part(&parts, later.list[i]->subject);
         } else {
             struct cs_text deed = {0};
@@ -111,7 +111,7 @@ const char *cs_domain_content(const struct cs_story *story, const char *domain, 
     struct parts parts = no_parts(story);
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
-        if (!cs_story_is(id, "domain") && !cs_story_is(id, "host") &&
+        if (!cs_is_part(id, CS_PT_DOMAIN) && !cs_is_part(id, CS_PT_HOST) &&
             cs_same_text(cs_domain_at(story, id, at), domain)) {
             add_part(&parts, id);
         }
@@ -135,12 +135,13 @@ static const char *set_text(const struct cs_story *story, const char *id, const 
 }
 
 /* The names of the entities of a type, in `container` unless that is NULL. */
-static const char *names_of(const struct cs_story *story, const char *type, const char *container)
+static const char *names_of(const struct cs_story *story, enum cs_part_id type,
+                            const char *container)
 {
     struct cs_few_names names = {0};
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        if (cs_story_is(told->id, type) &&
+        if (cs_is_part(told->id, type) &&
             (container == NULL || cs_same_text(told->container, container))) {
             cs_few_names_add(&names, told->name);
         }
@@ -150,7 +151,7 @@ static const char *names_of(const struct cs_story *story, const char *type, cons
 
 static const char *hypervisor_text(const struct cs_story *story)
 {
-    const struct cs_told *told = cs_first_of_type(story, "hypervisor");
+    const struct cs_told *told = cs_first_of_type(story, CS_PT_HYPERVISOR);
     const char *product = told == NULL ? NULL : set_text(story, told->id, "Product");
     if (product == NULL) {
         return NULL;
@@ -162,22 +163,23 @@ static const char *hypervisor_text(const struct cs_story *story)
 
 static const char *mirror_text(const struct cs_story *story)
 {
-    if (cs_first_of_type(story, "array") == NULL) {
+    if (cs_first_of_type(story, CS_PT_ARRAY) == NULL) {
         return NULL;
     }
-    bool has_witness = cs_first_of_type(story, "mirror-witness") != NULL;
+    bool has_witness = cs_first_of_type(story, CS_PT_MIRROR_WITNESS) != NULL;
     return FILLED(story, has_witness ? CS_T_FACT_MIRROR_WITNESS : CS_T_FACT_MIRROR_ALONE,
-                  {"names", names_of(story, "array", NULL)});
+                  {"names", names_of(story, CS_PT_ARRAY, NULL)});
 }
 
 static const char *switches_text(const struct cs_story *story)
 {
     struct cs_few_names networks = {0};
-    bool any = cs_first_of_type(story, "switch") != NULL;
+    bool any = cs_first_of_type(story, CS_PT_SWITCH) != NULL;
     for (size_t i = 0; any && i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        const char *names = cs_story_is(told->id, "network") ? names_of(story, "switch", told->id)
-                                                             : "";
+        const char *names = cs_is_part(told->id, CS_PT_NETWORK)
+                                ? names_of(story, CS_PT_SWITCH, told->id)
+                                : "";
         if (names[0] != '\0') {
             cs_few_names_add(&networks, FILLED(story, CS_T_FACT_SWITCHES_OF, {"names", names},
                                                {"network", told->name}));

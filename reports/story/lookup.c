@@ -4,6 +4,7 @@
 
 #include "reports/language/language.h"
 #include "reports/story/index.h"
+#include "vocabulary/faults.h"
 
 const struct cs_record *cs_last_record(const struct cs_story *story, enum cs_kind kind,
                                        const char *subject, cs_time at)
@@ -40,7 +41,8 @@ const struct cs_record *cs_next_link(const struct cs_story *story, const struct 
 
 bool cs_is_component(const struct cs_story *story, const char *id, const char *type)
 {
-    const struct cs_told *told = cs_story_is(id, "component") ? cs_story_entity(story, id) : NULL;
+    const struct cs_told *told = cs_is_part(id, CS_PT_COMPONENT) ? cs_story_entity(story, id)
+                                                                 : NULL;
     if (told == NULL) {
         return false;
     }
@@ -50,75 +52,31 @@ bool cs_is_component(const struct cs_story *story, const char *id, const char *t
     return set != NULL && cs_same_text(set->to, type);
 }
 
-bool cs_is_client(const struct cs_served *served, const char *name)
+bool cs_is_client(const struct cs_served *served, enum cs_client_id type)
 {
-    size_t length = strlen(name);
-    const char *own = cs_story_name(served->told->id);
-    return served->kind == CS_SERVED_CLIENT && strncmp(own, name, length) == 0 &&
-           (own[length] == '\0' || own[length] == ',');
-}
-
-static const struct {
-    const char *fault, *repair;
-    bool per_node; /* the repair is for the fault's node only */
-} repairs[] = {
-    {"PullCable", "PlugCable", false},
-    {"BlockInterface", "UnblockInterface", false},
-    {"FailNetwork", "RepairNetwork", false},
-    {"SplitNetwork", "MendNetwork", false},
-    {"LoseOneWay", "MendOneWay", true},
-    {"LosePackets", "LosePackets", false},
-    {"FailStorage", "RepairStorage", false},
-    {"FailController", "RepairController", false},
-    {"FailDisk", "RepairDisk", false},
-    {"CorruptVolume", "RepairVolume", false},
-    {"FailPath", "RepairPath", true},
-    {"BreakService", "RepairService", false},
-    {"StallService", "RepairService", false},
-    {"StallStop", "RepairService", false},
-    {"DeleteComputerObject", "RestoreComputerObject", false},
-    {"RefuseDnsUpdate", "AcceptDnsUpdate", false},
-    {"DuplicateAddress", "RemoveDuplicate", false},
-    {"FailDomain", "RepairDomain", false},
-    {"CutLink", "MendLink", true},
-    {"CutRoute", "MendRoute", true},
-    {"FailSwitch", "RepairSwitch", false},
-    {"FailAdapter", "RepairAdapter", true},
-    {"FailArray", "RepairArray", false},
-    {"FailMirrorWitness", "RepairMirrorWitness", false},
-    {"FillLog", "FreeLog", false},
-    {"FillDisk", "FreeDisk", false},
-};
-
-/* Its place in `repairs`; their number if it has none. */
-static size_t type_of(const struct cs_record *fault)
-{
-    size_t type = 0;
-    while (type < CS_LEN(repairs) && strcmp(repairs[type].fault, fault->what) != 0) {
-        type++;
-    }
-    return type;
+    return served->kind == CS_SERVED_CLIENT && cs_client_of(served->told->id) == type;
 }
 
 bool cs_is_repair_of(const struct cs_record *record, const struct cs_record *fault)
 {
-    size_t type = record->kind == CS_KIND_REPAIR ? type_of(fault) : CS_LEN(repairs);
-    if (type == CS_LEN(repairs) || strcmp(record->what, repairs[type].repair) != 0) {
+    enum cs_verb_id verb = record->kind == CS_KIND_REPAIR ? cs_verb_named(fault->what) : CS_VERBS;
+    if (!cs_verb_has(verb, CS_TRAIT_STANDS) ||
+        !cs_is_verb(record->what, (enum cs_verb_id)cs_repair_verb(verb))) {
         return false;
     }
-    bool is_reversed = cs_story_is(fault->object, "domain") && /* a link has two ends */
+    bool is_reversed = cs_is_part(fault->object, CS_PT_DOMAIN) && /* a link has two ends */
                        cs_same_text(record->subject, fault->object) &&
                        cs_same_text(record->object, fault->subject);
     return is_reversed ||
            (strcmp(record->subject, fault->subject) == 0 &&
-            (!repairs[type].per_node || cs_same_text(record->object, fault->object)));
+            (!cs_verb_has(verb, CS_TRAIT_PER_PAIR) || cs_same_text(record->object, fault->object)));
 }
 
 /* After 2008 R2, Windows repairs a deleted computer object when the name comes online. */
 static bool is_repaired_by_windows(const struct cs_story *story, const struct cs_record *fault)
 {
     const struct cs_record *version = cs_story_set(story, story->cluster, "WindowsServer", 0);
-    return strcmp(fault->what, "DeleteComputerObject") == 0 &&
+    return cs_is_verb(fault->what, CS_V_DELETE_COMPUTER_OBJECT) &&
            (version == NULL || !cs_same_text(version->to, "2008 R2"));
 }
 
@@ -127,11 +85,11 @@ bool cs_fault_stands(const struct cs_story *story, const struct cs_record *fault
     if (fault->kind != CS_KIND_FAULT || is_repaired_by_windows(story, fault)) {
         return false;
     }
-    if (type_of(fault) == CS_LEN(repairs) || fault->t_us > at) {
+    if (fault->t_us > at || !cs_verb_has(cs_verb_named(fault->what), CS_TRAIT_STANDS)) {
         return false;
     }
     const struct cs_records since = cs_records_after(
-        cs_story_is(fault->object, "domain")
+        cs_is_part(fault->object, CS_PT_DOMAIN)
             ? cs_records_of(story, CS_KIND_REPAIR)
             : cs_records_about(story, CS_KIND_REPAIR, fault->subject),
         fault);
@@ -144,12 +102,12 @@ bool cs_fault_stands(const struct cs_story *story, const struct cs_record *fault
 }
 
 const struct cs_record *cs_standing_fault(const struct cs_story *story, const char *subject,
-                                          const char *what, cs_time at)
+                                          enum cs_verb_id verb, cs_time at)
 {
     const struct cs_records faults = cs_records_until(
         cs_records_about(story, CS_KIND_FAULT, subject), at);
     for (size_t i = faults.count; i-- > 0;) {
-        if (strcmp(faults.list[i]->what, what) == 0) {
+        if (cs_is_verb(faults.list[i]->what, verb)) {
             return cs_fault_stands(story, faults.list[i], at) ? faults.list[i] : NULL;
         }
     }
@@ -241,15 +199,15 @@ const char *cs_single_server(const struct cs_story *story)
     size_t nodes = 0;
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        nodes += cs_story_is(told->id, "node");
-        if (nodes > 1 || (cs_story_is(told->id, "group") && !told->is_core_group)) {
+        nodes += cs_is_part(told->id, CS_PT_NODE);
+        if (nodes > 1 || (cs_is_part(told->id, CS_PT_GROUP) && !told->is_core_group)) {
             return NULL;
         }
     }
     for (const struct cs_record *on = NULL;
          (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL;) {
         if (cs_is_component(story, on->subject, "Management Server") &&
-            cs_story_is(on->object, "computer")) {
+            cs_is_part(on->object, CS_PT_COMPUTER)) {
             return cs_story_name(on->object);
         }
     }

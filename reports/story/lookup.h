@@ -22,8 +22,8 @@ const struct cs_record *cs_next_link(const struct cs_story *story, const struct 
 /* Whether the entity is a component of this type, or a copy of one: "Smart Client". */
 bool cs_is_component(const struct cs_story *story, const char *id, const char *type);
 
-/* Whether it is the service for users of this name, whichever component serves it. */
-bool cs_is_client(const struct cs_served *served, const char *name);
+/* Whether it is the service for users of this type, whichever component serves it. */
+bool cs_is_client(const struct cs_served *served, enum cs_client_id type);
 
 /* Whether the record is a fault that stays until it is repaired, and is not repaired by `at`.
  * Faults that show in a state (power, passwords, certificates, processes) are not among them. */
@@ -31,7 +31,7 @@ bool cs_fault_stands(const struct cs_story *story, const struct cs_record *fault
 
 /* The fault of this type that the subject has at the time, as cs_fault_stands says; NULL: none. */
 const struct cs_record *cs_standing_fault(const struct cs_story *story, const char *subject,
-                                          const char *what, cs_time at);
+                                          enum cs_verb_id verb, cs_time at);
 
 /* Whether the record is the repair of a fault for which cs_fault_stands can be true. */
 bool cs_is_repair_of(const struct cs_record *record, const struct cs_record *fault);

@@ -13,14 +13,14 @@ const char *cs_story_program(const struct cs_story *story, const char *resource)
     for (size_t i = 0; i < links.count && cs_story_is_setup(story, links.list[i]); i++) {
         const struct cs_record *record = links.list[i];
         if (strcmp(record->what, "runs-as") == 0) {
-            instances += cs_story_is(record->subject, "instance");
+            instances += cs_is_part(record->subject, CS_PT_INSTANCE);
             program = strcmp(record->object, resource) == 0 ? record->subject : program;
         }
     }
-    return program == NULL                     ? NULL
-           : !cs_story_is(program, "instance") ? cs_story_name(program)
-           : instances == 1                    ? story->language->texts[CS_T_BRIEF_SQL]
-                                               : NULL;
+    return program == NULL                        ? NULL
+           : !cs_is_part(program, CS_PT_INSTANCE) ? cs_story_name(program)
+           : instances == 1                       ? story->language->texts[CS_T_BRIEF_SQL]
+                                                  : NULL;
 }
 
 const char *cs_story_role_name(const struct cs_story *story, const struct cs_told *role)
@@ -37,7 +37,7 @@ const char *cs_story_role_name(const struct cs_story *story, const struct cs_tol
 
 size_t cs_service_family_length(const char *id)
 {
-    return cs_story_is(id, "client") ? strcspn(id, ",") : strlen(id);
+    return cs_is_part(id, CS_PT_CLIENT) ? strcspn(id, ",") : strlen(id);
 }
 
 bool cs_is_same_service_family(const char *one, const char *other)
@@ -46,23 +46,10 @@ bool cs_is_same_service_family(const char *one, const char *other)
     return length == cs_service_family_length(other) && strncmp(one, other, length) == 0;
 }
 
-enum cs_service_class cs_service_class_of(const char *id)
-{
-    static const char *const ids[] = {[CS_SERVICE_RECORDING] = "client/Recording",
-                                      [CS_SERVICE_VIDEO] = "client/Live and playback",
-                                      [CS_SERVICE_LOG_IN] = "client/Log in",
-                                      [CS_SERVICE_ALARMS] = "client/Events and alarms"};
-    size_t i = 0;
-    while (i < CS_LEN(ids) && !cs_is_same_service_family(ids[i], id)) {
-        i++;
-    }
-    return (enum cs_service_class)i;
-}
-
 const char *cs_service_server(const char *id)
 {
     static const char type[] = "Recording Server ";
-    const char *comma = cs_story_is(id, "client") ? strstr(id, ", ") : NULL;
+    const char *comma = cs_is_part(id, CS_PT_CLIENT) ? strstr(id, ", ") : NULL;
     if (comma == NULL) {
         return NULL;
     }
@@ -98,7 +85,7 @@ const char *cs_service_name(struct cs_arena *arena, const struct cs_language *la
 const char *cs_told_key(struct cs_arena *arena, const struct cs_told *told)
 {
     const char *name = cs_story_name(told->id);
-    const char *comma = cs_story_is(told->id, "client") ? strstr(name, ", ") : NULL;
+    const char *comma = cs_is_part(told->id, CS_PT_CLIENT) ? strstr(name, ", ") : NULL;
     return comma == NULL
                ? told->name
                : cs_arena_printf(arena, "%.*s (%s)", (int)(comma - name), name, comma + 2);

@@ -39,7 +39,8 @@ static bool add_implied(struct cs_needs *needs, const struct cs_told *told)
 {
     static const char *const components[] = {"Management Server", "IIS"};
     const struct cs_story *story = needs->story;
-    if (told->is_resource || cs_story_is(told->id, "database") || cs_story_is(told->id, "disk")) {
+    if (told->is_resource || cs_is_part(told->id, CS_PT_DATABASE) ||
+        cs_is_part(told->id, CS_PT_DISK)) {
         return add(needs, told->container); /* its role, instance or storage */
     }
     const struct cs_record *set = cs_story_set(story, told->id, "Needs", 0);
@@ -74,13 +75,9 @@ static void add_own(struct cs_needs *needs, const struct cs_served *served)
             (void)add(needs, told->id);
         }
     }
-    if (cs_is_client(served, "Events and alarms")) {
-        (void)add_components(needs, "Event Server");
-    } else if (cs_is_client(served, "Reports")) {
-        (void)add_components(needs, "Management Server");
-    } else if (cs_is_client(served, "Log in") || cs_is_client(served, "Configuration") ||
-               cs_is_client(served, "Log in by external provider")) {
-        (void)add_components(needs, "Identity Provider");
+    enum cs_client_id type = cs_client_of(served->told->id);
+    if (type != CS_CLIENT_TYPES && cs_client_types[type].also_needs != CS_NONE) {
+        (void)add_components(needs, cs_component_types[cs_client_types[type].also_needs].name);
     }
 }
 
@@ -89,7 +86,7 @@ struct cs_needs cs_needs_find(const struct cs_story *story, const struct cs_serv
     struct cs_needs needs = {story, CS_NEW_ARRAY(story->arena, bool, story->n_told + 1)};
     add_own(&needs, served);
     /* A recording server records without the Management Server. */
-    for (bool added = !cs_is_client(served, "Recording"); added;) {
+    for (bool added = !cs_is_client(served, CS_CLIENT_RECORDING); added;) {
         added = false;
         const struct cs_record *link = NULL;
         while ((link = cs_next_link(story, link, NULL, NULL, NULL)) != NULL) {

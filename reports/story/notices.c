@@ -3,7 +3,7 @@
 #include "reports/language/language.h"
 #include "reports/story/lookup.h"
 #include "reports/story/story.h"
-#include "sim/trace/failure_type.h"
+#include "vocabulary/failure_types.h"
 
 struct finder {
     const struct cs_story *story;
@@ -315,7 +315,7 @@ static void find_two_managers(struct finder *finder, struct cs_text *text)
             add_two_at_once(finder, text, since, before, false);
             since = -1;
         }
-        if (record->kind == CS_KIND_STATE && cs_story_is(record->subject, "component") &&
+        if (record->kind == CS_KIND_STATE && cs_is_part(record->subject, CS_PT_COMPONENT) &&
             cs_serving_manages(serving, record->subject)) {
             running += cs_serving_runs(record->to);
             running -= cs_serving_runs(record->from);
@@ -334,7 +334,7 @@ static const char *roles_of_second(const struct cs_story *story, size_t first, s
     struct cs_text names = {0};
     for (size_t i = first; i < last; i++) {
         const struct cs_record *record = &story->trace->records[i];
-        if (record->kind == CS_KIND_STATE && cs_story_is(record->subject, "second-role") &&
+        if (record->kind == CS_KIND_STATE && cs_is_part(record->subject, CS_PT_SECOND_ROLE) &&
             is_now(record, "Online")) {
             cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ",
                            cs_story_name(record->subject));
@@ -352,7 +352,7 @@ static void find_two_clusters(struct finder *finder, struct cs_text *text)
         const struct cs_record *record = &story->trace->records[i];
         bool ends = since > 0 && (record->kind == CS_KIND_RUN_END ||
                                   (record->kind == CS_KIND_STATE && is_now(record, "Down") &&
-                                   cs_story_is(record->subject, "second")));
+                                   cs_is_part(record->subject, CS_PT_SECOND)));
         if (ends) {
             const struct cs_record *began = &story->trace->records[since];
             const char *roles = roles_of_second(story, since, i);
@@ -371,7 +371,7 @@ static void find_two_clusters(struct finder *finder, struct cs_text *text)
                                         {"nodes", cs_nodes_and(story, nodes)}));
             since = 0;
         } else if (record->kind == CS_KIND_STATE && is_now(record, "Up") &&
-                   cs_story_is(record->subject, "second")) {
+                   cs_is_part(record->subject, CS_PT_SECOND)) {
             since = since > 0 ? since : i;
             nodes = record->object == NULL ? "" : record->object;
         }
@@ -398,11 +398,11 @@ static enum cs_fixed_text own_idle_text(const struct cs_record *record,
         return CS_FIXED_TEXTS;
     }
     if (action->t_us < record->t_us) { /* its start has been told */
-        return strcmp(action->what, "Configure-Server") == 0           ? CS_T_GIVES_UP
-               : strcmp(action->what, "Install-ManagementServer") == 0 ? CS_T_INSTALLATION_FAILS
-                                                                       : CS_FIXED_TEXTS;
+        return cs_is_verb(action->what, CS_V_CONFIGURE_SERVER)            ? CS_T_GIVES_UP
+               : cs_is_verb(action->what, CS_V_INSTALL_MANAGEMENT_SERVER) ? CS_T_INSTALLATION_FAILS
+                                                                          : CS_FIXED_TEXTS;
     }
-    bool drains = strcmp(action->what, "Suspend-ClusterNode") == 0 && action->to != NULL &&
+    bool drains = cs_is_verb(action->what, CS_V_SUSPEND_CLUSTER_NODE) && action->to != NULL &&
                   strncmp(action->to, "drain", strlen("drain")) == 0;
     return drains ? CS_T_DRAIN_REFUSED : CS_FIXED_TEXTS;
 }
@@ -514,7 +514,7 @@ static void find_undone(struct finder *finder, struct cs_text *text)
             if (finder->found->count > before) {
                 set_undone(finder);
             }
-        } else if (record->kind == CS_KIND_STATE && cs_story_is(record->subject, "drain") &&
+        } else if (record->kind == CS_KIND_STATE && cs_is_part(record->subject, CS_PT_DRAIN) &&
                    is_now(record, "Failed")) {
             CS_FILL(text, finder->story->language, CS_T_NOT_DRAINED,
                     {"node", cs_story_name(record->subject)});
@@ -531,7 +531,7 @@ static void find_no_command(struct finder *finder, struct cs_text *text)
     const struct cs_trace *trace = finder->story->trace;
     for (size_t i = 0; i < trace->count; i++) {
         const struct cs_record *record = &trace->records[i];
-        if (record->kind == CS_KIND_ACTION && strcmp(record->what, "Suspend-Monitoring") == 0) {
+        if (record->kind == CS_KIND_ACTION && cs_is_verb(record->what, CS_V_SUSPEND_MONITORING)) {
             cs_text_puts(text, finder->story->language->texts[CS_T_NO_SUCH_PAUSE]);
             add(finder, text, record->seq, CS_NOTICE_NO_COMMAND);
             set_brief(finder, finder->story->language->texts[CS_T_FIRST_NO_COMMAND]);
@@ -549,7 +549,7 @@ static const char *state_before(const struct cs_story *story, const char *compon
     const char *state = NULL;
     for (size_t i = 0; i < story->trace->count && story->trace->records[i].t_us <= at; i++) {
         const struct cs_record *record = &story->trace->records[i];
-        if (record->kind != CS_KIND_STATE || !cs_story_is(record->subject, "component")) {
+        if (record->kind != CS_KIND_STATE || !cs_is_part(record->subject, CS_PT_COMPONENT)) {
             continue;
         }
         const char *on = find_machine(record->subject);
@@ -570,12 +570,12 @@ static void find_iis_running(struct finder *finder, struct cs_text *text)
     for (size_t i = 0; i < story->trace->count; i++) {
         const struct cs_record *action = &story->trace->records[i];
         if (action->kind != CS_KIND_ACTION || action->object == NULL ||
-            strcmp(action->what, "Install-ManagementServer") != 0) {
+            !cs_is_verb(action->what, CS_V_INSTALL_MANAGEMENT_SERVER)) {
             continue;
         }
         for (size_t n = 0; n < story->n_told; n++) {
             const char *other = cs_story_name(story->told[n].id);
-            if (!cs_story_is(story->told[n].id, "node") ||
+            if (!cs_is_part(story->told[n].id, CS_PT_NODE) ||
                 strcmp(story->told[n].id, action->object) == 0) {
                 continue;
             }

@@ -81,9 +81,9 @@ static bool is_what(const struct cs_record *record, enum cs_kind kind, const cha
     return record->kind == kind && strcmp(record->what, what) == 0;
 }
 
-static bool is_state(const struct cs_record *record, const char *type, const char *state)
+static bool is_state(const struct cs_record *record, enum cs_part_id type, const char *state)
 {
-    return record->kind == CS_KIND_STATE && cs_story_is(record->subject, type) &&
+    return record->kind == CS_KIND_STATE && cs_is_part(record->subject, type) &&
            strcmp(record->to, state) == 0;
 }
 
@@ -111,28 +111,28 @@ static bool blocks(const struct cs_story *story, const struct cs_record *fault,
 {
     const struct cs_record *holds = cs_next_link(story, NULL, resource, "holds", NULL);
     const char *part = fault->subject;
-    if (cs_story_is(part, "resource")) {
-        return strcmp(part, resource) == 0 && strcmp(fault->what, "StallStop") != 0 &&
-               strcmp(fault->what, "RefuseDnsUpdate") != 0 &&
+    if (cs_is_part(part, CS_PT_RESOURCE)) {
+        return strcmp(part, resource) == 0 && !cs_is_verb(fault->what, CS_V_STALL_STOP) &&
+               !cs_is_verb(fault->what, CS_V_REFUSE_DNS_UPDATE) &&
                (fault->object == NULL || cs_same_text(fault->object, node));
     }
-    if (cs_story_is(part, "interface")) {
+    if (cs_is_part(part, CS_PT_INTERFACE)) {
         const struct cs_record *on = cs_next_link(story, NULL, part, "on", NULL);
         if (on == NULL || !cs_same_text(cs_story_container(story, part), node)) {
             return false;
         }
         part = on->object;
-    } else if (cs_story_is(part, "network") && strcmp(fault->what, "FailNetwork") != 0) {
+    } else if (cs_is_part(part, CS_PT_NETWORK) && !cs_is_verb(fault->what, CS_V_FAIL_NETWORK)) {
         return false;
     }
     if (holds == NULL) {
         return is_linked(story, resource, "runs-on", part);
     }
-    if (cs_story_is(part, "disk")) {
-        return strcmp(part, holds->object) == 0 && strcmp(fault->what, "FillDisk") != 0 &&
+    if (cs_is_part(part, CS_PT_DISK)) {
+        return strcmp(part, holds->object) == 0 && !cs_is_verb(fault->what, CS_V_FILL_DISK) &&
                (fault->object == NULL || cs_same_text(fault->object, node));
     }
-    return cs_story_is(part, "target") || cs_story_is(part, "controller") ||
+    return cs_is_part(part, CS_PT_STORAGE) || cs_is_part(part, CS_PT_CONTROLLER) ||
            is_linked(story, holds->object, "reached-by", part);
 }
 
@@ -158,14 +158,14 @@ static bool is_last_controller(const struct cs_story *story, const struct cs_rec
 {
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
-        if (cs_story_is(id, "controller")) {
+        if (cs_is_part(id, CS_PT_CONTROLLER)) {
             const struct cs_record *failed = cs_last_record(story, CS_KIND_FAULT, id, fault->t_us);
             if (failed == NULL || !cs_fault_stands(story, failed, fault->t_us)) {
                 return false;
             }
         }
     }
-    return cs_story_is(fault->subject, "controller");
+    return cs_is_part(fault->subject, CS_PT_CONTROLLER);
 }
 
 static void note_blocking(struct finder *finder, const struct cs_record *fault,
@@ -173,11 +173,11 @@ static void note_blocking(struct finder *finder, const struct cs_record *fault,
 {
     const struct cs_story *story = finder->story;
     struct cs_obstacle *other = &finder->by_kind[CS_OBSTACLE_OTHER_FAULT];
-    if (cs_story_is(fault->subject, "target") || is_last_controller(story, fault)) {
+    if (cs_is_part(fault->subject, CS_PT_STORAGE) || is_last_controller(story, fault)) {
         note(finder, CS_OBSTACLE_SHARED_STORAGE, fault, CS_T_OBSTACLE_STORAGE, NULL);
-    } else if (cs_story_is(fault->subject, "disk") && fault->object == NULL) {
+    } else if (cs_is_part(fault->subject, CS_PT_DISK) && fault->object == NULL) {
         note(finder, CS_OBSTACLE_SHARED_STORAGE, fault, CS_T_OBSTACLE_DISK, NULL);
-    } else if (cs_story_is(fault->subject, "network") &&
+    } else if (cs_is_part(fault->subject, CS_PT_NETWORK) &&
                is_only_network(story, resource, fault->subject)) {
         note(finder, CS_OBSTACLE_SHARED_NETWORK, fault, CS_T_OBSTACLE_NETWORK, NULL);
     } else if (cs_origin(story, fault) == finder->outage->root) {
@@ -259,7 +259,7 @@ static void see_failed_start(struct finder *finder, const struct cs_record *fail
 static bool is_for_needed(const struct finder *finder, const struct cs_record *record)
 {
     const struct cs_record *cause = cs_story_cause(finder->story, record);
-    bool by_resource = cause != NULL && cs_story_is(cause->subject, "resource");
+    bool by_resource = cause != NULL && cs_is_part(cause->subject, CS_PT_RESOURCE);
     return is_needed(finder, by_resource ? cause->subject : record->subject);
 }
 
@@ -292,7 +292,7 @@ static void see_no_node(struct finder *finder, const struct cs_record *record)
     const char *apart = NULL;
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *node = &story->told[i];
-        const struct cs_record *state = cs_story_is(node->id, "node")
+        const struct cs_record *state = cs_is_part(node->id, CS_PT_NODE)
                                             ? cs_last_record(story, CS_KIND_STATE, node->id,
                                                              record->t_us)
                                             : NULL;
@@ -389,11 +389,11 @@ static cs_time time_unseen(const struct cs_story *story, const struct cs_record 
         if (!cs_same_text(at->subject, work->subject)) {
             continue;
         }
-        if (at->kind == CS_KIND_DETECT || is_state(at, "resource", "Failed")) {
+        if (at->kind == CS_KIND_DETECT || is_state(at, CS_PT_RESOURCE, "Failed")) {
             return 0;
         }
         if (at->kind == CS_KIND_STATE || at->kind == CS_KIND_WORK || at->kind == CS_KIND_REPAIR ||
-            is_what(at, CS_KIND_FAULT, "KillService")) {
+            cs_is_deed(at, CS_KIND_FAULT, CS_V_KILL_SERVICE)) {
             return at->t_us - work->t_us;
         }
     }
@@ -427,7 +427,7 @@ static void see_killed_component(struct finder *finder, const struct cs_record *
     const struct cs_story *story = finder->story;
     const char *component = cs_story_container(story, fault->subject);
     const struct cs_record *on = cs_next_link(story, NULL, fault->subject, "on", NULL);
-    if (is_needed(finder, component) && on != NULL && cs_story_is(on->object, "node") &&
+    if (is_needed(finder, component) && on != NULL && cs_is_part(on->object, CS_PT_NODE) &&
         fault == finder->outage->root && !is_linked(story, component, "runs-as", NULL) &&
         (finder->outage->lasts || cs_story_root(story, finder->outage->ended) != fault)) {
         note(finder, CS_OBSTACLE_UNMONITORED, fault, CS_T_OBSTACLE_UNMANAGED, NULL);
@@ -436,9 +436,9 @@ static void see_killed_component(struct finder *finder, const struct cs_record *
 
 static bool is_unclustered_hang(const struct cs_record *record)
 {
-    return is_what(record, CS_KIND_FAULT, "HangComponent") ||
-           (is_what(record, CS_KIND_FAULT, "HangService") &&
-            cs_story_is(record->subject, "instance"));
+    return cs_is_deed(record, CS_KIND_FAULT, CS_V_HANG_COMPONENT) ||
+           (cs_is_deed(record, CS_KIND_FAULT, CS_V_HANG_SERVICE) &&
+            cs_is_part(record->subject, CS_PT_INSTANCE));
 }
 
 static void see_unclustered_hang(struct finder *finder, const struct cs_record *fault)
@@ -453,17 +453,17 @@ static void see_unclustered_hang(struct finder *finder, const struct cs_record *
 static void see_state(struct finder *finder, const struct cs_record *record)
 {
     const struct cs_story *story = finder->story;
-    if (is_state(record, "cluster", "Down") && needs_cluster(finder)) {
+    if (is_state(record, CS_PT_CLUSTER, "Down") && needs_cluster(finder)) {
         note(finder, CS_OBSTACLE_QUORUM_LOST, record, CS_T_OBSTACLE_QUORUM, NULL);
-    } else if (is_state(record, "resource", "Failed") && is_needed(finder, record->subject)) {
+    } else if (is_state(record, CS_PT_RESOURCE, "Failed") && is_needed(finder, record->subject)) {
         see_failed_resource(finder, record);
-    } else if (is_state(record, "database", "SUSPECT") && is_needed(finder, record->subject)) {
+    } else if (is_state(record, CS_PT_DATABASE, "SUSPECT") && is_needed(finder, record->subject)) {
         note(finder, CS_OBSTACLE_DATABASE_DAMAGED, record,
              cs_story_set(story, story->cluster, "BackupsUnknown", 0) != NULL
                  ? CS_T_OBSTACLE_DATABASE_UNKNOWN
                  : CS_T_OBSTACLE_DATABASE,
              NULL);
-    } else if (is_state(record, "component", "Failed")) {
+    } else if (is_state(record, CS_PT_COMPONENT, "Failed")) {
         const char *component = cs_story_container(story, record->subject);
         const struct cs_record *account = cs_story_set(story, story->cluster, "ServiceAccount", 0);
         if (is_needed(finder, component) && account != NULL && account->to != NULL &&
@@ -486,7 +486,7 @@ static void see(struct finder *finder, const struct cs_record *record)
         if (is_for_needed(finder, record)) {
             see_no_node(finder, record);
         }
-    } else if (record->kind == CS_KIND_WORK && cs_story_is(record->subject, "resource")) {
+    } else if (record->kind == CS_KIND_WORK && cs_is_part(record->subject, CS_PT_RESOURCE)) {
         if (is_needed(finder, record->subject)) {
             see_stopped_work(finder, record);
         }
@@ -494,7 +494,7 @@ static void see(struct finder *finder, const struct cs_record *record)
                is_needed(finder, cs_story_container(finder->story, record->subject))) {
         finder->by_kind[CS_OBSTACLE_UNMONITORED].record = NULL; /* this says more */
         note(finder, CS_OBSTACLE_UNMONITORED, record, CS_T_OBSTACLE_RAPID_FAIL, NULL);
-    } else if (is_what(record, CS_KIND_FAULT, "KillComponent")) {
+    } else if (cs_is_deed(record, CS_KIND_FAULT, CS_V_KILL_COMPONENT)) {
         see_killed_component(finder, record);
     } else if (is_unclustered_hang(record)) {
         see_unclustered_hang(finder, record);
@@ -502,9 +502,9 @@ static void see(struct finder *finder, const struct cs_record *record)
                record->object != NULL && is_needed(finder, record->object)) {
         note(finder, CS_OBSTACLE_DISK_CHECK, record, CS_T_OBSTACLE_DISK_CHECK,
              cs_story_name(record->object));
-    } else if (record->kind == CS_KIND_FAULT && cs_story_is(record->subject, "computer") &&
+    } else if (record->kind == CS_KIND_FAULT && cs_is_part(record->subject, CS_PT_COMPUTER) &&
                is_needed(finder, record->subject) && needs_cluster(finder) &&
-               !cs_story_is(record->from, "target")) {
+               !cs_is_part(record->from, CS_PT_STORAGE)) {
         note(finder, CS_OBSTACLE_UNMONITORED, record, CS_T_OBSTACLE_OUTSIDE, NULL);
     }
 }
@@ -546,14 +546,14 @@ static void see_recording(struct finder *finder, const struct cs_served *served)
     const struct cs_record *cause = outage->ended == NULL ? NULL
                                                           : cs_story_cause(story, outage->ended);
     if (outage->began == NULL || served->told->container == NULL ||
-        (cause != NULL && is_state(cause, "component", "StandingIn"))) {
+        (cause != NULL && is_state(cause, CS_PT_COMPONENT, "StandingIn"))) {
         return;
     }
     const struct cs_record *cameras = cs_next_link(story, NULL, story->cluster, "cameras-on", NULL);
     const struct cs_record *fault = cameras == NULL
                                         ? NULL
-                                        : cs_standing_fault(story, cameras->object, "FailNetwork",
-                                                            outage->from);
+                                        : cs_standing_fault(story, cameras->object,
+                                                            CS_V_FAIL_NETWORK, outage->from);
     if (fault != NULL) {
         note(finder, CS_OBSTACLE_SHARED_NETWORK, fault, CS_T_OBSTACLE_CAMERAS, NULL);
         return;
@@ -632,7 +632,7 @@ const struct cs_obstacles *cs_obstacles_find(const struct cs_story *story,
     struct finder finder = {
         .story = story, .outage = outage, .needs = cs_needs_find(story, served)};
     bool by_token = outage->began != NULL && cs_story_cause(story, outage->began) != NULL &&
-                    is_state(cs_story_cause(story, outage->began), "component", "LoggedOut");
+                    is_state(cs_story_cause(story, outage->began), CS_PT_COMPONENT, "LoggedOut");
     see_workstation(&finder, served);
     size_t first = cs_story_place(story, by_token ? start_of(outage) : outage->from);
     for (const struct cs_record *at = &story->trace->records[first];
@@ -643,7 +643,7 @@ const struct cs_obstacles *cs_obstacles_find(const struct cs_story *story,
     }
     see_end(&finder);
     see_operators_cut(&finder, served);
-    if (cs_is_client(served, "Recording")) {
+    if (cs_is_client(served, CS_CLIENT_RECORDING)) {
         see_recording(&finder, served);
     }
     cs_infrastructure_obstacles(&finder.needs, outage, finder.by_kind);

@@ -96,7 +96,7 @@ static size_t add_served(struct tally *tally, const struct cs_told *told, enum c
 
 static void add_piece(struct tally *tally, const struct cs_told *told, size_t whole, size_t place)
 {
-    bool is_client = cs_story_is(told->id, "client");
+    bool is_client = cs_is_part(told->id, CS_PT_CLIENT);
     entity_of(tally, told)->piece = &tally->pieces[tally->n_pieces];
     tally->pieces[tally->n_pieces++] = (struct piece){
         .told = told,
@@ -137,7 +137,7 @@ static void list_roles(struct tally *tally)
     const bool *failed = find_failed(story);
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *group = &story->told[i];
-        if (!cs_story_is(group->id, "group")) {
+        if (!cs_is_part(group->id, CS_PT_GROUP)) {
             continue;
         }
         size_t role = add_served(tally, group, CS_SERVED_ROLE);
@@ -155,11 +155,11 @@ static void list_roles(struct tally *tally)
     }
 }
 
-static void list_alone(struct tally *tally, const char *type, enum cs_served_kind kind)
+static void list_alone(struct tally *tally, enum cs_part_id type, enum cs_served_kind kind)
 {
     const struct cs_story *story = tally->story;
     for (size_t i = 0; i < story->n_told; i++) {
-        if (cs_story_is(story->told[i].id, type)) {
+        if (cs_is_part(story->told[i].id, type)) {
             add_piece(tally, &story->told[i], SIZE_MAX, add_served(tally, &story->told[i], kind));
         }
     }
@@ -170,7 +170,7 @@ static void list_components(struct tally *tally)
     const struct cs_story *story = tally->story;
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *component = &story->told[i];
-        if (!cs_story_is(component->id, "component") || strcmp(component->type, "copy") == 0) {
+        if (!cs_is_part(component->id, CS_PT_COMPONENT) || strcmp(component->type, "copy") == 0) {
             continue;
         }
         size_t whole = add_served(tally, component, CS_SERVED_COMPONENT);
@@ -199,10 +199,10 @@ static size_t find_database_role(const struct tally *tally)
     const struct cs_story *story = tally->story;
     const char *role = NULL;
     for (size_t i = 0; i < story->n_told; i++) {
-        if (cs_story_is(story->told[i].id, "client")) {
+        if (cs_is_part(story->told[i].id, CS_PT_CLIENT)) {
             return SIZE_MAX;
         }
-        if (cs_story_is(story->told[i].id, "instance")) {
+        if (cs_is_part(story->told[i].id, CS_PT_INSTANCE)) {
             role = cs_story_container(story, story->told[i].container);
         }
     }
@@ -483,7 +483,7 @@ static bool has_work(const struct cs_trace *trace)
 {
     for (size_t i = 0; i < trace->count; i++) {
         if (trace->records[i].kind == CS_KIND_WORK &&
-            cs_story_is(trace->records[i].subject, "resource")) {
+            cs_is_part(trace->records[i].subject, CS_PT_RESOURCE)) {
             return true;
         }
     }
@@ -507,8 +507,8 @@ struct cs_outages *cs_outages_find(const struct cs_story *story)
     tally.by_state = !has_work(trace);
     list_contents(&tally);
     list_roles(&tally);
-    list_alone(&tally, "client", CS_SERVED_CLIENT);
-    list_alone(&tally, "database", CS_SERVED_DATABASE);
+    list_alone(&tally, CS_PT_CLIENT, CS_SERVED_CLIENT);
+    list_alone(&tally, CS_PT_DATABASE, CS_SERVED_DATABASE);
     list_components(&tally);
     tally.database_role = find_database_role(&tally);
     for (size_t i = 0; i < trace->count; i++) {

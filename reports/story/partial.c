@@ -71,7 +71,7 @@ static void collect_outages(const struct cs_outages *outages, const struct cs_se
 {
     for (size_t i = 0; i < outages->count; i++) {
         const struct cs_served *recording = &outages->served[i];
-        if (!cs_is_client(recording, "Recording")) {
+        if (!cs_is_client(recording, CS_CLIENT_RECORDING)) {
             continue;
         }
         size_t before = edges->count;
@@ -154,11 +154,13 @@ void cs_partial_losses_find(const struct cs_story *story, struct cs_outages *out
 {
     size_t gaps = 0;
     for (size_t i = 0; i < outages->count; i++) {
-        gaps += cs_is_client(&outages->served[i], "Recording") ? outages->served[i].n_outages : 0;
+        gaps += cs_is_client(&outages->served[i], CS_CLIENT_RECORDING)
+                    ? outages->served[i].n_outages
+                    : 0;
     }
     for (size_t i = 0; i < outages->count; i++) {
         struct cs_served *served = &outages->served[i];
-        if (cs_is_client(served, "Live and playback")) {
+        if (cs_is_client(served, CS_CLIENT_VIDEO)) {
             served->partial = find_loss(story, outages, served, gaps);
         }
     }

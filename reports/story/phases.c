@@ -42,9 +42,9 @@ static void set_label(struct cs_phase *phase, const struct cs_story *story,
     }
 }
 
-static bool is_state(const struct cs_record *record, const char *type, const char *from)
+static bool is_state(const struct cs_record *record, enum cs_part_id type, const char *from)
 {
-    return record->kind == CS_KIND_STATE && cs_story_is(record->subject, type) &&
+    return record->kind == CS_KIND_STATE && cs_is_part(record->subject, type) &&
            (from == NULL || strcmp(record->from, from) == 0);
 }
 
@@ -206,9 +206,9 @@ static bool database_phase(struct hop *hop)
         {"RECOVERING", CS_T_PHASE_RECOVERY, {"AnalysisTime", "RedoRate", "UndoTime"}},
     };
     const struct cs_record *start = hop->start;
-    bool recovering = is_state(hop->end, "database", "RECOVERING");
+    bool recovering = is_state(hop->end, CS_PT_DATABASE, "RECOVERING");
     const char *database = recovering ? hop->end->subject : start->subject;
-    bool waits = start->kind == CS_KIND_WAIT && cs_story_is(database, "database");
+    bool waits = start->kind == CS_KIND_WAIT && cs_is_part(database, CS_PT_DATABASE);
     if (!recovering && !waits) {
         return false;
     }
@@ -247,7 +247,7 @@ static bool copy_phase(struct hop *hop)
         {"LoggedOut", "Running", CS_T_PHASE_RECONNECT, "ReconnectTime"},
     };
     const struct cs_record *end = hop->end;
-    for (size_t i = 0; is_state(end, "component", NULL) && i < CS_LEN(phases); i++) {
+    for (size_t i = 0; is_state(end, CS_PT_COMPONENT, NULL) && i < CS_LEN(phases); i++) {
         if ((phases[i].from != NULL && strcmp(end->from, phases[i].from) != 0) ||
             (phases[i].to != NULL && strcmp(end->to, phases[i].to) != 0)) {
             continue;
@@ -301,19 +301,20 @@ static void waiting(struct hop *hop)
 static bool node_phase(struct hop *hop)
 {
     static const struct {
-        const char *type, *from;
+        enum cs_part_id type;
+        const char *from;
         enum cs_fixed_text label;
         const char *property;
     } phases[] = {
-        {"host", "Booting", CS_T_PHASE_BOOT, "Boot"},
-        {"host", "ShuttingDown", CS_T_PHASE_SHUTDOWN, "Shutdown"},
-        {"host", "Dumping", CS_T_PHASE_CRASH_DUMP, "CrashDump"},
-        {"computer", "Booting", CS_T_PHASE_BOOT, "Boot"},
-        {"computer", "ShuttingDown", CS_T_PHASE_SHUTDOWN, "Shutdown"},
-        {"service", "Starting", CS_T_PHASE_SERVICE_START, "ServiceStart"},
-        {"service", "Joining", CS_T_PHASE_JOIN, "Join"},
-        {"service", "RestartWait", CS_T_PHASE_SERVICE_RESTART, "ServiceRestartDelay"},
-        {"service", "Forming", CS_T_PHASE_FORMING, ""},
+        {CS_PT_HOST, "Booting", CS_T_PHASE_BOOT, "Boot"},
+        {CS_PT_HOST, "ShuttingDown", CS_T_PHASE_SHUTDOWN, "Shutdown"},
+        {CS_PT_HOST, "Dumping", CS_T_PHASE_CRASH_DUMP, "CrashDump"},
+        {CS_PT_COMPUTER, "Booting", CS_T_PHASE_BOOT, "Boot"},
+        {CS_PT_COMPUTER, "ShuttingDown", CS_T_PHASE_SHUTDOWN, "Shutdown"},
+        {CS_PT_SERVICE, "Starting", CS_T_PHASE_SERVICE_START, "ServiceStart"},
+        {CS_PT_SERVICE, "Joining", CS_T_PHASE_JOIN, "Join"},
+        {CS_PT_SERVICE, "RestartWait", CS_T_PHASE_SERVICE_RESTART, "ServiceRestartDelay"},
+        {CS_PT_SERVICE, "Forming", CS_T_PHASE_FORMING, ""},
     };
     for (size_t i = 0; i < CS_LEN(phases); i++) {
         if (is_state(hop->end, phases[i].type, phases[i].from)) {
@@ -321,7 +322,7 @@ static bool node_phase(struct hop *hop)
             const char *name = cs_story_name(hop->end->subject);
             cs_text_puts(&hop->text, name);
             char *node = cs_arena_printf(hop->story->arena, "node/%s", name);
-            bool is_node = strcmp(phases[i].type, "computer") != 0;
+            bool is_node = phases[i].type != CS_PT_COMPUTER;
             rest_on(hop, is_node ? node : hop->end->subject, phases[i].property);
             if (hop->basis.length == 0) {
                 rest_on(hop, hop->story->cluster, phases[i].property);
@@ -364,7 +365,7 @@ static bool reaction_phase(struct hop *hop)
 static bool starts_call(const struct cs_record *record, const char *call, const char *pending)
 {
     return (record->kind == CS_KIND_CALL && strcmp(record->what, call) == 0) ||
-           (cs_story_is(record->subject, "resource") && went_to(record, pending));
+           (cs_is_part(record->subject, CS_PT_RESOURCE) && went_to(record, pending));
 }
 
 static void name_hop(struct hop *hop)
@@ -381,10 +382,10 @@ static void name_hop(struct hop *hop)
     } else if (start->kind == CS_KIND_STEP) {
         by_hand(hop);
     } else if (starts_call(start, "Online", "OnlinePending") ||
-               is_state(end, "resource", "OnlinePending")) {
-        moving(hop, cs_story_is(end->subject, "resource") ? end->subject : start->subject, true);
+               is_state(end, CS_PT_RESOURCE, "OnlinePending")) {
+        moving(hop, cs_is_part(end->subject, CS_PT_RESOURCE) ? end->subject : start->subject, true);
     } else if (starts_call(start, "Offline", "OfflinePending") ||
-               is_state(end, "resource", "OfflinePending")) {
+               is_state(end, CS_PT_RESOURCE, "OfflinePending")) {
         moving(hop, start->subject, false);
     } else if (start->kind == CS_KIND_WAIT) {
         waiting(hop);
@@ -393,7 +394,7 @@ static void name_hop(struct hop *hop)
     } else if (node_phase(hop)) {
         return;
     } else if (start->kind == CS_KIND_DETECT || end->kind == CS_KIND_VIEW ||
-               end->kind == CS_KIND_QUORUM || is_state(end, "node", NULL)) {
+               end->kind == CS_KIND_QUORUM || is_state(end, CS_PT_NODE, NULL)) {
         regroup(hop);
     } else if (end->kind == CS_KIND_ACTION || end->kind == CS_KIND_FAULT ||
                end->kind == CS_KIND_REPAIR) {
@@ -514,7 +515,7 @@ static void add_parallel(struct cs_phases *phases, const struct cs_story *story,
     for (size_t i = cs_story_place(story, outage->from);
          i < trace->count && trace->records[i].t_us <= outage->to; i++) {
         const struct cs_record *end = &trace->records[i];
-        if (end->t_us == outage->from || !is_state(end, "resource", "OnlinePending") ||
+        if (end->t_us == outage->from || !is_state(end, CS_PT_RESOURCE, "OnlinePending") ||
             !went_to(end, "Online")) {
             continue;
         }
@@ -557,7 +558,7 @@ static bool is_recovery(const struct cs_record *record)
 {
     static const char *const phases[] = {"analysis", "redo", "undo"};
     for (size_t i = 0; i < CS_LEN(phases); i++) {
-        if (record->kind == CS_KIND_WAIT && cs_story_is(record->subject, "database") &&
+        if (record->kind == CS_KIND_WAIT && cs_is_part(record->subject, CS_PT_DATABASE) &&
             strcmp(record->what, phases[i]) == 0) {
             return true;
         }
@@ -572,7 +573,7 @@ static cs_time add_hop(struct cs_phases *phases, const struct cs_story *story,
                        const struct cs_record *telling, cs_time from)
 {
     const struct cs_trace *trace = story->trace;
-    bool recovers = is_state(telling, "database", "RECOVERING");
+    bool recovers = is_state(telling, CS_PT_DATABASE, "RECOVERING");
     for (size_t i = cs_story_place(story, start->t_us);
          recovers && i < trace->count && trace->records[i].t_us < end->t_us; i++) {
         const struct cs_record *wait = &trace->records[i];
@@ -700,7 +701,7 @@ struct cs_phases *cs_phases_find(const struct cs_story *story, const struct cs_s
     for (size_t i = cs_story_place(story, outage->from);
          i < story->trace->count && story->trace->records[i].t_us <= outage->to; i++) {
         const struct cs_record *record = &story->trace->records[i];
-        most += is_state(record, "resource", "OnlinePending") || is_recovery(record) ||
+        most += is_state(record, CS_PT_RESOURCE, "OnlinePending") || is_recovery(record) ||
                 is_reason(record, served);
     }
     phases->list = CS_NEW_ARRAY(story->arena, struct cs_phase, most);

@@ -321,11 +321,11 @@ struct cs_pool_result cs_pool_find(const struct cs_story *story, const struct cs
     tally.periods = find_periods(story);
     const struct cs_records faults = cs_records_of(story, CS_KIND_FAULT);
     for (size_t i = 0; i < faults.count; i++) {
-        tally.has_cut = tally.has_cut || strcmp(faults.list[i]->what, "CutLink") == 0;
+        tally.has_cut = tally.has_cut || cs_is_verb(faults.list[i]->what, CS_V_CUT_LINK);
     }
     for (size_t i = 0; i < outages->count; i++) {
         const struct cs_served *served = &outages->served[i];
-        const struct cs_told *whole = cs_is_client(served, "Recording")
+        const struct cs_told *whole = cs_is_client(served, CS_CLIENT_RECORDING)
                                           ? cs_story_entity(story, served->told->container)
                                           : NULL;
         if (whole != NULL) {

@@ -82,10 +82,10 @@ static bool has_lasting_outage(const struct finder *finder, const struct cs_reco
                                            ? NULL
                                            : &served->outages[served->n_outages - 1];
         /* The witness may only have paused with a controller. */
-        bool needs_row = cs_story_is(fault->subject, "controller") ||
-                         cs_story_is(fault->subject, "database") ||
-                         cs_story_is(fault->subject, "domain") ||
-                         cs_same_text(fault->what, "FillDisk");
+        bool needs_row = cs_is_part(fault->subject, CS_PT_CONTROLLER) ||
+                         cs_is_part(fault->subject, CS_PT_DATABASE) ||
+                         cs_is_part(fault->subject, CS_PT_DOMAIN) ||
+                         cs_is_verb(fault->what, CS_V_FILL_DISK);
         if (last != NULL && last->lasts && last->root == fault &&
             (needs_row ? has_row(served) : served->kind != CS_SERVED_COMPONENT)) {
             return true;
@@ -143,7 +143,7 @@ static const char *name_in_risk(const struct cs_story *story, const struct cs_re
 {
     const char *name = cs_story_name(fault->subject);
     const char *other = fault->object == NULL ? NULL : cs_story_name(fault->object);
-    if (strcmp(fault->what, "CutLink") != 0 && strcmp(fault->what, "CutRoute") != 0) {
+    if (!cs_is_verb(fault->what, CS_V_CUT_LINK) && !cs_is_verb(fault->what, CS_V_CUT_ROUTE)) {
         return other == NULL ? name : other;
     }
     return CS_FILLED(story->arena, story->language,
@@ -156,48 +156,48 @@ static const char *name_in_risk(const struct cs_story *story, const struct cs_re
 static bool note_infrastructure(struct finder *finder, const struct cs_record *fault)
 {
     static const struct {
-        const char *fault;
+        enum cs_verb_id fault;
         enum cs_fixed_text risk;
-    } risks[] = {{"FailDomain", CS_T_RISK_DOMAIN},   {"CutLink", CS_T_RISK_LINK_CUT},
-                 {"FailAdapter", CS_T_RISK_ADAPTER}, {"FillLog", CS_T_RISK_LOG_FULL},
-                 {"FillDisk", CS_T_RISK_DISK_FULL},  {"FailSwitch", CS_FIXED_TEXTS},
-                 {"FailArray", CS_FIXED_TEXTS},      {"FailMirrorWitness", CS_FIXED_TEXTS},
-                 {"CutRoute", CS_T_RISK_ONE_ROUTE}};
+    } risks[] = {{CS_V_FAIL_DOMAIN, CS_T_RISK_DOMAIN},   {CS_V_CUT_LINK, CS_T_RISK_LINK_CUT},
+                 {CS_V_FAIL_ADAPTER, CS_T_RISK_ADAPTER}, {CS_V_FILL_LOG, CS_T_RISK_LOG_FULL},
+                 {CS_V_FILL_DISK, CS_T_RISK_DISK_FULL},  {CS_V_FAIL_SWITCH, CS_FIXED_TEXTS},
+                 {CS_V_FAIL_ARRAY, CS_FIXED_TEXTS},      {CS_V_FAIL_MIRROR_WITNESS, CS_FIXED_TEXTS},
+                 {CS_V_CUT_ROUTE, CS_T_RISK_ONE_ROUTE}};
     for (size_t i = 0; i < CS_LEN(risks); i++) {
-        if (strcmp(risks[i].fault, fault->what) == 0) {
+        if (cs_is_verb(fault->what, risks[i].fault)) {
             /* The last adapter of a team is told as the link that is lost. */
-            if (!cs_story_is(fault->object, "node") ||
+            if (!cs_is_part(fault->object, CS_PT_NODE) ||
                 cs_consequences_list(finder->story, fault) == NULL) {
                 note(finder, risks[i].risk, name_in_risk(finder->story, fault), fault);
             }
             return true;
         }
     }
-    return cs_story_is(fault->from, "domain");
+    return cs_is_part(fault->from, CS_PT_DOMAIN);
 }
 
 static void note_fault(struct finder *finder, const struct cs_record *fault)
 {
     static const struct {
-        const char *fault;
+        enum cs_verb_id fault;
         enum cs_fixed_text everywhere, on_one_node;
     } risks[] = {
-        {"BreakService", CS_T_RISK_START_FAILS, CS_T_RISK_START_ON_NODE},
-        {"StallService", CS_T_RISK_START_HANGS, CS_T_RISK_START_ON_NODE},
-        {"StallStop", CS_T_RISK_STOP_HANGS, CS_T_RISK_STOP_HANGS},
-        {"DeleteComputerObject", CS_T_RISK_COMPUTER_OBJECT, CS_T_RISK_COMPUTER_OBJECT},
-        {"DuplicateAddress", CS_T_RISK_DUPLICATE, CS_T_RISK_DUPLICATE},
-        {"RefuseDnsUpdate", CS_T_RISK_DNS, CS_T_RISK_DNS},
-        {"FailPath", CS_T_RISK_DISK_PATH, CS_T_RISK_DISK_PATH},
+        {CS_V_BREAK_SERVICE, CS_T_RISK_START_FAILS, CS_T_RISK_START_ON_NODE},
+        {CS_V_STALL_SERVICE, CS_T_RISK_START_HANGS, CS_T_RISK_START_ON_NODE},
+        {CS_V_STALL_STOP, CS_T_RISK_STOP_HANGS, CS_T_RISK_STOP_HANGS},
+        {CS_V_DELETE_COMPUTER_OBJECT, CS_T_RISK_COMPUTER_OBJECT, CS_T_RISK_COMPUTER_OBJECT},
+        {CS_V_DUPLICATE_ADDRESS, CS_T_RISK_DUPLICATE, CS_T_RISK_DUPLICATE},
+        {CS_V_REFUSE_DNS_UPDATE, CS_T_RISK_DNS, CS_T_RISK_DNS},
+        {CS_V_FAIL_PATH, CS_T_RISK_DISK_PATH, CS_T_RISK_DISK_PATH},
     };
-    if (cs_story_is(fault->subject, "computer")) { /* only its cable stays broken like this */
+    if (cs_is_part(fault->subject, CS_PT_COMPUTER)) { /* only its cable stays broken like this */
         note(finder, CS_T_RISK_CABLE, cs_story_name(fault->subject), fault);
         return;
     }
     const struct cs_story *story = finder->story;
     const char *name = cs_story_name(fault->subject);
     for (size_t i = 0; i < CS_LEN(risks); i++) {
-        if (strcmp(risks[i].fault, fault->what) != 0) {
+        if (!cs_is_verb(fault->what, risks[i].fault)) {
             continue;
         }
         if (fault->object == NULL) {
@@ -211,9 +211,9 @@ static void note_fault(struct finder *finder, const struct cs_record *fault)
         return;
     }
     enum cs_fixed_text risk = CS_T_RISK_NOT_REPAIRED;
-    if (cs_story_is(fault->subject, "interface") || cs_story_is(fault->subject, "network")) {
+    if (cs_is_part(fault->subject, CS_PT_INTERFACE) || cs_is_part(fault->subject, CS_PT_NETWORK)) {
         risk = risk_of_network(story, fault);
-    } else if (cs_story_is(fault->subject, "controller")) {
+    } else if (cs_is_part(fault->subject, CS_PT_CONTROLLER)) {
         risk = CS_T_RISK_STORAGE_PATHS;
     }
     struct cs_text who = {0};
@@ -230,7 +230,7 @@ static void note_copy(struct finder *finder, const struct cs_record *state)
     const char *machine = cs_serving_machine(finder->serving, state->subject);
     if (finder->has_pool && cs_is_component(story, component, "Failover Recording Server") &&
         (strcmp(state->to, "StandingIn") == 0 ||
-         cs_story_is(cs_story_root(story, state)->subject, "domain"))) {
+         cs_is_part(cs_story_root(story, state)->subject, CS_PT_DOMAIN))) {
         return;
     }
     if (component != NULL && strcmp(state->to, "StandingIn") == 0) {
@@ -275,11 +275,11 @@ static void note_computer(struct finder *finder, const struct cs_record *state)
 static void note_state(struct finder *finder, const struct cs_record *state)
 {
     const char *name = cs_story_name(state->subject);
-    if (cs_story_is(state->subject, "account") && strcmp(state->to, "Expired") == 0) {
+    if (cs_is_part(state->subject, CS_PT_ACCOUNT) && strcmp(state->to, "Expired") == 0) {
         note(finder, CS_T_RISK_PASSWORD, name, state);
-    } else if (cs_story_is(state->subject, "certificate") && strcmp(state->to, "Valid") != 0) {
+    } else if (cs_is_part(state->subject, CS_PT_CERTIFICATE) && strcmp(state->to, "Valid") != 0) {
         note(finder, CS_T_RISK_CERTIFICATE, name, state);
-    } else if (cs_story_is(state->subject, "database") && strcmp(state->to, "SUSPECT") == 0) {
+    } else if (cs_is_part(state->subject, CS_PT_DATABASE) && strcmp(state->to, "SUSPECT") == 0) {
         if (!has_lasting_outage(finder, cs_story_root(finder->story, state))) {
             note(finder, CS_T_RISK_DATABASE, name, state);
         }
@@ -287,9 +287,9 @@ static void note_state(struct finder *finder, const struct cs_record *state)
         if (!has_row_out(finder)) {
             note(finder, CS_T_RISK_RECOVERY_PENDING, name, state);
         }
-    } else if (cs_story_is(state->subject, "component")) {
+    } else if (cs_is_part(state->subject, CS_PT_COMPONENT)) {
         note_copy(finder, state);
-    } else if (cs_story_is(state->subject, "computer")) {
+    } else if (cs_is_part(state->subject, CS_PT_COMPUTER)) {
         note_computer(finder, state);
     }
 }
@@ -338,7 +338,7 @@ static void add_tokens(struct finder *finder)
                                                     story->horizon);
     for (size_t i = 0; lifetime != NULL && i < finder->outages->count; i++) {
         const struct cs_served *video = &finder->outages->served[i];
-        if (!cs_is_client(video, "Live and playback") ||
+        if (!cs_is_client(video, CS_CLIENT_VIDEO) ||
             (video->n_outages > 0 && video->outages[video->n_outages - 1].lasts)) {
             continue;
         }
@@ -421,7 +421,7 @@ static struct members count_members(const struct cs_story *story)
     struct members members = {0};
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        if (cs_story_is(told->id, "node")) {
+        if (cs_is_part(told->id, CS_PT_NODE)) {
             if (cs_eviction_of(story, told->id) == NULL) {
                 count_node(story, told, &members);
             }
@@ -510,7 +510,7 @@ struct cs_notices *cs_risks_find(const struct cs_story *story, const struct cs_o
         const struct cs_told *told = &story->told[i];
         const struct cs_record *state = cs_last_record(story, CS_KIND_STATE, told->id,
                                                        story->horizon);
-        if (cs_story_is(told->id, "group")) {
+        if (cs_is_part(told->id, CS_PT_GROUP)) {
             note_role(&finder, told);
         } else if (state != NULL && !cs_story_is_setup(story, state)) {
             note_state(&finder, state);

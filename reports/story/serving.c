@@ -35,7 +35,7 @@ bool cs_serving_runs(const char *state)
 
 static bool is_manager(const struct cs_story *story, const struct cs_told *copy)
 {
-    const struct cs_record *set = !cs_story_is(copy->container, "component")
+    const struct cs_record *set = !cs_is_part(copy->container, CS_PT_COMPONENT)
                                       ? NULL
                                       : cs_story_set(story, copy->container, "ComponentType", 0);
     return set != NULL && set->to != NULL && strcmp(set->to, "Management Server") == 0;
@@ -53,7 +53,7 @@ static void see_links(struct cs_serving *serving)
         size_t whole = on ? place_of(story, cs_story_container(story, link->subject)) : SIZE_MAX;
         if (copy != SIZE_MAX && whole != SIZE_MAX) {
             serving->on[copy] = link->object;
-            serving->hosted[whole] = serving->hosted[whole] || cs_story_is(link->object, "node");
+            serving->hosted[whole] = serving->hosted[whole] || cs_is_part(link->object, CS_PT_NODE);
         }
     }
     for (size_t i = 0; i < trace->count; i++) {
@@ -105,7 +105,7 @@ struct cs_serving *cs_serving_find(const struct cs_story *story)
     size_t current = SIZE_MAX;
     for (size_t i = 0; i < trace->count; i++) {
         const struct cs_record *record = &trace->records[i];
-        if (record->kind != CS_KIND_STATE || !cs_story_is(record->subject, "component") ||
+        if (record->kind != CS_KIND_STATE || !cs_is_part(record->subject, CS_PT_COMPONENT) ||
             !cs_serving_manages(serving, record->subject)) {
             continue;
         }

@@ -13,16 +13,16 @@ const char *cs_story_name(const char *subject)
     return slash == NULL ? subject : slash + 1;
 }
 
-bool cs_story_is(const char *text, const char *type)
+bool cs_is_deed(const struct cs_record *record, enum cs_kind kind, enum cs_verb_id verb)
 {
-    if (text == NULL) {
-        return false;
-    }
-    while (*type != '\0' && *text == *type) {
-        text++;
-        type++;
-    }
-    return *type == '\0' && *text == '/';
+    return record->kind == kind && cs_is_verb(record->what, verb);
+}
+
+const char *cs_story_seed(const struct cs_story *story)
+{
+    const char *object = story->begin->object;
+    return object != NULL && strncmp(object, "seed/", strlen("seed/")) == 0 ? cs_story_name(object)
+                                                                            : NULL;
 }
 
 /* Declarations and initial states come first, all at time 0: something that happens ends them. */
@@ -56,7 +56,7 @@ static void add_told(struct cs_story *story, const struct cs_record *record)
     struct cs_told *told = &story->told[story->n_told++];
     told->id = record->subject;
     told->name = cs_story_name(record->subject);
-    if (cs_story_is(record->subject, "client") || strcmp(record->what, "copy") == 0) {
+    if (cs_is_part(record->subject, CS_PT_CLIENT) || strcmp(record->what, "copy") == 0) {
         struct cs_text name = {0};
         cs_story_who(story, record->subject, &name);
         told->name = cs_arena_text(story->arena, name.bytes, name.length);
@@ -65,8 +65,8 @@ static void add_told(struct cs_story *story, const struct cs_record *record)
     told->type = record->what;
     told->container = record->object;
     told->number = record->has_value ? record->value : 0;
-    told->is_resource = cs_story_is(record->subject, "resource");
-    if (story->cluster == NULL && cs_story_is(record->subject, "cluster")) {
+    told->is_resource = cs_is_part(record->subject, CS_PT_RESOURCE);
+    if (story->cluster == NULL && cs_is_part(record->subject, CS_PT_CLUSTER)) {
         story->cluster = record->subject;
     }
 }
@@ -109,7 +109,7 @@ static void list_records(struct cs_story *story)
             add_told(story, record);
         } else if (record->kind == CS_KIND_SET) {
             story->sets[story->n_sets++] = record;
-        } else if (record->kind == CS_KIND_STATE && cs_story_is(record->subject, "node")) {
+        } else if (record->kind == CS_KIND_STATE && cs_is_part(record->subject, CS_PT_NODE)) {
             story->node_states[story->n_node_states++] = record;
         }
     }
@@ -187,16 +187,20 @@ const char *cs_story_container(const struct cs_story *story, const char *id)
     return told == NULL ? NULL : told->container;
 }
 
-bool cs_story_is_service(const struct cs_told *told)
+enum cs_purpose cs_story_purpose(const struct cs_told *told)
 {
-    static const char *const beneath[] = {"Physical Disk", "IP Address",         "IPv6 Address",
-                                          "Network Name",  "File Share Witness", "Cloud Witness"};
-    for (size_t i = 0; i < CS_LEN(beneath); i++) {
-        if (strcmp(told->type, beneath[i]) == 0) {
-            return false;
+    for (size_t i = 0; told->is_resource && i < CS_TYPES; i++) {
+        if (strcmp(told->type, cs_types[i].name) == 0) {
+            return cs_types[i].purpose;
         }
     }
-    return told->is_resource;
+    return told->is_resource && strcmp(told->type, "IPv6 Address") != 0 ? CS_PURPOSE_OTHER
+                                                                        : CS_PURPOSE_BASE;
+}
+
+bool cs_story_is_service(const struct cs_told *told)
+{
+    return cs_story_purpose(told) != CS_PURPOSE_BASE;
 }
 
 const struct cs_record *cs_story_cause(const struct cs_story *story, const struct cs_record *record)

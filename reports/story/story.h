@@ -5,6 +5,8 @@
 
 #include "sim/base/text.h"
 #include "sim/trace/trace.h"
+#include "vocabulary/software.h"
+#include "vocabulary/verbs.h"
 
 /* An entity that the trace declares. Texts are the trace's. */
 struct cs_told {
@@ -50,8 +52,11 @@ struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *tra
 /* The name behind the first slash; the whole text when there is none. */
 const char *cs_story_name(const char *subject);
 
-/* True when `text` is `type`/something. */
-bool cs_story_is(const char *text, const char *type);
+/* Whether the record is of the kind (an action, fault or repair), and of the verb. */
+bool cs_is_deed(const struct cs_record *record, enum cs_kind kind, enum cs_verb_id verb);
+
+/* The seed of the run, as a text; NULL if the trace states none. */
+const char *cs_story_seed(const struct cs_story *story);
 
 /* True for what is declared, and for the state that the run begins in. */
 bool cs_story_is_setup(const struct cs_story *story, const struct cs_record *record);
@@ -67,6 +72,9 @@ const struct cs_told *cs_story_entity(const struct cs_story *story, const char *
 
 /* What contains the entity `id`: of a component's copy the component. NULL when nothing does. */
 const char *cs_story_container(const struct cs_story *story, const char *id);
+
+/* That of a resource's type; CS_PURPOSE_BASE for anything else. */
+enum cs_purpose cs_story_purpose(const struct cs_told *told);
 
 /* True for a resource that people use (a service), false for disks, addresses, names, witnesses. */
 bool cs_story_is_service(const struct cs_told *told);
@@ -89,22 +97,10 @@ const char *cs_story_program(const struct cs_story *story, const char *resource)
 /* What runs in the role first: "SQL Server" of "SQL Server (SQLCLUSTER)"; else its name. */
 const char *cs_story_role_name(const struct cs_story *story, const struct cs_told *role);
 
-/* Services, in the order of importance. */
-enum cs_service_class {
-    CS_SERVICE_RECORDING,
-    CS_SERVICE_VIDEO,
-    CS_SERVICE_LOG_IN,
-    CS_SERVICE_ALARMS,
-    CS_SERVICE_OTHER /* and every role */
-};
-
 /* Services of one family differ only in who serves them. The family of "client/Recording, REC1" is
  * "client/Recording", and this is its length; any other id is a family of its own. */
 size_t cs_service_family_length(const char *id);
 bool cs_is_same_service_family(const char *one, const char *other);
-
-/* The class of the service or role with this id: "client/Recording, REC1". */
-enum cs_service_class cs_service_class_of(const char *id);
 
 /* The server in the id of a service that each of several provides, "REC1"; NULL for any other. */
 const char *cs_service_server(const char *id);

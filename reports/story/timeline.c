@@ -27,7 +27,7 @@ struct maker {
 static bool is_on_its_way(const struct cs_record *record)
 {
     static const char *const states[] = {"Starting", "Stopped", "NotInstalled"};
-    if (!cs_story_is(record->subject, "component")) {
+    if (!cs_is_part(record->subject, CS_PT_COMPONENT)) {
         return false;
     }
     for (size_t i = 0; i < CS_LEN(states); i++) {
@@ -52,7 +52,7 @@ static bool is_missed(const struct maker *maker, const struct cs_record *record)
         return false;
     }
     for (const struct cs_record *at = record; at != NULL; at = cs_story_cause(story, at)) {
-        if (cs_story_is(at->subject, "host")) {
+        if (cs_is_part(at->subject, CS_PT_HOST)) {
             return false;
         }
     }
@@ -73,9 +73,9 @@ static bool is_detail(const struct maker *maker, const struct cs_record *record)
         return true;
     case CS_KIND_FAULT:
     case CS_KIND_REPAIR:
-        return cs_story_is(record->from, "domain"); /* the domain's line lists them */
+        return cs_is_part(record->from, CS_PT_DOMAIN); /* the domain's line lists them */
     case CS_KIND_STATE:
-        return cs_story_is(record->subject, "route") ||
+        return cs_is_part(record->subject, CS_PT_ROUTE) ||
                (is_on_its_way(record) && !is_missed(maker, record));
     default:
         return false;
@@ -156,15 +156,12 @@ static bool attach_event(struct maker *maker, const struct cs_record *record)
 }
 
 /* What may share a line with others of its type. */
-static const char *sharing_type(const struct cs_record *record)
+static enum cs_part_id sharing_type(const struct cs_record *record)
 {
-    static const char *const types[] = {"resource", "database", "component", "client"};
-    for (size_t i = 0; i < CS_LEN(types); i++) {
-        if (cs_story_is(record->subject, types[i])) {
-            return types[i];
-        }
-    }
-    return NULL;
+    enum cs_part_id type = cs_part_of(record->subject);
+    bool shares = type == CS_PT_RESOURCE || type == CS_PT_DATABASE || type == CS_PT_COMPONENT ||
+                  type == CS_PT_CLIENT;
+    return shares ? type : CS_PT_NONE;
 }
 
 /* Whether two records say the same word for word, each of its own subject. */
@@ -184,15 +181,15 @@ static bool says_alike(const struct maker *maker, const struct cs_record *a,
 /* Things of one type to which the same happens at the same instant share a line. */
 static bool attach_alike(struct maker *maker, const struct cs_record *record)
 {
-    const char *type = sharing_type(record);
+    enum cs_part_id type = sharing_type(record);
     bool may = record->kind == CS_KIND_WORK || record->kind == CS_KIND_STATE;
-    if (!may || maker->count == 0 || type == NULL) {
+    if (!may || maker->count == 0 || type == CS_PT_NONE) {
         return false;
     }
     struct draft *draft = &maker->drafts[maker->count - 1];
     const struct cs_record *last = draft->record;
     if (last->kind != record->kind || last->t_us != record->t_us || draft->events.length > 0 ||
-        !cs_story_is(last->subject, type) || strcmp(last->from, record->from) != 0 ||
+        !cs_is_part(last->subject, type) || strcmp(last->from, record->from) != 0 ||
         strcmp(last->to, record->to) != 0 || !says_alike(maker, last, record)) {
         return false;
     }
@@ -322,7 +319,7 @@ struct cs_timeline *cs_timeline_make(const struct cs_story *story, bool all)
 static enum cs_ink ink_of_state(const struct cs_record *record)
 {
     static const char *const bad[] = {"Failed", "Down", "SUSPECT", "RECOVERY_PENDING", "LoggedOut"};
-    bool client = cs_story_is(record->subject, "client");
+    bool client = cs_is_part(record->subject, CS_PT_CLIENT);
     for (size_t i = 0; i < CS_LEN(bad); i++) {
         if (strcmp(record->to, bad[i]) == 0) {
             return CS_INK_BAD;

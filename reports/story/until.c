@@ -55,8 +55,10 @@ static bool is_hopeless(const struct cs_story *story, const struct cs_served *se
 /* CS_FIXED_TEXTS: the fault is over, or it isn't known what ends it. */
 static enum cs_fixed_text repair_of(const struct cs_story *story, const struct cs_record *fault)
 {
-    static const char *const of_parts[] = {"FailDisk", "CorruptVolume", "FailNetwork", "FailSwitch",
-                                           "FailController"};
+    enum cs_verb_id verb = cs_verb_named(fault->what);
+    bool is_of_part = verb == CS_V_FAIL_DISK || verb == CS_V_CORRUPT_VOLUME ||
+                      verb == CS_V_FAIL_NETWORK || verb == CS_V_FAIL_SWITCH ||
+                      verb == CS_V_FAIL_CONTROLLER;
     const struct cs_records faults = cs_records_of(story, CS_KIND_FAULT);
     const struct cs_records actions = cs_records_of(story, CS_KIND_ACTION);
     /* With further faults or work, this one's repair may not be enough. */
@@ -69,17 +71,16 @@ static enum cs_fixed_text repair_of(const struct cs_story *story, const struct c
         return CS_FIXED_TEXTS;
     }
     if (cs_fault_stands(story, fault, story->horizon)) {
-        return strcmp(fault->what, "FailDomain") == 0                  ? CS_T_UNTIL_POWER
-               : strcmp(fault->what, "CutLink") == 0                   ? CS_T_UNTIL_LINK
-               : strcmp(fault->what, "FailStorage") == 0               ? CS_T_UNTIL_STORAGE
-               : cs_is_one_of(fault->what, of_parts, CS_LEN(of_parts)) ? CS_T_UNTIL_PART
-                                                                       : CS_T_UNTIL_REPAIR;
+        return verb == CS_V_FAIL_DOMAIN    ? CS_T_UNTIL_POWER
+               : verb == CS_V_CUT_LINK     ? CS_T_UNTIL_LINK
+               : verb == CS_V_FAIL_STORAGE ? CS_T_UNTIL_STORAGE
+               : is_of_part                ? CS_T_UNTIL_PART
+                                           : CS_T_UNTIL_REPAIR;
     }
-    if (strcmp(fault->what, "PowerLoss") == 0) {
+    if (verb == CS_V_POWER_LOSS) {
         return CS_T_UNTIL_POWER;
     }
-    bool hangs = strcmp(fault->what, "HangService") == 0 ||
-                 strcmp(fault->what, "HangComponent") == 0;
+    bool hangs = verb == CS_V_HANG_SERVICE || verb == CS_V_HANG_COMPONENT;
     return hangs && cs_monitoring_id(story) == NULL ? CS_T_UNTIL_RESTART : CS_FIXED_TEXTS;
 }
 

@@ -94,68 +94,27 @@ static size_t length_without_machine(const char *copy)
     return length - tail - 4;
 }
 
+#define CS_T_WHO_NONE CS_FIXED_TEXTS
+
 void cs_story_who(const struct cs_story *story, const char *subject, struct cs_text *out)
 {
-    static const struct {
-        const char *type;
-        enum cs_fixed_text text;
-    } words[] = {
-        {"group", CS_T_WHO_ROLE},
-        {"host", CS_T_WHO_HOST},
-        {"service", CS_T_WHO_SERVICE},
-        {"node", CS_T_WHO_NODE},
-        {"network", CS_T_WHO_NETWORK},
-        {"interface", CS_T_WHO_INTERFACE},
-        {"route", CS_T_WHO_ROUTE},
-        {"disk", CS_T_WHO_DISK},
-        {"target", CS_T_WHO_STORAGE},
-        {"controller", CS_T_WHO_CONTROLLER},
-        {"cluster", CS_T_WHO_CLUSTER},
-        {"second", CS_T_WHO_SECOND},
-        {"second-role", CS_T_WHO_SECOND_ROLE},
-        {"view", CS_T_WHO_VIEW},
-        {"drain", CS_T_WHO_DRAIN},
-        {"status", CS_T_WHO_STATUS},
-        {"monitor", CS_T_WHO_MONITOR},
-        {"action", CS_T_WHO_ACTION},
-        {"computer", CS_T_WHO_COMPUTER},
-        {"instance", CS_T_WHO_INSTANCE},
-        {"database", CS_T_WHO_DATABASE},
-        {"diagnostics", CS_T_WHO_DIAGNOSTICS},
-        {"account", CS_T_WHO_ACCOUNT},
-        {"certificate", CS_T_WHO_CERTIFICATE},
-        {"monitoring", CS_T_WHO_MONITORING},
-        {"registered", CS_T_WHO_REGISTERED},
-        {"external", CS_T_WHO_EXTERNAL},
-        {"domain", CS_T_WHO_NAMED},
-        {"array", CS_T_WHO_NAMED},
-        {"switch", CS_T_WHO_SWITCH},
-        {"mirror-witness", CS_T_WHO_MIRROR_WITNESS},
-        {"hypervisor", CS_T_WHO_HYPERVISOR},
-    };
-    if (cs_story_is(subject, "monitor") && cs_same_text(subject, cs_monitoring_id(story))) {
+    static const enum cs_fixed_text titles[] = {
+#define PART(id, name, prefix, after, title, ...) CS_T_WHO_##title,
+#define ASPECT(id)                                CS_T_WHO_NONE,
+#include "vocabulary/parts.def"
+        [CS_PT_NONE] = CS_T_WHO_NONE};
+    enum cs_part_id kind = cs_part_of(subject);
+    if (kind == CS_PT_MONITOR && cs_same_text(subject, cs_monitoring_id(story))) {
         cs_text_puts(out, fixed(story, CS_T_WHO_WATCHER));
-        return;
-    }
-    if (cs_story_is(subject, "resource")) {
-        cs_text_puts(out, cs_story_name(subject));
-        return;
-    }
-    if (cs_story_is(subject, "client")) {
+    } else if (kind == CS_PT_CLIENT) {
         cs_text_puts(out, cs_service_name(story->arena, story->language, subject));
-        return;
-    }
-    if (cs_story_is(subject, "component")) {
+    } else if (kind == CS_PT_COMPONENT) {
         cs_text_add(out, cs_story_name(subject), length_without_machine(cs_story_name(subject)));
-        return;
+    } else if (titles[kind] == CS_T_WHO_NONE) {
+        cs_text_puts(out, subject);
+    } else {
+        SAY(story, out, titles[kind], {"name", cs_story_name(subject)});
     }
-    for (size_t i = 0; i < CS_LEN(words); i++) {
-        if (cs_story_is(subject, words[i].type)) {
-            SAY(story, out, words[i].text, {"name", cs_story_name(subject)});
-            return;
-        }
-    }
-    cs_text_puts(out, subject);
 }
 
 void cs_story_teller(const struct cs_story *story, const struct cs_record *record,
@@ -320,7 +279,7 @@ static bool say_phase(const struct cs_story *story, const struct cs_record *r, s
         {"backup", CS_T_SAY_BACKUP},
         {"restore", CS_T_SAY_RESTORE},
     };
-    if (!cs_story_is(r->subject, "database")) {
+    if (!cs_is_part(r->subject, CS_PT_DATABASE)) {
         return false;
     }
     for (size_t i = 0; i < CS_LEN(phases); i++) {
@@ -622,7 +581,7 @@ const char *cs_story_why_work(const struct cs_story *story, const struct cs_reco
 static void say_work(const struct cs_story *story, const struct cs_record *r, struct cs_text *out)
 {
     bool works = strcmp(r->to, "working") == 0;
-    if (cs_story_is(r->subject, "client")) {
+    if (cs_is_part(r->subject, CS_PT_CLIENT)) {
         say_use(story, r, out);
         return;
     }
@@ -723,8 +682,8 @@ void cs_story_brief(const struct cs_story *story, const struct cs_record *record
         }
     } else if (record->kind == CS_KIND_STATE && cs_same_text(record->to, "Expired")) { /* by date */
         SAY(story, out,
-            cs_story_is(record->subject, "account") ? CS_T_PASSWORD_EXPIRES
-                                                    : CS_T_CERTIFICATE_EXPIRES,
+            cs_is_part(record->subject, CS_PT_ACCOUNT) ? CS_T_PASSWORD_EXPIRES
+                                                       : CS_T_CERTIFICATE_EXPIRES,
             {"name", cs_story_name(record->subject)});
     } else if (record->kind == CS_KIND_ACTION) {
         cs_text_printf(out, "%s%s%s", record->what, record->object == NULL ? "" : " ",
@@ -735,8 +694,8 @@ void cs_story_brief(const struct cs_story *story, const struct cs_record *record
         say_what_is_lost(story, record, cs_story_name(record->subject), out);
     } else {
         bool colon = record->kind == CS_KIND_LOG || record->kind == CS_KIND_COUNT ||
-                     cs_story_is(record->subject, "client") ||
-                     cs_story_is(record->subject, "database");
+                     cs_is_part(record->subject, CS_PT_CLIENT) ||
+                     cs_is_part(record->subject, CS_PT_DATABASE);
         cs_story_teller(story, record, out);
         cs_text_puts(out, colon ? ": " : " ");
         cs_story_what(story, record, out);

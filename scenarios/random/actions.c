@@ -1,6 +1,6 @@
 /* Random sequences of faults, repairs and operator actions. */
-#include "models/actions/fault_types.h"
 #include "scenarios/random/parts.h"
+#include "vocabulary/faults.h"
 
 /* ---- What ---- */
 
@@ -147,39 +147,41 @@ static void put_sides(struct maker *m)
 }
 
 /* The flags that it gets. */
-static unsigned put_flags(struct maker *m, uint64_t may, const struct objects *o)
+static unsigned put_flags(struct maker *m, const struct cs_verb *verb, const struct objects *o)
 {
+    const unsigned may = verb->may, options = verb->options;
     static const struct {
         unsigned flag;
         const char *text;
     } flags[] = {
-        {CS_A_FORCE_QUORUM, ", \"forceQuorum\": true"},
-        {CS_A_PREVENT_QUORUM, ", \"preventQuorum\": true"},
-        {CS_A_CLEAR_QUARANTINE, ", \"clearQuarantine\": true"},
-        {CS_A_DRAIN, ", \"drain\": true"},
-        {CS_A_FORCE_DRAIN, ", \"forceDrain\": true"},
-        {CS_A_FAILBACK, ", \"failback\": \"Immediate\""},
-        {CS_A_FAILBACK, ", \"failback\": \"Policy\""},
-        {CS_A_UNKILLABLE, ", \"unkillable\": true"},
-        {CS_A_NEW_DATABASE, ", \"newDatabase\": true"},
-        {CS_A_PASSWORD, ", \"password\": true"},
-        {CS_A_FAILS, ", \"fails\": true"},
-        {CS_A_UPGRADE, ", \"upgrade\": true"},
+        {CS_O_FORCE_QUORUM, ", \"forceQuorum\": true"},
+        {CS_O_PREVENT_QUORUM, ", \"preventQuorum\": true"},
+        {CS_O_CLEAR_QUARANTINE, ", \"clearQuarantine\": true"},
+        {CS_O_DRAIN, ", \"drain\": true"},
+        {CS_O_FORCE_DRAIN, ", \"forceDrain\": true"},
+        {CS_O_FAILBACK, ", \"failback\": \"Immediate\""},
+        {CS_O_FAILBACK, ", \"failback\": \"Policy\""},
+        {CS_O_UNKILLABLE, ", \"unkillable\": true"},
+        {CS_O_NEW_DATABASE, ", \"newDatabase\": true"},
+        {CS_O_PASSWORD, ", \"password\": true"},
+        {CS_O_FAILS, ", \"fails\": true"},
+        {CS_O_UPGRADE, ", \"upgrade\": true"},
     };
     unsigned put_already = 0;
     for (size_t i = 0; i < CS_LEN(flags); i++) {
-        unsigned drains = may & (CS_A_DRAIN | CS_A_FORCE_DRAIN);
+        unsigned drains = options & (CS_O_DRAIN | CS_O_FORCE_DRAIN);
         unsigned percent = drains != 0 ? 60 : 30;
         bool excluded = (flags[i].flag & put_already) != 0 ||
-                        (flags[i].flag == CS_A_PREVENT_QUORUM &&
-                         (put_already & CS_A_FORCE_QUORUM) != 0) ||
-                        (flags[i].flag == CS_A_FORCE_DRAIN && (put_already & CS_A_DRAIN) == 0);
-        if ((may & flags[i].flag) != 0 && !excluded && chance(m, percent)) {
+                        (flags[i].flag == CS_O_PREVENT_QUORUM &&
+                         (put_already & CS_O_FORCE_QUORUM) != 0) ||
+                        (flags[i].flag == CS_O_FORCE_DRAIN && (put_already & CS_O_DRAIN) == 0);
+        if ((options & flags[i].flag) != 0 && !excluded && chance(m, percent)) {
             put(m, flags[i].text);
             put_already |= flags[i].flag;
         }
     }
-    bool to = (may & CS_A_TO) != 0 && ((may & CS_A_DRAIN) == 0 || (put_already & CS_A_DRAIN) != 0);
+    bool to = (may & CS_A_TO) != 0 &&
+              ((options & CS_O_DRAIN) == 0 || (put_already & CS_O_DRAIN) != 0);
     if (to && chance(m, 40)) {
         cs_put_one(m, "to", "N", o->to);
     }
@@ -224,8 +226,8 @@ static void put_action(struct maker *m, struct done *done)
         }
         cs_put_places(m, verb, o);
         cs_put_software_members(m, verb, o->node);
-        unsigned flags = put_flags(m, cs_verbs[verb].may, o);
-        done->prevent_quorum = (flags & CS_A_PREVENT_QUORUM) != 0;
+        unsigned flags = put_flags(m, &cs_verbs[verb], o);
+        done->prevent_quorum = (flags & CS_O_PREVENT_QUORUM) != 0;
     }
     put(m, ", \"mayHaveNoEffect\": true}");
 }

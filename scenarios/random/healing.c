@@ -13,8 +13,8 @@
  *   3. when the nodes are members, those that are paused are resumed;
  *   4. when what was wrong is noticed and over, every role is started: by then a role may have been
  *      left Failed or Offline for good reasons (thresholds, RestartAction, an operator). */
-#include "models/actions/fault_types.h"
 #include "scenarios/random/parts.h"
+#include "vocabulary/faults.h"
 
 #include <stdio.h>
 

@@ -17,9 +17,11 @@ static const char *const own_of_repair[OWN_MAX + 1] = {"do", "delay"};
 
 /* What else people call an action; the nearest spelling would be another one. */
 static const struct {
-    const char *name, *action;
-} other_names[] = {
-    {"PowerOff", "PowerLoss"}, {"Reboot", "Restart-Computer"}, {"Shutdown", "Stop-Computer"}};
+    const char *name;
+    enum cs_verb_id verb;
+} other_names[] = {{"PowerOff", CS_V_POWER_LOSS},
+                   {"Reboot", CS_V_RESTART_COMPUTER},
+                   {"Shutdown", CS_V_STOP_COMPUTER}};
 
 /* The action of another name, or of a failure of campaigns: "StorageFailure" and "storage failure"
  * are FailStorage. NULL: none. */
@@ -27,7 +29,7 @@ static const char *action_called(const char *text)
 {
     for (size_t i = 0; i < CS_LEN(other_names); i++) {
         if (cs_compare_names(text, other_names[i].name) == 0) {
-            return other_names[i].action;
+            return cs_verbs[other_names[i].verb].name;
         }
     }
     for (int i = 0; i < CS_HAZARD_KINDS; i++) {
@@ -121,16 +123,15 @@ static bool read_verb(struct cs_scenario_reader *s, const cJSON *item, const cha
         return false;
     }
     action->verb = (enum cs_verb_id)choice;
-    const char *allowed[OWN_MAX + CS_MEMBERS_MAX];
+    const char *allowed[OWN_MAX + CS_MEMBERS];
     size_t count = 0;
-    for (size_t i = 0; i < cs_member_count; i++) {
-        if (((cs_verbs[choice].needs | cs_verbs[choice].may) & cs_members[i].flag) != 0) {
+    bool replaced = (cs_verbs[choice].may & CS_A_COMPUTER) != 0 &&
+                    cs_json_member(item, "computer") != NULL;
+    for (enum cs_member_id i = 0; i < CS_MEMBERS; i++) {
+        if (cs_verb_takes(action->verb, i)) {
             allowed[count++] = cs_members[i].name;
         }
-        bool host = cs_members[i].flag == CS_A_HOST; /* one of two: check_host */
-        bool replaced = (cs_verbs[choice].may & CS_A_COMPUTER) != 0 &&
-                        cs_json_member(item, "computer") != NULL;
-        if (!host && !replaced && (cs_verbs[choice].needs & cs_members[i].flag) != 0 &&
+        if (!replaced && (cs_verbs[choice].needs & cs_members[i].flag) != 0 &&
             cs_json_member(item, cs_members[i].name) == NULL) {
             cs_error(s->reader, item, "\"%s\" is missing. %s requires it.", cs_members[i].name,
                      cs_verbs[choice].name);
@@ -179,7 +180,7 @@ static void read_sides(struct cs_scenario_reader *s, const cJSON *item,
     cs_nodes seen = 0;
     for (const cJSON *side = list->child; side != NULL; side = side->next) {
         cs_nodes nodes = 0;
-        if (!cs_read_mask(s->reader, side, &s->names.nodes, &nodes)) {
+        if (!cs_read_mask(s->reader, side, &s->names.of[CS_PT_NODE], &nodes)) {
             continue;
         }
         if (nodes == 0) {
@@ -207,7 +208,8 @@ static bool read_owners(struct cs_scenario_reader *s, const cJSON *item,
         return false;
     }
     action->property = CS_PROPS;
-    if (value != NULL && cs_read_mask(s->reader, value, &s->names.nodes, &action->owners) &&
+    if (value != NULL &&
+        cs_read_mask(s->reader, value, &s->names.of[CS_PT_NODE], &action->owners) &&
         action->owners == 0) {
         cs_error(s->reader, value, "The list is empty. Add the name of at least one node.");
     }
@@ -292,6 +294,20 @@ static void check_host(struct cs_scenario_reader *s, const cJSON *item,
     }
 }
 
+/* "a Recording Server, Failover Recording Server or Mobile Server". */
+static const char *components_for(struct cs_arena *arena, enum cs_verb_id verb)
+{
+    struct cs_text text = {0};
+    for (unsigned type = 0; type < CS_COMPONENT_TYPES; type++) {
+        unsigned rest = cs_verbs[verb].components >> type;
+        if ((rest & 1) != 0) {
+            const char *before = text.length == 0 ? "a " : rest == 1 ? " or " : ", ";
+            cs_text_printf(&text, "%s%s", before, cs_component_types[type].name);
+        }
+    }
+    return cs_text_keep(arena, &text);
+}
+
 /* What the verbs of services and settings can be done to. */
 static void check_component(struct cs_scenario_reader *s, const cJSON *item,
                             const struct cs_action_spec *action)
@@ -308,11 +324,8 @@ static void check_component(struct cs_scenario_reader *s, const cJSON *item,
                  "%s has no Windows service of its own, so it cannot be started or stopped.",
                  cs_component_types[type].name);
     }
-    bool settings = type == CS_C_RECORDING_SERVER || type == CS_C_FAILOVER_RECORDING_SERVER ||
-                    type == CS_C_MOBILE_SERVER;
-    if (action->verb == CS_V_CHANGE_SETTINGS && !settings) {
-        cs_expected(s->reader, component,
-                    "a Recording Server, Failover Recording Server or Mobile Server");
+    if (!cs_verb_is_for(action->verb, type)) {
+        cs_expected(s->reader, component, components_for(s->reader->arena, action->verb));
     }
 }
 
@@ -349,9 +362,6 @@ static void read_diagnosis(struct cs_scenario_reader *s, const cJSON *item,
 static void read_software(struct cs_scenario_reader *s, const cJSON *item,
                           struct cs_action_spec *action)
 {
-    action->component = read_one(s, item, "component", &s->names.components);
-    action->database = read_one(s, item, "database", &s->names.databases);
-    action->account = read_one(s, item, "account", &s->names.accounts);
     const cJSON *address = cs_json_member(item, "address");
     const char *text = NULL;
     if (address != NULL && !cs_read_url(s->reader, address, &text)) {
@@ -370,27 +380,20 @@ static void read_software(struct cs_scenario_reader *s, const cJSON *item,
 static void read_flags(struct cs_scenario_reader *s, const cJSON *item,
                        struct cs_action_spec *action)
 {
-    static const unsigned flags[] = {
-        CS_A_FORCE_QUORUM, CS_A_PREVENT_QUORUM, CS_A_CLEAR_QUARANTINE, CS_A_DRAIN, CS_A_FORCE_DRAIN,
-        CS_A_UNKILLABLE,   CS_A_NEW_DATABASE,   CS_A_PASSWORD,         CS_A_FAILS, CS_A_UPGRADE};
-    for (size_t i = 0; i < cs_member_count; i++) {
-        for (size_t k = 0; k < CS_LEN(flags); k++) {
-            const cJSON *member = cs_members[i].flag == flags[k]
-                                      ? cs_json_member(item, cs_members[i].name)
-                                      : NULL;
-            bool on = false;
-            if (member != NULL && cs_read_bool(s->reader, member, &on) && on) {
-                action->flags |= flags[k];
-            }
+    for (int i = 0; i < CS_MEMBERS; i++) {
+        bool is_flag = cs_members[i].option != 0 && i != CS_M_FAILBACK;
+        const cJSON *member = is_flag ? cs_json_member(item, cs_members[i].name) : NULL;
+        bool on = false;
+        if (member != NULL && cs_read_bool(s->reader, member, &on) && on) {
+            action->flags |= cs_members[i].option;
         }
     }
-    static const char *const ways[] = {"NoFailback", "Immediate", "Policy"};
     const cJSON *failback = cs_json_member(item, "failback");
     size_t way = CS_FAILBACK_NONE;
-    if (failback != NULL &&
-        cs_read_choice(s->reader, failback, "a failback option", ways, CS_LEN(ways), &way)) {
+    if (failback != NULL && cs_read_choice(s->reader, failback, "a failback option",
+                                           cs_failback_names, CS_FAILBACKS, &way)) {
         action->failback = (enum cs_failback)way;
-        action->flags |= CS_A_FAILBACK;
+        action->flags |= CS_O_FAILBACK;
     }
     const cJSON *may = cs_json_member(item, "mayHaveNoEffect");
     if (may != NULL && !cs_read_bool(s->reader, may, &action->may_have_no_effect)) {
@@ -433,15 +436,11 @@ static void check_places(struct cs_scenario_reader *s, const cJSON *item,
     }
 }
 
-static void read_infrastructure(struct cs_scenario_reader *s, const cJSON *item,
-                                struct cs_action_spec *action)
+static void check_infrastructure(struct cs_scenario_reader *s, const cJSON *item,
+                                 struct cs_action_spec *action)
 {
     const struct cs_design *design = s->design;
     const struct cs_infrastructure *all = &design->infrastructure;
-    action->domain = read_one(s, item, "domain", &s->names.domains);
-    action->to_domain = read_one(s, item, "toDomain", &s->names.domains);
-    action->network_switch = read_one(s, item, "switch", &s->names.switches);
-    action->array = read_one(s, item, "array", &s->names.arrays);
     if (cs_domain_within(design, action->domain, action->to_domain) ||
         cs_domain_within(design, action->to_domain, action->domain)) {
         cs_error(s->reader, cs_json_member(item, "toDomain"),
@@ -472,16 +471,12 @@ static void read_infrastructure(struct cs_scenario_reader *s, const cJSON *item,
 static void read_objects(struct cs_scenario_reader *s, const cJSON *item,
                          struct cs_action_spec *action)
 {
-    action->node = read_one(s, item, "node", &s->names.nodes);
-    action->network = read_one(s, item, "network", &s->names.networks);
-    action->disk = read_one(s, item, "disk", &s->names.disks);
-    action->controller = read_one(s, item, "controller", &s->names.controllers);
-    action->group = read_one(s, item, "group", &s->names.groups);
-    action->resource = read_one(s, item, "resource", &s->names.resources);
-    action->to = read_one(s, item, "to", &s->names.nodes);
-    action->computer = read_one(s, item, "computer", &s->names.computers);
+    for (int i = 0; i < CS_REFERENCES; i++) {
+        action->references[i] = read_one(s, item, cs_members[i].name,
+                                         &s->names.of[cs_members[i].part]);
+    }
     check_places(s, item, action);
-    read_infrastructure(s, item, action);
+    check_infrastructure(s, item, action);
     read_software(s, item, action);
     read_sides(s, item, action);
     read_flags(s, item, action);
@@ -502,20 +497,15 @@ static void read_observed(struct cs_scenario_reader *s, const cJSON *when,
 {
     static const char *const allowed[] = {"node",     "group", "resource", "network",
                                           "database", "is",    "on"};
-    static const enum cs_subject subjects[] = {CS_SUBJECT_NODE, CS_SUBJECT_GROUP,
-                                               CS_SUBJECT_RESOURCE, CS_SUBJECT_NETWORK,
-                                               CS_SUBJECT_DATABASE};
-    static const enum cs_entity kinds[] = {CS_ENTITY_NODE, CS_ENTITY_GROUP, CS_ENTITY_RESOURCE,
-                                           CS_ENTITY_NETWORK, CS_ENTITY_DATABASE};
-    const struct cs_name_index *names[] = {&s->names.nodes, &s->names.groups, &s->names.resources,
-                                           &s->names.networks, &s->names.databases};
+    static const enum cs_part_id kinds[] = {CS_PT_NODE, CS_PT_GROUP, CS_PT_RESOURCE, CS_PT_NETWORK,
+                                            CS_PT_DATABASE};
     if (!cs_is_object(s->reader, when, "a condition")) {
         return;
     }
     cs_check_members(s->reader, when, "\"when\"", allowed, CS_LEN(allowed));
-    size_t kind = CS_LEN(subjects);
+    size_t kind = CS_LEN(kinds);
     size_t given = 0;
-    for (size_t i = 0; i < CS_LEN(subjects); i++) {
+    for (size_t i = 0; i < CS_LEN(kinds); i++) {
         if (cs_json_member(when, allowed[i]) != NULL) {
             kind = i;
             given++;
@@ -529,15 +519,15 @@ static void read_observed(struct cs_scenario_reader *s, const cJSON *when,
         return;
     }
     action->observed_kind = kinds[kind];
-    action->observed = read_one(s, when, allowed[kind], names[kind]);
-    if (!cs_read_state(s->reader, is, subjects[kind], false, &action->observed_state)) {
+    action->observed = read_one(s, when, allowed[kind], &s->names.of[kinds[kind]]);
+    if (!cs_read_state(s->reader, is, kinds[kind], false, &action->observed_state)) {
         action->observed_state = "";
     }
     const cJSON *on = cs_json_member(when, "on");
-    if (on != NULL && kinds[kind] != CS_ENTITY_GROUP) {
+    if (on != NULL && kinds[kind] != CS_PT_GROUP) {
         cs_error_at_key(s->reader, on, "\"on\" is only allowed with \"group\". Remove it.");
     } else {
-        action->observed_owner = read_one(s, when, "on", &s->names.nodes);
+        action->observed_owner = read_one(s, when, "on", &s->names.of[CS_PT_NODE]);
     }
 }
 

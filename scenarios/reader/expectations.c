@@ -5,58 +5,21 @@
 #include "models/events.h"
 #include "scenarios/reader/scenario.h"
 
-static const char *const allowed[] = {
-    "cluster",     "host",     "service",    "node",     "drain",  "status", "network",
-    "interface",   "group",    "resource",   "vote",     "rule",   "event",  "is",
-    "on",          "within",   "at",         "always",   "never",  "atEnd",  "for",
-    "after",       "outage",   "exactly",    "atLeast",  "atMost", "about",  "verdict",
-    "id",          "cites",    "database",   "computer", "copy",   "client", "account",
-    "certificate", "external", "monitoring", "array"};
+/* The members of an expectation, besides the kinds of part that have states. */
+static const char *const own_members[] = {
+    "rule",  "event",  "is",      "on",      "within", "at",    "always",  "never", "atEnd", "for",
+    "after", "outage", "exactly", "atLeast", "atMost", "about", "verdict", "id",    "cites"};
 
-/* The kind of subject, in the order of enum cs_subject, then those without states. */
-enum { SUBJECT_RULE = CS_SUBJECTS, SUBJECT_EVENT, SUBJECT_KINDS };
+/* The kinds of subject: those of part, and two without states. */
+enum { SUBJECT_RULE = CS_PART_KINDS, SUBJECT_EVENT, SUBJECT_KINDS };
 
+/* NULL: no expectation is about this kind of part. */
 static const char *subject_key(int kind)
 {
-    return kind == SUBJECT_RULE    ? "rule"
-           : kind == SUBJECT_EVENT ? "event"
-                                   : cs_subject_name((enum cs_subject)kind);
-}
-
-/* The entities that a subject of this kind names; NULL for the cluster, interfaces, copies,
- * rules, events. */
-static const struct cs_name_index *names_of(const struct cs_scenario_reader *s, int kind)
-{
-    switch (kind) {
-    case CS_SUBJECT_HOST:
-    case CS_SUBJECT_SERVICE:
-    case CS_SUBJECT_NODE:
-    case CS_SUBJECT_DRAIN:
-    case CS_SUBJECT_STATUS:
-    case CS_SUBJECT_VOTE:
-    case CS_SUBJECT_CERTIFICATE:
-    case CS_SUBJECT_EXTERNAL:
-        return &s->names.nodes;
-    case CS_SUBJECT_NETWORK:
-        return &s->names.networks;
-    case CS_SUBJECT_GROUP:
-    case CS_SUBJECT_MONITORING:
-        return &s->names.groups;
-    case CS_SUBJECT_RESOURCE:
-        return &s->names.resources;
-    case CS_SUBJECT_DATABASE:
-        return &s->names.databases;
-    case CS_SUBJECT_COMPUTER:
-        return &s->names.computers;
-    case CS_SUBJECT_CLIENT:
-        return &s->clients;
-    case CS_SUBJECT_ACCOUNT:
-        return &s->names.accounts;
-    case CS_SUBJECT_ARRAY:
-        return &s->names.arrays;
-    default:
-        return NULL;
-    }
+    return kind == SUBJECT_RULE                    ? "rule"
+           : kind == SUBJECT_EVENT                 ? "event"
+           : cs_part_kinds[kind].states[0] != NULL ? cs_part_kinds[kind].name
+                                                   : NULL;
 }
 
 /* {"node": …, "network": …}: "interface/<node> - <network>". */
@@ -75,8 +38,9 @@ static const char *read_interface(struct cs_scenario_reader *s, const cJSON *ite
         cs_error(s->reader, item, "An interface needs both \"node\" and \"network\".");
         return NULL;
     }
-    bool good = cs_read_reference(s->reader, node_item, &s->names.nodes, &node);
-    if (!cs_read_reference(s->reader, network_item, &s->names.networks, &network) || !good) {
+    bool good = cs_read_reference(s->reader, node_item, &s->names.of[CS_PT_NODE], &node);
+    if (!cs_read_reference(s->reader, network_item, &s->names.of[CS_PT_NETWORK], &network) ||
+        !good) {
         return NULL;
     }
     const struct cs_network *on = &s->design->networks[network];
@@ -107,12 +71,12 @@ static const char *read_copy(struct cs_scenario_reader *s, const cJSON *item)
     }
     size_t which = 0;
     const cJSON *machine = cs_one_of(reader, item, keys, 2, true, &which);
-    bool good = machine != NULL &&
-                cs_read_reference(reader, machine,
-                                  which == 0 ? &s->names.nodes : &s->names.computers,
-                                  &machines[which]);
-    if (what == NULL || !cs_read_reference(reader, what, &s->names.components, &component) ||
-        !good) {
+    bool good = machine != NULL && cs_read_reference(reader, machine,
+                                                     which == 0 ? &s->names.of[CS_PT_NODE]
+                                                                : &s->names.of[CS_PT_COMPUTER],
+                                                     &machines[which]);
+    if (what == NULL ||
+        !cs_read_reference(reader, what, &s->names.of[CS_PT_COMPONENT], &component) || !good) {
         return NULL;
     }
     if (!cs_has_copy(design, component, machines[0], machines[1])) {
@@ -130,12 +94,12 @@ static const char *read_copy(struct cs_scenario_reader *s, const cJSON *item)
 static bool has_subject(struct cs_scenario_reader *s, const cJSON *item, int kind)
 {
     const struct cs_xprotect *xprotect = &s->design->xprotect;
-    if (kind == CS_SUBJECT_CERTIFICATE && !xprotect->present) {
+    if (kind == CS_PT_CERTIFICATE && !xprotect->present) {
         cs_error_at_key(s->reader, item,
                         "The design has no certificates. They are part of \"XProtect\".");
         return false;
     }
-    if (kind == CS_SUBJECT_EXTERNAL && xprotect->external_entered_on == CS_NONE) {
+    if (kind == CS_PT_EXTERNAL && xprotect->external_entered_on == CS_NONE) {
         cs_error_at_key(s->reader, item,
                         "The design has no external identity provider. Add it to \"XProtect\" "
                         "(\"ExternalProvider\").");
@@ -181,28 +145,30 @@ static const char *read_subject(struct cs_scenario_reader *s, const cJSON *item,
     if (kind == SUBJECT_RULE) {
         return read_rule(s, item);
     }
-    if (kind == CS_SUBJECT_INTERFACE) {
+    if (kind == CS_PT_INTERFACE) {
         return read_interface(s, item);
     }
-    if (kind == CS_SUBJECT_COPY) {
+    if (kind == CS_PT_COPY) {
         return read_copy(s, item);
     }
     if (!has_subject(s, item, kind)) {
         return NULL;
     }
-    if (kind == CS_SUBJECT_CLUSTER) {
+    if (kind == CS_PT_CLUSTER) {
         if (!cJSON_IsTrue(item)) {
             cs_expected(s->reader, item, "true");
             return NULL;
         }
         return cs_arena_printf(s->reader->arena, "cluster/%s", s->design->name);
     }
-    const struct cs_name_index *names = names_of(s, kind);
+    const struct cs_name_index *names = kind == CS_PT_CLIENT
+                                            ? &s->clients
+                                            : &s->names.of[cs_part_kinds[kind].named_after];
     int place = CS_NONE;
     if (!cs_read_reference(s->reader, item, names, &place)) {
         return NULL;
     }
-    return cs_arena_printf(s->reader->arena, "%s/%s", subject_key(kind), names->names[place]);
+    return cs_subject_of(s->reader->arena, (enum cs_part_id)kind, names->names[place]);
 }
 
 /* The members that only some forms have; each form takes what it knows and refuses the rest. */
@@ -312,8 +278,8 @@ static void read_event(struct cs_scenario_reader *s, const cJSON *item,
                                         "atMost", "within", "for",   "after"};
     static const char *const counts[] = {"exactly", "atLeast", "atMost"};
     static const char *const forms[] = {"event-exactly", "event-at-least", "event-at-most"};
-    static const int kinds[] = {CS_SUBJECT_NODE, CS_SUBJECT_NETWORK, CS_SUBJECT_INTERFACE,
-                                CS_SUBJECT_GROUP, CS_SUBJECT_RESOURCE};
+    static const int kinds[] = {CS_PT_NODE, CS_PT_NETWORK, CS_PT_INTERFACE, CS_PT_GROUP,
+                                CS_PT_RESOURCE};
     refuse_others(s, item, "events", known, CS_LEN(known));
     size_t which = 0;
     read_event_id(s->reader, cs_json_member(item, "event"), expectation);
@@ -336,7 +302,7 @@ static void read_event(struct cs_scenario_reader *s, const cJSON *item,
     read_event_time(s->reader, item, expectation);
     const cJSON *node = cs_json_member(item, "node");
     expectation->subject = node != NULL
-                               ? read_subject(s, node, CS_SUBJECT_NODE)
+                               ? read_subject(s, node, CS_PT_NODE)
                                : cs_arena_printf(s->reader->arena, "cluster/%s", s->design->name);
     const cJSON *about = cs_json_member(item, "about");
     if (about == NULL || !cs_is_object(s->reader, about, "the subject of the event")) {
@@ -379,7 +345,7 @@ static void read_outage(struct cs_scenario_reader *s, const cJSON *item, int kin
     static const char *const forms[] = {"outage-at-most", "outage-at-least"};
     const cJSON *outage = cs_json_member(item, "outage");
     refuse_others(s, item, "an outage", known, CS_LEN(known));
-    if (kind != CS_SUBJECT_GROUP && kind != CS_SUBJECT_RESOURCE && kind != CS_SUBJECT_CLIENT) {
+    if (kind != CS_PT_GROUP && kind != CS_PT_RESOURCE && kind != CS_PT_CLIENT) {
         cs_error_at_key(s->reader, outage,
                         "\"outage\" is only allowed with \"group\", \"resource\" or \"client\".");
         return;
@@ -405,11 +371,11 @@ static void read_owner(struct cs_scenario_reader *s, const cJSON *item, int kind
                        struct cs_expectation *expectation)
 {
     const cJSON *on = cs_json_member(item, "on");
-    if (on != NULL && kind != CS_SUBJECT_GROUP && kind != CS_SUBJECT_RESOURCE) {
+    if (on != NULL && kind != CS_PT_GROUP && kind != CS_PT_RESOURCE) {
         cs_error_at_key(s->reader, on,
                         "\"on\" is only allowed with \"group\" or \"resource\". Remove it.");
     } else if (on != NULL) {
-        expectation->object = read_subject(s, on, CS_SUBJECT_NODE);
+        expectation->object = read_subject(s, on, CS_PT_NODE);
     }
 }
 
@@ -426,7 +392,7 @@ static void read_state_form(struct cs_scenario_reader *s, const cJSON *item, int
         cs_error(s->reader, item,
                  "The expectation says nothing about its subject. Add \"is\" with a state, or "
                  "\"outage\".");
-    } else if (!cs_read_state(s->reader, is, (enum cs_subject)kind, true, &expectation->to)) {
+    } else if (!cs_read_state(s->reader, is, (enum cs_part_id)kind, true, &expectation->to)) {
         expectation->to = NULL;
     }
     read_owner(s, item, kind, expectation);
@@ -461,13 +427,12 @@ static void read_state_form(struct cs_scenario_reader *s, const cJSON *item, int
  * it; else there is one. */
 static int subject_kind(struct cs_scenario_reader *s, const cJSON *item, bool known)
 {
-    const char *keys[SUBJECT_KINDS];
     int kind = SUBJECT_KINDS;
     int given = 0;
     bool is_event = cs_json_member(item, "event") != NULL;
     for (int i = 0; i < SUBJECT_KINDS; i++) {
-        keys[i] = subject_key(i);
-        if (cs_json_member(item, keys[i]) != NULL && !(is_event && i == CS_SUBJECT_NODE)) {
+        const char *key = subject_key(i);
+        if (key != NULL && cs_json_member(item, key) != NULL && !(is_event && i == CS_PT_NODE)) {
             kind = i;
             given++;
         }
@@ -488,10 +453,23 @@ static int subject_kind(struct cs_scenario_reader *s, const cJSON *item, bool kn
     return kind;
 }
 
+static bool check_members(struct cs_scenario_reader *s, const cJSON *item)
+{
+    const char *allowed[CS_PART_KINDS + CS_LEN(own_members)];
+    size_t count = 0;
+    for (int kind = 0; kind < CS_PART_KINDS; kind++) {
+        allowed[count] = subject_key(kind);
+        count += allowed[count] != NULL;
+    }
+    memcpy(allowed + count, own_members, sizeof own_members);
+    return cs_check_members(s->reader, item, "an expectation", allowed,
+                            count + CS_LEN(own_members));
+}
+
 static void read_expectation(struct cs_scenario_reader *s, const cJSON *item,
                              struct cs_expectation *expectation)
 {
-    bool known = cs_check_members(s->reader, item, "an expectation", allowed, CS_LEN(allowed));
+    bool known = check_members(s, item);
     cs_read_text_member(s->reader, item, "cites", &expectation->cites);
     const cJSON *after = cs_json_member(item, "after");
     int action = CS_NONE;

@@ -46,31 +46,6 @@ bool cs_has_copy(const struct cs_design *design, int component, int node, int co
 /* The machines that it can be on, for a message. */
 const char *cs_copy_machines(struct cs_arena *arena, const struct cs_design *design, int component);
 
-/* The kinds of subject that have states (docs/trace.md). */
-enum cs_subject {
-    CS_SUBJECT_CLUSTER,
-    CS_SUBJECT_HOST,
-    CS_SUBJECT_SERVICE,
-    CS_SUBJECT_NODE,
-    CS_SUBJECT_DRAIN,
-    CS_SUBJECT_STATUS,
-    CS_SUBJECT_NETWORK,
-    CS_SUBJECT_INTERFACE,
-    CS_SUBJECT_GROUP,
-    CS_SUBJECT_RESOURCE,
-    CS_SUBJECT_VOTE,
-    CS_SUBJECT_DATABASE,
-    CS_SUBJECT_COMPUTER,
-    CS_SUBJECT_COPY, /* of a component, on a machine */
-    CS_SUBJECT_CLIENT,
-    CS_SUBJECT_ACCOUNT,
-    CS_SUBJECT_CERTIFICATE,
-    CS_SUBJECT_EXTERNAL,
-    CS_SUBJECT_MONITORING,
-    CS_SUBJECT_ARRAY,
-    CS_SUBJECTS
-};
-
 /* Reads a seed as people write it: decimal, or hexadecimal after 0x. */
 CS_MUST_USE bool cs_seed_read(const char *text, uint64_t *seed);
 
@@ -79,11 +54,7 @@ CS_MUST_USE bool cs_read_seed(struct cs_reader *reader, const cJSON *item, uint6
 
 /* Reads the name of a state that the subject can have; a static text. `working`: whether "working"
  * and "not working" will do for a role or resource. A client has no other states. */
-CS_MUST_USE bool cs_read_state(struct cs_reader *reader, const cJSON *item, enum cs_subject subject,
+CS_MUST_USE bool cs_read_state(struct cs_reader *reader, const cJSON *item, enum cs_part_id kind,
                                bool working, const char **state);
-
-/* "host" …; and its states, for the schema. */
-const char *cs_subject_name(enum cs_subject subject);
-const char *const *cs_subject_states(enum cs_subject subject, size_t *count);
 
 #endif

@@ -279,10 +279,9 @@ static const char *state(size_t i)
 {
     const char *states[128];
     size_t n = 0;
-    for (size_t s = 0; s < CS_SUBJECTS; s++) {
-        size_t count = 0;
-        const char *const *own = cs_subject_states((enum cs_subject)s, &count);
-        for (size_t k = 0; k < count; k++) {
+    for (size_t s = 0; s < CS_PART_KINDS; s++) {
+        const char *const *own = cs_part_kinds[s].states;
+        for (size_t k = 0; own[k] != NULL; k++) {
             bool known = false;
             for (size_t j = 0; j < n; j++) {
                 known = known || strcmp(states[j], own[k]) == 0;

@@ -18,6 +18,7 @@ typedef int64_t cs_time;
 #define CS_NEVER INT64_MAX                     /* a time that does not come */
 #define CS_TIME_MAX ((cs_time)1 << 53)         /* the last time that a trace can hold */
 
+#define CS_NONE (-1) /* no place in a list */
 #define CS_LEN(array) (sizeof(array) / sizeof((array)[0]))
 
 /* The result must be looked at: it says whether the call succeeded. */

@@ -33,6 +33,12 @@ struct cs_dist {
     const struct cs_dist_part *parts;
 };
 
+/* Initialises a distribution of a table that gives its times in milliseconds. */
+#define CS_DIST_IN_MS(name, first, second, third)                                                  \
+    {                                                                                              \
+        .family = CS_DIST_##name, .a = (first)*CS_MS, .b = (second)*CS_MS, .c = (third)*CS_MS      \
+    }
+
 struct cs_dist_part {
     int64_t weight_ppm; /* above 0; those of a mixture add up to a million */
     struct cs_dist dist;

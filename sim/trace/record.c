@@ -3,6 +3,9 @@
 
 #include <string.h>
 
+#include "sim/base/text.h"
+#include "vocabulary/failure_types.h"
+
 enum {
     F_OBJECT = CS_F_OBJECT,
     F_FROM = CS_F_FROM,
@@ -84,4 +87,11 @@ const char *cs_record_fault(const struct cs_record *record)
         return "the value is out of range";
     }
     return NULL;
+}
+
+bool cs_is_left_out_fault(const struct cs_record *record)
+{
+    return record->kind == CS_KIND_NOTE && cs_same_text(record->what, CS_NOTE_LEFT_OUT) &&
+           record->to != NULL && !cs_is_repair(record->to) &&
+           !cs_same_text(record->from, CS_NOTE_OF_REPAIR);
 }

@@ -61,6 +61,14 @@ const char *cs_reason_text(const char *reason);
  * range), as a static text; NULL when nothing is. */
 const char *cs_record_fault(const struct cs_record *record);
 
+/* `what` of a note about an action that an early end of the run left out; `to` is its verb. */
+#define CS_NOTE_LEFT_OUT "left out: the run ended before"
+/* Its `from`, if only its values make the action a repair, as with LosePackets 0. */
+#define CS_NOTE_OF_REPAIR "repair"
+
+/* Whether the record is such a note, and the action is not a repair. */
+bool cs_is_left_out_fault(const struct cs_record *record);
+
 /* Takes each record as it is made. The record and its texts need only live during the call. */
 typedef void cs_sink(void *argument, const struct cs_record *record);
 

@@ -167,11 +167,15 @@ void cs_recorder_instructions(const struct cs_planner *planner, const struct cs_
                               enum cs_drill_phase phase, struct cs_instructions *to)
 {
     if (phase == CS_DRILL_STEP) {
-        instruct(planner, drill, drill->standbys, CS_T_PLAN_STANDBYS_DO, "Stop-Service", to);
-        instruct(planner, drill, drill->recorders, CS_T_PLAN_RECORDERS_DO, "Stop-Service", to);
+        instruct(planner, drill, drill->standbys, CS_T_PLAN_STANDBYS_DO,
+                 cs_verbs[CS_V_STOP_SERVICE].name, to);
+        instruct(planner, drill, drill->recorders, CS_T_PLAN_RECORDERS_DO,
+                 cs_verbs[CS_V_STOP_SERVICE].name, to);
     } else {
-        instruct(planner, drill, drill->recorders, CS_T_PLAN_RECORDERS_BACK, "Start-Service", to);
-        instruct(planner, drill, drill->standbys, CS_T_PLAN_STANDBYS_BACK, "Start-Service", to);
+        instruct(planner, drill, drill->recorders, CS_T_PLAN_RECORDERS_BACK,
+                 cs_verbs[CS_V_START_SERVICE].name, to);
+        instruct(planner, drill, drill->standbys, CS_T_PLAN_STANDBYS_BACK,
+                 cs_verbs[CS_V_START_SERVICE].name, to);
     }
 }
 

@@ -64,7 +64,7 @@ static void look_for_trouble(const struct rehearsal *it, struct cs_drill *drill,
                                 cs_same_text(record->what, "Terminate"));
     if (record->kind == CS_KIND_LOSS || (watch != NULL && watch->holds_data && ends_abruptly)) {
         note_trouble(drill, CS_T_PLAN_OUT_DATA);
-    } else if (is_state && cs_story_is(record->subject, "cluster") &&
+    } else if (is_state && cs_is_part(record->subject, CS_PT_CLUSTER) &&
                cs_same_text(record->to, "Down") && it->planner->design->n_nodes > 1) {
         note_trouble(drill, CS_T_PLAN_OUT_QUORUM);
     } else if (record->kind == CS_KIND_COUNT && cs_same_text(record->to, "refused") &&

@@ -154,7 +154,7 @@ static void expect_state(const struct expectations *list, const struct cs_test_s
 static void begin_working(const struct expectations *list, const char *service)
 {
     begin(list->out, "");
-    cs_json_text(list->out, cs_story_is(service, "client") ? "client" : "group",
+    cs_json_text(list->out, cs_is_part(service, CS_PT_CLIENT) ? "client" : "group",
                  cs_story_name(service));
     cs_json_text(list->out, "is", "working");
 }

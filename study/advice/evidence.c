@@ -24,9 +24,9 @@ const struct cs_record *cs_action_behind(const struct cs_story *story,
 bool cs_name_resource(const struct cs_evidence *e, const char *subject,
                       struct cs_advice_words *words)
 {
-    const char *role = cs_story_is(subject, "resource") ? cs_story_container(e->story, subject)
-                                                        : NULL;
-    if (role == NULL || !cs_story_is(role, "group")) {
+    const char *role = cs_is_part(subject, CS_PT_RESOURCE) ? cs_story_container(e->story, subject)
+                                                           : NULL;
+    if (role == NULL || !cs_is_part(role, CS_PT_GROUP)) {
         return false;
     }
     words->role = cs_story_name(role);

@@ -274,7 +274,7 @@ static bool monitoring_paused(struct incident *it)
         return false;
     }
     it->words.name = it->design->groups[pause->group].name;
-    return unmonitored != NULL ? cs_story_is(unmonitored->subject, "monitoring")
+    return unmonitored != NULL ? cs_is_part(unmonitored->subject, CS_PT_MONITORING)
                                : is_unexplained(it) && is_fault(it->root.action) &&
                                      earlier(it, CS_V_RESUME_MONITORING) == NULL;
 }
@@ -598,7 +598,7 @@ static bool installed_with_new_database(struct incident *it)
 {
     for (size_t i = 0; it->root.action != NULL && is_unexplained(it) && i < it->n_history; i++) {
         if (it->history[i].action->verb == CS_V_INSTALL_MANAGEMENT_SERVER &&
-            (it->history[i].action->flags & CS_A_NEW_DATABASE) != 0) {
+            (it->history[i].action->flags & CS_O_NEW_DATABASE) != 0) {
             return true;
         }
     }
@@ -609,7 +609,7 @@ static bool upgraded_in_part(struct incident *it)
 {
     int upgraded = 0;
     for (size_t i = 0; i < it->n_history; i++) {
-        upgraded += (it->history[i].action->flags & CS_A_UPGRADE) != 0;
+        upgraded += (it->history[i].action->flags & CS_O_UPGRADE) != 0;
     }
     return is_unexplained(it) && is_fault(it->root.action) && upgraded > 0 &&
            upgraded < it->design->n_nodes;

@@ -110,8 +110,10 @@ static bool fail_array_instead(const struct cs_evidence *e, const char *array,
         const struct cs_action_spec *action = &e->scenario->actions[i];
         bool is_fault = action->verb == CS_V_FAIL_STORAGE;
         if ((is_fault || action->verb == CS_V_REPAIR_STORAGE) && !action->of_hazard) {
-            cs_candidate_set(e->arena, c, is_fault ? "FailArray" : "RepairArray", "actions[%d].do",
-                             i);
+            cs_candidate_set(e->arena, c,
+                             is_fault ? cs_verbs[CS_V_FAIL_ARRAY].name
+                                      : cs_verbs[CS_V_REPAIR_ARRAY].name,
+                             "actions[%d].do", i);
             cs_candidate_set(e->arena, c, array, "actions[%d].array", i);
         }
         fails = fails || is_fault || action->verb == CS_V_FAIL_CONTROLLER ||
@@ -168,11 +170,13 @@ void cs_swap_arrays(const struct cs_evidence *e, struct cs_candidate *c)
 static const char *teamed_verb(const struct cs_action_spec *action)
 {
     if (action->verb == CS_V_FAIL_NETWORK || action->verb == CS_V_REPAIR_NETWORK) {
-        return action->verb == CS_V_FAIL_NETWORK ? "FailSwitch" : "RepairSwitch";
+        return action->verb == CS_V_FAIL_NETWORK ? cs_verbs[CS_V_FAIL_SWITCH].name
+                                                 : cs_verbs[CS_V_REPAIR_SWITCH].name;
     }
     if (action->node != CS_NONE &&
         (action->verb == CS_V_PULL_CABLE || action->verb == CS_V_PLUG_CABLE)) {
-        return action->verb == CS_V_PULL_CABLE ? "FailAdapter" : "RepairAdapter";
+        return action->verb == CS_V_PULL_CABLE ? cs_verbs[CS_V_FAIL_ADAPTER].name
+                                               : cs_verbs[CS_V_REPAIR_ADAPTER].name;
     }
     return NULL;
 }
@@ -313,7 +317,10 @@ static void add_route(const struct cs_evidence *e, int one, int other, struct cs
         bool is_fault = action->verb == CS_V_CUT_LINK;
         if ((is_fault || action->verb == CS_V_MEND_LINK) && !action->of_hazard &&
             joins(action, one, other)) {
-            cs_candidate_set(e->arena, c, is_fault ? "CutRoute" : "MendRoute", "actions[%d].do", i);
+            cs_candidate_set(e->arena, c,
+                             is_fault ? cs_verbs[CS_V_CUT_ROUTE].name
+                                      : cs_verbs[CS_V_MEND_ROUTE].name,
+                             "actions[%d].do", i);
         }
     }
 }

@@ -27,7 +27,7 @@ static const struct cs_duration *timings_of(struct cs_arena *arena, const struct
 {
     const char *id = value->subject;
     const char *name = cs_story_name(id);
-    for (int i = 0; cs_story_is(id, "resource") && i < design->n_resources; i++) {
+    for (int i = 0; cs_is_part(id, CS_PT_RESOURCE) && i < design->n_resources; i++) {
         if (strcmp(design->resources[i].name, name) == 0) {
             value->path = cs_arena_printf(arena, "Groups[%s].Resources[%s]",
                                           design->groups[design->resources[i].group].name, name);
@@ -35,21 +35,21 @@ static const struct cs_duration *timings_of(struct cs_arena *arena, const struct
             return design->resources[i].timings;
         }
     }
-    for (int i = 0; cs_story_is(id, "component") && i < design->n_components; i++) {
+    for (int i = 0; cs_is_part(id, CS_PT_COMPONENT) && i < design->n_components; i++) {
         if (strcmp(design->components[i].name, name) == 0) {
             value->path = cs_arena_printf(arena, "XProtect.Components[%s]", name);
             *scope = CS_SCOPE_COMPONENT;
             return design->components[i].timings;
         }
     }
-    for (int i = 0; cs_story_is(id, "node") && i < design->n_nodes; i++) {
+    for (int i = 0; cs_is_part(id, CS_PT_NODE) && i < design->n_nodes; i++) {
         if (strcmp(design->nodes[i].name, name) == 0) {
             value->path = cs_arena_printf(arena, "Nodes[%s]", name);
             *scope = CS_SCOPE_NODE;
             return design->nodes[i].timings;
         }
     }
-    for (int i = 0; cs_story_is(id, "database") && i < design->sql.n_databases; i++) {
+    for (int i = 0; cs_is_part(id, CS_PT_DATABASE) && i < design->sql.n_databases; i++) {
         if (strcmp(design->sql.databases[i].name, name) == 0) {
             value->path = cs_arena_printf(arena, "SqlServer.Databases[%s]", name);
             *scope = CS_SCOPE_DATABASE;

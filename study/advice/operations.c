@@ -10,10 +10,10 @@
 
 /* Whether somebody did this to the object after the record; NULL: to anything. */
 static bool is_done_after(const struct cs_evidence *e, const struct cs_record *record,
-                          const char *what, const char *object)
+                          enum cs_verb_id verb, const char *object)
 {
     for (const struct cs_record *later = record + 1; later <= e->story->end; later++) {
-        if (cs_record_is(later, CS_KIND_ACTION, what) &&
+        if (cs_is_deed(later, CS_KIND_ACTION, verb) &&
             (object == NULL || cs_same_text(later->object, object))) {
             return true;
         }
@@ -49,7 +49,7 @@ static bool is_core(const struct cs_evidence *e, const char *subject)
  * role later anyway. */
 static const char *role_left_failed(const struct cs_evidence *e, const struct cs_record *record)
 {
-    if (is_done_after(e, record, "Start-ClusterGroup", NULL)) {
+    if (is_done_after(e, record, CS_V_START_CLUSTER_GROUP, NULL)) {
         return NULL;
     }
     for (const struct cs_record *earlier = record - 1; earlier > e->story->begin; earlier--) {
@@ -96,7 +96,7 @@ bool cs_propose_start_after_alert(const struct cs_evidence *e, const struct cs_r
 {
     enum { RESPONSE = 5 }; /* minutes, as ADVICE_START_FAILED_BUT says */
     if (!cs_record_is_refusal(record, "FailoverThreshold") || is_core(e, record->subject) ||
-        is_done_after(e, record, "Start-ClusterGroup", record->subject) ||
+        is_done_after(e, record, CS_V_START_CLUSTER_GROUP, record->subject) ||
         is_repair_ahead(e, record)) {
         return false;
     }
@@ -114,8 +114,8 @@ bool cs_propose_start_after_alert(const struct cs_evidence *e, const struct cs_r
 bool cs_propose_resume(const struct cs_evidence *e, const struct cs_record *record,
                        struct cs_candidate *c)
 {
-    if (!cs_record_is(record, CS_KIND_ACTION, "Suspend-ClusterNode") || record->object == NULL ||
-        is_done_after(e, record, "Resume-ClusterNode", record->object)) {
+    if (!cs_is_deed(record, CS_KIND_ACTION, CS_V_SUSPEND_CLUSTER_NODE) || record->object == NULL ||
+        is_done_after(e, record, CS_V_RESUME_CLUSTER_NODE, record->object)) {
         return false;
     }
     c->words.other = cs_story_name(record->object);
@@ -166,7 +166,7 @@ static bool vacates_node(const struct cs_action_spec *action)
     return is_work(action) &&
            (action->verb == CS_V_RESTART_COMPUTER || action->verb == CS_V_STOP_COMPUTER ||
             action->verb == CS_V_INSTALL_UPDATES || action->verb == CS_V_STOP_CLUSTER_NODE ||
-            (action->verb == CS_V_SUSPEND_CLUSTER_NODE && (action->flags & CS_A_DRAIN) != 0));
+            (action->verb == CS_V_SUSPEND_CLUSTER_NODE && (action->flags & CS_O_DRAIN) != 0));
 }
 
 /* Another order would merely keep the roles away from a node that is scripted to fail. */

@@ -33,6 +33,10 @@ static bool can_happen(const struct cs_listing *l, const struct cs_design_part *
                        const struct cs_action_spec *action)
 {
     const struct cs_design *design = l->list->design;
+    if (action->component != CS_NONE &&
+        !cs_verb_is_for(action->verb, design->components[action->component].type)) {
+        return false;
+    }
     if (action->verb == CS_V_STOP_SERVICE) {
         enum cs_component_id type = design->components[action->component].type;
         return cs_component_types[type].service_name[0] != '\0';
@@ -78,31 +82,18 @@ static bool can_repair(const struct cs_design *design, int repair,
 /* The action with only those members of `about` that the verb takes, as if it were read. */
 static struct cs_action_spec action_of(enum cs_verb_id verb, const struct cs_action_spec *about)
 {
-    uint64_t takes = cs_verbs[verb].needs | cs_verbs[verb].may;
     struct cs_action_spec action = cs_no_action();
-#define TAKE(member, flags) action.member = (takes & (flags)) != 0 ? about->member : action.member
-    TAKE(node, CS_A_NODE | CS_A_HOST);
-    TAKE(computer, CS_A_COMPUTER | CS_A_HOST);
-    TAKE(to, CS_A_TO);
-    TAKE(network, CS_A_NETWORK);
-    TAKE(disk, CS_A_DISK);
-    TAKE(controller, CS_A_CONTROLLER);
-    TAKE(domain, CS_A_DOMAIN);
-    TAKE(to_domain, CS_A_TO_DOMAIN);
-    TAKE(network_switch, CS_A_SWITCH);
-    TAKE(array, CS_A_ARRAY);
-    TAKE(group, CS_A_GROUP);
-    TAKE(resource, CS_A_RESOURCE);
-    TAKE(component, CS_A_COMPONENT);
-    TAKE(database, CS_A_DATABASE);
-    TAKE(account, CS_A_ACCOUNT);
-    TAKE(diagnostic, CS_A_DIAGNOSTIC);
-    TAKE(state, CS_A_STATE);
-    TAKE(sides, CS_A_SIDES);
-    TAKE(n_sides, CS_A_SIDES);
-    TAKE(value, CS_A_VALUE);
+    for (enum cs_member_id i = 0; i < CS_REFERENCES; i++) {
+        action.references[i] = cs_verb_takes(verb, i) ? about->references[i] : CS_NONE;
+    }
+#define TAKE(field, member) action.field = cs_verb_takes(verb, member) ? about->field : action.field
+    TAKE(diagnostic, CS_M_DIAGNOSTIC);
+    TAKE(state, CS_M_STATE);
+    TAKE(sides, CS_M_SIDES);
+    TAKE(n_sides, CS_M_SIDES);
+    TAKE(value, CS_M_VALUE);
 #undef TAKE
-    action.flags = about->flags & (unsigned)takes;
+    action.flags = about->flags & cs_verbs[verb].options;
     action.verb = verb;
     return action;
 }
@@ -148,7 +139,7 @@ static void list_fault(struct cs_listing *l, struct cs_design_part *part,
     }
 }
 
-void cs_list_faults(struct cs_listing *l, struct cs_design_part *part, enum cs_fault_part kind,
+void cs_list_faults(struct cs_listing *l, struct cs_design_part *part, enum cs_part_id kind,
                     const char *other, struct cs_action_spec about)
 {
     for (size_t i = 0; i < cs_fault_type_count; i++) {
@@ -165,13 +156,13 @@ void cs_list_node_faults(struct cs_listing *l, struct cs_design_part *part, int 
     const struct cs_design *design = l->list->design;
     struct cs_action_spec about = cs_no_action();
     about.node = node;
-    cs_list_faults(l, part, CS_FAULT_OF_HOST, NULL, about);
-    about.flags = design->windows == CS_WIN_2008_R2 ? 0 : CS_A_DRAIN;
-    cs_list_faults(l, part, CS_FAULT_OF_NODE, NULL, about);
+    cs_list_faults(l, part, CS_PT_MACHINE, NULL, about);
+    about.flags = design->windows == CS_WIN_2008_R2 ? 0 : CS_O_DRAIN;
+    cs_list_faults(l, part, CS_PT_NODE, NULL, about);
     for (about.network = 0; about.network < design->n_networks; about.network++) {
         const struct cs_network *network = &design->networks[about.network];
         if (cs_has(network->nodes, node)) {
-            cs_list_faults(l, part, CS_FAULT_OF_INTERFACE, network->name, about);
+            cs_list_faults(l, part, CS_PT_INTERFACE, network->name, about);
             cs_list_adapter_faults(l, part, node, about.network);
         }
     }
@@ -180,7 +171,7 @@ void cs_list_node_faults(struct cs_listing *l, struct cs_design_part *part, int 
                     design->xprotect.protection == CS_PROTECTION_CERTIFICATE;
     if (protects &&
         cs_listing_is(l, cs_arena_printf(l->arena, "certificate/%s", part->name), "Valid")) {
-        cs_list_faults(l, part, CS_FAULT_OF_CERTIFICATE, NULL, about);
+        cs_list_faults(l, part, CS_PT_CERTIFICATE, NULL, about);
     }
 }
 
@@ -190,12 +181,12 @@ void cs_list_computer_faults(struct cs_listing *l, struct cs_design_part *part, 
     const struct cs_design *design = l->list->design;
     about.computer = computer;
     about.network = design->computers[computer].network;
-    cs_list_faults(l, part, CS_FAULT_OF_HOST, NULL, about);
+    cs_list_faults(l, part, CS_PT_MACHINE, NULL, about);
     if (about.network != CS_NONE) {
-        cs_list_faults(l, part, CS_FAULT_OF_CABLE, design->networks[about.network].name, about);
+        cs_list_faults(l, part, CS_PT_CABLE, design->networks[about.network].name, about);
     }
     if (design->sql.present && design->sql.computer == computer) {
-        cs_list_faults(l, part, CS_FAULT_OF_SQL_OUTSIDE, NULL, about);
+        cs_list_faults(l, part, CS_PT_INSTANCE, NULL, about);
     }
 }
 
@@ -216,7 +207,7 @@ void cs_list_network_faults(struct cs_listing *l, struct cs_design_part *part, i
 {
     struct cs_action_spec about = cs_no_action();
     about.network = network;
-    cs_list_faults(l, part, CS_FAULT_OF_NETWORK, NULL, about);
+    cs_list_faults(l, part, CS_PT_NETWORK, NULL, about);
     bool beats = l->list->design->networks[network].props[CS_P_ROLE].value != 0;
     if (!beats || cs_count(part->nodes) < 2) {
         return;
@@ -226,7 +217,7 @@ void cs_list_network_faults(struct cs_listing *l, struct cs_design_part *part, i
     about.node = cs_lowest(about.sides[0]);
     about.to = cs_lowest(about.sides[1]);
     about.value = USUAL_LOSS;
-    cs_list_faults(l, part, CS_FAULT_OF_LINK, NULL, about);
+    cs_list_faults(l, part, CS_PT_ROUTE, NULL, about);
 }
 
 void cs_list_disk_faults(struct cs_listing *l, struct cs_design_part *part, int disk,
@@ -234,14 +225,14 @@ void cs_list_disk_faults(struct cs_listing *l, struct cs_design_part *part, int 
 {
     struct cs_action_spec about = cs_no_action();
     about.disk = disk;
-    cs_list_faults(l, part, CS_FAULT_OF_DISK, NULL, about);
+    cs_list_faults(l, part, CS_PT_DISK, NULL, about);
     if (has_databases) {
-        cs_list_faults(l, part, CS_FAULT_OF_DATABASE_DISK, NULL, about);
+        cs_list_faults(l, part, CS_PT_DATABASE_DISK, NULL, about);
     }
     CS_EACH_NODE(n, part->nodes)
     {
         about.node = n;
-        cs_list_faults(l, part, CS_FAULT_OF_PATH, l->list->design->nodes[n].name, about);
+        cs_list_faults(l, part, CS_PT_PATH, l->list->design->nodes[n].name, about);
     }
 }
 
@@ -259,7 +250,7 @@ static void list_access_faults(struct cs_listing *l, struct cs_design_part *part
         about.resource = group->resources[i];
         const struct cs_resource *resource = &design->resources[about.resource];
         if (cs_types[resource->type].class == class) {
-            cs_list_faults(l, part, class == CS_CLASS_NAME ? CS_FAULT_OF_NAME : CS_FAULT_OF_ADDRESS,
+            cs_list_faults(l, part, class == CS_CLASS_NAME ? CS_PT_NAME : CS_PT_ADDRESS,
                            count > 1 ? resource->name : NULL, about);
         }
     }
@@ -271,7 +262,7 @@ void cs_list_role_faults(struct cs_listing *l, struct cs_design_part *part,
     struct cs_action_spec about = cs_no_action();
     about.group = (int)(group - l->list->design->groups);
     if (cs_listing_is(l, part->id, "Online")) {
-        cs_list_faults(l, part, CS_FAULT_OF_ROLE, NULL, about);
+        cs_list_faults(l, part, CS_PT_GROUP, NULL, about);
     }
     list_access_faults(l, part, group, CS_CLASS_NAME);
     list_access_faults(l, part, group, CS_CLASS_ADDRESS);
@@ -285,11 +276,11 @@ void cs_list_service_faults(struct cs_listing *l, struct cs_design_part *part, i
     if (!cs_listing_is(l, part->id, "Online")) {
         return;
     }
-    cs_list_faults(l, part, CS_FAULT_OF_SERVICE, NULL, about);
+    cs_list_faults(l, part, CS_PT_RESOURCE, NULL, about);
     if (design->sql.present && design->sql.resource == resource) {
         about.diagnostic = CS_DIAG_SYSTEM;
         about.state = CS_DIAGNOSIS_ERROR;
-        cs_list_faults(l, part, CS_FAULT_OF_INSTANCE, NULL, about);
+        cs_list_faults(l, part, CS_PT_DIAGNOSTICS, NULL, about);
         about.diagnostic = about.state = CS_NONE;
     }
     about.account = design->resources[resource].account;
@@ -297,7 +288,7 @@ void cs_list_service_faults(struct cs_listing *l, struct cs_design_part *part, i
         cs_listing_is(l,
                       cs_arena_printf(l->arena, "account/%s", design->accounts[about.account].name),
                       "Valid")) {
-        cs_list_faults(l, part, CS_FAULT_OF_ACCOUNT, NULL, about);
+        cs_list_faults(l, part, CS_PT_ACCOUNT, NULL, about);
     }
 }
 
@@ -308,14 +299,14 @@ void cs_list_component_faults(struct cs_listing *l, struct cs_design_part *part,
     about.component = component;
     about.computer = design->components[component].computer;
     if (about.computer != CS_NONE) {
-        cs_list_faults(l, part, CS_FAULT_OF_COMPONENT, NULL, about);
+        cs_list_faults(l, part, CS_PT_COMPONENT, NULL, about);
     }
     CS_EACH_NODE(n, part->nodes)
     {
         const char *name = design->nodes[n].name;
         about.node = n;
         if (cs_listing_is(l, cs_arena_printf(l->arena, "%s on %s", part->id, name), "Running")) {
-            cs_list_faults(l, part, CS_FAULT_OF_COMPONENT, name, about);
+            cs_list_faults(l, part, CS_PT_COMPONENT, name, about);
         }
     }
 }

@@ -2,8 +2,9 @@
 #ifndef CS_STUDY_FAULTS_H
 #define CS_STUDY_FAULTS_H
 
-#include "models/actions/fault_types.h"
+#include "models/design/design.h"
 #include "sim/base/text.h"
+#include "vocabulary/faults.h"
 
 /* A fault of a certain part, or something that is done to it on purpose, ready to be simulated. */
 struct cs_fault {
@@ -15,10 +16,8 @@ struct cs_fault {
 
 /* Texts are the arena's or the design's; those that do not apply are NULL. */
 struct cs_design_part {
-    const char *id;   /* as in the trace: "node/Cluster1" */
-    const char *type; /* "node", "computer", "network", "storage", "controller", "disk", "witness",
-                         "group", "resource", "component", "database", "domain", "switch",
-                         "array", "mirror-witness" */
+    const char *id; /* as in the trace: "node/Cluster1" */
+    enum cs_part_id kind;
     const char *name, *detail;
     const char *parent; /* id of the part that contains it */
     const char *on;     /* of a role: the node that owns it at the start */

@@ -23,13 +23,12 @@ struct cs_listing {
 /* Whether the entity of the trace was in the state at the end of the undisturbed run. */
 bool cs_listing_is(const struct cs_listing *l, const char *id, const char *state);
 
-/* Adds a part without faults. Its id is `kind`, a slash and its name. */
-struct cs_design_part *cs_list_part(struct cs_listing *l, const char *kind, const char *type,
-                                    const char *name);
+/* Adds a part without faults. */
+struct cs_design_part *cs_list_part(struct cs_listing *l, enum cs_part_id kind, const char *name);
 
 /* Adds all faults of a kind of part, done to what `about` names. `other` is put in brackets behind
  * their titles; NULL: nothing. */
-void cs_list_faults(struct cs_listing *l, struct cs_design_part *part, enum cs_fault_part kind,
+void cs_list_faults(struct cs_listing *l, struct cs_design_part *part, enum cs_part_id kind,
                     const char *other, struct cs_action_spec about);
 
 /* Those of a part with the given place in the design. */

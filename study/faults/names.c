@@ -54,7 +54,7 @@ static const char *synonym_of(const struct cs_fault *fault)
                  {CS_V_HANG_MONITOR, "health check hang"},
                  {CS_V_KILL_SERVICE, "SQL Server crash"},
                  {CS_V_HANG_SERVICE, "SQL Server hang"}};
-    for (size_t i = 0; i < CS_LEN(kinds) && fault->type->part != CS_FAULT_OF_SQL_OUTSIDE; i++) {
+    for (size_t i = 0; i < CS_LEN(kinds) && fault->type->part != CS_PT_INSTANCE; i++) {
         if (cs_hazard_kinds[kinds[i]].strike == fault->action.verb) {
             return cs_hazard_kinds[kinds[i]].title;
         }

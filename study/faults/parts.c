@@ -82,12 +82,11 @@ static void find_installed(struct cs_listing *l)
     }
 }
 
-struct cs_design_part *cs_list_part(struct cs_listing *l, const char *kind, const char *type,
-                                    const char *name)
+struct cs_design_part *cs_list_part(struct cs_listing *l, enum cs_part_id kind, const char *name)
 {
     struct cs_design_part *part = &l->list->parts[l->list->count++];
-    *part = (struct cs_design_part){
-        .id = cs_arena_printf(l->arena, "%s/%s", kind, name), .type = type, .name = name};
+    const char *id = cs_subject_of(l->arena, kind == CS_PT_WITNESS ? CS_PT_RESOURCE : kind, name);
+    *part = (struct cs_design_part){.id = id, .kind = kind, .name = name};
     return part;
 }
 
@@ -105,7 +104,7 @@ static void add_nodes(struct cs_listing *l)
 {
     const struct cs_design *design = l->list->design;
     for (int n = 0; n < design->n_nodes && has_cluster(design); n++) {
-        struct cs_design_part *part = cs_list_part(l, "node", "node", design->nodes[n].name);
+        struct cs_design_part *part = cs_list_part(l, CS_PT_NODE, design->nodes[n].name);
         bool active = false;
         for (int g = 0; g < design->n_groups; g++) {
             const char *owner = last(l, CS_KIND_OWNER,
@@ -144,8 +143,7 @@ static void add_computers(struct cs_listing *l)
 {
     const struct cs_design *design = l->list->design;
     for (int c = 0; c < design->n_computers; c++) {
-        struct cs_design_part *part = cs_list_part(l, "computer", "computer",
-                                                   design->computers[c].name);
+        struct cs_design_part *part = cs_list_part(l, CS_PT_COMPUTER, design->computers[c].name);
         part->detail = purpose_of(l, c);
         cs_list_computer_faults(l, part, c);
     }
@@ -161,7 +159,7 @@ static void add_networks(struct cs_listing *l)
         for (int d = 0; d < design->n_disks; d++) {
             storage = storage || (design->disks[d].networks >> n & 1) != 0;
         }
-        struct cs_design_part *part = cs_list_part(l, "network", "network", network->name);
+        struct cs_design_part *part = cs_list_part(l, CS_PT_NETWORK, network->name);
         part->nodes = network->nodes;
         part->detail = role == 3   ? "Clients and cluster"
                        : role == 1 ? "Cluster"
@@ -185,25 +183,25 @@ static void add_storage(struct cs_listing *l)
     const struct cs_design *design = l->list->design;
     const char *storage = NULL;
     if (design->storage != NULL) {
-        struct cs_design_part *part = cs_list_part(l, "target", "storage", design->storage);
+        struct cs_design_part *part = cs_list_part(l, CS_PT_STORAGE, design->storage);
         storage = part->id;
-        cs_list_faults(l, part, CS_FAULT_OF_STORAGE, NULL, cs_no_action());
+        cs_list_faults(l, part, CS_PT_STORAGE, NULL, cs_no_action());
         cs_list_mirror(l, part);
     }
     for (int c = 0; c < design->n_controllers; c++) {
-        struct cs_design_part *part = cs_list_part(l, "controller", "controller",
+        struct cs_design_part *part = cs_list_part(l, CS_PT_CONTROLLER,
                                                    design->controllers[c].name);
         struct cs_action_spec about = cs_no_action();
         about.controller = c;
         part->parent = storage;
         part->detail = "Controller";
-        cs_list_faults(l, part, CS_FAULT_OF_CONTROLLER, NULL, about);
+        cs_list_faults(l, part, CS_PT_CONTROLLER, NULL, about);
     }
     const struct cs_resource *witness = design->witness == CS_NONE
                                             ? NULL
                                             : &design->resources[design->witness];
     for (int d = 0; d < design->n_disks; d++) {
-        struct cs_design_part *part = cs_list_part(l, "disk", "disk", design->disks[d].name);
+        struct cs_design_part *part = cs_list_part(l, CS_PT_DISK, design->disks[d].name);
         part->parent = storage;
         part->nodes = design->disks[d].seen_by;
         part->detail = has_databases(design, d)                ? "Databases"
@@ -212,9 +210,9 @@ static void add_storage(struct cs_listing *l)
         cs_list_disk_faults(l, part, d, has_databases(design, d));
     }
     if (witness != NULL && witness->disk == CS_NONE) {
-        struct cs_design_part *part = cs_list_part(l, "resource", "witness", witness->name);
+        struct cs_design_part *part = cs_list_part(l, CS_PT_WITNESS, witness->name);
         part->detail = cs_types[witness->type].name;
-        cs_list_faults(l, part, CS_FAULT_OF_WITNESS, NULL, cs_no_action());
+        cs_list_faults(l, part, CS_PT_WITNESS, NULL, cs_no_action());
     }
 }
 
@@ -240,7 +238,7 @@ static void add_resources(struct cs_listing *l, const struct cs_group *group, co
         if (cs_types[resource->type].class != CS_CLASS_SERVICE) {
             continue;
         }
-        struct cs_design_part *part = cs_list_part(l, "resource", "resource", resource->name);
+        struct cs_design_part *part = cs_list_part(l, CS_PT_RESOURCE, resource->name);
         int component = component_of(design, r);
         part->name = component == CS_NONE ? resource->name : design->components[component].name;
         part->parent = role;
@@ -259,7 +257,7 @@ static void add_roles(struct cs_listing *l)
         if (group->is_core || group->planned) {
             continue;
         }
-        struct cs_design_part *part = cs_list_part(l, "group", "group", group->name);
+        struct cs_design_part *part = cs_list_part(l, CS_PT_GROUP, group->name);
         const struct cs_told *told = cs_story_entity(l->story, part->id);
         const char *owner = last(l, CS_KIND_OWNER, part->id);
         part->name = told == NULL || !software ? group->name : cs_story_role_name(l->story, told);
@@ -283,7 +281,7 @@ static void add_components(struct cs_listing *l)
         if (component->resource != CS_NONE) {
             continue;
         }
-        struct cs_design_part *part = cs_list_part(l, "component", "component", component->name);
+        struct cs_design_part *part = cs_list_part(l, CS_PT_COMPONENT, component->name);
         part->nodes = component->nodes;
         part->parent = component->computer == CS_NONE
                            ? NULL
@@ -306,14 +304,12 @@ static void add_databases(struct cs_listing *l)
                                                design->computers[sql->computer].name)
                              : NULL;
     for (int d = 0; d < sql->n_databases; d++) {
-        struct cs_design_part *part = cs_list_part(l, "database", "database",
-                                                   sql->databases[d].name);
+        struct cs_design_part *part = cs_list_part(l, CS_PT_DATABASE, sql->databases[d].name);
         struct cs_action_spec action = cs_no_action();
         action.database = d;
         part->parent = parent;
         if (cs_listing_is(l, part->id, "ONLINE")) {
-            cs_list_faults(l, part, CS_FAULT_OF_DATABASE, NULL, action);
-            cs_list_faults(l, part, CS_FAULT_OF_LOG, NULL, action);
+            cs_list_faults(l, part, CS_PT_DATABASE, NULL, action);
         }
     }
 }
@@ -325,14 +321,10 @@ static void add_services(struct cs_listing *l)
     l->list->services = CS_NEW_ARRAY(l->arena, struct cs_used_service, story->n_told + 1);
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        for (int c = 0; c < CS_CLIENT_TYPES && strcmp(told->type, "client") == 0; c++) {
-            const char *name = cs_client_types[c].name;
-            size_t length = strlen(name);
-            const char *own = cs_story_name(told->id); /* of several: "Recording, REC1" */
-            if (strncmp(own, name, length) == 0 && (own[length] == '\0' || own[length] == ',')) {
-                l->list->services[l->list->n_services++] = (struct cs_used_service){
-                    told->id, told->name, cs_client_types[c].users};
-            }
+        enum cs_client_id type = cs_client_of(told->id);
+        if (type != CS_CLIENT_TYPES) {
+            l->list->services[l->list->n_services++] = (struct cs_used_service){
+                told->id, told->name, cs_client_types[type].users};
         }
     }
 }

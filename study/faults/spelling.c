@@ -3,41 +3,12 @@
 #include "sim/base/json_writer.h"
 #include "study/faults/faults.h"
 
-struct member {
-    const char *name, *value;
-};
-enum { MEMBERS_MOST = 15 };
-
-/* The members of the action that name something of the design, machines first; their number. */
-static size_t members_of(const struct cs_design *design, const struct cs_action_spec *action,
-                         struct member out[MEMBERS_MOST])
+/* The name that a reference of the action has; NULL if it is absent. */
+static const char *name_in(const struct cs_design *design, const struct cs_action_spec *action,
+                           int reference)
 {
-#define NAME(list, place) ((place) == CS_NONE ? NULL : (list)[place].name)
-    const struct member all[MEMBERS_MOST] = {
-        {"node", NAME(design->nodes, action->node)},
-        {"computer", NAME(design->computers, action->computer)},
-        {"to", NAME(design->nodes, action->to)},
-        {"network", NAME(design->networks, action->network)},
-        {"disk", NAME(design->disks, action->disk)},
-        {"controller", NAME(design->controllers, action->controller)},
-        {"domain", NAME(design->infrastructure.domains, action->domain)},
-        {"toDomain", NAME(design->infrastructure.domains, action->to_domain)},
-        {"switch", NAME(design->infrastructure.switches, action->network_switch)},
-        {"array", NAME(design->infrastructure.mirror.arrays, action->array)},
-        {"group", NAME(design->groups, action->group)},
-        {"resource", NAME(design->resources, action->resource)},
-        {"component", NAME(design->components, action->component)},
-        {"database", NAME(design->sql.databases, action->database)},
-        {"account", NAME(design->accounts, action->account)},
-    };
-#undef NAME
-    size_t count = 0;
-    for (size_t i = 0; i < CS_LEN(all); i++) {
-        if (all[i].value != NULL) {
-            out[count++] = all[i];
-        }
-    }
-    return count;
+    int place = action->references[reference];
+    return place == CS_NONE ? NULL : cs_part_name(design, cs_members[reference].part, place);
 }
 
 static void put_nodes(struct cs_text *out, const char *name, const struct cs_design *design,
@@ -53,7 +24,6 @@ static void put_nodes(struct cs_text *out, const char *name, const struct cs_des
 
 static void put_options(struct cs_text *out, const struct cs_action_spec *action)
 {
-    static const char *const failbacks[] = {"NoFailback", "Immediate", "Policy"};
     if (action->diagnostic != CS_NONE) {
         cs_json_text(out, "diagnostic", cs_diagnostic_name(action->diagnostic));
         cs_json_text(out, "state", cs_diagnosis_name(action->state));
@@ -64,10 +34,10 @@ static void put_options(struct cs_text *out, const struct cs_action_spec *action
     if (action->address.text != NULL) {
         cs_json_text(out, "address", action->address.text);
     }
-    for (size_t i = 0; i < cs_member_count; i++) {
-        uint64_t flag = action->flags & cs_members[i].flag;
-        if (flag == CS_A_FAILBACK) {
-            cs_json_text(out, cs_members[i].name, failbacks[action->failback]);
+    for (size_t i = 0; i < CS_MEMBERS; i++) {
+        unsigned flag = action->flags & cs_members[i].option;
+        if (flag == CS_O_FAILBACK) {
+            cs_json_text(out, cs_members[i].name, cs_failback_names[action->failback]);
         } else if (flag != 0) {
             cs_json_flag(out, cs_members[i].name, true);
         }
@@ -100,11 +70,11 @@ static void put_values(struct cs_text *out, const struct cs_design *design,
 void cs_fault_action_members(struct cs_text *out, const struct cs_design *design,
                              const struct cs_action_spec *action)
 {
-    struct member members[MEMBERS_MOST];
-    size_t count = members_of(design, action, members);
     cs_json_text(out, "do", cs_verbs[action->verb].name);
-    for (size_t i = 0; i < count; i++) {
-        cs_json_text(out, members[i].name, members[i].value);
+    for (int i = 0; i < CS_REFERENCES; i++) {
+        if (action->references[i] != CS_NONE) {
+            cs_json_text(out, cs_members[i].name, name_in(design, action, i));
+        }
     }
     put_options(out, action);
     put_values(out, design, action);
@@ -132,16 +102,15 @@ static const char *sql_outside_name(const struct cs_design *design)
 const char *cs_fault_spelling(struct cs_arena *arena, const struct cs_design *design,
                               const struct cs_action_spec *action)
 {
-    struct member members[MEMBERS_MOST];
     struct cs_text text = {0};
-    size_t count = members_of(design, action, members);
-    if (cs_is_about_sql_outside(action)) {
-        members[0].value = sql_outside_name(design);
-    }
     bool ends_loss = action->verb == CS_V_LOSE_PACKETS && action->value == 0;
     cs_text_puts(&text, ends_loss ? "EndPacketLoss" : cs_verbs[action->verb].name);
-    for (size_t i = 0; i < count; i++) {
-        cs_text_printf(&text, " %s", members[i].value);
+    for (int i = 0; i < CS_REFERENCES; i++) {
+        if (i == CS_M_COMPUTER && cs_is_about_sql_outside(action)) {
+            cs_text_printf(&text, " %s", sql_outside_name(design));
+        } else if (action->references[i] != CS_NONE) {
+            cs_text_printf(&text, " %s", name_in(design, action, i));
+        }
     }
     return cs_text_keep(arena, &text);
 }

@@ -93,8 +93,9 @@ static const char *part_of(struct cs_arena *arena, const struct cs_single *singl
     if (action->network != CS_NONE) {
         return cs_arena_printf(arena, "network %d", action->network);
     }
-    return cs_story_is(part->id, "node") || cs_story_is(part->id, "controller") ? part->type
-                                                                                : part->id;
+    return cs_is_part(part->id, CS_PT_NODE) || cs_is_part(part->id, CS_PT_CONTROLLER)
+               ? cs_part_kinds[part->kind].name
+               : part->id;
 }
 
 static bool is_mirror(const struct cs_failure *one, const struct cs_failure *other)
@@ -341,8 +342,9 @@ static size_t add_pair(struct grouping *g, const struct cs_weak_pair *pair,
     if (known != SIZE_MAX) {
         return known;
     }
-    const char *one = cs_story_is(g->parts[first], "resource") ? "resource" : g->parts[first];
-    const char *other = cs_story_is(g->parts[second], "resource") ? "resource" : g->parts[second];
+    const char *one = cs_is_part(g->parts[first], CS_PT_RESOURCE) ? "resource" : g->parts[first];
+    const char *other = cs_is_part(g->parts[second], CS_PT_RESOURCE) ? "resource"
+                                                                     : g->parts[second];
     bool swaps = strcmp(one, other) > 0;
     member->parts = cs_arena_printf(g->arena, "%s|%s", swaps ? other : one, swaps ? one : other);
     member->key = cs_arena_printf(g->arena, "pair %s|%.*s|%d|%u|%d", member->parts,

@@ -18,9 +18,10 @@ struct milestones {
 
 static bool is_shown_by_cluster(const char *subject)
 {
-    static const char *const types[] = {"node", "group", "resource", "network", "interface"};
+    static const enum cs_part_id types[] = {CS_PT_NODE, CS_PT_GROUP, CS_PT_RESOURCE, CS_PT_NETWORK,
+                                            CS_PT_INTERFACE};
     for (size_t i = 0; i < CS_LEN(types); i++) {
-        if (cs_story_is(subject, types[i])) {
+        if (cs_is_part(subject, types[i])) {
             return true;
         }
     }
@@ -38,7 +39,7 @@ static void see(void *argument, const struct cs_record *record)
     if (record->kind != CS_KIND_STATE || !is_shown_by_cluster(record->subject)) {
         return;
     }
-    bool is_resource = cs_story_is(record->subject, "resource");
+    bool is_resource = cs_is_part(record->subject, CS_PT_RESOURCE);
     ends->noticed = ends->noticed == 0 ? record->t_us : ends->noticed;
     if (!ends->starts && (is_resource || strcmp(record->to, "Down") == 0)) {
         ends->decided = record->t_us;

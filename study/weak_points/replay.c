@@ -153,14 +153,16 @@ static void explain_remedy(const struct cs_record *record, struct cs_weak_findin
                            enum cs_fixed_text *text)
 {
     static const struct {
-        const char *verb, *from, *cause;
+        enum cs_verb_id verb;
+        enum cs_part_id from;
+        const char *cause;
         enum cs_fixed_text text;
-    } remedies[] = {{"PowerOn", "hypervisor", "other-host", CS_T_WEAK_OTHER_HOST},
-                    {"RepairStorage", "array", "other-array", CS_T_WEAK_OTHER_ARRAY},
-                    {"KillService", "monitor", "monitoring", CS_T_WEAK_MONITORING}};
+    } remedies[] = {{CS_V_POWER_ON, CS_PT_HYPERVISOR, "other-host", CS_T_WEAK_OTHER_HOST},
+                    {CS_V_REPAIR_STORAGE, CS_PT_ARRAY, "other-array", CS_T_WEAK_OTHER_ARRAY},
+                    {CS_V_KILL_SERVICE, CS_PT_MONITOR, "monitoring", CS_T_WEAK_MONITORING}};
     for (size_t i = 0; record->from != NULL && i < CS_LEN(remedies); i++) {
-        if (cs_same_text(record->what, remedies[i].verb) &&
-            cs_story_is(record->from, remedies[i].from)) {
+        if (cs_is_verb(record->what, remedies[i].verb) &&
+            cs_is_part(record->from, remedies[i].from)) {
             finding->cause = remedies[i].cause;
             *text = remedies[i].text;
         }

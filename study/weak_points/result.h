@@ -4,7 +4,7 @@
 #define CS_STUDY_WEAK_POINTS_RESULT_H
 
 #include "reports/story/story.h"
-#include "sim/trace/failure_type.h"
+#include "vocabulary/failure_types.h"
 
 struct cs_advice_list;
 struct cs_weak_subject;

@@ -25,7 +25,7 @@ struct cs_simulator *cs_weak_simulator(struct cs_arena *arena, const struct cs_w
 bool cs_weak_is_main(const struct cs_weak_service *service)
 {
     return service->subject->is_asked || service->rank != CS_SERVICE_OTHER ||
-           !cs_story_is(service->id, "client");
+           !cs_is_part(service->id, CS_PT_CLIENT);
 }
 
 bool cs_weak_judges(const struct cs_service_target *target)
@@ -154,13 +154,13 @@ static const char *heat_map_group(struct cs_arena *arena, const struct cs_design
                                   const struct cs_class_member *member)
 {
     static const struct {
-        const char *type;
+        enum cs_part_id type;
         enum cs_fixed_text text;
-    } kinds[] = {{"database", CS_T_FINDING_DATABASES},
-                 {"controller", CS_T_FINDING_CONTROLLER},
-                 {"disk", CS_T_FINDING_DISK},
-                 {"network", CS_T_FINDING_NETWORK},
-                 {"node", CS_T_FINDING_NODE}};
+    } kinds[] = {{CS_PT_DATABASE, CS_T_FINDING_DATABASES},
+                 {CS_PT_CONTROLLER, CS_T_FINDING_CONTROLLER},
+                 {CS_PT_DISK, CS_T_FINDING_DISK},
+                 {CS_PT_NETWORK, CS_T_FINDING_NETWORK},
+                 {CS_PT_NODE, CS_T_FINDING_NODE}};
     if (member != NULL) {
         return design->computers[failure->fault.steps[0].computer].name;
     }
@@ -169,7 +169,7 @@ static const char *heat_map_group(struct cs_arena *arena, const struct cs_design
     }
     for (size_t i = 0; i < CS_LEN(kinds); i++) {
         /* The name of a node says what it is, unless it looks like the letter of a column. */
-        if (cs_story_is(failure->part->id, kinds[i].type) &&
+        if (cs_is_part(failure->part->id, kinds[i].type) &&
             (kinds[i].text != CS_T_FINDING_NODE || strlen(failure->part->name) == 1)) {
             return CS_FILLED(arena, cs_languages[0], kinds[i].text, {"name", failure->part->name});
         }

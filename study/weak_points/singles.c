@@ -69,7 +69,7 @@ static void find_flaw(struct alone *alone)
         const struct cs_weak_outage *outage = &alone->outages[i];
         bool stops_all = outage->service->rank == CS_SERVICE_LOG_IN
                              ? outage->servers >= outage->service->subject->n_services
-                             : cs_story_is(outage->service->id, "group");
+                             : cs_is_part(outage->service->id, CS_PT_GROUP);
         if (outage->lasts && stops_all &&
             (!outage->needs_placement || failure->after != CS_AFTER_NETWORK)) {
             move_up(alone->outages, i, 0);

@@ -104,9 +104,9 @@ Test(faults, have_a_type_for_each_action_that_is_one)
         size_t count = 0;
         for (size_t i = 0; i < cs_fault_type_count; i++) {
             /* A node's cable and service have a second line, for computers. */
-            enum cs_fault_part part = cs_fault_types[i].part;
-            count += (int)cs_fault_types[i].verb == verb && part != CS_FAULT_OF_CABLE &&
-                     part != CS_FAULT_OF_SQL_OUTSIDE;
+            enum cs_part_id part = cs_fault_types[i].part;
+            count += (int)cs_fault_types[i].verb == verb && part != CS_PT_CABLE &&
+                     part != CS_PT_INSTANCE;
         }
         bool planned = count == 1 && cs_verbs[verb].class == CS_VERB_OPERATOR;
         cr_expect(planned || count == (cs_verbs[verb].class == CS_VERB_FAULT), "%s",

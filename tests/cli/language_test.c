@@ -63,7 +63,7 @@ static const struct cs_language *marked_language(struct cs_arena *arena)
     struct cs_language *language = CS_NEW(arena, struct cs_language);
     size_t deeds = 0;
     size_t reasons = 0;
-    while (english->deeds[deeds].verb != NULL) {
+    while (english->deeds[deeds].text != NULL) {
         deeds++;
     }
     while (english->reasons[reasons].trace != NULL) {

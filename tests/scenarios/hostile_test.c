@@ -368,11 +368,13 @@ Test(schema, each_schema_is_json_and_names_every_property)
         for (int k = 0; k < CS_TIMINGS && i < 2; k++) {
             expect_key(&text, cs_timings[k].name);
         }
-        for (size_t k = 0; k < cs_member_count && i == 1; k++) {
+        for (size_t k = 0; k < CS_MEMBERS && i == 1; k++) {
             expect_key(&text, cs_members[k].name);
         }
-        for (size_t k = 0; k < CS_SUBJECTS && i == 1; k++) {
-            expect_key(&text, cs_subject_name((enum cs_subject)k));
+        for (size_t k = 0; k < CS_PART_KINDS && i == 1; k++) {
+            if (cs_part_kinds[k].states[0] != NULL) {
+                expect_key(&text, cs_part_kinds[k].name);
+            }
         }
         free(spots.list);
         cs_text_free(&text);

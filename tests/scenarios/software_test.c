@@ -276,9 +276,9 @@ Test(software, each_new_member_of_an_action_is_read)
          MEMBER(state), CS_DIAGNOSIS_ERROR},
         {"\"do\": \"Install-ManagementServer\", \"node\": \"N2\", \"newDatabase\": true, "
          "\"password\": false, \"fails\": true",
-         MEMBER(flags), CS_A_NEW_DATABASE | CS_A_FAILS},
+         MEMBER(flags), CS_O_NEW_DATABASE | CS_O_FAILS},
         {"\"do\": \"Install-ManagementServer\", \"node\": \"N2\", \"password\": true",
-         MEMBER(flags), CS_A_PASSWORD},
+         MEMBER(flags), CS_O_PASSWORD},
     };
     for (size_t i = 0; i < CS_LEN(rows); i++) {
         struct cs_arena *arena = cs_arena_new((size_t)1 << 26);
@@ -298,7 +298,7 @@ Test(software, an_action_can_wait_for_a_database)
     const char *text = cs_edited(arena, cs_software_scenario_text(arena), "\"at\": \"1m\"",
                                  "\"when\": {\"database\": \"own\", \"is\": \"RECOVERING\"}");
     const struct cs_scenario *s = scenario_of(arena, text);
-    cr_expect_eq(s->actions[0].observed_kind, CS_ENTITY_DATABASE);
+    cr_expect_eq(s->actions[0].observed_kind, CS_PT_DATABASE);
     cr_expect_eq(s->actions[0].observed, 3);
     cr_expect_str_eq(s->actions[0].observed_state, "RECOVERING");
     cr_expect_eq(s->starts_on, cs_date(2026, 11, 23));

@@ -55,9 +55,9 @@ static struct effect effect_of(const struct loop *loop, const struct cs_story *s
 
 static bool is_of_cluster(const char *subject)
 {
-    return cs_story_is(subject, "node") || cs_story_is(subject, "group") ||
-           cs_story_is(subject, "resource") || cs_story_is(subject, "network") ||
-           cs_story_is(subject, "interface");
+    return cs_is_part(subject, CS_PT_NODE) || cs_is_part(subject, CS_PT_GROUP) ||
+           cs_is_part(subject, CS_PT_RESOURCE) || cs_is_part(subject, CS_PT_NETWORK) ||
+           cs_is_part(subject, CS_PT_INTERFACE);
 }
 
 /* When detection, arbitration, startup and recovery end, within 50 minutes. */
@@ -74,7 +74,7 @@ static void find_ends(const struct cs_trace *trace, cs_time ends[CS_PHASE_AFTERW
         if (r->kind != CS_KIND_STATE || !is_of_cluster(r->subject)) {
             continue;
         }
-        bool is_resource = cs_story_is(r->subject, "resource");
+        bool is_resource = cs_is_part(r->subject, CS_PT_RESOURCE);
         if (ends[CS_PHASE_DETECTION] < 0) {
             ends[CS_PHASE_DETECTION] = t;
         }

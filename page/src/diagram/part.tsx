@@ -1,25 +1,8 @@
 import type { Component } from '../program/cluster';
+import { ICONS } from '../program/vocabulary';
 import { Icon, type IconName } from '../parts/icon';
 import { labelOf } from './parts';
 import { classOf, type Scene, wordsOf } from './scene';
-
-const ICONS: Record<Component['type'], IconName> = {
-    node: 'server',
-    computer: 'server',
-    network: 'server',
-    storage: 'database',
-    controller: 'server',
-    disk: 'disk',
-    witness: 'disk',
-    group: 'service',
-    resource: 'service',
-    component: 'service',
-    database: 'database',
-    domain: 'building',
-    switch: 'server',
-    array: 'database',
-    'mirror-witness': 'disk',
-};
 
 /** The only place that knows product names: they choose a picture, nothing else. */
 export function iconOf({ type, name, detail }: Component): IconName {
@@ -31,7 +14,7 @@ export function iconOf({ type, name, detail }: Component): IconName {
         return 'server';
     }
     if (type !== 'computer') {
-        return ICONS[type];
+        return ICONS[type] ?? 'service';
     }
     return /record|failover/i.test(words) ? 'camera' : /mobile/i.test(words) ? 'phone' : 'screen';
 }

@@ -1,25 +1,10 @@
 /** Which components the diagram shows, and where. Everything else belongs to one of these. */
 import { HOST } from '../design/domains';
 import type { Cluster, Component } from '../program/cluster';
-
-const SHOWN = [
-    'node',
-    'computer',
-    'network',
-    'storage',
-    'controller',
-    'disk',
-    'witness',
-    'group',
-    'resource',
-    'domain',
-    'switch',
-    'array',
-    'mirror-witness',
-];
+import { ICONS } from '../program/vocabulary';
 
 export function isShown(component: Component): boolean {
-    return SHOWN.includes(component.type);
+    return ICONS[component.type] !== undefined;
 }
 
 /** In a fault domain, it is a small button. */

@@ -1,5 +1,6 @@
 /** The parts of a cluster and how each can fail, from `clustersim faults DESIGN --json`. */
 import type { JsonObject } from '../state/scenario';
+import type { ComponentType } from './vocabulary';
 
 export interface Step {
     /** Since the first step. */
@@ -18,23 +19,6 @@ export interface Fault {
     /** Several components have it, as a power failure of the site. */
     readonly isShared?: boolean;
 }
-
-export type ComponentType =
-    | 'node'
-    | 'computer'
-    | 'network'
-    | 'storage'
-    | 'controller'
-    | 'disk'
-    | 'witness'
-    | 'group'
-    | 'resource'
-    | 'component'
-    | 'database'
-    | 'domain'
-    | 'switch'
-    | 'array'
-    | 'mirror-witness';
 
 export interface Component {
     readonly id: string;

@@ -74,7 +74,7 @@ static bool needs_sentence(const struct cs_campaign_summary *summary,
         double more = other->downtime_us.value - service->downtime_us.value;
         is_worst = !cs_is_of_kind(service, other) || more < 0 || (more == 0 && other >= service);
     }
-    return is_worst && (cs_sizing_importance_of(service) == CS_SIZING_RECORDING ||
+    return is_worst && (cs_sizing_importance_of(service) == CS_SERVICE_RECORDING ||
                         cs_target_standing(service, CS_SIZING_AVAILABILITY) == CS_STANDING_MISSED);
 }
 
@@ -86,7 +86,7 @@ static const char *say_others(const struct cs_document *words,
     const struct cs_sizing *sizing = summary->sizing;
     const char *text = NULL;
     size_t count = 0;
-    for (size_t i = 0; i < sizing->n_services * (CS_SIZING_OTHER + 1) && count < MOST; i++) {
+    for (size_t i = 0; i < sizing->n_services * (CS_SERVICE_OTHER + 1) && count < MOST; i++) {
         const struct cs_sizing_service *service = &sizing->services[i % sizing->n_services];
         if (cs_sizing_importance_of(service) != i / sizing->n_services ||
             !needs_sentence(summary, service)) {

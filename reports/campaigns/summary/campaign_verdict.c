@@ -36,7 +36,7 @@ static bool stands_before(const struct cs_sizing *sizing, const struct target *o
                           const struct target *other)
 {
     const struct cs_sizing_service *own = cs_sizing_headline(sizing);
-    enum cs_sizing_importance importance = cs_sizing_importance_of(one->service);
+    enum cs_service_class importance = cs_sizing_importance_of(one->service);
     if (one->standing != other->standing) {
         return one->standing > other->standing;
     }

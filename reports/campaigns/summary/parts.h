@@ -70,16 +70,7 @@ const char *cs_say_basis(const struct cs_document *words, const struct cs_sizing
 
 /* ---- Services (services.c) and targets (targets.c) ---- */
 
-/* Lower is more important. */
-enum cs_sizing_importance {
-    CS_SIZING_RECORDING,
-    CS_SIZING_LIVE_VIDEO,
-    CS_SIZING_LOG_IN,
-    CS_SIZING_ALARMS,
-    CS_SIZING_OTHER
-};
-
-enum cs_sizing_importance cs_sizing_importance_of(const struct cs_sizing_service *service);
+enum cs_service_class cs_sizing_importance_of(const struct cs_sizing_service *service);
 
 /* Whether more servers provide this kind of service than get a row each. */
 bool cs_has_many_servers(const struct cs_sizing *sizing, const struct cs_sizing_service *service);

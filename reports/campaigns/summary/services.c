@@ -13,20 +13,9 @@ enum {
     NAME_COLUMNS = 22 /* further services with the same figures are counted, not named */
 };
 
-enum cs_sizing_importance cs_sizing_importance_of(const struct cs_sizing_service *service)
+enum cs_service_class cs_sizing_importance_of(const struct cs_sizing_service *service)
 {
-    static const char *const kinds[CS_SIZING_OTHER] = {
-        [CS_SIZING_RECORDING] = "client/Recording",
-        [CS_SIZING_LIVE_VIDEO] = "client/Live and playback",
-        [CS_SIZING_LOG_IN] = "client/Log in",
-        [CS_SIZING_ALARMS] = "client/Events and alarms"};
-    size_t length = cs_length_of_kind(service);
-    for (int i = 0; i < CS_SIZING_OTHER; i++) {
-        if (strlen(kinds[i]) == length && strncmp(kinds[i], cs_service_id(service), length) == 0) {
-            return (enum cs_sizing_importance)i;
-        }
-    }
-    return CS_SIZING_OTHER;
+    return cs_service_class_of(cs_service_id(service));
 }
 
 bool cs_has_many_servers(const struct cs_sizing *sizing, const struct cs_sizing_service *service)
@@ -68,7 +57,7 @@ static double weight_of(const struct cs_service_row *row)
 static bool is_important(const struct cs_service_row *row)
 {
     return row->is_headline || worst_standing(row) != CS_STANDING_NONE ||
-           cs_sizing_importance_of(row->services[0]) != CS_SIZING_OTHER;
+           cs_sizing_importance_of(row->services[0]) != CS_SERVICE_OTHER;
 }
 
 static int by_importance(const void *a, const void *b)
@@ -131,7 +120,7 @@ static bool shares_row(const struct cs_service_row *row, const struct cs_service
         return false;
     }
     return many ? !row->is_headline && cs_is_of_kind(row->services[0], one->services[0])
-                : cs_sizing_importance_of(one->services[0]) == CS_SIZING_OTHER &&
+                : cs_sizing_importance_of(one->services[0]) == CS_SERVICE_OTHER &&
                       !is_of_a_server(row) && !is_of_a_server(one) && has_same_figures(row, one);
 }
 

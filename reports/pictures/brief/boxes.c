@@ -132,7 +132,7 @@ int cs_brief_roles_draw(const struct cs_brief *brief, const struct cs_story *sto
                                     is_dense ? DENSE_INSIDE : INSIDE);
     }
     if (node->more_roles > 0) {
-        bool computer = cs_story_is(node->told->id, "computer");
+        bool computer = cs_is_part(node->told->id, CS_PT_COMPUTER);
         column.y += CS_POINT - gap;
         add_text(&column, "b-soft", &small,
                  cs_brief_more(story, computer ? CS_T_BRIEF_MORE_COMPONENT : CS_T_BRIEF_MORE_ROLE,
@@ -297,7 +297,7 @@ static void add_arrays(struct shelf *shelf, const struct cs_brief_marks *marks)
 {
     for (size_t i = 0; i < marks->story->n_told; i++) {
         const struct cs_told *told = &marks->story->told[i];
-        if (cs_story_is(told->id, "array")) {
+        if (cs_is_part(told->id, CS_PT_ARRAY)) {
             add_disk(shelf, told->name, cs_brief_mark_of(marks, told->id), "b-box");
         }
     }

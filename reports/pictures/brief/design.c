@@ -96,7 +96,7 @@ static const struct cs_told *runs_on_computer(const struct cs_story *story,
                                               const struct cs_record *record)
 {
     if (record->kind != CS_KIND_LINK || strcmp(record->what, "on") != 0 ||
-        !cs_story_is(record->object, "computer")) {
+        !cs_is_part(record->object, CS_PT_COMPUTER)) {
         return NULL;
     }
     const struct cs_told *told = cs_story_entity(story, record->subject);
@@ -175,7 +175,7 @@ struct cs_brief_machines cs_brief_nodes(const struct cs_brief_marks *marks)
                                                                   : 4;
     }
     size_t most = nodes.count > marks->most ? marks->most - 1 : marks->most;
-    if (nodes.count > marks->most && cs_first_of_type(story, "domain") != NULL) {
+    if (nodes.count > marks->most && cs_first_of_type(story, CS_PT_DOMAIN) != NULL) {
         size_t busy = 0; /* the others are named in their places, with their marks */
         for (size_t i = 0; i < nodes.count; i++) {
             busy += nodes.list[i].n_roles > 0;

@@ -109,7 +109,7 @@ static const char *name_of(const struct diagram *diagram, const struct cs_told *
     const struct cs_story *story = diagram->story;
     size_t count = 0;
     for (size_t i = 0; i < story->n_told; i++) {
-        count += cs_story_is(story->told[i].id, "switch") &&
+        count += cs_is_part(story->told[i].id, CS_PT_SWITCH) &&
                  cs_same_text(story->told[i].container, network->id);
     }
     return count < 2 ? network->name
@@ -156,7 +156,8 @@ static bool is_broken(const struct diagram *diagram, const char *node, const cha
         const struct cs_lasting_fault *fault = &diagram->marks.states.faults[i];
         broken = cs_fault_lasts_at(fault, diagram->marks.at) &&
                  (cs_same_text(fault->source, interface) ||
-                  (to_disks && strcmp(fault->id, node) == 0 && cs_story_is(fault->source, "disk")));
+                  (to_disks && strcmp(fault->id, node) == 0 &&
+                   cs_is_part(fault->source, CS_PT_DISK)));
     }
     return broken;
 }
@@ -168,7 +169,7 @@ static void draw_node_cables(struct diagram *diagram, size_t place, int y, int e
     for (size_t i = 0; i < diagram->nodes.count; i++) {
         const char *node = diagram->nodes.list[i].told->id;
         const char *interface = cs_brief_interface(diagram->story, node, network);
-        if (cs_story_is(node, "computer") && place == 0) {
+        if (cs_is_part(node, CS_PT_COMPUTER) && place == 0) {
             draw_cable(diagram, false, x_of_cable(diagram, i, place), y, edge);
         } else if (interface != NULL) {
             draw_cable(diagram,
@@ -512,7 +513,7 @@ static void note_failed_parts(struct diagram *diagram)
     }
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
-        if ((cs_story_is(id, "switch") || cs_story_is(id, "mirror-witness") ||
+        if ((cs_is_part(id, CS_PT_SWITCH) || cs_is_part(id, CS_PT_MIRROR_WITNESS) ||
              cs_same_text(id, cameras)) &&
             cs_brief_mark_of(&diagram->marks, id) != NULL) {
             struct cs_text who = {0};
@@ -570,7 +571,7 @@ static void note_routes(struct diagram *diagram)
     bool is_new = earlier != NULL;
     for (size_t i = 0; i < story->n_told && diagram->marks.most == CS_BRIEF_MANY; i++) {
         const struct cs_told *told = &story->told[i];
-        if (cs_story_is(told->id, "domain") && routes_of(story, told->id) > 1) {
+        if (cs_is_part(told->id, CS_PT_DOMAIN) && routes_of(story, told->id) > 1) {
             cs_few_names_add(&names, told->name);
             is_new = is_new && routes_of(earlier, told->id) == 1;
         }
@@ -608,8 +609,8 @@ static void note_new_parts(struct diagram *diagram, bool has_places)
     struct cs_text names = {0};
     for (size_t i = 0; i < story->n_told && diagram->marks.earlier != NULL; i++) {
         const struct cs_told *told = &story->told[i];
-        bool is_boxed = cs_story_is(told->id, "switch") || cs_story_is(told->id, "array") ||
-                        cs_story_is(told->id, "mirror-witness") || cs_brief_is(told, "target");
+        bool is_boxed = cs_is_part(told->id, CS_PT_SWITCH) || cs_is_part(told->id, CS_PT_ARRAY) ||
+                        cs_is_part(told->id, CS_PT_MIRROR_WITNESS) || cs_brief_is(told, "target");
         if ((cs_brief_is(told, "network") || cs_brief_is(told, "controller") ||
              cs_brief_is(told, "disk") || (is_boxed && !has_places)) &&
             cs_brief_is_new(&diagram->marks, told->id)) {
@@ -736,7 +737,8 @@ static bool draw(struct cs_text *out, const struct cs_brief_marks *marks, int wi
     diagram.servers = cs_brief_servers(marks, &diagram.nodes);
     diagram.networks = cs_brief_networks(marks, &diagram.nodes);
     lay_out(&diagram);
-    bool has_places = cs_first_of_type(marks->story, "domain") != NULL || is_too_narrow(&diagram);
+    bool has_places = cs_first_of_type(marks->story, CS_PT_DOMAIN) != NULL ||
+                      is_too_narrow(&diagram);
     int end = has_places ? draw_places(&diagram) : draw_plain(&diagram);
     note_new_parts(&diagram, has_places);
     end = draw_facts(&diagram, draw_legend(&diagram, draw_notes(&diagram, end)));

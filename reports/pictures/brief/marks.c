@@ -51,12 +51,12 @@ const struct cs_brief_mark *cs_brief_mark_of(const struct cs_brief_marks *marks,
 }
 
 /* The first entity of the type in the container, which may be NULL. */
-static const struct cs_told *first_in(const struct cs_story *story, const char *type,
+static const struct cs_told *first_in(const struct cs_story *story, enum cs_part_id type,
                                       const char *container)
 {
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
-        if (cs_story_is(told->id, type) &&
+        if (cs_is_part(told->id, type) &&
             (container == NULL || cs_same_text(told->container, container))) {
             return told;
         }
@@ -67,16 +67,16 @@ static const struct cs_told *first_in(const struct cs_story *story, const char *
 bool cs_brief_is_new(const struct cs_brief_marks *marks, const char *subject)
 {
     /* A design names these only if it has several: the first is the one that was there. */
-    static const char *const unnamed[] = {"array", "controller", "switch"};
+    static const enum cs_part_id unnamed[] = {CS_PT_ARRAY, CS_PT_CONTROLLER, CS_PT_SWITCH};
     if (marks->earlier == NULL || cs_story_entity(marks->earlier, subject) != NULL) {
         return false;
     }
     const struct cs_told *told = cs_story_entity(marks->story, subject);
     for (size_t i = 0; told != NULL && i < CS_LEN(unnamed); i++) {
-        if (cs_story_is(subject, unnamed[i])) {
-            const char *network = cs_story_is(subject, "switch") ? told->container : NULL;
+        if (cs_is_part(subject, unnamed[i])) {
+            const char *network = cs_is_part(subject, CS_PT_SWITCH) ? told->container : NULL;
             bool was_there = network != NULL ? cs_story_entity(marks->earlier, network) != NULL
-                                             : first_in(marks->earlier, "disk", NULL) != NULL;
+                                             : first_in(marks->earlier, CS_PT_DISK, NULL) != NULL;
             return !was_there || first_in(marks->earlier, unnamed[i], network) != NULL ||
                    first_in(marks->story, unnamed[i], network) != told;
         }
@@ -105,7 +105,7 @@ const char *cs_brief_change_of(const struct cs_brief_marks *marks, const char *s
 const struct cs_record *cs_brief_cut(const struct cs_brief_marks *marks, size_t fault)
 {
     const struct cs_lasting_fault *it = &marks->states.faults[fault];
-    return it->text == CS_T_BRIEF_LINK_CUT && cs_fault_lasts_at(it, marks->at) ? it->record : NULL;
+    return it->text == CS_T_FAILED_CUT_LINK && cs_fault_lasts_at(it, marks->at) ? it->record : NULL;
 }
 
 const char *cs_brief_owner(const struct cs_brief_marks *marks, const char *role, bool now)

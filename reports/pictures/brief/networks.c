@@ -19,7 +19,7 @@ static bool has_broken_cable(const struct cs_brief_marks *marks, const char *net
     for (size_t i = 0; i < marks->states.n_faults; i++) {
         const char *source = marks->states.faults[i].source;
         if (cs_fault_lasts_at(&marks->states.faults[i], marks->at) &&
-            cs_story_is(source, "interface") &&
+            cs_is_part(source, CS_PT_INTERFACE) &&
             cs_same_text(cs_brief_linked(marks->story, source, "on"), network)) {
             return true;
         }

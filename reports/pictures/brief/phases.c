@@ -31,10 +31,11 @@ struct boxes {
 static const char *who(const struct cs_story *story, const struct cs_phase *phase)
 {
     const char *subject = phase->ended_by->subject;
-    const char *container = cs_story_is(subject, "component") ? cs_story_container(story, subject)
-                                                              : NULL;
-    return cs_story_name(container != NULL && cs_story_is(container, "component") ? container
-                                                                                  : subject);
+    const char *container = cs_is_part(subject, CS_PT_COMPONENT)
+                                ? cs_story_container(story, subject)
+                                : NULL;
+    return cs_story_name(container != NULL && cs_is_part(container, CS_PT_COMPONENT) ? container
+                                                                                     : subject);
 }
 
 /* Of what waited for a person, or what a person did. */
@@ -49,8 +50,8 @@ static enum cs_fixed_text manual_text(const struct cs_story *story, const struct
                : root->kind == CS_KIND_FAULT ? CS_T_BRIEF_WAITING
                                              : CS_T_BRIEF_UNTIL_ACTION;
     }
-    return cs_same_text(root->what, "Configure-Server") ? CS_T_BRIEF_CONFIGURATOR
-                                                        : CS_T_BRIEF_MANUAL;
+    return cs_is_verb(root->what, CS_V_CONFIGURE_SERVER) ? CS_T_BRIEF_CONFIGURATOR
+                                                         : CS_T_BRIEF_MANUAL;
 }
 
 static enum cs_fixed_text text_of(const struct cs_story *story, const struct cs_phase *phase)

@@ -101,7 +101,7 @@ static bool needs_frame(const struct finder *finder, const struct cs_told *domai
     size_t marked_before = 0;
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *other = &story->told[i];
-        if (cs_story_is(other->id, "domain") && strcmp(other->type, domain->type) == 0) {
+        if (cs_is_part(other->id, CS_PT_DOMAIN) && strcmp(other->type, domain->type) == 0) {
             alike++;
             marked_before += other < domain && cs_brief_mark_of(finder->marks, other->id) != NULL;
         }
@@ -145,7 +145,7 @@ static void add_frames(struct finder *finder)
     for (size_t parent = 0; parent < finder->count; parent++) {
         for (size_t i = 0; i < story->n_told; i++) {
             const struct cs_told *told = &story->told[i];
-            if (cs_story_is(told->id, "domain") &&
+            if (cs_is_part(told->id, CS_PT_DOMAIN) &&
                 cs_same_text(domain_of(finder, told->id), finder->list[parent].item.id) &&
                 frame_with(finder, told->id) == 0 && needs_frame(finder, told)) {
                 finder->list[finder->count++].item = (struct cs_brief_item){
@@ -268,9 +268,9 @@ static const char *parts_of(const struct finder *finder, const char *system)
 /* A storage system, or one array of a mirror, which has all of the system's disks. */
 static void add_storage(struct finder *finder, const struct cs_told *told)
 {
-    bool is_array = cs_story_is(told->id, "array");
+    bool is_array = cs_is_part(told->id, CS_PT_ARRAY);
     const char *system = is_array ? told->container : told->id;
-    const struct cs_told *array = cs_first_of_type(finder->story, "array");
+    const struct cs_told *array = cs_first_of_type(finder->story, CS_PT_ARRAY);
     if (!is_array && array != NULL && cs_same_text(array->container, system)) {
         return;
     }
@@ -301,18 +301,18 @@ static void add_disks(struct finder *finder)
 /* All but computers and the cluster's witness. */
 static void add_entity(struct finder *finder, const struct cs_told *told)
 {
-    if (cs_story_is(told->id, "domain") && frame_with(finder, told->id) == 0) {
+    if (cs_is_part(told->id, CS_PT_DOMAIN) && frame_with(finder, told->id) == 0) {
         enum cs_brief_sort sort = cs_brief_is(told, "host") ? CS_BRIEF_HOSTS : CS_BRIEF_PLACES;
         (void)add(finder, told->id, item_of(finder, sort, told), NULL);
     } else if (cs_brief_is(told, "node") && finder->nodes->more > 0 && !has_box(finder, told)) {
         (void)add(finder, told->id, item_of(finder, CS_BRIEF_NODES, told), NULL);
-    } else if (cs_brief_is(told, "target") || cs_story_is(told->id, "array")) {
+    } else if (cs_brief_is(told, "target") || cs_is_part(told->id, CS_PT_ARRAY)) {
         add_storage(finder, told);
-    } else if (cs_story_is(told->id, "mirror-witness")) {
+    } else if (cs_is_part(told->id, CS_PT_MIRROR_WITNESS)) {
         struct cs_brief_item item = item_of(finder, CS_BRIEF_WITNESS, told);
         item.name = text_of(finder, CS_T_DIAGRAM_MIRROR_WITNESS);
         (void)add(finder, told->id, item, NULL);
-    } else if (cs_story_is(told->id, "switch")) {
+    } else if (cs_is_part(told->id, CS_PT_SWITCH)) {
         const struct cs_brief_item item = item_of(finder, CS_BRIEF_SWITCHES, told);
         if (!finder->is_narrow || item.mark != NULL) {
             (void)add(finder, told->id, item, NULL);
@@ -328,7 +328,7 @@ static void add_witness(struct finder *finder, const struct cs_brief_machine *wi
     const char *computer = cs_brief_linked(story, id, "stored-on");
     struct cs_brief_item item = item_of(finder, CS_BRIEF_WITNESS, witness->told);
     item.name = witness->name;
-    item.what = !cs_story_is(computer, "computer") ? witness->purpose
+    item.what = !cs_is_part(computer, CS_PT_COMPUTER) ? witness->purpose
                 : finder->is_narrow
                     ? cs_story_name(computer)
                     : CS_FILLED(story->arena, story->language, CS_T_DIAGRAM_SHARE_ON,
@@ -341,7 +341,7 @@ static bool has_only_a_share(const struct finder *finder, const struct cs_brief_
 {
     const struct cs_record *link = cs_next_link(finder->story, NULL, NULL, "stored-on",
                                                 server->told->id);
-    return link != NULL && cs_story_is(link->subject, "resource") && !server->has_clients;
+    return link != NULL && cs_is_part(link->subject, CS_PT_RESOURCE) && !server->has_clients;
 }
 
 static void add_server(struct finder *finder, const struct cs_brief_machine *server)

@@ -379,38 +379,29 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
 void cs_design_names_init(struct cs_design_names *names, struct cs_arena *arena,
                           const struct cs_design *design)
 {
-#define INDEX(of, member, kind)                                                                    \
-    do {                                                                                           \
-        const char **list = CS_NEW_ARRAY(arena, const char *, (size_t)(of)->n_##member + 1);       \
-        for (int i = 0; i < (of)->n_##member; i++) {                                               \
-            list[i] = (of)->member[i].name;                                                        \
-        }                                                                                          \
-        cs_name_index_init(&names->member, arena, kind, list, (of)->n_##member);                   \
-    } while (0)
-    INDEX(design, nodes, "node");
-    INDEX(design, networks, "network");
-    INDEX(design, disks, "disk");
-    INDEX(design, controllers, "storage controller");
-    INDEX(design, groups, "group");
-    INDEX(design, resources, "resource");
-    INDEX(design, computers, "computer");
-    INDEX(design, accounts, "service account");
-    INDEX(&design->sql, databases, "database");
-    INDEX(design, components, "component");
-    INDEX(&design->infrastructure, domains, "fault domain");
-    INDEX(&design->infrastructure, switches, "switch");
-#undef INDEX
-    const struct cs_mirror *mirror = &design->infrastructure.mirror;
-    const char **arrays = CS_NEW_ARRAY(arena, const char *, 2);
-    arrays[0] = mirror->arrays[0].name;
-    arrays[1] = mirror->arrays[1].name;
-    cs_name_index_init(&names->arrays, arena, "array", arrays, mirror->present ? 2 : 0);
-    names->nodes.others = CS_NEW_ARRAY(arena, const char *, (size_t)design->n_nodes + 1);
-    for (int i = 0; i < design->n_nodes; i++) {
-        names->nodes.others[i] = design->nodes[i].full_name;
+    static const char *const longer[CS_PART_KINDS] = {[CS_PT_CONTROLLER] = "storage controller",
+                                                      [CS_PT_ACCOUNT] = "service account",
+                                                      [CS_PT_DOMAIN] = "fault domain"};
+    for (enum cs_part_id kind = 0; kind < CS_PART_KINDS; kind++) {
+        if (cs_part_kinds[kind].named_after != kind) {
+            continue;
+        }
+        int count = cs_count_parts(design, kind);
+        const char **list = CS_NEW_ARRAY(arena, const char *, (size_t)count + 1);
+        for (int i = 0; i < count; i++) {
+            list[i] = cs_part_name(design, kind, i);
+        }
+        cs_name_index_init(&names->of[kind], arena,
+                           longer[kind] != NULL ? longer[kind] : cs_part_kinds[kind].name, list,
+                           count);
     }
-    names->computers.others = CS_NEW_ARRAY(arena, const char *, (size_t)design->n_computers + 1);
+    names->of[CS_PT_NODE].others = CS_NEW_ARRAY(arena, const char *, (size_t)design->n_nodes + 1);
+    for (int i = 0; i < design->n_nodes; i++) {
+        names->of[CS_PT_NODE].others[i] = design->nodes[i].full_name;
+    }
+    names->of[CS_PT_COMPUTER].others = CS_NEW_ARRAY(arena, const char *,
+                                                    (size_t)design->n_computers + 1);
     for (int i = 0; i < design->n_computers; i++) {
-        names->computers.others[i] = design->computers[i].full_name;
+        names->of[CS_PT_COMPUTER].others[i] = design->computers[i].full_name;
     }
 }

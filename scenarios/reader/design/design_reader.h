@@ -26,9 +26,7 @@ CS_MUST_USE struct cs_design *cs_design_from_json(struct cs_reader *reader, cons
 
 /* The names of the entities of a design, for those who refer to them. */
 struct cs_design_names {
-    struct cs_name_index nodes, networks, disks, controllers, groups, resources;
-    struct cs_name_index computers, accounts, databases, components;
-    struct cs_name_index domains, switches, arrays;
+    struct cs_name_index of[CS_PART_KINDS]; /* of the kinds that a reference can name */
 };
 void cs_design_names_init(struct cs_design_names *names, struct cs_arena *arena,
                           const struct cs_design *design);
@@ -73,8 +71,8 @@ void cs_has_infrastructure(struct cs_design_reader *d);
 void cs_read_infrastructure_time(struct cs_design_reader *d, const cJSON *object,
                                  enum cs_timing_id timing);
 
-/* Reads "ResourceType" of a resource; CS_TYPES after an error. A type that types.def doesn't have
- * is a Generic Application, and its name goes to `other`. */
+/* Reads "ResourceType" of a resource; CS_TYPES after an error. A type that resource_types.def
+ * doesn't have is a Generic Application, and its name goes to `other`. */
 enum cs_type_id cs_read_resource_type(struct cs_reader *reader, const cJSON *resource,
                                       const char **other);
 

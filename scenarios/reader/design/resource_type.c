@@ -1,5 +1,5 @@
-/* "ResourceType" of a resource: a type of types.def, or any other, which is simulated as a generic
- * resource. */
+/* "ResourceType" of a resource: a type of resource_types.def, or any other, which is simulated as a
+ * generic resource. */
 #include "scenarios/reader/design/design_reader.h"
 #include "scenarios/reader/windows_names.h"
 

@@ -383,7 +383,7 @@ void cs_design_read_targets(struct cs_reader *reader, const cJSON *root, struct 
     struct reading reading = {.reader = reader, .design = design};
     cs_design_names_init(&names, reader->arena, design);
     cs_client_names_init(&reading.clients, reader->arena, design);
-    reading.groups = names.groups;
+    reading.groups = names.of[CS_PT_GROUP];
     reading.list = CS_NEW_ARRAY(reader->arena, struct cs_service_target,
                                 (size_t)(reading.clients.count + reading.groups.count) + 1);
     for (const cJSON *item = targets->child; item != NULL; item = item->next) {

@@ -1,9 +1,8 @@
-/* sim/trace/failure_type.h: the types of failure that a target may tell apart. */
-#ifndef CS_FAILURE_TYPE_H
-#define CS_FAILURE_TYPE_H
+/* vocabulary/failure_types.h: the types of failure that a target may tell apart. */
+#ifndef CS_VOCABULARY_FAILURE_TYPES_H
+#define CS_VOCABULARY_FAILURE_TYPES_H
 
 #include "sim/base/base.h"
-#include "sim/trace/record.h"
 
 /* In the order in which results list them. Planned maintenance is the last. */
 enum cs_failure_type {
@@ -47,13 +46,5 @@ bool cs_is_repair(const char *verb);
  * subject in the trace, which names the failure process, if it is of one; NULL: unknown.
  */
 enum cs_failure_type cs_failure_type_of(const char *verb, const char *action);
-
-/* `what` of a note about an action that an early end of the run left out; `to` is its verb. */
-#define CS_NOTE_LEFT_OUT "left out: the run ended before"
-/* Its `from`, if only its values make the action a repair, as with LosePackets 0. */
-#define CS_NOTE_OF_REPAIR "repair"
-
-/* Whether the record is such a note, and the action is not a repair. */
-bool cs_is_left_out_fault(const struct cs_record *record);
 
 #endif

@@ -1,10 +1,10 @@
-#include "models/actions/fault_types.h"
+#include "vocabulary/faults.h"
 
 #define CS_V_NONE CS_NONE
 
 const struct cs_fault_type cs_fault_types[] = {
-#define FAULT(verb, part, title, repair) {CS_V_##verb, CS_FAULT_OF_##part, title, CS_V_##repair},
-#include "models/actions/fault_types.def"
+#define FAULT(verb, part, title, repair) {CS_V_##verb, CS_PT_##part, title, CS_V_##repair},
+#include "vocabulary/faults.def"
 };
 const size_t cs_fault_type_count = CS_LEN(cs_fault_types);
 

@@ -1,0 +1,67 @@
+/* vocabulary/failure_types.c: see failure_types.h. */
+#include "vocabulary/failure_types.h"
+
+#include <string.h>
+
+#include "vocabulary/verbs.h"
+
+const struct cs_failure_type_names cs_failure_types[CS_AFTER_TYPES] = {
+    [CS_AFTER_OTHER] = {NULL, NULL, NULL, "Other", CS_AFTER_OTHER},
+    [CS_AFTER_NODE] = {"Node", "node", "node failure", "Server", CS_AFTER_OTHER},
+    [CS_AFTER_HOST] = {"Host", "host", "host failure", "Host", CS_AFTER_NODE},
+    [CS_AFTER_STORAGE] = {"Storage", "storage", "storage failure", "Storage", CS_AFTER_OTHER},
+    [CS_AFTER_NETWORK] = {"Network", "network", "network failure", "Network", CS_AFTER_OTHER},
+    [CS_AFTER_SOFTWARE] = {"Software", "software", "software failure", "Software", CS_AFTER_OTHER},
+    [CS_AFTER_RACK] = {"Rack", "rack", "rack failure", "Rack", CS_AFTER_ROOM},
+    [CS_AFTER_ROOM] = {"Room", "room", "room failure", "Room", CS_AFTER_SITE},
+    [CS_AFTER_SITE] = {"Site", "site", "site failure", "Site", CS_AFTER_OTHER},
+    [CS_AFTER_MAINTENANCE] = {"Maintenance", "maintenance", "planned maintenance", "Maintenance",
+                              CS_AFTER_OTHER}};
+
+enum cs_failure_type cs_limiting_type(unsigned given, enum cs_failure_type type)
+{
+    while (type != CS_AFTER_OTHER && (given >> type & 1) == 0) {
+        type = cs_failure_types[type].fallback;
+    }
+    return type;
+}
+
+enum cs_failure_type cs_failure_type_named(const char *wire)
+{
+    for (int type = 0; wire != NULL && type < CS_AFTER_TYPES; type++) {
+        if (cs_failure_types[type].wire != NULL && strcmp(cs_failure_types[type].wire, wire) == 0) {
+            return (enum cs_failure_type)type;
+        }
+    }
+    return CS_AFTER_OTHER;
+}
+
+/* Failure processes whose steps look like another type: what an administrator does by mistake, and
+ * what the design of a single server imitates with another action. */
+static const struct {
+    const char *action; /* how its subject begins */
+    enum cs_failure_type type;
+} named_processes[] = {{"action/MistakenRestart", CS_AFTER_OTHER},
+                       {"action/ConfigurationError", CS_AFTER_OTHER},
+                       {"action/BadUpdate of ", CS_AFTER_SOFTWARE},
+                       {"action/Volume of ", CS_AFTER_STORAGE}};
+
+bool cs_is_repair(const char *verb)
+{
+    return cs_verb_has(cs_verb_named(verb), CS_TRAIT_ENDS_FAILURE);
+}
+
+enum cs_failure_type cs_failure_type_of(const char *verb, const char *action)
+{
+    for (size_t i = 0; action != NULL && i < CS_LEN(named_processes); i++) {
+        if (strncmp(action, named_processes[i].action, strlen(named_processes[i].action)) == 0) {
+            return named_processes[i].type;
+        }
+    }
+    enum cs_verb_id known = cs_verb_named(verb);
+    if (known != CS_VERBS) {
+        return cs_verbs[known].type;
+    }
+    /* A trace that was made by hand may have other cmdlets, such as "Set-ClusterQuorum". */
+    return strchr(verb, '-') != NULL ? CS_AFTER_MAINTENANCE : CS_AFTER_OTHER;
+}
