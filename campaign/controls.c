@@ -6,6 +6,7 @@
 #include "campaign/measure.h"
 #include "models/actions/hazards.h"
 #include "models/actions/strikes.h"
+#include "models/sql/hosting.h"
 #include "sim/base/real.h"
 
 #define CELL (15 * CS_MINUTE)
@@ -169,7 +170,7 @@ static bool is_far(const struct cs_design *design, const struct cs_hazard *hazar
     int computer = hazard->steps[0].computer;
     bool far = computer != CS_NONE && hazard->kind != CS_NONE && hazard->kind != CS_HZ_SITE_POWER &&
                design->witness_host != design->n_nodes + computer + 1 &&
-               !(design->sql.present && design->sql.computer == computer);
+               !cs_sql_runs_on(design, computer);
     return far && strncmp(subject, recording, strlen(recording)) != 0 &&
            strcmp(subject, "client/Live and playback") != 0;
 }

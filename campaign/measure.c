@@ -3,6 +3,7 @@
 
 #include "campaign/auxiliary.h"
 #include "models/sql/database.h"
+#include "models/sql/hosting.h"
 #include "models/xprotect/clients.h"
 
 #include <stdlib.h>
@@ -307,9 +308,8 @@ static int find(const struct cs_observer *o, const char *subject, int first, int
 static void see_databases(struct cs_observer *o, const struct cs_record *r)
 {
     const struct cs_measures *m = o->measures;
-    int instance = o->w->design->sql.resource;
-    bool away = instance != CS_NONE &&
-                o->services[m->services[o->w->design->resources[instance].group]].out;
+    int role = cs_sql_role(o->w->design);
+    bool away = role != CS_NONE && o->services[m->services[role]].out;
     for (int d = 0; m->are_databases && d < m->n_clients; d++) {
         change(o, d, away || !is_usable(o->w, d), r);
     }

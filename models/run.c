@@ -6,27 +6,11 @@
 #include "models/declare.h"
 #include "models/world.h"
 
-const struct cs_machine *const cs_model_machines[] = {
-    &cs_machine_host,  &cs_machine_service,  &cs_machine_view,
-    &cs_machine_route, &cs_machine_resource, &cs_machine_group,
-    &cs_machine_computer, &cs_machine_database, &cs_machine_component,
-    &cs_machine_array,
-};
-const size_t cs_model_machine_count = CS_LEN(cs_model_machines);
-
-/* The kernel counts in the order of the casts; those that are not here have no rows. */
-static const struct cs_machine *const counted[] = {
-    &cs_machine_route,    &cs_machine_resource, &cs_machine_host,
-    &cs_machine_service,  &cs_machine_view,     &cs_machine_group,
-    &cs_machine_computer, &cs_machine_database, &cs_machine_component,
-    &cs_machine_array,
-};
-
 size_t cs_model_row_count(void)
 {
     size_t count = 0;
-    for (size_t i = 0; i < CS_LEN(counted); i++) {
-        count += counted[i]->n_rows;
+    for (size_t i = 0; i < cs_model_machine_count; i++) {
+        count += cs_model_machines[i]->n_rows;
     }
     return count;
 }
@@ -34,30 +18,12 @@ size_t cs_model_row_count(void)
 const struct cs_machine *cs_model_row(size_t index, size_t *row)
 {
     size_t i = 0;
-    while (index >= counted[i]->n_rows) {
-        index -= counted[i++]->n_rows;
-        CS_ASSERT(i < CS_LEN(counted));
+    while (index >= cs_model_machines[i]->n_rows) {
+        index -= cs_model_machines[i++]->n_rows;
+        CS_ASSERT(i < cs_model_machine_count);
     }
     *row = index;
-    return counted[i];
-}
-
-void cs_models_prepare(void)
-{
-    static struct cs_machine *const machines[] = {
-        &cs_machine_host,     &cs_machine_service, &cs_machine_view, &cs_machine_route,
-        &cs_machine_resource, &cs_machine_group,   &cs_machine_disk, &cs_machine_action,
-        &cs_machine_computer, &cs_machine_database,  &cs_machine_component, &cs_machine_calendar,
-        &cs_machine_hazard,   &cs_machine_name_records, &cs_machine_array,
-    };
-    static bool done = false;
-    if (done) { /* no thread writes once they are prepared */
-        return;
-    }
-    for (size_t i = 0; i < CS_LEN(machines); i++) {
-        cs_machine_prepare(machines[i]);
-    }
-    done = true;
+    return cs_model_machines[i];
 }
 
 /* More at one instant is a circle without time: retries without delay of what takes none. */

@@ -107,9 +107,17 @@ struct cs_lookup {
 struct cs_computer_run {
     uint8_t state; /* enum cs_computer_states */
     bool boot_again;
-    bool unplugged;           /* its network cable */
-    bool sql_ended, sql_hung; /* the process of SQL Server on it, until it boots */
+    bool unplugged; /* its network cable */
     struct cs_stream boot, down;
+};
+
+/* An instance of SQL Server (sql/instance.h). */
+struct cs_instance_run {
+    int16_t on;       /* machine that has its process, as last looked at; CS_NONE */
+    int16_t was_on;   /* … and had it last */
+    bool worked;      /* the process did its work, as last looked at */
+    bool ended, hung; /* the process outside the cluster, until its computer boots */
+    uint8_t diagnosis[CS_DIAGNOSTICS]; /* enum cs_diagnosis: what sp_server_diagnostics reports */
 };
 
 enum cs_done { CS_NOT_DONE, CS_DONE };
@@ -195,10 +203,6 @@ struct cs_globals {
     bool external_shared; /* its data is protected by the certificate, not by that node alone */
     int8_t login_node;    /* NETWORK SERVICE: node whose account may use the database; CS_NONE */
     struct cs_endpoint registered[CS_COMPONENT_TYPES];
-    uint8_t diagnosis[CS_DIAGNOSTICS]; /* enum cs_diagnosis: what sp_server_diagnostics reports */
-    int16_t sql_on;     /* machine that has the instance's process, as last looked at; CS_NONE */
-    int16_t sql_was_on; /* … and had it last */
-    bool sql_well;      /* and it did its work */
     int32_t recorders_waiting; /* recording servers that are away and have no standby */
     struct cs_stream chance;
     struct cs_reach reach;
@@ -284,9 +288,12 @@ struct cs_world {
     int *first_client;                   /* by component; n_clients: it has none */
     int *copy_on;                        /* by component and machine; CS_NONE */
     int *only_recorder; /* by computer: the copy that records, if it does nothing else; CS_NONE */
-    struct cs_attention *attention;     /* by resource */
-    int of_type[CS_COMPONENT_TYPES];    /* the first component of each type; CS_NONE */
-    const struct cs_standbys *standbys; /* who may replace whom (xprotect/standby.h) */
+    struct cs_attention *attention;      /* by resource */
+    int of_type[CS_COMPONENT_TYPES];     /* the first component of each type; CS_NONE */
+    const struct cs_standbys *standbys;  /* who may replace whom (xprotect/standby.h) */
+    const struct cs_instance *instances; /* of SQL Server (sql/instance.h) */
+    int *instance_of;                    /* by database */
+    int n_instances;
     struct cs_client *clients;
     int n_copies, n_clients;
     int16_t *lookups_of; /* by resource: a number for each name with several addresses; CS_NONE */
@@ -320,6 +327,7 @@ struct cs_world {
     struct cs_name_run *net_names;       /* by resource */
     struct cs_lookup *lookups;           /* by number and machine */
     struct cs_computer_run *computers;
+    struct cs_instance_run *instance_runs;
     struct cs_database_run *databases;
     struct cs_copy_run *copy_runs;
     struct cs_client_run *client_runs;

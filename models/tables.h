@@ -64,24 +64,9 @@
 #define MACHINE_T(id)      CS_ARRAY_ON_##id
 #include "models/machine_enums.h"
 
-/* The casts, in this order: it is also the order of the clockwork at one instant. */
 enum cs_cast_number {
-    CS_CAST_DISK, /* renewals and defences of reservations: no table of states */
-    CS_CAST_ROUTE,
-    CS_CAST_RESOURCE,
-    CS_CAST_HOST,
-    CS_CAST_SERVICE,
-    CS_CAST_VIEW,
-    CS_CAST_GROUP,
-    CS_CAST_COMPUTER,
-    CS_CAST_DATABASE,
-    CS_CAST_COPY,           /* copies of components */
-    CS_CAST_CALENDAR,       /* what happens at a date: no table of states */
-    CS_CAST_ACTION,         /* actions of the scenario: no table of states */
-    CS_CAST_HAZARD,         /* what fails by itself: no table of states */
-    CS_CAST_NAME,           /* network names in DNS: no table of states */
-    CS_CAST_SECOND,         /* roles of a second cluster: no table of states */
-    CS_CAST_INFRASTRUCTURE, /* its timers, and the rows of arrays; only if a design has any */
+#define CAST(id, ...) CS_CAST_##id,
+#include "models/casts.def"
     CS_CASTS
 };
 
@@ -109,9 +94,8 @@ enum { CS_CALENDAR_ON_DATE, CS_CALENDAR_ON_RECYCLE, CS_CALENDAR_TRIGGERS };
         .n_states = 1, .n_triggers = CS_LEN(TRIGGERS), .silent = true, .first = (FIRST)            \
     }
 
-extern struct cs_machine cs_machine_host, cs_machine_service, cs_machine_resource, cs_machine_group,
-    cs_machine_route, cs_machine_view, cs_machine_disk, cs_machine_action, cs_machine_computer,
-    cs_machine_component, cs_machine_calendar, cs_machine_database, cs_machine_hazard,
-    cs_machine_name_records, cs_machine_second, cs_machine_array, cs_machine_infrastructure;
+#define CAST(id, machine, ...) extern struct cs_machine cs_machine_##machine;
+#include "models/casts.def"
+extern struct cs_machine cs_machine_array;
 
 #endif

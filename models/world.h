@@ -8,6 +8,9 @@
 /* Lays out a world for a scenario; everything is the arena's. */
 struct cs_world *cs_world_new(struct cs_arena *arena, const struct cs_scenario *scenario);
 
+/* Points every array into the block, and returns its size in bytes. With NULL it only measures. */
+size_t cs_world_lay_out(struct cs_world *w, char *block);
+
 /* Puts the world into its state at time 0 (nothing is emitted). */
 void cs_world_reset(struct cs_world *w, uint64_t seed, uint32_t replication);
 

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "models/sql/hosting.h"
 #include "reports/language/language.h"
 #include "study/simulator.h"
 #include "study/weak_points/classes.h"
@@ -97,8 +98,7 @@ static bool is_first_part(const struct cs_design *redundant, const struct cs_act
 static bool hits_clustered_sql(const struct cs_design *design, const struct cs_action_spec *step,
                                const struct cs_design *other, const struct cs_action_spec *old)
 {
-    if (!other->sql.present || other->sql.computer == CS_NONE ||
-        old->computer != other->sql.computer || design->sql.resource == CS_NONE) {
+    if (!cs_sql_runs_on(other, old->computer) || cs_sql_role(design) == CS_NONE) {
         return false;
     }
     for (int i = 0; i < other->n_components; i++) {
@@ -106,7 +106,7 @@ static bool hits_clustered_sql(const struct cs_design *design, const struct cs_a
             return false;
         }
     }
-    int owner = design->groups[design->resources[design->sql.resource].group].initial_owner;
+    int owner = design->groups[cs_sql_role(design)].initial_owner;
     return step->verb == old->verb && step->network == old->network &&
            step->node == (owner == CS_NONE ? 0 : owner) && step->resource == CS_NONE &&
            !cs_is_about_sql_outside(old);

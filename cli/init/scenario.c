@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/init/first.h"
+#include "models/sql/hosting.h"
 #include "sim/base/json_writer.h"
 #include "study/faults/catalogue.h"
 
@@ -57,8 +58,8 @@ static int main_role(const struct cs_design *design)
             return design->resources[it->resource].group;
         }
     }
-    if (design->sql.present && design->sql.resource != CS_NONE) {
-        return design->resources[design->sql.resource].group;
+    if (cs_sql_role(design) != CS_NONE) {
+        return cs_sql_role(design);
     }
     for (int g = 0; g < design->n_groups; g++) {
         if (!design->groups[g].is_core && !design->groups[g].planned) {
@@ -87,8 +88,7 @@ static int owner_of(const struct cs_design *design, int role)
 /* The disk of the role, else that of SQL Server, else the first one. */
 static int main_disk(const struct cs_design *design, int role)
 {
-    int sql = design->sql.present ? design->sql.resource : CS_NONE;
-    const int groups[] = {role, sql == CS_NONE ? CS_NONE : design->resources[sql].group};
+    const int groups[] = {role, cs_sql_role(design)};
     for (size_t i = 0; i < CS_LEN(groups); i++) {
         for (int r = 0; groups[i] != CS_NONE && r < design->n_resources; r++) {
             if (design->resources[r].group == groups[i] && design->resources[r].disk != CS_NONE) {

@@ -9,6 +9,7 @@
 #include "models/infrastructure/monitoring.h"
 #include "models/xprotect/components.h"
 #include "models/xprotect/computer.h"
+#include "models/sql/instance.h"
 
 #include <string.h>
 
@@ -494,17 +495,6 @@ void cs_process_set(struct cs_world *w, int resource, enum cs_process process, c
     cs_health_arm(w, resource);
 }
 
-void cs_instance_set(struct cs_world *w, enum cs_process process)
-{
-    struct cs_computer_run *run = &w->computers[w->design->sql.computer];
-    run->sql_ended = process == CS_PROC_KILLED;
-    run->sql_hung = process == CS_PROC_HUNG;
-    if (run->sql_hung) {
-        cs_monitoring_watch(w, w->design->n_resources);
-    }
-    cs_tell_news(w, CS_NEWS_INSTANCE | CS_NEWS_DATABASES);
-}
-
 static struct cs_outcome set_process(struct cs_world *w, const struct cs_action_spec *action,
                                      enum cs_process process, const char *why)
 {
@@ -513,21 +503,20 @@ static struct cs_outcome set_process(struct cs_world *w, const struct cs_action_
     return cs_done();
 }
 
-/* SQL Server outside the cluster. Only a person, monitoring or a boot restarts it: assumed. */
+/* SQL Server outside the cluster. */
 static struct cs_outcome set_instance(struct cs_world *w, const struct cs_action_spec *action,
                                       enum cs_process process)
 {
-    struct cs_computer_run *run = &w->computers[action->computer];
-    bool ended = process == CS_PROC_KILLED;
-    bool hung = process == CS_PROC_HUNG;
-    if (!cs_computer_runs(w, action->computer) || (run->sql_ended && process != CS_PROC_WELL)) {
+    int instance = cs_instance_on(w, action->computer);
+    enum cs_process now = cs_standalone_process(w, instance);
+    if (now == CS_PROC_NONE || (now == CS_PROC_KILLED && process != CS_PROC_WELL)) {
         return cs_refused(no_process, 0);
     }
-    if (run->sql_ended == ended && run->sql_hung == hung) {
-        return cs_refused(hung ? "the process hangs" : "the process runs", 0);
+    if (now == process) {
+        return cs_refused(now == CS_PROC_HUNG ? "the process hangs" : "the process runs", 0);
     }
     (void)cs_tell_fault(w, action, w->names.instance, CS_NONE);
-    cs_instance_set(w, process);
+    cs_standalone_set(w, instance, process);
     return cs_done();
 }
 

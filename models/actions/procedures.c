@@ -211,7 +211,7 @@ static const char *choose_database(struct cs_world *w, uint32_t i)
     if (!xprotect->storage_access) {
         return "the service account has no access to the shared storage";
     }
-    int sql = cs_sql_machine(w);
+    int sql = database == CS_NONE ? CS_NONE : cs_database_machine(w, database);
     bool instance = sql != CS_NONE && cs_machines_talk(w, action->node, sql);
     if (database == CS_NONE || !instance ||
         (!renew && !cs_database_usable(w, database, action->node))) {

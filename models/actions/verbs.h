@@ -47,9 +47,8 @@ void cs_action_failed(struct cs_world *w, uint32_t action, struct cs_outcome out
 /* Tells the fault or repair, whichever the verb is; `node` is for whom, or CS_NONE. */
 uint64_t cs_tell_fault(struct cs_world *w, const struct cs_action_spec *action, const char *subject,
                        int node);
-/* What becomes of the process of a resource, or of SQL Server outside the cluster. */
+/* What becomes of the process of a resource. */
 void cs_process_set(struct cs_world *w, int resource, enum cs_process process, const char *why);
-void cs_instance_set(struct cs_world *w, enum cs_process process);
 /* Tells a property that somebody changed. */
 void cs_tell_set(struct cs_world *w, const char *subject, const char *what, const char *text,
                  const char *by);

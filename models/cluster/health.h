@@ -7,6 +7,13 @@
 void cs_health_arm(struct cs_world *w, int resource);   /* polls: the next that will notice */
 void cs_health_start(struct cs_world *w, int resource); /* has just come online */
 void cs_health_stop(struct cs_world *w, int resource);
+/* Whether the trigger of a resource is for cs_health_clock, and not for its table. */
+static inline bool cs_is_check(uint8_t trigger)
+{
+    return trigger == CS_RES_ON_LOOKS_ALIVE || trigger == CS_RES_ON_IS_ALIVE ||
+           trigger == CS_RES_ON_DEADLOCK || trigger == CS_RES_ON_DIAGNOSTICS ||
+           trigger == CS_RES_ON_UNRESPONSIVE;
+}
 void cs_health_clock(struct cs_world *w, uint32_t resource, uint8_t trigger);
 /* Whether a poll of the resource would be made, and would tell the cluster. */
 bool cs_health_watched(const struct cs_world *w, int resource);

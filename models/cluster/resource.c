@@ -101,13 +101,6 @@ static bool provider_gone(const void *v, uint32_t r)
     return !cs_providers_up(v, (int)r);
 }
 
-/* Whether it is the instance of SQL Server, and ends at once for lack of system databases. */
-static bool lacks_databases(const struct cs_world *w, uint32_t r, int node)
-{
-    return w->design->sql.present && w->design->sql.resource == (int)r &&
-           !cs_sql_can_start(w, node);
-}
-
 /* Whether the Online call that ends now has brought the thing up. */
 static bool started_well(const void *v, uint32_t r)
 {
@@ -124,7 +117,7 @@ static bool started_well(const void *v, uint32_t r)
          !cs_service_installed(w, (int)r, place))) {
         return false;
     }
-    if (lacks_databases(w, r, place)) {
+    if (!cs_sql_can_start(w, (int)r, place)) {
         return false;
     }
     switch (class_of(w, r)) {
@@ -374,7 +367,7 @@ static void call_online(void *v, uint32_t r)
         cs_health_arm(w, (int)r);
     }
     cs_call_begin(w, (int)r, takes, res->checked || cs_call_reports(w, (int)r));
-    if (lacks_databases(w, r, place)) {
+    if (!cs_sql_can_start(w, (int)r, place)) {
         cs_call_break_off(w, (int)r);
     }
 }
@@ -484,9 +477,7 @@ static void go_offline(void *v, uint32_t r)
     struct cs_world *w = v;
     cs_resource_forget_calls(v, (int)r);
     cs_names_update(w, (int)r);
-    if (w->design->sql.present && (int)r == w->design->sql.resource) {
-        cs_sql_stopped(w);
-    }
+    cs_sql_stopped(w, (int)r);
     after_stop(v, r);
 }
 

@@ -3,6 +3,7 @@
 #include "models/design/design.h"
 
 #include "models/actions/hazards.h"
+#include "models/sql/hosting.h"
 
 #include <string.h>
 
@@ -405,21 +406,6 @@ static void list_dependents(struct cs_design *design, struct cs_arena *arena)
     }
 }
 
-/* The name under which the clustered instance of SQL Server is found. */
-static void find_network_name(struct cs_design *design)
-{
-    design->sql.network_name = CS_NONE;
-    if (!design->sql.present || design->sql.resource == CS_NONE) {
-        return;
-    }
-    const struct cs_resource *sql = &design->resources[design->sql.resource];
-    for (int i = sql->n_providers - 1; i >= 0; i--) {
-        if (cs_types[design->resources[sql->providers[i]].type].class == CS_CLASS_NAME) {
-            design->sql.network_name = sql->providers[i];
-        }
-    }
-}
-
 static bool spans_subnets(const struct cs_design *design, const struct cs_resource *name)
 {
     uint32_t networks = 0;
@@ -458,10 +444,9 @@ bool cs_prop_fits(int property, enum cs_type_id type)
 
 bool cs_cannot_exist(const struct cs_design *design, int resource)
 {
-    const struct cs_sql *sql = &design->sql;
-    return design->resources[resource].type == CS_TYPE_SQL_SERVER_AGENT && sql->present &&
-           sql->edition == CS_EDITION_EXPRESS && sql->resource != CS_NONE &&
-           design->resources[sql->resource].group == design->resources[resource].group;
+    return design->resources[resource].type == CS_TYPE_SQL_SERVER_AGENT &&
+           design->sql.edition == CS_EDITION_EXPRESS &&
+           cs_sql_role(design) == design->resources[resource].group;
 }
 
 static void mark_system_databases(struct cs_sql *sql)
@@ -518,7 +503,6 @@ void cs_design_complete(struct cs_design *design, struct cs_arena *arena)
             design->resources[r].dns_name = cs_dns_name(design, r, arena);
         }
     }
-    find_network_name(design);
     register_all_addresses(design);
     start_in_preferred_sites(design);
     mark_system_databases(&design->sql);

@@ -196,9 +196,9 @@ struct cs_sql {
     const char *version;  /* "2016"; NULL when not given */
     enum cs_edition edition;
     int64_t port;
+    /* Only the reader and models/sql/ use these two: others ask models/sql/hosting.h. */
     int resource; /* of type SQL Server: a failover cluster instance; CS_NONE */
     int computer; /* or outside the cluster; CS_NONE */
-    int network_name; /* that `resource` depends on (found by cs_design_complete); CS_NONE */
     struct cs_database *databases;
     int n_databases;
 };

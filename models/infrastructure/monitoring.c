@@ -3,11 +3,19 @@
 
 #include "models/infrastructure/changes.h"
 #include "models/infrastructure/supply.h"
+#include "models/sql/instance.h"
 #include "models/xprotect/components.h"
 
+/* Of SQL Server outside the cluster; negative for a resource. */
+static int instance_of(const struct cs_world *w, int service)
+{
+    return service - w->design->n_resources;
+}
+
+/* Of a service that is no copy. */
 static bool is_outside(const struct cs_world *w, int service)
 {
-    return service == w->design->n_resources;
+    return instance_of(w, service) >= 0;
 }
 
 /* Negative if the service is no copy. */
@@ -29,9 +37,9 @@ static bool hangs(const struct cs_world *w, int service)
     if (copy_of(w, service) >= 0) {
         return w->copy_runs[copy_of(w, service)].hung;
     }
-    int computer = w->design->sql.computer;
-    return is_outside(w, service) ? cs_computer_runs(w, computer) && w->computers[computer].sql_hung
-                                  : w->resources[service].process == CS_PROC_HUNG;
+    return is_outside(w, service)
+               ? cs_standalone_process(w, instance_of(w, service)) == CS_PROC_HUNG
+               : w->resources[service].process == CS_PROC_HUNG;
 }
 
 void cs_monitoring_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
@@ -69,16 +77,15 @@ static void end_process(struct cs_world *w, int service)
         cs_process_set(w, service, CS_PROC_KILLED, "killed");
         return;
     }
-    cs_instance_set(w, CS_PROC_KILLED);
+    cs_standalone_set(w, instance_of(w, service), CS_PROC_KILLED);
     cs_timer_set(w, service, CS_TIMER_START, 0);
 }
 
-static void start_instance(struct cs_world *w)
+static void start_instance(struct cs_world *w, int instance)
 {
-    int computer = w->design->sql.computer;
-    if (cs_computer_runs(w, computer) && w->computers[computer].sql_ended) {
+    if (cs_standalone_process(w, instance) == CS_PROC_KILLED) {
         (void)cs_tell_consequence(w, CS_V_REPAIR_SERVICE, w->names.instance, w->names.monitor);
-        cs_instance_set(w, CS_PROC_WELL);
+        cs_standalone_set(w, instance, CS_PROC_WELL);
     }
 }
 
@@ -100,7 +107,7 @@ static void detect(struct cs_world *w, int service)
 void cs_monitoring_clock(struct cs_world *w, int service, uint8_t timer)
 {
     if (timer == CS_TIMER_START) {
-        start_instance(w);
+        start_instance(w, instance_of(w, service));
     } else if (!hangs(w, service)) {
         return;
     } else if (timer == CS_TIMER_DETECTION) {

@@ -9,6 +9,7 @@
 #include "models/actions/procedures.h"
 #include "models/cluster/storage.h"
 #include "models/sql/data_places.h"
+#include "models/sql/instance.h"
 #include "models/xprotect/computer.h"
 #include "models/xprotect/identity.h"
 
@@ -24,42 +25,19 @@ static int64_t prop(const struct cs_world *w, uint32_t d, int property)
     return design_of(w, d)->props[property].value;
 }
 
-/* ---- The instance ---- */
-
-/* The machine that has its process, whether or not that does anything; CS_NONE. */
-static int process_on(const struct cs_world *w)
+int cs_database_machine(const struct cs_world *w, int database)
 {
-    const struct cs_sql *sql = &w->design->sql;
-    if (sql->resource == CS_NONE) {
-        bool runs = sql->computer != CS_NONE && cs_computer_runs(w, sql->computer) &&
-                    !w->computers[sql->computer].sql_ended;
-        return runs ? w->design->n_nodes + sql->computer : CS_NONE;
-    }
-    const struct cs_resource_run *res = &w->resources[sql->resource];
-    bool there = res->process == CS_PROC_WELL || res->process == CS_PROC_HUNG;
-    return there ? res->place : CS_NONE;
+    return cs_instance_machine(w, w->instance_of[database]);
 }
 
-int cs_sql_machine(const struct cs_world *w)
+int cs_database_network_name(const struct cs_world *w, int database)
 {
-    const struct cs_sql *sql = &w->design->sql;
-    if (!sql->present || (sql->resource != CS_NONE && !w->resources[sql->resource].works)) {
-        return CS_NONE;
-    }
-    return sql->computer != CS_NONE && w->computers[sql->computer].sql_hung ? CS_NONE
-                                                                            : process_on(w);
+    return database == CS_NONE ? CS_NONE : w->instances[w->instance_of[database]].network_name;
 }
 
-/* It is being stopped as it should be, and does what that takes. */
-static bool stops_in_order(const struct cs_world *w)
-{
-    const struct cs_sql *sql = &w->design->sql;
-    if (sql->resource == CS_NONE) {
-        const struct cs_computer_run *computer = &w->computers[sql->computer];
-        return computer->state == CS_CPU_SHUTTING_DOWN && !computer->sql_hung;
-    }
-    return w->g->sql_well && w->resources[sql->resource].state == CS_RES_OFFLINE_PENDING;
-}
+#define EACH_DATABASE(d, instance)                                                                 \
+    for (uint32_t d = w->instances[instance].first_database;                                       \
+         d < w->instances[instance].end_database; d++)
 
 /* ---- The files ---- */
 
@@ -139,13 +117,17 @@ static cs_time files_fail_from(const struct cs_world *w, uint32_t d, int machine
 
 static bool has_files(const struct cs_world *w, uint32_t d)
 {
-    int machine = cs_sql_machine(w);
+    int machine = cs_database_machine(w, (int)d);
     return machine != CS_NONE && files_fail_from(w, d, machine) > cs_world_now(w);
 }
 
-bool cs_sql_can_start(const struct cs_world *w, int node)
+bool cs_sql_can_start(const struct cs_world *w, int resource, int node)
 {
-    for (uint32_t d = 0; d < (uint32_t)w->design->sql.n_databases; d++) {
+    int instance = cs_instance_as(w, resource);
+    if (instance == CS_NONE) {
+        return true;
+    }
+    EACH_DATABASE(d, instance) {
         if (design_of(w, d)->is_system && files_fail_from(w, d, node) <= cs_world_now(w)) {
             return false;
         }
@@ -208,11 +190,14 @@ static bool is_told(const struct cs_world *w, uint32_t d, int trigger)
     return cs_due(&w->kernel, CS_CAST_DATABASE, d, (uint8_t)trigger) != CS_NEVER;
 }
 
-static void instance_ended(struct cs_world *w)
+static void take_checkpoints(struct cs_world *w, int instance);
+
+static void instance_ended(struct cs_world *w, int instance)
 {
-    bool in_order = stops_in_order(w);
+    const struct cs_sql_way *way = w->instances[instance].way;
+    bool in_order = way->stops_in_order(w, instance);
     cs_procedures_disconnect(w);
-    for (uint32_t d = 0; d < (uint32_t)w->design->sql.n_databases; d++) {
+    EACH_DATABASE(d, instance) {
         struct cs_database_run *run = &w->databases[d];
         cs_unpost(&w->kernel, CS_CAST_DATABASE, d, CS_DB_ON_STARTED);
         cs_unpost(&w->kernel, CS_CAST_DATABASE, d, CS_DB_ON_FILES_LOST);
@@ -220,35 +205,44 @@ static void instance_ended(struct cs_world *w)
             continue;
         }
         run->closing = in_order && run->state == CS_DB_ONLINE;
-        if (run->state == CS_DB_ONLINE && w->g->sql_well) {
+        if (run->state == CS_DB_ONLINE && w->instance_runs[instance].worked) {
             break_log_off(w, d);
         }
         tell_database(w, d, CS_DB_ON_ENDED, 0);
     }
-    if (in_order && w->design->sql.resource == CS_NONE) {
-        cs_sql_stopped(w); /* the first thing that an orderly shutdown does */
+    if (in_order && way->checkpoints_at_once) {
+        take_checkpoints(w, instance);
     }
 }
 
-void cs_sql_stopped(struct cs_world *w)
+void cs_sql_stopped(struct cs_world *w, int resource)
 {
-    for (uint32_t d = 0; d < (uint32_t)w->design->sql.n_databases; d++) {
+    int instance = cs_instance_as(w, resource);
+    if (instance != CS_NONE) {
+        take_checkpoints(w, instance);
+    }
+}
+
+static void take_checkpoints(struct cs_world *w, int instance)
+{
+    EACH_DATABASE(d, instance) {
         struct cs_database_run *run = &w->databases[d];
         int disk = design_of(w, d)->disk;
         if (!run->closing) {
             continue; /* also of an instance that was never started, and so on no node */
         }
         run->closing = false;
-        if (disk == CS_NONE || files_fail_from(w, d, w->g->sql_was_on) > cs_world_now(w)) {
+        if (disk == CS_NONE ||
+            files_fail_from(w, d, w->instance_runs[instance].was_on) > cs_world_now(w)) {
             run->dirty = false;
             run->log_kb = 0;
         }
     }
 }
 
-static void instance_started(struct cs_world *w)
+static void instance_started(struct cs_world *w, int instance)
 {
-    for (uint32_t d = 0; d < (uint32_t)w->design->sql.n_databases; d++) {
+    EACH_DATABASE(d, instance) {
         w->databases[d].closing = false;
         tell_database(w, d, CS_DB_ON_STARTED, 0);
     }
@@ -336,26 +330,24 @@ static void look_at_files(struct cs_world *w, uint32_t d, int machine)
     }
 }
 
-void cs_databases_look(struct cs_world *w)
+static void look_at_instance(struct cs_world *w, int instance)
 {
-    if (w->design->sql.n_databases == 0) {
-        return;
-    }
-    int process = process_on(w);
-    int machine = cs_sql_machine(w);
-    if (process != w->g->sql_on) {
-        if (w->g->sql_on != CS_NONE) {
-            w->g->sql_was_on = w->g->sql_on;
-            instance_ended(w);
+    struct cs_instance_run *run = &w->instance_runs[instance];
+    int process = w->instances[instance].way->process_on(w, instance);
+    int machine = cs_instance_machine(w, instance);
+    if (process != run->on) {
+        if (run->on != CS_NONE) {
+            run->was_on = run->on;
+            instance_ended(w, instance);
         }
         if (process != CS_NONE) {
-            instance_started(w);
+            instance_started(w, instance);
         }
-        w->g->sql_on = (int16_t)process;
+        run->on = (int16_t)process;
     }
-    bool was_well = w->g->sql_well;
-    w->g->sql_well = machine != CS_NONE;
-    for (uint32_t d = 0; d < (uint32_t)w->design->sql.n_databases; d++) {
+    bool was_well = run->worked;
+    run->worked = machine != CS_NONE;
+    EACH_DATABASE(d, instance) {
         if (machine != CS_NONE) {
             if (!was_well) {
                 go_on(w, d);
@@ -364,6 +356,21 @@ void cs_databases_look(struct cs_world *w)
         } else if (was_well && process != CS_NONE) {
             stall(w, d);
         }
+    }
+}
+
+void cs_databases_look(struct cs_world *w)
+{
+    for (int i = 0; w->design->sql.n_databases > 0 && i < w->n_instances; i++) {
+        look_at_instance(w, i);
+    }
+}
+
+void cs_database_noticed(struct cs_world *w, uint8_t from, uint8_t to)
+{
+    cs_tell_news(w, CS_NEWS_INSTANCE);
+    if ((from == CS_DB_ONLINE) != (to == CS_DB_ONLINE)) {
+        cs_tell_news(w, CS_NEWS_DATABASES);
     }
 }
 
@@ -377,11 +384,12 @@ static cs_time phase_of(struct cs_stream *chance, cs_time interval)
 
 void cs_databases_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 {
-    w->g->sql_on = (int16_t)(w->design->sql.present ? process_on(w) : CS_NONE);
-    w->g->sql_was_on = w->g->sql_on;
-    w->g->sql_well = w->g->sql_on != CS_NONE;
-    for (int i = 0; i < CS_DIAGNOSTICS; i++) {
-        w->g->diagnosis[i] = w->g->sql_well ? CS_DIAGNOSIS_CLEAN : CS_DIAGNOSIS_UNKNOWN;
+    for (int i = 0; i < w->n_instances; i++) {
+        struct cs_instance_run *run = &w->instance_runs[i];
+        run->on = run->was_on = (int16_t)w->instances[i].way->process_on(w, i);
+        run->worked = run->on != CS_NONE;
+        memset(run->diagnosis, run->worked ? CS_DIAGNOSIS_CLEAN : CS_DIAGNOSIS_UNKNOWN,
+               sizeof run->diagnosis);
     }
     for (uint32_t d = 0; d < (uint32_t)w->design->sql.n_databases; d++) {
         struct cs_database_run *run = &w->databases[d];
@@ -389,7 +397,7 @@ void cs_databases_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
         struct cs_stream phase = cs_world_stream(seed, replication, name, "phase");
         run->own_disk = (int16_t)(cs_database_own_disk(w->design, (int)d) + 1);
         uint8_t open = has_files(w, d) ? CS_DB_ONLINE : CS_DB_RECOVERY_PENDING;
-        run->state = w->g->sql_on == CS_NONE ? CS_DB_OFFLINE : open;
+        run->state = w->instance_runs[w->instance_of[d]].on == CS_NONE ? CS_DB_OFFLINE : open;
         run->content = CS_CONTENT_CONFIGURATION;
         run->backup_content = CS_CONTENT_CONFIGURATION;
         run->backed_up = -1;
@@ -405,9 +413,9 @@ void cs_databases_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 /* ---- Use ---- */
 
 /* Without it no query works, though the instance runs on. */
-static bool has_lost_tempdb(const struct cs_world *w)
+static bool has_lost_tempdb(const struct cs_world *w, int instance)
 {
-    for (uint32_t d = 0; d < (uint32_t)w->design->sql.n_databases; d++) {
+    EACH_DATABASE(d, instance) {
         if (design_of(w, d)->is_tempdb && w->databases[d].state == CS_DB_RECOVERY_PENDING) {
             return true;
         }
@@ -417,18 +425,16 @@ static bool has_lost_tempdb(const struct cs_world *w)
 
 bool cs_database_usable(const struct cs_world *w, int database, int from)
 {
-    const struct cs_sql *sql = &w->design->sql;
-    int machine = cs_sql_machine(w);
+    int machine = cs_database_machine(w, database);
     if (machine == CS_NONE || w->databases[database].state != CS_DB_ONLINE ||
-        has_lost_tempdb(w)) {
+        has_lost_tempdb(w, w->instance_of[database])) {
         return false;
     }
-    if (sql->network_name == CS_NONE) {
-        return cs_machines_talk(w, from, machine);
-    }
-    struct cs_endpoint name = {
-        .resource = (int16_t)sql->network_name, .node = CS_NONE, .computer = CS_NONE};
-    return cs_endpoint_machine(w, name, from) == machine;
+    struct cs_endpoint name = {.resource = (int16_t)cs_database_network_name(w, database),
+                               .node = CS_NONE,
+                               .computer = CS_NONE};
+    return name.resource == CS_NONE ? cs_machines_talk(w, from, machine)
+                                    : cs_endpoint_machine(w, name, from) == machine;
 }
 
 bool cs_database_writable(const struct cs_world *w, int database)
@@ -574,7 +580,7 @@ void cs_database_damage(struct cs_world *w, int database)
 bool cs_backups_reached(const struct cs_world *w, int database)
 {
     const struct cs_address *place = &w->design->sql.databases[database].backup;
-    int sql = cs_sql_machine(w);
+    int sql = cs_database_machine(w, database);
     const struct cs_data_place stored = cs_backup_place(w->design, database);
     if (stored.type == CS_PLACE_STORAGE && stored.index != CS_NONE && sql != CS_NONE &&
         sql < w->design->n_nodes && place->resource == CS_NONE) {
@@ -589,7 +595,7 @@ bool cs_backups_reached(const struct cs_world *w, int database)
 bool cs_database_backup(struct cs_world *w, int database)
 {
     struct cs_database_run *run = &w->databases[database];
-    if (run->state != CS_DB_ONLINE || cs_sql_machine(w) == CS_NONE ||
+    if (run->state != CS_DB_ONLINE || cs_database_machine(w, database) == CS_NONE ||
         !cs_backups_reached(w, database)) {
         return false;
     }

@@ -8,12 +8,16 @@ void cs_databases_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 /* To be called after an event that emitted anything: what the instance's process and the files do
  * decides about the databases. */
 void cs_databases_look(struct cs_world *w);
-/* The machine on which the instance runs and does its work; CS_NONE. */
-int cs_sql_machine(const struct cs_world *w);
-/* An orderly stop of the instance is complete: it has taken its checkpoints. */
-void cs_sql_stopped(struct cs_world *w);
-/* Whether the node can read the databases without which the instance does not start (7.1.e). */
-bool cs_sql_can_start(const struct cs_world *w, int node);
+/* A database has taken a row. */
+void cs_database_noticed(struct cs_world *w, uint8_t from, uint8_t to);
+/* The machine on which the database's instance runs and does its work; CS_NONE. */
+int cs_database_machine(const struct cs_world *w, int database);
+/* The resource under whose name it is found; CS_NONE: under that of its machine, or no database. */
+int cs_database_network_name(const struct cs_world *w, int database);
+/* An orderly stop of the resource is complete. If it is an instance, that has taken checkpoints. */
+void cs_sql_stopped(struct cs_world *w, int resource);
+/* False if the resource is an instance, and the node can't read its system databases (7.1.e). */
+bool cs_sql_can_start(const struct cs_world *w, int resource, int node);
 /* Whether the database is ONLINE and can be reached from the machine under its instance's name. */
 bool cs_database_usable(const struct cs_world *w, int database, int from);
 /* Whether neither its log nor its disk is full. */

@@ -7,15 +7,11 @@
 #include "models/actions/verbs.h"
 #include "models/cluster/health.h"
 #include "models/sql/database.h"
+#include "models/sql/instance.h"
 
 static bool is_sql(const struct cs_world *w, int resource)
 {
     return w->design->resources[resource].type == CS_TYPE_SQL_SERVER;
-}
-
-static bool is_the_instance(const struct cs_world *w, int resource)
-{
-    return w->design->sql.present && w->design->sql.resource == resource;
 }
 
 static int64_t level_of(const struct cs_world *w, int resource)
@@ -40,9 +36,10 @@ static int error_of(const struct cs_world *w, int resource)
 {
     static const int levels[CS_DIAGNOSTICS] = {
         [CS_DIAG_SYSTEM] = 3, [CS_DIAG_RESOURCE] = 4, [CS_DIAG_QUERY_PROCESSING] = 5};
-    for (int i = 0; is_the_instance(w, resource) && i < CS_DIAGNOSTICS; i++) {
+    int instance = cs_instance_as(w, resource);
+    for (int i = 0; instance != CS_NONE && i < CS_DIAGNOSTICS; i++) {
         bool counts = levels[i] != 0 && level_of(w, resource) >= levels[i];
-        if (counts && w->g->diagnosis[i] == CS_DIAGNOSIS_ERROR) {
+        if (counts && w->instance_runs[instance].diagnosis[i] == CS_DIAGNOSIS_ERROR) {
             return i;
         }
     }
@@ -168,14 +165,14 @@ void cs_diagnostics_clock(struct cs_world *w, uint32_t resource, uint8_t trigger
 
 /* ---- What it reports ---- */
 
-static void report(struct cs_world *w, int diagnostic, int diagnosis, const char *why)
+static void report(struct cs_world *w, int instance, int diagnostic, int diagnosis, const char *why)
 {
-    uint8_t before = w->g->diagnosis[diagnostic];
+    uint8_t before = w->instance_runs[instance].diagnosis[diagnostic];
     if (before == diagnosis) {
         return;
     }
     uint64_t cause = w->kernel.state->cause;
-    w->g->diagnosis[diagnostic] = (uint8_t)diagnosis;
+    w->instance_runs[instance].diagnosis[diagnostic] = (uint8_t)diagnosis;
     cs_tell(w, (struct cs_record){.kind = CS_KIND_STATE,
                                   .subject = w->names.diagnostics[diagnostic],
                                   .from = cs_diagnosis_name(before),
@@ -187,8 +184,9 @@ static void report(struct cs_world *w, int diagnostic, int diagnosis, const char
 
 void cs_sql_started(struct cs_world *w, int resource)
 {
-    for (int i = 0; is_the_instance(w, resource) && i < CS_DIAGNOSTICS; i++) {
-        report(w, i, CS_DIAGNOSIS_CLEAN, "instance-started");
+    int instance = cs_instance_as(w, resource);
+    for (int i = 0; instance != CS_NONE && i < CS_DIAGNOSTICS; i++) {
+        report(w, instance, i, CS_DIAGNOSIS_CLEAN, "instance-started");
     }
 }
 
@@ -198,20 +196,21 @@ static struct cs_outcome set_diagnostics(struct cs_world *w, const struct cs_act
                                          uint64_t record __attribute__((unused)))
 {
     int r = action->resource;
-    if (!is_the_instance(w, r)) {
+    int instance = cs_instance_as(w, r);
+    if (instance == CS_NONE) {
         return cs_refused("the resource is not the design's instance of SQL Server", 0);
     }
     if (w->resources[r].process != CS_PROC_WELL) {
         return cs_refused("the instance does not run, and reports nothing", 0);
     }
-    if (w->g->diagnosis[action->diagnostic] == action->state) {
+    if (w->instance_runs[instance].diagnosis[action->diagnostic] == action->state) {
         return cs_refused("it reports this already", 0);
     }
     bool mended = action->state == CS_DIAGNOSIS_CLEAN;
     (void)cs_tell(w, (struct cs_record){.kind = mended ? CS_KIND_REPAIR : CS_KIND_FAULT,
                                         .subject = w->names.resource[r],
                                         .what = cs_verbs[action->verb].name});
-    report(w, action->diagnostic, action->state, cs_verbs[action->verb].name);
+    report(w, instance, action->diagnostic, action->state, cs_verbs[action->verb].name);
     cs_health_arm(w, r);
     return cs_done();
 }

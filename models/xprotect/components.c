@@ -4,14 +4,15 @@
  * here. */
 #include "models/xprotect/components.h"
 
-#include "models/cluster/health.h"
 #include "models/cluster/names.h"
-#include "models/cluster/resource.h"
+#include "models/cluster/network.h"
 #include "models/sql/database.h"
+#include "models/sql/hosting.h"
 #include "models/xprotect/clients.h"
 #include "models/xprotect/computer.h"
 #include "models/xprotect/identity.h"
 #include "models/xprotect/standby.h"
+#include "models/xprotect/supervisor.h"
 
 /* ---- What there is ---- */
 
@@ -110,7 +111,7 @@ static struct cs_attention attention_to(const struct cs_design *design, int r)
     enum cs_class class = cs_types[design->resources[r].type].class;
     if (class == CS_CLASS_ADDRESS || class == CS_CLASS_NAME) {
         who.news = CS_NEWS_NAMES;
-    } else if (design->sql.present && design->sql.resource == r) {
+    } else if (cs_sql_runs_as(design, r)) {
         who.news = CS_NEWS_INSTANCE | CS_NEWS_DATABASES;
     }
     for (int d = 0; class == CS_CLASS_DISK && d < design->sql.n_databases; d++) {
@@ -132,7 +133,7 @@ static void index_recorders(struct cs_world *w, struct cs_arena *arena)
     w->only_recorder = CS_NEW_ARRAY(arena, int, (size_t)design->n_computers + 1);
     for (int i = 0; i < design->n_computers; i++) {
         const struct cs_computer *computer = &design->computers[i];
-        jobs[i] = computer->dns_server + computer->domain_controller + (design->sql.computer == i) +
+        jobs[i] = computer->dns_server + computer->domain_controller + cs_sql_runs_on(design, i) +
                   (design->witness_host == design->n_nodes + i + 1);
         for (int d = 0; d < design->sql.n_databases; d++) {
             const struct cs_database *database = &design->sql.databases[d];
@@ -207,13 +208,6 @@ static unsigned needs_of(const struct cs_world *w, int copy)
     return w->copies[copy].needs;
 }
 
-/* The copy of the first component of a type on the same machine; CS_NONE. */
-static int neighbour(const struct cs_world *w, int copy, enum cs_component_id type)
-{
-    int component = cs_component_of_type(w, type);
-    return component == CS_NONE ? CS_NONE : cs_copy_on(w, component, cs_copy_machine(w, copy));
-}
-
 /* ---- Its process ---- */
 
 bool cs_copy_runs(const struct cs_world *w, int copy)
@@ -245,47 +239,32 @@ static bool has_windows(const struct cs_world *w, int machine)
     return host == CS_HOST_RUNNING || host == CS_HOST_FROZEN;
 }
 
-/* Whether the cluster decides when it runs. */
-static bool is_clustered(const struct cs_world *w, int copy)
+/* Whether something else than Windows decides when it runs. */
+static bool is_supervised(const struct cs_world *w, int copy)
 {
-    int r = w->copies[copy].resource;
-    return r != CS_NONE && !w->resources[r].absent;
+    return cs_supervisor_of(w, copy) != &cs_by_windows;
 }
 
-/* Whether the cluster runs the copy: its resource's process is on this node. */
-static bool runs_for_cluster(const struct cs_world *w, int copy)
+static bool runs_supervised(const struct cs_world *w, int copy)
 {
-    if (!is_clustered(w, copy)) {
-        return false;
-    }
-    const struct cs_resource_run *run = &w->resources[w->copies[copy].resource];
-    return run->place == w->copies[copy].node &&
-           (run->process == CS_PROC_WELL || run->process == CS_PROC_HUNG);
+    return is_supervised(w, copy) && cs_supervisor_of(w, copy)->runs(w, copy);
 }
 
 /* Whether it should run where Windows is there. */
-static bool is_to_run(const struct cs_world *w, int copy, bool for_cluster)
+static bool is_to_run(const struct cs_world *w, int copy)
 {
     const struct cs_copy_run *run = &w->copy_runs[copy];
     if (run->state == CS_COPY_ABSENT || run->removing) {
         return false;
     }
-    if (is_clustered(w, copy)) {
-        return for_cluster || run->by_windows;
-    }
-    if ((needs_of(w, copy) & CS_NEEDS_IIS) != 0) {
-        int iis = neighbour(w, copy, CS_C_IIS);
-        return !run->stopped && (iis == CS_NONE || cs_copy_runs(w, iis));
-    }
-    return !run->stopped;
+    return cs_supervisor_of(w, copy)->wants(w, copy);
 }
 
 static bool should_run(const void *v, uint32_t c)
 {
     const struct cs_world *w = v;
     int copy = (int)c;
-    return has_windows(w, cs_copy_machine(w, copy)) &&
-           is_to_run(w, copy, runs_for_cluster(w, copy));
+    return has_windows(w, cs_copy_machine(w, copy)) && is_to_run(w, copy);
 }
 
 /* Whether the service logs on with XProtect's account when Windows starts it: the cluster's own
@@ -294,7 +273,7 @@ static bool cannot_log_on(const struct cs_world *w, int copy)
 {
     const char *service = cs_component_types[w->copies[copy].type].service_name;
     bool own = service[0] != '\0' && w->copies[copy].type != CS_C_IIS;
-    return own && w->copies[copy].node != CS_NONE && !runs_for_cluster(w, copy) &&
+    return own && w->copies[copy].node != CS_NONE && !runs_supervised(w, copy) &&
            !cs_account_logs_on(w, w->design->xprotect.account, w->copies[copy].node);
 }
 
@@ -384,8 +363,7 @@ static bool has_needs(const void *v, uint32_t c)
     if (!cs_machines_talk(w, machine, machine) || w->copy_runs[copy].hung) { /* stands still */
         return false;
     }
-    if (component->resource != CS_NONE &&
-        w->resources[component->resource].process == CS_PROC_HUNG && runs_for_cluster(w, copy)) {
+    if (is_supervised(w, copy) && cs_supervisor_of(w, copy)->hangs(w, copy)) {
         return false;
     }
     if ((needs & CS_NEEDS_DATABASE) != 0 && component->database != CS_NONE &&
@@ -486,7 +464,8 @@ static void begin_reconnect(void *v, uint32_t c)
     struct cs_copy_run *run = &w->copy_runs[c];
     int machine = w->copies[c].machine;
     bool manager = (w->copies[c].needs & CS_NEEDS_MANAGER) != 0;
-    int name = manager ? cs_copy_manager(w, (int)c).resource : w->design->sql.network_name;
+    int name = manager ? cs_copy_manager(w, (int)c).resource
+                       : cs_database_network_name(w, component_of(w, (int)c)->database);
     cs_time detour = cs_name_detour(w, name, machine);
     post(w, c, CS_COPY_ON_RECONNECTED, draw(w, c, CS_T_RECONNECT_TIME, &run->reconnect) + detour);
 }
@@ -553,17 +532,16 @@ static void look_at_copy(struct cs_world *w, uint32_t c)
 {
     struct cs_copy_run *run = &w->copy_runs[c];
     bool up = has_windows(w, cs_copy_machine(w, (int)c));
-    bool for_cluster = runs_for_cluster(w, (int)c);
     run->stopped = run->stopped && up; /* a machine that is down forgets what a person stopped */
     bool booted = up && run->was_down;
     run->was_down = !up;
-    run->by_windows = ((booted && is_clustered(w, (int)c) && starts_at_boot(w)) ||
+    run->by_windows = ((booted && is_supervised(w, (int)c) && starts_at_boot(w)) ||
                        run->by_windows) &&
-                      up && !for_cluster; /* whoever started it */
+                      up && !runs_supervised(w, (int)c); /* whoever started it */
     if (run->state == CS_COPY_ABSENT) {
         return;
     }
-    bool runs = up && is_to_run(w, (int)c, for_cluster);
+    bool runs = up && is_to_run(w, (int)c);
     if (run->state == CS_COPY_STOPPED) {
         if (runs || run->removing) {
             post_once(w, c, runs ? CS_COPY_ON_START : CS_COPY_ON_REMOVE);
@@ -648,11 +626,14 @@ void cs_computer_noticed(struct cs_world *w, int computer)
     int copy = w->only_recorder[computer];
     if (copy == CS_NONE || w->g->under_way > 0) { /* a procedure may end with it */
         cs_tell_news(w, CS_NEWS_MACHINES);
-        return;
+    } else {
+        cs_machines_forget(w);
+        tell_others(w, copy);
+        tell_component(w, w->copies[copy].component);
     }
-    cs_machines_forget(w);
-    tell_others(w, copy);
-    tell_component(w, w->copies[copy].component);
+    if (w->design->n_nodes + computer + 1 == w->design->witness_host) {
+        cs_physical_change(w);
+    }
 }
 
 void cs_copy_noticed(struct cs_world *w, int copy, uint8_t before)
@@ -699,11 +680,8 @@ bool cs_copy_stop(struct cs_world *w, int copy, const char *why)
     if (run->state == CS_COPY_ABSENT || run->state == CS_COPY_STOPPED) {
         return false;
     }
-    if (runs_for_cluster(w, copy)) {
-        int r = component_of(w, copy)->resource;
-        w->resources[r].process = CS_PROC_KILLED; /* behind the cluster's back */
-        cs_work_update(w, r, why);
-        cs_health_arm(w, r);
+    if (is_supervised(w, copy)) {
+        cs_supervisor_of(w, copy)->stopped(w, copy, why);
     }
     run->by_windows = false;
     run->stopped = true;
@@ -720,18 +698,8 @@ bool cs_copy_start(struct cs_world *w, int copy)
         return false;
     }
     run->stopped = false;
-    if (is_clustered(w, copy)) {
-        int r = component_of(w, copy)->resource;
-        struct cs_resource_run *resource = &w->resources[r];
-        bool unseen = resource->place == machine && resource->state == CS_RES_ONLINE &&
-                      resource->process == CS_PROC_KILLED;
-        if (unseen && cs_account_logs_on(w, w->design->resources[r].account, machine)) {
-            resource->process = CS_PROC_WELL;
-            cs_work_update(w, r, "started");
-            cs_health_arm(w, r);
-        } else {
-            run->by_windows = true;
-        }
+    if (is_supervised(w, copy)) {
+        cs_supervisor_of(w, copy)->started(w, copy);
     }
     if (run->state == CS_COPY_FAILED) {
         post(w, (uint32_t)copy, CS_COPY_ON_STOP, 0); /* it is started once it is looked at again */
@@ -870,7 +838,7 @@ void cs_components_reset(struct cs_world *w, uint64_t seed, uint32_t replication
             .start = cs_world_stream(seed, replication, name, "start"),
             .reconnect = cs_world_stream(seed, replication, name, "reconnect"),
         };
-        if (w->copies[i].type == CS_C_MANAGEMENT_SERVER && runs_for_cluster(w, i)) {
+        if (w->copies[i].type == CS_C_MANAGEMENT_SERVER && runs_supervised(w, i)) {
             w->g->login_node = (int8_t)w->copies[i].node;
         }
     }

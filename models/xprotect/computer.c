@@ -2,9 +2,10 @@
 #include "models/xprotect/computer.h"
 
 #include "models/actions/procedures.h"
-#include "models/cluster/names.h"
 #include "models/cluster/network.h"
 #include "models/infrastructure/links.h"
+#include "models/sql/instance.h"
+#include "models/xprotect/supervisor.h"
 
 #include <string.h>
 
@@ -73,39 +74,6 @@ static bool same_side(const struct cs_world *w, int a, int b, int network)
     return !deaf && (!run->split || (run->side[a] != 0 && run->side[a] == run->side[b]));
 }
 
-/* A network name answers only while an address of it does. The node on which it does; CS_NONE. */
-static int8_t answers_on(const struct cs_world *w, int resource)
-{
-    const struct cs_resource *design = &w->design->resources[resource];
-    const struct cs_resource_run *run = &w->resources[resource];
-    if (!run->works) {
-        return CS_NONE;
-    }
-    bool has_address = false;
-    for (int i = 0; i < design->n_providers; i++) {
-        int provider = design->providers[i];
-        bool address = cs_types[w->design->resources[provider].type].class == CS_CLASS_ADDRESS;
-        has_address = has_address || address;
-        if (address && w->resources[provider].works) {
-            return run->place;
-        }
-    }
-    return has_address ? CS_NONE : run->place;
-}
-
-/* Half of what is told of names makes no difference to those who look for something there. */
-static void look_at_names(struct cs_world *w)
-{
-    w->g->news &= (uint16_t)~CS_NEWS_NAMES;
-    for (int r = 0; r < w->design->n_resources; r++) {
-        int8_t now = (w->attention[r].news & CS_NEWS_NAMES) != 0 ? answers_on(w, r) : CS_NONE;
-        if (now != w->resources[r].answers_on) {
-            w->resources[r].answers_on = now;
-            cs_tell_news(w, CS_NEWS_NAMES);
-        }
-    }
-}
-
 void cs_machines_forget(struct cs_world *w)
 {
     memset(w->g->reach.known, 0, sizeof w->g->reach.known);
@@ -118,7 +86,7 @@ void cs_machines_look(struct cs_world *w)
         cs_machines_forget(w);
     }
     if (w->eager || (w->g->news & CS_NEWS_NAMES) != 0) {
-        look_at_names(w);
+        cs_cluster_addresses_look(w);
     }
 }
 
@@ -209,16 +177,7 @@ struct cs_endpoint cs_endpoint_of(const struct cs_address *address)
 
 int cs_endpoint_machine(const struct cs_world *w, struct cs_endpoint target, int from)
 {
-    int machine = CS_NONE;
-    if (target.resource != CS_NONE) {
-        machine = w->looking ? w->resources[target.resource].answers_on
-                             : answers_on(w, target.resource);
-        machine = cs_name_known(w, target.resource, from) ? machine : CS_NONE;
-    } else if (target.node != CS_NONE) {
-        machine = target.node;
-    } else if (target.computer != CS_NONE) {
-        machine = w->design->n_nodes + target.computer;
-    }
+    int machine = cs_supervisor_of_address(target)->holder(w, target, from);
     return machine != CS_NONE && cs_machines_talk(w, from, machine) ? machine : CS_NONE;
 }
 
@@ -246,7 +205,7 @@ static void begin_boot(void *v, uint32_t c)
     const struct cs_dist *takes =
         &w->design->computers[c].timings[CS_T_COMPUTER_BOOT].dist;
     w->computers[c].boot_again = false;
-    w->computers[c].sql_ended = w->computers[c].sql_hung = false;
+    cs_standalone_boots(w, (int)c);
     cs_post(&w->kernel, CS_CAST_COMPUTER, c, CS_CPU_ON_BOOTED,
             cs_dist_sample(takes, &w->computers[c].boot));
 }

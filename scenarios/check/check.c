@@ -280,7 +280,7 @@ int cs_resource_of_component(const struct cs_checking *c, enum cs_component_id t
     return c->resource_of[type];
 }
 
-int cs_sql_resource(const struct cs_checking *c)
+int cs_checked_sql(const struct cs_checking *c)
 {
     int named = resource_named(c->design, cs_text_of(c->sql, "Resource"));
     for (int i = 0; named == CS_NONE && i < c->design->n_resources; i++) {

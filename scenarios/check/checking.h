@@ -61,7 +61,7 @@ cs_nodes cs_owners_of(const struct cs_design *design, int group);
 int cs_resource_of_component(const struct cs_checking *c, enum cs_component_id type);
 
 /* The resource of a failover cluster instance; CS_NONE. */
-int cs_sql_resource(const struct cs_checking *c);
+int cs_checked_sql(const struct cs_checking *c);
 
 /* Whether a resource depends, itself or through others, on another one. */
 bool cs_depends_on(const struct cs_checking *c, int resource, int provider);

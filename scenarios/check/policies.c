@@ -352,7 +352,7 @@ static void check_cluster(struct cs_checking *c)
 
 static void check_order(struct cs_checking *c)
 {
-    int sql = cs_sql_resource(c);
+    int sql = cs_checked_sql(c);
     int manager = cs_resource_of_component(c, CS_C_MANAGEMENT_SERVER);
     if (sql == CS_NONE || manager == CS_NONE) {
         return;

@@ -67,7 +67,7 @@ static void check_edition(struct cs_checking *c)
                agent != CS_NONE
                    ? cs_arena_printf(c->arena, "%s cannot run", c->design->resources[agent].name)
                    : "");
-    int resource = cs_sql_resource(c);
+    int resource = cs_checked_sql(c);
     int owners = 0;
     for (cs_nodes left = resource == CS_NONE ? 0 : c->design->resources[resource].possible_owners;
          left != 0; left &= left - 1) {
@@ -103,7 +103,7 @@ static void check_version(struct cs_checking *c)
 
 static void check_there(struct cs_checking *c)
 {
-    bool any = cs_sql_resource(c) != CS_NONE || is_outside(c);
+    bool any = cs_checked_sql(c) != CS_NONE || is_outside(c);
     CS_FIND_IF(!any, c, CS_K_SQL_MISSING, c->root, "The design has no SQL Server");
     if (is_outside(c)) {
         cs_find(c, CS_K_SQL_OUTSIDE, cs_json_member(c->sql, "Computer"),
@@ -247,7 +247,7 @@ static void check_resource(struct cs_checking *c, int sql)
 
 void cs_check_sql(struct cs_checking *c)
 {
-    int sql = cs_sql_resource(c);
+    int sql = cs_checked_sql(c);
     check_there(c);
     check_edition(c);
     check_version(c);
@@ -374,7 +374,7 @@ static void check_shared(struct cs_checking *c)
 void cs_check_accounts(struct cs_checking *c)
 {
     const cJSON *place = cs_place_of(c->root, "ServiceAccounts");
-    if (cs_sql_resource(c) != CS_NONE || planned(c) != NULL) {
+    if (cs_checked_sql(c) != CS_NONE || planned(c) != NULL) {
         CS_FIND_IF(cs_text_of(c->sql, "ServiceAccount") == NULL &&
                        account_for(c, "SQL Server", "Agent") == NULL,
                    c, CS_K_ACCOUNT_SQL, place, "No service account for SQL Server is planned");

@@ -1,6 +1,7 @@
 /* Checks of shared storage, backups and quorum. */
 #include <string.h>
 
+#include "models/sql/hosting.h"
 #include "scenarios/check/checking.h"
 #include "sim/base/spelling.h"
 
@@ -103,8 +104,7 @@ static void check_seen(struct cs_checking *c, int i)
 static void check_disks(struct cs_checking *c)
 {
     int n = c->design->n_disks;
-    const struct cs_sql *sql = &c->design->sql;
-    bool keeps_data = !sql->present || sql->computer == CS_NONE; /* else it is on another machine */
+    bool keeps_data = cs_sql_computer(c->design) == CS_NONE; /* else it is on another machine */
     enum cs_quorum_type quorum = c->design->quorum_type;
     bool needs_no_disk = quorum == CS_QUORUM_FILE_SHARE || quorum == CS_QUORUM_CLOUD ||
                          (quorum == CS_QUORUM_NODE_MAJORITY && c->design->n_nodes % 2 == 1);
@@ -226,7 +226,7 @@ static void check_directories(struct cs_checking *c)
     for (const cJSON *one = cs_first(c->sql, "Directories"); one != NULL; one = one->next) {
         const char *path = cs_text_of(one, "Path");
         const char *usage = cs_text_of(one, "Usage");
-        if (path != NULL && usage != NULL && cs_sql_resource(c) != CS_NONE) {
+        if (path != NULL && usage != NULL && cs_checked_sql(c) != CS_NONE) {
             check_directory(c, usage, path, cs_place_of(one, "Path"));
         }
     }
@@ -272,7 +272,7 @@ static void check_databases(struct cs_checking *c)
                        "The backups of database %s are on the storage they protect (%s)",
                        database->name, target);
         }
-        if (c->design->sql.resource != CS_NONE) {
+        if (cs_sql_role(c->design) != CS_NONE) {
             CS_FIND_IF(database->local_to != CS_NONE, c, CS_K_STORAGE_LOCAL,
                        cs_place_of(one, "LocalTo"), "Database %s is on a local disk of node %s",
                        database->name, cs_text_of(one, "LocalTo"));

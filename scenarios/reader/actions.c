@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
+#include "models/sql/hosting.h"
 #include "scenarios/reader/numbers.h"
 #include "scenarios/reader/scenario.h"
 #include "scenarios/reader/settings.h"
@@ -414,8 +415,7 @@ static void check_places(struct cs_scenario_reader *s, const cJSON *item,
     }
     if (cs_is_about_sql_outside(action) && cs_json_member(item, "resource") != NULL) {
         cs_error(s->reader, computer, "Give either \"resource\" or \"computer\".");
-    } else if (cs_is_about_sql_outside(action) &&
-               (!design->sql.present || design->sql.computer != action->computer)) {
+    } else if (cs_is_about_sql_outside(action) && !cs_sql_runs_on(design, action->computer)) {
         cs_error(s->reader, computer,
                  "SQL Server doesn't run on %s. For a component of XProtect, use KillComponent.",
                  design->computers[action->computer].name);

@@ -1,6 +1,7 @@
 /* What a single run can meet or miss of the targets, as expectations. */
 #include <string.h>
 
+#include "models/sql/hosting.h"
 #include "scenarios/reader/design/targets.h"
 #include "scenarios/reader/scenario.h"
 
@@ -71,8 +72,8 @@ void cs_target_find_data(struct cs_arena *arena, const struct cs_design *design,
             add_databases(arena, design, keeper, target);
             target->unstored = keeper->unstored;
         }
-    } else if (sql->present && sql->resource != CS_NONE &&
-               strcmp(design->groups[design->resources[sql->resource].group].name, name) == 0) {
+    } else if (cs_sql_role(design) != CS_NONE &&
+               strcmp(design->groups[cs_sql_role(design)].name, name) == 0) {
         for (int i = 0; i < sql->n_databases; i++) {
             add_database(arena, design, i, target);
         }

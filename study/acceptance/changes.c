@@ -1,6 +1,7 @@
 /* The recommended changes in a plan: how each is confirmed, and which tests show that it works. */
 #include <string.h>
 
+#include "models/sql/hosting.h"
 #include "study/acceptance/planner.h"
 #include "study/assess/result.h"
 
@@ -248,9 +249,8 @@ static bool shows(const struct cs_planner *planner, const struct cs_drill *drill
         return shows_standby(planner, drill);
     }
     if (detail_of(upgrade, "sql-cluster") != NULL) {
-        return design->sql.resource != CS_NONE &&
-               drill->subject ==
-                   cs_watch_of_group(planner, design->resources[design->sql.resource].group);
+        return cs_sql_role(design) != CS_NONE &&
+               drill->subject == cs_watch_of_group(planner, cs_sql_role(design));
     }
     if (detail_of(upgrade, "node") != NULL) {
         return cs_is_new_machine(planner, drill->node);

@@ -1,5 +1,6 @@
 /* Checks of the preparation for what the tests take from the design: votes, the roles of networks,
  * possible owners, affinity, failback, and services that can start. */
+#include "models/sql/hosting.h"
 #include "study/acceptance/planner.h"
 
 #define FAILING_BACK "Get-ClusterGroup | Where-Object { $_.AutoFailbackType -eq 1 }"
@@ -188,8 +189,7 @@ const char *cs_service_of_resource(const struct cs_planner *planner, int resourc
     if (it->service != NULL || it->type == CS_TYPE_GENERIC_SERVICE) {
         return it->service != NULL ? it->service : cs_service_without_data(design, resource);
     }
-    if (!design->sql.present || design->sql.resource == CS_NONE ||
-        design->resources[design->sql.resource].group != it->group) {
+    if (cs_sql_role(design) != it->group) {
         return NULL;
     }
     const bool is_agent = it->type != CS_TYPE_SQL_SERVER;

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/actions/imitations.h"
+#include "models/sql/hosting.h"
 #include "reports/story/importance.h"
 #include "reports/story/needs.h"
 #include "study/advice/finders.h"
@@ -294,8 +295,7 @@ static int lost_computer(struct incident *it)
 
 static bool lost_sql_computer(struct incident *it)
 {
-    int computer = lost_computer(it);
-    return computer != CS_NONE && it->design->sql.present && it->design->sql.computer == computer;
+    return cs_sql_runs_on(it->design, lost_computer(it));
 }
 
 static bool lost_file_server(struct incident *it)
@@ -438,7 +438,7 @@ static bool ran_out_of_nodes(struct incident *it)
 {
     const struct cs_sql *sql = &it->design->sql;
     if (it->design->n_nodes != 2 || it->design->quorum_type == CS_QUORUM_DISK_ONLY ||
-        (sql->present && sql->resource != CS_NONE && sql->edition == CS_EDITION_STANDARD) ||
+        (cs_sql_role(it->design) != CS_NONE && sql->edition == CS_EDITION_STANDARD) ||
         !it->needs_help || !is_fault(it->root.action) ||
         (!lost_quorum(it) && obstacle(it, CS_OBSTACLE_NO_OTHER_NODE) == NULL)) {
         return false;

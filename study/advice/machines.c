@@ -4,6 +4,7 @@
 
 #include "models/cluster/nodes.h"
 #include "models/declare.h"
+#include "models/sql/hosting.h"
 #include "scenarios/reader/design/interfaces.h"
 #include "study/advice/finders.h"
 
@@ -206,11 +207,10 @@ static void equip_node(const struct cs_evidence *e, const char *name, struct cs_
 static void keep_licence(const struct cs_evidence *e, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    if (!design->sql.present || design->sql.resource == CS_NONE ||
-        design->sql.edition != CS_EDITION_STANDARD) {
+    if (cs_sql_role(design) == CS_NONE || design->sql.edition != CS_EDITION_STANDARD) {
         return;
     }
-    const struct cs_resource *instance = &design->resources[design->sql.resource];
+    const struct cs_resource *instance = &design->resources[cs_sql_resource(design)];
     if (design->n_nodes == 2) {
         cs_limit_to_two_nodes(e, design->groups[instance->group].name, instance->name, c);
     }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "models/sql/data_places.h"
+#include "models/sql/hosting.h"
 #include "reports/language/numbers.h"
 #include "study/advice/finders.h"
 
@@ -83,10 +84,10 @@ bool cs_propose_shared_disk(const struct cs_evidence *e, int place, struct cs_ca
     const struct cs_design *design = e->scenario->design;
     const struct cs_sql *sql = &design->sql;
     if (place >= sql->n_databases || sql->databases[place].local_to == CS_NONE ||
-        sql->resource == CS_NONE) {
+        cs_sql_role(design) == CS_NONE) {
         return false;
     }
-    const struct cs_resource *instance = &design->resources[sql->resource];
+    const struct cs_resource *instance = &design->resources[cs_sql_resource(design)];
     for (int i = 0; i < instance->n_providers; i++) {
         int disk = design->resources[instance->providers[i]].disk;
         if (disk != CS_NONE) {
@@ -150,7 +151,7 @@ static const char *safe_computer(const struct cs_design *design)
             is_safe = is_safe &&
                       !(is_exposed(design, d) && cs_destroyed_together(design, d, place));
         }
-        if (has_backups && is_safe && i != design->sql.computer) {
+        if (has_backups && is_safe && !cs_sql_runs_on(design, i)) {
             return name;
         }
     }

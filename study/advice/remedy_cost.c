@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
+#include "models/sql/hosting.h"
 #include "study/advice/advice.h"
 #include "study/advice/trials.h"
 
@@ -38,12 +39,11 @@ static const struct cs_candidate *higher_priority(struct cs_arena *arena,
                                                   const struct cs_design *design)
 {
     int manager = manager_role(design);
-    if (manager == CS_NONE || !design->sql.present || design->sql.resource == CS_NONE) {
+    if (manager == CS_NONE || cs_sql_role(design) == CS_NONE) {
         return NULL;
     }
     struct cs_candidate *remedy = CS_NEW(arena, struct cs_candidate);
-    cs_candidate_set(arena, remedy, "3000", "Groups[%d].Priority",
-                     design->resources[design->sql.resource].group);
+    cs_candidate_set(arena, remedy, "3000", "Groups[%d].Priority", cs_sql_role(design));
     cs_candidate_set(arena, remedy, "2000", "Groups[%d].Priority", manager);
     return remedy;
 }

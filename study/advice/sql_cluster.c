@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
+#include "models/sql/hosting.h"
 #include "study/advice/finders.h"
 
 void cs_limit_to_two_nodes(const struct cs_evidence *e, const char *role, const char *resource,
@@ -128,7 +129,7 @@ static void drop_failures(const struct cs_evidence *e, struct cs_candidate *c)
         for (int j = 0; hazard->kind == CS_NONE && j < hazard->n_strikes; j++) {
             const struct cs_action_spec *step = &hazard->steps[j];
             is_about_sql = is_about_sql ||
-                           (step->computer == design->sql.computer &&
+                           (cs_sql_runs_on(design, step->computer) &&
                             (cs_is_about_sql_outside(step) || strstr(hazard->name, "SQL Server")));
         }
         if (is_about_sql) {
@@ -144,9 +145,9 @@ bool cs_propose_sql_cluster(const struct cs_evidence *e, int place, struct cs_ca
     const struct cs_design *design = e->scenario->design;
     const struct cs_sql *sql = &design->sql;
     int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
-    if (place > 0 || (e->story != NULL && !e->is_example) || !sql->present ||
-        sql->computer == CS_NONE || design->n_nodes < 2 || sql->edition == CS_EDITION_EXPRESS ||
-        manager == CS_NONE || design->components[manager].resource == CS_NONE) {
+    if (place > 0 || (e->story != NULL && !e->is_example) || cs_sql_computer(design) == CS_NONE ||
+        design->n_nodes < 2 || sql->edition == CS_EDITION_EXPRESS || manager == CS_NONE ||
+        design->components[manager].resource == CS_NONE) {
         return false;
     }
     const struct cs_resource *server = &design->resources[design->components[manager].resource];
@@ -169,6 +170,6 @@ bool cs_propose_sql_cluster(const struct cs_evidence *e, int place, struct cs_ca
     cs_candidate_set(e->arena, c, "null", "SqlServer.Computer");
     cs_candidate_set(e->arena, c, instance, "SqlServer.Resource");
     drop_failures(e, c);
-    c->words.name = design->computers[sql->computer].name;
+    c->words.name = design->computers[cs_sql_computer(design)].name;
     return true;
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/cluster/nodes.h"
+#include "models/sql/hosting.h"
 #include "study/faults/listing.h"
 
 /* Heartbeats of a million that are lost when nobody says how many. */
@@ -185,7 +186,7 @@ void cs_list_computer_faults(struct cs_listing *l, struct cs_design_part *part, 
     if (about.network != CS_NONE) {
         cs_list_faults(l, part, CS_PT_CABLE, design->networks[about.network].name, about);
     }
-    if (design->sql.present && design->sql.computer == computer) {
+    if (cs_sql_runs_on(design, computer)) {
         cs_list_faults(l, part, CS_PT_INSTANCE, NULL, about);
     }
 }
@@ -277,7 +278,7 @@ void cs_list_service_faults(struct cs_listing *l, struct cs_design_part *part, i
         return;
     }
     cs_list_faults(l, part, CS_PT_RESOURCE, NULL, about);
-    if (design->sql.present && design->sql.resource == resource) {
+    if (cs_sql_runs_as(design, resource)) {
         about.diagnostic = CS_DIAG_SYSTEM;
         about.state = CS_DIAGNOSIS_ERROR;
         cs_list_faults(l, part, CS_PT_DIAGNOSTICS, NULL, about);

@@ -4,6 +4,7 @@
 
 #include "models/cluster/nodes.h"
 #include "models/run.h"
+#include "models/sql/hosting.h"
 #include "study/faults/listing.h"
 
 /* ---- An undisturbed run ---- */
@@ -124,7 +125,7 @@ static void add_nodes(struct cs_listing *l)
 static const char *purpose_of(const struct cs_listing *l, int computer)
 {
     const struct cs_design *design = l->list->design;
-    if (design->sql.present && design->sql.computer == computer) {
+    if (cs_sql_runs_on(design, computer)) {
         return "SQL Server";
     }
     const struct cs_component *component = l->on_computer[computer].first;
@@ -295,14 +296,11 @@ static void add_databases(struct cs_listing *l)
 {
     const struct cs_design *design = l->list->design;
     const struct cs_sql *sql = &design->sql;
-    const char *parent = !sql->present ? NULL
-                         : sql->resource != CS_NONE
-                             ? cs_arena_printf(l->arena, "resource/%s",
-                                               design->resources[sql->resource].name)
-                         : sql->computer != CS_NONE
-                             ? cs_arena_printf(l->arena, "computer/%s",
-                                               design->computers[sql->computer].name)
-                             : NULL;
+    enum cs_part_id host = cs_sql_role(design) != CS_NONE ? CS_PT_RESOURCE : CS_PT_COMPUTER;
+    int place = host == CS_PT_RESOURCE ? cs_sql_resource(design) : cs_sql_computer(design);
+    const char *parent = place == CS_NONE
+                             ? NULL
+                             : cs_subject_of(l->arena, host, cs_part_name(design, host, place));
     for (int d = 0; d < sql->n_databases; d++) {
         struct cs_design_part *part = cs_list_part(l, CS_PT_DATABASE, sql->databases[d].name);
         struct cs_action_spec action = cs_no_action();

@@ -1,5 +1,6 @@
 /* Writes an action as JSON, and as --fault takes it. */
 #include "models/cluster/nodes.h"
+#include "models/sql/hosting.h"
 #include "sim/base/json_writer.h"
 #include "study/faults/faults.h"
 
@@ -93,7 +94,7 @@ static const char *sql_outside_name(const struct cs_design *design)
 {
     for (int r = 0; r < design->n_resources; r++) {
         if (cs_same_name(design->resources[r].name, "SQL Server")) {
-            return design->computers[design->sql.computer].name;
+            return design->computers[cs_sql_computer(design)].name;
         }
     }
     return "SQL Server";

@@ -1,5 +1,6 @@
 /* Compares computers by a description of all that a simulation uses of them. */
 #include "study/weak_points/classes.h"
+#include "models/sql/hosting.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -157,7 +158,7 @@ const struct cs_class_member *cs_classes_of(struct cs_arena *arena, const struct
         const struct cs_computer *computer = &design->computers[c];
         members[c].unit = all[c].computer = c;
         all[c].is_special = computer->domain_controller || computer->dns_server ||
-                            (design->sql.present && design->sql.computer == c) ||
+                            cs_sql_runs_on(design, c) ||
                             design->witness_host == design->n_nodes + c + 1;
         all[c].place = (uint64_t)(cs_machine_domain(design, design->n_nodes + c) + 1);
         cs_text_printf(&all[c].text, "%d", computer->network);

@@ -8,6 +8,7 @@
 #include "models/actions/actions.h"
 #include "models/declare.h"
 #include "models/sql/database.h"
+#include "models/sql/hosting.h"
 #include "models/world.h"
 #include "tests/models/compare.h"
 #include "tests/models/support.h"
@@ -759,10 +760,10 @@ Test(sql, who_uses_a_database_finds_it_under_the_name_of_its_instance)
     cs_tell_resource(w, w->design->sql.resource, CS_RES_ON_BROKE, 0);
     cs_test_go_on(w, CS_SECOND / 10);
     cr_expect_not(cs_database_usable(w, 0, 0));
-    cr_expect_eq(cs_sql_machine(w), CS_NONE);
+    cr_expect_eq(cs_database_machine(w, 0), CS_NONE);
     cs_test_go_on(w, 1000 * CS_SECOND);
     cr_expect(cs_database_usable(w, 0, 0));
-    w->resources[w->design->sql.network_name].works = false;
+    w->resources[cs_sql_network_name(w->design)].works = false;
     cr_expect_not(cs_database_usable(w, 0, 0), "the name does not answer");
     cs_arena_free(arena);
 }

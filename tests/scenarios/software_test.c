@@ -2,6 +2,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "models/sql/hosting.h"
 #include "scenarios/reader/dates.h"
 #include "scenarios/reader/schema.h"
 #include "tests/scenarios/support.h"
@@ -81,7 +82,7 @@ Test(software, sql_server_is_read_with_its_databases)
     cr_expect_eq(d->sql.port, 1434);
     cr_expect_eq(d->sql.resource, resource_named(d, "Sql"));
     cr_expect_eq(d->sql.computer, CS_NONE);
-    cr_expect_eq(d->sql.network_name, resource_named(d, "SqlName"));
+    cr_expect_eq(cs_sql_network_name(d), resource_named(d, "SqlName"));
     cr_expect_eq(d->resources[resource_named(d, "Sql")].account, 0);
     cr_expect_eq(d->resources[resource_named(d, "Agent")].account, 1);
     cr_assert_eq(d->sql.n_databases, 4);
@@ -211,7 +212,7 @@ Test(software, defaults_are_those_of_the_documentation)
     cr_expect_eq(d->sql.port, 1433);
     cr_expect_eq(d->sql.computer, 1);
     cr_expect_eq(d->sql.resource, CS_NONE);
-    cr_expect_eq(d->sql.network_name, CS_NONE);
+    cr_expect_eq(cs_sql_network_name(d), CS_NONE);
     cr_expect_eq(d->sql.databases[0].disk, CS_NONE, "the files lie on the computer");
     cr_expect_eq(d->xprotect.account, CS_NONE);
     cr_expect_eq(d->resources[resource_named(d, "Ms")].account, CS_NONE);
@@ -376,7 +377,7 @@ Test(software, the_whole_installation_loads_from_its_file)
         cr_expect_str_eq(d->disks[d->sql.databases[i].disk].name, "Data");
         cr_expect_eq(d->sql.databases[i].props[CS_P_BACKUP_INTERVAL].value, 24 * CS_HOUR);
     }
-    cr_expect_str_eq(d->resources[d->sql.network_name].dns_name, "SQL2016Cluster");
+    cr_expect_str_eq(d->resources[cs_sql_network_name(d)].dns_name, "SQL2016Cluster");
     cs_arena_free(arena);
 }
 

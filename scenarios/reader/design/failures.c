@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
+#include "models/sql/hosting.h"
 #include "scenarios/reader/dates.h"
 #include "scenarios/reader/scenario.h"
 #include "scenarios/reader/settings.h"
@@ -250,8 +251,8 @@ static void restore_sql_fault(const struct cs_design *design, const struct cs_ha
     static const char *const hangs[] = {"SQL Server hangs", "ServiceHang of SQL Server"};
     if (design == NULL || hazard->name == NULL || hazard->n_strikes != 1 ||
         hazard->n_repairs != 1 || steps[0].verb != CS_V_POWER_LOSS ||
-        steps[1].verb != CS_V_POWER_ON || !design->sql.present || design->sql.computer == CS_NONE ||
-        steps[0].computer != design->sql.computer || steps[1].computer != design->sql.computer) {
+        steps[1].verb != CS_V_POWER_ON || !cs_sql_runs_on(design, steps[0].computer) ||
+        steps[1].computer != steps[0].computer) {
         return;
     }
     bool is_hang = cs_is_one_of(hazard->name, hangs, CS_LEN(hangs));

@@ -486,8 +486,7 @@ void cs_design_read_sql(struct cs_design_reader *d, const cJSON *root)
                                      .edition = CS_EDITION_STANDARD,
                                      .port = 1433,
                                      .resource = CS_NONE,
-                                     .computer = CS_NONE,
-                                     .network_name = CS_NONE};
+                                     .computer = CS_NONE};
     if (item != NULL && cs_is_object(d->reader, item, "SQL Server")) {
         read_sql_members(d, item);
         list = cs_json_member(item, "Databases");

@@ -1,5 +1,6 @@
-/* models/declare_sql.c: the head of a trace, as far as it is about the instance of SQL Server. */
+/* The head of a trace, as far as it is about the instance of SQL Server. */
 #include "models/declare.h"
+#include "models/sql/hosting.h"
 
 void cs_declare_sql(struct cs_world *w)
 {
@@ -55,8 +56,8 @@ void cs_link_sql(struct cs_world *w)
     if (sql->computer != CS_NONE) {
         cs_link(w, names->instance, "on", names->computer[sql->computer]);
     }
-    if (sql->network_name != CS_NONE) {
-        cs_link(w, names->instance, "known-as", names->resource[sql->network_name]);
+    if (cs_sql_network_name(w->design) != CS_NONE) {
+        cs_link(w, names->instance, "known-as", names->resource[cs_sql_network_name(w->design)]);
     }
     for (int d = 0; d < sql->n_databases; d++) {
         const struct cs_database *database = &sql->databases[d];
@@ -77,7 +78,7 @@ void cs_sql_states(struct cs_world *w)
 {
     const struct cs_sql *sql = &w->design->sql;
     for (int i = 0; sql->present && sql->resource != CS_NONE && i < CS_DIAGNOSTICS; i++) {
-        cs_starts(w, w->names.diagnostics[i], cs_diagnosis_name(w->g->diagnosis[i]));
+        cs_starts(w, w->names.diagnostics[i], cs_diagnosis_name(w->instance_runs->diagnosis[i]));
     }
     for (int d = 0; d < sql->n_databases; d++) {
         cs_starts(w, w->names.database[d], cs_machine_database.states[w->databases[d].state].name);

@@ -1,0 +1,70 @@
+/* The layout of a run's state: where each array lies in the one block. */
+#include "models/infrastructure/domains.h"
+#include "models/infrastructure/monitoring.h"
+#include "models/world.h"
+
+/* The place of `count` elements in the block; with no block it only measures. */
+struct layout {
+    char *block;
+    size_t used;
+};
+
+static void *carve(struct layout *at, size_t count, size_t size)
+{
+    void *here = at->block == NULL ? NULL : at->block + at->used;
+    at->used += (cs_array_bytes(count, size) + 15) / 16 * 16;
+    return here;
+}
+
+static void lay_out_infrastructure(struct cs_world *w, struct layout *at)
+{
+    const struct cs_infrastructure *all = &w->design->infrastructure;
+    size_t domains = (size_t)all->n_domains;
+    w->domains = carve(at, domains, sizeof *w->domains);
+    w->cut_pairs = carve(at, (domains * domains + 7) / 8, 1);
+    w->places = carve(at, (size_t)cs_placed_machines(w), sizeof *w->places);
+    w->switches = carve(at, (size_t)all->n_switches, sizeof *w->switches);
+    w->mirror = carve(at, all->mirror.present ? 1 : 0, sizeof *w->mirror);
+    w->monitors = carve(at, (size_t)cs_monitored_services(w), sizeof *w->monitors);
+}
+
+size_t cs_world_lay_out(struct cs_world *w, char *block)
+{
+    const struct cs_design *d = w->design;
+    size_t nodes = (size_t)d->n_nodes;
+    size_t groups = (size_t)d->n_groups;
+    size_t resources = (size_t)d->n_resources;
+    struct layout at = {.block = block};
+    char *kernel = carve(&at, cs_kernel_bytes(&w->kernel), 1);
+    if (w->kernel.state == NULL && block != NULL) {
+        cs_kernel_place(&w->kernel, kernel);
+    }
+    w->g = carve(&at, 1, sizeof *w->g);
+    w->props = carve(&at, CS_PROPS, sizeof *w->props);
+    w->node_props = carve(&at, nodes * CS_PROPS, sizeof *w->node_props);
+    w->group_props = carve(&at, groups * CS_PROPS, sizeof *w->group_props);
+    w->resource_props = carve(&at, resources * CS_PROPS, sizeof *w->resource_props);
+    w->nodes = carve(&at, nodes, sizeof *w->nodes);
+    w->views = carve(&at, nodes, sizeof *w->views);
+    w->interfaces = carve(&at, nodes * (size_t)d->n_networks, sizeof *w->interfaces);
+    w->networks = carve(&at, (size_t)d->n_networks, sizeof *w->networks);
+    w->route_runs = carve(&at, (size_t)w->n_routes, sizeof *w->route_runs);
+    w->disks = carve(&at, (size_t)d->n_disks, sizeof *w->disks);
+    w->resources = carve(&at, resources, sizeof *w->resources);
+    w->groups = carve(&at, groups, sizeof *w->groups);
+    w->second_roles = carve(&at, groups, sizeof *w->second_roles);
+    w->net_names = carve(&at, resources, sizeof *w->net_names);
+    w->lookups = carve(&at, (size_t)w->n_lookups * (nodes + (size_t)d->n_computers),
+                       sizeof *w->lookups);
+    w->computers = carve(&at, (size_t)d->n_computers, sizeof *w->computers);
+    w->instance_runs = carve(&at, (size_t)w->n_instances, sizeof *w->instance_runs);
+    w->databases = carve(&at, (size_t)d->sql.n_databases, sizeof *w->databases);
+    w->copy_runs = carve(&at, (size_t)w->n_copies, sizeof *w->copy_runs);
+    w->client_runs = carve(&at, (size_t)w->n_clients, sizeof *w->client_runs);
+    w->certificates = carve(&at, nodes, sizeof *w->certificates);
+    w->accounts_expired = carve(&at, (size_t)d->n_accounts, sizeof *w->accounts_expired);
+    w->actions = carve(&at, (size_t)w->scenario->n_actions, sizeof *w->actions);
+    w->hazards = carve(&at, (size_t)cs_world_hazards(w), sizeof *w->hazards);
+    lay_out_infrastructure(w, &at);
+    return at.used;
+}

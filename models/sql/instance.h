@@ -1,0 +1,47 @@
+/* models/sql/instance.h: the instances of SQL Server in a run. Each way to run one is a struct
+ * cs_sql_way in a file of its own; the databases (database.h) know only its answers. */
+#ifndef CS_SQL_INSTANCE_H
+#define CS_SQL_INSTANCE_H
+
+#include "models/state.h"
+
+/* Instances are given by their place in w->instances. */
+struct cs_sql_way {
+    /* The machine that has its process, whether or not that does anything; CS_NONE. */
+    int (*process_on)(const struct cs_world *w, int instance);
+    /* Whether that process, if there is one, does its work. */
+    bool (*works)(const struct cs_world *w, int instance);
+    /* Whether the process, which has just gone, is being stopped in order. */
+    bool (*stops_in_order)(const struct cs_world *w, int instance);
+    bool checkpoints_at_once; /* in such a stop; else when cs_sql_stopped is called */
+};
+extern const struct cs_sql_way cs_sql_clustered, cs_sql_standalone;
+
+/* Does not change in a run. */
+struct cs_instance {
+    const struct cs_sql_way *way;
+    int resource, computer; /* that it rests on; CS_NONE */
+    int network_name;       /* resource under which it is found; CS_NONE: its machine's name */
+    uint32_t first_database, end_database;
+};
+
+/* Makes w->instances and w->instance_of. */
+void cs_instances_index(struct cs_world *w, struct cs_arena *arena);
+
+/* The instance that runs as the resource, or on the computer; CS_NONE. */
+int cs_instance_as(const struct cs_world *w, int resource);
+int cs_instance_on(const struct cs_world *w, int computer);
+
+/* The machine on which the instance runs and does its work; CS_NONE. */
+int cs_instance_machine(const struct cs_world *w, int instance);
+
+/* ---- standalone.c: an instance outside the cluster ---- */
+
+/* Its process: CS_PROC_WELL, CS_PROC_HUNG or CS_PROC_KILLED; CS_PROC_NONE while Windows is down. */
+enum cs_process cs_standalone_process(const struct cs_world *w, int instance);
+void cs_standalone_set(struct cs_world *w, int instance, enum cs_process process);
+
+/* The computer boots, and will start its instance, if it has one. */
+void cs_standalone_boots(struct cs_world *w, int computer);
+
+#endif
