@@ -5,7 +5,7 @@ cd -- "$(dirname -- "${BASH_SOURCE[0]}")/.." || exit 3
 copy=$(mktemp -d)
 trap 'rm -rf "$copy"' EXIT
 mkdir -p "$copy/tree"
-cp -r CMakeLists.txt cmake sim models scenarios campaign oracle import reports study cli tools "$copy/tree/"
+cp -r CMakeLists.txt cmake sim vocabulary models scenarios campaign oracle import reports study cli tools "$copy/tree/"
 bad=0
 
 build() { # TARGET
