@@ -143,6 +143,7 @@ PERSON(repair_component)
         return cs_refused("the service does not hang", 0);
     }
     (void)cs_tell_fault(w, action, w->names.copy[copy], CS_NONE);
+    w->copy_runs[copy].hung = false; /* at once: monitoring may look in this instant */
     cs_copy_restart(w, copy);
     return cs_done();
 }
