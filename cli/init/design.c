@@ -233,10 +233,6 @@ static int count_public(const struct cs_first *first)
 
 /* ---- Computers outside the cluster ---- */
 
-/* A design requires a cluster, also that of a single server. */
-#define PLACEHOLDER_CLUSTER "Unused"
-#define PLACEHOLDER_NODE    "Spare"
-
 struct computer {
     char name[CS_FIRST_NAME + 1], purpose[48];
     int address;
@@ -321,8 +317,6 @@ const char *cs_first_taken(struct cs_arena *arena, const struct cs_first *first,
         first->roles == CS_FIRST_GENERIC ? "App" : NULL,
         first->roles != CS_FIRST_GENERIC && first->database == CS_FIRST_IN_CLUSTER ? "SQL" : NULL,
         first->roles == CS_FIRST_XPROTECT && !cs_first_is_single(first) ? "VMS" : NULL,
-        cs_first_is_single(first) ? PLACEHOLDER_NODE : NULL,
-        cs_first_is_single(first) ? PLACEHOLDER_CLUSTER : NULL,
     };
     struct computer computers[COMPUTERS];
     int n = list_computers(first, computers);
@@ -572,6 +566,7 @@ static void put_computers(const struct cs_first *first, struct cs_text *out)
     cs_json_begin(out, "Computers", "[");
     if (cs_first_is_single(first)) {
         begin_computer(first, first->nodes[0], "SQL Server and Management Server", 0, NODES, out);
+        cs_json_text(out, "WindowsServer", cs_windows_name((enum cs_windows)first->windows));
         cs_first_put_node_domain(first, 0, out);
         cs_text_puts(out, "}");
     }
@@ -713,9 +708,8 @@ static void put_xprotect(const struct cs_first *first, struct cs_text *out)
 
 static void put_cluster(const struct cs_first *first, struct cs_text *out)
 {
-    bool single = cs_first_is_single(first);
     cs_json_begin(out, "Cluster", "{");
-    cs_json_text(out, "Name", single ? PLACEHOLDER_CLUSTER : first->name);
+    cs_json_text(out, "Name", first->name);
     cs_json_text(out, "Address", "192.168.10.50");
     cs_json_text(out, "Domain", "example.com");
     cs_json_text(out, "WindowsServer", cs_windows_name((enum cs_windows)first->windows));
@@ -727,11 +721,9 @@ static void put_cluster(const struct cs_first *first, struct cs_text *out)
     cs_json_begin(out, "Nodes", "[");
     for (int i = 0; i < first->n_nodes; i++) {
         cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "Name", single ? PLACEHOLDER_NODE : first->nodes[i]);
+        cs_json_text(out, "Name", first->nodes[i]);
         cs_json_text(out, "Domain", "example.com");
-        if (!single) {
-            cs_first_put_node_domain(first, i, out);
-        }
+        cs_first_put_node_domain(first, i, out);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");
@@ -745,11 +737,11 @@ void cs_first_put_design(const struct cs_first *first, struct cs_text *out)
                  : single             ? first->nodes[0]
                                       : first->name);
     cs_first_put_description(first, out);
-    put_cluster(first, out);
+    (single ? cs_first_put_domains : put_cluster)(first, out);
     put_networks(first, out);
     put_storage(first, out);
-    put_member(first, "Quorum", witnesses[first->witness], out);
     if (!single) {
+        put_member(first, "Quorum", witnesses[first->witness], out);
         put_roles(first, out);
     }
     if (first->roles != CS_FIRST_GENERIC || first->witness == CS_FIRST_FILE_SHARE) {

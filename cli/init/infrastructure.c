@@ -161,10 +161,7 @@ void cs_first_put_description(const struct cs_first *first, struct cs_text *out)
     }
     struct cs_text text = {0};
     if (single) {
-        cs_text_printf(&text,
-                       "%s runs SQL Server and XProtect without a cluster. A design requires a "
-                       "cluster, so there is one with a single node and no role; it has no effect "
-                       "on the rest. ",
+        cs_text_printf(&text, "%s runs SQL Server and XProtect without a cluster. ",
                        first->nodes[0]);
     }
     cs_text_printf(&text, "Created by: clustersim init design%s", first->options);

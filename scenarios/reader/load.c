@@ -287,7 +287,9 @@ static bool is_scenario(const cJSON *root)
 
 static bool is_design(const cJSON *root)
 {
-    bool marked = cs_json_member(root, "Cluster") != NULL || cs_json_member(root, "Nodes") != NULL;
+    bool marked = cs_json_member(root, "Cluster") != NULL ||
+                  cs_json_member(root, "Nodes") != NULL ||
+                  cs_json_member(root, "Computers") != NULL;
     return marked && !is_scenario(root);
 }
 

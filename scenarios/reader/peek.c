@@ -60,7 +60,7 @@ enum cs_file_kind cs_file_kind_of(const cJSON *root)
 {
     static const char *const scenario[] = {"design", "actions", "until", "expect"};
     static const char *const suite[] = {"scenarios"};
-    static const char *const design[] = {"Cluster", "Nodes"};
+    static const char *const design[] = {"Cluster", "Nodes", "Computers"};
     if (root == NULL) {
         return CS_FILE_BAD;
     }
@@ -223,6 +223,7 @@ static const struct sort *sort_of_draft(const char *bytes, bool is_named_json)
         {"expect", &sorts[CS_FILE_SCENARIO]},
         {"Nodes", &sorts[CS_FILE_DESIGN]},
         {"Cluster", &sorts[CS_FILE_DESIGN]},
+        {"Computers", &sorts[CS_FILE_DESIGN]},
         {"design", &sorts[CS_FILE_SCENARIO]},
         {"scenarios", &sorts[CS_FILE_SUITE]},
         {"customer", &cover},

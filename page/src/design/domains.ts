@@ -41,11 +41,17 @@ export function isInPool({ Component, StandsInFor }: JsonObject): boolean {
     return Component === FAILOVER_RECORDER && typeof StandsInFor !== 'string';
 }
 
-/** The computer that runs XProtect in a design whose cluster is only a placeholder. */
+/** The computer that runs XProtect in a design without a cluster, or with a placeholder for one. */
 export function singleServerOf(design: Design): string | undefined {
     const server = componentsOf(design).find(({ Component }) => Component === 'Management Server');
-    const isUnused = listOf(design.Nodes).length === 1 && !listOf(design.Groups).length;
+    const isUnused = listOf(design.Nodes).length <= 1 && !listOf(design.Groups).length;
     return isUnused && server?.Computer ? textOf(server.Computer) : undefined;
+}
+
+/** What states the design's version of Windows and its domain. */
+export function mainOf(design: Design): JsonObject {
+    const server = singleServerOf(design);
+    return objectOf(design.Cluster ?? listOf(design.Computers).find(({ Name }) => Name === server));
 }
 
 /** The computers of the recording servers and the failover recording servers. */

@@ -13,6 +13,7 @@ import {
     FAILOVER_RECORDER,
     hostsOf,
     isInPool,
+    mainOf,
     placesOf,
     RECORDER,
     singleServerOf,
@@ -71,7 +72,7 @@ function infrastructureOf(design: Design): Options {
 }
 
 export function optionsOf(design: Design): Options {
-    const cluster = objectOf(design.Cluster);
+    const cluster = mainOf(design);
     const sql = objectOf(design.SqlServer);
     const networks = listOf(design.Networks);
     const components = componentsOf(design).filter((one) => !isInPool(one));

@@ -1,4 +1,5 @@
 /** Designs as earlier versions of `init` made them: their shared texts have a checksum of these. */
+import { mainOf } from '../design/domains';
 import { withPlaces } from '../design/edits/places';
 import { put } from '../design/edits/values';
 import { type Design, listOf, objectOf, textOf } from '../state/scenario';
@@ -47,4 +48,23 @@ export function withSubnetsOnly(design: Design): Design {
         Quorum: put(bare.Quorum, { Network: objectOf(bare.Quorum).Network && 'Public A' }),
         Computers: computers.length ? computers : undefined,
     });
+}
+
+const PLACEHOLDER =
+    'A design requires a cluster, so there is one with a single node and no role; it has no ' +
+    'effect on the rest. ';
+
+/** A single server had a placeholder for a cluster. The order of the members is as it was. */
+export function withPlaceholder(design: Design): Design {
+    const { Title, Description, FaultDomains, Hypervisor, Networks, Storage, ...rest } = design;
+    const { Domain, WindowsServer } = mainOf(design);
+    const Cluster = put({ Name: 'Unused', Address: '192.168.10.50' }, { Domain, WindowsServer });
+    const earlier = {
+        Title,
+        Description: textOf(Description).replace('Created by', `${PLACEHOLDER}Created by`),
+        ...{ Cluster, FaultDomains, Hypervisor, Nodes: [put({ Name: 'Spare' }, { Domain })] },
+        ...{ Networks, Storage, Quorum: { QuorumType: 'NodeMajority' }, ...rest },
+        Computers: listOf(design.Computers).map((one) => put(one, { WindowsServer: undefined })),
+    };
+    return design.Cluster ? design : put(undefined, earlier);
 }

@@ -9,7 +9,7 @@ import type { Program } from '../program/program';
 import { withChangesMade } from '../state/changes';
 import { FIRST, type Json, type Scenario, fileOf } from '../state/scenario';
 import { apply, type Difference, difference } from './difference';
-import { asOfVersion11, withSubnetsOnly } from './earlier';
+import { asOfVersion11, withPlaceholder, withSubnetsOnly } from './earlier';
 import { pack, unpack } from './packed';
 
 /** Chat programs cut longer texts. */
@@ -49,9 +49,13 @@ async function templateOf(program: Program, options: Options, base: Base) {
     return { ...FIRST, design } as unknown as Json;
 }
 
-function earlierOf(template: Json): Json {
+/** The template, and what it was in earlier versions. */
+function formsOf(template: Json): readonly Json[] {
     const scenario = template as unknown as Scenario;
-    return { ...scenario, design: asOfVersion11(scenario.design) } as unknown as Json;
+    const earlier = withPlaceholder(scenario.design);
+    return [scenario.design, earlier, asOfVersion11(earlier)].map(
+        (design) => ({ ...scenario, design }) as unknown as Json,
+    );
 }
 
 async function encodeOn(program: Program, scenario: Scenario, base: Base): Promise<string> {
@@ -119,10 +123,8 @@ export async function openShared(
     const [changed, sum, change, base] = content;
     const options = apply(GUIDE, changed) as Options;
     const present = await templateOf(program, options, base);
-    const template = [present, present && earlierOf(present)].find(
-        (one) => one !== undefined && checksum(one) === sum,
-    );
-    if (template === undefined) {
+    const template = present && formsOf(present).find((one) => checksum(one) === sum);
+    if (!template) {
         return { error: OTHER_VERSION };
     }
     const shared = apply(template, change) as unknown as Scenario;

@@ -80,6 +80,12 @@ void cs_check_flag(struct cs_reader *reader, const cJSON *object, const char *ke
     }
 }
 
+/* 2019 without its quotes is what `--set Cluster.WindowsServer=2019` gives. CS_WINDOWS: unknown. */
+static enum cs_windows version_named(struct cs_reader *reader, const cJSON *item)
+{
+    return cs_windows_named(cJSON_IsNumber(item) ? cs_found_text(reader, item) : cs_text_at(item));
+}
+
 /* Reads a version; `missing` is what it is when it cannot be read. */
 static enum cs_windows read_version(struct cs_reader *reader, const cJSON *item,
                                     enum cs_windows missing)
@@ -89,9 +95,7 @@ static enum cs_windows read_version(struct cs_reader *reader, const cJSON *item,
         names[i] = cs_windows_name((enum cs_windows)i);
     }
     size_t version = 0;
-    /* 2019 without its quotes is what `--set Cluster.WindowsServer=2019` gives. */
-    enum cs_windows named = cs_windows_named(cJSON_IsNumber(item) ? cs_found_text(reader, item)
-                                                                  : cs_text_at(item));
+    enum cs_windows named = version_named(reader, item);
     if (named != CS_WINDOWS) {
         return named;
     }
@@ -123,12 +127,39 @@ static enum cs_windows read_windows(struct cs_reader *reader, const cJSON *clust
     return CS_WIN_2019;
 }
 
+/* The computers say which version of Windows and which domain the design has. Errors in these
+ * members are reported when the computers are read. */
+static void supply_cluster(struct cs_design_reader *d, const cJSON *root)
+{
+    struct cs_design *design = d->design;
+    const cJSON *version = cs_member_of_any_computer(root, "WindowsServer");
+    const cJSON *domain = cs_member_of_any_computer(root, "Domain");
+    enum cs_windows named = version == NULL ? CS_WINDOWS : version_named(d->reader, version);
+    design->name = cs_placeholder_name(d->reader->arena, root, "Unused");
+    design->domain = cJSON_IsString(domain) ? cs_keep(d->reader, domain->valuestring) : NULL;
+    design->windows = named == CS_WINDOWS ? CS_WIN_2019 : named;
+    design->props = cs_default_settings(d->reader->arena, CS_SCOPE_CLUSTER, design->windows);
+    const cJSON *groups = cs_json_member(root, "Groups");
+    if (groups != NULL && groups->child != NULL) {
+        cs_error_at_key(
+            d->reader, groups,
+            "Roles need a cluster. Add \"Cluster\" and \"Nodes\", or remove \"Groups\".");
+    }
+}
+
 static void read_cluster(struct cs_design_reader *d, const cJSON *root)
 {
     static const char *const own[] = {"Name",      "Domain",  "WindowsServer",
                                       "Validated", "Address", "PreferredSite"};
     struct cs_design *design = d->design;
     d->cluster = cs_json_member(root, "Cluster");
+    d->omits_cluster = cs_omits_cluster(root);
+    if (d->omits_cluster) {
+        supply_cluster(d, root);
+    }
+    if (d->omits_cluster && d->cluster == NULL) {
+        return;
+    }
     if (d->cluster == NULL) {
         cs_missing(d->reader, root, "Cluster",
                    "an object with the cluster's Name and WindowsServer");
@@ -143,7 +174,9 @@ static void read_cluster(struct cs_design_reader *d, const cJSON *root)
     const char *const *allowed = cs_allowed_names(d->reader->arena, own, CS_LEN(own),
                                                   CS_SCOPE_CLUSTER, &count);
     cs_check_members(d->reader, d->cluster, "a cluster", allowed, count);
-    if (d->reader->review != NULL && cs_json_member(d->cluster, "Name") == NULL) {
+    if (d->omits_cluster) { /* as after --set Cluster.WindowsServer=2022 */
+        CS_ASSERT(design->name != NULL);
+    } else if (d->reader->review != NULL && cs_json_member(d->cluster, "Name") == NULL) {
         cs_objection(d->reader, CS_K_NAME_CLUSTER, d->cluster, "The cluster has no name");
         design->name = "";
     } else if (!cs_read_name_member(d->reader, d->cluster, &design->name)) {
@@ -152,7 +185,9 @@ static void read_cluster(struct cs_design_reader *d, const cJSON *root)
     cs_read_text_member(d->reader, d->cluster, "Domain", &design->domain);
     cs_check_flag(d->reader, d->cluster, "Validated");
     cs_check_addresses(d->reader, d->cluster, own + 4, 1);
-    design->windows = read_windows(d->reader, d->cluster);
+    if (!d->omits_cluster || cs_json_member(d->cluster, "WindowsServer") != NULL) {
+        design->windows = read_windows(d->reader, d->cluster);
+    }
     design->props = cs_default_settings(d->reader->arena, CS_SCOPE_CLUSTER, design->windows);
     cs_read_settings(d->reader, d->cluster, CS_SCOPE_CLUSTER, design->windows, design->props, NULL);
 }
@@ -221,12 +256,15 @@ static void read_nodes(struct cs_design_reader *d, const cJSON *root)
     const cJSON *list = cs_json_member(root, "Nodes");
     int most = design->windows == CS_WIN_2008_R2 ? 16 : CS_NODES_MAX;
     design->n_nodes = cs_read_entities(d->reader, list, "node", most, &d->node_items, &d->nodes);
-    if (list == NULL || (cJSON_IsArray(list) && list->child == NULL)) {
-        if (list == NULL) {
-            cs_missing(d->reader, root, "Nodes", "a list of 1 to %d nodes", most);
-        } else {
-            cs_expected(d->reader, list, "a list of 1 to %d nodes", most);
-        }
+    if (d->omits_cluster) {
+        const char **name = CS_NEW(d->reader->arena, const char *);
+        *name = cs_placeholder_name(d->reader->arena, root, "Spare");
+        design->n_nodes = 1;
+        cs_name_index_init(&d->nodes, d->reader->arena, "node", name, 1);
+    } else if (list == NULL) {
+        cs_missing(d->reader, root, "Nodes", "a list of 1 to %d nodes", most);
+    } else if (cJSON_IsArray(list) && list->child == NULL) {
+        cs_expected(d->reader, list, "a list of 1 to %d nodes", most);
     }
     design->nodes = CS_NEW_ARRAY(d->reader->arena, struct cs_node, (size_t)design->n_nodes + 1);
     d->nodes.others = CS_NEW_ARRAY(d->reader->arena, const char *, (size_t)design->n_nodes + 1);
@@ -238,6 +276,8 @@ static void read_nodes(struct cs_design_reader *d, const cJSON *root)
                                            CS_TYPE_GENERIC_SERVICE);
         if (cJSON_IsObject(d->node_items[i])) {
             read_node(d, d->node_items[i], node);
+        } else {
+            node->full_name = cs_full_name(d, node->name, NULL);
         }
         d->nodes.others[i] = node->full_name;
     }

@@ -14,6 +14,7 @@ struct cs_design_reader {
     const cJSON *cluster;
     const cJSON **node_items, **network_items, **disk_items, **group_items, **resource_items;
     const cJSON **component_items, **computer_items, **domain_items;
+    bool omits_cluster;
     bool knows_quorum_type;
     int *group_of_resource;
 };
@@ -42,6 +43,13 @@ int cs_read_items(struct cs_reader *reader, const cJSON *list, const char *kind,
  * `most`, and sets where they stand and their names. */
 int cs_read_entities(struct cs_reader *reader, const cJSON *list, const char *kind, int most,
                      const cJSON ***items, struct cs_name_index *names);
+
+/* no_cluster.c: whether the design has computers, and neither a node nor a cluster with a name. */
+bool cs_omits_cluster(const cJSON *root);
+/* The member of the first computer that has it; NULL. */
+const cJSON *cs_member_of_any_computer(const cJSON *root, const char *key);
+/* `usual`, with a number if a computer has that name. */
+const char *cs_placeholder_name(struct cs_arena *arena, const cJSON *root, const char *usual);
 
 /* "FaultDomains" and "Hypervisor": before all that can be in a domain. */
 void cs_design_read_domains(struct cs_design_reader *d, const cJSON *root);

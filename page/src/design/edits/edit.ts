@@ -7,7 +7,7 @@ import { withHosts, withPlaces, withSharePlaced } from './places';
 import { withRecorders } from './recorders';
 import { withHypervisorHa, withMirror, withMonitoring, withSwitches } from './redundancy';
 import { withControllers, withSqlInCluster, withSqlOutside, withWitness } from './storage';
-import { put } from './values';
+import { withWindows } from './values';
 
 /** `model` is a design of `init` that has SQL Server where the options want it. */
 type Edit = (design: Design, value: string, model: Design) => Design;
@@ -38,10 +38,7 @@ const EDITS: Readonly<Record<string, Edit>> = {
     mirror: ifDisks((design, has) => withMirror(design, has === 'true')),
     switches: (design, count) => withSwitches(design, Number(count)),
     monitoring: withMonitoring,
-    windows: (design, WindowsServer) => ({
-        ...design,
-        Cluster: put(design.Cluster, { WindowsServer }),
-    }),
+    windows: withWindows,
 };
 
 export function edit(design: Design, options: Options, model: Design): Design {

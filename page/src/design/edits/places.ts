@@ -119,7 +119,7 @@ export function withPlaces(design: Design, type: string | undefined): Design {
     const next = withDomains(bare, [...names.map((Name) => ({ Name, Type: type })), ...hosts]);
     const half = singleServerOf(next) ? 0 : listOf(next.Nodes).length / 2;
     const all = put(next, {
-        Nodes: placed(next.Nodes, (_, at) => (half ? names[at < half ? 0 : 1] : undefined)),
+        Nodes: half ? placed(next.Nodes, (_, at) => names[at < half ? 0 : 1]) : next.Nodes,
         Computers: placed(next.Computers, ({ Name }) => placeOfComputer(next, Name)),
         Networks: listOf(next.Networks).map((network) => withSwitchesPlaced(next, network)),
     });

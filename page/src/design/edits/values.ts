@@ -9,6 +9,7 @@ import {
     objectOf,
     textOf,
 } from '../../state/scenario';
+import { mainOf } from '../domains';
 import { CLUSTER_AND_CLIENT, roleOf } from '../network-roles';
 
 /** The object with these members. Those that are undefined are removed. */
@@ -83,7 +84,7 @@ export function withComputer(design: Design, Name: string, Purpose: string): Des
         Name,
         Network: publicNetwork(design).Name,
         Address: publicAddress(design),
-        Domain: objectOf(design.Cluster).Domain,
+        Domain: mainOf(design).Domain,
         Purpose,
     });
     return { ...design, Computers: [...listOf(design.Computers), computer] };
@@ -115,4 +116,12 @@ export function mapResources(
         group.Resources ? { ...group, Resources: replace(listOf(group.Resources)) } : group,
     );
     return design.Groups ? { ...design, Groups: groups } : design;
+}
+
+export function withWindows(design: Design, WindowsServer: string): Design {
+    const main = mainOf(design);
+    const changed = (one: JsonObject) => (one === main ? put(one, { WindowsServer }) : one);
+    return design.Cluster
+        ? { ...design, Cluster: changed(main) }
+        : { ...design, Computers: listOf(design.Computers).map(changed) };
 }

@@ -1,0 +1,56 @@
+/* Designs without a cluster. */
+#include <criterion/criterion.h>
+#include <stdlib.h>
+
+#include "tests/cli/support.h"
+
+#define INIT "@ init design d.json --nodes SRV --windows 2022 >o; "
+#define RUN  " --runs 1 --fault 'PowerLoss SRV'"
+
+static void expect(const char *command, const char *out)
+{
+    struct outcome *outcome = shell(command);
+    cr_expect_str_eq(outcome->out, out, "%s\nprints\n%s%s", command, outcome->out, outcome->err);
+    free(outcome);
+}
+
+Test(no_cluster, init_writes_none_and_no_result_names_one)
+{
+    expect(INIT "jq -c '[.Cluster, .Nodes, .Quorum, .Computers[0].WindowsServer]' d.json",
+           "[null,null,null,\"2022\"]\n");
+    expect(INIT "{ @ check d.json --details; @ faults d.json --details; @ run d.json" RUN
+                " --report a.md; @ campaign d.json --years 20 --report b.md; "
+                "@ weak-points d.json --single-only --report c.md; cat a.md b.md c.md; } >all; "
+                "grep -c 'Windows Server 2022' a.md | sed 's/[1-9].*/found/'; "
+                "grep -E 'Unused|Spare' all",
+           "found\n");
+}
+
+Test(no_cluster, a_placeholder_gives_the_same_result)
+{
+    expect(INIT "jq '.Cluster = {Name: \"Unused\", WindowsServer: \"2022\"} | "
+                ".Nodes = [{Name: \"Spare\"}] | .Quorum = {QuorumType: \"NodeMajority\"}' "
+                "d.json >old.json; for d in d old; do @ run $d.json" RUN " --json | "
+                "jq -r .digestStory; done | uniq -c | cut -c7",
+           "2\n");
+}
+
+Test(no_cluster, settings_of_the_former_placeholder_still_apply)
+{
+    expect(INIT "@ faults d.json --set Cluster.WindowsServer=2016 --json | jq -r .windowsServer",
+           "2016\n");
+}
+
+Test(no_cluster, a_computer_may_have_the_name_of_the_placeholder)
+{
+    expect("@ init design d.json --nodes Spare >o; @ run d.json --runs 1 --fault 'PowerLoss Spare' "
+           "| grep -c '0:00  Spare loses power'",
+           "1\n");
+}
+
+Test(no_cluster, roles_are_refused)
+{
+    expect(INIT "@ faults d.json --set 'Groups=[{\"Name\":\"App\"}]' 2>&1 | "
+                "grep -o 'Roles need a cluster'",
+           "Roles need a cluster\n");
+}
