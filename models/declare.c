@@ -122,13 +122,13 @@ static bool is_told(const struct cs_world *w, int property, const struct cs_sett
     case CS_P_LINK_DOWN_TIME:
     case CS_P_PDO_REMOVE_PERIOD:
         return w->design->multipath == CS_MULTIPATH_MPIO;
-    case CS_P_STARTUP_TYPE:
-        return setting->provenance != CS_PROV_DEFAULT;
     case CS_P_CROSS_SITE_DELAY:
     case CS_P_CROSS_SITE_THRESHOLD:
         return cs_count_domains(w->design, CS_DOMAIN_SITE) > 1;
-    default:
-        return true;
+    default: /* of the options of XProtect, those that the design states */
+        return cs_props[property].scope != CS_SCOPE_XPROTECT ||
+               cs_props[property].unit == CS_UNIT_US ||
+               setting->provenance != cs_props[property].provenance;
     }
 }
 

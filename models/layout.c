@@ -63,6 +63,7 @@ size_t cs_world_lay_out(struct cs_world *w, char *block)
     w->client_runs = carve(&at, (size_t)w->n_clients, sizeof *w->client_runs);
     w->certificates = carve(&at, nodes, sizeof *w->certificates);
     w->accounts_expired = carve(&at, (size_t)d->n_accounts, sizeof *w->accounts_expired);
+    w->standing = carve(&at, (size_t)w->n_standing, sizeof *w->standing);
     w->actions = carve(&at, (size_t)w->scenario->n_actions, sizeof *w->actions);
     w->hazards = carve(&at, (size_t)cs_world_hazards(w), sizeof *w->hazards);
     lay_out_infrastructure(w, &at);

@@ -282,11 +282,12 @@ struct cs_world {
     struct cs_route *routes;
     int n_routes;
     int *route_of_pair; /* routes of nodes a < b: from [a * n_nodes + b] up to the next entry */
-    const int *first_after, *next_after; /* by action: those that follow it (cs_actions_index) */
-    struct cs_copy *copies;              /* those of a component follow one another */
-    int *first_copy;                     /* by component; one more at the end */
-    int *first_client;                   /* by component; n_clients: it has none */
-    int *copy_on;                        /* by component and machine; CS_NONE */
+    const int *first_after, *next_after;   /* by action: those that follow it (cs_actions_index) */
+    int standing_at[CS_VERBS], n_standing; /* by fault: its places in `standing`; CS_NONE */
+    struct cs_copy *copies;                /* those of a component follow one another */
+    int *first_copy;                       /* by component; one more at the end */
+    int *first_client;                     /* by component; n_clients: it has none */
+    int *copy_on;                          /* by component and machine; CS_NONE */
     int *only_recorder; /* by computer: the copy that records, if it does nothing else; CS_NONE */
     struct cs_attention *attention;      /* by resource */
     int of_type[CS_COMPONENT_TYPES];     /* the first component of each type; CS_NONE */
@@ -333,6 +334,7 @@ struct cs_world {
     struct cs_client_run *client_runs;
     struct cs_certificate_run *certificates; /* by node */
     bool *accounts_expired;
+    bool *standing; /* which part has which fault (actions/standing.h) */
     struct cs_action_run *actions;
     struct cs_hazard_run *hazards;
     /* Only as far as the design describes them: */

@@ -1,6 +1,7 @@
 /* models/actions/actions.c: when the actions of the scenario are due, and how they are told. */
 #include "models/actions/actions.h"
 
+#include "models/actions/standing.h"
 #include "models/actions/strikes.h"
 #include "models/actions/verbs.h"
 #include "models/sql/database.h"
@@ -27,6 +28,7 @@ void cs_actions_index(struct cs_world *w, struct cs_arena *arena)
             first[action->after] = i;
         }
     }
+    cs_standing_index(w);
     w->first_after = first;
     w->next_after = next;
 }
@@ -142,8 +144,7 @@ static const char *infrastructure_of(const struct cs_world *w, const struct cs_a
     return action->verb == CS_V_SWITCH_MIRROR ? names->target : NULL;
 }
 
-/* The entity that an action is about, by the most particular of its members. */
-static const char *object_of(const struct cs_world *w, const struct cs_action_spec *action)
+const char *cs_action_object(const struct cs_world *w, const struct cs_action_spec *action)
 {
     const struct cs_subjects *names = &w->names;
     const char *part = infrastructure_of(w, action);
@@ -268,7 +269,7 @@ void cs_action_failed(struct cs_world *w, uint32_t i, struct cs_outcome outcome)
     (void)cs_emit(&w->kernel,
                   (struct cs_record){.kind = CS_KIND_NO_EFFECT,
                                      .subject = w->names.action[i],
-                                     .object = object_of(w, action),
+                                     .object = cs_action_object(w, action),
                                      .from = outcome.success ? "success" : NULL,
                                      .to = action->may_have_no_effect ? "allowed" : NULL,
                                      .what = outcome.why,
@@ -295,6 +296,17 @@ static void release_others(struct cs_world *w, uint32_t i)
     }
 }
 
+cs_verb_act *cs_own_act(enum cs_verb_id verb)
+{
+    cs_verb_act *const *const tables[] = {cs_fault_acts, cs_operator_acts, cs_sql_acts,
+                                          cs_people_acts, cs_infrastructure_acts};
+    cs_verb_act *act = NULL;
+    for (size_t i = 0; act == NULL && i < CS_LEN(tables); i++) {
+        act = tables[i][verb];
+    }
+    return act;
+}
+
 void cs_action_perform(struct cs_world *w, uint32_t i)
 {
     const struct cs_action_spec *action = &w->scenario->actions[i];
@@ -307,22 +319,18 @@ void cs_action_perform(struct cs_world *w, uint32_t i)
     w->actions[i].record = cs_emit(
         &w->kernel, (struct cs_record){.kind = CS_KIND_ACTION,
                                        .subject = w->names.action[i],
-                                       .object = object_of(w, action),
+                                       .object = cs_action_object(w, action),
                                        .to = options.length > 0 ? options.bytes : NULL,
                                        .what = cs_verbs[action->verb].name});
     cs_text_free(&options);
     release_others(w, i);
-    cs_verb_act *act = cs_fault_acts[action->verb];
-    if (act == NULL) {
+    if (cs_fault_acts[action->verb] == NULL) {
         /* who may do anything; a fault says itself what is new */
         cs_tell_news(w, CS_NEWS_PEOPLE | CS_NEWS_MEMBERS);
-        act = cs_operator_acts[action->verb];
     }
-    act = act != NULL ? act : cs_sql_acts[action->verb];
-    act = act != NULL ? act : cs_people_acts[action->verb];
-    act = act != NULL ? act : cs_infrastructure_acts[action->verb];
-    struct cs_outcome outcome = act != NULL ? act(w, action, w->actions[i].record)
-                                            : cs_refused("it is not simulated", 0);
+    cs_verb_act *act = cs_own_act(action->verb);
+    struct cs_outcome outcome = (act != NULL ? act : cs_standing_act)(w, action,
+                                                                      w->actions[i].record);
     if (outcome.why != NULL) {
         cs_action_failed(w, i, outcome);
     } else if (cs_verb_has(action->verb, CS_TRAIT_DESTROYS)) {
@@ -363,7 +371,7 @@ void cs_actions_left_out(struct cs_world *w)
             const char *as = has_values_of_repair(spec) ? CS_NOTE_OF_REPAIR : NULL;
             (void)cs_emit(&w->kernel, (struct cs_record){.kind = CS_KIND_NOTE,
                                                          .subject = w->names.action[i],
-                                                         .object = object_of(w, spec),
+                                                         .object = cs_action_object(w, spec),
                                                          .from = as,
                                                          .to = cs_verbs[spec->verb].name,
                                                          .what = CS_NOTE_LEFT_OUT});

@@ -42,6 +42,8 @@ static inline struct cs_outcome cs_needless(const char *why)
 typedef struct cs_outcome cs_verb_act(struct cs_world *w, const struct cs_action_spec *action,
                                       uint64_t record);
 
+/* The entity that an action is about, by the most particular of its members. */
+const char *cs_action_object(const struct cs_world *w, const struct cs_action_spec *action);
 /* Tells that an action, or a step of it, could not do what it should. */
 void cs_action_failed(struct cs_world *w, uint32_t action, struct cs_outcome outcome);
 /* Tells the fault or repair, whichever the verb is; `node` is for whom, or CS_NONE. */
@@ -56,6 +58,9 @@ void cs_tell_set(struct cs_world *w, const char *subject, const char *what, cons
 int cs_machine_of(const struct cs_world *w, const struct cs_action_spec *action);
 /* An orderly restart of a node, or else of a computer. */
 struct cs_outcome cs_restart(struct cs_world *w, int node, int computer);
+
+/* The act from one of the tables below; NULL: standing.h performs the verb. */
+cs_verb_act *cs_own_act(enum cs_verb_id verb);
 
 /* By verb; NULL where the verb is in another table. */
 extern cs_verb_act *const cs_operator_acts[CS_VERBS];

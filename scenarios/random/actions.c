@@ -63,8 +63,11 @@ static enum cs_verb_id some_verb(struct maker *m)
     }
     for (;;) {
         enum cs_verb_id verb = (enum cs_verb_id)below(m, m->extended ? CS_VERBS : FIRST_EXTENDED);
-        /* healing mends neither a hang that waits for the next call, nor that of a component */
-        bool latent = m->healing && (verb == CS_V_HANG_MONITOR || verb == CS_V_HANG_COMPONENT);
+        /* healing mends neither a hang that waits for the next call, nor a lasting fault of a
+         * component */
+        bool of_component = (cs_verbs[verb].needs & CS_A_COMPONENT) != 0 &&
+                            (verb == CS_V_HANG_COMPONENT || cs_verb_has(verb, CS_TRAIT_STANDS));
+        bool latent = m->healing && (verb == CS_V_HANG_MONITOR || of_component);
         if (family_of(verb) == (enum family)family && cs_can_be_done(m, verb) && !latent &&
             (family != FAMILY_EXTENDED || chance(m, share_of(verb)))) {
             return verb;

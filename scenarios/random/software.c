@@ -260,14 +260,12 @@ bool cs_can_be_done(const struct maker *m, enum cs_verb_id verb)
 /* Whether the verb is about components of this type. */
 static bool is_about(const struct maker *m, enum cs_verb_id verb, enum cs_component_id type)
 {
-    bool settings = type == CS_C_RECORDING_SERVER || type == CS_C_FAILOVER_RECORDING_SERVER ||
-                    type == CS_C_MOBILE_SERVER;
     bool service = cs_component_types[type].service_name[0] != '\0';
     bool hosted = m->extended && (cs_component_types[type].needs & CS_NEEDS_IIS) != 0;
     if (verb == CS_V_HANG_COMPONENT || verb == CS_V_REPAIR_COMPONENT) {
         return type == CS_C_MANAGEMENT_SERVER || type == CS_C_EVENT_SERVER;
     }
-    return verb == CS_V_CHANGE_SETTINGS ? settings : service || hosted;
+    return cs_verbs[verb].components != 0 ? cs_verb_is_for(verb, type) : service || hosted;
 }
 
 int cs_some_component(struct maker *m, enum cs_verb_id verb)
