@@ -54,9 +54,9 @@ static void begin_with(const char *databases)
 
 static void expect_starts(const char *databases, bool first, bool second, bool third)
 {
-    cr_expect_eq(cs_sql_can_start(w, 0), first, "on N1: %s", databases);
-    cr_expect_eq(cs_sql_can_start(w, 1), second, "on N2: %s", databases);
-    cr_expect_eq(cs_sql_can_start(w, 2), third, "on N3: %s", databases);
+    cr_expect_eq(cs_sql_can_start(w, w->design->sql.resource, 0), first, "on N1: %s", databases);
+    cr_expect_eq(cs_sql_can_start(w, w->design->sql.resource, 1), second, "on N2: %s", databases);
+    cr_expect_eq(cs_sql_can_start(w, w->design->sql.resource, 2), third, "on N3: %s", databases);
 }
 
 #define TEMPDB(disk) "{\"Name\": \"tempdb\", \"Disk\": \"" disk "\"}"

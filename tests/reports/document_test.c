@@ -62,10 +62,10 @@ Test(document, holes_are_the_same_in_every_language)
             cr_expect(has_same_holes(english->texts[text], language->texts[text]),
                       "%s, text %d: %s", language->code, text, language->texts[text]);
         }
-        for (const struct cs_deed_text *deed = english->deeds; deed->verb != NULL; deed++) {
+        for (const struct cs_deed_text *deed = english->deeds; deed->text != NULL; deed++) {
             bool found = false;
-            for (const struct cs_deed_text *own = language->deeds; own->verb != NULL; own++) {
-                found = found || (strcmp(own->verb, deed->verb) == 0 &&
+            for (const struct cs_deed_text *own = language->deeds; own->text != NULL; own++) {
+                found = found || (own->verb == deed->verb &&
                                   has_same_holes(deed->text, own->text));
             }
             cr_expect(found, "%s: %s", language->code, deed->text);

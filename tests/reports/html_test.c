@@ -525,16 +525,15 @@ Test(language, deeds_name_what_they_are_done_to)
     for (size_t i = 0; cs_languages[i] != NULL; i++) {
         const struct cs_deed_text *deed = cs_languages[i]->deeds;
         cr_assert(deed != NULL);
-        for (; deed->verb != NULL; deed++) {
+        for (; deed->text != NULL; deed++) {
             int holes = count_holes(deed->text, "{");
-            bool last = deed[1].verb == NULL || strcmp(deed[1].verb, deed->verb) != 0;
+            bool last = deed[1].text == NULL || deed[1].verb != deed->verb;
             cr_expect_eq(count_holes(deed->text, "{what}") + count_holes(deed->text, "{~what}"),
                          holes > 0, "%s", deed->text);
             cr_expect(last ? holes < 2 : holes > 1, "%s", deed->text);
             for (const struct cs_deed_text *other = cs_languages[i]->deeds; other < deed; other++) {
-                bool same = strcmp(other->verb, deed->verb) == 0;
-                cr_expect(!same || strcmp(deed[-1].verb, deed->verb) == 0, "%s in two places",
-                          deed->verb);
+                bool same = other->verb == deed->verb;
+                cr_expect(!same || deed[-1].verb == deed->verb, "%s in two places", deed->text);
                 cr_expect(!same || strcmp(other->text, deed->text) != 0, "%s twice", deed->text);
             }
         }

@@ -1,0 +1,10 @@
+# A golden story: clustersim test compares it with the run, and --update writes it.
+00:05:00.000000 action action/a1 [component/Log Server]: (HangComponent)
+00:05:00.000000 fault component/Log Server on VMS: (HangComponent)
+00:05:00.000000 action action/a2 [component/Log Server]: (RepairComponent)
+00:05:00.000000 repair component/Log Server on VMS: (RepairComponent)
+00:05:00.000000 state component/Log Server on VMS: Running -> Stopped (stop)
+00:05:00.000000 work client/Logging: working -> not working (the service does not work)
+00:05:00.000000 state component/Log Server on VMS: Stopped -> Starting (start)
+00:05:05.766164 state component/Log Server on VMS: Starting -> Running (started)
+00:05:05.766164 work client/Logging [computer/VMS]: not working -> working (all is there)
