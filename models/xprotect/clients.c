@@ -2,6 +2,7 @@
  * Each says what is missing. */
 #include "models/xprotect/clients.h"
 
+#include "models/actions/standing.h"
 #include "models/sql/database.h"
 #include "models/xprotect/components.h"
 #include "models/xprotect/computer.h"
@@ -29,7 +30,8 @@ enum lack {
     NO_DOMAIN,
     NO_WRITES,
     NO_CAMERAS,
-    NO_LINK
+    NO_LINK,
+    NO_STORAGE
 };
 
 static const char *const texts[] = {
@@ -47,6 +49,7 @@ static const char *const texts[] = {
     [NO_WRITES] = "the database refuses writes",
     [NO_CAMERAS] = "the camera network does not reach the recording server",
     [NO_LINK] = "a cut link separates the failover recording server from the cameras",
+    [NO_STORAGE] = "the video storage of the recording server has failed",
 };
 
 typedef enum lack missing(struct view *view);
@@ -142,6 +145,10 @@ static enum lack cameras(const struct cs_world *w, int component, int machine)
 static enum lack recording(struct view *view)
 {
     view->machine = who_records(view->w, view->component, CS_NONE);
+    if (cs_has_fault(view->w, CS_V_FAIL_VIDEO_STORAGE, view->component) &&
+        cs_standby_of(view->w, view->component) == CS_NONE) {
+        return NO_STORAGE; /* live video goes on (X114) */
+    }
     return view->machine == CS_NONE ? NO_RECORDING
                                     : cameras(view->w, view->component, view->machine);
 }

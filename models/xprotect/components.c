@@ -4,6 +4,7 @@
  * here. */
 #include "models/xprotect/components.h"
 
+#include "models/actions/standing.h"
 #include "models/cluster/names.h"
 #include "models/cluster/network.h"
 #include "models/sql/database.h"
@@ -257,7 +258,9 @@ static bool is_to_run(const struct cs_world *w, int copy)
     if (run->state == CS_COPY_ABSENT || run->removing) {
         return false;
     }
-    return cs_supervisor_of(w, copy)->wants(w, copy);
+    bool shuts_down = w->design->xprotect.props[CS_P_SHUTDOWN_ON_STORAGE_FAILURE].value != 0 &&
+                      cs_has_fault(w, CS_V_FAIL_VIDEO_STORAGE, w->copies[copy].component);
+    return !shuts_down && cs_supervisor_of(w, copy)->wants(w, copy); /* X115, X117 */
 }
 
 static bool should_run(const void *v, uint32_t c)

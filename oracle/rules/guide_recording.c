@@ -2,6 +2,7 @@
 #include "oracle/observed/faults.h"
 #include "oracle/observed/infrastructure.h"
 #include "oracle/rules/guide_common.h"
+#include "vocabulary/verbs.h"
 
 #include <string.h>
 
@@ -20,6 +21,7 @@ struct servers {
     struct cs_cells cells;
     struct cs_cells copies; /* enum cs_ow_state of each, as counted */
     bool dirty;
+    bool shuts_down, has_storage_faults; /* ShutdownOnStorageFailure; any so far */
     uint64_t seq;
     bool was_cut; /* any link, at any time so far */
 };
@@ -323,6 +325,67 @@ static void due_takeover(struct cs_case *of, const struct cs_duty *duty)
                    cs_case_clock(of, duty->due));
 }
 
+/* ---- GUIDE-P19-STORAGE ---- */
+
+/* The fault of the recording server's video storage, if it is in force; NULL. */
+static const struct cs_ow_fault *storage_fault(const struct cs_observed *world, int recorder)
+{
+    return cs_told_fault(world, (struct cs_faults){.thing = {CS_OW_COMPONENT, recorder},
+                                                   .what = cs_verbs[CS_V_FAIL_VIDEO_STORAGE].name});
+}
+
+static void see_storage(struct cs_case *of, const struct cs_record *record)
+{
+    struct servers *all = of->memory;
+    (void)follow(of, record);
+    if (record->kind == CS_KIND_SET && cs_same_text(record->what, "ShutdownOnStorageFailure")) {
+        all->shuts_down = record->value != 0;
+    }
+    all->has_storage_faults |= record->kind == CS_KIND_FAULT &&
+                               cs_is_verb(record->what, CS_V_FAIL_VIDEO_STORAGE);
+}
+
+static const char *wrong_after_storage(struct cs_case *of, const struct cs_ow_thing *recording,
+                                       const struct cs_record *fault, int recorder)
+{
+    const struct servers *all = of->memory;
+    const struct server *it = server_of(of, recorder);
+    if (recording->state == CS_OWS_WORKING && it->links == 0) {
+        return "records";
+    }
+    if (all->shuts_down) {
+        return it->running > 0 ? "runs in spite of ShutdownOnStorageFailure" : NULL;
+    }
+    struct cs_faults its_own = {.thing = {CS_OW_COMPONENT, recorder}};
+    bool is_only_cause = of->world->disturbed_seq == fault->seq && of->world->acted_count == 1 &&
+                         cs_told_nothing_but(of->world, its_own);
+    return is_only_cause && it->running == 0 && it->changed == fault->t_us && fault->t_us > 0
+               ? "stops without ShutdownOnStorageFailure"
+               : NULL;
+}
+
+static void settle_storage(struct cs_case *of)
+{
+    const struct cs_observed *world = of->world;
+    const struct servers *all = of->memory;
+    for (int i = 0; all->has_storage_faults && i < world->counts[CS_OW_CLIENT]; i++) {
+        int recorder = recorder_of(world, i);
+        const struct cs_ow_fault *fault = recorder < 0 ? NULL : storage_fault(world, recorder);
+        if (fault == NULL) {
+            continue;
+        }
+        const char *wrong = wrong_after_storage(of, &world->things[CS_OW_CLIENT][i], fault->record,
+                                                recorder);
+        if (wrong != NULL) {
+            cs_case_broken(of, fault->record->seq, world->now,
+                           "%s %s at %s, while its video storage has failed",
+                           world->components[recorder].name, wrong, cs_case_clock(of, world->now));
+        } else if (fault->record->t_us == world->now) {
+            cs_case_kept(of, fault->record->seq);
+        }
+    }
+}
+
 /* ---- GUIDE-P7-CAMERAS ---- */
 
 static void see_cameras(struct cs_case *of, const struct cs_record *record)
@@ -375,7 +438,8 @@ static void settle_cameras(struct cs_case *of)
             continue;
         }
         if (works ? failed || cs_told_cut_from_cameras(world, it->machine)
-                  : whole && runs_somewhere(world, recorder)) {
+                  : whole && runs_somewhere(world, recorder) &&
+                        storage_fault(world, recorder) == NULL) {
             cs_case_broken(of, all->seq, world->now, "%s %s at %s although %s %s", it->name,
                            works ? "works" : "does not work", cs_case_clock(of, world->now),
                            world->networks[network].name,
@@ -478,11 +542,21 @@ const struct cs_rule_code cs_rules_guide_recording[] = {
      .see = see_takeover,
      .settle = settle_takeover,
      .due = due_takeover},
+    {{"GUIDE-P19-STORAGE", "A recording server without its video storage records nothing",
+      "GUIDE p.19; xprotect-facts X114, X115, X116 (I)",
+      "the video storage of a recording server has failed",
+      "its cameras are recorded only by a failover recording server; it stops with "
+      "ShutdownOnStorageFailure, and runs on without",
+      "it records, or it runs or stops against the setting"},
+     .kinds = SERVERS | CS_SEES(FAULT),
+     .memory = sizeof(struct servers),
+     .see = see_storage,
+     .settle = settle_storage},
     {{"GUIDE-P7-CAMERAS", "Recording needs the camera network",
       "GUIDE p.7; xprotect-facts X17, X112 (I); infrastructure F25, F26",
       "the design has a camera network, and it fails or a link is cut",
       "nothing is recorded on a machine that reaches none of its working switches; without such a "
-      "fault, every running recording server records",
+      "fault, every running recording server that has its video storage records",
       "recording continues, or stops without a reason"},
      .kinds = CS_SEES(FAULT) | CS_SEES(REPAIR) | CS_SEES(WORK),
      .memory = sizeof(struct servers),

@@ -42,7 +42,7 @@ const char *const *cs_left_out_of(struct cs_arena *arena, const struct cs_design
         {!has.dns_server, "DNS server failures"},
         {design->infrastructure.n_domains == 0, "loss of a room or host (the design names none)"},
         {true, "overload and slow disks"},
-        {has.recorders, "failures of cameras and video storage"},
+        {has.recorders, "failures of cameras"},
         {design->n_computers > 0, "freezes of computers outside the cluster"},
         {has.unclustered, "hangs of IIS, recording servers and mobile servers"},
     };

@@ -74,6 +74,10 @@
 #define RECORDS(t) TURNS(t, "Recording", "not working~working")
 #define CAMERAS "0 link cluster/C~network/Storage~~~cameras-on\n"
 #define CAMERAS_FAIL "10 fault network/Storage~~~~FailNetwork\n"
+#define NO_STORAGE "10 fault component/Recording Server~~~~FailVideoStorage\n"
+#define SHUTS_DOWN "0 set cluster/C~~~~ShutdownOnStorageFailure~1~given\n"
+#define STOPS RECORDER("10", "Running", "Stopped")
+#define ASKED "10 action action/a~component/Recording Server~~~FailVideoStorage\n"
 #define HOSTED PART("IIS", "IIS", "N1") "0 set component/Identity Provider~~~IIS~Needs~~given\n"
 #define CRASHES(t) \
     t " fault component/Identity Provider on N1~~~~KillComponent\n" \
@@ -342,6 +346,15 @@ const struct claim claims_guide[] = {
      ENDS("10", "Recording"), "", 60},
     {"GUIDE-P7-CAMERAS", TWO, SOFTWARE CAMERAS CAMERAS_FAIL ENDS("10", "Recording"), CAMERAS_FAIL,
      "", 60},
+    {"GUIDE-P19-STORAGE", TWO, SOFTWARE NO_STORAGE ENDS("10", "Recording"), ENDS("10", "Recording"),
+     "", 60},
+    {"GUIDE-P19-STORAGE", TWO, SOFTWARE SHUTS_DOWN NO_STORAGE STOPS ENDS("10", "Recording"), STOPS,
+     "", 60},
+    {"GUIDE-P19-STORAGE", TWO, SOFTWARE SHUTS_DOWN ASKED NO_STORAGE STOPS ENDS("10", "Recording"),
+     SHUTS_DOWN, "", 60},
+    {"GUIDE-P7-CAMERAS", TWO,
+     SOFTWARE CAMERAS NO_STORAGE ENDS("10", "Recording") "20 fault network/Storage~~~~FailNetwork\n"
+     "20 work client/Recording~computer/Rec~not working~not working~y\n", NO_STORAGE, "", 60},
     {"GUIDE-P17-WORKER", TWO, SOFTWARE HOSTED CRASHES("10") REVIVED("10"), REVIVED("10"), "", 60},
     {"GUIDE-P17-WORKER", TWO, SOFTWARE HOSTED FOUR_CRASHES CRASHES("311") REVIVED("311"),
      CRASHES("311") REVIVED("311"), CRASHES("310") REVIVED("310"), 400},
