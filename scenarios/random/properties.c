@@ -69,6 +69,7 @@ static const struct {
     {CS_P_BACKUP_INTERVAL, {0, 60000000, 600000000, 3600000000, 1}},
     {CS_P_TOKEN_LIFETIME, {1, 60000000, 600000000, 14400000000, 3600000000}},
     {CS_P_APP_POOL_RECYCLE, {0, 60000000, 600000000, 3600000000, 1000000}},
+    {CS_P_SHUTDOWN_ON_STORAGE_FAILURE, {0, 1, 1, 1, 1}},
 };
 
 /* Whether resources of this type, or none in particular, have the property. */
@@ -77,6 +78,7 @@ static bool has(const struct maker *m, enum cs_prop_id property, int type)
     bool fits = type == CS_NONE || cs_prop_fits((int)property, (enum cs_type_id)type);
     return fits && cs_props[property].defaults[m->windows] != CS_ABSENT &&
            (property != CS_P_NODE_WEIGHT || !m->healing) && /* somebody must have a vote */
+           (property != CS_P_SHUTDOWN_ON_STORAGE_FAILURE || m->extended) &&
            (property != CS_P_AUTO_FAILBACK_TYPE || !m->unpreferred);
 }
 
