@@ -192,6 +192,9 @@ static const char *helped_text(const struct cs_report *report, const struct cs_f
     }
     if (final->state == CS_FINAL_AFTER_REPAIR) {
         bool thaws = cs_is_verb(final->help->what, CS_V_THAW);
+        if (!thaws && last->to == final->help->t_us) {
+            return fixed(report, CS_T_FINAL_WITH_REPAIR);
+        }
         return FILLED(report, thaws ? CS_T_FINAL_THAWED : CS_T_FINAL_REPAIRED,
                       {"span", cs_doc_span(report, last->to - final->help->t_us)});
     }

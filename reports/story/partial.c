@@ -65,9 +65,19 @@ static const struct cs_outage *lasting_outage(const struct cs_served *served)
     return last != NULL && last->lasts ? last : NULL;
 }
 
+/* A server that has only lost its video storage still has live video, unless it shuts down. */
+static bool spares_video(const struct cs_story *story, const struct cs_outage *gap)
+{
+    const struct cs_record *set = cs_story_set(story, story->cluster, "ShutdownOnStorageFailure",
+                                               0);
+    return gap->root != NULL && cs_is_deed(gap->root, CS_KIND_FAULT, CS_V_FAIL_VIDEO_STORAGE) &&
+           (set == NULL || set->value == 0);
+}
+
 /* Counts the recording servers, and collects their outages in which `video` was available. */
-static void collect_outages(const struct cs_outages *outages, const struct cs_served *video,
-                            struct cs_partial_loss *loss, struct edges *edges)
+static void collect_outages(const struct cs_story *story, const struct cs_outages *outages,
+                            const struct cs_served *video, struct cs_partial_loss *loss,
+                            struct edges *edges)
 {
     for (size_t i = 0; i < outages->count; i++) {
         const struct cs_served *recording = &outages->served[i];
@@ -77,7 +87,7 @@ static void collect_outages(const struct cs_outages *outages, const struct cs_se
         size_t before = edges->count;
         for (size_t k = 0; k < recording->n_outages; k++) {
             const struct cs_outage *gap = &recording->outages[k];
-            if (cs_time_available(video, gap->from, gap->to) > 0) {
+            if (cs_time_available(video, gap->from, gap->to) > 0 && !spares_video(story, gap)) {
                 edges->list[edges->count++] = (struct edge){gap->from, 1, gap->began};
                 edges->list[edges->count++] = (struct edge){gap->to, -1, gap->ended};
                 loss->ongoing += gap->lasts && lasting_outage(video) == NULL;
@@ -141,7 +151,7 @@ static const struct cs_partial_loss *find_loss(const struct cs_story *story,
     }
     struct cs_partial_loss *loss = CS_NEW(story->arena, struct cs_partial_loss);
     struct edges edges = {CS_NEW_ARRAY(story->arena, struct edge, 2 * gaps + notes.count + 1), 0};
-    collect_outages(outages, video, loss, &edges);
+    collect_outages(story, outages, video, loss, &edges);
     collect_unreached(story, notes, loss, &edges);
     qsort(edges.list, edges.count, sizeof *edges.list, by_time);
     loss->from = edges.list[0].at;

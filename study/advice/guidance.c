@@ -377,6 +377,13 @@ static bool link_was_cut(struct incident *it)
            !domains[fault->domain].two_routes;
 }
 
+static bool lost_video_storage(struct incident *it)
+{
+    const struct cs_action_spec *fault = cause(it, CS_V_FAIL_VIDEO_STORAGE);
+    it->words.name = fault == NULL ? NULL : it->design->components[fault->component].name;
+    return fault != NULL;
+}
+
 static bool log_was_full(struct incident *it)
 {
     return cause(it, CS_V_FILL_LOG) != NULL || cause(it, CS_V_FILL_DISK) != NULL;
@@ -527,7 +534,8 @@ static bool component_stopped(struct incident *it)
 {
     for (size_t i = 0; it->needs_help && i < it->n_history; i++) {
         const struct cs_action_spec *action = it->history[i].action;
-        if (action->component == CS_NONE || !stops(action)) {
+        if (action->component == CS_NONE || !stops(action) ||
+            cs_verb_has(action->verb, CS_TRAIT_STANDS)) {
             continue;
         }
         const struct cs_component *component = &it->design->components[action->component];

@@ -1,4 +1,4 @@
-/* Candidates about XProtect: addresses and certificates. */
+/* Candidates about XProtect: addresses, video storage and certificates. */
 #include <string.h>
 
 #include "models/declare.h"
@@ -66,6 +66,19 @@ bool cs_propose_role_name(const struct cs_evidence *e, int place, struct cs_cand
     }
     cs_allow_no_effect(e, CS_V_SET_REGISTERED_SERVICE, c);
     return c->changes.count > 0;
+}
+
+/* ---- Video storage ---- */
+
+bool cs_propose_storage_shutdown(const struct cs_evidence *e, const struct cs_record *record,
+                                 struct cs_candidate *c)
+{
+    if (!cs_is_deed(record, CS_KIND_FAULT, CS_V_FAIL_VIDEO_STORAGE) ||
+        e->scenario->design->xprotect.props[CS_P_SHUTDOWN_ON_STORAGE_FAILURE].value != 0) {
+        return false;
+    }
+    cs_candidate_set(e->arena, c, "true", "XProtect.ShutdownOnStorageFailure");
+    return true;
 }
 
 /* ---- Certificates ---- */

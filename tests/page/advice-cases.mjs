@@ -66,6 +66,8 @@ export const CASES = {
     SQL_TIMEOUT: made('xprotect', { [`${SQL}HealthCheckTimeout`]: 600000 }, HANG_SQL),
     SQL_LEVEL: made('xprotect', { [`${SQL}FailureConditionLevel`]: 1 }, HANG_SQL),
     STANDBY: made('xprotect', {}, on('10m', 'PowerLoss', { computer: 'REC2' })),
+    STORAGE_SHUTDOWN: made('xprotect', {},
+        on('10m', 'FailVideoStorage', { component: 'Recording Server REC1' })),
     CONTROLLER: made('three-nodes', { 'Storage.Controllers': ['A'] },
         on('10m', 'FailController', { controller: 'A' })),
     PATH: made('two-node', {}, ...network('iSCSI', '30m')),

@@ -1,0 +1,12 @@
+# A golden story: clustersim test compares it with the run, and --update writes it.
+00:10:00.000000 action action/a1 [component/Recording Server REC1]: (FailVideoStorage)
+00:10:00.000000 fault component/Recording Server REC1: (FailVideoStorage)
+00:10:00.000000 work client/Recording, Recording Server REC1 [computer/REC1]: working -> not working (the video storage of the recording server has failed)
+00:10:00.000000 state component/Recording Server REC1 on REC1: Running -> Stopped (stop)
+00:10:34.277969 state component/Failover Recording Server FOREC1 on FOREC1: Running -> StandingIn (step-in)
+00:10:34.277969 work client/Recording, Recording Server REC1 [computer/FOREC1]: not working -> working (all is there)
+00:40:00.000000 action action/a2 [component/Recording Server REC1]: (RepairVideoStorage)
+00:40:00.000000 repair component/Recording Server REC1: (RepairVideoStorage)
+00:40:00.000000 state component/Recording Server REC1 on REC1: Stopped -> Starting (start)
+00:40:22.604071 state component/Recording Server REC1 on REC1: Starting -> Running (started)
+00:40:22.604071 state component/Failover Recording Server FOREC1 on FOREC1: StandingIn -> Running (step-out)
