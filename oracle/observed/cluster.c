@@ -5,6 +5,7 @@
 #include "oracle/observed/infrastructure.h"
 #include "oracle/observed/software.h"
 #include "sim/base/map.h"
+#include "vocabulary/verbs.h"
 
 #include <string.h>
 
@@ -319,7 +320,8 @@ static void resource_state(struct cs_observed *world, const struct cs_record *re
 /* No restart plugs in a cable, or makes the DNS server accept an update (facts 1.6.d). */
 static bool outlasts_a_restart(const struct cs_record *fault)
 {
-    return cs_same_text(fault->what, "PullCable") || cs_same_text(fault->what, "RefuseDnsUpdate");
+    return cs_same_text(fault->what, "PullCable") || cs_same_text(fault->what, "RefuseDnsUpdate") ||
+           cs_is_verb(fault->what, CS_V_FAIL_VIDEO_STORAGE);
 }
 
 void cs_told_mended(struct cs_observed *world, struct cs_ow_ref who, enum cs_ow_type type)
