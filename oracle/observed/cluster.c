@@ -635,6 +635,7 @@ static void repair(struct cs_observed *world, const struct cs_record *record)
             world->faults[i--] = world->faults[--world->fault_count];
         }
     }
+    world->nodes_dirty = true; /* so rules also judge a repair that has no effect */
 }
 
 static void disturb(struct cs_observed *world, const struct cs_record *record)

@@ -353,8 +353,8 @@ const struct claim claims_guide[] = {
     {"GUIDE-P19-STORAGE", TWO, SOFTWARE SHUTS_DOWN ASKED NO_STORAGE STOPS ENDS("10", "Recording"),
      SHUTS_DOWN, "", 60},
     {"GUIDE-P7-CAMERAS", TWO,
-     SOFTWARE CAMERAS NO_STORAGE ENDS("10", "Recording") "20 fault network/Storage~~~~FailNetwork\n"
-     "20 work client/Recording~computer/Rec~not working~not working~y\n", NO_STORAGE, "", 60},
+     SOFTWARE CAMERAS CAMERAS_FAIL NO_STORAGE ENDS("10", "Recording")
+     "20 repair network/Storage~~~~RepairNetwork\n", NO_STORAGE, "", 60},
     {"GUIDE-P17-WORKER", TWO, SOFTWARE HOSTED CRASHES("10") REVIVED("10"), REVIVED("10"), "", 60},
     {"GUIDE-P17-WORKER", TWO, SOFTWARE HOSTED FOUR_CRASHES CRASHES("311") REVIVED("311"),
      CRASHES("311") REVIVED("311"), CRASHES("310") REVIVED("310"), 400},
