@@ -46,7 +46,7 @@ echo 'while [ "$1" != -o ]; do shift; done; : >"$2"' >"$copy/compile"
 cmake -S "$copy/tree" -B "$copy/build" -G Ninja -DCS_TESTS=OFF "-DCMAKE_C_COMPILER_LAUNCHER=sh;$copy/compile" \
     >"$copy/log" 2>&1 ||
     { cat "$copy/log"; exit 1; }
-for layer in sim_base sim_trace sim_kernel models scenarios campaign oracle import reports_{language,story,document,pictures,formats} \
+for layer in sim_base vocabulary sim_trace sim_kernel models scenarios campaign oracle import reports_{language,story,document,pictures,formats} \
     reports_{campaigns,review,suite,weak_points,incident} study cli; do
     words=$(build "cs_${layer}_layer") || { echo "as it is, $layer is refused: $words"; bad=1; }
 done
@@ -57,6 +57,8 @@ refuses sim/base/bad.h cs_sim_base '#include "sim/kernel/kernel.h"' \
     "layer 'sim/base' may not include \"sim/kernel/kernel.h\""
 refuses oracle/bad.h cs_oracle '#include "models/design/design.h"' \
     "oracle/bad.h: layer 'oracle' may not include \"models/design/design.h\"; it sees: sim/base, sim/trace"
+refuses oracle/bad.h cs_oracle '#include "vocabulary/faults.h"' \
+    "layer 'oracle' may not include \"vocabulary/faults.h\""
 refuses oracle/bad.h cs_oracle '#include "reports/story/story.h"' \
     "layer 'oracle' may not include \"reports/story/story.h\""
 refuses models/bad.h cs_models '  #  include "scenarios/reader/load.h"' \

@@ -290,7 +290,7 @@ enum { CS_EXPR_AND = -1, CS_EXPR_OR = -2 };
 struct cs_resource {
     const char *name;
     enum cs_type_id type;
-    const char *other_type; /* a type that is not in resource_types.def, simulated as `type`; else NULL */
+    const char *other_type; /* not in resource_types.def, simulated as `type`; else NULL */
     int group;
     struct cs_setting *props;
     struct cs_duration *timings;
@@ -412,6 +412,7 @@ struct cs_design {
     const char *imported;       /* when the real cluster was exported; NULL for a plan */
     const char *description;    /* of an imported design: what it assumes; else NULL */
     bool unknown[CS_UNKNOWN_SUBJECTS];
+    bool omits_cluster; /* the file has none: the cluster and its one node are placeholders */
     enum cs_windows windows;
     struct cs_setting *props; /* of the cluster */
     enum cs_quorum_type quorum_type;
@@ -453,8 +454,8 @@ struct cs_design {
     int n_not_simulated;
 };
 
-/* How many parts of the kind the design has, and the name of one. The kind is one that others can be
- * named after (parts.def). */
+/* How many parts of the kind the design has, and the name of one. The kind is one that others can
+ * be named after (parts.def). */
 int cs_count_parts(const struct cs_design *design, enum cs_part_id kind);
 const char *cs_part_name(const struct cs_design *design, enum cs_part_id kind, int place);
 

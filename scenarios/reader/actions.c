@@ -326,7 +326,7 @@ static void check_component(struct cs_scenario_reader *s, const cJSON *item,
                  cs_component_types[type].name);
     }
     if (!cs_verb_is_for(action->verb, type)) {
-        cs_expected(s->reader, component, components_for(s->reader->arena, action->verb));
+        cs_expected(s->reader, component, "%s", components_for(s->reader->arena, action->verb));
     }
 }
 

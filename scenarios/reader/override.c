@@ -371,7 +371,7 @@ static bool is_optional(const cJSON *root, const cJSON *object, const char *memb
 {
     if (object == root) {
         return strcmp(member, "Hypervisor") == 0 || strcmp(member, "Monitoring") == 0 ||
-               strcmp(member, "Assessment") == 0;
+               strcmp(member, "Assessment") == 0 || strcmp(member, "Cluster") == 0;
     }
     return object == cs_json_member(root, "Storage") && strcmp(member, "Mirror") == 0;
 }

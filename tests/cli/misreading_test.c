@@ -143,11 +143,11 @@ Test(misreading, an_outage_without_an_end_has_no_price_per_minute)
 
 Test(misreading, failed_video_storage_is_no_stopped_service)
 {
-#define STORAGE_FAILS "--fault 'FailVideoStorage Recording Server REC1' "
-#define WORDS         FIND "-e 'partly lost' -e 'Let recording servers stop' -e 'redundant video' | sort -u"
-    expect(INIT "--recording-servers 2 --standby-pool 1 >o; " RUN STORAGE_FAILS WORDS,
+#define STORAGE_FAILS                                                                              \
+    "@ run d.json --runs 2 --report r.md --fault 'FailVideoStorage Recording Server REC1' "
+#define WORDS FIND "-e 'partly lost' -e 'Let recording servers stop' -e 'redundant video' | sort -u"
+    expect(INIT "--recording-servers 2 --standby-pool 1 >o; " STORAGE_FAILS WORDS,
            "Let recording servers stop\n");
-    expect(INIT "--recording-servers 2 >o; " RUN STORAGE_FAILS WORDS, "redundant video\n");
-    expect(RUN STORAGE_FAILS "--set XProtect.ShutdownOnStorageFailure=true " WORDS,
-           "partly lost\nredundant video\n");
+    expect(INIT "--recording-servers 2 >o; " STORAGE_FAILS WORDS, "redundant video\n");
+    expect(STORAGE_FAILS "--set XProtect.ShutdownOnStorageFailure=true " WORDS, "partly lost\n");
 }

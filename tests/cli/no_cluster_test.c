@@ -4,7 +4,7 @@
 
 #include "tests/cli/support.h"
 
-#define INIT "@ init design d.json --nodes SRV --windows 2022 >o; "
+#define INIT "@ init design d.json --force --nodes SRV --windows 2022 >o; "
 #define RUN  " --runs 1 --fault 'PowerLoss SRV'"
 
 static void expect(const char *command, const char *out)
@@ -21,9 +21,9 @@ Test(no_cluster, init_writes_none_and_no_result_names_one)
     expect(INIT "{ @ check d.json --details; @ faults d.json --details; @ run d.json" RUN
                 " --report a.md; @ campaign d.json --years 20 --report b.md; "
                 "@ weak-points d.json --single-only --report c.md; cat a.md b.md c.md; } >all; "
-                "grep -c 'Windows Server 2022' a.md | sed 's/[1-9].*/found/'; "
-                "grep -E 'Unused|Spare' all",
-           "found\n");
+                "@ run d.json --runs 2 --fault SitePower >>all; "
+                "grep -o -m 1 'SRV loses power' all; grep -E 'Unused|Spare' all",
+           "SRV loses power\n");
 }
 
 Test(no_cluster, a_placeholder_gives_the_same_result)
@@ -43,7 +43,8 @@ Test(no_cluster, settings_of_the_former_placeholder_still_apply)
 
 Test(no_cluster, a_computer_may_have_the_name_of_the_placeholder)
 {
-    expect("@ init design d.json --nodes Spare >o; @ run d.json --runs 1 --fault 'PowerLoss Spare' "
+    expect("@ init design d.json --force --nodes Spare >o; @ run d.json --runs 1 --fault "
+           "'PowerLoss Spare' "
            "| grep -c '0:00  Spare loses power'",
            "1\n");
 }

@@ -352,6 +352,8 @@ static const struct wrong {
     {"xp-upgrade-not-stopped", "e4", SET("actions[start].do=Stop-ClusterGroup")},
     {"xp-upgrade-one-node", "e4", SET("actions[in].upgrade=false")},
     {"xp-video-beyond-cut", "e2", SET("Computers[FOREC1].FaultDomain=Room A")},
+    {"xp-video-storage-fails", "e1", SET("XProtect.ShutdownOnStorageFailure=true")},
+    {"xp-video-storage-shutdown", "e3", SET("XProtect.ShutdownOnStorageFailure=false")},
     {"xp-volume-lost", "e3", SET("actions[early].at=15m")},
     {"xp-wizard", "e9",
      SET(MANAGEMENT_ROLE

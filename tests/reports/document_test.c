@@ -65,8 +65,7 @@ Test(document, holes_are_the_same_in_every_language)
         for (const struct cs_deed_text *deed = english->deeds; deed->text != NULL; deed++) {
             bool found = false;
             for (const struct cs_deed_text *own = language->deeds; own->text != NULL; own++) {
-                found = found || (own->verb == deed->verb &&
-                                  has_same_holes(deed->text, own->text));
+                found = found || (own->verb == deed->verb && has_same_holes(deed->text, own->text));
             }
             cr_expect(found, "%s: %s", language->code, deed->text);
         }

@@ -153,11 +153,11 @@ static void read_cluster(struct cs_design_reader *d, const cJSON *root)
                                       "Validated", "Address", "PreferredSite"};
     struct cs_design *design = d->design;
     d->cluster = cs_json_member(root, "Cluster");
-    d->omits_cluster = cs_omits_cluster(root);
-    if (d->omits_cluster) {
+    d->design->omits_cluster = cs_omits_cluster(root);
+    if (d->design->omits_cluster) {
         supply_cluster(d, root);
     }
-    if (d->omits_cluster && d->cluster == NULL) {
+    if (d->design->omits_cluster && d->cluster == NULL) {
         return;
     }
     if (d->cluster == NULL) {
@@ -174,7 +174,7 @@ static void read_cluster(struct cs_design_reader *d, const cJSON *root)
     const char *const *allowed = cs_allowed_names(d->reader->arena, own, CS_LEN(own),
                                                   CS_SCOPE_CLUSTER, &count);
     cs_check_members(d->reader, d->cluster, "a cluster", allowed, count);
-    if (d->omits_cluster) { /* as after --set Cluster.WindowsServer=2022 */
+    if (d->design->omits_cluster) { /* as after --set Cluster.WindowsServer=2022 */
         CS_ASSERT(design->name != NULL);
     } else if (d->reader->review != NULL && cs_json_member(d->cluster, "Name") == NULL) {
         cs_objection(d->reader, CS_K_NAME_CLUSTER, d->cluster, "The cluster has no name");
@@ -185,7 +185,7 @@ static void read_cluster(struct cs_design_reader *d, const cJSON *root)
     cs_read_text_member(d->reader, d->cluster, "Domain", &design->domain);
     cs_check_flag(d->reader, d->cluster, "Validated");
     cs_check_addresses(d->reader, d->cluster, own + 4, 1);
-    if (!d->omits_cluster || cs_json_member(d->cluster, "WindowsServer") != NULL) {
+    if (!d->design->omits_cluster || cs_json_member(d->cluster, "WindowsServer") != NULL) {
         design->windows = read_windows(d->reader, d->cluster);
     }
     design->props = cs_default_settings(d->reader->arena, CS_SCOPE_CLUSTER, design->windows);
@@ -256,7 +256,7 @@ static void read_nodes(struct cs_design_reader *d, const cJSON *root)
     const cJSON *list = cs_json_member(root, "Nodes");
     int most = design->windows == CS_WIN_2008_R2 ? 16 : CS_NODES_MAX;
     design->n_nodes = cs_read_entities(d->reader, list, "node", most, &d->node_items, &d->nodes);
-    if (d->omits_cluster) {
+    if (d->design->omits_cluster) {
         const char **name = CS_NEW(d->reader->arena, const char *);
         *name = cs_placeholder_name(d->reader->arena, root, "Spare");
         design->n_nodes = 1;

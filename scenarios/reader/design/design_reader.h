@@ -14,7 +14,6 @@ struct cs_design_reader {
     const cJSON *cluster;
     const cJSON **node_items, **network_items, **disk_items, **group_items, **resource_items;
     const cJSON **component_items, **computer_items, **domain_items;
-    bool omits_cluster;
     bool knows_quorum_type;
     int *group_of_resource;
 };

@@ -297,6 +297,21 @@ bool is_available(const struct service *service, int64_t at)
     return true;
 }
 
+/* A server without its video storage still passes on live video, unless it stops for that. */
+static bool only_storage_failed(const struct facts *facts, int64_t at)
+{
+    bool has_failed = false;
+    for (size_t i = 0; i < facts->count && facts->list[i].at <= at; i++) {
+        const struct fact *fact = &facts->list[i];
+        if (is(fact->what, "ShutdownOnStorageFailure") && fact->value != 0) {
+            return false;
+        }
+        has_failed |= fact->at == at && is(fact->kind, "fault") &&
+                      is(fact->what, "FailVideoStorage");
+    }
+    return has_failed;
+}
+
 bool is_partly_lost(const struct facts *facts, const struct service *service)
 {
     for (size_t i = 0; is(service->family, "Live and playback") && i < facts->count; i++) {
@@ -310,7 +325,8 @@ bool is_partly_lost(const struct facts *facts, const struct service *service)
         const struct service *other = &facts->services[i];
         for (size_t k = 0; is(other->family, "Recording") && k < other->n_gaps; k++) {
             if (other->gaps[k].to > other->gaps[k].from &&
-                is_available(service, other->gaps[k].from)) {
+                is_available(service, other->gaps[k].from) &&
+                !only_storage_failed(facts, other->gaps[k].from)) {
                 return true;
             }
         }
