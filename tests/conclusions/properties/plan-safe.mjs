@@ -77,7 +77,7 @@ function unknownPartsAreSpared(sample, expect) {
 /** A host or room is shut down in order: only nodes that no role is on, and never all. @type {Check} */
 function shutdownsSpareData(sample, expect) {
     const assessment = assessed(sample);
-    const nodes = sample.design.content().Nodes.map((/** @type {Json} */ node) => node.Name);
+    const nodes = (sample.design.content().Nodes ?? []).map((/** @type {Json} */ node) => node.Name);
     for (const test of assessment.testPlan.tests) {
         for (const command of commandsOf(test.steps).filter(text => text.includes('Stop-Computer'))) {
             const names = [...command.matchAll(/'([^']*)'/g)].map(match => match[1]);

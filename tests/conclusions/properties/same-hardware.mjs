@@ -25,7 +25,7 @@ const DESCRIPTIONS = [
         if (!content.FaultDomains) {
             content.FaultDomains = [{ Name: 'Main', Type: random.pick('place', ['Site', 'Room', 'Rack']) }];
             const arrays = content.Storage?.Mirror?.Arrays ?? (content.Storage ? [content.Storage] : []);
-            for (const part of [...content.Nodes, ...content.Computers ?? [], ...arrays]) {
+            for (const part of [...content.Nodes ?? [], ...content.Computers ?? [], ...arrays]) {
                 part.FaultDomain = 'Main';
             }
         }
