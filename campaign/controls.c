@@ -166,13 +166,12 @@ static double missing(double per_year, double size, double years)
 static bool is_far(const struct cs_design *design, const struct cs_hazard *hazard,
                    const char *subject)
 {
-    static const char recording[] = "client/Recording";
     int computer = hazard->steps[0].computer;
     bool far = computer != CS_NONE && hazard->kind != CS_NONE && hazard->kind != CS_HZ_SITE_POWER &&
                design->witness_host != design->n_nodes + computer + 1 &&
                !cs_sql_runs_on(design, computer);
-    return far && strncmp(subject, recording, strlen(recording)) != 0 &&
-           strcmp(subject, "client/Live and playback") != 0;
+    enum cs_client_id service = cs_client_of(subject);
+    return far && service != CS_CLIENT_RECORDING && service != CS_CLIENT_VIDEO;
 }
 
 static struct cs_unseen unseen_of(const struct cs_campaign *campaign, int service, double years)

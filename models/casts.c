@@ -50,15 +50,16 @@ void cs_models_prepare(void)
 #include "models/casts.def"
     };
     static bool done = false;
-    for (size_t i = 0; !done && i < CS_CASTS; i++) {
+    if (done) {
+        return;
+    }
+    for (size_t i = 0; i < CS_CASTS; i++) {
         cs_machine_prepare(machines[i]);
         if (tables[i] != NULL && tables[i] != machines[i]) {
             cs_machine_prepare(tables[i]);
         }
     }
-    if (!done) { /* no thread writes once they are prepared */
-        done = true;
-    }
+    done = true;
 }
 
 /* ---- The start ---- */

@@ -111,37 +111,25 @@ static const char *network_with(const struct cs_design *design, int node, int64_
     return NULL;
 }
 
-/* The computer of the Management Server, if there is no role; NULL. */
-static const char *single_server(const struct cs_design *design)
-{
-    for (int i = 0; main_role(design) == CS_NONE && i < design->n_components; i++) {
-        const struct cs_component *it = &design->components[i];
-        if (it->type == CS_C_MANAGEMENT_SERVER && it->computer != CS_NONE) {
-            return design->computers[it->computer].name;
-        }
-    }
-    return NULL;
-}
-
 static struct subjects find_subjects(const struct cs_design *design)
 {
     int role = main_role(design);
     int node = owner_of(design, role);
     int disk = main_disk(design, role);
-    const char *server = single_server(design);
+    int server = role == CS_NONE ? cs_management_computer(design) : CS_NONE;
     int clients = 0;
     for (int i = 0; i < design->n_components; i++) {
         clients += design->components[i].type == CS_C_SMART_CLIENT;
     }
     return (struct subjects){
-        .node = server != NULL ? server : design->nodes[node].name,
+        .node = server != CS_NONE ? design->computers[server].name : design->nodes[node].name,
         .public = network_with(design, node, 3),
         .heartbeat = network_with(design, node, 1),
         .disk = disk == CS_NONE ? NULL : design->disks[disk].name,
         .role = role == CS_NONE ? NULL : design->groups[role].name,
         .log_in = clients == 1,
         .storage = design->n_disks > 0 || design->infrastructure.hypervisor.shared_datastore,
-        .single = server != NULL,
+        .single = server != CS_NONE,
     };
 }
 

@@ -302,7 +302,7 @@ static void add_rest_of_site(struct cs_hazard_maker *m, int kind)
     const struct cs_design *d = m->design;
     struct cs_action_spec machines[CS_NODES_MAX + CS_COMPUTERS_MAX];
     int n = 0;
-    for (int i = d->omits_cluster ? d->n_nodes : 0; i < d->n_nodes + d->n_computers; i++) {
+    for (int i = d->lacks_cluster ? d->n_nodes : 0; i < d->n_nodes + d->n_computers; i++) {
         bool is_node = i < d->n_nodes;
         if ((is_node || !cs_is_workstation(d, i - d->n_nodes)) &&
             cs_domain_around(d, cs_machine_domain(d, i), CS_DOMAIN_SITE) == CS_NONE) {

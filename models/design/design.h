@@ -412,7 +412,9 @@ struct cs_design {
     const char *imported;       /* when the real cluster was exported; NULL for a plan */
     const char *description;    /* of an imported design: what it assumes; else NULL */
     bool unknown[CS_UNKNOWN_SUBJECTS];
-    bool omits_cluster; /* the file has none: the cluster and its one node are placeholders */
+    /* The cluster and its one node are placeholders. The file omits them, or is of a version that
+     * needed them: one node, no role, and the Management Server on a computer. */
+    bool lacks_cluster;
     enum cs_windows windows;
     struct cs_setting *props; /* of the cluster */
     enum cs_quorum_type quorum_type;
@@ -458,6 +460,9 @@ struct cs_design {
  * be named after (parts.def). */
 int cs_count_parts(const struct cs_design *design, enum cs_part_id kind);
 const char *cs_part_name(const struct cs_design *design, enum cs_part_id kind, int place);
+
+/* The computer that runs the Management Server; CS_NONE if there is none, or it is in a role. */
+int cs_management_computer(const struct cs_design *design);
 
 /* Whether resources of the type have a property of the scope RESOURCE. */
 bool cs_prop_fits(int property, enum cs_type_id type);

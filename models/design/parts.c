@@ -42,3 +42,13 @@ const char *cs_part_name(const struct cs_design *design, enum cs_part_id kind, i
     (void)look_up(design, kind, place, &name);
     return name;
 }
+
+int cs_management_computer(const struct cs_design *design)
+{
+    for (int i = 0; i < design->n_components; i++) {
+        if (design->components[i].type == CS_C_MANAGEMENT_SERVER) {
+            return design->components[i].computer;
+        }
+    }
+    return CS_NONE;
+}

@@ -134,7 +134,7 @@ void cs_doc_appendix(struct cs_document *document, const struct cs_summary *summ
     if (!document->report->story->is_real) {
         cs_doc_assumed_times_section(document);
     }
-    if (cs_single_server(document->report->story) == NULL) {
+    if (document->report->story->single_server == NULL) {
         add_terms(document);
     }
 }

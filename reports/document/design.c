@@ -32,7 +32,7 @@ const char *cs_doc_quorum(const struct cs_document *document)
                  {"NodeAndFileShareMajority", CS_T_QUORUM_SHARE},
                  {"NodeAndCloudMajority", CS_T_QUORUM_CLOUD},
                  {"DiskOnly", CS_T_QUORUM_DISK_ONLY}};
-    if (cs_single_server(story) != NULL) {
+    if (story->single_server != NULL) {
         return NULL;
     }
     const char *quorum = set_text(story, story->cluster, "QuorumType");
@@ -63,7 +63,7 @@ static const char *names_of(const struct cs_document *document, const char *type
             continue;
         }
         cs_text_printf(&text, "%s%s", text.length == 0 ? "" : ", ", told->name);
-        const struct cs_record *use = strcmp(type, "network") == 0
+        const struct cs_record *use = strcmp(type, "network") == 0 && story->single_server == NULL
                                           ? cs_story_set(story, told->id, "Role", 0)
                                           : NULL;
         if (use != NULL && use->value >= 0 && use->value < (int64_t)CS_LEN(uses)) {
@@ -114,7 +114,7 @@ static void add_setting(struct cs_document *document)
 {
     const struct cs_story *story = document->report->story;
     struct cs_text span = {0};
-    const char *server = cs_single_server(story);
+    const char *server = story->single_server;
     bool seeded = !story->is_real && cs_story_seed(story) != NULL;
     cs_story_short_span(story, story->horizon, &span);
     cs_doc_facts(document);

@@ -330,10 +330,10 @@ const char *cs_doc_title(const struct cs_report *report)
 static const struct cs_report *with_origins(const struct cs_report *report)
 {
     bool is_mixed = false;
-    bool has_cluster = cs_single_server(report->story) == NULL;
+    bool has_cluster = report->story->single_server == NULL;
     for (size_t i = 0; i < report->n_others; i++) {
         is_mixed |= report->others[i]->story->is_real != report->story->is_real;
-        has_cluster |= cs_single_server(report->others[i]->story) == NULL;
+        has_cluster |= report->others[i]->story->single_server == NULL;
     }
     if (!is_mixed && has_cluster) {
         return report;
@@ -348,6 +348,7 @@ static const struct cs_report *with_origins(const struct cs_report *report)
     } else {
         texts[CS_T_LEAD_LIMIT_SIMULATED] = texts[CS_T_LEAD_LIMIT_SERVER];
         texts[CS_T_APPENDIX_DOCUMENTED] = texts[CS_T_APPENDIX_DOCUMENTED_SERVER];
+        texts[CS_T_EVENTS_NONE] = texts[CS_T_EVENTS_NONE_SERVER];
     }
     cover->language = language;
     own->cover = cover;

@@ -76,8 +76,8 @@ static const char *nodes_text(const struct cs_document *document)
 {
     const struct cs_story *story = document->report->story;
     size_t nodes = count_of(story, "node");
-    if (cs_single_server(story) != NULL) {
-        return FILLED(document, CS_T_LEAD_NO_CLUSTER, {"name", cs_single_server(story)});
+    if (story->single_server != NULL) {
+        return FILLED(document, CS_T_LEAD_NO_CLUSTER, {"name", story->single_server});
     }
     if (nodes == 0) {
         return NULL;

@@ -181,13 +181,21 @@ struct cs_score cs_doc_score(const struct cs_judgement *judgement, enum cs_verdi
     return tally;
 }
 
+/* Rules for clusters pass on the placeholder beside a single server, which says nothing. */
+static bool is_vacuous(const struct cs_document *document, const struct cs_rule_verdict *rule)
+{
+    return document->report->story->single_server != NULL && rule->verdict == CS_VERDICT_PASS &&
+           (strncmp(rule->rule->id, "WSFC-", 5) == 0 || cs_doc_holds_always(rule->rule));
+}
+
 /* Adds the rules with this verdict: what documents say, or what must hold in any cluster. */
 static void add_rules_with(struct cs_document *document, const struct cs_judgement *judgement,
                            enum cs_verdict verdict, bool always)
 {
     for (size_t i = 0; i < judgement->rule_count; i++) {
         const struct cs_rule_verdict *rule = &judgement->rules[i];
-        if (rule->verdict == verdict && cs_doc_holds_always(rule->rule) == always) {
+        if (rule->verdict == verdict && cs_doc_holds_always(rule->rule) == always &&
+            !is_vacuous(document, rule)) {
             add_rule(document, rule);
         }
     }

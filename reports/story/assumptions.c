@@ -238,7 +238,7 @@ struct cs_assumptions *cs_assumptions_find(const struct cs_story *story)
     size_t count = 0;
     for (size_t i = 0; i < story->n_sets; i++) {
         if (story->sets[i]->rule == NULL || strcmp(story->sets[i]->rule, "assumed") != 0 ||
-            !is_number(story->sets[i])) {
+            !is_number(story->sets[i]) || cs_story_is_placeholder(story, story->sets[i]->subject)) {
             continue;
         }
         if (took_part(story, shown, story->sets[i])) {

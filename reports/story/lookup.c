@@ -193,23 +193,3 @@ void cs_notice_add(const struct cs_story *story, struct cs_notices *notices,
         .seq = record == NULL ? 0 : record->seq,
         .subject = record == NULL ? NULL : record->subject};
 }
-
-const char *cs_single_server(const struct cs_story *story)
-{
-    size_t nodes = 0;
-    for (size_t i = 0; i < story->n_told; i++) {
-        const struct cs_told *told = &story->told[i];
-        nodes += cs_is_part(told->id, CS_PT_NODE);
-        if (nodes > 1 || (cs_is_part(told->id, CS_PT_GROUP) && !told->is_core_group)) {
-            return NULL;
-        }
-    }
-    for (const struct cs_record *on = NULL;
-         (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL;) {
-        if (cs_is_component(story, on->subject, "Management Server") &&
-            cs_is_part(on->object, CS_PT_COMPUTER)) {
-            return cs_story_name(on->object);
-        }
-    }
-    return NULL;
-}

@@ -63,8 +63,4 @@ const char *cs_span_text(const struct cs_story *story, cs_time span);
 void cs_notice_add(const struct cs_story *story, struct cs_notices *notices,
                    enum cs_notice_kind kind, const char *text, const struct cs_record *record);
 
-/* The name of the computer that runs XProtect without a cluster; NULL: the design has a cluster.
- * The one node of such a design is a placeholder, which reports leave out. */
-const char *cs_single_server(const struct cs_story *story);
-
 #endif

@@ -5,6 +5,7 @@
 #include "reports/language/language.h"
 #include "reports/story/auxiliary.h"
 #include "reports/story/index.h"
+#include "reports/story/lookup.h"
 #include "sim/base/map.h"
 
 const char *cs_story_name(const char *subject)
@@ -116,6 +117,33 @@ static void list_records(struct cs_story *story)
     chain_sets(story);
 }
 
+static const char *single_server(const struct cs_story *story)
+{
+    size_t nodes = 0;
+    for (size_t i = 0; i < story->n_told; i++) {
+        const struct cs_told *told = &story->told[i];
+        nodes += cs_is_part(told->id, CS_PT_NODE);
+        if (nodes > 1 || (cs_is_part(told->id, CS_PT_GROUP) && !told->is_core_group)) {
+            return NULL;
+        }
+    }
+    for (const struct cs_record *on = NULL;
+         (on = cs_next_link(story, on, NULL, "on", NULL)) != NULL;) {
+        if (cs_is_component(story, on->subject, "Management Server") &&
+            cs_is_part(on->object, CS_PT_COMPUTER)) {
+            return cs_story_name(on->object);
+        }
+    }
+    return NULL;
+}
+
+bool cs_story_is_placeholder(const struct cs_story *story, const char *subject)
+{
+    enum cs_part_id kind = story->single_server == NULL ? CS_PT_NONE : cs_part_of(subject);
+    return kind == CS_PT_GROUP || kind == CS_PT_VIEW || kind == CS_PT_INTERFACE ||
+           (kind != CS_PT_NONE && cs_part_kinds[kind].named_after == CS_PT_NODE);
+}
+
 struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *trace)
 {
     struct cs_story *story = CS_NEW(arena, struct cs_story);
@@ -141,6 +169,7 @@ struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *tra
         story->told[i].is_core_group = core != NULL && core->value == 1;
     }
     cs_mark_auxiliary(story);
+    story->single_server = single_server(story);
     return story;
 }
 

@@ -41,9 +41,11 @@ struct cs_story {
     const struct cs_record *begin, *end; /* first and last record */
     cs_time horizon;                     /* when the run ended */
     const char *cluster;                 /* "cluster/…" */
-    uint64_t first;                      /* seq of the first record that is no setting up */
-    struct cs_story_index *index;        /* reports/story/index.h */
-    bool is_real;                        /* as cs_trace_is_real has it */
+    /* The name of the computer that runs XProtect without a cluster; NULL: there is a cluster. */
+    const char *single_server;
+    uint64_t first;               /* seq of the first record that is no setting up */
+    struct cs_story_index *index; /* reports/story/index.h */
+    bool is_real;                 /* as cs_trace_is_real has it */
 };
 
 /* Reads `trace` through once. Everything is `arena`'s; the trace must outlive it. */
@@ -60,6 +62,9 @@ const char *cs_story_seed(const struct cs_story *story);
 
 /* True for what is declared, and for the state that the run begins in. */
 bool cs_story_is_setup(const struct cs_story *story, const struct cs_record *record);
+
+/* Whether the subject belongs to the cluster that the models need beside a single server. */
+bool cs_story_is_placeholder(const struct cs_story *story, const char *subject);
 
 /* The last `set` of a property of `subject` not after `at`; NULL when there is none. */
 const struct cs_record *cs_story_set(const struct cs_story *story, const char *subject,

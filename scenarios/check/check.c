@@ -145,7 +145,7 @@ static bool is_among(enum cs_check_id check, const enum cs_check_id *checks, siz
 static bool is_left_out(const struct cs_checking *c, enum cs_check_id check)
 {
     return (c->without_xprotect && is_among(check, for_xprotect, CS_LEN(for_xprotect))) ||
-           (c->single_server && is_among(check, for_clusters, CS_LEN(for_clusters)));
+           (c->design->lacks_cluster && is_among(check, for_clusters, CS_LEN(for_clusters)));
 }
 
 /* Whether the check rests on something that the design doesn't know; notes that in the review. */
@@ -360,17 +360,6 @@ static const cJSON **resource_items(const struct cs_checking *c)
     return items;
 }
 
-/* One node without a role, and a Management Server on a computer. */
-static bool is_single_server(const struct cs_design *design)
-{
-    bool on_computer = false;
-    for (int i = 0; i < design->n_components; i++) {
-        on_computer = on_computer || (design->components[i].type == CS_C_MANAGEMENT_SERVER &&
-                                      design->components[i].computer != CS_NONE);
-    }
-    return on_computer && design->n_nodes == 1 && design->n_groups == 1; /* the core group */
-}
-
 void cs_review_design(struct cs_review *review, const struct cs_json *json, const cJSON *root,
                       const struct cs_design *design, const char *today)
 {
@@ -402,7 +391,6 @@ void cs_review_design(struct cs_review *review, const struct cs_json *json, cons
             c.without_xprotect = c.without_xprotect && c.resource_of[i] == CS_NONE;
         }
     }
-    c.single_server = is_single_server(design);
     cs_check_servers(&c);
     cs_check_virtual(&c);
     cs_check_domains(&c);

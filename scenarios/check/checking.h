@@ -12,7 +12,6 @@ struct cs_checking {
     const struct cs_json *json;
     const cJSON *root, *cluster, *storage, *sql, *xprotect;
     bool without_xprotect;          /* the plan says that it has none, and has none */
-    bool single_server;             /* XProtect runs on a computer; the cluster is a placeholder */
     const struct cs_design *design; /* complete */
     /* By place in the design; NULL for what cs_design_complete has added. */
     const cJSON **nodes, **networks, **disks, **groups, **resources;

@@ -153,34 +153,19 @@ static void put_sides(struct maker *m)
 static unsigned put_flags(struct maker *m, const struct cs_verb *verb, const struct objects *o)
 {
     const unsigned may = verb->may, options = verb->options;
-    static const struct {
-        unsigned flag;
-        const char *text;
-    } flags[] = {
-        {CS_O_FORCE_QUORUM, ", \"forceQuorum\": true"},
-        {CS_O_PREVENT_QUORUM, ", \"preventQuorum\": true"},
-        {CS_O_CLEAR_QUARANTINE, ", \"clearQuarantine\": true"},
-        {CS_O_DRAIN, ", \"drain\": true"},
-        {CS_O_FORCE_DRAIN, ", \"forceDrain\": true"},
-        {CS_O_FAILBACK, ", \"failback\": \"Immediate\""},
-        {CS_O_FAILBACK, ", \"failback\": \"Policy\""},
-        {CS_O_UNKILLABLE, ", \"unkillable\": true"},
-        {CS_O_NEW_DATABASE, ", \"newDatabase\": true"},
-        {CS_O_PASSWORD, ", \"password\": true"},
-        {CS_O_FAILS, ", \"fails\": true"},
-        {CS_O_UPGRADE, ", \"upgrade\": true"},
-    };
     unsigned put_already = 0;
-    for (size_t i = 0; i < CS_LEN(flags); i++) {
-        unsigned drains = options & (CS_O_DRAIN | CS_O_FORCE_DRAIN);
-        unsigned percent = drains != 0 ? 60 : 30;
-        bool excluded = (flags[i].flag & put_already) != 0 ||
-                        (flags[i].flag == CS_O_PREVENT_QUORUM &&
-                         (put_already & CS_O_FORCE_QUORUM) != 0) ||
-                        (flags[i].flag == CS_O_FORCE_DRAIN && (put_already & CS_O_DRAIN) == 0);
-        if ((options & flags[i].flag) != 0 && !excluded && chance(m, percent)) {
-            put(m, flags[i].text);
-            put_already |= flags[i].flag;
+    const unsigned percent = (options & (CS_O_DRAIN | CS_O_FORCE_DRAIN)) != 0 ? 60 : 30;
+    for (const struct cs_member *it = cs_members; it < cs_members + CS_MEMBERS; it++) {
+        bool excluded = (it->option == CS_O_PREVENT_QUORUM && put_already & CS_O_FORCE_QUORUM) ||
+                        (it->option == CS_O_FORCE_DRAIN && (put_already & CS_O_DRAIN) == 0);
+        const char *value = (options & it->option) == 0 || excluded ? NULL
+                            : it->option != CS_O_FAILBACK ? (chance(m, percent) ? "true" : NULL)
+                            : chance(m, percent)          ? "\"Immediate\""
+                            : chance(m, percent)          ? "\"Policy\""
+                                                          : NULL;
+        if (value != NULL) {
+            cs_text_printf(m->out, ", \"%s\": %s", it->name, value);
+            put_already |= it->option;
         }
     }
     bool to = (may & CS_A_TO) != 0 &&

@@ -137,25 +137,11 @@ static struct cs_drill *add_without_data(struct cs_planner *planner, enum cs_dri
 
 /* ---- Nodes and roles ---- */
 
-/* The computer outside the cluster that has the Management Server; CS_NONE. */
-static int single_server(const struct cs_design *design)
-{
-    for (int i = 0; i < design->n_components; i++) {
-        if (design->components[i].type == CS_C_MANAGEMENT_SERVER) {
-            return design->components[i].computer;
-        }
-    }
-    return CS_NONE;
-}
-
 static void find_restarts(struct cs_planner *planner, enum cs_drill_kind kind)
 {
     const int nodes = planner->design->n_nodes;
     const int first = has_failover(planner) ? planner->home[planner->main_role] : 0;
-    if (nodes == 1 && planner->main_role == CS_NONE && single_server(planner->design) != CS_NONE) {
-        return; /* the node is there only because every design needs one */
-    }
-    for (int i = 0; i < nodes; i++) {
+    for (int i = 0; i < nodes && !planner->design->lacks_cluster; i++) {
         const int node = (first + i) % nodes;
         struct cs_drill *drill = cs_drill_add(planner, kind, "", node, nodes > 1 ? node : CS_NONE);
         drill->start = gathered_on(planner, node);
@@ -164,7 +150,7 @@ static void find_restarts(struct cs_planner *planner, enum cs_drill_kind kind)
 
 static void find_server(struct cs_planner *planner, enum cs_drill_kind kind)
 {
-    const int server = single_server(planner->design);
+    const int server = cs_management_computer(planner->design);
     if (server != CS_NONE) {
         cs_drill_add(planner, kind, "", CS_NONE, CS_NONE)->node =
             planner->design->computers[server].name;

@@ -59,6 +59,12 @@ void cs_candidate_set(struct cs_arena *arena, struct cs_candidate *candidate, co
     candidate->changes = (struct cs_changes){list, count + 1};
 }
 
+void cs_candidate_do(struct cs_arena *arena, struct cs_candidate *candidate, int place,
+                     enum cs_verb_id verb)
+{
+    cs_candidate_set(arena, candidate, cs_verbs[verb].name, "actions[%d].do", place);
+}
+
 bool cs_same_changes(struct cs_changes a, struct cs_changes b)
 {
     bool same = a.count == b.count;

@@ -86,6 +86,10 @@ bool cs_is_candidate_forbidden(const struct cs_design *design,
 void cs_candidate_set(struct cs_arena *arena, struct cs_candidate *candidate, const char *value,
                       const char *path, ...) CS_PRINTF(4, 5);
 
+/* Adds the change that gives the scenario's action at `place` another verb. */
+void cs_candidate_do(struct cs_arena *arena, struct cs_candidate *candidate, int place,
+                     enum cs_verb_id verb);
+
 bool cs_same_changes(struct cs_changes a, struct cs_changes b);
 
 /* Those of the changes that concern the design, and not what a scenario does with it. */

@@ -110,10 +110,7 @@ static bool fail_array_instead(const struct cs_evidence *e, const char *array,
         const struct cs_action_spec *action = &e->scenario->actions[i];
         bool is_fault = action->verb == CS_V_FAIL_STORAGE;
         if ((is_fault || action->verb == CS_V_REPAIR_STORAGE) && !action->of_hazard) {
-            cs_candidate_set(e->arena, c,
-                             is_fault ? cs_verbs[CS_V_FAIL_ARRAY].name
-                                      : cs_verbs[CS_V_REPAIR_ARRAY].name,
-                             "actions[%d].do", i);
+            cs_candidate_do(e->arena, c, i, is_fault ? CS_V_FAIL_ARRAY : CS_V_REPAIR_ARRAY);
             cs_candidate_set(e->arena, c, array, "actions[%d].array", i);
         }
         fails = fails || is_fault || action->verb == CS_V_FAIL_CONTROLLER ||
@@ -166,19 +163,15 @@ void cs_swap_arrays(const struct cs_evidence *e, struct cs_candidate *c)
                      "Storage.Mirror.Arrays");
 }
 
-/* What stands for the verb on a network with two switches; NULL: the verb stays. */
-static const char *teamed_verb(const struct cs_action_spec *action)
+/* What stands for the verb on a network with two switches. */
+static enum cs_verb_id teamed_verb(const struct cs_action_spec *action)
 {
-    if (action->verb == CS_V_FAIL_NETWORK || action->verb == CS_V_REPAIR_NETWORK) {
-        return action->verb == CS_V_FAIL_NETWORK ? cs_verbs[CS_V_FAIL_SWITCH].name
-                                                 : cs_verbs[CS_V_REPAIR_SWITCH].name;
-    }
-    if (action->node != CS_NONE &&
-        (action->verb == CS_V_PULL_CABLE || action->verb == CS_V_PLUG_CABLE)) {
-        return action->verb == CS_V_PULL_CABLE ? cs_verbs[CS_V_FAIL_ADAPTER].name
-                                               : cs_verbs[CS_V_REPAIR_ADAPTER].name;
-    }
-    return NULL;
+    bool of_node = action->node != CS_NONE;
+    return action->verb == CS_V_FAIL_NETWORK            ? CS_V_FAIL_SWITCH
+           : action->verb == CS_V_REPAIR_NETWORK        ? CS_V_REPAIR_SWITCH
+           : action->verb == CS_V_PULL_CABLE && of_node ? CS_V_FAIL_ADAPTER
+           : action->verb == CS_V_PLUG_CABLE && of_node ? CS_V_REPAIR_ADAPTER
+                                                        : action->verb;
 }
 
 /* Returns whether a failure of the scenario can hit the network, or it is a campaign's. */
@@ -188,13 +181,13 @@ static bool fail_switch_instead(const struct cs_evidence *e, int network, const 
     bool fails = e->story == NULL;
     for (int i = 0; i < e->scenario->n_actions; i++) {
         const struct cs_action_spec *action = &e->scenario->actions[i];
-        const char *verb = action->network == network ? teamed_verb(action) : NULL;
-        if (verb != NULL && !action->of_hazard) {
-            cs_candidate_set(e->arena, c, verb, "actions[%d].do", i);
+        bool changes = action->network == network && teamed_verb(action) != action->verb;
+        if (changes && !action->of_hazard) {
+            cs_candidate_do(e->arena, c, i, teamed_verb(action));
             cs_candidate_set(e->arena, c, "null", "actions[%d].network", i);
             cs_candidate_set(e->arena, c, first, "actions[%d].switch", i);
         }
-        fails = fails || verb != NULL || action->verb == CS_V_FAIL_SWITCH ||
+        fails = fails || changes || action->verb == CS_V_FAIL_SWITCH ||
                 action->verb == CS_V_FAIL_DOMAIN;
     }
     return fails;
@@ -317,10 +310,7 @@ static void add_route(const struct cs_evidence *e, int one, int other, struct cs
         bool is_fault = action->verb == CS_V_CUT_LINK;
         if ((is_fault || action->verb == CS_V_MEND_LINK) && !action->of_hazard &&
             joins(action, one, other)) {
-            cs_candidate_set(e->arena, c,
-                             is_fault ? cs_verbs[CS_V_CUT_ROUTE].name
-                                      : cs_verbs[CS_V_MEND_ROUTE].name,
-                             "actions[%d].do", i);
+            cs_candidate_do(e->arena, c, i, is_fault ? CS_V_CUT_ROUTE : CS_V_MEND_ROUTE);
         }
     }
 }

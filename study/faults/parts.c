@@ -91,25 +91,15 @@ struct cs_design_part *cs_list_part(struct cs_listing *l, enum cs_part_id kind, 
     return part;
 }
 
-/* A cluster without roles beside servers is in the design because there must be one. */
-static bool has_cluster(const struct cs_design *design)
-{
-    bool any = design->n_computers == 0;
-    for (int g = 0; g < design->n_groups; g++) {
-        any = any || !design->groups[g].is_core;
-    }
-    return any;
-}
-
 static void add_nodes(struct cs_listing *l)
 {
     const struct cs_design *design = l->list->design;
-    for (int n = 0; n < design->n_nodes && has_cluster(design); n++) {
+    for (int n = 0; n < design->n_nodes && !design->lacks_cluster; n++) {
         struct cs_design_part *part = cs_list_part(l, CS_PT_NODE, design->nodes[n].name);
         bool active = false;
         for (int g = 0; g < design->n_groups; g++) {
             const char *owner = last(l, CS_KIND_OWNER,
-                                     cs_arena_printf(l->arena, "group/%s", design->groups[g].name));
+                                     cs_subject_of(l->arena, CS_PT_GROUP, design->groups[g].name));
             active = active ||
                      (!design->groups[g].is_core && owner != NULL && strcmp(owner, part->id) == 0);
         }

@@ -138,7 +138,6 @@ static void supply_cluster(struct cs_design_reader *d, const cJSON *root)
     design->name = cs_placeholder_name(d->reader->arena, root, "Unused");
     design->domain = cJSON_IsString(domain) ? cs_keep(d->reader, domain->valuestring) : NULL;
     design->windows = named == CS_WINDOWS ? CS_WIN_2019 : named;
-    design->props = cs_default_settings(d->reader->arena, CS_SCOPE_CLUSTER, design->windows);
     const cJSON *groups = cs_json_member(root, "Groups");
     if (groups != NULL && groups->child != NULL) {
         cs_error_at_key(
@@ -147,49 +146,59 @@ static void supply_cluster(struct cs_design_reader *d, const cJSON *root)
     }
 }
 
-static void read_cluster(struct cs_design_reader *d, const cJSON *root)
+static void read_cluster_name(struct cs_design_reader *d)
+{
+    if (d->reader->review != NULL && cs_json_member(d->cluster, "Name") == NULL) {
+        cs_objection(d->reader, CS_K_NAME_CLUSTER, d->cluster, "The cluster has no name");
+        d->design->name = "";
+    } else if (!cs_read_name_member(d->reader, d->cluster, &d->design->name)) {
+        d->design->name = NULL;
+    }
+}
+
+/* Of a design without a cluster, "Cluster" can hold properties, as after --set. */
+static void read_cluster_members(struct cs_design_reader *d)
 {
     static const char *const own[] = {"Name",      "Domain",  "WindowsServer",
                                       "Validated", "Address", "PreferredSite"};
     struct cs_design *design = d->design;
-    d->cluster = cs_json_member(root, "Cluster");
-    d->design->omits_cluster = cs_omits_cluster(root);
-    if (d->design->omits_cluster) {
-        supply_cluster(d, root);
-    }
-    if (d->design->omits_cluster && d->cluster == NULL) {
-        return;
-    }
-    if (d->cluster == NULL) {
-        cs_missing(d->reader, root, "Cluster",
-                   "an object with the cluster's Name and WindowsServer");
-    }
-    if (d->cluster == NULL || !cs_is_object(d->reader, d->cluster, "the cluster")) {
-        design->windows = CS_WIN_2019;
-        design->props = cs_default_settings(d->reader->arena, CS_SCOPE_CLUSTER, design->windows);
-        d->cluster = NULL;
-        return;
-    }
     size_t count = 0;
     const char *const *allowed = cs_allowed_names(d->reader->arena, own, CS_LEN(own),
                                                   CS_SCOPE_CLUSTER, &count);
     cs_check_members(d->reader, d->cluster, "a cluster", allowed, count);
-    if (d->design->omits_cluster) { /* as after --set Cluster.WindowsServer=2022 */
-        CS_ASSERT(design->name != NULL);
-    } else if (d->reader->review != NULL && cs_json_member(d->cluster, "Name") == NULL) {
-        cs_objection(d->reader, CS_K_NAME_CLUSTER, d->cluster, "The cluster has no name");
-        design->name = "";
-    } else if (!cs_read_name_member(d->reader, d->cluster, &design->name)) {
-        design->name = NULL;
+    if (!design->lacks_cluster) {
+        read_cluster_name(d);
     }
     cs_read_text_member(d->reader, d->cluster, "Domain", &design->domain);
     cs_check_flag(d->reader, d->cluster, "Validated");
     cs_check_addresses(d->reader, d->cluster, own + 4, 1);
-    if (!d->design->omits_cluster || cs_json_member(d->cluster, "WindowsServer") != NULL) {
+    if (!design->lacks_cluster || cs_json_member(d->cluster, "WindowsServer") != NULL) {
         design->windows = read_windows(d->reader, d->cluster);
     }
+}
+
+static void read_cluster(struct cs_design_reader *d, const cJSON *root)
+{
+    struct cs_design *design = d->design;
+    d->cluster = cs_json_member(root, "Cluster");
+    design->windows = CS_WIN_2019;
+    design->lacks_cluster = cs_omits_cluster(root);
+    if (design->lacks_cluster) {
+        supply_cluster(d, root);
+    } else if (d->cluster == NULL) {
+        cs_missing(d->reader, root, "Cluster",
+                   "an object with the cluster's Name and WindowsServer");
+    }
+    if (d->cluster != NULL && cs_is_object(d->reader, d->cluster, "the cluster")) {
+        read_cluster_members(d);
+    } else {
+        d->cluster = NULL;
+    }
     design->props = cs_default_settings(d->reader->arena, CS_SCOPE_CLUSTER, design->windows);
-    cs_read_settings(d->reader, d->cluster, CS_SCOPE_CLUSTER, design->windows, design->props, NULL);
+    if (d->cluster != NULL) {
+        cs_read_settings(d->reader, d->cluster, CS_SCOPE_CLUSTER, design->windows, design->props,
+                         NULL);
+    }
 }
 
 /* The trace lists nodes with commas and blanks between them. */
@@ -256,7 +265,7 @@ static void read_nodes(struct cs_design_reader *d, const cJSON *root)
     const cJSON *list = cs_json_member(root, "Nodes");
     int most = design->windows == CS_WIN_2008_R2 ? 16 : CS_NODES_MAX;
     design->n_nodes = cs_read_entities(d->reader, list, "node", most, &d->node_items, &d->nodes);
-    if (d->design->omits_cluster) {
+    if (design->lacks_cluster) {
         const char **name = CS_NEW(d->reader->arena, const char *);
         *name = cs_placeholder_name(d->reader->arena, root, "Spare");
         design->n_nodes = 1;
@@ -400,6 +409,8 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
     cs_design_read_accounts(&d, root);
     cs_design_read_sql(&d, root);
     cs_design_read_xprotect(&d, root);
+    d.design->lacks_cluster |= d.design->n_nodes == 1 && d.design->n_groups == 1 && /* the core */
+                               cs_management_computer(d.design) != CS_NONE;
     read_origin(&d, root);
     read_not_simulated(&d, root);
     check_documentation(&d, root);

@@ -616,7 +616,7 @@ void cs_design_read_quorum(struct cs_design_reader *d, const cJSON *root)
         names[i] = cs_quorum_type_name((enum cs_quorum_type)i);
     }
     const cJSON *quorum = cs_json_member(root, "Quorum");
-    if (quorum == NULL && d->design->omits_cluster) {
+    if (quorum == NULL && d->design->lacks_cluster) {
         d->knows_quorum_type = true; /* NodeMajority */
         return;
     }
