@@ -432,6 +432,13 @@ static const char *summary_of(struct cs_arena *arena, const struct cs_side_effec
                      {"failure", worst->title}, {"effect", effect});
 }
 
+/* A recording server that stops has no live video for a while, which no service's outage shows. */
+static bool stops_recorders(const struct cs_design *design)
+{
+    return design->xprotect.present &&
+           design->xprotect.props[CS_P_SHUTDOWN_ON_STORAGE_FAILURE].value != 0;
+}
+
 static bool compare(void *context, size_t job, const void *result)
 {
     struct cs_side_effect_tests *tests = context;
@@ -452,7 +459,11 @@ static bool compare(void *context, size_t job, const void *result)
     effects->list = list;
     effects->tested = changed.tested;
     effects->watch = CS_SIDE_EFFECT_WATCH;
-    effects->text = summary_of(tests->arena, effects);
+    bool stops = stops_recorders(test_at(tests, job)->design) &&
+                 !stops_recorders(tests->baseline.scenario.design);
+    effects->text = effects->count == 0 && stops
+                        ? cs_language_find("en")->texts[CS_T_ADVICE_NOTHING_ELSE_WORSE]
+                        : summary_of(tests->arena, effects);
     return true;
 }
 

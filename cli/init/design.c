@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/init/infrastructure.h"
+#include "scenarios/reader/design/server_failures.h"
 #include "scenarios/reader/reader.h"
 #include "sim/base/json_writer.h"
 
@@ -37,16 +38,6 @@
 #define REGISTERED(what, url) \
     "{'Service':'" what "','Url':'http://%.example.com" url "'}"
 
-/* What happens to the computer of SQL Server outside the cluster, besides what happens to every
- * computer: as often as the same happens in the cluster. */
-#define OFTEN(time, reason) \
-    "'Every':{'value':'exponential(" time ")','provenance':'assumed'," \
-    "'source':'our estimate: " reason "'}"
-#define UNTIL_REPAIR(fault, repair, time, reason) \
-    "'Do':[{'do':'" fault "','computer':'~'}],'Undo':[{'do':'" repair "','computer':'~'}]," \
-    "'Repair':{'value':'triangular(" time ")','provenance':'assumed'," \
-    "'source':'our estimate: " reason "'},"
-
 static const char generic_role[] =
     "{'Name':'App','Resources':[@App/52;" SERVICE("App Service", "App", "", "App") "]}";
 static const char sql_role[] = SQL_ROLE_TWO_DISKS("");
@@ -78,33 +69,6 @@ static const char sql_services[] =
     "{'Usage':'User Database Log Directory','Path':'" log_volume ":\\\\Log'}," \
     "{'Usage':'Backup Directory','Path':'\\\\\\\\BACKUP1\\\\SQL'}]"
 static const char sql_directories[] = DIRECTORIES("T"), guide_directories[] = DIRECTORIES("S");
-static const char sql_failures[] =
-    "'SystemCrash of ~':{'Do':[{'do':'Crash','computer':'~'}],"
-        OFTEN("730d", "as SystemCrash") "},"
-    "'Volume of ~':{" UNTIL_REPAIR("PowerLoss", "PowerOn", "2h, 8h, 1d", "as DiskFailure")
-        OFTEN("18250d", "as DiskFailure") "},"
-    "'BadUpdate of SQL Server':{"
-        UNTIL_REPAIR("KillService", "RepairService", "30m, 2h, 8h", "as BadUpdate")
-        OFTEN("3650d", "as BadUpdate") "},"
-    "'SQL Server hangs':{"
-        UNTIL_REPAIR("HangService", "RepairService", "10m, 30m, 4h", "as ServiceHang")
-        OFTEN("1095d", "as ServiceHang; a person has to notice it") "}";
-
-/* On a single server, services fail as often as in a cluster. */
-#define SERVICE_DOWN(failure, component, fault, undo, repair, every) \
-    ",'" failure " of " component "':{" \
-    "'Do':[{'do':'" fault "','component':'" component "','computer':'~'}]," \
-    "'Undo':[{'do':'" undo "','component':'" component "','computer':'~'}]," \
-    "'Repair':{'value':'triangular(" repair ")','provenance':'assumed'," \
-    "'source':'our estimate: as " failure "'}," OFTEN(every, "as " failure) "}"
-#define HANG(component) SERVICE_DOWN("ServiceHang", component, \
-    "HangComponent", "RepairComponent", "10m, 30m, 4h", "1095d")
-#define CRASH(component) ",'ComponentCrash of " component "':{" OFTEN("365d", "as ServiceCrash") "}"
-static const char server_failures[] =
-    CRASH("Management Server") CRASH("Event Server") CRASH("Log Server") CRASH("Data Collector")
-    HANG("Management Server") HANG("Event Server") HANG("Log Server") HANG("Data Collector")
-    SERVICE_DOWN("BadUpdate", "Management Server", "KillComponent", "Start-Service",
-                 "30m, 2h, 8h", "3650d");
 
 static const char registered_report_server[] = "," REGISTERED("Report Server", "/Reporting/");
 static const char external_provider[] =
@@ -758,8 +722,13 @@ void cs_first_put_design(const struct cs_first *first, struct cs_text *out)
     cs_first_put_monitoring(first, out);
     if (first->roles != CS_FIRST_GENERIC && first->database == CS_FIRST_OUTSIDE) {
         cs_json_begin(out, "Failures", "{");
-        put(first, sql_failures, out);
-        put(first, single ? server_failures : "", out);
+        const char *names[CS_COMPONENT_TYPES] = {0};
+        for (size_t i = 0; single && i < CS_COMPONENT_TYPES; i++) {
+            names[i] = cs_component_types[i].name;
+        }
+        cs_put_machine_failures(out, sql_computer(first));
+        cs_put_sql_server_failures(out, sql_computer(first));
+        cs_put_service_failures(out, sql_computer(first), names);
         cs_text_puts(out, "}");
     }
     if (first->targets != NULL) {

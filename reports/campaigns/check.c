@@ -29,9 +29,12 @@ bool cs_tell_check(struct cs_document *document, const struct cs_sizing *sizing,
         return false;
     }
     const char *name = cs_sizing_name(document, service->subject);
+    bool never_works = service->downtime_us.value > 0.99 * CS_YEAR;
     cs_doc_text(document, CS_INK_BAD,
                 CS_SAID(document,
-                        sizing->n_errors > 0 ? CS_T_SIZE_DISAGREES_ERRORS : CS_T_SIZE_DISAGREES,
+                        never_works            ? CS_T_SIZE_NEVER_WORKS
+                        : sizing->n_errors > 0 ? CS_T_SIZE_DISAGREES_ERRORS
+                                               : CS_T_SIZE_DISAGREES,
                         {"name", whose == NULL ? name
                                                : CS_SAID(document, CS_T_SIZE_DISAGREES_IN,
                                                          {"name", name}, {"whose", whose})},

@@ -9,11 +9,11 @@
 struct cs_report cs_report_make(const struct cs_story *story, const struct cs_judgement *judgement,
                                 const struct cs_cover *cover, const char *replay)
 {
-    if (story->is_real && cover != NULL) {
+    if ((story->is_real || story->single_server != NULL) && cover != NULL) {
         struct cs_story *own_story = CS_COPY_ARRAY(story->arena, story, 1);
         struct cs_cover *own_cover = CS_COPY_ARRAY(story->arena, cover, 1);
-        own_story->language = cs_language_for_real(story->arena, story->language);
-        own_cover->language = cs_language_for_real(story->arena, cover->language);
+        own_story->language = cs_story_language(story, story->language);
+        own_cover->language = cs_story_language(story, cover->language);
         story = own_story;
         cover = own_cover;
     }
@@ -325,17 +325,14 @@ const char *cs_doc_title(const struct cs_report *report)
                                                      : NULL;
 }
 
-/* The report with the texts that fit its origin: a comparison of simulated runs with traces of real
- * clusters says that it has both, and the report on a single server speaks of no cluster. */
+/* A comparison of simulated runs with traces of real clusters says that it has both. */
 static const struct cs_report *with_origins(const struct cs_report *report)
 {
     bool is_mixed = false;
-    bool has_cluster = report->story->single_server == NULL;
     for (size_t i = 0; i < report->n_others; i++) {
         is_mixed |= report->others[i]->story->is_real != report->story->is_real;
-        has_cluster |= report->others[i]->story->single_server == NULL;
     }
-    if (!is_mixed && has_cluster) {
+    if (!is_mixed) {
         return report;
     }
     struct cs_arena *arena = report->story->arena;
@@ -343,13 +340,7 @@ static const struct cs_report *with_origins(const struct cs_report *report)
     struct cs_cover *cover = CS_COPY_ARRAY(arena, report->cover, 1);
     struct cs_language *language = CS_COPY_ARRAY(arena, cover->language, 1);
     const char **texts = language->texts;
-    if (is_mixed) {
-        texts[CS_T_SIMULATED] = texts[CS_T_LIMIT_MODEL] = texts[CS_T_PARTLY_SIMULATED];
-    } else {
-        texts[CS_T_LEAD_LIMIT_SIMULATED] = texts[CS_T_LEAD_LIMIT_SERVER];
-        texts[CS_T_APPENDIX_DOCUMENTED] = texts[CS_T_APPENDIX_DOCUMENTED_SERVER];
-        texts[CS_T_EVENTS_NONE] = texts[CS_T_EVENTS_NONE_SERVER];
-    }
+    texts[CS_T_SIMULATED] = texts[CS_T_LIMIT_MODEL] = texts[CS_T_PARTLY_SIMULATED];
     cover->language = language;
     own->cover = cover;
     return own;

@@ -26,15 +26,6 @@ static void add_event(struct cs_document *document, const struct cs_record *even
     cs_text_free(&about);
 }
 
-static size_t count_events(const struct cs_trace *trace)
-{
-    size_t count = 0;
-    for (size_t i = 0; i < trace->count; i++) {
-        count += trace->records[i].kind == CS_KIND_EVENT;
-    }
-    return count;
-}
-
 static void begin_table(struct cs_document *document, const char *caption)
 {
     const struct cs_column columns[] = {{cs_doc_fixed(document, CS_T_TIME), CS_ALIGN_END, 0},
@@ -58,8 +49,8 @@ static const char *filled(const struct cs_document *document, enum cs_fixed_text
 void cs_doc_events_section(struct cs_document *document)
 {
     enum { FIRST = 80 };
-    const struct cs_trace *trace = document->report->story->trace;
-    size_t count = count_events(trace);
+    const struct cs_records events = cs_records_of(document->report->story, CS_KIND_EVENT);
+    size_t count = events.count;
     size_t most = count < CS_DOC_MOST_LINES ? count : CS_DOC_MOST_LINES;
     cs_doc_section(document, "events", CS_T_EVENTS);
     cs_doc_text(document, CS_INK_PLAIN,
@@ -68,16 +59,12 @@ void cs_doc_events_section(struct cs_document *document)
         cs_doc_text(document, CS_INK_DOUBT, filled(document, CS_T_EVENTS_CUT, count, FIRST));
     }
     begin_table(document, NULL);
-    size_t shown = 0;
-    for (size_t i = 0; i < trace->count && shown < most; i++) {
-        if (trace->records[i].kind != CS_KIND_EVENT) {
-            continue;
-        }
-        if (shown++ == FIRST) {
+    for (size_t i = 0; i < most; i++) {
+        if (i == FIRST) {
             begin_table(document, filled(document, CS_T_EVENTS_AFTER, most - FIRST, 0));
             cs_doc_set_depth(document, CS_DEPTH_SCREEN);
         }
-        add_event(document, &trace->records[i]);
+        add_event(document, events.list[i]);
     }
     (void)cs_doc_drop_if_empty(document);
 }

@@ -224,7 +224,8 @@ bool cs_format_events_csv(const struct cs_report *report, const struct cs_report
     cs_csv_header(out, names, CS_LEN(names));
     for (size_t i = 0; i < trace->count; i++) {
         const struct cs_record *record = &trace->records[i];
-        if (record->kind != CS_KIND_EVENT) {
+        if (record->kind != CS_KIND_EVENT ||
+            cs_story_is_placeholder(report->story, record->subject)) {
             continue;
         }
         struct cs_event_words words = cs_event_words(record);

@@ -22,6 +22,12 @@ static const char *const english_real[CS_FIXED_TEXTS] = {
 #undef REAL
 };
 
+static const char *const english_server[CS_FIXED_TEXTS] = {
+#define SERVER(name, text) [CS_T_##name] = (text),
+#include "reports/language/english_server.def"
+#undef SERVER
+};
+
 static const struct cs_language english = {
     .code = "en",
     .name = "English",
@@ -32,7 +38,7 @@ static const struct cs_language english = {
         },
     .deeds = english_deeds,
     .reasons = english_reasons,
-    .real_texts = english_real,
+    .variants = {[CS_FOR_REAL] = english_real, [CS_FOR_SERVER] = english_server},
 };
 
 const struct cs_language *const cs_languages[] = {&english, NULL};
@@ -47,20 +53,22 @@ const struct cs_language *cs_language_find(const char *code)
     return NULL;
 }
 
-const struct cs_language *cs_language_for_real(struct cs_arena *arena,
-                                               const struct cs_language *language)
+const struct cs_language *cs_language_for(struct cs_arena *arena,
+                                          const struct cs_language *language,
+                                          enum cs_language_variant variant)
 {
-    if (language->real_texts == NULL) {
+    const char *const *instead = language->variants[variant];
+    if (instead == NULL) {
         return language;
     }
-    struct cs_language *real = CS_COPY_ARRAY(arena, language, 1);
-    real->real_texts = NULL;
+    struct cs_language *own = CS_COPY_ARRAY(arena, language, 1);
+    own->variants[variant] = NULL;
     for (size_t i = 0; i < CS_FIXED_TEXTS; i++) {
-        if (language->real_texts[i] != NULL) {
-            real->texts[i] = language->real_texts[i];
+        if (instead[i] != NULL) {
+            own->texts[i] = instead[i];
         }
     }
-    return real;
+    return own;
 }
 
 /* Where the name begins in the hole at `open`. */

@@ -32,19 +32,27 @@ struct cs_reason_text {
     const char *trace, *text;
 };
 
+enum cs_language_variant {
+    /* The trace was made from the logs of a real cluster: no text speaks of a simulation, or takes
+     * the trace to be complete. */
+    CS_FOR_REAL,
+    CS_FOR_SERVER, /* the design has no cluster */
+    CS_LANGUAGE_VARIANTS
+};
+
 struct cs_language {
     const char *code; /* "en", as BCP 47 has it: what HTML's lang says */
     const char *name; /* in the language itself */
     const char *texts[CS_FIXED_TEXTS];
-    const struct cs_deed_text *deeds;     /* ends with a text of NULL */
-    const struct cs_reason_text *reasons; /* ends with NULL */
-    const char *const *real_texts;        /* for cs_language_for_real; NULL: it has none */
+    const struct cs_deed_text *deeds;                  /* ends with a text of NULL */
+    const struct cs_reason_text *reasons;              /* ends with NULL */
+    const char *const *variants[CS_LANGUAGE_VARIANTS]; /* texts that differ; NULL: none does */
 };
 
-/* The language as a report needs it whose trace was made from the logs of a real cluster: no text
- * speaks of a simulation, or takes the trace to be complete. It is the arena's, or `language`. */
-const struct cs_language *cs_language_for_real(struct cs_arena *arena,
-                                               const struct cs_language *language);
+/* The language with the texts of the variant. It is the arena's, or `language`. */
+const struct cs_language *cs_language_for(struct cs_arena *arena,
+                                          const struct cs_language *language,
+                                          enum cs_language_variant variant);
 
 /* The language with this code; NULL when there is none. */
 const struct cs_language *cs_language_find(const char *code);

@@ -93,14 +93,14 @@ struct maker {
 #define CS_LANE_NONE CS_LANES
 
 /* CS_LANES: the subject has no lane. */
-static enum cs_lane_kind kind_of(const char *subject)
+static enum cs_lane_kind kind_of(const struct cs_story *story, const char *subject)
 {
     static const enum cs_lane_kind kinds[] = {
 #define PART(id, name, prefix, after, title, lane, ...) CS_LANE_##lane,
 #define ASPECT(id)                                      CS_LANE_NONE,
 #include "vocabulary/parts.def"
         [CS_PT_NONE] = CS_LANE_NONE};
-    return kinds[cs_part_of(subject)];
+    return cs_story_is_placeholder(story, subject) ? CS_LANES : kinds[cs_part_of(subject)];
 }
 
 static size_t find_lane(const struct maker *maker, const char *subject)
@@ -208,7 +208,7 @@ static void take_disk(struct maker *maker, struct cs_lane *lane, const struct cs
 /* What the record changes in its subject's lane. */
 static void take(struct maker *maker, const struct cs_record *record)
 {
-    enum cs_lane_kind kind = kind_of(record->subject);
+    enum cs_lane_kind kind = kind_of(maker->story, record->subject);
     if (kind == CS_LANES) {
         return;
     }

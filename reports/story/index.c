@@ -39,7 +39,8 @@ struct cs_records cs_records_of(const struct cs_story *story, enum cs_kind kind)
     }
     const struct cs_record **list = CS_NEW_ARRAY(story->arena, const struct cs_record *, room);
     for (size_t i = 0; i < trace->count; i++) {
-        if (trace->records[i].kind == kind) {
+        if (trace->records[i].kind == kind &&
+            (kind != CS_KIND_EVENT || !cs_story_is_placeholder(story, trace->records[i].subject))) {
             list[all->count++] = &trace->records[i];
         }
     }

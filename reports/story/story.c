@@ -144,6 +144,14 @@ bool cs_story_is_placeholder(const struct cs_story *story, const char *subject)
            (kind != CS_PT_NONE && cs_part_kinds[kind].named_after == CS_PT_NODE);
 }
 
+const struct cs_language *cs_story_language(const struct cs_story *story,
+                                            const struct cs_language *language)
+{
+    return story->is_real                 ? cs_language_for(story->arena, language, CS_FOR_REAL)
+           : story->single_server != NULL ? cs_language_for(story->arena, language, CS_FOR_SERVER)
+                                          : language;
+}
+
 struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *trace)
 {
     struct cs_story *story = CS_NEW(arena, struct cs_story);
@@ -151,8 +159,7 @@ struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *tra
     story->index = cs_story_index_new(arena);
     story->arena = arena;
     story->is_real = cs_trace_is_real(trace);
-    story->language = story->is_real ? cs_language_for_real(arena, cs_languages[0])
-                                     : cs_languages[0];
+    story->language = cs_languages[0];
     CS_ASSERT(trace->count > 0);
     story->begin = &trace->records[0];
     story->end = &trace->records[trace->count - 1];
@@ -170,6 +177,7 @@ struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *tra
     }
     cs_mark_auxiliary(story);
     story->single_server = single_server(story);
+    story->language = cs_story_language(story, story->language);
     return story;
 }
 

@@ -51,6 +51,10 @@ struct cs_story {
 /* Reads `trace` through once. Everything is `arena`'s; the trace must outlive it. */
 struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *trace);
 
+/* The variant of the language that fits the story. */
+const struct cs_language *cs_story_language(const struct cs_story *story,
+                                            const struct cs_language *language);
+
 /* The name behind the first slash; the whole text when there is none. */
 const char *cs_story_name(const char *subject);
 

@@ -62,7 +62,8 @@ static bool is_missed(const struct maker *maker, const struct cs_record *record)
 /* Records that are told only on request: they repeat what others say, or are mere mechanism. */
 static bool is_detail(const struct maker *maker, const struct cs_record *record)
 {
-    if (cs_story_is_setup(maker->story, record)) {
+    if (cs_story_is_setup(maker->story, record) ||
+        cs_story_is_placeholder(maker->story, record->subject)) {
         return true;
     }
     switch ((int)record->kind) {

@@ -106,8 +106,6 @@ void cs_story_who(const struct cs_story *story, const char *subject, struct cs_t
     enum cs_part_id kind = cs_part_of(subject);
     if (kind == CS_PT_MONITOR && cs_same_text(subject, cs_monitoring_id(story))) {
         cs_text_puts(out, fixed(story, CS_T_WHO_WATCHER));
-    } else if (kind == CS_PT_CLUSTER && story->single_server != NULL) {
-        cs_text_puts(out, fixed(story, CS_T_WHO_INSTALLATION));
     } else if (kind == CS_PT_CLIENT) {
         cs_text_puts(out, cs_service_name(story->arena, story->language, subject));
     } else if (kind == CS_PT_COMPONENT) {

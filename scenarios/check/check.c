@@ -468,9 +468,7 @@ void cs_check_document(struct cs_text *out)
         "component either, these checks do not apply: ",
         (int)CS_CHECKS);
     list_ids(out, for_xprotect, CS_LEN(for_xprotect));
-    cs_text_puts(out,
-                 ".\n\nA design with one node, no role and the Management Server on a computer "
-                 "describes a single server. These checks do not apply to it: ");
+    cs_text_puts(out, ".\n\nThese checks do not apply to a design without a cluster: ");
     list_ids(out, for_clusters, CS_LEN(for_clusters));
     cs_text_puts(out, ".\n\n| id | severity | requirement | source | recommendation |\n"
                       "|---|---|---|---|---|\n");

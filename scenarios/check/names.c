@@ -267,28 +267,29 @@ static void check_unsaid(struct cs_checking *c)
         dns = dns || is_said(c->networks[i], "Interfaces", "PrimaryDNS");
     }
     const struct {
-        bool said;
+        bool said, of_cluster;
         const char *member, *words;
-    } wanted[] = {{is_said(c->cluster, NULL, "Validated"), "Cluster.Validated",
-                   "the result of the cluster validation"},
-                  {is_said(c->root, "Nodes", "Edition"), "Nodes[].Edition", "the Windows edition"},
-                  {is_said(c->root, "Nodes", "Hardware"), "Nodes[].Hardware", "the hardware"},
-                  {is_said(c->root, "Nodes", "CPU"), "Nodes[].CPU", "the processors"},
-                  {is_said(c->root, "Nodes", "RAM"), "Nodes[].RAM", "the memory"},
-                  {is_said(c->root, "Nodes", "LocalAdministrator"), "Nodes[].LocalAdministrator",
-                   "the rights of the installing account"},
-                  {is_said(c->storage, NULL, "Type"), "Storage.Type", "the type of storage"},
-                  {is_said(c->root, "ServiceAccounts", "PasswordExpires"),
-                   "ServiceAccounts[].PasswordExpires", "the expiry of passwords"},
-                  {c->without_xprotect || is_said(c->root, NULL, "SqlServer"), "SqlServer",
-                   "the SQL Server installation"},
-                  {is_said(c->root, NULL, "XProtect"), "XProtect", "the XProtect installation"},
-                  {dns, "Networks[].Interfaces[].PrimaryDNS", "the DNS servers"}};
+    } wanted[] = {
+        {is_said(c->cluster, NULL, "Validated"), true, "Cluster.Validated",
+         "the result of the cluster validation"},
+        {is_said(c->root, "Nodes", "Edition"), true, "Nodes[].Edition", "the Windows edition"},
+        {is_said(c->root, "Nodes", "Hardware"), true, "Nodes[].Hardware", "the hardware"},
+        {is_said(c->root, "Nodes", "CPU"), true, "Nodes[].CPU", "the processors"},
+        {is_said(c->root, "Nodes", "RAM"), true, "Nodes[].RAM", "the memory"},
+        {is_said(c->root, "Nodes", "LocalAdministrator"), true, "Nodes[].LocalAdministrator",
+         "the rights of the installing account"},
+        {is_said(c->storage, NULL, "Type"), true, "Storage.Type", "the type of storage"},
+        {is_said(c->root, "ServiceAccounts", "PasswordExpires"), false,
+         "ServiceAccounts[].PasswordExpires", "the expiry of passwords"},
+        {c->without_xprotect || is_said(c->root, NULL, "SqlServer"), false, "SqlServer",
+         "the SQL Server installation"},
+        {is_said(c->root, NULL, "XProtect"), false, "XProtect", "the XProtect installation"},
+        {dns, true, "Networks[].Interfaces[].PrimaryDNS", "the DNS servers"}};
     const char *members = "The design does not specify";
     const char *words = members;
     const char *comma = "";
     for (size_t i = 0; i < CS_LEN(wanted); i++) {
-        if (!wanted[i].said) {
+        if (!wanted[i].said && !(wanted[i].of_cluster && c->design->lacks_cluster)) {
             members = cs_arena_printf(c->arena, "%s%s %s", members, comma, wanted[i].member);
             words = cs_arena_printf(c->arena, "%s%s %s", words, comma, wanted[i].words);
             c->review->unsaid = words;

@@ -169,6 +169,16 @@ static int count_replaced(const struct cs_recorders *all, int domain, int *count
     return replaced;
 }
 
+bool cs_recorders_have_standbys(struct cs_arena *arena, const struct cs_design *design)
+{
+    const struct cs_recorders all = find_recorders(arena, design);
+    bool have = all.n_recorders > 0;
+    for (int r = 0; have && r < all.n_recorders; r++) {
+        have = has_standby_outside(&all, r, CS_NONE);
+    }
+    return have;
+}
+
 void cs_recorders_unreplaced(struct cs_arena *arena, const struct cs_design *design, int *by_domain)
 {
     const struct cs_recorders all = find_recorders(arena, design);

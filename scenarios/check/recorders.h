@@ -9,4 +9,7 @@
 void cs_recorders_unreplaced(struct cs_arena *arena, const struct cs_design *design,
                              int *by_domain);
 
+/* Whether the design has recording servers, and a failover recording server for each. */
+bool cs_recorders_have_standbys(struct cs_arena *arena, const struct cs_design *design);
+
 #endif

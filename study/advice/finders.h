@@ -103,6 +103,7 @@ cs_design_finder cs_propose_standbys, cs_propose_hot_standbys, cs_propose_standb
 /* xprotect.c */
 cs_design_finder cs_propose_role_name, cs_propose_certificates, cs_propose_usable_certificate;
 cs_record_finder cs_propose_storage_shutdown;
+cs_design_finder cs_offer_storage_shutdown;
 
 /* ---- What they share (evidence.c) ---- */
 

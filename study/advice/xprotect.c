@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "models/declare.h"
+#include "scenarios/check/recorders.h"
 #include "study/advice/finders.h"
 
 /* ---- Addresses ---- */
@@ -70,15 +71,27 @@ bool cs_propose_role_name(const struct cs_evidence *e, int place, struct cs_cand
 
 /* ---- Video storage ---- */
 
-bool cs_propose_storage_shutdown(const struct cs_evidence *e, const struct cs_record *record,
-                                 struct cs_candidate *c)
+/* The setting is for all recording servers, and one without a standby would lose its live video. */
+static bool set_storage_shutdown(const struct cs_evidence *e, struct cs_candidate *c)
 {
-    if (!cs_is_deed(record, CS_KIND_FAULT, CS_V_FAIL_VIDEO_STORAGE) ||
-        e->scenario->design->xprotect.props[CS_P_SHUTDOWN_ON_STORAGE_FAILURE].value != 0) {
+    const struct cs_design *design = e->scenario->design;
+    if (!cs_recorders_have_standbys(e->arena, design) ||
+        design->xprotect.props[CS_P_SHUTDOWN_ON_STORAGE_FAILURE].value != 0) {
         return false;
     }
     cs_candidate_set(e->arena, c, "true", "XProtect.ShutdownOnStorageFailure");
     return true;
+}
+
+bool cs_propose_storage_shutdown(const struct cs_evidence *e, const struct cs_record *record,
+                                 struct cs_candidate *c)
+{
+    return cs_is_deed(record, CS_KIND_FAULT, CS_V_FAIL_VIDEO_STORAGE) && set_storage_shutdown(e, c);
+}
+
+bool cs_offer_storage_shutdown(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    return place == 0 && set_storage_shutdown(e, c);
 }
 
 /* ---- Certificates ---- */

@@ -43,7 +43,9 @@ const char *const *cs_left_out_of(struct cs_arena *arena, const struct cs_design
         {design->infrastructure.n_domains == 0, "loss of a room or host (the design names none)"},
         {true, "overload and slow disks"},
         {has.recorders, "failures of cameras"},
-        {design->n_computers > 0, "freezes of computers outside the cluster"},
+        {design->n_computers > 0, design->lacks_cluster
+                                      ? "freezes of computers"
+                                      : "freezes of computers outside the cluster"},
         {has.unclustered, "hangs of IIS, recording servers and mobile servers"},
     };
     const char **texts = CS_NEW_ARRAY(arena, const char *, CS_LEN(all));

@@ -26,6 +26,42 @@ Test(no_cluster, init_writes_none_and_no_result_names_one)
            "SRV loses power\n");
 }
 
+Test(no_cluster, details_and_events_name_no_placeholder)
+{
+    expect(INIT "@ run d.json --runs 1 --fault 'FailNetwork Public' --details --report a.md "
+                "--report a.svg --report a.events.csv >all; @ run d.json" RUN " --details "
+                "--report a.html >>all; grep -o -m 1 'the installation' all; "
+                "grep -lE 'Unused|Spare|Cluster Group|WSFC-|cluster behaved' all a.*",
+           "the installation\n");
+}
+
+#define DOWNTIME(file) "@ campaign " file " --years 20 | head -n 1; "
+
+Test(no_cluster, a_written_server_fails_as_often_as_that_of_init)
+{
+    expect(INIT "jq 'del(.Failures)' d.json >own.json; { " DOWNTIME("d.json") DOWNTIME("own.json")
+               DOWNTIME("own.json --set 'Failures.SQL Server hangs.Every=never'")
+                   DOWNTIME("d.json --set 'Failures.SQL Server hangs.Every=never'") "} | uniq -c | "
+                                                                                    "cut -c7",
+           "2\n2\n");
+}
+
+Test(no_cluster, assess_finds_what_protects_video_storage)
+{
+    expect(INIT "@ assess d.json --years 20 --target 'Recording=storage 2m' >all; echo $?; "
+                "grep -c 'changes, it is met' all; @ run d.json --runs 1 --fault "
+                "'FailVideoStorage Recording Server REC1' | grep -c -e '--set.*ShutdownOn'",
+           "1\n1\n0\n");
+}
+
+Test(no_cluster, a_service_that_never_works_is_a_fault_of_the_design)
+{
+    expect(INIT
+           "@ campaign d.json --years 20 --set 'XProtect.Components[Event Server]."
+           "ManagementServer=null' 2>&1 | grep -o -e 'Correct the design first' -e 'report it'",
+           "Correct the design first\n");
+}
+
 Test(no_cluster, a_placeholder_gives_the_same_result)
 {
     expect(INIT "jq '.Cluster = {Name: \"Unused\", WindowsServer: \"2022\"} | "

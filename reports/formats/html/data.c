@@ -140,8 +140,7 @@ static bool is_told(const struct writer *writer, const struct cs_record *record)
     case CS_KIND_EXPECT:
         return !cs_story_is_setup(writer->story, record);
     default:
-        return !cs_story_is_setup(writer->story, record) ||
-               !cs_story_is_placeholder(writer->story, record->subject);
+        return !cs_story_is_placeholder(writer->story, record->subject);
     }
 }
 

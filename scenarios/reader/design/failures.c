@@ -4,8 +4,10 @@
 #include "models/actions/hazards.h"
 #include "models/sql/hosting.h"
 #include "scenarios/reader/dates.h"
+#include "scenarios/reader/design/server_failures.h"
 #include "scenarios/reader/scenario.h"
 #include "scenarios/reader/settings.h"
+#include "sim/base/json_writer.h"
 
 enum { CREWS_MAX = 64, CREW_SIZE_MAX = 1000, DAYS = 7, DOUBT_MAX = 100 };
 
@@ -19,7 +21,8 @@ struct failures {
     struct cs_name_index crews;
     struct cs_hazard *hazards; /* the default ones, then the design's own */
     int n_defaults, n_hazards;
-    bool *named; /* by default process: "Failures" says something of it */
+    int n_supplied; /* by supplied_failures; they follow the default ones */
+    bool *named;    /* by default process: "Failures" says something of it */
 };
 
 /* ---- Crews ---- */
@@ -378,6 +381,26 @@ static void unknown_process(struct failures *f, const cJSON *item)
         count > CS_HAZARD_KINDS ? names[CS_HAZARD_KINDS] : "ServerHardware of N1");
 }
 
+/* Reads `item` as a change of the supplied process of its name. False if there is none. */
+static bool read_supplied(struct failures *f, const cJSON *item)
+{
+    static const char *const allowed[] = {"Every", "On", "At", "Doubt", "Repair", "Crew"};
+    for (int i = f->n_defaults; i < f->n_defaults + f->n_supplied; i++) {
+        struct cs_hazard *hazard = &f->hazards[i];
+        struct cs_hazard said = {.crew = CS_NONE, .weekday = CS_NONE, .time_of_day = -1};
+        if (strcmp(hazard->name, item->string) != 0) {
+            continue;
+        }
+        if (cs_is_object(f->reader, item, "a failure")) {
+            cs_check_members(f->reader, item, "a failure", allowed, hazard->n_repairs > 0 ? 6 : 4);
+            read_times(f, item, &said);
+            change(item, &said, hazard);
+        }
+        return true;
+    }
+    return false;
+}
+
 /* Kinds are read before single processes, whatever their order in the file. */
 static void read_processes(struct failures *f, const cJSON *all)
 {
@@ -395,7 +418,7 @@ static void read_processes(struct failures *f, const cJSON *all)
             read_default(f, item, kind, true);
         } else if (!known && cs_json_member(item, "Do") != NULL) {
             read_own(f, item);
-        } else if (!known) {
+        } else if (!known && !read_supplied(f, item)) {
             unknown_process(f, item);
         }
     }
@@ -413,16 +436,56 @@ static void leave_out_defaults(struct failures *f)
     f->n_hazards = kept;
 }
 
+/* What `init` would write for the servers of a design without a cluster. NULL if `own`, which may
+ * be NULL, defines one of these failures or wants no defaults. The caller deletes it. */
+static cJSON *supplied_failures(const struct cs_design *design, const cJSON *own)
+{
+    struct cs_text text = {0};
+    cs_text_puts(&text, "{");
+    for (int k = 0; k < design->n_computers; k++) {
+        const char *computer = design->computers[k].name;
+        const char *names[CS_COMPONENT_TYPES] = {0};
+        for (int i = 0; i < design->n_components; i++) {
+            if (design->components[i].computer == k) {
+                names[design->components[i].type] = design->components[i].name;
+            }
+        }
+        if (cs_sql_runs_on(design, k) || names[CS_C_MANAGEMENT_SERVER] != NULL) {
+            cs_put_machine_failures(&text, computer);
+        }
+        if (cs_sql_runs_on(design, k)) {
+            cs_put_sql_server_failures(&text, computer);
+        }
+        cs_put_service_failures(&text, computer, names);
+    }
+    cs_text_puts(&text, "}");
+    cJSON *all = cJSON_Parse(text.bytes);
+    cs_text_free(&text);
+    bool wanted = !cJSON_IsFalse(cs_json_member(own, "Defaults"));
+    for (const cJSON *item = all == NULL ? NULL : all->child; item != NULL; item = item->next) {
+        wanted = wanted && cs_json_member(cs_json_member(own, item->string), "Do") == NULL;
+    }
+    if (!wanted) {
+        cJSON_Delete(all);
+    }
+    return wanted ? all : NULL;
+}
+
 void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct cs_design *design)
 {
     struct failures f = {.reader = reader, .steps = {.reader = reader, .design = design}};
     const cJSON *all = cs_json_member(root, "Failures");
     read_crews(&f, root, design);
     read_reaction(reader, cs_json_member(root, "OperatorReaction"), design);
-    if (all == NULL || !cs_is_object(reader, all, "\"Failures\"")) {
+    if (all != NULL && !cs_is_object(reader, all, "\"Failures\"")) {
         return;
     }
-    int room = cJSON_GetArraySize(all);
+    cJSON *supplied = design != NULL && cs_omits_cluster(root) ? supplied_failures(design, all)
+                                                               : NULL;
+    if (all == NULL && supplied == NULL) {
+        return;
+    }
+    int room = cJSON_GetArraySize(all) + cJSON_GetArraySize(supplied);
     if (design != NULL) {
         cs_design_names_init(&f.steps.names, reader->arena, design);
         f.n_defaults = f.n_hazards = design->n_hazards;
@@ -432,7 +495,14 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
     if (f.n_defaults > 0) {
         memcpy(f.hazards, design->hazards, (size_t)f.n_defaults * sizeof *f.hazards);
     }
-    read_processes(&f, all);
+    if (supplied != NULL) {
+        read_processes(&f, supplied);
+        f.n_supplied = f.n_hazards - f.n_defaults;
+        cJSON_Delete(supplied);
+    }
+    if (all != NULL) {
+        read_processes(&f, all);
+    }
     const cJSON *defaults = cs_json_member(all, "Defaults");
     bool wanted = true;
     if (defaults != NULL && cs_read_bool(reader, defaults, &wanted) && !wanted) {

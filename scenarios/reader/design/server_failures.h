@@ -1,0 +1,22 @@
+/* scenarios/reader/design/server_failures.h: failures of software on a server outside the cluster,
+ * as members of a design's "Failures". They are as frequent as the same failures in a cluster, so
+ * that both can be compared. `init` writes them, and the reader supplies them to a design without
+ * a cluster. Each function appends to a JSON object that is open. */
+#ifndef CS_SERVER_FAILURES_H
+#define CS_SERVER_FAILURES_H
+
+#include "sim/base/text.h"
+#include "vocabulary/software.h"
+
+/* Windows crashes, or a volume fails. */
+void cs_put_machine_failures(struct cs_text *out, const char *computer);
+
+/* SQL Server hangs, or gets a faulty update. */
+void cs_put_sql_server_failures(struct cs_text *out, const char *computer);
+
+/* Of the services that a cluster would run as resources. `names` has the name of the computer's
+ * component of each type, or NULL. */
+void cs_put_service_failures(struct cs_text *out, const char *computer,
+                             const char *const names[CS_COMPONENT_TYPES]);
+
+#endif
