@@ -144,13 +144,16 @@ static enum lack cameras(const struct cs_world *w, int component, int machine)
 
 static enum lack recording(struct view *view)
 {
-    view->machine = who_records(view->w, view->component, CS_NONE);
-    if (cs_has_fault(view->w, CS_V_FAIL_VIDEO_STORAGE, view->component) &&
-        cs_standby_of(view->w, view->component) == CS_NONE) {
-        return NO_STORAGE; /* live video goes on (X114) */
+    const struct cs_world *w = view->w;
+    view->machine = who_records(w, view->component, CS_NONE);
+    enum lack why = view->machine == CS_NONE ? NO_RECORDING
+                                             : cameras(w, view->component, view->machine);
+    bool shuts_down = w->design->xprotect.props[CS_P_SHUTDOWN_ON_STORAGE_FAILURE].value != 0;
+    if (cs_has_fault(w, CS_V_FAIL_VIDEO_STORAGE, view->component) &&
+        cs_standby_of(w, view->component) == CS_NONE && (why == NOTHING || shuts_down)) {
+        return NO_STORAGE; /* live video goes on if the server does (X114) */
     }
-    return view->machine == CS_NONE ? NO_RECORDING
-                                    : cameras(view->w, view->component, view->machine);
+    return why;
 }
 
 static enum lack video(struct view *view)

@@ -8,6 +8,7 @@
 #include "reports/story/infrastructure_limits.h"
 #include "reports/story/lookup.h"
 #include "reports/story/needs.h"
+#include "reports/story/partial.h"
 #include "reports/story/placement.h"
 #include "reports/story/pool.h"
 
@@ -562,7 +563,10 @@ static void see_recording(struct finder *finder, const struct cs_served *served)
     note(finder, CS_OBSTACLE_NO_STANDBY, outage->began, CS_T_OBSTACLE_NO_STANDBY, NULL);
     bool has_standby = cs_count_components(story, "Failover Recording Server") > 0;
     obstacle->text = CS_FILLED(story->arena, story->language,
-                               has_standby ? CS_T_OBSTACLE_NO_STANDBY : CS_T_OBSTACLE_NONE_PLANNED,
+                               !has_standby ? CS_T_OBSTACLE_NONE_PLANNED
+                               : cs_lacks_only_storage(story, outage->began)
+                                   ? CS_T_OBSTACLE_KEEPS_RUNNING
+                                   : CS_T_OBSTACLE_NO_STANDBY,
                                {"name", cs_story_name(served->told->container)});
 }
 

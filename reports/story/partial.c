@@ -65,13 +65,43 @@ static const struct cs_outage *lasting_outage(const struct cs_served *served)
     return last != NULL && last->lasts ? last : NULL;
 }
 
-/* A server that has only lost its video storage still has live video, unless it shuts down. */
-static bool spares_video(const struct cs_story *story, const struct cs_outage *gap)
+bool cs_lacks_only_storage(const struct cs_story *story, const struct cs_record *work)
 {
+    if (work == NULL ||
+        !cs_same_text(work->what, "the video storage of the recording server has failed")) {
+        return false;
+    }
     const struct cs_record *set = cs_story_set(story, story->cluster, "ShutdownOnStorageFailure",
                                                0);
-    return gap->root != NULL && cs_is_deed(gap->root, CS_KIND_FAULT, CS_V_FAIL_VIDEO_STORAGE) &&
-           (set == NULL || set->value == 0);
+    return set == NULL || set->value == 0;
+}
+
+/* Adds the parts of a gap in recording in which the server has no live video either, while `video`
+ * is available. `reasons` are the server's WORK records, without those of earlier gaps. Returns
+ * whether the last part is one of them. */
+static bool add_gap(const struct cs_story *story, const struct cs_served *video,
+                    const struct cs_outage *gap, struct cs_records *reasons, struct edges *edges)
+{
+    struct edge begin = {gap->from, 1, gap->began};
+    for (;;) {
+        while (reasons->count > 0 && reasons->list[0]->t_us <= begin.at &&
+               (begin.record == NULL || reasons->list[0]->seq <= begin.record->seq)) {
+            reasons->list++;
+            reasons->count--;
+        }
+        const struct cs_record *next = reasons->count > 0 ? reasons->list[0] : NULL;
+        bool is_last = next == NULL || next->t_us >= gap->to;
+        const struct edge end = {is_last ? gap->to : next->t_us, -1, is_last ? gap->ended : next};
+        bool is_lost = !cs_lacks_only_storage(story, begin.record);
+        if (is_lost && cs_time_available(video, begin.at, end.at) > 0) {
+            edges->list[edges->count++] = begin;
+            edges->list[edges->count++] = end;
+        }
+        if (is_last) {
+            return is_lost;
+        }
+        begin = (struct edge){end.at, 1, next};
+    }
 }
 
 /* Counts the recording servers, and collects their outages in which `video` was available. */
@@ -85,13 +115,12 @@ static void collect_outages(const struct cs_story *story, const struct cs_outage
             continue;
         }
         size_t before = edges->count;
+        struct cs_records reasons = cs_records_about(story, CS_KIND_WORK, recording->told->id);
         for (size_t k = 0; k < recording->n_outages; k++) {
             const struct cs_outage *gap = &recording->outages[k];
-            if (cs_time_available(video, gap->from, gap->to) > 0 && !spares_video(story, gap)) {
-                edges->list[edges->count++] = (struct edge){gap->from, 1, gap->began};
-                edges->list[edges->count++] = (struct edge){gap->to, -1, gap->ended};
-                loss->ongoing += gap->lasts && lasting_outage(video) == NULL;
-            }
+            size_t earlier = edges->count;
+            bool is_lost = add_gap(story, video, gap, &reasons, edges) && edges->count > earlier;
+            loss->ongoing += is_lost && gap->lasts && lasting_outage(video) == NULL;
         }
         loss->servers++;
         loss->affected += edges->count > before;
@@ -150,7 +179,8 @@ static const struct cs_partial_loss *find_loss(const struct cs_story *story,
         return NULL;
     }
     struct cs_partial_loss *loss = CS_NEW(story->arena, struct cs_partial_loss);
-    struct edges edges = {CS_NEW_ARRAY(story->arena, struct edge, 2 * gaps + notes.count + 1), 0};
+    size_t room = 2 * (gaps + cs_records_of(story, CS_KIND_WORK).count) + notes.count + 1;
+    struct edges edges = {CS_NEW_ARRAY(story->arena, struct edge, room), 0};
     collect_outages(story, outages, video, loss, &edges);
     collect_unreached(story, notes, loss, &edges);
     qsort(edges.list, edges.count, sizeof *edges.list, by_time);

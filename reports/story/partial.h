@@ -13,4 +13,8 @@ cs_time cs_time_available(const struct cs_served *served, cs_time from, cs_time 
 /* How many outages of `served` end at `at` or earlier: the place of the next one. */
 size_t cs_outages_ended(const struct cs_served *served, cs_time at);
 
+/* Whether the WORK record, which may be NULL, says that a recording server has lost its video
+ * storage and keeps running. It then has live video, and no standby takes over. */
+bool cs_lacks_only_storage(const struct cs_story *story, const struct cs_record *work);
+
 #endif

@@ -203,6 +203,13 @@ bool cs_has_infrastructure_for(const struct maker *m, enum cs_verb_id verb)
     if (verb == CS_V_FAIL_MIRROR_WITNESS || verb == CS_V_REPAIR_MIRROR_WITNESS) {
         return p->mirror_witness;
     }
+    bool fits = cs_verbs[verb].components == 0;
+    for (int i = 0; m->software && i < m->components; i++) {
+        fits = fits || cs_verb_is_for(verb, m->component[i]);
+    }
+    if (!fits) {
+        return false;
+    }
     return (members & CS_A_DOMAIN) != 0                                ? p->domains > 0
            : (members & CS_A_SWITCH) != 0                              ? p->switches > 0
            : (members & CS_A_ARRAY) != 0 || verb == CS_V_SWITCH_MIRROR ? p->mirror

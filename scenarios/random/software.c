@@ -321,7 +321,8 @@ void cs_put_software_members(struct maker *m, enum cs_verb_id verb, int node)
         put_machine(m, node);
     }
     if ((needs & CS_A_COMPONENT) != 0) {
-        int component = cs_some_component(m, verb); /* there is a recording server */
+        int component = cs_some_component(m, verb);
+        CS_ASSERT(component != CS_NONE);
         cs_text_printf(m->out, ", \"component\": \"K%d\"", component + 1);
         if (m->component_on[component] != CS_NONE && (may & CS_A_HOST) != 0 && chance(m, 50)) {
             cs_text_printf(m->out, ", \"computer\": \"C%d\"", m->component_on[component] + 1);

@@ -46,6 +46,26 @@ Test(no_cluster, a_written_server_fails_as_often_as_that_of_init)
            "2\n2\n");
 }
 
+Test(no_cluster, failures_of_the_server_stay_and_follow_their_kinds)
+{
+    expect(INIT "jq '.Failures |= {\"SQL Server hangs\"}' d.json >own.json; { " DOWNTIME("d.json")
+               DOWNTIME("own.json") DOWNTIME("d.json --set Failures.ServiceHang.Every=never")
+                   DOWNTIME("own.json --set Failures.ServiceHang.Every=never") "} | uniq -c | "
+                                                                               "cut -c7",
+           "2\n2\n");
+}
+
+Test(no_cluster, live_video_is_lost_only_while_a_server_without_storage_is_down)
+{
+    expect(INIT "for n in 1 2; do @ run d.json --runs 1 --json --set 'Computers[+]={\"Name\":\"R\","
+                "\"Network\":\"Public\"}' --set 'XProtect.Components[+]={\"Component\":"
+                "\"Recording Server\",\"Name\":\"R\",\"Computer\":\"R\",\"ManagementServer\":"
+                "\"SRV\"}' --fault 'Crash R after 5m' \"$@\""
+                " | grep -o 'partly lost[^\"]*' | head -n 1; "
+                "set -- --fault 'FailVideoStorage R after 0s'; done | uniq -c | cut -c7",
+           "2\n");
+}
+
 Test(no_cluster, assess_finds_what_protects_video_storage)
 {
     expect(INIT "@ assess d.json --years 20 --target 'Recording=storage 2m' >all; echo $?; "

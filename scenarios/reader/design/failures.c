@@ -21,8 +21,9 @@ struct failures {
     struct cs_name_index crews;
     struct cs_hazard *hazards; /* the default ones, then the design's own */
     int n_defaults, n_hazards;
-    int n_supplied; /* by supplied_failures; they follow the default ones */
-    bool *named;    /* by default process: "Failures" says something of it */
+    int n_supplied;            /* by supplied_failures; they follow the default ones */
+    struct cs_hazard *of_kind; /* by kind: what "Failures" says of it */
+    bool *named;               /* by default process: "Failures" says something of it */
 };
 
 /* ---- Crews ---- */
@@ -206,6 +207,9 @@ static void read_default(struct failures *f, const cJSON *item, int kind, bool o
     struct cs_hazard said = {.crew = CS_NONE, .weekday = CS_NONE, .time_of_day = -1};
     cs_check_members(f->reader, item, cs_hazard_kinds[kind].name, allowed, mended ? 6 : 4);
     read_times(f, item, &said);
+    if (!one) {
+        f->of_kind[kind] = said;
+    }
     /* what has a date in the design strikes then */
     bool strikes = kind == CS_HZ_PASSWORD_EXPIRY || kind == CS_HZ_CERTIFICATE_EXPIRY;
     bool any = false;
@@ -424,6 +428,29 @@ static void read_processes(struct failures *f, const cJSON *all)
     }
 }
 
+/* A time that is "as ServiceHang" changes with that kind. */
+static void follow_kinds(struct failures *f, const cJSON *all)
+{
+    for (const cJSON *item = all->child; item != NULL; item = item->next) {
+        int kind = kind_named(item->string);
+        for (int i = 0; kind != CS_NONE && i < f->n_hazards; i++) {
+            struct cs_hazard *it = &f->hazards[i];
+            const struct cs_hazard *said = &f->of_kind[kind];
+            if (cs_json_member(item, "Every") != NULL &&
+                cs_is_time_of_kind(it->every.source, item->string)) {
+                it->every = said->every;
+                it->every_between = said->every_between;
+                it->never = said->never;
+            }
+            if (cs_json_member(item, "Repair") != NULL &&
+                cs_is_time_of_kind(it->repair.source, item->string)) {
+                it->repair = said->repair;
+                it->repair_between = said->repair_between;
+            }
+        }
+    }
+}
+
 /* "Defaults": false leaves only those that are named. */
 static void leave_out_defaults(struct failures *f)
 {
@@ -436,8 +463,24 @@ static void leave_out_defaults(struct failures *f)
     f->n_hazards = kept;
 }
 
-/* What `init` would write for the servers of a design without a cluster. NULL if `own`, which may
- * be NULL, defines one of these failures or wants no defaults. The caller deletes it. */
+/* Whether `own`, which may be NULL, defines the failure: under its name, or with its steps under
+ * the name that it had before a part was renamed. */
+static bool defines(const cJSON *own, const cJSON *failure)
+{
+    size_t kind = strcspn(failure->string, " ");
+    for (const cJSON *item = own == NULL ? NULL : own->child; item != NULL; item = item->next) {
+        const cJSON *steps = cs_json_member(item, "Do");
+        if (steps != NULL && (strcmp(item->string, failure->string) == 0 ||
+                              (strncmp(item->string, failure->string, kind) == 0 &&
+                               cJSON_Compare(steps, cs_json_member(failure, "Do"), true)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What `init` would write for the servers of a design without a cluster, but for the failures that
+ * `own` defines. The caller deletes it. */
 static cJSON *supplied_failures(const struct cs_design *design, const cJSON *own)
 {
     struct cs_text text = {0};
@@ -461,14 +504,13 @@ static cJSON *supplied_failures(const struct cs_design *design, const cJSON *own
     cs_text_puts(&text, "}");
     cJSON *all = cJSON_Parse(text.bytes);
     cs_text_free(&text);
-    bool wanted = !cJSON_IsFalse(cs_json_member(own, "Defaults"));
-    for (const cJSON *item = all == NULL ? NULL : all->child; item != NULL; item = item->next) {
-        wanted = wanted && cs_json_member(cs_json_member(own, item->string), "Do") == NULL;
+    for (cJSON *item = all == NULL ? NULL : all->child, *next; item != NULL; item = next) {
+        next = item->next;
+        if (defines(own, item)) {
+            cJSON_Delete(cJSON_DetachItemViaPointer(all, item));
+        }
     }
-    if (!wanted) {
-        cJSON_Delete(all);
-    }
-    return wanted ? all : NULL;
+    return all;
 }
 
 void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct cs_design *design)
@@ -480,8 +522,9 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
     if (all != NULL && !cs_is_object(reader, all, "\"Failures\"")) {
         return;
     }
-    cJSON *supplied = design != NULL && cs_omits_cluster(root) ? supplied_failures(design, all)
-                                                               : NULL;
+    bool supplies = design != NULL && cs_omits_cluster(root) &&
+                    !cJSON_IsFalse(cs_json_member(all, "Defaults"));
+    cJSON *supplied = supplies ? supplied_failures(design, all) : NULL;
     if (all == NULL && supplied == NULL) {
         return;
     }
@@ -490,6 +533,7 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
         cs_design_names_init(&f.steps.names, reader->arena, design);
         f.n_defaults = f.n_hazards = design->n_hazards;
     }
+    f.of_kind = CS_NEW_ARRAY(reader->arena, struct cs_hazard, CS_HAZARD_KINDS);
     f.named = CS_NEW_ARRAY(reader->arena, bool, (size_t)f.n_defaults + 1);
     f.hazards = CS_NEW_ARRAY(reader->arena, struct cs_hazard, (size_t)(f.n_defaults + room) + 1);
     if (f.n_defaults > 0) {
@@ -502,6 +546,7 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
     }
     if (all != NULL) {
         read_processes(&f, all);
+        follow_kinds(&f, all);
     }
     const cJSON *defaults = cs_json_member(all, "Defaults");
     bool wanted = true;

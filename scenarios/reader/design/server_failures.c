@@ -1,6 +1,8 @@
 /* scenarios/reader/design/server_failures.c: see server_failures.h. */
 #include "scenarios/reader/design/server_failures.h"
 
+#include <string.h>
+
 #include "sim/base/json_writer.h"
 #include "vocabulary/verbs.h"
 
@@ -11,6 +13,7 @@ struct failure {
     const char *like, *remark; /* the kind of hazards.def whose times these are */
 };
 
+#define LIKE         "our estimate: as "
 #define HANG_TIMES   "triangular(10m, 30m, 4h)", "exponential(1095d)", "ServiceHang"
 #define UPDATE_TIMES "triangular(30m, 2h, 8h)", "exponential(3650d)", "BadUpdate"
 
@@ -50,8 +53,8 @@ static void put_time(struct cs_text *out, const char *member, const char *value,
     if (value != NULL) {
         cs_json_begin(out, member, "{");
         cs_json_text(out, "value", value);
-        cs_text_printf(out, ",\"provenance\":\"assumed\",\"source\":\"our estimate: as %s%s\"}",
-                       like, remark);
+        cs_text_printf(out, ",\"provenance\":\"assumed\",\"source\":\"" LIKE "%s%s\"}", like,
+                       remark);
     }
 }
 
@@ -95,4 +98,13 @@ void cs_put_service_failures(struct cs_text *out, const char *computer,
         put(out, &hang, names[types[i]], computer);
     }
     put(out, &update, names[CS_C_MANAGEMENT_SERVER], computer);
+}
+
+bool cs_is_time_of_kind(const char *source, const char *kind)
+{
+    if (source == NULL || strncmp(source, LIKE, strlen(LIKE)) != 0) {
+        return false;
+    }
+    source += strlen(LIKE);
+    return strcspn(source, ";") == strlen(kind) && strncmp(source, kind, strlen(kind)) == 0;
 }

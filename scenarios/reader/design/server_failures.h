@@ -19,4 +19,8 @@ void cs_put_sql_server_failures(struct cs_text *out, const char *computer);
 void cs_put_service_failures(struct cs_text *out, const char *computer,
                              const char *const names[CS_COMPONENT_TYPES]);
 
+/* Whether the source of a time, which may be NULL, is ours for a time taken from that kind of
+ * hazards.def. */
+bool cs_is_time_of_kind(const char *source, const char *kind);
+
 #endif
