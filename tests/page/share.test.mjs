@@ -130,6 +130,17 @@ test('earlier links with two sites open as they were', async () => {
     }
 });
 
+// Of version 1.1, whose single server had a placeholder cluster.
+const EARLIER_SERVER = '#share=eJwtzcsKwjAQheF3yTqFVjGCW3Gnm1bdlCxiM7SBNlNnxguUvrskuP3g_KddlMA0j05AHVr1nQkFOlFWq-imbMfzrbme6kzogZPdL02V4BMkAmeKGCHRAI7kAU4S8uAIfGIWJNfnoA_0v-DnmABfwsHnNUGH5EPsCwZ6A-X0VtlVF5Ux-3K3MWWll9X-ABItO9Q';
+
+test('an earlier link with a single server opens as it was', () => opening(async page => {
+    await component(page, 'VMS1').waitFor();
+    const { design } = await stateOf(page);
+    assert.equal(design.Cluster.Name, 'Unused');
+    assert.equal(design.SqlServer.Computer, 'VMS1');
+    assert.equal(design.Computers.filter(({ Name }) => /^REC/.test(Name)).length, 3);
+}, { fragment: EARLIER_SERVER }));
+
 test('the designs among the examples are shared as short texts', async () => {
     for (const [example, part] of [['Hospital on two hosts', 'HOST2'],
         ['Airport with two rooms', 'Room C'], ['One virtual server', 'SERVER']]) {
