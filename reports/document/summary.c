@@ -235,6 +235,11 @@ struct cs_final cs_summary_ending(const struct cs_report *report,
         for (size_t j = 0; j < served->n_outages; j++) {
             const struct cs_outage *outage = &served->outages[j];
             const struct cs_record *help = help_of(report->story, outage);
+            if (j + 1 < served->n_outages && help != NULL &&
+                (cs_is_deed(help, CS_KIND_ACTION, CS_V_RESTART_COMPUTER) ||
+                 cs_is_deed(help, CS_KIND_ACTION, CS_V_STOP_COMPUTER))) {
+                help = NULL; /* it didn't help for good */
+            }
             enum cs_final_state state = help == NULL                   ? CS_FINAL_RECOVERED
                                         : help->kind == CS_KIND_REPAIR ? CS_FINAL_AFTER_REPAIR
                                                                        : CS_FINAL_AFTER_ACTION;
@@ -381,13 +386,19 @@ static bool has_record(const struct cs_key_event *event, const struct cs_record 
     return false;
 }
 
-/* Whether a step of the story interrupted a service. */
+/* Whether a step of the story interrupted a service, or is a further fault that ended an outage. */
 static bool has_interrupted(const struct cs_summary *summary, const struct cs_key_event *event)
 {
     for (size_t i = 0; i < summary->services.interrupted; i++) {
         const struct cs_served *served = summary->services.list[i].served;
         for (size_t j = 0; j < served->n_outages; j++) {
-            if (has_record(event, served->outages[j].root)) {
+            const struct cs_outage *outage = &served->outages[j];
+            const struct cs_record *end = outage->ended == NULL
+                                              ? NULL
+                                              : cs_story_root(summary->report->story,
+                                                              outage->ended);
+            if (has_record(event, outage->root) ||
+                (end != NULL && end->kind == CS_KIND_FAULT && has_record(event, end))) {
                 return true;
             }
         }
@@ -429,6 +440,21 @@ static bool has_notice(const struct cs_summary *summary, const struct cs_key_eve
     return false;
 }
 
+/* The first service that the faults of the run did not interrupt, because it never worked. */
+static void say_never_available(const struct cs_summary *summary, struct cs_text *out)
+{
+    const struct cs_report *report = summary->report;
+    for (size_t i = 0; summary->trigger != NULL && i < summary->services.interrupted; i++) {
+        const struct cs_served *served = summary->services.list[i].served;
+        if (!report->story->is_real && served->outages[0].began == NULL &&
+            served->outages[0].lasts) {
+            say(out, FILLED(report, CS_T_HEAD_NEVER_AVAILABLE,
+                            {"name", cs_summary_name(report, &summary->services, served, 1)}));
+            return;
+        }
+    }
+}
+
 /* What interrupted the services; if nothing did, what was done. */
 static void say_causes(const struct cs_summary *summary, struct cs_text *out)
 {
@@ -466,6 +492,7 @@ static void say_causes(const struct cs_summary *summary, struct cs_text *out)
     }
     say(out, cs_text_keep(report->story->arena, &cause));
     say(out, has_more ? fixed(report, CS_T_HEAD_MORE_CAUSES) : NULL);
+    say_never_available(summary, out);
 }
 
 /* The text without its first sentence, if that is the last thing said. */

@@ -539,6 +539,13 @@ static void see_end(struct finder *finder)
     }
 }
 
+static bool was_replaced(const struct cs_story *story, const char *recorder,
+                         const struct cs_record *before)
+{
+    const struct cs_record *first = cs_next_link(story, NULL, NULL, "replaces", recorder);
+    return first != NULL && first < before;
+}
+
 /* Recording goes on elsewhere only if a standby takes over: then it is not where it was. */
 static void see_recording(struct finder *finder, const struct cs_served *served)
 {
@@ -566,6 +573,8 @@ static void see_recording(struct finder *finder, const struct cs_served *served)
                                !has_standby ? CS_T_OBSTACLE_NONE_PLANNED
                                : cs_lacks_only_storage(story, outage->began)
                                    ? CS_T_OBSTACLE_KEEPS_RUNNING
+                               : was_replaced(story, served->told->container, outage->began)
+                                   ? CS_T_OBSTACLE_NO_OTHER_STANDBY
                                    : CS_T_OBSTACLE_NO_STANDBY,
                                {"name", cs_story_name(served->told->container)});
 }

@@ -60,10 +60,18 @@ Test(no_cluster, live_video_is_lost_only_while_a_server_without_storage_is_down)
     expect(INIT "for n in 1 2; do @ run d.json --runs 1 --json --set 'Computers[+]={\"Name\":\"R\","
                 "\"Network\":\"Public\"}' --set 'XProtect.Components[+]={\"Component\":"
                 "\"Recording Server\",\"Name\":\"R\",\"Computer\":\"R\",\"ManagementServer\":"
-                "\"SRV\"}' --fault 'Crash R after 5m' \"$@\""
+                "\"SRV\"}' --fault 'Crash R after 5m' ${1:+\"$1\"} ${2:+\"$2\"} $3 $4"
                 " | grep -o 'partly lost[^\"]*' | head -n 1; "
                 "set -- --fault 'FailVideoStorage R after 0s'; done | uniq -c | cut -c7",
            "2\n");
+}
+
+Test(no_cluster, a_hang_under_another_name_is_not_supplied_again)
+{
+    expect(INIT "jq '.Failures |= {Stuck: .\"SQL Server hangs\"}' d.json >own.json; "
+                "@ campaign own.json --years 20 --json | grep -oE '\"(Stuck|SQL Server hangs)\"' | "
+                "sort -u",
+           "\"Stuck\"\n");
 }
 
 Test(no_cluster, assess_finds_what_protects_video_storage)
@@ -89,6 +97,24 @@ Test(no_cluster, a_placeholder_gives_the_same_result)
                 "d.json >old.json; for d in d old; do @ run $d.json" RUN " --json | "
                 "jq -r .digestStory; done | uniq -c | cut -c7",
            "2\n");
+    expect(INIT "jq '.Cluster = {Name: \"Unused\", WindowsServer: \"2022\"} | "
+                ".Nodes = [{Name: \"Spare\"}] | .Quorum = {QuorumType: \"NodeMajority\"}' "
+                "d.json >old.json; @ check old.json >o; echo $?; @ faults old.json | grep -c Spare",
+           "0\n0\n");
+}
+
+Test(no_cluster, a_run_tells_each_fault_of_a_takeover_and_what_never_worked)
+{
+    expect("@ init design d.json --force --nodes SRV --failover-recording-servers 1 >o; "
+           "said() { @ run d.json --runs 1 --fault 'FailVideoStorage Recording Server REC1' "
+           "${1:+\"$1\"} ${2:+\"$2\"} $3 $4 "
+           "| tr -s '\\n ' ' '; }; said --fault 'PowerLoss REC1 after 5m' | "
+           "grep -o 'fails. REC1 loses power. Failover'; said --fault 'PowerLoss FOREC1 after 5m' "
+           "--set XProtect.ShutdownOnStorageFailure=true | grep -o 'After an earlier takeover'; "
+           "said --set 'XProtect.Components[Event Server].ManagementServer=null' 2>o | "
+           "grep -o 'alarms are unavailable even without a failure'",
+           "fails. REC1 loses power. Failover\nAfter an earlier takeover\n"
+           "alarms are unavailable even without a failure\n");
 }
 
 Test(no_cluster, settings_of_the_former_placeholder_still_apply)

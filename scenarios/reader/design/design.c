@@ -374,6 +374,16 @@ static void read_origin(struct cs_design_reader *d, const cJSON *root)
     drop_entered(d->design);
 }
 
+/* As `init` wrote a single server until version 1.1. */
+static bool has_written_placeholder(const struct cs_design *design)
+{
+    bool has_role = false;
+    for (int g = 0; g < design->n_groups; g++) {
+        has_role = has_role || !design->groups[g].is_core;
+    }
+    return design->n_nodes == 1 && !has_role && cs_management_computer(design) != CS_NONE;
+}
+
 struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *root, const char *file)
 {
     static const char *const allowed[] = {
@@ -409,8 +419,7 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
     cs_design_read_accounts(&d, root);
     cs_design_read_sql(&d, root);
     cs_design_read_xprotect(&d, root);
-    d.design->lacks_cluster |= d.design->n_nodes == 1 && d.design->n_groups == 1 && /* the core */
-                               cs_management_computer(d.design) != CS_NONE;
+    d.design->lacks_cluster |= has_written_placeholder(d.design);
     read_origin(&d, root);
     read_not_simulated(&d, root);
     check_documentation(&d, root);

@@ -428,7 +428,7 @@ static void read_processes(struct failures *f, const cJSON *all)
     }
 }
 
-/* A time that is "as ServiceHang" changes with that kind. */
+/* A time that is "as ServiceHang" changes with that kind; that of a crash with its own, too. */
 static void follow_kinds(struct failures *f, const cJSON *all)
 {
     for (const cJSON *item = all->child; item != NULL; item = item->next) {
@@ -437,7 +437,8 @@ static void follow_kinds(struct failures *f, const cJSON *all)
             struct cs_hazard *it = &f->hazards[i];
             const struct cs_hazard *said = &f->of_kind[kind];
             if (cs_json_member(item, "Every") != NULL &&
-                cs_is_time_of_kind(it->every.source, item->string)) {
+                (cs_is_time_of_kind(it->every.source, item->string) ||
+                 (it->kind == kind && cs_is_time_of_kind(it->every.source, "ServiceCrash")))) {
                 it->every = said->every;
                 it->every_between = said->every_between;
                 it->never = said->never;
@@ -464,15 +465,18 @@ static void leave_out_defaults(struct failures *f)
 }
 
 /* Whether `own`, which may be NULL, defines the failure: under its name, or with its steps under
- * the name that it had before a part was renamed. */
+ * another name of its kind. A hang is one under any name. */
 static bool defines(const cJSON *own, const cJSON *failure)
 {
-    size_t kind = strcspn(failure->string, " ");
+    const cJSON *does = cs_json_member(failure, "Do");
+    const char *verb = cs_text_at(cs_json_member(cJSON_GetArrayItem(does, 0), "do"));
+    bool is_hang = cs_is_verb(verb, CS_V_HANG_SERVICE) || cs_is_verb(verb, CS_V_HANG_COMPONENT);
+    size_t kind = is_hang ? 0 : strcspn(failure->string, " ");
     for (const cJSON *item = own == NULL ? NULL : own->child; item != NULL; item = item->next) {
         const cJSON *steps = cs_json_member(item, "Do");
         if (steps != NULL && (strcmp(item->string, failure->string) == 0 ||
                               (strncmp(item->string, failure->string, kind) == 0 &&
-                               cJSON_Compare(steps, cs_json_member(failure, "Do"), true)))) {
+                               cJSON_Compare(steps, does, true)))) {
             return true;
         }
     }
