@@ -539,11 +539,11 @@ static void see_end(struct finder *finder)
     }
 }
 
-static bool was_replaced(const struct cs_story *story, const char *recorder,
-                         const struct cs_record *before)
+static bool ends_by_takeover(const struct cs_story *story, const struct cs_outage *outage)
 {
-    const struct cs_record *first = cs_next_link(story, NULL, NULL, "replaces", recorder);
-    return first != NULL && first < before;
+    const struct cs_record *cause = outage->ended == NULL ? NULL
+                                                          : cs_story_cause(story, outage->ended);
+    return cause != NULL && is_state(cause, CS_PT_COMPONENT, "StandingIn");
 }
 
 /* Recording goes on elsewhere only if a standby takes over: then it is not where it was. */
@@ -551,10 +551,8 @@ static void see_recording(struct finder *finder, const struct cs_served *served)
 {
     const struct cs_story *story = finder->story;
     const struct cs_outage *outage = finder->outage;
-    const struct cs_record *cause = outage->ended == NULL ? NULL
-                                                          : cs_story_cause(story, outage->ended);
     if (outage->began == NULL || served->told->container == NULL ||
-        (cause != NULL && is_state(cause, CS_PT_COMPONENT, "StandingIn"))) {
+        ends_by_takeover(story, outage)) {
         return;
     }
     const struct cs_record *cameras = cs_next_link(story, NULL, story->cluster, "cameras-on", NULL);
@@ -573,7 +571,7 @@ static void see_recording(struct finder *finder, const struct cs_served *served)
                                !has_standby ? CS_T_OBSTACLE_NONE_PLANNED
                                : cs_lacks_only_storage(story, outage->began)
                                    ? CS_T_OBSTACLE_KEEPS_RUNNING
-                               : was_replaced(story, served->told->container, outage->began)
+                               : outage > served->outages && ends_by_takeover(story, outage - 1)
                                    ? CS_T_OBSTACLE_NO_OTHER_STANDBY
                                    : CS_T_OBSTACLE_NO_STANDBY,
                                {"name", cs_story_name(served->told->container)});
