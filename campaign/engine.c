@@ -121,6 +121,7 @@ struct cs_engine *cs_engine_new(struct cs_arena *arena, const struct cs_campaign
     engine->w->kernel.sink = cs_observer_see;
     engine->w->kernel.sink_argument = engine->observer;
     engine->w->kernel.brief = true;
+    engine->w->outages_only = true;
     if (cs_campaign_is_weighted(campaign)) {
         engine->trouble = cs_trouble_new(arena, engine);
         engine->splitting = cs_splitting_new(arena, engine);

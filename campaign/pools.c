@@ -15,6 +15,8 @@ struct finder {
     const struct cs_design *design;
     const struct cs_measures *measures;
     const uint64_t *takeovers; /* by component */
+    uint64_t *failures;        /* a digest of them, by computer and then by fault domain */
+    int *standbys;             /* components; ends with CS_NONE */
     struct cs_server_pool *list;
     int count;
     int *class_of;
@@ -31,40 +33,46 @@ bool cs_is_same_target(const struct cs_service_target *a, const struct cs_servic
 
 /* ---- What a server is like ---- */
 
-static uint64_t digest_of(struct cs_text *text)
+static uint64_t add_timings(uint64_t digest, const struct cs_duration *timings)
 {
-    uint64_t digest = cs_hash_text(text->bytes);
-    cs_text_free(text);
+    for (int i = 0; timings != NULL && i < CS_TIMINGS; i++) {
+        digest = cs_mix(digest, cs_dist_digest(&timings[i].dist));
+    }
     return digest;
 }
 
-static void add_timings(struct cs_text *text, const struct cs_duration *timings)
+/* Sums, so that the order of the failures is lost. */
+static void digest_failures(struct finder *f)
 {
-    for (int i = 0; timings != NULL && i < CS_TIMINGS; i++) {
-        cs_text_dist(text, &timings[i].dist);
-    }
-}
-
-/* A sum over the failures of the computer or else the fault domain, so that their order is lost. */
-static uint64_t digest_failures(const struct cs_design *design, int computer, int domain)
-{
-    uint64_t sum = 0;
+    const struct cs_design *design = f->design;
+    size_t places = (size_t)design->n_computers + (size_t)design->infrastructure.n_domains;
+    f->failures = CS_NEW_ARRAY(f->arena, uint64_t, places + 1);
     for (int h = 0; h < design->n_hazards; h++) {
         const struct cs_hazard *hazard = &design->hazards[h];
+        uint64_t times = cs_mix(cs_dist_digest(&hazard->every.dist), (uint64_t)hazard->crew);
+        times = cs_mix(times, cs_dist_digest(&hazard->repair.dist));
         for (int i = 0; i < hazard->n_strikes && !hazard->never; i++) {
             const struct cs_action_spec *step = &hazard->steps[i];
-            if (computer != CS_NONE ? step->computer == computer
-                                    : step->domain == domain && step->to_domain == CS_NONE) {
-                struct cs_text text = {0};
-                cs_text_printf(&text, "%d %d %u ", (int)step->verb, hazard->crew,
-                               (unsigned)step->chance_ppm);
-                cs_text_dist(&text, &hazard->every.dist);
-                cs_text_dist(&text, &hazard->repair.dist);
-                sum += digest_of(&text);
+            uint64_t digest = cs_mix(cs_mix(times, step->verb), step->chance_ppm);
+            if (step->computer != CS_NONE) {
+                f->failures[step->computer] += digest;
+            }
+            if (step->domain != CS_NONE && step->to_domain == CS_NONE) {
+                f->failures[design->n_computers + step->domain] += digest;
             }
         }
     }
-    return sum;
+}
+
+static void list_standbys(struct finder *f)
+{
+    int *next = f->standbys = CS_NEW_ARRAY(f->arena, int, (size_t)f->design->n_components + 1);
+    for (int c = 0; c < f->design->n_components; c++) {
+        if (f->design->components[c].type == CS_C_FAILOVER_RECORDING_SERVER) {
+            *next++ = c;
+        }
+    }
+    *next = CS_NONE;
 }
 
 static int domain_of(const struct cs_design *design, int computer)
@@ -75,11 +83,12 @@ static int domain_of(const struct cs_design *design, int computer)
 enum { SHARED = 1, OWN = 2 };
 
 /* The kinds of standby that a recorder has outside of the fault domain; with CS_NONE, anywhere. */
-static int standbys_outside(const struct cs_design *design, int recorder, int domain)
+static int standbys_outside(const struct finder *f, int recorder, int domain)
 {
+    const struct cs_design *design = f->design;
     int kinds = 0;
-    for (int c = 0; c < design->n_components; c++) {
-        const struct cs_component *standby = &design->components[c];
+    for (const int *c = f->standbys; *c != CS_NONE; c++) {
+        const struct cs_component *standby = &design->components[*c];
         if (cs_stands_in(standby, recorder) &&
             !cs_domain_within(design, domain_of(design, standby->computer), domain)) {
             kinds |= standby->stands_in_for == CS_NONE && standby->n_pool_of != 1 ? SHARED : OWN;
@@ -88,31 +97,28 @@ static int standbys_outside(const struct cs_design *design, int recorder, int do
     return kinds;
 }
 
-static uint64_t digest_server(const struct cs_design *design, int c)
+static uint64_t digest_server(const struct finder *f, int c)
 {
+    const struct cs_design *design = f->design;
     const struct cs_component *component = &design->components[c];
-    struct cs_text text = {0};
-    cs_text_printf(&text, "%s|", component->manager.text == NULL ? "" : component->manager.text);
-    add_timings(&text, component->timings);
+    uint64_t digest = cs_hash_text(component->manager.text == NULL ? "" : component->manager.text);
+    digest = add_timings(digest, component->timings);
     if (component->computer == CS_NONE) {
-        cs_text_printf(&text, "|only %d", c);
-        return digest_of(&text);
+        return cs_mix(digest, (uint64_t)c); /* like no other */
     }
     const struct cs_computer *computer = &design->computers[component->computer];
     int domain = domain_of(design, component->computer);
-    add_timings(&text, computer->timings);
-    uint64_t digest = digest_failures(design, component->computer, CS_NONE);
+    digest = cs_mix(add_timings(digest, computer->timings), f->failures[component->computer]);
     if (component->type != CS_C_RECORDING_SERVER) {
-        cs_text_printf(&text, "|%d %d", computer->network, domain);
-        return digest + digest_of(&text);
+        return cs_mix(cs_mix(digest, (uint64_t)computer->network), (uint64_t)domain);
     }
-    cs_text_printf(&text, "|%d", standbys_outside(design, c, CS_NONE));
+    digest = cs_mix(digest, (uint64_t)standbys_outside(f, c, CS_NONE));
     for (; domain != CS_NONE; domain = design->infrastructure.domains[domain].parent) {
-        cs_text_printf(&text, "|%d %d", (int)design->infrastructure.domains[domain].type,
-                       standbys_outside(design, c, domain));
-        digest = digest * 3 + digest_failures(design, CS_NONE, domain);
+        digest = cs_mix(digest, design->infrastructure.domains[domain].type);
+        digest = cs_mix(digest, (uint64_t)standbys_outside(f, c, domain));
+        digest = cs_mix(digest, f->failures[design->n_computers + domain]);
     }
-    return digest + digest_of(&text);
+    return digest;
 }
 
 /* ---- Names ---- */
@@ -152,11 +158,11 @@ static int domain_of_class(const struct finder *f, const struct cs_server_pool *
 static bool differs_by_standby(const struct finder *f, const struct cs_server_pool *pool, bool *has)
 {
     const struct cs_server_pool *whole = &f->list[pool->whole];
-    *has = standbys_outside(f->design, f->w->clients[pool->members[0]].component, CS_NONE) != 0;
+    *has = standbys_outside(f, f->w->clients[pool->members[0]].component, CS_NONE) != 0;
     int count = 0;
     for (int i = 0; i < whole->n_members; i++) {
         int component = f->w->clients[whole->members[i]].component;
-        count += (standbys_outside(f->design, component, CS_NONE) != 0) == *has;
+        count += (standbys_outside(f, component, CS_NONE) != 0) == *has;
     }
     return count == pool->n_members;
 }
@@ -188,17 +194,12 @@ static const char *name_pool(const struct finder *f, const struct cs_server_pool
 
 /* ---- Pools ---- */
 
-static bool strikes_member(const struct finder *f, const struct cs_server_pool *pool,
-                           const struct cs_hazard *hazard)
+/* The one computer that a default failure strikes; CS_NONE. */
+static int computer_struck(const struct cs_hazard *hazard)
 {
-    bool is_single = hazard->kind != CS_NONE && hazard->kind != CS_HZ_SITE_POWER &&
-                     hazard->n_strikes > 0 && hazard->steps[0].computer != CS_NONE;
-    for (int i = 0; is_single && i < pool->n_members; i++) {
-        if (component_of(f, pool->members[i])->computer == hazard->steps[0].computer) {
-            return true;
-        }
-    }
-    return false;
+    return hazard->kind != CS_NONE && hazard->kind != CS_HZ_SITE_POWER && hazard->n_strikes > 0
+               ? hazard->steps[0].computer
+               : CS_NONE;
 }
 
 static void join_causes(const struct finder *f, struct cs_server_pool *pool)
@@ -206,15 +207,23 @@ static void join_causes(const struct finder *f, struct cs_server_pool *pool)
     int count = f->measures->n_causes;
     int *causes = CS_NEW_ARRAY(f->arena, int, (size_t)count);
     bool *is_own = CS_NEW_ARRAY(f->arena, bool, (size_t)count);
-    for (int c = 0; c < count; c++) {
-        causes[c] = c;
-        is_own[c] = c < count - CS_CAUSE_OTHERS && pool->n_members > 1 &&
-                    strikes_member(f, pool, &f->design->hazards[c]);
-        for (int before = 0; is_own[c] && causes[c] == c && before < c; before++) {
-            if (is_own[before] && f->design->hazards[before].kind == f->design->hazards[c].kind) {
-                causes[c] = before;
-            }
+    bool *is_member = CS_NEW_ARRAY(f->arena, bool, (size_t)f->design->n_computers + 1);
+    int firsts[CS_HAZARD_KINDS] = {0}; /* by kind: its first own cause + 1 */
+    for (int i = 0; pool->n_members > 1 && i < pool->n_members; i++) {
+        int computer = component_of(f, pool->members[i])->computer;
+        if (computer != CS_NONE) {
+            is_member[computer] = true;
         }
+    }
+    for (int c = 0; c < count; c++) {
+        const struct cs_hazard *hazard = c < count - CS_CAUSE_OTHERS ? &f->design->hazards[c]
+                                                                     : NULL;
+        int computer = hazard != NULL ? computer_struck(hazard) : CS_NONE;
+        is_own[c] = computer != CS_NONE && is_member[computer];
+        if (is_own[c] && firsts[hazard->kind] == 0) {
+            firsts[hazard->kind] = c + 1;
+        }
+        causes[c] = is_own[c] ? firsts[hazard->kind] - 1 : c;
     }
     pool->causes = causes;
     pool->is_own = is_own;
@@ -252,7 +261,7 @@ static void add_type(struct finder *f, int first, int end)
     int classes = 0, whole = f->count;
     for (int s = first; s < end; s++) {
         int component = f->w->clients[s].component;
-        digests[s] = digest_server(f->design, component) + f->takeovers[component];
+        digests[s] = digest_server(f, component) + f->takeovers[component];
         like[s] = first;
         while (digests[like[s]] != digests[s] || !cs_is_same_target(targets[like[s]], targets[s])) {
             like[s]++;
@@ -283,6 +292,8 @@ struct cs_pools cs_pools_find(struct cs_arena *arena, const struct cs_world *w,
         .takeovers = cs_takeover_digests(arena, w->design),
         .list = CS_NEW_ARRAY(arena, struct cs_server_pool, 2 * (size_t)w->n_clients + 1),
         .class_of = CS_NEW_ARRAY(arena, int, (size_t)measures->n_services + 1)};
+    digest_failures(&f);
+    list_standbys(&f);
     for (int s = 0; s < measures->n_services; s++) {
         f.class_of[s] = CS_NONE;
     }
@@ -299,5 +310,7 @@ struct cs_pools cs_pools_find(struct cs_arena *arena, const struct cs_world *w,
         cs_text_printf(&text, "%d ", f.class_of[s]);
     }
     cs_text_puts(&text, ".");
-    return (struct cs_pools){f.list, f.count, f.class_of, digest_of(&text)};
+    uint64_t digest = cs_hash_text(text.bytes);
+    cs_text_free(&text);
+    return (struct cs_pools){f.list, f.count, f.class_of, digest};
 }

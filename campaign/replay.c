@@ -49,6 +49,7 @@ struct cs_trace *cs_campaign_replay(struct cs_arena *arena, const struct cs_camp
     w->kernel.sink = see;
     w->kernel.sink_argument = engine;
     w->kernel.brief = false;
+    w->outages_only = false;
     cs_world_reset(w, seed, outage->replication);
     cs_sample_begin(engine->sample, cs_campaign_tally(arena, campaign));
     cs_observer_begin(engine->observer, engine->sample, campaign->options.warm_up,

@@ -27,10 +27,27 @@ bool cs_stands_in(const struct cs_component *standby, int recorder)
            (standby->stands_in_for == CS_NONE ? listed : standby->stands_in_for == recorder);
 }
 
-static uint64_t mix(uint64_t digest, uint64_t more)
+uint64_t cs_mix(uint64_t digest, uint64_t more)
 {
     digest = (digest ^ more) * 1099511628211U + 1;
     return digest ^ digest >> 29;
+}
+
+uint64_t cs_dist_digest(const struct cs_dist *dist)
+{
+    if (dist->count > 0) {
+        struct cs_text text = {0};
+        cs_text_dist(&text, dist);
+        uint64_t digest = cs_hash_text(text.bytes);
+        cs_text_free(&text);
+        return digest;
+    }
+    const int64_t numbers[] = {dist->family, dist->a, dist->b, dist->c, dist->shape_ppm};
+    uint64_t digest = 0;
+    for (size_t i = 0; i < CS_LEN(numbers); i++) {
+        digest = cs_mix(digest, (uint64_t)numbers[i]);
+    }
+    return digest;
 }
 
 static bool is_lost(const struct handout *h, int component)
@@ -85,7 +102,7 @@ static void add_loss(struct handout *h, uint64_t loss)
         serve(h, false);
         for (int r = 0; r < h->n_recorders; r++) {
             if (h->given[r] != CS_NONE) {
-                h->digests[h->recorders[r]] += mix(mix(loss, anew), h->speeds[h->given[r]]);
+                h->digests[h->recorders[r]] += cs_mix(cs_mix(loss, anew), h->speeds[h->given[r]]);
             }
         }
     }
@@ -128,8 +145,8 @@ static void add_domains(struct handout *h)
             int inner = cs_machine_domain(design, design->n_nodes + c);
             h->is_lost[c] = cs_domain_within(design, inner, d);
         }
-        add_loss(h, mix(mix(1, (uint64_t)design->infrastructure.domains[d].type),
-                        has_only_recorders(h, d) ? 0 : (uint64_t)d + 1));
+        add_loss(h, cs_mix(cs_mix(1, (uint64_t)design->infrastructure.domains[d].type),
+                           has_only_recorders(h, d) ? 0 : (uint64_t)d + 1));
     }
 }
 
@@ -150,7 +167,7 @@ static void add_hazards(struct handout *h)
             }
         }
         if (count > 1) {
-            add_loss(h, mix(2, (uint64_t)i));
+            add_loss(h, cs_mix(2, (uint64_t)i));
         }
     }
 }
@@ -161,11 +178,8 @@ static void list_servers(struct handout *h)
     for (int c = 0; c < design->n_components; c++) {
         const struct cs_component *it = &design->components[c];
         if (it->type == CS_C_FAILOVER_RECORDING_SERVER) {
-            struct cs_text text = {0};
-            cs_text_dist(&text, &it->timings[CS_T_TAKEOVER_TIME].dist);
-            h->speeds[h->n_standbys] = cs_hash_text(text.bytes);
+            h->speeds[h->n_standbys] = cs_dist_digest(&it->timings[CS_T_TAKEOVER_TIME].dist);
             h->standbys[h->n_standbys++] = c;
-            cs_text_free(&text);
         } else if (it->type == CS_C_RECORDING_SERVER) {
             int at = h->n_recorders++;
             for (; at > 0 && design->components[h->recorders[at - 1]].computer > it->computer;

@@ -16,4 +16,8 @@ bool cs_stands_in(const struct cs_component *standby, int recorder);
  * computers at once. 0: it never gets one, or is no recording server. */
 const uint64_t *cs_takeover_digests(struct cs_arena *arena, const struct cs_design *design);
 
+/* For digests that tell servers apart; they are never stored. */
+uint64_t cs_mix(uint64_t digest, uint64_t more);
+uint64_t cs_dist_digest(const struct cs_dist *dist);
+
 #endif

@@ -61,6 +61,8 @@ size_t cs_world_lay_out(struct cs_world *w, char *block)
     w->databases = carve(&at, (size_t)d->sql.n_databases, sizeof *w->databases);
     w->copy_runs = carve(&at, (size_t)w->n_copies, sizeof *w->copy_runs);
     w->client_runs = carve(&at, (size_t)w->n_clients, sizeof *w->client_runs);
+    w->stale = carve(&at, (size_t)w->set_words, sizeof *w->stale);
+    w->away = carve(&at, (size_t)w->set_words, sizeof *w->away);
     w->certificates = carve(&at, nodes, sizeof *w->certificates);
     w->accounts_expired = carve(&at, (size_t)d->n_accounts, sizeof *w->accounts_expired);
     w->standing = carve(&at, (size_t)w->n_standing, sizeof *w->standing);

@@ -159,6 +159,33 @@ static void name_infrastructure(struct cs_world *w, struct cs_arena *arena)
     s->monitor = cs_subject_of(arena, CS_PT_MONITOR, d->name);
 }
 
+static uint64_t *hash_all(struct cs_arena *arena, const char *const *names, int count, int room)
+{
+    uint64_t *hashes = CS_NEW_ARRAY(arena, uint64_t, (size_t)room + 1);
+    for (int i = 0; i < count; i++) {
+        hashes[i] = cs_hash_text(names[i]);
+    }
+    return hashes;
+}
+
+static void hash_names(struct cs_world *w, struct cs_arena *arena)
+{
+    const struct cs_design *d = w->design;
+    int actions = w->scenario->n_actions;
+    uint64_t *machine = hash_all(arena, w->names.node, d->n_nodes, d->n_nodes + d->n_computers);
+    uint64_t *hazard = hash_all(arena, NULL, 0, cs_world_hazards(w));
+    for (int i = 0; i < d->n_computers; i++) {
+        machine[d->n_nodes + i] = cs_hash_text(w->names.computer[i]);
+    }
+    for (int h = 0; h < cs_world_hazards(w); h++) {
+        const struct cs_hazard *it = &d->hazards[h];
+        hazard[h] = cs_hash_text(it->stream != NULL ? it->stream : it->name);
+    }
+    w->hashes = (struct cs_hashes){machine,
+                                   hash_all(arena, w->names.copy, w->n_copies, w->n_copies),
+                                   hash_all(arena, w->names.action, actions, actions), hazard};
+}
+
 void cs_name_subjects(struct cs_world *w, struct cs_arena *arena)
 {
     const struct cs_design *d = w->design;
@@ -186,6 +213,7 @@ void cs_name_subjects(struct cs_world *w, struct cs_arena *arena)
     }
     name_software(w, arena);
     name_infrastructure(w, arena);
+    hash_names(w, arena);
 }
 
 /* ---- Properties ---- */
@@ -239,9 +267,7 @@ cs_time cs_resource_time(const struct cs_world *w, int resource, int property)
 struct cs_stream cs_world_stream(uint64_t seed, uint32_t replication, const char *subject,
                                  const char *purpose)
 {
-    struct cs_stream first = cs_stream_named(seed, replication, subject);
-    first.name = (first.name ^ cs_hash_text(purpose)) * 1099511628211U;
-    return first;
+    return cs_stream_for(cs_stream_named(seed, replication, purpose), cs_hash_text(subject));
 }
 
 /* ---- Posting and telling ---- */

@@ -158,13 +158,15 @@ enum cs_news {
     CS_NEWS_OF_SOFTWARE = 8191 & ~CS_NEWS_OF_CLUSTER
 };
 
-enum { CS_REACH_MOST = 32 }; /* machines; what a larger design has is found out each time */
+enum { CS_REACH_MOST = 32 }; /* machines; for the others it is found out each time */
 
 /* Who reaches whom, each found out once until something physical changes: by machine, a bit for
- * each other one. */
+ * each other one. They are named by their w->reach_place; the last row is never known. */
 struct cs_reach {
-    uint32_t known[CS_REACH_MOST], there[CS_REACH_MOST];
+    uint64_t known[CS_REACH_MOST + 1], there[CS_REACH_MOST + 1];
 };
+
+enum { CS_SEVERAL = -2 }; /* beside CS_NONE and a place */
 
 struct cs_globals {
     cs_nodes members;     /* what the cluster reports as its members */
@@ -181,7 +183,8 @@ struct cs_globals {
     bool up;                     /* the cluster's state as last emitted */
     bool pending;                /* the authority still arbitrates: roles are not moved */
     uint16_t news;               /* enum cs_news … */
-    int16_t stale;               /* … and a component of which something has changed; CS_NONE */
+    int16_t stale;               /* … and the component in w->stale; CS_NONE, CS_SEVERAL */
+    uint8_t cameras;             /* as cs_cameras_look saw them last */
     bool witness_failed;         /* the share or blob is gone */
     struct cs_votes shown_votes; /* as last emitted */
     bool witness_usable;         /* counted as usable when votes were last adjusted */
@@ -237,7 +240,6 @@ struct cs_attention {
 struct cs_client {
     enum cs_client_id type;
     int component;
-    int next; /* the next client of the same component; n_clients: there is none */
 };
 
 /* Names as the trace has them. */
@@ -255,6 +257,11 @@ struct cs_subjects {
     const char *registered[CS_COMPONENT_TYPES];
     const char **domain, **network_switch, **array;
     const char *mirror_witness, *hypervisor, *monitor;
+};
+
+/* cs_hash_text of the names of what a design has many of, for their random streams. */
+struct cs_hashes {
+    const uint64_t *machine, *copy, *action, *hazard;
 };
 
 /* A failure process. */
@@ -279,6 +286,7 @@ struct cs_world {
     const struct cs_scenario *scenario;
     struct cs_kernel kernel;
     struct cs_subjects names;
+    struct cs_hashes hashes;
     struct cs_route *routes;
     int n_routes;
     int *route_of_pair; /* routes of nodes a < b: from [a * n_nodes + b] up to the next entry */
@@ -289,6 +297,11 @@ struct cs_world {
     int *first_client;                     /* by component; n_clients: it has none */
     int *copy_on;                          /* by component and machine; CS_NONE */
     int *only_recorder; /* by computer: the copy that records, if it does nothing else; CS_NONE */
+    int set_words;      /* of a set of components (xprotect/component_set.h) */
+    uint64_t *recorders, *lone_recorders; /* all recording servers; those of `only_recorder` */
+    int recordings_from, recordings_to;   /* their places among the clients */
+    int *domain_servers;  /* computers with DNS or a domain controller; ends with CS_NONE */
+    uint8_t *reach_place; /* by machine; CS_REACH_MOST: it has none */
     struct cs_attention *attention;      /* by resource */
     int of_type[CS_COMPONENT_TYPES];     /* the first component of each type; CS_NONE */
     const struct cs_standbys *standbys;  /* who may replace whom (xprotect/standby.h) */
@@ -300,6 +313,10 @@ struct cs_world {
     int16_t *lookups_of; /* by resource: a number for each name with several addresses; CS_NONE */
     int n_lookups;
     bool eager;
+    /* Only outages are observed. What can't change one is left out then: that a recording server
+     * waits for the Management Server, and which of them an operator doesn't reach. Don't clear it
+     * while a run is under way. */
+    bool outages_only;
     const struct cs_use *use;     /* NULL: all is new, and each role is with its first owner */
     struct cs_vote_policy policy; /* without lower_priority, which can be set while it runs */
     cs_time horizon;
@@ -332,6 +349,8 @@ struct cs_world {
     struct cs_database_run *databases;
     struct cs_copy_run *copy_runs;
     struct cs_client_run *client_runs;
+    uint64_t *stale; /* components of which something has changed since they were looked at */
+    uint64_t *away;  /* recording servers of which no copy runs */
     struct cs_certificate_run *certificates; /* by node */
     bool *accounts_expired;
     bool *standing; /* which part has which fault (actions/standing.h) */
@@ -351,6 +370,13 @@ struct cs_world {
 /* A random stream of a subject for a purpose. */
 struct cs_stream cs_world_stream(uint64_t seed, uint32_t replication, const char *subject,
                                  const char *purpose);
+
+/* The same from the hash of the subject, and from cs_stream_named of the purpose. */
+static inline struct cs_stream cs_stream_for(struct cs_stream purpose, uint64_t subject)
+{
+    purpose.name = (purpose.name ^ subject) * 1099511628211U;
+    return purpose;
+}
 
 static inline cs_time cs_world_now(const struct cs_world *w)
 {
@@ -408,7 +434,7 @@ void cs_event_log(struct cs_world *w, int node, int id, const char *object);
 void cs_tell_change(struct cs_world *w, const char *subject, const char *from, const char *to,
                     const char *why, const char *fact);
 
-/* Makes w->names. */
+/* Makes w->names and w->hashes. */
 void cs_name_subjects(struct cs_world *w, struct cs_arena *arena);
 
 /* The names that states have in the trace. */

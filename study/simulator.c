@@ -87,6 +87,7 @@ struct cs_simulator *cs_simulator_new(struct cs_arena *arena, const struct cs_sc
     w->kernel.sink = see;
     w->kernel.sink_argument = simulator;
     w->kernel.brief = true;
+    w->outages_only = true;
     cs_simulator_begin(simulator, 0);
     simulator->start = cs_simulator_save(arena, simulator);
     return simulator;
@@ -197,6 +198,7 @@ const struct cs_world *cs_simulator_world(const struct cs_simulator *simulator)
 
 void cs_simulator_listen(struct cs_simulator *simulator, cs_sink *sink, void *argument)
 {
+    simulator->world->outages_only = sink == NULL;
     simulator->sink = sink;
     simulator->sink_argument = argument;
 }

@@ -53,7 +53,8 @@ bool cs_simulator_refused_failover(const struct cs_simulator *simulator);
 
 const struct cs_world *cs_simulator_world(const struct cs_simulator *simulator);
 
-/* Also passes each record to `sink`, without the texts that only people read; NULL ends that. */
+/* Also passes each record to `sink`, without the texts that only people read; NULL ends that.
+ * Call it before the run is advanced. */
 void cs_simulator_listen(struct cs_simulator *simulator, cs_sink *sink, void *argument);
 
 #endif

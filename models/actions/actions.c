@@ -6,6 +6,7 @@
 #include "models/actions/verbs.h"
 #include "models/sql/database.h"
 #include "models/xprotect/components.h"
+#include "models/xprotect/recorders.h"
 #include "sim/base/text.h"
 
 #include <inttypes.h>
@@ -324,7 +325,8 @@ void cs_action_perform(struct cs_world *w, uint32_t i)
                                        .what = cs_verbs[action->verb].name});
     cs_text_free(&options);
     release_others(w, i);
-    if (cs_fault_acts[action->verb] == NULL) {
+    if (cs_fault_acts[action->verb] == NULL &&
+        !cs_recorder_noticed(w, cs_recorder_named(w, action))) {
         /* who may do anything; a fault says itself what is new */
         cs_tell_news(w, CS_NEWS_PEOPLE | CS_NEWS_MEMBERS);
     }

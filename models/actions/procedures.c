@@ -5,14 +5,16 @@
 #include "models/sql/database.h"
 #include "models/xprotect/components.h"
 #include "models/xprotect/computer.h"
+#include "models/xprotect/recorders.h"
 
 /* ---- Steps ---- */
 
 void cs_procedures_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 {
+    const struct cs_stream takes = cs_stream_named(seed, replication, "procedure");
     for (int i = 0; i < w->scenario->n_actions; i++) {
         w->actions[i].step = CS_NONE;
-        w->actions[i].takes = cs_world_stream(seed, replication, w->names.action[i], "procedure");
+        w->actions[i].takes = cs_stream_for(takes, w->hashes.action[i]);
     }
 }
 
@@ -336,6 +338,7 @@ void cs_procedure_step(struct cs_world *w, uint32_t i)
     if (step == CS_NONE) {
         return;
     }
+    (void)cs_recorder_noticed(w, cs_recorder_named(w, &w->scenario->actions[i]));
     bool last = step + 1 == CS_STEPS || cs_steps[step + 1].verb != cs_steps[step].verb;
     leave_step(w, i);
     uint64_t cause = w->kernel.state->cause;

@@ -65,14 +65,17 @@ cs_time cs_hazard_repair(const struct cs_design *design, const struct cs_hazard 
 void cs_hazards_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 {
     enum { DRAWS = 1 << 20 }; /* of a step's own: more than it ever takes */
+    const struct cs_stream every = cs_stream_named(seed, replication, "every");
+    const struct cs_stream repair = cs_stream_named(seed, replication, "repair");
+    const struct cs_stream chance = cs_stream_named(seed, replication, "chance");
+    const struct cs_stream reaction = cs_stream_named(seed, replication, "reaction");
     for (int h = 0; h < cs_world_hazards(w); h++) {
         const struct cs_hazard *hazard = &w->design->hazards[h];
-        const char *name = hazard->stream != NULL ? hazard->stream : hazard->name;
         w->hazards[h] = (struct cs_hazard_run){
-            .every = cs_world_stream(seed, replication, name, "every"),
-            .repair = cs_world_stream(seed, replication, name, "repair"),
-            .chance = cs_world_stream(seed, replication, name, "chance"),
-            .reaction = cs_world_stream(seed, replication, name, "reaction"),
+            .every = cs_stream_for(every, w->hashes.hazard[h]),
+            .repair = cs_stream_for(repair, w->hashes.hazard[h]),
+            .chance = cs_stream_for(chance, w->hashes.hazard[h]),
+            .reaction = cs_stream_for(reaction, w->hashes.hazard[h]),
         };
         for (int i = 0; i < hazard->n_strikes + hazard->n_repairs; i++) {
             /* the steps have one name, and so one stream */

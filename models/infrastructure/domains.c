@@ -6,10 +6,11 @@
 
 void cs_domains_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 {
+    const struct cs_stream restart = cs_stream_named(seed, replication, "restart");
     for (int m = 0; m < cs_placed_machines(w); m++) {
         int domain = cs_machine_domain(w->design, m);
         w->places[m].domain = (int16_t)domain;
-        w->places[m].restart = cs_world_stream(seed, replication, cs_machine_name(w, m), "restart");
+        w->places[m].restart = cs_stream_for(restart, w->hashes.machine[m]);
         if (domain != CS_NONE) {
             w->domains[domain].load++;
         }

@@ -44,11 +44,13 @@ static bool hangs(const struct cs_world *w, int service)
 
 void cs_monitoring_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 {
-    for (int i = 0; i < cs_monitored_services(w); i++) {
-        w->monitors[i] = (struct cs_monitor_run){
-            .detection = cs_world_stream(seed, replication, name_of(w, i), "detection"),
-            .response = cs_world_stream(seed, replication, name_of(w, i), "response"),
-        };
+    const struct cs_stream detection = cs_stream_named(seed, replication, "detection");
+    const struct cs_stream response = cs_stream_named(seed, replication, "response");
+    for (int i = 0, count = cs_monitored_services(w); i < count; i++) {
+        uint64_t subject = copy_of(w, i) >= 0 ? w->hashes.copy[copy_of(w, i)]
+                                              : cs_hash_text(name_of(w, i));
+        w->monitors[i] = (struct cs_monitor_run){.detection = cs_stream_for(detection, subject),
+                                                 .response = cs_stream_for(response, subject)};
     }
 }
 

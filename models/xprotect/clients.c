@@ -8,6 +8,8 @@
 #include "models/xprotect/computer.h"
 #include "models/xprotect/identity.h"
 #include "models/xprotect/standby.h"
+#include "models/xprotect/component_set.h"
+#include "models/xprotect/recorders.h"
 
 struct view {
     const struct cs_world *w;
@@ -385,24 +387,45 @@ static bool look_at_client(struct cs_world *w, int client)
     return true;
 }
 
-void cs_clients_look(struct cs_world *w, unsigned news, int component)
+/* Those from `first` up to `end`, of which none is a recording. */
+static void look_at_clients(struct cs_world *w, unsigned news, int first, int end, uint64_t cause)
 {
-    uint64_t cause = w->kernel.state->cause;
     bool all = (news & (CS_NEWS_MACHINES | CS_NEWS_PEOPLE)) != 0;
-    /* Each of many recording servers changes by itself: that must not cost a look at all. */
-    bool own = news == 0 && component != CS_NONE;
-    for (int i = own ? w->first_client[component] : 0; i < w->n_clients;
-         i = own ? w->clients[i].next : i + 1) {
+    for (int i = first; i < end; i++) {
         if (!all && (looks[w->clients[i].type].heeds & news) == 0 &&
-            component != w->clients[i].component) {
+            !cs_set_has(w->stale, w->clients[i].component)) {
             continue;
         }
         cs_because(&w->kernel, cause);
         bool changed = look_at_client(w, i);
-        if (w->clients[i].type == CS_CLIENT_VIDEO) {
+        if (w->clients[i].type == CS_CLIENT_VIDEO && !w->outages_only) {
             cs_because(&w->kernel, cause);
-            look_at_reach(w, i, all || changed ? CS_NONE : component);
+            look_at_reach(w, i, all || changed || w->g->stale < 0 ? CS_NONE : w->g->stale);
         }
     }
+}
+
+/* A recording server on a computer of its own that runs needs nothing but its cameras. */
+static void look_at_recordings(struct cs_world *w, unsigned news, uint64_t cause)
+{
+    bool all = (news & (CS_NEWS_MACHINES | CS_NEWS_PEOPLE)) != 0;
+    bool heeds = all || (news & looks[CS_CLIENT_RECORDING].heeds) != 0;
+    bool each = all && (cs_cameras_look(w) || w->eager);
+    for (int word = 0; word < w->set_words; word++) {
+        uint64_t others = each ? ~(uint64_t)0 : w->away[word] | ~w->lone_recorders[word];
+        for (uint64_t due = w->recorders[word] & (w->stale[word] | (heeds ? others : 0));
+             due != 0;) {
+            cs_because(&w->kernel, cause);
+            (void)look_at_client(w, w->first_client[cs_set_take(&due, word)]);
+        }
+    }
+}
+
+void cs_clients_look(struct cs_world *w, unsigned news)
+{
+    uint64_t cause = w->kernel.state->cause;
+    look_at_clients(w, news, 0, w->recordings_from, cause);
+    look_at_recordings(w, news, cause);
+    look_at_clients(w, news, w->recordings_to, w->n_clients, cause);
     cs_because(&w->kernel, cause);
 }

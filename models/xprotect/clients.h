@@ -5,8 +5,8 @@
 #include "models/state.h"
 
 /* Emits what has changed for the clients to whom the news (enum cs_news) may make a difference, and
- * for those of a component; CS_NONE: of none. */
-void cs_clients_look(struct cs_world *w, unsigned news, int component);
+ * for those of the stale components. */
+void cs_clients_look(struct cs_world *w, unsigned news);
 /* What a client misses, in words, or NULL when it has all; and the machine that serves it. */
 const char *cs_client_missing(const struct cs_world *w, int client, const char **where);
 

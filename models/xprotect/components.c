@@ -10,10 +10,14 @@
 #include "models/sql/database.h"
 #include "models/sql/hosting.h"
 #include "models/xprotect/clients.h"
+#include "models/xprotect/component_set.h"
 #include "models/xprotect/computer.h"
 #include "models/xprotect/identity.h"
+#include "models/xprotect/recorders.h"
 #include "models/xprotect/standby.h"
 #include "models/xprotect/supervisor.h"
+
+#include <string.h>
 
 /* ---- What there is ---- */
 
@@ -84,21 +88,22 @@ static int index_clients(struct cs_world *w)
     int clients = 0;
     for (int type = 0; type < CS_CLIENT_TYPES; type++) {
         bool external = type == CS_CLIENT_EXTERNAL_LOG_IN;
+        w->recordings_from = type == CS_CLIENT_RECORDING ? clients : w->recordings_from;
         if (type == CS_CLIENT_VIDEO && design->unknown[CS_UNKNOWN_RECORDING_SERVERS]) {
             continue;
         }
         for (int i = 0; i < design->n_components; i++) {
             bool sees = design->components[i].type == cs_client_types[type].seen_by;
             if (sees && (!external || design->xprotect.external_entered_on != CS_NONE)) {
-                w->clients[clients++] = (struct cs_client){(enum cs_client_id)type, i, 0};
+                w->clients[clients++] = (struct cs_client){(enum cs_client_id)type, i};
             }
         }
+        w->recordings_to = type == CS_CLIENT_RECORDING ? clients : w->recordings_to;
     }
     for (int i = 0; i < design->n_components; i++) {
         w->first_client[i] = clients;
     }
     for (int i = clients - 1; i >= 0; i--) {
-        w->clients[i].next = w->first_client[w->clients[i].component];
         w->first_client[w->clients[i].component] = i;
     }
     return clients;
@@ -124,32 +129,6 @@ static struct cs_attention attention_to(const struct cs_design *design, int r)
         }
     }
     return who;
-}
-
-/* A recording server's computer matters to nobody else, unless it has another job as well. */
-static void index_recorders(struct cs_world *w, struct cs_arena *arena)
-{
-    const struct cs_design *design = w->design;
-    int *jobs = CS_NEW_ARRAY(arena, int, (size_t)design->n_computers + 1);
-    w->only_recorder = CS_NEW_ARRAY(arena, int, (size_t)design->n_computers + 1);
-    for (int i = 0; i < design->n_computers; i++) {
-        const struct cs_computer *computer = &design->computers[i];
-        jobs[i] = computer->dns_server + computer->domain_controller + cs_sql_runs_on(design, i) +
-                  (design->witness_host == design->n_nodes + i + 1);
-        for (int d = 0; d < design->sql.n_databases; d++) {
-            const struct cs_database *database = &design->sql.databases[d];
-            jobs[i] += (database->share_on == i) + (database->backup.computer == i);
-        }
-        w->only_recorder[i] = CS_NONE;
-    }
-    for (int i = 0; i < w->n_copies; i++) {
-        const struct cs_copy *copy = &w->copies[i];
-        bool records = copy->type == CS_C_RECORDING_SERVER ||
-                       copy->type == CS_C_FAILOVER_RECORDING_SERVER;
-        if (copy->computer != CS_NONE) {
-            w->only_recorder[copy->computer] = jobs[copy->computer]++ == 0 && records ? i : CS_NONE;
-        }
-    }
 }
 
 void cs_components_index(struct cs_world *w, struct cs_arena *arena)
@@ -178,16 +157,18 @@ void cs_components_index(struct cs_world *w, struct cs_arena *arena)
     }
     w->n_copies = index_copies(w);
     w->n_clients = index_clients(w);
-    index_recorders(w, arena);
+    w->set_words = cs_set_words(design->n_components);
+    cs_recorders_index(w, arena);
+    cs_machines_index(w, arena);
     cs_standbys_index(w, arena);
 }
 
-/* Something has changed about a component; when it is not the only one, all are looked at. */
+/* Something has changed about a component. */
 static void tell_component(struct cs_world *w, int component)
 {
-    bool alone = w->g->stale == CS_NONE || w->g->stale == component;
-    cs_tell_news(w, alone ? 0 : CS_NEWS_PEOPLE);
-    w->g->stale = (int16_t)component;
+    w->g->stale = (int16_t)(w->g->stale == CS_NONE || w->g->stale == component ? component
+                                                                               : CS_SEVERAL);
+    cs_set_put(w->stale, component, true);
 }
 
 void cs_resource_noticed(struct cs_world *w, int resource)
@@ -559,7 +540,8 @@ static void look_at_copy(struct cs_world *w, uint32_t c)
     if (run->state == CS_COPY_FAILED && hosted && !is_refused(w, c)) {
         post_once(w, c, CS_COPY_ON_STOP); /* IIS tries again with the next request: assumed */
     }
-    if (run->state != CS_COPY_STARTING && run->state != CS_COPY_FAILED) {
+    bool matters = !w->outages_only || !cs_set_has(w->lone_recorders, w->copies[c].component);
+    if (matters && run->state != CS_COPY_STARTING && run->state != CS_COPY_FAILED) {
         look_at_needs(w, c);
     }
     if (w->copies[c].type == CS_C_SMART_CLIENT && run->state == CS_COPY_RUNNING && run->has_needs) {
@@ -624,15 +606,20 @@ static void tell_others(struct cs_world *w, int copy)
     cs_tell_news(w, news_of(type) | (type == CS_C_FAILOVER_RECORDING_SERVER ? CS_NEWS_STANDBY : 0));
 }
 
-void cs_computer_noticed(struct cs_world *w, int computer)
+bool cs_recorder_noticed(struct cs_world *w, int copy)
 {
-    int copy = w->only_recorder[computer];
-    if (copy == CS_NONE || w->g->under_way > 0) { /* a procedure may end with it */
-        cs_tell_news(w, CS_NEWS_MACHINES);
-    } else {
-        cs_machines_forget(w);
+    if (copy != CS_NONE) {
+        cs_machine_forget(w, w->copies[copy].machine);
         tell_others(w, copy);
         tell_component(w, w->copies[copy].component);
+    }
+    return copy != CS_NONE && w->g->under_way == 0; /* a procedure may end with it */
+}
+
+void cs_computer_noticed(struct cs_world *w, int computer)
+{
+    if (!cs_recorder_noticed(w, w->only_recorder[computer])) {
+        cs_tell_news(w, CS_NEWS_MACHINES);
     }
     if (w->design->n_nodes + computer + 1 == w->design->witness_host) {
         cs_physical_change(w);
@@ -650,29 +637,45 @@ void cs_copy_noticed(struct cs_world *w, int copy, uint8_t before)
     tell_component(w, w->copies[copy].component);
 }
 
+/* Returns whether a takeover may have become possible. */
+static bool look_at_component(struct cs_world *w, int component, unsigned news)
+{
+    bool assign = false;
+    for (int i = w->first_copy[component]; i < w->first_copy[component + 1]; i++) {
+        if ((w->copies[i].heeds & news) != 0 || cs_set_has(w->stale, component)) {
+            look_at_copy(w, (uint32_t)i);
+            assign = look_at_recording(w, i) || assign;
+        }
+    }
+    return assign;
+}
+
 void cs_components_look(struct cs_world *w)
 {
     unsigned news = w->eager ? CS_NEWS_OF_SOFTWARE : w->g->news & CS_NEWS_OF_SOFTWARE;
-    int stale = w->g->stale;
-    if (news == 0 && stale == CS_NONE) {
+    if (news == 0 && w->g->stale == CS_NONE) {
         return;
     }
-    w->g->stale = CS_NONE;
     w->g->news &= (uint16_t)~CS_NEWS_OF_SOFTWARE;
-    bool all = (news & ~(unsigned)(CS_NEWS_RECORDING | CS_NEWS_STANDBY)) != 0 || stale == CS_NONE;
-    int first = all ? 0 : w->first_copy[stale]; /* only clients heed news of recording */
-    int end = all ? w->n_copies : w->first_copy[stale + 1];
+    /* Only clients heed news of recording. */
+    bool all = (news & ~(unsigned)(CS_NEWS_RECORDING | CS_NEWS_STANDBY)) != 0;
     bool assign = false;
-    for (int i = first; i < end; i++) {
-        if ((w->copies[i].heeds & news) != 0 || w->copies[i].component == stale) {
-            look_at_copy(w, (uint32_t)i);
-            assign = look_at_recording(w, i) || assign;
+    for (int word = 0; word < w->set_words; word++) {
+        uint64_t others = w->outages_only && !w->eager ? ~w->lone_recorders[word] : ~(uint64_t)0;
+        for (uint64_t due = w->stale[word] | (all ? others : 0); due != 0;) {
+            int component = cs_set_take(&due, word);
+            if (component >= w->design->n_components) {
+                break;
+            }
+            assign = look_at_component(w, component, news) || assign;
         }
     }
     if (assign) {
         cs_standbys_assign(w);
     }
-    cs_clients_look(w, news, stale);
+    cs_clients_look(w, news);
+    w->g->stale = CS_NONE;
+    memset(w->stale, 0, (size_t)w->set_words * sizeof *w->stale);
 }
 
 /* ---- What people and tools do to it ---- */
@@ -826,20 +829,21 @@ static void settle_at_start(struct cs_world *w)
 void cs_components_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 {
     const struct cs_xprotect *xprotect = &w->design->xprotect;
+    const struct cs_stream start = cs_stream_named(seed, replication, "start");
+    const struct cs_stream reconnect = cs_stream_named(seed, replication, "reconnect");
     w->g->login_node = CS_NONE;
     for (int i = 0; i < CS_COMPONENT_TYPES; i++) {
         w->g->registered[i] = cs_endpoint_of(&xprotect->registered[i]);
     }
     for (int i = 0; i < w->n_copies; i++) {
         struct cs_copy_run *run = &w->copy_runs[i];
-        const char *name = w->names.copy[i];
         *run = (struct cs_copy_run){
             .state = is_installed(w, i) ? CS_COPY_RUNNING : CS_COPY_ABSENT,
             .has_needs = true,
             .partner = CS_NONE,
             .manager = cs_endpoint_of(&component_of(w, i)->manager),
-            .start = cs_world_stream(seed, replication, name, "start"),
-            .reconnect = cs_world_stream(seed, replication, name, "reconnect"),
+            .start = cs_stream_for(start, w->hashes.copy[i]),
+            .reconnect = cs_stream_for(reconnect, w->hashes.copy[i]),
         };
         if (w->copies[i].type == CS_C_MANAGEMENT_SERVER && runs_supervised(w, i)) {
             w->g->login_node = (int8_t)w->copies[i].node;
@@ -854,7 +858,7 @@ void cs_components_reset(struct cs_world *w, uint64_t seed, uint32_t replication
             run->state = CS_COPY_LOGGED_OUT; /* nobody can have logged in */
         }
     }
-    cs_clients_look(w, CS_NEWS_OF_SOFTWARE, CS_NONE);
+    cs_clients_look(w, CS_NEWS_OF_SOFTWARE);
 }
 
 #define MACHINE_DEF "models/xprotect/component.def"

@@ -10,6 +10,10 @@
 void cs_resource_noticed(struct cs_world *w, int resource);
 void cs_copy_noticed(struct cs_world *w, int copy, uint8_t before);
 
+/* Something may have changed about the copy of w->only_recorder, or its computer. Returns whether
+ * that concerns nothing else; false for CS_NONE. */
+bool cs_recorder_noticed(struct cs_world *w, int copy);
+
 /* A computer has taken a row. Of one that only records, nobody else's software takes notice. */
 void cs_computer_noticed(struct cs_world *w, int computer);
 

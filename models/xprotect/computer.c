@@ -11,12 +11,14 @@
 
 void cs_computers_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 {
+    const struct cs_stream boot = cs_stream_named(seed, replication, "boot");
+    const struct cs_stream down = cs_stream_named(seed, replication, "shutdown");
     for (int i = 0; i < w->design->n_computers; i++) {
-        const char *name = w->names.computer[i];
+        uint64_t subject = w->hashes.machine[w->design->n_nodes + i];
         w->computers[i] = (struct cs_computer_run){
             .state = CS_CPU_RUNNING,
-            .boot = cs_world_stream(seed, replication, name, "boot"),
-            .down = cs_world_stream(seed, replication, name, "shutdown"),
+            .boot = cs_stream_for(boot, subject),
+            .down = cs_stream_for(down, subject),
         };
     }
 }
@@ -74,16 +76,47 @@ static bool same_side(const struct cs_world *w, int a, int b, int network)
     return !deaf && (!run->split || (run->side[a] != 0 && run->side[a] == run->side[b]));
 }
 
-void cs_machines_forget(struct cs_world *w)
+/* Recording servers on computers of their own come last: they are asked least often. */
+void cs_machines_index(struct cs_world *w, struct cs_arena *arena)
+{
+    int nodes = w->design->n_nodes;
+    int machines = nodes + w->design->n_computers;
+    uint8_t next = 0;
+    w->reach_place = CS_NEW_ARRAY(arena, uint8_t, (size_t)machines);
+    for (int last = 0; last <= 1; last++) {
+        for (int m = 0; m < machines; m++) {
+            int copy = m < nodes ? CS_NONE : w->only_recorder[m - nodes];
+            if ((copy != CS_NONE && w->copies[copy].type == CS_C_RECORDING_SERVER) == last) {
+                w->reach_place[m] = next < CS_REACH_MOST ? next++ : next;
+            }
+        }
+    }
+    int *servers = w->domain_servers = CS_NEW_ARRAY(arena, int, (size_t)machines);
+    for (int i = 0; i < w->design->n_computers; i++) {
+        if (w->design->computers[i].dns_server || w->design->computers[i].domain_controller) {
+            *servers++ = i;
+        }
+    }
+    *servers = CS_NONE;
+}
+
+static void forget_all(struct cs_world *w)
 {
     memset(w->g->reach.known, 0, sizeof w->g->reach.known);
 }
 
+void cs_machine_forget(struct cs_world *w, int machine)
+{
+    if (w->reach_place[machine] != CS_REACH_MOST) {
+        forget_all(w);
+    }
+}
+
 void cs_machines_look(struct cs_world *w)
 {
-    w->looking = w->design->n_nodes + w->design->n_computers <= CS_REACH_MOST;
+    w->looking = true;
     if (w->eager || (w->g->news & CS_NEWS_MACHINES) != 0) {
-        cs_machines_forget(w);
+        forget_all(w);
     }
     if (w->eager || (w->g->news & CS_NEWS_NAMES) != 0) {
         cs_cluster_addresses_look(w);
@@ -127,11 +160,13 @@ static bool talk(const struct cs_world *w, int a, int b)
 bool cs_machines_find(const struct cs_world *w, int a, int b)
 {
     bool there = talk(w, a, b);
-    if (w->looking) {
+    unsigned from = w->reach_place[a];
+    unsigned to = w->reach_place[b];
+    if (w->looking && from != CS_REACH_MOST && to != CS_REACH_MOST) {
         struct cs_reach *reach = &w->g->reach;
-        uint32_t one = (uint32_t)1 << b;
-        reach->known[a] |= one;
-        reach->there[a] = there ? reach->there[a] | one : reach->there[a] & ~one;
+        uint64_t one = (uint64_t)1 << to;
+        reach->known[from] |= one;
+        reach->there[from] = there ? reach->there[from] | one : reach->there[from] & ~one;
     }
     return there;
 }
@@ -141,10 +176,10 @@ static bool reaches_server(const struct cs_world *w, int machine, bool dns)
 {
     const struct cs_design *design = w->design;
     bool any = false;
-    for (int i = 0; i < design->n_computers; i++) {
-        const struct cs_computer *computer = &design->computers[i];
+    for (const int *i = w->domain_servers; *i != CS_NONE; i++) {
+        const struct cs_computer *computer = &design->computers[*i];
         bool serves = dns ? computer->dns_server : computer->domain_controller;
-        if (serves && cs_machines_talk(w, machine, design->n_nodes + i)) {
+        if (serves && cs_machines_talk(w, machine, design->n_nodes + *i)) {
             return true;
         }
         any = any || serves;

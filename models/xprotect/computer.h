@@ -4,6 +4,8 @@
 
 #include "models/state.h"
 
+/* Makes w->reach_place and w->domain_servers, after cs_recorders_index. */
+void cs_machines_index(struct cs_world *w, struct cs_arena *arena);
 void cs_computers_reset(struct cs_world *w, uint64_t seed, uint32_t replication);
 bool cs_computer_runs(const struct cs_world *w, int computer);
 /* Whether two machines reach each other over a network for clients: nodes are 0 …, computers follow
@@ -11,8 +13,10 @@ bool cs_computer_runs(const struct cs_world *w, int computer);
 bool cs_machines_find(const struct cs_world *w, int a, int b);
 static inline bool cs_machines_talk(const struct cs_world *w, int a, int b)
 {
-    bool known = w->looking && (w->g->reach.known[a] >> b & 1U) != 0;
-    return known ? (w->g->reach.there[a] >> b & 1U) != 0 : cs_machines_find(w, a, b);
+    unsigned from = w->reach_place[a];
+    unsigned to = w->reach_place[b];
+    bool known = w->looking && (w->g->reach.known[from] >> to & 1U) != 0;
+    return known ? (w->g->reach.there[from] >> to & 1U) != 0 : cs_machines_find(w, a, b);
 }
 /* Whether a machine that runs reaches the devices on a network, such as cameras. If the design
  * doesn't connect it to that network, it has an adapter for them that never fails (F26). */
@@ -28,8 +32,8 @@ bool cs_dns_reached(const struct cs_world *w, int machine);
 void cs_machines_look(struct cs_world *w);
 void cs_machines_looked(struct cs_world *w);
 
-/* Who reaches whom may have changed. */
-void cs_machines_forget(struct cs_world *w);
+/* Who reaches the machine may have changed. */
+void cs_machine_forget(struct cs_world *w, int machine);
 /* The machine that an address leads to, seen from machine `from`; CS_NONE: nowhere. */
 int cs_endpoint_machine(const struct cs_world *w, struct cs_endpoint target, int from);
 struct cs_endpoint cs_endpoint_of(const struct cs_address *address);

@@ -4,6 +4,7 @@
 
 #include "models/infrastructure/domains.h"
 #include "models/infrastructure/links.h"
+#include "models/xprotect/component_set.h"
 #include "models/xprotect/components.h"
 
 struct cs_standbys {
@@ -103,6 +104,7 @@ bool cs_recorder_look(struct cs_world *w, int copy)
         return false;
     }
     run->away = !run->away;
+    cs_set_put(w->away, recorder, run->away);
     int standby = run->partner;
     if (run->away) {
         run->away_since = cs_world_now(w);
@@ -182,18 +184,20 @@ static bool assign_next(struct cs_world *w)
     bool has_pool = first_free(w, pool, CS_NONE) != CS_NONE;
     int recorder = CS_NONE;
     int standby = CS_NONE;
-    for (int i = 0; i < w->n_copies; i++) {
-        const struct cs_copy_run *run = &w->copy_runs[i];
-        if (!run->away || run->partner != CS_NONE ||
-            (recorder != CS_NONE && w->copy_runs[recorder].away_since <= run->away_since)) {
-            continue;
-        }
-        int component = w->copies[i].component;
-        int found = first_free(w, component, component);
-        found = found == CS_NONE && has_pool ? first_free(w, pool, component) : found;
-        if (found != CS_NONE) {
-            recorder = i;
-            standby = found;
+    for (int word = 0; word < w->set_words; word++) {
+        for (uint64_t away = w->away[word]; away != 0;) {
+            int component = cs_set_take(&away, word);
+            const struct cs_copy_run *run = &w->copy_runs[w->first_copy[component]];
+            if (run->partner != CS_NONE ||
+                (recorder != CS_NONE && w->copy_runs[recorder].away_since <= run->away_since)) {
+                continue;
+            }
+            int found = first_free(w, component, component);
+            found = found == CS_NONE && has_pool ? first_free(w, pool, component) : found;
+            if (found != CS_NONE) {
+                recorder = w->first_copy[component];
+                standby = found;
+            }
         }
     }
     if (recorder != CS_NONE) {
