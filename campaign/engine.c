@@ -115,7 +115,7 @@ struct cs_engine *cs_engine_new(struct cs_arena *arena, const struct cs_campaign
     engine->w->counted_from = campaign->options.warm_up;
     engine->w->horizon = campaign->options.warm_up + campaign->options.replication;
     /* The names of one world are not those of another, and the observer compares pointers. */
-    const struct cs_measures *measures = cs_measures_new(arena, engine->w);
+    const struct cs_measures *measures = cs_measures_unpooled(arena, engine->w);
     engine->observer = cs_observer_new(arena, engine->w, measures);
     engine->sample = cs_sample_new(arena, measures->n_services, measures->n_causes);
     engine->w->kernel.sink = cs_observer_see;
@@ -159,7 +159,7 @@ void cs_snapshot_save(const struct cs_engine *engine, struct cs_snapshot *snapsh
 void cs_snapshot_restore(struct cs_engine *engine, const struct cs_snapshot *snapshot)
 {
     struct cs_observer *o = engine->observer;
-    memcpy(engine->w->block, snapshot->world, engine->w->bytes);
+    cs_world_restore(engine->w, snapshot->world);
     memcpy(o->services, snapshot->services, bytes_of_services(engine));
     o->nodes_up = snapshot->nodes_up;
     o->alone_since = snapshot->alone_since;

@@ -11,7 +11,7 @@
 
 enum { FIRST_ROOM = 4096 };
 
-struct cs_measures *cs_measures_new(struct cs_arena *arena, const struct cs_world *w)
+struct cs_measures *cs_measures_unpooled(struct cs_arena *arena, const struct cs_world *w)
 {
     struct cs_measures *m = CS_NEW(arena, struct cs_measures);
     const struct cs_design *d = w->design;
@@ -43,6 +43,12 @@ struct cs_measures *cs_measures_new(struct cs_arena *arena, const struct cs_worl
         m->subjects[n++] = w->names.node[i];
     }
     cs_targets_measure(arena, w->scenario->design, m);
+    return m;
+}
+
+struct cs_measures *cs_measures_new(struct cs_arena *arena, const struct cs_world *w)
+{
+    struct cs_measures *m = cs_measures_unpooled(arena, w);
     m->pools = cs_pools_find(arena, w, m);
     return m;
 }

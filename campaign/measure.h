@@ -33,6 +33,9 @@ enum { CS_CAUSE_TIMELINE, CS_CAUSE_NONE, CS_CAUSE_OTHERS };
 
 struct cs_measures *cs_measures_new(struct cs_arena *arena, const struct cs_world *w);
 
+/* The same without pools, which an observer doesn't need. */
+struct cs_measures *cs_measures_unpooled(struct cs_arena *arena, const struct cs_world *w);
+
 /* The service of this name: as the trace has it ("group/SQL"), as reports say it ("role SQL"), or
  * without what it is; the cluster is also "cluster", and "Recording" is the first of
  * its servers. CS_NONE: there is none. */

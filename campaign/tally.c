@@ -2,9 +2,25 @@
 #include "campaign/tally.h"
 
 #include <inttypes.h>
+#include <stddef.h>
 #include <string.h>
 
 #include "campaign/pools.h"
+
+static void clear_totals(struct cs_tally *tally)
+{
+    tally->knows_pools = tally->knows_types = true;
+    for (int p = 0; p < tally->n_pools; p++) {
+        tally->pooled[p] = (struct cs_tally_pool){0};
+    }
+    tally->replications = tally->events = 0;
+    tally->n_worst = 0;
+    tally->is_corrected = false;
+    memset(tally->strikes, 0, (size_t)tally->n_causes * sizeof *tally->strikes);
+    for (int r = 0; r < CS_COUNTED; r++) {
+        cs_stats_init(&tally->rates[r]);
+    }
+}
 
 struct cs_tally *cs_tally_new(struct cs_arena *arena, int services, int causes)
 {
@@ -16,8 +32,10 @@ struct cs_tally *cs_tally_new(struct cs_arena *arena, int services, int causes)
     for (int s = 0; s < services; s++) {
         tally->services[s].causes = CS_NEW_ARRAY(arena, struct cs_amount, (size_t)causes + 1);
         tally->services[s].corrections = CS_NEW_ARRAY(arena, struct cs_amount, (size_t)causes + 1);
+        cs_histogram_begin(&tally->services[s].lengths);
+        cs_histogram_begin(&tally->services[s].lengths2);
     }
-    cs_tally_clear(tally);
+    clear_totals(tally);
     return tally;
 }
 
@@ -30,29 +48,33 @@ void cs_tally_use_pools(struct cs_arena *arena, struct cs_tally *tally,
     tally->pooled = CS_NEW_ARRAY(arena, struct cs_tally_pool, (size_t)pools->count + 1);
 }
 
+/* Most of a large tally stays zero. Pages that are never written take no memory. */
+static void clear_amounts(struct cs_amount *amounts, int count)
+{
+    for (int i = 0; i < count; i++) {
+        if ((amounts[i].outages | amounts[i].downtime) != 0) {
+            amounts[i] = (struct cs_amount){0};
+        }
+    }
+}
+
+static void clear_service(struct cs_tally_service *service, int causes)
+{
+    struct cs_amount *own = service->causes, *corrections = service->corrections;
+    clear_amounts(own, causes);
+    clear_amounts(corrections, causes);
+    memset(service, 0, offsetof(struct cs_tally_service, lengths));
+    service->causes = own;
+    service->corrections = corrections;
+    cs_histogram_clear(&service->lengths);
+    cs_histogram_clear(&service->lengths2);
+}
+
 void cs_tally_clear(struct cs_tally *tally)
 {
-    tally->knows_pools = tally->knows_types = true;
-    for (int p = 0; p < tally->n_pools; p++) {
-        tally->pooled[p] = (struct cs_tally_pool){0};
-    }
-    tally->replications = tally->events = 0;
-    tally->n_worst = 0;
-    tally->is_corrected = false;
-    memset(tally->strikes, 0, (size_t)tally->n_causes * sizeof *tally->strikes);
+    clear_totals(tally);
     for (int s = 0; s < tally->n_services; s++) {
-        struct cs_amount *causes = tally->services[s].causes;
-        memset(causes, 0, (size_t)tally->n_causes * sizeof *causes);
-        struct cs_amount *corrections = tally->services[s].corrections;
-        memset(corrections, 0, (size_t)tally->n_causes * sizeof *corrections);
-        memset(&tally->services[s], 0, sizeof tally->services[s]);
-        tally->services[s].causes = causes;
-        tally->services[s].corrections = corrections;
-        cs_histogram_init(&tally->services[s].lengths);
-        cs_histogram_init(&tally->services[s].lengths2);
-    }
-    for (int r = 0; r < CS_COUNTED; r++) {
-        cs_stats_init(&tally->rates[r]);
+        clear_service(&tally->services[s], tally->n_causes);
     }
 }
 
@@ -292,8 +314,11 @@ static void merge_service(struct cs_tally_service *into, const struct cs_tally_s
     into->largest = from->largest > into->largest ? from->largest : into->largest;
     add_amount(&into->all, &from->all);
     for (int c = 0; c < causes; c++) {
-        add_amount(&into->causes[c], &from->causes[c]);
-        add_amount(&into->corrections[c], &from->corrections[c]);
+        if ((from->causes[c].outages | from->corrections[c].outages | from->causes[c].downtime |
+             from->corrections[c].downtime) != 0) {
+            add_amount(&into->causes[c], &from->causes[c]);
+            add_amount(&into->corrections[c], &from->corrections[c]);
+        }
     }
     add_amount(&into->correction, &from->correction);
     cs_exact_merge(&into->corrected_outages2, &from->corrected_outages2);
@@ -451,13 +476,18 @@ static void lengths_io(struct member_io *io, struct cs_histogram *lengths)
     NUMBER(io, int64_t, lengths->most);
     NUMBER(io, cs_uwide, lengths->all);
     NUMBER(io, uint64_t, filled);
+    if (io->in != NULL && lengths->least < 0) {
+        io->in->at = NULL;
+        cs_histogram_begin(lengths);
+    }
     size_t bucket = 0;
     for (uint64_t i = 0; i < filled && (io->out != NULL || io->in->at != NULL); i++) {
         while (io->out != NULL && lengths->buckets[bucket] == 0) {
             bucket++;
         }
         NUMBER(io, size_t, bucket);
-        if (bucket >= CS_STATS_BUCKETS) {
+        if (lengths->least > lengths->most || bucket < cs_stats_bucket((uint64_t)lengths->least) ||
+            bucket > cs_stats_bucket((uint64_t)lengths->most)) {
             io->in->at = NULL;
             return;
         }

@@ -66,12 +66,13 @@ struct cs_tally_service {
     double largest; /* downtime that one event stands for */
     /* Of replications: the same of their totals; for many. */
     struct cs_exact outages_each2, downtime_each2;
-    struct cs_histogram lengths;  /* each with its weight */
-    struct cs_histogram lengths2; /* each with its squared weight, where they have weights */
     /* With control variates: what they add to `all` and to `causes`, and the squares of the
      * corrected totals of the replications. */
     struct cs_amount correction, *corrections;
     struct cs_exact corrected_outages2, corrected_downtime2;
+    /* These come last: they are large, and cleared apart from the rest. */
+    struct cs_histogram lengths;  /* each with its weight */
+    struct cs_histogram lengths2; /* each with its squared weight, where they have weights */
 };
 
 /* Of a pool: the squares of what its members had on average in each replication. */

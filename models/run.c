@@ -61,13 +61,16 @@ static struct cs_world *begin(struct cs_arena *arena, const struct cs_scenario *
     cs_models_prepare();
     struct cs_world *w = cs_world_new(arena, scenario);
     w->eager = options->eager;
+    w->outages_only = w->kernel.brief = options->outages_only;
     w->horizon = options->until > 0 ? options->until : scenario->until;
     w->kernel.sink = options->sink;
     w->kernel.sink_argument = options->sink_argument;
     w->kernel.row_uses = options->row_uses;
     w->kernel.permute = options->permute;
     cs_world_reset(w, options->seed, options->replication);
-    if (options->declared == 0) {
+    if (options->outages_only) {
+        w->kernel.state->seq = 1; /* where run.begin would stand */
+    } else if (options->declared == 0) {
         cs_declare_scenario(w, options->seed, options->changes);
     } else {
         w->kernel.state->seq = options->declared;

@@ -196,6 +196,7 @@ struct cs_globals {
     uint64_t lock_writes;
     struct cs_config witness_config;
     cs_time stepped_at;   /* the last instant at which the clockwork had passed */
+    int32_t n_active;     /* failure processes that have struck and are not mended */
     int32_t under_way;    /* procedures that somebody is at */
     uint64_t refused;     /* actions without effect that were to have one */
     int32_t observing;    /* first action whose condition is being watched for; CS_NONE */

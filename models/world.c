@@ -37,8 +37,8 @@ struct cs_world *cs_world_new(struct cs_arena *arena, const struct cs_scenario *
 
 void cs_world_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 {
-    memset(w->block, 0, w->bytes);
-    cs_kernel_place(&w->kernel, w->block);
+    cs_kernel_clear(&w->kernel);
+    memset(w->g, 0, w->bytes - cs_kernel_bytes(&w->kernel));
     w->g->stepped_at = -1;
     w->g->stale = CS_NONE;
     cs_tell_news(w, CS_NEWS_OF_SOFTWARE);
@@ -46,6 +46,13 @@ void cs_world_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
     cs_properties_reset(w);
     cs_casts_reset(w, seed, replication);
     cs_cluster_arm(w);
+}
+
+void cs_world_restore(struct cs_world *w, const void *copy)
+{
+    size_t kernel = cs_kernel_bytes(&w->kernel);
+    cs_kernel_restore(&w->kernel, copy);
+    memcpy(w->g, (const char *)copy + kernel, w->bytes - kernel);
 }
 
 /* What follows from the states is looked at once they are all changed. */

@@ -14,6 +14,9 @@ size_t cs_world_lay_out(struct cs_world *w, char *block);
 /* Puts the world into its state at time 0 (nothing is emitted). */
 void cs_world_reset(struct cs_world *w, uint64_t seed, uint32_t replication);
 
+/* Returns to an earlier state: `copy` has the bytes of w->block as they were then. */
+void cs_world_restore(struct cs_world *w, const void *copy);
+
 /* Executes one event. */
 void cs_world_step(struct cs_world *w, const struct cs_due_event *event);
 

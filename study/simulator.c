@@ -80,7 +80,7 @@ struct cs_simulator *cs_simulator_new(struct cs_arena *arena, const struct cs_sc
     simulator->scenario.hazard_steps = NULL;
     cs_models_prepare();
     struct cs_world *w = simulator->world = cs_world_new(arena, &simulator->scenario);
-    simulator->observer = cs_observer_new(arena, w, cs_measures_new(arena, w));
+    simulator->observer = cs_observer_new(arena, w, cs_measures_unpooled(arena, w));
     simulator->observer->on_outage = on_outage;
     simulator->observer->context = simulator;
     simulator->ended = CS_NEW_ARRAY(arena, struct cs_downtime, services(simulator) + 1);
@@ -152,7 +152,8 @@ bool cs_simulator_advance(struct cs_simulator *simulator, cs_time until)
 struct cs_saved_run *cs_simulator_save(struct cs_arena *arena, const struct cs_simulator *simulator)
 {
     struct cs_saved_run *saved = CS_NEW(arena, struct cs_saved_run);
-    saved->world = cs_arena_copy(arena, simulator->world->block, simulator->world->bytes, 1);
+    saved->world = cs_arena_grow(arena, simulator->world->block, simulator->world->bytes,
+                                 simulator->world->bytes, 1);
     saved->observed = CS_COPY_ARRAY(arena, simulator->observer->services, services(simulator));
     saved->ended = CS_COPY_ARRAY(arena, simulator->ended, services(simulator));
     saved->sample = simulator->sample;
@@ -162,7 +163,7 @@ struct cs_saved_run *cs_simulator_save(struct cs_arena *arena, const struct cs_s
 
 void cs_simulator_restore(struct cs_simulator *simulator, const struct cs_saved_run *saved)
 {
-    memcpy(simulator->world->block, saved->world, simulator->world->bytes);
+    cs_world_restore(simulator->world, saved->world);
     memcpy(simulator->observer->services, saved->observed,
            services(simulator) * sizeof *simulator->observer->services);
     memcpy(simulator->ended, saved->ended, services(simulator) * sizeof *simulator->ended);

@@ -44,7 +44,7 @@ struct cs_saved_run *cs_simulator_save(struct cs_arena *arena,
                                        const struct cs_simulator *simulator);
 void cs_simulator_restore(struct cs_simulator *simulator, const struct cs_saved_run *saved);
 
-/* What is measured: a service is a place in its `subjects`. */
+/* What is measured: a service is a place in its `subjects`. It has no pools. */
 const struct cs_measures *cs_simulator_measures(const struct cs_simulator *simulator);
 struct cs_downtime cs_simulator_downtime(const struct cs_simulator *simulator, int service);
 

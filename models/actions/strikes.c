@@ -178,6 +178,12 @@ static bool is_spared(const struct cs_world *w, uint32_t h, const struct cs_acti
     return spared;
 }
 
+static void set_active(struct cs_world *w, uint32_t h, bool active)
+{
+    w->g->n_active += active - w->hazards[h].active;
+    w->hazards[h].active = active;
+}
+
 /* The first process from this one on that has struck and is not mended; their number: none. */
 static uint32_t next_active(const struct cs_world *w, uint32_t h)
 {
@@ -327,7 +333,8 @@ static void do_repairs(struct cs_world *w, uint32_t h)
     const struct cs_hazard *hazard = &w->design->hazards[h];
     uint32_t first = (uint32_t)w->scenario->hazard_steps[h];
     uint64_t failure = last_failure(w, h);
-    uint32_t other = next_active(w, 0); /* this one is not, any more */
+    /* This one is not active any more. */
+    uint32_t other = w->g->n_active == 0 ? (uint32_t)cs_world_hazards(w) : next_active(w, 0);
     bool any_spared = false;
     for (uint32_t i = 0; i < (uint32_t)hazard->n_strikes; i++) {
         cs_unpost(&w->kernel, CS_CAST_ACTION, first + i, CS_ACTION_ON_DUE);
@@ -448,7 +455,7 @@ static void strike(struct cs_world *w, uint32_t h)
     }
     bool free = hazard->crew == CS_NONE ||
                 busy(w, hazard->crew) < w->design->crews[hazard->crew].size;
-    run->active = true;
+    set_active(w, h, true);
     run->waiting = !free;
     will_see_mirror(w, h);
     if (free) {
@@ -467,7 +474,7 @@ void cs_hazard_clock(struct cs_world *w, uint32_t h, uint8_t trigger)
         notice(w, h);
         return;
     }
-    w->hazards[h].active = false;
+    set_active(w, h, false);
     do_repairs(w, h);
     next_repair(w, hazard->crew);
     arm(w, h);
@@ -476,7 +483,7 @@ void cs_hazard_clock(struct cs_world *w, uint32_t h, uint8_t trigger)
 void cs_hazard_set(struct cs_world *w, uint32_t h, bool struck)
 {
     const struct cs_hazard *hazard = &w->design->hazards[h];
-    w->hazards[h].active = struck && hazard->n_repairs > 0;
+    set_active(w, h, struck && hazard->n_repairs > 0);
     if (struck) {
         do_failures(w, h, 0, hazard->n_strikes);
     } else {

@@ -806,6 +806,20 @@ static bool lacks_token(const struct cs_world *w, int copy)
                w, cs_manager_at(w, cs_copy_manager(w, copy), cs_copy_machine(w, copy)));
 }
 
+/* Whether the copy and the one before it are recording servers that must begin alike. */
+static bool begins_like_last(const struct cs_world *w, int copy)
+{
+    if (copy == 0 || !cs_set_has(w->lone_recorders, w->copies[copy].component) ||
+        !cs_set_has(w->lone_recorders, w->copies[copy - 1].component)) {
+        return false;
+    }
+    const struct cs_computer *computers = w->design->computers;
+    return computers[w->copies[copy].computer].network ==
+               computers[w->copies[copy - 1].computer].network &&
+           memcmp(&w->copy_runs[copy].manager, &w->copy_runs[copy - 1].manager,
+                  sizeof(struct cs_endpoint)) == 0;
+}
+
 static void settle_at_start(struct cs_world *w)
 {
     for (bool changed = true; changed;) {
@@ -813,7 +827,9 @@ static void settle_at_start(struct cs_world *w)
         for (int i = 0; i < w->n_copies; i++) {
             struct cs_copy_run *run = &w->copy_runs[i];
             uint8_t before = run->state;
-            if (cs_copy_runs(w, i) && !should_run(w, (uint32_t)i)) {
+            if (begins_like_last(w, i)) {
+                run->state = run[-1].state;
+            } else if (cs_copy_runs(w, i) && !should_run(w, (uint32_t)i)) {
                 run->state = CS_COPY_STOPPED;
             } else if (run->state == CS_COPY_RUNNING && is_refused(w, (uint32_t)i)) {
                 run->state = CS_COPY_FAILED;

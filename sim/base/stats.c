@@ -71,8 +71,24 @@ uint64_t cs_stats_bucket_begin(unsigned bucket)
 void cs_histogram_init(struct cs_histogram *histogram)
 {
     memset(histogram, 0, sizeof *histogram);
+    cs_histogram_begin(histogram);
+}
+
+void cs_histogram_begin(struct cs_histogram *histogram)
+{
     histogram->least = INT64_MAX;
     histogram->most = INT64_MIN;
+}
+
+void cs_histogram_clear(struct cs_histogram *histogram)
+{
+    if (histogram->least <= histogram->most) {
+        unsigned first = cs_stats_bucket((uint64_t)histogram->least);
+        unsigned last = cs_stats_bucket((uint64_t)histogram->most);
+        memset(&histogram->buckets[first], 0, (last + 1 - first) * sizeof *histogram->buckets);
+    }
+    histogram->all = 0;
+    cs_histogram_begin(histogram);
 }
 
 void cs_histogram_add(struct cs_histogram *histogram, int64_t value, cs_uwide weight)
@@ -91,7 +107,11 @@ void cs_histogram_merge(struct cs_histogram *histogram, const struct cs_histogra
     histogram->least = other->least < histogram->least ? other->least : histogram->least;
     histogram->most = other->most > histogram->most ? other->most : histogram->most;
     histogram->all += other->all;
-    for (size_t i = 0; i < CS_STATS_BUCKETS; i++) {
+    if (other->least > other->most) {
+        return;
+    }
+    unsigned last = cs_stats_bucket((uint64_t)other->most);
+    for (unsigned i = cs_stats_bucket((uint64_t)other->least); i <= last; i++) {
         histogram->buckets[i] += other->buckets[i];
     }
 }

@@ -46,6 +46,9 @@ double cs_stats_mean(const struct cs_stats *stats);
 double cs_stats_variance(const struct cs_stats *stats); /* of the sample: n - 1 below */
 
 void cs_histogram_init(struct cs_histogram *histogram);
+/* The same of memory that is zero, and of a histogram that was made before. They touch less. */
+void cs_histogram_begin(struct cs_histogram *histogram);
+void cs_histogram_clear(struct cs_histogram *histogram);
 void cs_histogram_add(struct cs_histogram *histogram, int64_t value, cs_uwide weight);
 void cs_histogram_merge(struct cs_histogram *histogram, const struct cs_histogram *other);
 

@@ -41,6 +41,21 @@ void cs_kernel_place(struct cs_kernel *kernel, void *memory)
     kernel->queue->permute = kernel->permute;
 }
 
+void cs_kernel_clear(struct cs_kernel *kernel)
+{
+    *kernel->state = (struct cs_kernel_state){0};
+    cs_queue_clear(kernel->queue);
+    kernel->queue->permute = kernel->permute;
+}
+
+void cs_kernel_restore(struct cs_kernel *kernel, const void *copy)
+{
+    const struct cs_kernel_state *state = copy;
+    const void *causes = (const char *)copy + causes_offset(kernel);
+    *kernel->state = *state;
+    cs_queue_copy(kernel->queue, kernel->causes, (const void *)(state + 1), causes);
+}
+
 void cs_kernel_bind(struct cs_kernel *kernel, void *memory)
 {
     char *bytes = memory;

@@ -49,6 +49,11 @@ uint32_t cs_kernel_cast(struct cs_kernel *kernel, const struct cs_machine *machi
 size_t cs_kernel_bytes(const struct cs_kernel *kernel);
 void cs_kernel_place(struct cs_kernel *kernel, void *memory);
 
+/* Makes a placed state as it was at first, or equal to a copy of it. These take as long as timers
+ * are armed, and not as long as there could be any. */
+void cs_kernel_clear(struct cs_kernel *kernel);
+void cs_kernel_restore(struct cs_kernel *kernel, const void *copy);
+
 /* Points the kernel to a state that was placed before and perhaps copied. */
 void cs_kernel_bind(struct cs_kernel *kernel, void *memory);
 

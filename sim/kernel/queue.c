@@ -59,6 +59,68 @@ struct cs_queue *cs_queue_init(void *memory, uint32_t slots)
     return queue;
 }
 
+static uint32_t slot_of(cs_key key)
+{
+    return (uint32_t)key & (CS_SLOTS_MAX - 1);
+}
+
+static cs_time time_of(cs_key key)
+{
+    return key == EMPTY ? CS_NEVER : (cs_time)(uint64_t)(key >> 64);
+}
+
+/* Below an empty node all is empty, also where nodes above the hole are stale. So the nodes that
+ * have a key are visited from the root: this is the one after `node`, depth first; 0: none. */
+static uint32_t next_node(const struct cs_queue *queue, uint32_t node, bool has_key)
+{
+    if (has_key && node < queue->leaves) {
+        return 2 * node;
+    }
+    while (node % 2 == 1) { /* a right child, or the root */
+        node /= 2;
+    }
+    return node == 0 ? 0 : node + 1;
+}
+
+void cs_queue_clear(struct cs_queue *queue)
+{
+    cs_key *tree = tree_of(queue);
+    for (uint32_t node = 1; node != 0;) {
+        bool has_key = tree[node] != EMPTY;
+        tree[node] = EMPTY;
+        if (has_key && node >= queue->leaves) {
+            due_of(queue)[node - queue->leaves] = CS_NEVER;
+        }
+        node = next_node(queue, node, has_key);
+    }
+    for (uint32_t i = 0; i < queue->n_soon; i++) {
+        due_of(queue)[slot_of(queue->soon[i])] = CS_NEVER;
+    }
+    *queue = (struct cs_queue){.leaves = queue->leaves, .slots = queue->slots};
+}
+
+void cs_queue_copy(struct cs_queue *queue, uint64_t *values, const struct cs_queue *other,
+                   const uint64_t *other_values)
+{
+    CS_ASSERT(queue->slots == other->slots);
+    const cs_key *from = (const cs_key *)(const void *)(other + 1);
+    cs_key *tree = tree_of(queue);
+    cs_queue_clear(queue);
+    *queue = *other;
+    for (uint32_t node = 1; node != 0; node = next_node(queue, node, from[node] != EMPTY)) {
+        tree[node] = from[node];
+        if (from[node] != EMPTY && node >= queue->leaves) {
+            due_of(queue)[node - queue->leaves] = time_of(from[node]);
+            values[node - queue->leaves] = other_values[node - queue->leaves];
+        }
+    }
+    for (uint32_t i = 0; i < queue->n_soon; i++) {
+        uint32_t slot = slot_of(queue->soon[i]);
+        due_of(queue)[slot] = time_of(queue->soon[i]);
+        values[slot] = other_values[slot];
+    }
+}
+
 /* Carries a leaf's new key up to the root. The winner of two is chosen without a branch. */
 static void replay(cs_key *tree, uint32_t node)
 {
@@ -77,16 +139,6 @@ static void settle(struct cs_queue *queue)
         replay(tree_of(queue), queue->hole);
         queue->hole = 0;
     }
-}
-
-static uint32_t slot_of(cs_key key)
-{
-    return (uint32_t)key & (CS_SLOTS_MAX - 1);
-}
-
-static cs_time time_of(cs_key key)
-{
-    return key == EMPTY ? CS_NEVER : (cs_time)(uint64_t)(key >> 64);
 }
 
 static void put_in_tree(struct cs_queue *queue, cs_key key)

@@ -56,6 +56,14 @@ size_t cs_queue_bytes(uint32_t slots);
 /* Makes an empty queue in `memory` of cs_queue_bytes(slots), aligned to 16. */
 struct cs_queue *cs_queue_init(void *memory, uint32_t slots);
 
+/* Makes the queue as cs_queue_init leaves it. Takes as long as timers are armed. */
+void cs_queue_clear(struct cs_queue *queue);
+
+/* Makes the queue equal to another of as many slots, in that time, too. Of each armed slot, the
+ * element of `other_values` is copied to `values`. */
+void cs_queue_copy(struct cs_queue *queue, uint64_t *values, const struct cs_queue *other,
+                   const uint64_t *other_values);
+
 /* Arms `slot` for `at`, whether or not it was armed before. */
 void cs_queue_arm(struct cs_queue *queue, uint32_t slot, cs_time at, enum cs_band band);
 

@@ -74,11 +74,11 @@ static void see_work(struct probe *probe, const struct cs_record *record, bool w
 /* When a token expires and when IIS recycles a pool is chance: wait for the latest time. */
 static void see_component(struct probe *probe, const struct cs_record *record)
 {
-    struct watched *it = watched(probe, record->subject);
     if (strcmp(record->to, "Waiting") == 0) {
-        it->waiting = record->t_us;
+        watched(probe, record->subject)->waiting = record->t_us;
     } else if (strcmp(record->to, "LoggedOut") == 0) {
-        wait_until(probe, it->waiting + probe->design->xprotect.props[CS_P_TOKEN_LIFETIME].value);
+        wait_until(probe, watched(probe, record->subject)->waiting +
+                              probe->design->xprotect.props[CS_P_TOKEN_LIFETIME].value);
     }
 }
 
@@ -108,6 +108,7 @@ cs_time cs_what_if_until(struct cs_arena *arena, const struct cs_scenario *scena
     const struct cs_run_options options = {.seed = scenario->seed,
                                            .until = last + LOOK_AHEAD + recycle +
                                                     delay(design, CS_P_TOKEN_LIFETIME),
+                                           .outages_only = true,
                                            .sink = see,
                                            .sink_argument = &probe,
                                            .event_limit = MOST_EVENTS};

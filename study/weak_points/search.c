@@ -55,7 +55,7 @@ static void list_services(struct cs_weak_search *search)
 {
     struct cs_arena *arena = search->arena;
     struct cs_simulator *simulator = cs_weak_simulator(arena, search);
-    const struct cs_measures *measures = cs_simulator_measures(simulator);
+    const struct cs_measures *measures = cs_measures_new(arena, cs_simulator_world(simulator));
     const struct cs_subject_list asked = cs_subjects_measured(arena, search->scenario->design,
                                                               measures);
     size_t most = (size_t)measures->n_services + 1;
