@@ -15,6 +15,7 @@ struct display {
     struct cs_progress progress;
     cs_time began;
     unsigned ticks;
+    long long seconds_left; /* as last estimated; 0: unknown */
 };
 
 static void run_job(void *context, size_t job)
@@ -29,6 +30,19 @@ static bool job_done(void *context, size_t job)
     return jobs->done(jobs->context, job);
 }
 
+/* The first seconds say little about the rate. */
+static void add_time_left(struct display *display, size_t taken, struct cs_text *line)
+{
+    cs_time elapsed = cs_os_real_time() - display->began;
+    if (display->ticks++ % TICKS_PER_ESTIMATE == 0 && taken > 0 && elapsed >= 2 * CS_SECOND) {
+        cs_time left = elapsed / (cs_time)taken * (cs_time)(display->jobs->count - taken);
+        display->seconds_left = left / CS_SECOND + 1;
+    }
+    if (display->seconds_left > 0) {
+        cs_text_printf(line, ", %lld s left", display->seconds_left);
+    }
+}
+
 static void show(void *context, size_t taken)
 {
     struct display *display = context;
@@ -36,6 +50,7 @@ static void show(void *context, size_t taken)
     struct cs_text line = {0};
     if (jobs->describe == NULL) {
         cs_text_printf(&line, "%zu of %zu %s", taken, jobs->count, jobs->unit);
+        add_time_left(display, taken, &line);
     } else if (display->ticks++ % TICKS_PER_ESTIMATE == 0 && taken > 0) {
         jobs->describe(jobs->context, cs_os_real_time() - display->began, &line);
     }
@@ -52,7 +67,7 @@ static size_t window(const struct cs_workers *workers, size_t count)
 
 static bool run(const struct cs_workers *workers, const struct cs_jobs *jobs)
 {
-    struct display display = {jobs, cs_progress_new(), cs_os_real_time(), 0};
+    struct display display = {jobs, cs_progress_new(), cs_os_real_time(), 0, 0};
     bool has_line = jobs->unit != NULL || jobs->describe != NULL;
     const struct cs_pool pool = {.threads = workers->threads,
                                  .job = run_job,

@@ -59,6 +59,8 @@ bool cs_plan_of_years_read(const struct cs_args *args, struct cs_plan_of_years *
         return false;
     }
     plan->is_open_ended = precision != NULL && !cs_args_has(args, "years");
+    plan->is_fitted = precision == NULL && !cs_args_has(args, "years") &&
+                      strcmp(args->command->name, "campaign") == 0;
     years = plan->is_open_ended ? CS_YEARS_FOR_PRECISION : years;
     /* Ten years each, so that the first instants cost little, but always enough to compare. */
     uint64_t each = years >= 10 * CS_REPLICATIONS_LEAST ? 10 : 1;

@@ -113,8 +113,9 @@ int cs_parts_resume(const struct cs_args *args, struct cs_years *years)
         return status;
     }
     const struct cs_campaign_part *own = &years->part;
-    if (part.input == own->input && part.replications == own->replications &&
-        part.shard == own->shard && part.shards == own->shards && cs_years_take(years, &part)) {
+    bool is_as_long = part.replications == own->replications || years->plan->is_fitted;
+    if (part.input == own->input && is_as_long && part.shard == own->shard &&
+        part.shards == own->shards && cs_years_take(years, &part)) {
         return CS_EXIT_HELD;
     }
     return take_foreign(args, years, &part);

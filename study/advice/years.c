@@ -311,7 +311,10 @@ static bool simulate(const struct advisor *advisor, struct option *option)
     struct cs_trial *trial = &option->trial;
     bool agree = true;
     struct cs_years years;
-    cs_years_begin(&years, advisor->arena, trial->scenario, advisor->years->plan);
+    struct cs_plan_of_years *plan = CS_COPY_ARRAY(advisor->arena, advisor->years->plan, 1);
+    plan->replications = advisor->years->part.replications; /* the same years, to be compared */
+    plan->is_fitted = false;
+    cs_years_begin(&years, advisor->arena, trial->scenario, plan);
     cs_years_run(&years);
     if (years.interrupted) {
         return false;

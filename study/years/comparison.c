@@ -58,6 +58,7 @@ static bool run(struct cs_arena *arena, struct comparing *all)
     all->contest = cs_contest_new(arena, campaigns, (int)all->count);
     all->tally = cs_contest_tally_new(arena, all->contest);
     const struct cs_years_batch replications = {.count = all->plan->replications,
+                                                .may_end_early = all->plan->precision_ppm != 0,
                                                 .contest = all->contest,
                                                 .contest_tally = all->tally,
                                                 .goes_on = goes_on,

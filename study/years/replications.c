@@ -97,7 +97,7 @@ static void describe(void *context, cs_time elapsed, struct cs_text *line)
     cs_text_printf(line, "%s: %" PRIu64 " %% of %.0f years, %.0f years per second", wanted->title,
                    running->done * 100 / wanted->count, (double)wanted->count * years,
                    rate * years);
-    if (wanted->goes_on == NULL) {
+    if (!wanted->may_end_early) {
         cs_text_printf(line, ", %.0f s left", (double)(wanted->count - running->done) / rate);
     }
 }

@@ -20,7 +20,8 @@ struct cs_years_batch {
     /* Called on the caller's thread after each batch; false: that is enough. May be NULL. */
     bool (*goes_on)(void *context);
     void *context;
-    const char *title; /* of the progress line: "campaign" */
+    bool may_end_early; /* so the time that is left is unknown */
+    const char *title;  /* of the progress line: "campaign" */
 };
 
 /* False when the user interrupted it. */

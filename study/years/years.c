@@ -2,6 +2,7 @@
 #include "study/years/years.h"
 
 #include <inttypes.h>
+#include <math.h>
 #include <string.h>
 
 #include "campaign/controls.h"
@@ -12,6 +13,7 @@
 #include "reports/story/story.h"
 #include "study/control_room.h"
 #include "study/faults/unrated.h"
+#include "study/years/enough.h"
 #include "study/years/replications.h"
 
 enum {
@@ -96,7 +98,8 @@ bool cs_years_take(struct cs_years *years, const struct cs_campaign_part *part)
 {
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     struct cs_tally *tally = cs_campaign_tally(arena, years->campaign);
-    bool good = cs_tally_read(tally, part->counts, part->n_counts) &&
+    bool good = part->replications <= years->plan->replications &&
+                cs_tally_read(tally, part->counts, part->n_counts) &&
                 tally->replications == part->done &&
                 tally->is_corrected == (part->method == CS_METHOD_CONTROLLED && part->done > 0) &&
                 cs_followed_read(&years->followed, part->done, part->followed, part->n_followed);
@@ -104,6 +107,8 @@ bool cs_years_take(struct cs_years *years, const struct cs_campaign_part *part)
         cs_tally_merge(years->tally, tally);
         set_method(years, part->method);
         years->is_chosen = true;
+        years->part.replications = years->plan->is_fitted ? part->replications
+                                                          : years->part.replications;
         years->part.seen = part->seen;
         years->part.done += part->done;
     }
@@ -114,8 +119,9 @@ bool cs_years_take(struct cs_years *years, const struct cs_campaign_part *part)
 bool cs_years_take_foreign(struct cs_years *years, const struct cs_campaign_part *part)
 {
     struct cs_campaign_part *own = &years->part;
-    if (years->plan->is_open_ended && part->replications < own->replications) {
-        own->replications = part->replications; /* earlier versions stopped sooner */
+    if ((years->plan->is_open_ended || years->plan->is_fitted) &&
+        part->replications < own->replications) {
+        own->replications = part->replications; /* that version stopped sooner */
     }
     bool is_same = part->replications == own->replications &&
                    (part->design == own->design || part->design == 0);
@@ -241,13 +247,21 @@ static struct cs_years_batch replications_of(const struct cs_years *years, uint6
                                    .campaign = years->campaign,
                                    .tally = years->tally,
                                    .followed = years->followed.room > 0 ? &years->followed : NULL,
+                                   .may_end_early = years->plan->precision_ppm != 0,
                                    .title = title};
+}
+
+/* In whole pilots, so that the years are a round number. */
+static void fit_length(struct cs_years *years)
+{
+    double pilots = ceil(cs_pilots_needed(years->campaign, years->tally));
+    if (pilots * PILOT < (double)years->part.replications) {
+        years->part.replications = (uint64_t)pilots * PILOT;
+    }
 }
 
 void cs_years_choose(struct cs_years *years)
 {
-    uint64_t first = 0, end = 0;
-    cs_part_range(&years->part, &first, &end);
     if (years->is_chosen) {
         return;
     }
@@ -263,7 +277,11 @@ void cs_years_choose(struct cs_years *years)
     years->part.seen = cs_tally_seen(years->tally, years->subject);
     if (cs_pilot_is_rare(years->plan, years->campaign, years->tally)) {
         set_method(years, CS_METHOD_SPLITTING);
+    } else if (years->plan->is_fitted && years->is_chosen) {
+        fit_length(years);
     }
+    uint64_t first = 0, end = 0;
+    cs_part_range(&years->part, &first, &end);
     if (cs_campaign_is_weighted(years->campaign) || first > 0 || end < PILOT) {
         cs_tally_clear(years->tally);
     }
@@ -276,8 +294,8 @@ void cs_years_run(struct cs_years *years)
     if (years->is_foreign) {
         return;
     }
-    cs_part_range(&years->part, &first, &end);
     cs_years_choose(years);
+    cs_part_range(&years->part, &first, &end);
     first += years->part.done;
     if (years->interrupted || first == end || cs_years_is_enough(years)) {
         return;

@@ -7,7 +7,7 @@
 #include "campaign/part.h"
 #include "study/batch.h"
 
-/* Years of a campaign unless its user says how many; and at most, if it has a precision instead. */
+/* Years of a campaign at most, unless its user says how many; and if it has a precision instead. */
 enum { CS_YEARS_USUAL = 10000, CS_YEARS_FOR_PRECISION = 1000000 };
 
 /* How many years are simulated, and how. */
@@ -19,6 +19,7 @@ struct cs_plan_of_years {
     bool is_warm_up_given;  /* else it is as long as the designs need */
     uint32_t precision_ppm; /* 0: none is asked for */
     bool is_open_ended;     /* the precision alone says how long it is: `replications` is a limit */
+    bool is_fitted;         /* the pilot says how long it is (enough.h): the same holds */
     uint64_t shard, shards; /* the shard that is wanted: 1 ... shards; 0: all */
     const char *checkpoint; /* for the caller: the file to save it in, and to resume from; NULL */
     const char *part;       /* for the caller: the file to write the shard to; NULL */
@@ -53,8 +54,9 @@ struct cs_years {
 void cs_years_begin(struct cs_years *years, struct cs_arena *arena,
                     const struct cs_scenario *scenario, const struct cs_plan_of_years *plan);
 
-/* Chooses the method, if it is not chosen yet, by the pilot: the first hundred replications. Every
- * shard looks at the same ones, so that all choose the same; the first shard keeps their counts. */
+/* Chooses the method, if it is not chosen yet, by the pilot: the first hundred replications. It
+ * also decides how long a fitted plan is. Every shard looks at the same ones, so that all choose
+ * the same; the first shard keeps their counts. */
 void cs_years_choose(struct cs_years *years);
 
 /* Does that, and runs what is left to do. */

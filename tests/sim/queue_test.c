@@ -344,6 +344,48 @@ Test(kernel, a_copy_of_the_state_goes_on_as_the_original_does)
     free(copy);
 }
 
+static void arm_or_pop(struct cs_queue *queue, uint64_t *values, struct cs_stream *chance)
+{
+    cs_time at = 0;
+    uint32_t slot = (uint32_t)cs_stream_below(chance, queue->slots);
+    uint64_t what = cs_stream_below(chance, 4);
+    if (what == 0) {
+        (void)cs_queue_pop(queue, &at);
+    } else if (what == 1) {
+        cs_queue_cancel(queue, slot);
+    } else {
+        values[slot] = cs_stream_next(chance);
+        cs_queue_arm(queue, slot, (cs_time)cs_stream_below(chance, 1000), CS_BAND_STEP);
+    }
+}
+
+Test(queue, a_copy_forgets_its_own_timers_and_has_those_of_the_original)
+{
+    enum { SLOTS = 100 };
+    struct cs_queue *one = new_queue(SLOTS);
+    struct cs_queue *copy = new_queue(SLOTS);
+    uint64_t values[SLOTS] = {0};
+    uint64_t copied[SLOTS] = {0};
+    struct cs_stream chance = cs_stream_named(1, 0, "copies");
+    for (int round = 0; round < 2000; round++) {
+        for (int i = 0; i < 3; i++) {
+            arm_or_pop(one, values, &chance);
+            arm_or_pop(copy, copied, &chance);
+        }
+        cs_queue_copy(copy, copied, one, values);
+        cr_assert_null(cs_queue_check(copy));
+        for (uint32_t slot = 0; slot < SLOTS; slot++) {
+            cr_assert(cs_queue_due(copy, slot) == cs_queue_due(one, slot) &&
+                      (cs_queue_due(one, slot) == CS_NEVER || copied[slot] == values[slot]));
+        }
+    }
+    cs_queue_clear(copy);
+    cr_assert_null(cs_queue_check(copy));
+    cr_assert_eq(cs_queue_next(copy), CS_NEVER);
+    free(one);
+    free(copy);
+}
+
 /* ---- Another order of what happens at the same instant ---- */
 
 enum { MANY = 12 };

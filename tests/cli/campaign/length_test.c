@@ -1,0 +1,35 @@
+/* Without --years, the pilot decides how long a campaign is. */
+#include <criterion/criterion.h>
+#include <stdlib.h>
+
+#include "tests/cli/support.h"
+
+#define INIT  "@ init design d.json --force --nodes SRV >o; "
+#define YEARS " --json | jq .years; "
+
+static void expect(const char *command, const char *out)
+{
+    struct outcome *outcome = shell(command);
+    cr_expect_str_eq(outcome->out, out, "%s\nprints\n%s%s", command, outcome->out, outcome->err);
+    free(outcome);
+}
+
+Test(length, a_precise_answer_takes_fewer_years_than_a_close_verdict)
+{
+    expect(INIT "@ campaign d.json --target 'Log in=99%'" YEARS
+                "close=$(@ campaign d.json --json | jq '.services[] | select(.subject == "
+                "\"client/Log in\") | .availability.value * 1e7 | round / 1e5'); "
+                "@ campaign d.json --target \"Log in=$close%\"" YEARS
+                "@ campaign d.json --target 'Log in=2d'" YEARS
+                "@ campaign d.json --years 2000" YEARS ":",
+           "1000\n10000\n10000\n2000\n");
+}
+
+Test(length, parts_and_checkpoints_have_the_years_of_one_process)
+{
+    expect(INIT "for k in 1 2 3; do @ campaign d.json --shard $k/3 --part p$k; done; { "
+                "@ campaign d.json --jobs 2 --json; @ merge p1 p2 p3 --json; "
+                "for twice in 1 2; do @ campaign d.json --checkpoint c --json; done; } | "
+                "jq -c '[.years, .services]' | uniq -c | cut -c7-13",
+           "4 [1000\n");
+}
