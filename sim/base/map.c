@@ -3,6 +3,8 @@
 
 #include <string.h>
 
+enum { HINTS_PER_SLOT = 4 };
+
 struct slot {
     const char *text;
     uint32_t length; /* no text has 4 GiB: CS_MEMORY_MOST */
@@ -13,18 +15,39 @@ struct slot {
 struct cs_map {
     struct cs_arena *arena;
     struct slot *slots;
+    /* By the address of a text: the slot where it may be. A wrong hint only costs time, and so does
+     * one that was cut off in a huge map. */
+    uint16_t *hints;
     size_t room, used;
 };
+
+static void make_room(struct cs_map *map, size_t room)
+{
+    map->slots = CS_NEW_ARRAY(map->arena, struct slot, room);
+    map->hints = CS_NEW_ARRAY(map->arena, uint16_t, HINTS_PER_SLOT * room);
+    map->room = room;
+}
+
+static inline uint16_t *hint_of(const struct cs_map *map, const char *text)
+{
+    return &map->hints[cs_hash_address(text) & (HINTS_PER_SLOT * map->room - 1)];
+}
+
+static void fill(struct cs_map *map, struct slot *slot, struct slot content)
+{
+    *slot = content;
+    *hint_of(map, content.text) = (uint16_t)(slot - map->slots);
+}
 
 struct cs_map *cs_map_new(struct cs_arena *arena, size_t expected)
 {
     struct cs_map *map = CS_NEW(arena, struct cs_map);
     map->arena = arena;
-    map->room = 16;
-    while (map->room / 2 < expected) {
-        map->room *= 2;
+    size_t room = 16;
+    while (room / 2 < expected) {
+        room *= 2;
     }
-    map->slots = CS_NEW_ARRAY(arena, struct slot, map->room);
+    make_room(map, room);
     return map;
 }
 
@@ -67,6 +90,27 @@ int64_t cs_map_get(const struct cs_map *map, const char *text, size_t length, in
     return slot->text == NULL ? missing : slot->number;
 }
 
+int64_t cs_map_find(const struct cs_map *map, const char *text, int64_t missing)
+{
+    const struct slot *hinted = &map->slots[*hint_of(map, text)];
+    return hinted->text == text ? hinted->number : cs_map_get(map, text, strlen(text), missing);
+}
+
+int64_t cs_map_adopt(struct cs_map *map, const char *text, int64_t missing)
+{
+    struct slot *slot = &map->slots[*hint_of(map, text)];
+    if (slot->text == text) {
+        return slot->number;
+    }
+    size_t length = strlen(text);
+    slot = slot_of(map->slots, map->room, text, length, hash_of(text, length));
+    if (slot->text == NULL) {
+        return missing;
+    }
+    fill(map, slot, (struct slot){text, slot->length, slot->hash, slot->number});
+    return slot->number;
+}
+
 const char *cs_map_text(const struct cs_map *map, const char *text, size_t length)
 {
     return slot_of(map->slots, map->room, text, length, hash_of(text, length))->text;
@@ -74,16 +118,13 @@ const char *cs_map_text(const struct cs_map *map, const char *text, size_t lengt
 
 static void grow(struct cs_map *map)
 {
-    size_t room = map->room * 2;
-    struct slot *slots = CS_NEW_ARRAY(map->arena, struct slot, room);
-    for (size_t i = 0; i < map->room; i++) {
-        const struct slot *old = &map->slots[i];
+    const struct slot *old = map->slots, *end = old + map->room;
+    make_room(map, map->room * 2);
+    for (; old < end; old++) {
         if (old->text != NULL) {
-            *slot_of(slots, room, old->text, old->length, old->hash) = *old;
+            fill(map, slot_of(map->slots, map->room, old->text, old->length, old->hash), *old);
         }
     }
-    map->slots = slots;
-    map->room = room;
 }
 
 void cs_map_put(struct cs_map *map, const char *text, int64_t number)
@@ -97,5 +138,5 @@ void cs_map_put(struct cs_map *map, const char *text, int64_t number)
     if (slot->text == NULL) {
         map->used++;
     }
-    *slot = (struct slot){text, (uint32_t)length, hash, number};
+    fill(map, slot, (struct slot){text, (uint32_t)length, hash, number});
 }

@@ -17,4 +17,7 @@ struct cs_names *cs_names_extend(struct cs_arena *arena, const struct cs_names *
  * ends with a NUL and lives as long as the arena. */
 const char *cs_names_keep(struct cs_names *names, const char *text, size_t length);
 
+/* The same for a text that ends with a NUL; quicker if it comes from the same address again. */
+const char *cs_names_keep_text(struct cs_names *names, const char *text);
+
 #endif

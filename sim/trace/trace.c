@@ -1,8 +1,6 @@
 /* sim/trace/trace.c: a trace in memory. */
 #include "sim/trace/trace.h"
 
-#include <string.h>
-
 #include "sim/base/text.h"
 #include "sim/trace/names.h"
 
@@ -38,7 +36,7 @@ struct cs_trace *cs_trace_continue(struct cs_arena *arena, const struct cs_trace
 
 static const char *keep(struct cs_trace *trace, const char *text)
 {
-    return text == NULL ? NULL : cs_names_keep(trace->names, text, strlen(text));
+    return text == NULL ? NULL : cs_names_keep_text(trace->names, text);
 }
 
 void cs_trace_add(void *argument, const struct cs_record *record)
