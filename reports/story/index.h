@@ -1,6 +1,6 @@
 /* reports/story/index.h: the records of a story by kind and subject, so that a question about one
- * entity does not read the whole trace. A kind is indexed when it is first asked for: a story
- * belongs to one thread. Results are the story's arena's. */
+ * entity does not read the whole trace. A kind is grouped by subject when that is first asked for:
+ * a story belongs to one thread. Results are the story's arena's. */
 #ifndef CS_STORY_INDEX_H
 #define CS_STORY_INDEX_H
 
@@ -12,13 +12,20 @@ struct cs_records {
     size_t count;
 };
 
-/* An empty index, for cs_story_new. */
-struct cs_story_index *cs_story_index_new(struct cs_arena *arena);
+/* For cs_story_new. */
+struct cs_story_index *cs_story_index_new(struct cs_arena *arena, const struct cs_trace *trace);
+
+/* Where cs_serving_find keeps its result; NULL at first. */
+struct cs_serving **cs_story_serving(const struct cs_story *story);
 
 /* All records of a kind. */
 struct cs_records cs_records_of(const struct cs_story *story, enum cs_kind kind);
 
-/* Those of them with this subject; none for NULL. */
+/* All records of two kinds. */
+struct cs_records cs_records_of_both(const struct cs_story *story, enum cs_kind one,
+                                     enum cs_kind other);
+
+/* The records of a kind with this subject; none for NULL. */
 struct cs_records cs_records_about(const struct cs_story *story, enum cs_kind kind,
                                    const char *subject);
 

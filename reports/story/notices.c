@@ -1,6 +1,7 @@
 #include <string.h>
 
 #include "reports/language/language.h"
+#include "reports/story/index.h"
 #include "reports/story/lookup.h"
 #include "reports/story/story.h"
 #include "vocabulary/failure_types.h"
@@ -74,22 +75,22 @@ static bool is_listed(const char *names, const char *name)
     return false;
 }
 
-/* "A, B": of what all records like the one at `place` are; their number in *count. NULL: one before
+/* "A, B": of what all records like `record` are; their number in *count. NULL: one before
  * it is like it, and was told with it. */
-static const char *join_alike(const struct finder *finder, size_t place, is_alike *alike,
-                              get_name *name, size_t *count)
+static const char *join_alike(const struct finder *finder, const struct cs_record *record,
+                              is_alike *alike, get_name *name, size_t *count)
 {
-    const struct cs_trace *trace = finder->story->trace;
+    const struct cs_records all = cs_records_of(finder->story, record->kind);
     struct cs_text names = {0};
     *count = 0;
-    for (size_t i = 0; i < trace->count; i++) {
-        if (i != place && !alike(finder, &trace->records[place], &trace->records[i])) {
+    for (size_t i = 0; i < all.count; i++) {
+        if (all.list[i] != record && !alike(finder, record, all.list[i])) {
             continue;
         }
-        if (i < place) {
+        if (all.list[i] < record) {
             return NULL;
         }
-        const char *next = name(finder->story, &trace->records[i]);
+        const char *next = name(finder->story, all.list[i]);
         if (names.length == 0 || !is_listed(names.bytes, next)) {
             cs_text_printf(&names, "%s%s", names.length == 0 ? "" : ", ", next);
         }
@@ -141,13 +142,13 @@ static const char *machine_name(const struct cs_story *story, const struct cs_re
 }
 
 /* The record, said of all that records like it are about; false when it was told before. */
-static bool join_records(const struct finder *finder, size_t place, struct cs_record *joined)
+static bool join_records(const struct finder *finder, const struct cs_record *record,
+                         struct cs_record *joined)
 {
     const struct cs_story *story = finder->story;
-    const struct cs_record *record = &story->trace->records[place];
     bool log = record->kind == CS_KIND_LOG;
     size_t count = 0;
-    const char *names = join_alike(finder, place, log ? is_same_log : is_same_loss,
+    const char *names = join_alike(finder, record, log ? is_same_log : is_same_loss,
                                    log ? machine_name : subject_name, &count);
     if (names == NULL) {
         return false;
@@ -162,11 +163,11 @@ static bool join_records(const struct finder *finder, size_t place, struct cs_re
 
 static void find_losses_and_logs(struct finder *finder, struct cs_text *text)
 {
-    const struct cs_trace *trace = finder->story->trace;
-    for (size_t i = 0; i < trace->count; i++) {
-        struct cs_record record = trace->records[i];
+    const struct cs_records all = cs_records_of_both(finder->story, CS_KIND_LOSS, CS_KIND_LOG);
+    for (size_t i = 0; i < all.count; i++) {
+        struct cs_record record = *all.list[i];
         bool log = record.kind == CS_KIND_LOG && anybody_out(finder->outages, record.t_us);
-        if ((!log && record.kind != CS_KIND_LOSS) || !join_records(finder, i, &record)) {
+        if ((!log && record.kind != CS_KIND_LOSS) || !join_records(finder, all.list[i], &record)) {
             continue;
         }
         cs_story_clock(record.t_us, text);
@@ -264,12 +265,13 @@ static void find_given_up(struct finder *finder, struct cs_text *text)
     const struct cs_story *story = finder->story;
     struct cs_text all = {0}; /* such roles: the first notice has a brief one for them */
     size_t first = finder->found->count;
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *record = &story->trace->records[i];
+    const struct cs_records counts = cs_records_of(story, CS_KIND_COUNT);
+    for (size_t i = 0; i < counts.count; i++) {
+        const struct cs_record *record = counts.list[i];
         size_t count = 0;
-        const char *names = is_given_up(record)
-                                ? join_alike(finder, i, is_given_up_alike, subject_name, &count)
-                                : NULL;
+        const char *names = is_given_up(record) ? join_alike(finder, record, is_given_up_alike,
+                                                             subject_name, &count)
+                                                : NULL;
         if (names != NULL) {
             add_given_up(finder, text, record, names, count);
             cs_text_printf(&all, "%s%s", all.length == 0 ? "" : ", ", names);
@@ -301,24 +303,23 @@ static void add_two_at_once(struct finder *finder, struct cs_text *text, cs_time
 /* Only one Management Server may be active at a time: from when to when it was otherwise. */
 static void find_two_managers(struct finder *finder, struct cs_text *text)
 {
-    const struct cs_trace *trace = finder->story->trace;
+    const struct cs_records states = cs_records_of(finder->story, CS_KIND_STATE);
     const struct cs_serving *serving = cs_serving_find(finder->story);
     int running = 0;
     cs_time since = -1;
-    for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
-        bool instant_ends = i > 0 && record->t_us > trace->records[i - 1].t_us;
-        cs_time before = i == 0 ? 0 : trace->records[i - 1].t_us;
-        if (instant_ends && since < 0 && running > 1) {
-            since = before;
-        } else if (instant_ends && since >= 0 && running < 2) {
-            add_two_at_once(finder, text, since, before, false);
-            since = -1;
-        }
-        if (record->kind == CS_KIND_STATE && cs_is_part(record->subject, CS_PT_COMPONENT) &&
-            cs_serving_manages(serving, record->subject)) {
+    for (size_t i = 0; i < states.count; i++) {
+        const struct cs_record *record = states.list[i];
+        if (cs_serving_manages(serving, record->subject) &&
+            cs_is_part(record->subject, CS_PT_COMPONENT)) {
             running += cs_serving_runs(record->to);
             running -= cs_serving_runs(record->from);
+        }
+        cs_time next = i + 1 < states.count ? states.list[i + 1]->t_us : finder->story->horizon;
+        if (next > record->t_us && since < 0 && running > 1) {
+            since = record->t_us;
+        } else if (next > record->t_us && since >= 0 && running < 2) {
+            add_two_at_once(finder, text, since, record->t_us, false);
+            since = -1;
         }
     }
     if (since >= 0) {
@@ -348,14 +349,16 @@ static void find_two_clusters(struct finder *finder, struct cs_text *text)
     const struct cs_story *story = finder->story;
     const char *nodes = "";
     size_t since = 0;
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *record = &story->trace->records[i];
+    const struct cs_records all = cs_records_of_both(story, CS_KIND_STATE, CS_KIND_RUN_END);
+    for (size_t i = 0; i < all.count; i++) {
+        const struct cs_record *record = all.list[i];
+        size_t place = (size_t)(record - story->trace->records);
         bool ends = since > 0 && (record->kind == CS_KIND_RUN_END ||
                                   (record->kind == CS_KIND_STATE && is_now(record, "Down") &&
                                    cs_is_part(record->subject, CS_PT_SECOND)));
         if (ends) {
             const struct cs_record *began = &story->trace->records[since];
-            const char *roles = roles_of_second(story, since, i);
+            const char *roles = roles_of_second(story, since, place);
             struct cs_text clocks[2] = {{0}, {0}};
             cs_story_clock(began->t_us, &clocks[0]);
             cs_story_clock(record->t_us, &clocks[1]);
@@ -372,7 +375,7 @@ static void find_two_clusters(struct finder *finder, struct cs_text *text)
             since = 0;
         } else if (record->kind == CS_KIND_STATE && is_now(record, "Up") &&
                    cs_is_part(record->subject, CS_PT_SECOND)) {
-            since = since > 0 ? since : i;
+            since = since > 0 ? since : place;
             nodes = record->object == NULL ? "" : record->object;
         }
     }
@@ -452,13 +455,12 @@ static const char *target_name(const struct cs_story *story, const struct cs_rec
 }
 
 /* Adds what was done to no effect, once for all that it was done to. */
-static void add_idle(struct finder *finder, size_t place, struct cs_text *text)
+static void add_idle(struct finder *finder, const struct cs_record *record, struct cs_text *text)
 {
     const struct cs_story *story = finder->story;
-    const struct cs_record *record = &story->trace->records[place];
     const struct cs_record *action = action_of(story, record);
     size_t count = 0;
-    const char *names = join_alike(finder, place, is_same_idle, target_name, &count);
+    const char *names = join_alike(finder, record, is_same_idle, target_name, &count);
     if (names == NULL) {
         return;
     }
@@ -481,11 +483,11 @@ static void set_undone(struct finder *finder)
 /* The faults that an early end of the run left out: the title may name them all the same. */
 static void find_left_out(struct finder *finder, struct cs_text *text)
 {
-    const struct cs_trace *trace = finder->story->trace;
     struct cs_text names = {0};
     uint64_t first = 0;
-    for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
+    const struct cs_records all = cs_records_of(finder->story, CS_KIND_NOTE);
+    for (size_t i = 0; i < all.count; i++) {
+        const struct cs_record *record = all.list[i];
         if (cs_is_left_out_fault(record)) {
             cs_text_printf(&names, "%s%s%s%s", names.length == 0 ? "" : ", ", record->to,
                            record->object == NULL ? "" : " ",
@@ -504,13 +506,14 @@ static void find_left_out(struct finder *finder, struct cs_text *text)
 /* What was to be done and was not, though the scenario allows it: whoever does it should know. */
 static void find_undone(struct finder *finder, struct cs_text *text)
 {
-    const struct cs_trace *trace = finder->story->trace;
     find_left_out(finder, text);
-    for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
+    const struct cs_records all = cs_records_of_both(finder->story, CS_KIND_NO_EFFECT,
+                                                     CS_KIND_STATE);
+    for (size_t i = 0; i < all.count; i++) {
+        const struct cs_record *record = all.list[i];
         if (record->kind == CS_KIND_NO_EFFECT && is_now(record, "allowed")) {
             size_t before = finder->found->count;
-            add_idle(finder, i, text);
+            add_idle(finder, record, text);
             if (finder->found->count > before) {
                 set_undone(finder);
             }
@@ -528,10 +531,10 @@ static void find_undone(struct finder *finder, struct cs_text *text)
  * (docs/specification/xprotect-facts.md, X180 to X183). */
 static void find_no_command(struct finder *finder, struct cs_text *text)
 {
-    const struct cs_trace *trace = finder->story->trace;
-    for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
-        if (record->kind == CS_KIND_ACTION && cs_is_verb(record->what, CS_V_SUSPEND_MONITORING)) {
+    const struct cs_records all = cs_records_of(finder->story, CS_KIND_ACTION);
+    for (size_t i = 0; i < all.count; i++) {
+        const struct cs_record *record = all.list[i];
+        if (cs_is_verb(record->what, CS_V_SUSPEND_MONITORING)) {
             cs_text_puts(text, finder->story->language->texts[CS_T_NO_SUCH_PAUSE]);
             add(finder, text, record->seq, CS_NOTICE_NO_COMMAND);
             set_brief(finder, finder->story->language->texts[CS_T_FIRST_NO_COMMAND]);
@@ -567,10 +570,10 @@ static const char *state_before(const struct cs_story *story, const char *compon
 static void find_iis_running(struct finder *finder, struct cs_text *text)
 {
     const struct cs_story *story = finder->story;
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *action = &story->trace->records[i];
-        if (action->kind != CS_KIND_ACTION || action->object == NULL ||
-            !cs_is_verb(action->what, CS_V_INSTALL_MANAGEMENT_SERVER)) {
+    const struct cs_records all = cs_records_of(story, CS_KIND_ACTION);
+    for (size_t i = 0; i < all.count; i++) {
+        const struct cs_record *action = all.list[i];
+        if (action->object == NULL || !cs_is_verb(action->what, CS_V_INSTALL_MANAGEMENT_SERVER)) {
             continue;
         }
         for (size_t n = 0; n < story->n_told; n++) {

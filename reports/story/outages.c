@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/language/language.h"
+#include "reports/story/index.h"
 #include "reports/story/partial.h"
 #include "reports/story/story.h"
 
@@ -118,9 +119,10 @@ static void add_piece(struct tally *tally, const struct cs_told *told, size_t wh
 static const bool *find_failed(const struct cs_story *story)
 {
     bool *failed = CS_NEW_ARRAY(story->arena, bool, story->n_told + 1);
-    for (size_t i = 0; i < story->trace->count; i++) {
-        const struct cs_record *record = &story->trace->records[i];
-        if (record->kind == CS_KIND_STATE && strcmp(record->to, "Failed") == 0) {
+    const struct cs_records states = cs_records_of(story, CS_KIND_STATE);
+    for (size_t i = 0; i < states.count; i++) {
+        const struct cs_record *record = states.list[i];
+        if (strcmp(record->to, "Failed") == 0) {
             const struct cs_told *told = cs_story_entity(story, record->subject);
             if (told != NULL) {
                 failed[told - story->told] = true;
@@ -386,7 +388,7 @@ static bool works_in(const char *state)
 {
     static const char *const states[] = {"working", "Online", "ONLINE", "Running", "StandingIn"};
     for (size_t i = 0; i < CS_LEN(states); i++) {
-        if (strcmp(state, states[i]) == 0) {
+        if (state[0] == states[i][0] && strcmp(state, states[i]) == 0) {
             return true;
         }
     }
@@ -479,11 +481,11 @@ static void take(struct tally *tally, const struct cs_record *record)
     }
 }
 
-static bool has_work(const struct cs_trace *trace)
+static bool has_work(const struct cs_story *story)
 {
-    for (size_t i = 0; i < trace->count; i++) {
-        if (trace->records[i].kind == CS_KIND_WORK &&
-            cs_is_part(trace->records[i].subject, CS_PT_RESOURCE)) {
+    const struct cs_records work = cs_records_of(story, CS_KIND_WORK);
+    for (size_t i = 0; i < work.count; i++) {
+        if (cs_is_part(work.list[i]->subject, CS_PT_RESOURCE)) {
             return true;
         }
     }
@@ -504,7 +506,7 @@ struct cs_outages *cs_outages_find(const struct cs_story *story)
     tally.touched = CS_NEW_ARRAY(arena, size_t, story->n_told + 1);
     tally.hosted = CS_NEW_ARRAY(arena, size_t, story->n_told + 1);
     tally.serving = cs_serving_find(story);
-    tally.by_state = !has_work(trace);
+    tally.by_state = !has_work(story);
     list_contents(&tally);
     list_roles(&tally);
     list_alone(&tally, CS_PT_CLIENT, CS_SERVED_CLIENT);

@@ -1,5 +1,6 @@
 #include <string.h>
 
+#include "reports/story/index.h"
 #include "reports/story/story.h"
 
 /* Made once for a story: where each copy is, and which components have a resource of their own. */
@@ -45,10 +46,10 @@ static bool is_manager(const struct cs_story *story, const struct cs_told *copy)
 static void see_links(struct cs_serving *serving)
 {
     const struct cs_story *story = serving->story;
-    const struct cs_trace *trace = story->trace;
-    for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *link = &trace->records[i];
-        bool on = link->kind == CS_KIND_LINK && strcmp(link->what, "on") == 0;
+    const struct cs_records links = cs_records_of(story, CS_KIND_LINK);
+    for (size_t i = 0; i < links.count; i++) {
+        const struct cs_record *link = links.list[i];
+        bool on = strcmp(link->what, "on") == 0;
         size_t copy = on ? place_of(story, link->subject) : SIZE_MAX;
         size_t whole = on ? place_of(story, cs_story_container(story, link->subject)) : SIZE_MAX;
         if (copy != SIZE_MAX && whole != SIZE_MAX) {
@@ -56,9 +57,9 @@ static void see_links(struct cs_serving *serving)
             serving->hosted[whole] = serving->hosted[whole] || cs_is_part(link->object, CS_PT_NODE);
         }
     }
-    for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *link = &trace->records[i];
-        bool runs = link->kind == CS_KIND_LINK && strcmp(link->what, "runs-as") == 0;
+    for (size_t i = 0; i < links.count; i++) {
+        const struct cs_record *link = links.list[i];
+        bool runs = strcmp(link->what, "runs-as") == 0;
         size_t whole = runs ? place_of(story, link->subject) : SIZE_MAX;
         if (whole != SIZE_MAX) {
             serving->hosted[whole] = false;
@@ -81,17 +82,17 @@ static size_t choose(const struct cs_serving *serving, const bool *runs, size_t 
     return current;
 }
 
-struct cs_serving *cs_serving_find(const struct cs_story *story)
+static struct cs_serving *find_serving(const struct cs_story *story)
 {
     struct cs_arena *arena = story->arena;
-    const struct cs_trace *trace = story->trace;
+    const struct cs_records states = cs_records_of(story, CS_KIND_STATE);
     struct cs_serving *serving = CS_NEW(arena, struct cs_serving);
     serving->story = story;
     serving->on = CS_NEW_ARRAY(arena, const char *, story->n_told + 1);
     serving->hosted = CS_NEW_ARRAY(arena, bool, story->n_told + 1);
-    serving->changes = cs_arena_grow(arena, NULL, 0, trace->count,
+    serving->changes = cs_arena_grow(arena, NULL, 0, states.count + 1,
                                      sizeof(const struct cs_record *));
-    serving->machines = cs_arena_grow(arena, NULL, 0, trace->count, sizeof(const char *));
+    serving->machines = cs_arena_grow(arena, NULL, 0, states.count + 1, sizeof(const char *));
     serving->manages = CS_NEW_ARRAY(arena, bool, story->n_told + 1);
     serving->managers = CS_NEW_ARRAY(arena, size_t, story->n_told + 1);
     for (size_t i = 0; i < story->n_told; i++) {
@@ -103,10 +104,10 @@ struct cs_serving *cs_serving_find(const struct cs_story *story)
     see_links(serving);
     bool *runs = CS_NEW_ARRAY(arena, bool, story->n_told + 1);
     size_t current = SIZE_MAX;
-    for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
-        if (record->kind != CS_KIND_STATE || !cs_is_part(record->subject, CS_PT_COMPONENT) ||
-            !cs_serving_manages(serving, record->subject)) {
+    for (size_t i = 0; i < states.count; i++) {
+        const struct cs_record *record = states.list[i];
+        if (!cs_serving_manages(serving, record->subject) ||
+            !cs_is_part(record->subject, CS_PT_COMPONENT)) {
             continue;
         }
         runs[place_of(story, record->subject)] = cs_serving_runs(record->to);
@@ -118,6 +119,13 @@ struct cs_serving *cs_serving_find(const struct cs_story *story)
         }
     }
     return serving;
+}
+
+struct cs_serving *cs_serving_find(const struct cs_story *story)
+{
+    struct cs_serving **kept = cs_story_serving(story);
+    *kept = *kept == NULL ? find_serving(story) : *kept;
+    return *kept;
 }
 
 /* How many changes there are up to and including the record `seq`. */

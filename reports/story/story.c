@@ -74,7 +74,7 @@ static void add_told(struct cs_story *story, const struct cs_record *record)
 
 static size_t first_set(const struct cs_story *story, const char *subject)
 {
-    return (size_t)cs_map_get(story->first_sets, subject, strlen(subject), (int64_t)story->n_sets);
+    return (size_t)cs_map_find(story->first_sets, subject, (int64_t)story->n_sets);
 }
 
 /* Chains the settings of each subject in the order of the trace. They come in stretches. */
@@ -94,25 +94,23 @@ static void chain_sets(struct cs_story *story)
 static void list_records(struct cs_story *story)
 {
     struct cs_arena *arena = story->arena;
-    const struct cs_trace *trace = story->trace;
-    size_t counts[CS_KINDS] = {0};
-    for (size_t i = 0; i < trace->count; i++) {
-        counts[trace->records[i].kind]++;
-    }
-    story->told = CS_NEW_ARRAY(arena, struct cs_told, counts[CS_KIND_DECLARE] + 1);
-    story->sets = CS_NEW_ARRAY(arena, const struct cs_record *, counts[CS_KIND_SET] + 1);
-    story->node_states = CS_NEW_ARRAY(arena, const struct cs_record *, counts[CS_KIND_STATE] + 1);
-    story->entities = cs_map_new(arena, counts[CS_KIND_DECLARE]);
-    story->first_sets = cs_map_new(arena, counts[CS_KIND_DECLARE]);
-    for (size_t i = 0; i < trace->count; i++) {
-        const struct cs_record *record = &trace->records[i];
-        if (record->kind == CS_KIND_DECLARE) {
-            add_told(story, record);
-        } else if (record->kind == CS_KIND_SET) {
-            story->sets[story->n_sets++] = record;
-        } else if (record->kind == CS_KIND_STATE && cs_is_part(record->subject, CS_PT_NODE)) {
-            story->node_states[story->n_node_states++] = record;
+    const struct cs_records declared = cs_records_of(story, CS_KIND_DECLARE);
+    const struct cs_records sets = cs_records_of(story, CS_KIND_SET);
+    const struct cs_records states = cs_records_of(story, CS_KIND_STATE);
+    story->told = CS_NEW_ARRAY(arena, struct cs_told, declared.count + 1);
+    story->sets = cs_arena_grow(arena, sets.list, sets.count, sets.count + 1,
+                                sizeof(const struct cs_record *));
+    story->n_sets = sets.count;
+    story->node_states = CS_NEW_ARRAY(arena, const struct cs_record *, states.count + 1);
+    story->entities = cs_map_new(arena, declared.count);
+    story->first_sets = cs_map_new(arena, declared.count);
+    for (size_t i = 0; i < states.count; i++) {
+        if (cs_is_part(states.list[i]->subject, CS_PT_NODE)) {
+            story->node_states[story->n_node_states++] = states.list[i];
         }
+    }
+    for (size_t i = 0; i < declared.count; i++) {
+        add_told(story, declared.list[i]);
     }
     chain_sets(story);
 }
@@ -156,7 +154,7 @@ struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *tra
 {
     struct cs_story *story = CS_NEW(arena, struct cs_story);
     story->trace = trace;
-    story->index = cs_story_index_new(arena);
+    story->index = cs_story_index_new(arena, trace);
     story->arena = arena;
     story->is_real = cs_trace_is_real(trace);
     story->language = cs_languages[0];
@@ -214,7 +212,7 @@ size_t cs_story_place(const struct cs_story *story, cs_time at)
 
 const struct cs_told *cs_story_entity(const struct cs_story *story, const char *id)
 {
-    int64_t place = id == NULL ? -1 : cs_map_get(story->entities, id, strlen(id), -1);
+    int64_t place = id == NULL ? -1 : cs_map_find(story->entities, id, -1);
     return place < 0 ? NULL : &story->told[place];
 }
 
