@@ -15,7 +15,18 @@ static const char *const form_names[FORMS] = {
 
 /* ---- setting up ---- */
 
-static void add(struct cs_expects *expects, const struct cs_record *record)
+static int rule_named(const struct cs_judgement *judgement, const char *id)
+{
+    for (size_t i = 0; i < judgement->rule_count; i++) {
+        if (strcmp(judgement->rules[i].rule->id, id) == 0) {
+            return (int)i;
+        }
+    }
+    return -1;
+}
+
+static void add(struct cs_expects *expects, const struct cs_record *record,
+                const struct cs_judgement *judgement)
 {
     struct cs_expect *it = &expects->all[expects->count];
     it->record = record;
@@ -23,6 +34,7 @@ static void add(struct cs_expects *expects, const struct cs_record *record)
     for (int i = 0; i < FORMS; i++) {
         it->form = strcmp(form_names[i], record->what) == 0 ? (enum cs_expect_form)i : it->form;
     }
+    it->rule = it->form == VERDICT ? rule_named(judgement, cs_ow_name(record->subject)) : -1;
     it->reached = it->left = it->out_since = it->actual_since = -1;
     it->who = (struct cs_ow_ref){CS_OW_OTHER, -1};
     it->counting = record->from == NULL;
@@ -37,7 +49,7 @@ static void add(struct cs_expects *expects, const struct cs_record *record)
     expects->count++;
 }
 
-struct cs_expects *cs_expects_new(struct cs_observed *world)
+struct cs_expects *cs_expects_new(struct cs_observed *world, const struct cs_judgement *judgement)
 {
     struct cs_expects *expects = CS_NEW(world->arena, struct cs_expects);
     expects->world = world;
@@ -50,10 +62,15 @@ struct cs_expects *cs_expects_new(struct cs_observed *world)
     expects->verdicts = CS_NEW_ARRAY(world->arena, struct cs_expect_verdict, room);
     for (size_t i = 0; i < world->trace->count; i++) {
         if (world->trace->records[i].kind == CS_KIND_EXPECT) {
-            add(expects, &world->trace->records[i]);
+            add(expects, &world->trace->records[i], judgement);
         }
     }
     return expects;
+}
+
+void cs_expects_spare_texts(struct cs_expects *expects)
+{
+    expects->spares_texts = true;
 }
 
 /* A target for the longest outage; or for data that nobody stores during one, such as footage. */
@@ -255,7 +272,7 @@ void cs_expects_settle(struct cs_expects *expects, cs_time next)
 static void see_state(struct cs_expects *expects, const struct cs_record *record,
                       const char *subject)
 {
-    int64_t at = cs_map_get(expects->by_subject, subject, strlen(subject), -1);
+    int64_t at = cs_map_find(expects->by_subject, subject, -1);
     while (at >= 0) {
         struct cs_expect *it = &expects->all[at];
         it->state = record->to;
@@ -336,23 +353,19 @@ void cs_expects_see(struct cs_expects *expects, const struct cs_record *record)
 static void finish_verdict(struct cs_expects *expects, struct cs_expect *it,
                            struct cs_judgement *judgement)
 {
-    const char *id = cs_ow_name(it->record->subject);
-    for (size_t i = 0; i < judgement->rule_count; i++) {
-        struct cs_rule_verdict *rule = &judgement->rules[i];
-        if (strcmp(rule->rule->id, id) != 0) {
-            continue;
-        }
-        const char *actual = cs_verdict_text(rule->verdict);
-        rule->fail_expected |= cs_same_text(it->record->to, "fail");
-        cs_expect_decide(expects, it, cs_same_text(it->record->to, actual), rule->failed_seq,
-                         rule->failed_t_us, actual);
-        if (rule->verdict == CS_VERDICT_UNDECIDED && it->verdict->verdict == CS_VERDICT_FAIL) {
-            it->decided = false;
-            it->verdict->verdict = CS_VERDICT_UNDECIDED;
-        }
+    if (it->rule < 0) {
+        cs_expect_decide(expects, it, false, 0, expects->world->now, NULL);
         return;
     }
-    cs_expect_decide(expects, it, false, 0, expects->world->now, NULL);
+    struct cs_rule_verdict *rule = &judgement->rules[it->rule];
+    const char *actual = cs_verdict_text(rule->verdict);
+    rule->fail_expected |= cs_same_text(it->record->to, "fail");
+    cs_expect_decide(expects, it, cs_same_text(it->record->to, actual), rule->failed_seq,
+                     rule->failed_t_us, actual);
+    if (rule->verdict == CS_VERDICT_UNDECIDED && it->verdict->verdict == CS_VERDICT_FAIL) {
+        it->decided = false;
+        it->verdict->verdict = CS_VERDICT_UNDECIDED;
+    }
 }
 
 /* What a target for data loss that is not missed rests on; NULL: nothing doubtful. */
@@ -474,7 +487,8 @@ void cs_expects_finish(struct cs_expects *expects, struct cs_judgement *judgemen
     for (size_t i = 0; i < expects->count; i++) {
         struct cs_expect *it = &expects->all[i];
         finish_one(expects, it, judgement);
-        it->verdict->expected = cs_expect_wanted(expects, it);
+        bool spared = expects->spares_texts && it->verdict->verdict == CS_VERDICT_PASS;
+        it->verdict->expected = spared ? "" : cs_expect_wanted(expects, it);
         it->verdict->took = time_taken(it);
         if (it->verdict->verdict != CS_VERDICT_PASS) {
             it->verdict->sentence = cs_expect_sentence(expects, it);

@@ -7,8 +7,11 @@
 
 struct cs_expects;
 
-/* Collects the expectations of the world's trace. */
-struct cs_expects *cs_expects_new(struct cs_observed *world);
+/* Collects the expectations of the world's trace. `judgement` names its rules already. */
+struct cs_expects *cs_expects_new(struct cs_observed *world, const struct cs_judgement *judgement);
+
+/* Leaves the text `expected` of those that are met empty. */
+void cs_expects_spare_texts(struct cs_expects *expects);
 
 /* Sees a record after the world has. */
 void cs_expects_see(struct cs_expects *expects, const struct cs_record *record);

@@ -36,9 +36,9 @@ void cs_expect_see_event(struct cs_expects *expects, struct cs_expect *it,
                          const struct cs_record *record)
 {
     const struct cs_record *wanted = it->record;
-    bool anywhere = strncmp(wanted->subject, "cluster/", 8) == 0;
     if (!is_event(it) || !it->counting || record->value != it->id ||
-        (!anywhere && !cs_same_text(wanted->subject, record->subject)) ||
+        (strncmp(wanted->subject, "cluster/", 8) != 0 &&
+         !cs_same_text(wanted->subject, record->subject)) ||
         (wanted->object != NULL && !cs_same_text(wanted->object, record->object))) {
         return;
     }

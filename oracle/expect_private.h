@@ -55,6 +55,7 @@ struct cs_expect {
     bool other_target;    /* the outage that lasts is for the target of another type of failure */
     struct cs_lost_data lost; /* of a database */
     struct cs_expect_verdict *verdict;
+    int rule; /* whose verdict it is about; -1: none */
     int next; /* the next expectation about the same subject */
 };
 
@@ -69,6 +70,7 @@ struct cs_expects {
     bool *stopped; /* by resource: somebody took it offline, and it has not been Online since */
     size_t room;   /* of these three */
     bool meant_ready;
+    bool spares_texts;
     uint64_t last_seq;
     uint64_t acted_seq; /* of the last action, and the resource that it was about; -1: none */
     int acted_on;

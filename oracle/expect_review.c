@@ -129,7 +129,7 @@ static bool awaits_recycling(const struct cs_observed *world, const struct cs_ow
                                                              client->machine);
     return certificate != NULL && certificate->since > 0 && certificate->state != CS_OWS_VALID &&
            certificate->state != CS_OWS_NO_PERMISSION &&
-           cs_ow_alike(world->data_protection, "Certificate");
+           world->data_protection == CS_OW_BY_CERTIFICATE;
 }
 
 /* What has begun and will interrupt the target's service after the end of the run; NULL: nothing.

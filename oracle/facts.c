@@ -97,15 +97,17 @@ bool cs_told_default(int version, enum cs_ow_prop prop, int64_t *least, int64_t 
     return found;
 }
 
-int64_t cs_told_prop(const struct cs_observed *world, const struct cs_ow_props *props,
-                      enum cs_ow_prop prop)
+void cs_told_set_version(struct cs_observed *world, int version)
 {
-    if (props->set[prop]) {
-        return props->value[prop];
+    world->version = version;
+    for (size_t i = 0; i < CS_OWP_COUNT; i++) {
+        world->defaults[i] = 0;
     }
-    int64_t least = 0, most = 0;
-    (void)cs_told_default(world->version, prop, &least, &most);
-    return least;
+    for (size_t i = 0; i < CS_LEN(defaults); i++) {
+        if (defaults[i].since <= version) {
+            world->defaults[defaults[i].prop] = defaults[i].least;
+        }
+    }
 }
 
 int64_t cs_told_poll(const struct cs_observed *world, int resource, enum cs_ow_prop prop)
@@ -269,9 +271,7 @@ uint64_t cs_told_quorate(const struct cs_observed *world)
 
 bool cs_told_disk_only(const struct cs_observed *world)
 {
-    return cs_ow_has(world->quorum_type, "DiskOnly") ||
-           cs_ow_has(world->quorum_type, "Disk Only") ||
-           cs_ow_has(world->quorum_type, "No Majority");
+    return world->is_disk_only;
 }
 
 bool cs_told_dynamic_votes(const struct cs_observed *world)
@@ -316,7 +316,7 @@ static bool is_share_there(const struct cs_observed *world, struct cs_ow_ref mac
                                         : true;
 }
 
-bool cs_told_witness_works(const struct cs_observed *world)
+static bool witness_works(const struct cs_observed *world)
 {
     if (world->witness < 0) {
         return false;
@@ -336,6 +336,11 @@ bool cs_told_witness_works(const struct cs_observed *world)
                             .types = witness->disk >= 0 ? CS_OF(TARGET) : 0};
     return cs_told_fault(world, its_disk) == NULL && cs_told_fault(world, its) == NULL &&
            witness->state != CS_OWS_FAILED;
+}
+
+bool cs_told_witness_works(const struct cs_observed *world)
+{
+    return cs_told_answer(world, CS_OWQ_WITNESS_WORKS, witness_works);
 }
 
 bool cs_told_witness_damaged(const struct cs_observed *world)

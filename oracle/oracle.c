@@ -79,6 +79,35 @@ void cs_oracle_document(struct cs_text *out)
     }
 }
 
+/* ---- sets of rules ---- */
+
+enum { SET_WORDS = 4 };
+
+/* A bit for each rule, by its number. */
+struct cs_rule_set {
+    uint64_t words[SET_WORDS];
+};
+
+static void set_rule(struct cs_rule_set *set, size_t number, bool is_in)
+{
+    uint64_t bit = UINT64_C(1) << number % 64;
+    uint64_t *word = &set->words[number / 64];
+    *word = is_in ? *word | bit : *word & ~bit;
+}
+
+static void unite(struct cs_rule_set *set, const struct cs_rule_set *other)
+{
+    for (size_t i = 0; i < SET_WORDS; i++) {
+        set->words[i] |= other->words[i];
+    }
+}
+
+/* The lowest rule of `bits`, which are the word `word` of a set. */
+static size_t lowest_rule(size_t word, uint64_t bits)
+{
+    return word * 64 + (size_t)__builtin_ctzll(bits);
+}
+
 /* ---- what rules call ---- */
 
 static void met(struct cs_case *of, uint64_t seq)
@@ -182,6 +211,7 @@ void cs_duty_open(struct cs_case *of, struct cs_duty duty)
     }
     of->duties[of->duty_count] = duty;
     index_duty(of, &of->duties[of->duty_count++], true);
+    set_rule(of->busy, of->number, true);
 }
 
 void cs_duty_now(struct cs_case *of, const struct cs_record *record, int who, int whom)
@@ -203,6 +233,7 @@ void cs_duty_drop(struct cs_case *of, struct cs_duty *duty)
         *duty = of->duties[of->duty_count];
         index_duty(of, duty, true);
     }
+    set_rule(of->busy, of->number, of->duty_count > 0);
 }
 
 void cs_duty_kept(struct cs_case *of, struct cs_duty *duty)
@@ -227,64 +258,70 @@ const char *cs_case_span(const struct cs_case *of, cs_time duration)
 
 /* ---- the fold ---- */
 
+enum { RESOURCE_FAILS = CS_OW_TYPES, WITH_INFRASTRUCTURE, WAKE_BITS };
+_Static_assert(CS_RESOURCE_FAILS >> RESOURCE_FAILS == 1 &&
+                   CS_WITH_INFRASTRUCTURE >> WITH_INFRASTRUCTURE == 1,
+               "the bits of `wakes`");
+
 struct judge {
     struct cs_observed *world;
     struct cs_case *cases;
     size_t count;
-    /* Lists that end with NULL: who sees each kind, and last who sees all; who settles. */
-    struct cs_case **by_kind[CS_KINDS + 1];
-    struct cs_case **settling;
+    struct cs_rule_set by_kind[CS_KINDS + 1]; /* who sees each kind, and last who sees all */
+    struct cs_rule_set woken[WAKE_BITS];      /* by each bit of `wakes` */
+    struct cs_rule_set busy;                  /* who has a duty */
+    struct cs_case **settling;                /* ends with NULL */
     struct cs_expects *expects;
     struct cs_judgement *result;
     size_t no_effect_room;
 };
 
+static void subscribe(struct judge *judge, const struct cs_case *of)
+{
+    for (int kind = 0; kind < CS_KINDS; kind++) {
+        set_rule(&judge->by_kind[kind], of->number, (of->code->kinds >> kind & 1) != 0);
+    }
+    set_rule(&judge->by_kind[CS_KINDS], of->number, of->code->kinds == CS_SEES_ALL);
+    for (int bit = 0; bit < WAKE_BITS; bit++) {
+        if (of->code->wakes == 0 || (of->code->wakes >> bit & 1) != 0) {
+            set_rule(&judge->woken[bit], of->number, true);
+        }
+    }
+}
+
 static void open_cases(struct judge *judge, struct cs_arena *arena)
 {
-    for (size_t i = 0; i < judge->count; i++) {
+    CS_ASSERT(judge->count <= (size_t)SET_WORDS * 64);
+    judge->settling = CS_NEW_ARRAY(arena, struct cs_case *, judge->count + 1);
+    for (size_t i = 0, settling = 0; i < judge->count; i++) {
         struct cs_case *of = &judge->cases[i];
         of->code = code_at(i);
         of->world = judge->world;
         of->verdict = &judge->result->rules[i];
         of->verdict->rule = &of->code->text;
         of->memory = of->code->memory > 0 ? cs_arena_take(arena, of->code->memory) : NULL;
-    }
-    struct cs_case **list = CS_NEW_ARRAY(arena, struct cs_case *, judge->count + 1);
-    for (int kind = 0; kind <= CS_KINDS; kind++) {
-        const uint32_t wanted = kind == CS_KINDS ? CS_SEES_ALL : UINT32_C(1) << kind;
-        size_t used = 0;
-        for (size_t i = 0; i < judge->count; i++) {
-            if ((judge->cases[i].code->kinds & wanted) == wanted) {
-                list[used++] = &judge->cases[i];
-            }
-        }
-        list[used] = NULL;
-        judge->by_kind[kind] = cs_arena_copy(arena, list, used + 1, sizeof(struct cs_case *));
-    }
-    judge->settling = CS_NEW_ARRAY(arena, struct cs_case *, judge->count + 1);
-    for (size_t i = 0, used = 0; i < judge->count; i++) {
-        if (judge->cases[i].code->settle != NULL) {
-            judge->settling[used++] = &judge->cases[i];
+        of->busy = &judge->busy;
+        of->number = i;
+        subscribe(judge, of);
+        if (of->code->settle != NULL) {
+            judge->settling[settling++] = of;
         }
     }
 }
 
 /* Decides the duties whose time lies before `next`. */
-static void fall_due(struct judge *judge, cs_time next)
+static void fall_due(struct cs_case *of, cs_time next)
 {
-    for (size_t i = 0; i < judge->count; i++) {
-        struct cs_case *of = &judge->cases[i];
-        for (int k = 0; k < of->duty_count; k++) {
-            if (of->duties[k].due >= next) {
-                continue;
-            }
-            struct cs_duty duty = of->duties[k];
-            cs_duty_drop(of, &of->duties[k--]);
-            if (of->code->due != NULL) {
-                of->code->due(of, &duty);
-            } else {
-                met(of, duty.seq);
-            }
+    for (int k = 0; k < of->duty_count; k++) {
+        if (of->duties[k].due >= next) {
+            continue;
+        }
+        struct cs_duty duty = of->duties[k];
+        cs_duty_drop(of, &of->duties[k--]);
+        if (of->code->due != NULL) {
+            of->code->due(of, &duty);
+        } else {
+            met(of, duty.seq);
         }
     }
 }
@@ -300,7 +337,11 @@ static void end_instant(struct judge *judge, cs_time next)
         }
         cs_told_settled(world);
     }
-    fall_due(judge, next);
+    for (size_t i = 0; i < SET_WORDS; i++) {
+        for (uint64_t bits = judge->busy.words[i]; bits != 0; bits &= bits - 1) {
+            fall_due(&judge->cases[lowest_rule(i, bits)], next);
+        }
+    }
 }
 
 static void drop_fragile(struct judge *judge, uint64_t seq)
@@ -337,6 +378,32 @@ static void no_effect(struct judge *judge, const struct cs_record *record)
                         cs_ow_name(record->subject), cs_reason_text(record->what))};
 }
 
+/* The rules that can have something to do with the record, which the world has taken in. */
+static struct cs_rule_set concerned(const struct judge *judge, const struct cs_record *record)
+{
+    const struct cs_observed *world = judge->world;
+    bool foreign = (record->kind == CS_KIND_VIEW || record->kind == CS_KIND_QUORUM) &&
+                   world->subject.type != CS_OW_VIEW; /* its number would be another thing's */
+    if (foreign || cs_told_reworded(world, record)) { /* only its bytes are looked at */
+        return judge->by_kind[CS_KINDS];
+    }
+    if (record->kind != CS_KIND_STATE) {
+        return judge->by_kind[record->kind];
+    }
+    struct cs_rule_set awake = judge->busy;
+    unite(&awake, &judge->woken[world->subject.type]);
+    if (world->subject.type == CS_OW_RESOURCE && world->to == CS_OWS_FAILED) {
+        unite(&awake, &judge->woken[RESOURCE_FAILS]);
+    }
+    if (world->infrastructure != NULL) {
+        unite(&awake, &judge->woken[WITH_INFRASTRUCTURE]);
+    }
+    for (size_t i = 0; i < SET_WORDS; i++) {
+        awake.words[i] &= judge->by_kind[CS_KIND_STATE].words[i];
+    }
+    return awake;
+}
+
 static void take(struct judge *judge, const struct cs_record *record)
 {
     struct cs_observed *world = judge->world;
@@ -351,14 +418,12 @@ static void take(struct judge *judge, const struct cs_record *record)
     if (record->kind == CS_KIND_NO_EFFECT) {
         no_effect(judge, record);
     }
-    struct cs_case **cases = judge->by_kind[record->kind];
-    bool foreign = (record->kind == CS_KIND_VIEW || record->kind == CS_KIND_QUORUM) &&
-                   world->subject.type != CS_OW_VIEW; /* its number would be another thing's */
-    if (foreign || cs_told_reworded(world, record)) { /* only its bytes are looked at */
-        cases = judge->by_kind[CS_KINDS];
-    }
-    for (; *cases != NULL; cases++) {
-        (*cases)->code->see(*cases, record);
+    const struct cs_rule_set rules = concerned(judge, record);
+    for (size_t i = 0; i < SET_WORDS; i++) {
+        for (uint64_t bits = rules.words[i]; bits != 0; bits &= bits - 1) {
+            struct cs_case *of = &judge->cases[lowest_rule(i, bits)];
+            of->code->see(of, record);
+        }
     }
     cs_expects_see(judge->expects, record);
 }
@@ -436,7 +501,7 @@ static void begin(struct judge *judge, struct cs_arena *arena, const struct cs_t
     judge->result->rules = CS_NEW_ARRAY(arena, struct cs_rule_verdict, judge->count);
     judge->result->rule_count = judge->count;
     open_cases(judge, arena);
-    judge->expects = cs_expects_new(judge->world);
+    judge->expects = cs_expects_new(judge->world, judge->result);
 }
 
 static void take_from(struct judge *judge, size_t first)
@@ -464,6 +529,16 @@ struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_tra
     return finish(&judge, 0);
 }
 
+struct cs_judgement *cs_oracle_judge_awake(struct cs_arena *arena, const struct cs_trace *trace)
+{
+    struct judge judge;
+    begin(&judge, arena, trace);
+    for (size_t i = 0; i < WAKE_BITS; i++) {
+        judge.woken[i] = judge.by_kind[CS_KIND_STATE];
+    }
+    return finish(&judge, 0);
+}
+
 /* It lies in its own arena with all that the rules remember, so restoring that resets it. No rule
  * looks ahead from a record of the head. */
 struct cs_oracle {
@@ -479,6 +554,9 @@ struct cs_oracle *cs_oracle_new(const struct cs_trace *head)
     oracle->arena = arena;
     oracle->head = head;
     begin(&oracle->judge, arena, head);
+    if (!cs_trace_is_real(head)) { /* its gaps can turn a pass into a sentence */
+        cs_expects_spare_texts(oracle->judge.expects);
+    }
     take_from(&oracle->judge, 0);
     cs_arena_save(arena);
     return oracle;

@@ -12,6 +12,10 @@
  * real cluster can have gaps: see gaps.h. */
 struct cs_judgement *cs_oracle_judge(struct cs_arena *arena, const struct cs_trace *trace);
 
+/* The same, but slower: each rule sees all states, also those that it says it doesn't need (`wakes`
+ * in rules/rule.h). For tests of that claim. */
+struct cs_judgement *cs_oracle_judge_awake(struct cs_arena *arena, const struct cs_trace *trace);
+
 /* An oracle that has judged the head that many traces share: records at time 0, among them all
  * expectations and none of an action or fault. `head` must outlive it. For one thread at a time. */
 struct cs_oracle;
@@ -19,7 +23,8 @@ struct cs_oracle *cs_oracle_new(const struct cs_trace *head);
 void cs_oracle_free(struct cs_oracle *oracle); /* NULL is allowed */
 
 /* The same as cs_oracle_judge, and quicker if the trace begins with that head and has no further
- * expectations, as cs_trace_continue makes it. The result lives until the oracle is used again. */
+ * expectations, as cs_trace_continue makes it. The text `expected` of an expectation that is met
+ * may be empty. The result lives until the oracle is used again. */
 const struct cs_judgement *cs_oracle_judge_rest(struct cs_oracle *oracle,
                                                 const struct cs_trace *trace);
 

@@ -69,6 +69,7 @@ struct cs_observed *cs_told_new(struct cs_arena *arena, const struct cs_trace *t
     world->arena = arena;
     cs_told_attach(world, trace);
     world->addresses = cs_software_addresses(arena);
+    world->answers = CS_NEW(arena, struct cs_ow_answers);
     world->revision = 1;
     world->entities = cs_map_new(arena, 256);
     world->states = cs_map_new(arena, CS_OWS_COUNT);
@@ -82,25 +83,28 @@ struct cs_observed *cs_told_new(struct cs_arena *arena, const struct cs_trace *t
     for (int i = 0; i < CS_OWP_COUNT; i++) {
         cs_map_put(world->props, prop_texts[i], i);
     }
-    for (size_t i = 0; i < trace->count && world->version == 0; i++) {
+    int version = 0;
+    for (size_t i = 0; i < trace->count && version == 0; i++) {
         const struct cs_record *record = &trace->records[i];
         if (record->kind == CS_KIND_SET && strcmp(record->what, "WindowsServer") == 0) {
-            world->version = cs_ow_version(record->to);
+            version = cs_ow_version(record->to);
         }
     }
+    cs_told_set_version(world, version);
     return world;
 }
 
-struct cs_ow_ref cs_told_find(const struct cs_observed *world, const char *name)
+static struct cs_ow_ref ref_of(int64_t number)
 {
-    if (name == NULL) {
-        return CS_OW_NOBODY;
-    }
-    int64_t number = cs_map_get(world->entities, name, strlen(name), -1);
     if (number < 0) {
         return CS_OW_NOBODY;
     }
     return (struct cs_ow_ref){(enum cs_ow_type)(number >> 32), (int)(number & 0x7fffffff)};
+}
+
+struct cs_ow_ref cs_told_find(const struct cs_observed *world, const char *name)
+{
+    return ref_of(name == NULL ? -1 : cs_map_find(world->entities, name, -1));
 }
 
 const char *cs_ow_name(const char *subject)
@@ -114,7 +118,7 @@ enum cs_ow_state cs_told_state(const struct cs_observed *world, const char *text
     if (text == NULL) {
         return CS_OWS_COUNT;
     }
-    return (enum cs_ow_state)cs_map_get(world->states, text, strlen(text), CS_OWS_COUNT);
+    return (enum cs_ow_state)cs_map_find(world->states, text, CS_OWS_COUNT);
 }
 
 enum cs_ow_prop cs_told_prop_named(const struct cs_observed *world, const char *name)
@@ -650,9 +654,15 @@ static void disturb(struct cs_observed *world, const struct cs_record *record)
     }
 }
 
+/* A trace stores equal texts once, so a text of a record is known by its address from then on. */
+static int64_t look_up(struct cs_map *map, const char *text, int64_t missing)
+{
+    return text == NULL ? missing : cs_map_adopt(map, text, missing);
+}
+
 static void read_record(struct cs_observed *world, const struct cs_record *record)
 {
-    world->subject = cs_told_find(world, record->subject);
+    world->subject = ref_of(look_up(world->entities, record->subject, -1));
     if (world->subject.index < 0 &&
         (record->kind == CS_KIND_ACTION || record->kind == CS_KIND_VIEW ||
          record->kind == CS_KIND_QUORUM || record->kind == CS_KIND_STATE ||
@@ -665,9 +675,9 @@ static void read_record(struct cs_observed *world, const struct cs_record *recor
         }
     }
     world->now = record->t_us;
-    world->object = cs_told_find(world, record->object);
-    world->from = cs_told_state(world, record->from);
-    world->to = cs_told_state(world, record->to);
+    world->object = ref_of(look_up(world->entities, record->object, -1));
+    world->from = (enum cs_ow_state)look_up(world->states, record->from, CS_OWS_COUNT);
+    world->to = (enum cs_ow_state)look_up(world->states, record->to, CS_OWS_COUNT);
     world->from_node = world->to_node = -1;
     world->record_in_place = false;
     if (record->kind == CS_KIND_OWNER || record->kind == CS_KIND_RESERVE) {
@@ -730,7 +740,7 @@ static void follow_change(struct cs_observed *world, const struct cs_record *rec
     }
 }
 
-void cs_told_update(struct cs_observed *world, const struct cs_record *record)
+static void take_in(struct cs_observed *world, const struct cs_record *record)
 {
     read_record(world, record);
     if (cs_infrastructure_update(world, record)) {
@@ -784,6 +794,12 @@ void cs_told_update(struct cs_observed *world, const struct cs_record *record)
         return;
     }
     follow_change(world, record);
+}
+
+void cs_told_update(struct cs_observed *world, const struct cs_record *record)
+{
+    take_in(world, record);
+    *world->answers = (struct cs_ow_answers){0};
 }
 
 void cs_told_settled(struct cs_observed *world)

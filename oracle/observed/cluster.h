@@ -190,6 +190,7 @@ struct cs_ow_group {
 struct cs_ow_resource {
     const char *name, *type, *service_name, *address;
     bool manages; /* it is a generic resource for the Management Server */
+    bool is_event_server; /* … or for the Event Server */
     enum cs_ow_state state, before;
     cs_time state_since;
     uint64_t state_seq;
@@ -346,6 +347,17 @@ struct cs_ow_copy {
     cs_time address_since;
 };
 
+/* What protects the data of the Identity Provider. */
+enum cs_ow_protection { CS_OW_PROTECTION_UNSAID, CS_OW_BY_DPAPI, CS_OW_BY_CERTIFICATE };
+
+/* Questions about the whole world that several rules ask at the same moment. */
+enum cs_ow_question { CS_OWQ_WITNESS_WORKS, CS_OWQ_SOFTWARE_CAN_RUN, CS_OWQ_GUIDE_FOLLOWED };
+
+/* A bit for each question. They hold until the next record. */
+struct cs_ow_answers {
+    unsigned known, yes;
+};
+
 struct cs_map;
 
 struct cs_ow_addresses;
@@ -354,6 +366,7 @@ struct cs_ow_infrastructure;
 struct cs_observed {
     struct cs_arena *arena;
     struct cs_ow_addresses *addresses; /* where they lead; filled when it is asked for */
+    struct cs_ow_answers *answers;
     struct cs_ow_infrastructure *infrastructure; /* NULL if the trace tells of none */
     uint64_t revision; /* grows with declarations, links and settings, which outdate answers */
     const struct cs_trace *trace;
@@ -377,14 +390,16 @@ struct cs_observed {
     struct cs_ow_copy *copies;
     struct cs_ow_thing *things[CS_OW_TYPES];
     bool is_network_service;     /* XProtect's service account is no user's */
-    const char *data_protection; /* DPAPI, Certificate; NULL = not said */
+    enum cs_ow_protection data_protection;
     cs_time data_protection_since;
     uint64_t upgraded; /* nodes on which somebody installs a newer version of XProtect */
     struct cs_ow_set domain_controllers, dns_servers; /* computers */
     int counts[CS_OW_TYPES];
     int rooms[CS_OW_TYPES];
     struct cs_ow_props cluster;
-    const char *cluster_name, *quorum_type;
+    const char *cluster_name;
+    bool is_disk_only; /* by its QuorumType */
+    int64_t defaults[CS_OWP_COUNT]; /* as documented for its version; 0: there is none */
     int version; /* 20080, 20085 (R2), 20120, 20125, 20160, 20190, …; 0 = not said */
     enum cs_ow_state cluster_state;
     int witness; /* the resource that is the witness */
@@ -412,6 +427,20 @@ struct cs_observed {
     int from_node, to_node; /* of an owner or reserve record */
     bool record_in_place;   /* a restart in place, by our own reckoning */
 };
+
+/* The answer to a question; `find` is called at most once for each record. */
+static inline bool cs_told_answer(const struct cs_observed *world, enum cs_ow_question question,
+                                  bool (*find)(const struct cs_observed *))
+{
+    struct cs_ow_answers *answers = world->answers;
+    unsigned bit = 1U << question;
+    if ((answers->known & bit) == 0) {
+        bool yes = find(world);
+        answers->yes |= yes ? bit : 0;
+        answers->known |= bit;
+    }
+    return (answers->yes & bit) != 0;
+}
 
 void cs_ow_set_add(struct cs_arena *arena, struct cs_ow_set *set, int index);
 static inline bool cs_ow_set_has(const struct cs_ow_set *set, int index)
@@ -455,8 +484,14 @@ const char *cs_ow_state_text(enum cs_ow_state state);
 #define CS_OW_NO_LIMIT INT64_C(0xFFFFFFFF) /* what a property says for "no limit" */
 
 /* A property's value, or what is documented when the trace does not say. */
-int64_t cs_told_prop(const struct cs_observed *world, const struct cs_ow_props *props,
-                      enum cs_ow_prop prop);
+static inline int64_t cs_told_prop(const struct cs_observed *world, const struct cs_ow_props *props,
+                                   enum cs_ow_prop prop)
+{
+    return props->set[prop] ? props->value[prop] : world->defaults[prop];
+}
+
+/* Sets the version of Windows, and the defaults that go with it. */
+void cs_told_set_version(struct cs_observed *world, int version);
 
 /* The documented default of a cluster-wide or common property for a Windows version; false when
  * the documents give none, or several. `least` and `most` bound it where sources disagree. */

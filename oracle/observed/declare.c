@@ -76,11 +76,16 @@ static void add_node(struct cs_observed *world, const char *name, int64_t id)
     }
 }
 
-static bool manages(const struct cs_ow_resource *resource)
+static bool is_generic_for(const struct cs_ow_resource *resource, const char *service)
 {
     return cs_ow_has(resource->type, "Generic") &&
-           (cs_ow_has(resource->service_name, "Management Server") ||
-            cs_ow_has(resource->name, "Management Server"));
+           (cs_ow_has(resource->service_name, service) || cs_ow_has(resource->name, service));
+}
+
+static void classify(struct cs_ow_resource *resource)
+{
+    resource->manages = is_generic_for(resource, "Management Server");
+    resource->is_event_server = is_generic_for(resource, "Event Server");
 }
 
 /* The rules take every resource to be in a role. Those of which a trace names none refer to one
@@ -110,7 +115,7 @@ static void add_resource(struct cs_observed *world, const struct cs_record *reco
                                         .vote = -1,
                                         .account = -1,
                                         .work = CS_OWS_UNKNOWN};
-    resource->manages = manages(resource);
+    classify(resource);
     put(world, record->subject, CS_OW_RESOURCE, index);
     if (group >= 0) {
         struct cs_ow_group *in = &world->groups[group];
@@ -263,20 +268,24 @@ static void set_text(struct cs_observed *world, const struct cs_record *record)
 {
     struct cs_ow_ref who = world->subject;
     if (who.type == CS_OW_CLUSTER && strcmp(record->what, "WindowsServer") == 0) {
-        world->version = cs_ow_version(record->to);
+        cs_told_set_version(world, cs_ow_version(record->to));
     } else if (who.type == CS_OW_CLUSTER && strcmp(record->what, "QuorumType") == 0) {
-        world->quorum_type = record->to;
+        world->is_disk_only = cs_ow_has(record->to, "DiskOnly") ||
+                              cs_ow_has(record->to, "Disk Only") ||
+                              cs_ow_has(record->to, "No Majority");
     } else if (who.type == CS_OW_CLUSTER && strcmp(record->what, "ServiceAccount") == 0) {
         world->is_network_service = cs_ow_has(record->to, "NETWORK SERVICE");
     } else if (who.type == CS_OW_CLUSTER && strcmp(record->what, "DataProtection") == 0) {
-        world->data_protection = record->to;
+        world->data_protection = cs_ow_alike(record->to, "DPAPI")         ? CS_OW_BY_DPAPI
+                                 : cs_ow_alike(record->to, "Certificate") ? CS_OW_BY_CERTIFICATE
+                                                                          : CS_OW_PROTECTION_UNSAID;
         world->data_protection_since = record->t_us;
         world->software_dirty = true;
     } else if (who.type >= CS_OW_COMPUTER) {
         cs_software_set(world, record);
     } else if (who.type == CS_OW_RESOURCE && strcmp(record->what, "ServiceName") == 0) {
         world->resources[who.index].service_name = record->to;
-        world->resources[who.index].manages = manages(&world->resources[who.index]);
+        classify(&world->resources[who.index]);
     } else if (who.type == CS_OW_RESOURCE && strcmp(record->what, "PossibleOwners") == 0) {
         world->resources[who.index].possible = cs_told_nodes(world, record->to);
     } else if (who.type == CS_OW_RESOURCE && strcmp(record->what, "Address") == 0) {

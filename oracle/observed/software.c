@@ -517,6 +517,9 @@ bool cs_told_is_full(const struct cs_observed *world, int database)
 
 bool cs_told_databases_ok(const struct cs_observed *world, int component)
 {
+    if (world->components[component].databases.room == 0) {
+        return true;
+    }
     bool writes = cs_told_is_a(world, component, CS_OWT_EVENT_SERVER) ||
                   cs_told_is_a(world, component, CS_OWT_LOG_SERVER) ||
                   cs_told_is_a(world, component, CS_OWT_IDENTITY_PROVIDER); /* X89 */
@@ -793,17 +796,21 @@ static bool hindered(const struct cs_observed *world, const struct cs_ow_copy *c
     return it != NULL && it->state != CS_OWS_VALID;
 }
 
+/* What all components need. */
+static bool software_can_run(const struct cs_observed *world)
+{
+    cs_time since = 0;
+    struct cs_faults apart = {.types = CS_OF(HOST) | CS_OF(SERVICE) | CS_OF(DISK)};
+    return cs_told_nothing_but(world, apart) && !cs_told_old_addresses(world) &&
+           cs_told_domain_up(world, &since) && cs_told_one_version(world) &&
+           cs_told_account_ok(world);
+}
+
 bool cs_told_needs_ok(const struct cs_observed *world, int copy)
 {
     const struct cs_ow_copy *it = &world->copies[copy];
-    cs_time since = 0;
-    struct cs_faults apart = {.types = CS_OF(HOST) | CS_OF(SERVICE) | CS_OF(DISK)};
-    if (!cs_told_nothing_but(world, apart) || hindered(world, it) || cs_told_old_addresses(world) ||
-        !cs_told_domain_up(world, &since) || !cs_told_one_version(world)) {
-        return false;
-    }
-    if (it->component < 0 || !cs_told_account_ok(world) ||
-        !cs_told_databases_ok(world, it->component)) {
+    if (it->component < 0 || !cs_told_databases_ok(world, it->component) || hindered(world, it) ||
+        !cs_told_answer(world, CS_OWQ_SOFTWARE_CAN_RUN, software_can_run)) {
         return false;
     }
     const struct cs_ow_needs *needs = needs_of(world, it->component);

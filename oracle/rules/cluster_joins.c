@@ -252,6 +252,7 @@ const struct cs_rule_code cs_rules_cluster_joins[] = {
       "it waits, and logs nothing"},
      .kinds = CS_SEES(STATE) | CS_SEES(EVENT),
      .memory = sizeof(struct explained),
+     .wakes = CS_OF(SERVICE),
      .see = see_join,
      .due = due_join},
     {{"WSFC-2.2.i", "A node that waits to form a cluster can be stopped, or told only to join",
@@ -282,6 +283,7 @@ const struct cs_rule_code cs_rules_cluster_joins[] = {
       "its Cluster service doesn't start, and it gets no role",
       "the service starts, or the node becomes a member or an owner"},
      .kinds = CS_SEES(STATE) | CS_SEES(OWNER),
+     .wakes = CS_OF(SERVICE) | CS_OF(HOST),
      .see = see_evicted},
 };
 const size_t cs_rules_cluster_joins_count = CS_LEN(cs_rules_cluster_joins);

@@ -105,6 +105,15 @@ static const char *word_of(const struct cs_record *record)
     return record->to != NULL && record->kind != CS_KIND_ACTION ? record->to : record->what;
 }
 
+static bool begins(const char *text, const char *start)
+{
+    while (*start != '\0' && *text == *start) {
+        text++;
+        start++;
+    }
+    return *start == '\0';
+}
+
 /* The same thing: a node's service, host and status have the node's name. */
 static bool same_thing(const char *one, const char *other)
 {
@@ -118,8 +127,8 @@ static bool same_thing(const char *one, const char *other)
 static bool demands(const struct pair *pair, const struct cs_record *record)
 {
     return pair->kind == record->kind &&
+           (pair->type == NULL || begins(record->subject, pair->type)) &&
            (pair->word == NULL || cs_same_text(word_of(record), pair->word)) &&
-           (pair->type == NULL || strncmp(record->subject, pair->type, strlen(pair->type)) == 0) &&
            (pair->number == 0 || (record->has_value && record->value == pair->number));
 }
 
@@ -721,6 +730,7 @@ const struct cs_rule_code cs_rules_consistency[] = {
       "a wrong limit, a skipped or repeated number, or one that is wrongly allowed or refused"},
      .kinds = CS_SEES(COUNT) | CS_SEES(STATE) | CS_SEES(OWNER),
      .memory = sizeof(struct budgets),
+     .wakes = CS_OF(STATUS),
      .see = see_count},
 };
 const size_t cs_rules_consistency_count = CS_LEN(cs_rules_consistency);

@@ -206,6 +206,7 @@ const struct cs_rule_code cs_rules_fault_domains[] = {
       "have failed, also those of inner domains",
       "one of them works, or returns"},
      .kinds = CS_SEES(FAULT) | CS_SEES(REPAIR) | CS_SEES(STATE),
+     .wakes = CS_WITH_INFRASTRUCTURE,
      .see = see_loss,
      .due = due_loss},
     {{"INFRA-DOMAIN-REPAIR", "Power returns to what its loss switched off, and to nothing else",

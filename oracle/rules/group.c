@@ -333,11 +333,11 @@ static void see_o58(struct cs_case *of, const struct cs_record *record)
         }
     } else if (record->kind == CS_KIND_ACTION) {
         bool online = cs_ow_has(record->what, "online") || cs_ow_has(record->what, "start");
+        bool stops = cs_ow_has(record->what, "offline") || cs_ow_has(record->what, "Stop-");
         for (int i = 0; i < parked->room; i++) {
             bool itself = world->object.type == CS_OW_RESOURCE && world->object.index == i;
             bool role = world->object.type == CS_OW_GROUP &&
                         world->object.index == world->resources[i].group;
-            bool stops = cs_ow_has(record->what, "offline") || cs_ow_has(record->what, "Stop-");
             parked->before[i] = itself ? parked->by_hand[i] : parked->before[i];
             if (itself && stops) { /* a cmdlet, not a fault such as a stop that stalls */
                 parked->by_hand[i] = true;
@@ -689,8 +689,8 @@ static void settle_o71(struct cs_case *of)
     const struct cs_observed *world = of->world;
     for (int i = 0; i < world->dirty_resource_count; i++) {
         const struct cs_ow_resource *it = &world->resources[world->dirty_resources[i]];
-        if (it->group < 0 || !cs_ow_has(it->type, "IP Address") || it->state != CS_OWS_ONLINE ||
-            it->state_since != world->now || !cs_told_nothing_but(world, CS_NO_FAULT)) {
+        if (it->group < 0 || it->state != CS_OWS_ONLINE || it->state_since != world->now ||
+            !cs_ow_has(it->type, "IP Address") || !cs_told_nothing_but(world, CS_NO_FAULT)) {
             continue;
         }
         const struct cs_ow_group *group = &world->groups[it->group];
@@ -724,6 +724,7 @@ const struct cs_rule_code cs_rules_group[] = {
       "no dependent resource is Online any more, or the dependency expression is true",
       "the order is reversed"},
      .kinds = CS_SEES(CALL) | CS_SEES(STATE),
+     .wakes = CS_OF(RESOURCE),
      .see = see_o55},
     {{"WSFC-O56", "An OR dependency needs one resource, an AND dependency needs all",
       "facts O56, 6.8.b, CMRP ApiOnlineResource, PS22:Set-ClusterResourceDependency",
@@ -736,6 +737,7 @@ const struct cs_rule_code cs_rules_group[] = {
       "someone brings online or moves a Failed role that has reached its failover limit",
       "this begins within 10 s", "it is refused, or nothing happens"},
      .kinds = CS_SEES(ACTION) | CS_SEES(NO_EFFECT) | CS_SEES(OWNER) | CS_SEES(STATE),
+     .wakes = CS_NO_STATE,
      .see = see_o50,
      .due = due_o50},
     {{"WSFC-O51", "A manual move does not count as a failover", "facts O51, 6.4.g, SAQ (O)",
@@ -788,6 +790,7 @@ const struct cs_rule_code cs_rules_group[] = {
       "no failback, or one outside the window"},
      .kinds = CS_SEES(OWNER) | CS_SEES(STATE) | CS_SEES(ACTION) | CS_SEES(NO_EFFECT),
      .memory = sizeof(struct cs_cells),
+     .wakes = CS_OF(NODE),
      .see = see_o61,
      .due = due_o61},
     {{"WSFC-O71", "An IP address responds on its new node after a failover",

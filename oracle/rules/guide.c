@@ -1,13 +1,6 @@
 /* oracle/rules/guide.c: what the vendor's failover clustering guide promises. */
 #include "oracle/rules/guide_common.h"
 
-static bool events(const struct cs_ow_resource *resource)
-{
-    return cs_ow_has(resource->type, "Generic") &&
-           (cs_ow_has(resource->service_name, "Event Server") ||
-            cs_ow_has(resource->name, "Event Server"));
-}
-
 static void see_limit(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
@@ -104,7 +97,7 @@ static void settle_event_server(struct cs_case *of)
     const struct cs_observed *world = of->world;
     for (int i = 0; i < world->dirty_resource_count; i++) {
         const struct cs_ow_resource *it = &world->resources[world->dirty_resources[i]];
-        if (!events(it)) {
+        if (!it->is_event_server) {
             continue;
         }
         for (int k = 0; k < it->provider_count; k++) {
@@ -137,6 +130,7 @@ const struct cs_rule_code cs_rules_guide[] = {
       "a refusal the role is not started for 1 min, unless someone acts",
       "a third failover, or a start after the refusal"},
      .kinds = CS_SEES(OWNER) | CS_SEES(COUNT) | CS_SEES(STATE),
+     .wakes = CS_NO_STATE,
      .see = see_limit},
     {{"GUIDE-P25-VERIFY", "Restarting a node brings the Management Server online on the other node",
       "GUIDE p.25, Verify that failover clustering is working; the limit of 10 min is assumed",
@@ -146,6 +140,7 @@ const struct cs_rule_code cs_rules_guide[] = {
       "quorum, unless it has stopped for want of its witness",
       "it does not come online there"},
      .kinds = CS_SEES(STATE),
+     .wakes = CS_OF(SERVICE) | CS_OF(HOST),
      .see = see_verify,
      .due = due_verify},
     {{"GUIDE-P21-EVENT", "The Event Server stops when the Management Server stops",

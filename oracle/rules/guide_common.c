@@ -168,7 +168,7 @@ bool cs_guide_followed_for(const struct cs_observed *world, int client, int but_
 
 bool cs_guide_sound(const struct cs_observed *world, int but_node)
 {
-    bool certificate = cs_ow_alike(world->data_protection, "Certificate");
+    bool certificate = world->data_protection == CS_OW_BY_CERTIFICATE;
     cs_time since = 0;
     if (!cs_told_account_ok(world) || !cs_guide_configured(world) ||
         !cs_told_domain_up(world, &since) ||

@@ -295,6 +295,7 @@ const struct cs_rule_code cs_rules_guide_databases[] = {
       "it is not ONLINE"},
      .kinds = CS_SEES(STATE),
      .memory = sizeof(struct where),
+     .wakes = CS_OF(RESOURCE),
      .see = see_shared,
      .due = due_shared},
     {{"GUIDE-P11-LOCAL", "A database on a local disk is not available after a failover",
@@ -324,6 +325,7 @@ const struct cs_rule_code cs_rules_guide_databases[] = {
       "data is lost for another reason"},
      .kinds = CS_SEES(STATE) | CS_SEES(LOSS),
      .memory = sizeof(struct where),
+     .wakes = CS_OF(DATABASE),
      .see = see_one_copy,
      .due = due_one_copy},
     {{"GUIDE-P11-SAME-NAME", "SQL Server keeps its name and address on every node",
@@ -333,6 +335,7 @@ const struct cs_rule_code cs_rules_guide_databases[] = {
       "the name does not respond there"},
      .kinds = CS_SEES(STATE),
      .memory = sizeof(struct where),
+     .wakes = CS_OF(RESOURCE),
      .see = see_same_name},
 };
 const size_t cs_rules_guide_databases_count = CS_LEN(cs_rules_guide_databases);

@@ -47,7 +47,7 @@ static void see_dpapi(struct cs_case *of, const struct cs_record *record)
     }
     int node = world->things[CS_OW_EXTERNAL][world->subject.index].in.index;
     bool moved = memory->node != 0 && memory->node != node + 1 &&
-                 cs_ow_alike(world->data_protection, "DPAPI");
+                 world->data_protection == CS_OW_BY_DPAPI;
     if (moved && memory->applied_at != record->t_us + 1) {
         cs_case_broken(of, record->seq, record->t_us,
                        "the external provider's data becomes readable on %s at %s although DPAPI "
@@ -60,7 +60,7 @@ static void see_dpapi(struct cs_case *of, const struct cs_record *record)
 static void settle_dpapi(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
-    if (!world->software_dirty || !cs_ow_alike(world->data_protection, "DPAPI")) {
+    if (!world->software_dirty || world->data_protection != CS_OW_BY_DPAPI) {
         return;
     }
     int readable = 0, on = served_from(world), where = -1;
@@ -89,7 +89,7 @@ static void settle_dpapi(struct cs_case *of)
 static void settle_certificate(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
-    if (!world->software_dirty || !cs_ow_alike(world->data_protection, "Certificate") ||
+    if (!world->software_dirty || world->data_protection != CS_OW_BY_CERTIFICATE ||
         world->data_protection_since > 0 || !cs_guide_configured(world)) {
         return;
     }
@@ -120,7 +120,7 @@ static void settle_secret(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
     if (world->data_protection_since == 0 || world->data_protection_since != world->now ||
-        !cs_ow_alike(world->data_protection, "Certificate")) {
+        world->data_protection != CS_OW_BY_CERTIFICATE) {
         return;
     }
     for (int i = 0; i < world->counts[CS_OW_EXTERNAL]; i++) {
@@ -197,7 +197,7 @@ struct logged {
 static bool provider_starts(const struct cs_observed *world, enum cs_ow_state a, enum cs_ow_state b)
 {
     if (world->subject.type != CS_OW_COPY || world->from != CS_OWS_STARTING ||
-        cs_ow_alike(world->data_protection, "DPAPI")) {
+        world->data_protection == CS_OW_BY_DPAPI) {
         return false;
     }
     const struct cs_ow_copy *it = &world->copies[world->subject.index];
@@ -314,6 +314,7 @@ const struct cs_rule_code cs_rules_guide_identity[] = {
       "two nodes can read it, or another node without that"},
      .kinds = CS_SEES(STATE) | CS_SEES(ACTION),
      .memory = sizeof(struct dpapi),
+     .wakes = CS_OF(EXTERNAL),
      .see = see_dpapi,
      .settle = settle_dpapi},
     {{"GUIDE-P22-CERTIFICATE",
@@ -338,6 +339,7 @@ const struct cs_rule_code cs_rules_guide_identity[] = {
       "it runs, or does not log this"},
      .kinds = CS_SEES(STATE) | CS_SEES(LOG),
      .memory = sizeof(struct logged),
+     .wakes = CS_OF(CERTIFICATE) | CS_OF(COPY),
      .see = see_invalid,
      .due = due_line},
     {{"GUIDE-P23-KEYSET",
@@ -350,6 +352,7 @@ const struct cs_rule_code cs_rules_guide_identity[] = {
       "the data is Readable, or the log entry is missing"},
      .kinds = CS_SEES(STATE) | CS_SEES(LOG),
      .memory = sizeof(struct logged),
+     .wakes = CS_OF(COPY),
      .see = see_keyset,
      .due = due_line},
     {{"GUIDE-P24-EXTERNAL",

@@ -160,6 +160,7 @@ const struct cs_rule_code cs_rules_guide_iis[] = {
       "it stays stopped, or starts in spite of rapid-fail protection"},
      .kinds = CS_SEES(FAULT) | CS_SEES(STATE),
      .memory = sizeof(struct cs_cells),
+     .wakes = CS_NO_STATE,
      .see = see_worker,
      .due = due_worker},
     {{"GUIDE-P7-TOKEN", "Without the Identity Provider, operators' tokens expire",
@@ -168,6 +169,7 @@ const struct cs_rule_code cs_rules_guide_iis[] = {
       "the Smart Client is LoggedOut within TokenLifetime, unless the Identity Provider is back",
       "the operator stays logged in"},
      .kinds = CS_SEES(STATE),
+     .wakes = CS_OF(COPY),
      .see = see_token,
      .due = due_token},
 };

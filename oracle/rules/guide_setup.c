@@ -148,12 +148,17 @@ static int behind_name(const struct cs_observed *world, enum cs_ow_component_typ
     return node >= 0 && cs_guide_running(world, service, node) >= 0 ? node : -1;
 }
 
+static bool is_in_order(const struct cs_observed *world)
+{
+    return people_log_in(world) && cs_guide_followed(world, CS_GUIDE_ANY_NODE);
+}
+
 /* What every promise presumes. False without a look for a client that has worked since an earlier
  * instant: nothing is promised to it. */
 static bool is_promised(const struct cs_observed *world, const struct cs_ow_thing *client)
 {
     return (client->state != CS_OWS_WORKING || client->since == world->now) &&
-           people_log_in(world) && cs_guide_followed(world, CS_GUIDE_ANY_NODE);
+           cs_told_answer(world, CS_OWQ_GUIDE_FOLLOWED, is_in_order);
 }
 
 /* A client that is served well (`ready`) works at once, or within five minutes. */
@@ -332,8 +337,8 @@ static void settle_register(struct cs_case *of)
         }
         if (on_its_way && (asked < 0 || !cs_told_same_needs(world, asked, i))) {
             asked = i;
-            ready = cs_told_names_role(world, it->address) && cs_guide_configured(world) &&
-                    cs_told_needs_ok(world, i);
+            ready = cs_told_needs_ok(world, i) && cs_told_names_role(world, it->address) &&
+                    cs_guide_configured(world);
         }
         cs_guide_reconnects(of, i, ready);
     }
@@ -522,6 +527,7 @@ const struct cs_rule_code cs_rules_guide_setup[] = {
       "a resource is brought online after the password of its logon account expired",
       "it does not come Online", "it comes Online"},
      .kinds = CS_SEES(STATE),
+     .wakes = CS_OF(RESOURCE),
      .see = see_password},
     {{"GUIDE-P17-REGISTERED",
       "Services registered under the role's name are available after a failover",
@@ -588,6 +594,7 @@ const struct cs_rule_code cs_rules_guide_setup[] = {
       "one of these happens"},
      .kinds = BEHIND,
      .memory = sizeof(struct pauses),
+     .wakes = CS_RESOURCE_FAILS,
      .see = see_paused},
     {{"GUIDE-P18-MONITORED", "Without the pause, the cluster reacts to a stopped service",
       "GUIDE p.7 (the failover cluster environment may interfere with this operation), p.18; facts "
@@ -597,6 +604,7 @@ const struct cs_rule_code cs_rules_guide_setup[] = {
       "it)",
       "it is still Online after that time"},
      .kinds = CS_SEES(STATE) | CS_SEES(WORK),
+     .wakes = CS_NO_STATE,
      .see = see_monitored,
      .due = due_monitored},
 };

@@ -643,7 +643,7 @@ static bool external_good(const struct cs_observed *world, const struct cs_duty 
     }
     const struct cs_ow_thing *it =
         cs_told_thing_of(world, CS_OW_EXTERNAL, world->copies[duty->number].machine);
-    return cs_ow_alike(world->data_protection, "Certificate") && it != NULL &&
+    return world->data_protection == CS_OW_BY_CERTIFICATE && it != NULL &&
            it->state == CS_OWS_READABLE;
 }
 
@@ -684,6 +684,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "has stopped for want of its witness",
       "it is not Online there"},
      .kinds = CS_SEES(STATE),
+     .wakes = CS_OF(HOST),
      .see = see_manager_node,
      .due = due_takeover},
     {{"GUIDE-P7-RECORDING", "Recording continues when the Management Server or SQL Server fails",
@@ -697,6 +698,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "from that network",
       "recording stops"},
      .kinds = OUTSIDE,
+     .wakes = CS_OF(COMPUTER) | CS_OF(HOST),
      .see = see_recording},
     {{"GUIDE-P7-VIDEO", "Operators who are already logged in keep live view and playback",
       "GUIDE p.7, System setup (downtime for operators that are not already logged in); "
@@ -707,6 +709,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "happens to these or to a network, or a cut link is between them",
       "they stop"},
      .kinds = OUTSIDE,
+     .wakes = CS_OF(COMPUTER) | CS_OF(HOST),
      .see = see_video},
     {{"GUIDE-P7-OTHERS", "The failure of one recording server leaves the video of the others",
       "GUIDE p.7, System setup; xprotect-facts X17, X23",
@@ -731,6 +734,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "Identity Provider or IIS",
       "log-in does not work"},
      .kinds = CS_SEES(STATE) | CS_SEES(WORK),
+     .wakes = CS_OF(HOST),
      .see = see_mitigated,
      .due = due_mitigated},
     {{"GUIDE-P7-MANUAL",
@@ -741,6 +745,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "(the one it names, or the only one), with no other fault",
       "10 min later it is Online there, without further manual action", "it is not Online there"},
      .kinds = CS_SEES(STATE) | CS_SEES(ACTION) | CS_SEES(NO_EFFECT),
+     .wakes = CS_NO_STATE,
      .see = see_manual,
      .due = due_manual},
     {{"GUIDE-P7-PATCH", "Patching a node costs only the interruption of a move",
@@ -754,6 +759,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "for want of its witness",
       "the role is still on the node, is not Online, or is interrupted a second time"},
      .kinds = CS_SEES(STATE) | CS_SEES(WORK),
+     .wakes = CS_OF(DRAIN) | CS_OF(HOST) | CS_OF(SERVICE),
      .see = see_patch,
      .due = due_patch},
     {{"GUIDE-P7-SEAMLESS",
@@ -768,6 +774,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "they do not work"},
      .kinds = CS_SEES(STATE) | CS_SEES(WORK),
      .memory = sizeof(struct seamless),
+     .wakes = CS_OF(COPY),
      .see = see_seamless,
      .due = due_seamless},
     {{"GUIDE-P11-FAILOVER", "When its node fails, SQL Server fails over to another node",
@@ -777,6 +784,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "has stopped for want of its witness",
       "it is not Online there"},
      .kinds = CS_SEES(STATE),
+     .wakes = CS_OF(HOST),
      .see = see_server_node,
      .due = due_takeover},
 };

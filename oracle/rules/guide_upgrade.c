@@ -275,6 +275,7 @@ const struct cs_rule_code cs_rules_guide_upgrade[] = {
       "the database loses no data", "it loses all data, or is replaced by a new one"},
      .kinds = CS_SEES(STATE) | CS_SEES(LOSS) | CS_SEES(SET) | CS_SEES(ACTION) | CS_SEES(NO_EFFECT),
      .memory = sizeof(struct contents),
+     .wakes = CS_OF(DATABASE) | CS_OF(COPY),
      .see = see_reuse,
      .due = due_reuse},
     {{"GUIDE-P24-NEW", "Installing with a new database loses the existing configuration",
@@ -285,6 +286,7 @@ const struct cs_rule_code cs_rules_guide_upgrade[] = {
       "the database has lost all its data when the installation ends", "it lost none"},
      .kinds = CS_SEES(ACTION) | CS_SEES(NO_EFFECT) | CS_SEES(STATE) | CS_SEES(LOSS),
      .memory = sizeof(struct contents),
+     .wakes = CS_OF(COPY),
      .see = see_new},
     {{"GUIDE-P24-BACKUP", "Restoring a backup loses only the work done since",
       "GUIDE p.24 (make sure to have a backup of the database), p.11",
@@ -293,6 +295,7 @@ const struct cs_rule_code cs_rules_guide_upgrade[] = {
       "nothing is lost, or more work, or all data"},
      .kinds = CS_SEES(LOSS) | CS_SEES(STATE),
      .memory = sizeof(struct restores),
+     .wakes = CS_OF(DATABASE),
      .see = see_backup},
     {{"GUIDE-P24-VERSION", "After the upgrade of one node, the old version cannot run on another",
       "GUIDE p.24 (the system configuration is automatically upgraded), p.8 (identical software); "
@@ -302,6 +305,7 @@ const struct cs_rule_code cs_rules_guide_upgrade[] = {
       "it waits", "it is running"},
      .kinds = CS_SEES(ACTION) | CS_SEES(NO_EFFECT) | CS_SEES(STATE),
      .memory = sizeof(struct versions),
+     .wakes = CS_OF(COPY),
      .see = see_version},
 };
 const size_t cs_rules_guide_upgrade_count = CS_LEN(cs_rules_guide_upgrade);

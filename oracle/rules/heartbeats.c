@@ -232,6 +232,7 @@ const struct cs_rule_code cs_rules_heartbeats[] = {
       "subnets, or for different sites",
       "the peer is detected as missing earlier or later, or not at all"},
      .kinds = CS_SEES(DETECT) | CS_SEES(FAULT) | CS_SEES(STATE),
+     .wakes = CS_OF(HOST),
      .see = see_silence,
      .due = due_silence},
     {{"WSFC-O4", "Changes to the heartbeat threshold take effect immediately",

@@ -145,12 +145,14 @@ const struct cs_rule_code cs_rules_long_calls[] = {
       "it is still OnlinePending when PendingTimeout is over, if nothing else happens",
       "it is Failed after PendingTimeout"},
      .kinds = CS_SEES(CALL) | CS_SEES(STATE),
+     .wakes = CS_NO_STATE,
      .see = see_progress},
     {{"WSFC-5.7.g", "A service that ends while it starts has failed",
       "facts 5.7.g, Microsoft's sample resource DLL for services; the limit of 1 s is assumed",
       "the process of a resource ends while the resource is OnlinePending",
       "the resource leaves that state within 1 s", "it waits for the end of the start"},
      .kinds = CS_SEES(FAULT) | CS_SEES(STATE),
+     .wakes = CS_NO_STATE,
      .see = see_early_end,
      .due = due_early_end},
     {{"WSFC-4.1.l", "A damaged volume is checked before its disk comes online",
@@ -166,6 +168,7 @@ const struct cs_rule_code cs_rules_long_calls[] = {
       "a clustered SQL Server that hung goes on before two thirds of HealthCheckTimeout are over",
       "it does not fail within 1 min, if nothing else happens", "it fails"},
      .kinds = CS_SEES(REPAIR) | CS_SEES(STATE),
+     .wakes = CS_NO_STATE,
      .see = see_stall},
 };
 const size_t cs_rules_long_calls_count = CS_LEN(cs_rules_long_calls);

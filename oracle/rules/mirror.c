@@ -291,7 +291,8 @@ static void due_resync(struct cs_case *of, const struct cs_duty *duty)
 
 #define MIRROR(seer, settler)                                                                      \
     .kinds = CS_SEES(FAULT) | CS_SEES(REPAIR) | CS_SEES(STATE) | CS_SEES(ACTION),                  \
-    .memory = sizeof(struct mirror_history), .see = (seer), .settle = (settler)
+    .wakes = CS_WITH_INFRASTRUCTURE, .memory = sizeof(struct mirror_history), .see = (seer),       \
+    .settle = (settler)
 
 const struct cs_rule_code cs_rules_mirror[] = {
     {{"SAFE-ONE-ARRAY", "At most one array of a mirror serves", "infrastructure F29 (I)",

@@ -146,6 +146,7 @@ const struct cs_rule_code cs_rules_monitoring[] = {
       "it is detected or ended earlier, later or never, or a service that doesn't hang is ended"},
      .kinds = CS_SEES(FAULT) | CS_SEES(REPAIR) | CS_SEES(STATE) | CS_SEES(WORK) | CS_SEES(DETECT),
      .memory = sizeof(struct hangs),
+     .wakes = CS_WITH_INFRASTRUCTURE,
      .see = see_hang,
      .due = due_hang},
 };

@@ -341,6 +341,7 @@ const struct cs_rule_code cs_rules_move_reason[] = {
       "a reason that does not apply, or an unknown one"},
      .kinds = CS_SEES(OWNER) | CS_SEES(STATE) | CS_SEES(ACTION) | CS_SEES(NO_EFFECT),
      .memory = sizeof(struct reasons),
+     .wakes = CS_OF(NODE) | CS_OF(SERVICE) | CS_OF(RESOURCE),
      .see = see_reason,
      .due = due_reason},
 };

@@ -385,7 +385,7 @@ static void due_o19(struct cs_case *of, const struct cs_duty *duty)
 
 #define SPLIT(seer, decider)                                                                       \
     .kinds = CS_SEES(STATE) | CS_SEES(EVENT), .memory = sizeof(struct split), .see = (seer),       \
-    .due = (decider)
+    .wakes = CS_OF(ROUTE), .due = (decider)
 
 const struct cs_rule_code cs_rules_network_split[] = {
     {{"WSFC-O18", "Network split with a witness: the witness owner continues, the other node stops",

@@ -503,7 +503,7 @@ static void due_o27(struct cs_case *of, const struct cs_duty *duty)
 
 #define LOSS(settler)                                                                              \
     .kinds = CS_SEES(STATE) | CS_SEES(EVENT) | CS_SEES(QUORUM), .memory = sizeof(struct losing),   \
-    .see = see_loss, .settle = (settler), .due = due_loss
+    .wakes = CS_OF(HOST), .see = see_loss, .settle = (settler), .due = due_loss
 #define KEPT                                                                                       \
     "the remaining nodes keep quorum without event 1177, and take over the roles of the lost "     \
     "nodes, within "                                                                               \
@@ -537,6 +537,7 @@ const struct cs_rule_code cs_rules_node_loss[] = {
       "a node leaves, a role moves, or an event is missing"},
      .kinds = CS_SEES(STATE) | CS_SEES(EVENT) | CS_SEES(OWNER),
      .memory = sizeof(struct losing),
+     .wakes = CS_NO_STATE,
      .see = see_o12,
      .settle = settle_o12,
      .due = due_o12},
@@ -561,6 +562,7 @@ const struct cs_rule_code cs_rules_node_loss[] = {
       "event 1177 on the remaining node"},
      .kinds = CS_SEES(STATE) | CS_SEES(EVENT) | CS_SEES(QUORUM),
      .memory = sizeof(struct losing),
+     .wakes = CS_OF(HOST) | CS_OF(SERVICE),
      .see = see_o15,
      .due = due_loss},
     {{"WSFC-O16", "One of two nodes lost, then the witness: the cluster stops",

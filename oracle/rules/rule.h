@@ -5,9 +5,11 @@
 #define CS_ORACLE_RULE_H
 
 #include "oracle/observed/cluster.h"
+#include "oracle/observed/faults.h"
 #include "oracle/verdict.h"
 
 struct cs_case;
+struct cs_rule_set;
 
 /* Something that must be decided by a time. */
 struct cs_duty {
@@ -22,7 +24,10 @@ struct cs_duty {
 struct cs_rule_code {
     struct cs_rule text;
     uint32_t kinds; /* CS_SEES(…) of the kinds that it wants to see */
-    size_t memory;  /* bytes of its own, zeroed */
+    /* Which records of the kind STATE it needs while it has no duty: CS_OF(…) of the types of their
+     * subjects, and the classes below. 0: all. With a duty it sees all of them. */
+    uint64_t wakes;
+    size_t memory; /* bytes of its own, zeroed */
     void (*see)(struct cs_case *of, const struct cs_record *record);
     void (*settle)(struct cs_case *of); /* at the end of an instant in which anything changed */
     /* The time of a duty has passed: the world is as it was at the end of that instant. The duty
@@ -32,6 +37,12 @@ struct cs_rule_code {
 
 #define CS_SEES(kind) (UINT32_C(1) << CS_KIND_##kind)
 #define CS_SEES_ALL   (~UINT32_C(0))
+
+/* Classes for `wakes`: a resource becomes Failed; any state in a trace that declares
+ * infrastructure; none at all. */
+#define CS_RESOURCE_FAILS      (UINT64_C(1) << CS_OW_TYPES)
+#define CS_WITH_INFRASTRUCTURE (CS_RESOURCE_FAILS << 1)
+#define CS_NO_STATE            (CS_RESOURCE_FAILS << 2)
 
 /* A rule's memory about entities of which there may be any number: a cell for each index, zeroed
  * at first. */
@@ -48,7 +59,9 @@ struct cs_case {
     struct cs_rule_verdict *verdict;
     struct cs_duty *duties;
     int duty_count, duty_room;
-    struct cs_cells places; /* an int for each `who`: 1 + the place of its duty with whom 0 */
+    struct cs_cells places;   /* an int for each `who`: 1 + the place of its duty with whom 0 */
+    struct cs_rule_set *busy; /* the rules that have a duty, and … */
+    size_t number;            /* … which of the rules it is */
 };
 
 /* The cell of an index; valid until another one is asked for. */

@@ -409,6 +409,7 @@ const struct cs_rule_code cs_rules_safe_cluster[] = {
       "an interface of a node that is Down is not Unavailable, or the reverse"},
      .kinds = CS_SEES(STATE),
      .memory = sizeof(struct seen),
+     .wakes = CS_OF(NETWORK) | CS_OF(INTERFACE) | CS_OF(NODE),
      .see = see_networks,
      .settle = settle_interfaces},
     {{"SAFE-NETWORK", "A network's state follows from the states of its interfaces",
@@ -418,6 +419,7 @@ const struct cs_rule_code cs_rules_safe_cluster[] = {
       "any other state at the end of the instant"},
      .kinds = CS_SEES(STATE),
      .memory = sizeof(struct seen),
+     .wakes = CS_OF(NETWORK) | CS_OF(INTERFACE) | CS_OF(NODE),
      .see = see_networks,
      .settle = settle_networks},
 };

@@ -521,6 +521,7 @@ const struct cs_rule_code cs_rules_safe_roles[] = {
       "the cluster restarts a failed resource on the same node",
       "at most RestartThreshold restarts happen in RestartPeriod", "one more restart than allowed"},
      .kinds = CS_SEES(STATE),
+     .wakes = CS_OF(RESOURCE),
      .see = see_restarts},
     {{"SAFE-PENDING", "No resource stays pending for longer than PendingTimeout",
       "facts 5.3.e, 5.3.f, N22, W32:resources-pendingtimeout, W32:failover; inferred: time during "
@@ -530,6 +531,7 @@ const struct cs_rule_code cs_rules_safe_roles[] = {
       "node and Cluster service run counts, and the call ends with that service",
       "it is still pending after PendingTimeout"},
      .kinds = CS_SEES(STATE) | CS_SEES(CALL) | CS_SEES(OWNER),
+     .wakes = CS_OF(RESOURCE),
      .see = see_pending,
      .due = due_pending},
 };

@@ -520,11 +520,10 @@ static void settle_back(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
-        if (!uses(world, i)) {
-            continue;
+        bool on_its_way = cs_guide_on_its_way(&world->copies[i]);
+        if ((on_its_way || of->duty_count > 0) && uses(world, i)) {
+            cs_guide_reconnects(of, i, on_its_way && cs_told_needs_ok(world, i));
         }
-        cs_guide_reconnects(of, i,
-                            cs_guide_on_its_way(&world->copies[i]) && cs_told_needs_ok(world, i));
     }
 }
 
@@ -766,6 +765,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "the resource is Failed within LooksAlivePollInterval, and event 1069 is logged within 1 s",
       "it is detected too late, or the event is missing"},
      .kinds = CS_SEES(WORK) | CS_SEES(STATE) | CS_SEES(EVENT),
+     .wakes = CS_NO_STATE,
      .see = see_killed,
      .due = due_killed},
     {{"SQL-7.2-ZERO",
@@ -775,6 +775,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "for HealthCheckTimeout + 2 min it is neither restarted nor failed over, unless someone acts",
       "it is restarted or fails over"},
      .kinds = CS_SEES(WORK) | CS_SEES(STATE) | CS_SEES(OWNER),
+     .wakes = CS_NO_STATE,
      .see = see_zero},
     {{"SQL-O73", "A hung SQL Server is detected when HealthCheckTimeout is over",
       "facts O73, 7.2, 7.2.a, 7.3, N44, N45, " FOP,
@@ -786,6 +787,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "check hangs too (facts 5.6.a), or it is taken down earlier for another reason",
       "the cluster reacts too early, or not at all"},
      .kinds = CS_SEES(WORK) | CS_SEES(STATE) | CS_SEES(DETECT),
+     .wakes = CS_NO_STATE,
      .see = see_silent,
      .due = due_silent},
     {{"SQL-7.2-LOW", "FailureConditionLevel 0 or 1: a hung SQL Server is not restarted",
@@ -793,6 +795,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "an Online SQL Server hangs with FailureConditionLevel 0 or 1",
       "it does not fail within HealthCheckTimeout + 2 min, unless someone acts", "it fails"},
      .kinds = CS_SEES(WORK) | CS_SEES(STATE),
+     .wakes = CS_NO_STATE,
      .see = see_low},
     {{"SQL-O74", "A component error below FailureConditionLevel has no effect",
       "facts O74, 7.2, N46, " FOP "; the additional 2 min are assumed",
@@ -800,6 +803,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "FailureConditionLevel is below 3, 4 or 5, and SQL Server works",
       "it does not fail within HealthCheckTimeout + 2 min, unless someone acts", "it fails"},
      .kinds = CS_SEES(WORK) | CS_SEES(STATE),
+     .wakes = CS_OF(DIAGNOSTICS),
      .see = see_below},
     {{"SQL-7.2-LEVEL", "A component error covered by FailureConditionLevel makes SQL Server fail",
       "facts 7.2, N45, N46, " FOP,
@@ -809,6 +813,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "IsAlivePollInterval), unless that poll hangs (facts 5.6.a)",
       "it is still Online after that time"},
      .kinds = CS_SEES(STATE),
+     .wakes = CS_OF(DIAGNOSTICS),
      .see = see_error,
      .due = due_error},
     {{"SQL-O75", "An io_subsystem or events error never makes SQL Server fail",
@@ -818,6 +823,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "someone acts",
       "it fails"},
      .kinds = CS_SEES(WORK) | CS_SEES(STATE),
+     .wakes = CS_OF(DIAGNOSTICS),
      .see = see_storage},
     {{"SQL-O76", "SQL Server Agent with RestartAction 1 does not cause a failover",
       "facts O76, 7.1.b, SQL:windows-server-failover-clustering-wsfc-with-sql-server; the limit of "
@@ -827,6 +833,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "fails",
       "it fails over"},
      .kinds = CS_SEES(STATE) | CS_SEES(OWNER),
+     .wakes = CS_RESOURCE_FAILS,
      .see = see_agent},
     {{"SQL-DATABASE", "A database is ONLINE only while its instance works",
       "facts 7.3, xprotect-facts X171, SQLST",
@@ -855,6 +862,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "at most AnalysisTime, with a tolerance of 1 s, unless its SQL Server hangs",
       "redo takes longer"},
      .kinds = CS_SEES(WAIT) | CS_SEES(STATE) | CS_SEES(FAULT),
+     .wakes = CS_OF(DATABASE),
      .see = see_redo,
      .due = due_redo},
     {{"SQL-7.3-UNDO", "Undo delays a database in Standard Edition, but not in Enterprise Edition",
@@ -864,6 +872,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "only after undo",
       "the reverse"},
      .kinds = CS_SEES(STATE) | CS_SEES(WAIT),
+     .wakes = CS_NO_STATE,
      .see = see_undo,
      .due = due_undo},
     {{"SQL-7.3.a", "A database needs no redo after its instance was stopped normally",
@@ -873,6 +882,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "it needs no redo", "it starts redo"},
      .kinds = CS_SEES(STATE) | CS_SEES(CALL) | CS_SEES(WORK) | CS_SEES(WAIT),
      .memory = sizeof(struct stop),
+     .wakes = CS_OF(RESOURCE) | CS_OF(DATABASE),
      .see = see_planned},
 };
 const size_t cs_rules_sql_count = CS_LEN(cs_rules_sql);

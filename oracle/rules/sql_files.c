@@ -138,6 +138,7 @@ const struct cs_rule_code cs_rules_sql_files[] = {
       "it stays so until a person sets it online or its instance ends", "it recovers by itself"},
      .kinds = CS_SEES(STATE) | CS_SEES(ACTION),
      .memory = sizeof(cs_time),
+     .wakes = CS_OF(DATABASE),
      .see = see_pending},
     {{"SQL-X176-DISK", "A database is never online before its disk", "xprotect-facts X171, X176",
       "a clustered instance works, and the disk resource of a database is not online",
@@ -149,6 +150,7 @@ const struct cs_rule_code cs_rules_sql_files[] = {
       "database, the configuration cannot be changed",
       "something fails, or changes are saved"},
      .kinds = CS_SEES(FAULT) | CS_SEES(STATE),
+     .wakes = CS_NO_STATE,
      .see = see_full,
      .settle = settle_full},
 };

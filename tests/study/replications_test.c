@@ -1,5 +1,5 @@
 /* A replication that shares its head, and an oracle that has judged that head before, give what a
- * whole run and a new oracle give. */
+ * whole run and a new oracle give, whose rules see all states. */
 #include <criterion/criterion.h>
 #include <string.h>
 
@@ -52,7 +52,7 @@ static void compare(struct cs_arena *arena, const struct cs_scenario *scenario)
         const struct cs_trace *continued = cs_replication_trace(arena, &replications,
                                                                 options.replication);
         expect_same_trace(whole, continued);
-        expect_same_verdicts(cs_oracle_judge(arena, whole),
+        expect_same_verdicts(cs_oracle_judge_awake(arena, whole),
                              cs_oracle_judge_rest(oracle, continued));
     }
     cs_oracle_free(oracle);
