@@ -8,7 +8,15 @@
 #include "reports/formats/terminal.h"
 #include "reports/pictures/lanes.h"
 #include "reports/pictures/phase_keys.h"
+#include "reports/story/index.h"
 #include "tests/reports/made.h"
+
+/* After a test has changed the kind of a record. */
+static void index_again(const struct cs_report *report)
+{
+    struct cs_story *story = (struct cs_story *)(uintptr_t)report->story;
+    story->index = cs_story_index_new(story->arena, story->trace);
+}
 
 Test(document, every_language_has_every_text)
 {
@@ -256,6 +264,7 @@ Test(document, the_answer_says_when_the_cluster_tries_again_by_itself)
         wait++;
     }
     wait->kind = CS_KIND_WAIT;
+    index_again(&report);
     wait->subject = "resource/Svc";
     wait->what = "RetryPeriodOnFailure";
     wait->value = 900 * CS_SECOND;
@@ -273,6 +282,7 @@ Test(document, the_answer_says_when_the_cluster_tries_again_by_itself)
                                 .from = "Failed",
                                 .to = "Offline",
                                 .what = "take-offline"};
+    index_again(&report);
     cr_expect_str_eq(at_a_glance(cs_document_make(&report), "Final state"),
                      "Still unavailable: Door 0");
     cs_arena_free(arena);
@@ -647,6 +657,7 @@ Test(comparison, a_run_that_did_not_do_its_work_is_never_the_better_one)
             record->to = "allowed";
         }
     }
+    index_again(&a);
     a.notices = cs_notices_find(a.story, a.outages);
     a.others = others;
     a.n_others = 1;
