@@ -19,7 +19,9 @@ struct finish {
     const struct cs_campaign *campaign;
     const struct cs_tally *tally;
     struct cs_sizing *sizing;
-    double years_each; /* of a replication */
+    double years_each;         /* of a replication */
+    struct cs_amount *amounts; /* room for one service at a time, by cause; so is the next */
+    double *left;
 };
 
 static const char *cause_name(const struct finish *f, int cause)
@@ -86,7 +88,7 @@ static const struct cs_amount *corrected_causes(const struct finish *f, int plac
                                                 const struct cs_tally_service *from, cs_wide *total)
 {
     int n = f->tally->n_causes;
-    struct cs_amount *causes = CS_COPY_ARRAY(f->arena, from->causes, (size_t)n);
+    struct cs_amount *causes = memcpy(f->amounts, from->causes, (size_t)n * sizeof *causes);
     cs_wide sum = 0;
     *total = from->all.downtime;
     if (!cs_campaign_corrects(f->campaign, f->tally, place)) {
@@ -112,11 +114,15 @@ static void add_budget(const struct finish *f, int place, const struct cs_tally_
                        struct cs_sizing_service *service)
 {
     int n = f->tally->n_causes;
-    double *left = CS_NEW_ARRAY(f->arena, double, (size_t)n + 1);
-    service->causes = CS_NEW_ARRAY(f->arena, struct cs_sizing_cause, (size_t)n + 1);
+    double *left = f->left;
     double ignored = 0.0;
     cs_wide total = 0;
     const struct cs_amount *causes = corrected_causes(f, place, from, &total);
+    size_t count = 0;
+    for (int c = 0; c < n; c++) {
+        count += causes[c].outages != 0;
+    }
+    service->causes = CS_NEW_ARRAY(f->arena, struct cs_sizing_cause, count + 1);
     service->budget_us = in_a_year(f, total, &ignored);
     int64_t missing = service->budget_us;
     for (int c = 0; c < n; c++) {
@@ -722,8 +728,13 @@ struct cs_sizing *cs_campaign_size(struct cs_arena *arena, const struct cs_campa
     const struct cs_scenario *scenario = campaign->scenario;
     struct cs_sizing *sizing = CS_NEW(arena, struct cs_sizing);
     CS_ASSERT(tally->replications > 0);
-    struct finish f = {arena, campaign, tally, sizing,
-                       (double)campaign->options.replication / (double)CS_YEAR};
+    struct finish f = {arena,
+                       campaign,
+                       tally,
+                       sizing,
+                       (double)campaign->options.replication / (double)CS_YEAR,
+                       CS_NEW_ARRAY(arena, struct cs_amount, (size_t)tally->n_causes + 1),
+                       CS_NEW_ARRAY(arena, double, (size_t)tally->n_causes + 1)};
     *sizing = (struct cs_sizing){
         .title = scenario->title,
         .file = scenario->file,

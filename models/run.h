@@ -21,7 +21,8 @@ struct cs_run_options {
      * each option of the command line; NULL: nothing. */
     const char *changes;
     uint64_t *row_uses;    /* NULL, or the kernel's counters of the tables' rows (cs_kernel) */
-    bool outages_only; /* as in struct cs_world; the sink gets no declarations and no texts for people */
+    /* As in struct cs_world. The sink gets no declarations, and no texts for people. */
+    bool outages_only;
     bool notes_left_out; /* the trace names the actions that an early `until` leaves out */
     /* What cs_run_declare returned, if the sink has those records already; else 0. */
     uint64_t declared;

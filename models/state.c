@@ -183,7 +183,8 @@ static void hash_names(struct cs_world *w, struct cs_arena *arena)
     }
     w->hashes = (struct cs_hashes){machine,
                                    hash_all(arena, w->names.copy, w->n_copies, w->n_copies),
-                                   hash_all(arena, w->names.action, actions, actions), hazard};
+                                   hash_all(arena, w->names.action, actions, actions), hazard,
+                                   hash_all(arena, w->names.route, w->n_routes, w->n_routes)};
 }
 
 void cs_name_subjects(struct cs_world *w, struct cs_arena *arena)

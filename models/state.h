@@ -262,7 +262,7 @@ struct cs_subjects {
 
 /* cs_hash_text of the names of what a design has many of, for their random streams. */
 struct cs_hashes {
-    const uint64_t *machine, *copy, *action, *hazard;
+    const uint64_t *machine, *copy, *action, *hazard, *route;
 };
 
 /* A failure process. */

@@ -5,7 +5,6 @@
 #include "models/sql/database.h"
 #include "models/xprotect/components.h"
 #include "models/xprotect/computer.h"
-#include "models/xprotect/recorders.h"
 
 /* ---- Steps ---- */
 
@@ -338,7 +337,6 @@ void cs_procedure_step(struct cs_world *w, uint32_t i)
     if (step == CS_NONE) {
         return;
     }
-    (void)cs_recorder_noticed(w, cs_recorder_named(w, &w->scenario->actions[i]));
     bool last = step + 1 == CS_STEPS || cs_steps[step + 1].verb != cs_steps[step].verb;
     leave_step(w, i);
     uint64_t cause = w->kernel.state->cause;

@@ -159,26 +159,44 @@ static void cancel(struct cs_world *w, int route)
     cs_unpost(&w->kernel, CS_CAST_ROUTE, (uint32_t)route, CS_ROUTE_ON_BEAT);
 }
 
+/* The first beat from `from` up to `end` that reaches the threshold; `end`: none does. The last beat
+ * that a streak would need is drawn first: if that is answered, those before it don't matter. */
+static int64_t find_threshold(const struct cs_world *w, int route, int64_t from, int64_t end)
+{
+    const struct cs_route_run *run = &w->route_runs[route];
+    int64_t threshold = threshold_of(w, route);
+    for (int64_t missed = streak(run, from);;) {
+        int64_t last = missed < threshold ? from + threshold - missed - 1 : from;
+        if (last >= end) {
+            return end;
+        }
+        int64_t answered = last;
+        while (answered >= from && is_lost(run, answered)) {
+            answered--;
+        }
+        if (answered < from) {
+            return last;
+        }
+        missed = last - answered;
+        from = last + 1;
+    }
+}
+
 /* Looks ahead for the beat that changes the state of a route with loss. */
 static void arm_lossy(struct cs_world *w, int route, int64_t from)
 {
     const struct cs_route_run *run = &w->route_runs[route];
     bool up = run->state == CS_ROUTE_UP;
-    int64_t threshold = threshold_of(w, route);
-    int64_t missed = up ? streak(run, from) : 0;
-    for (int64_t beat = from; beat < from + SCAN_BEATS; beat++) {
-        bool lost = is_lost(run, beat);
-        missed = lost ? missed + 1 : 0;
-        if (up && lost && missed >= threshold) {
-            post_beat(w, route, CS_ROUTE_ON_THRESHOLD, beat);
-            return;
-        }
-        if (!up && !lost) {
-            post_beat(w, route, CS_ROUTE_ON_ANSWERED, beat);
-            return;
-        }
+    int64_t end = from + SCAN_BEATS;
+    int64_t beat = up ? find_threshold(w, route, from, end) : from;
+    while (!up && beat < end && is_lost(run, beat)) {
+        beat++;
     }
-    post_beat(w, route, CS_ROUTE_ON_SCAN, from + SCAN_BEATS - 1);
+    if (beat == end) {
+        post_beat(w, route, CS_ROUTE_ON_SCAN, end - 1);
+    } else {
+        post_beat(w, route, up ? CS_ROUTE_ON_THRESHOLD : CS_ROUTE_ON_ANSWERED, beat);
+    }
 }
 
 /* Posts what comes of the present air; `from` is the next beat to come. */

@@ -91,13 +91,15 @@ static void reset_networks(struct cs_world *w, uint64_t seed, uint32_t replicati
                                                              : CS_IF_UNAVAILABLE;
         }
     }
+    const struct cs_stream loss = cs_stream_named(seed, replication, "loss");
+    const struct cs_stream phases = cs_stream_named(seed, replication, "phase");
     for (int i = 0; i < w->n_routes; i++) {
         struct cs_route_run *r = &w->route_runs[i];
         bool open = cs_has(w->g->members, w->routes[i].node[0]) &&
                     cs_has(w->g->members, w->routes[i].node[1]);
         r->state = open ? CS_ROUTE_UP : CS_ROUTE_IDLE;
-        r->loss = cs_world_stream(seed, replication, w->names.route[i], "loss");
-        struct cs_stream phase = cs_world_stream(seed, replication, w->names.route[i], "phase");
+        r->loss = cs_stream_for(loss, w->hashes.route[i]);
+        struct cs_stream phase = cs_stream_for(phases, w->hashes.route[i]);
         r->phase_draw = cs_stream_next(&phase) >> 1;
         r->last_answered = -1;
     }

@@ -129,11 +129,12 @@ static bool undoes(const struct cs_candidate *it, struct cs_changes made)
     return does;
 }
 
-/* The remedies that only this upgrade makes possible: the mirror of a datastore that it adds. */
-static void add_sequels(const struct listing *original, size_t upgrade)
+/* The remedies that only this upgrade makes possible: the mirror of a datastore that it adds. They
+ * refer to the changed design, which is large. So with another arena than that of the list, none is
+ * added, and the result is false if there is one. */
+static bool add_sequels(struct cs_arena *arena, const struct listing *original, size_t upgrade)
 {
     struct cs_upgrade_recipes *recipes = original->recipes;
-    struct cs_arena *arena = original->evidence.arena;
     const struct cs_upgrades so_far = {.source = original->source, .recipes = recipes};
     struct listing listing = *original;
     cs_upgrade_set set = cs_only(upgrade);
@@ -141,12 +142,12 @@ static void add_sequels(const struct listing *original, size_t upgrade)
         i = cs_first_upgrade(recipes->needs[i]);
     }
     if (!cs_upgrades_changes(arena, &so_far, set, &listing.made)) {
-        return;
+        return true;
     }
     listing.evidence = evidence_of(arena, listing.source, listing.made, NULL);
     listing.evidence.review = cs_source_review(arena, listing.source, listing.made, NULL);
     if (listing.evidence.scenario == NULL) {
-        return;
+        return true;
     }
     const struct cs_candidates found = cs_candidates_find(&listing.evidence, CS_UPGRADES_MAX);
     for (const struct cs_candidate *it = found.list; it < found.list + found.count; it++) {
@@ -154,7 +155,11 @@ static void add_sequels(const struct listing *original, size_t upgrade)
         if (undoes(it, listing.made)) {
             continue;
         }
-        if (place == recipes->count && place < CS_UPGRADES_MAX && add_remedy(&listing, it)) {
+        bool is_new = place == recipes->count && place < CS_UPGRADES_MAX;
+        if (is_new && arena != original->evidence.arena) {
+            return false;
+        }
+        if (is_new && add_remedy(&listing, it)) {
             recipes->list[place].needs = recipes->list[upgrade].id;
             recipes->needs[place] = cs_only(upgrade);
         } else if (place > upgrade && place < recipes->count && recipes->needs[place] != 0 &&
@@ -162,6 +167,7 @@ static void add_sequels(const struct listing *original, size_t upgrade)
             recipes->needs[place] |= cs_only(upgrade);
         }
     }
+    return true;
 }
 
 static bool add_tried(const struct listing *listing, struct cs_given_text given, size_t number,
@@ -235,7 +241,11 @@ bool cs_upgrades_find(struct cs_arena *arena, const struct cs_source *source,
         return false;
     }
     for (size_t i = 0; i < listing.recipes->count; i++) { /* the list grows */
-        add_sequels(&listing, i);
+        struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+        if (!add_sequels(scratch, &listing, i)) {
+            (void)add_sequels(arena, &listing, i);
+        }
+        cs_arena_free(scratch);
     }
     *upgrades = (struct cs_upgrades){.source = source,
                                      .list = listing.recipes->list,
@@ -296,7 +306,10 @@ bool cs_upgrades_changes(struct cs_arena *arena, const struct cs_upgrades *upgra
             *changes = joined(arena, *changes, candidate.changes);
         }
     }
-    return cs_source_design(arena, upgrades->source, *changes, NULL) != NULL;
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    bool loads = cs_source_design(scratch, upgrades->source, *changes, NULL) != NULL;
+    cs_arena_free(scratch);
+    return loads;
 }
 
 struct cs_price cs_upgrades_price(struct cs_arena *arena, const struct cs_upgrades *upgrades,

@@ -16,7 +16,8 @@ struct running {
     const struct cs_years_batch *wanted;
     struct place *places; /* by job modulo `window` */
     size_t window;
-    uint64_t done; /* replications */
+    uint64_t done;   /* replications */
+    bool is_in_turn; /* on the caller's thread, and never interrupted */
 };
 
 static uint32_t batch_size(const struct cs_years_batch *wanted, size_t job)
@@ -25,7 +26,8 @@ static uint32_t batch_size(const struct cs_years_batch *wanted, size_t job)
     return left < CS_REPLICATIONS_PER_BATCH ? (uint32_t)left : CS_REPLICATIONS_PER_BATCH;
 }
 
-static void build_engine(const struct cs_years_batch *wanted, struct place *place)
+/* Batches that run in turn count straight into the result. */
+static void build_engine(const struct cs_years_batch *wanted, bool is_in_turn, struct place *place)
 {
     place->arena = cs_arena_new(CS_MEMORY_MOST);
     if (wanted->contest != NULL) {
@@ -33,7 +35,8 @@ static void build_engine(const struct cs_years_batch *wanted, struct place *plac
         place->contest_tally = cs_contest_tally_new(place->arena, wanted->contest);
     } else {
         place->engine = cs_engine_new(place->arena, wanted->campaign);
-        place->tally = cs_campaign_tally(place->arena, wanted->campaign);
+        place->tally = is_in_turn ? wanted->tally
+                                  : cs_campaign_tally(place->arena, wanted->campaign);
     }
 }
 
@@ -55,14 +58,16 @@ static void run_batch(void *context, size_t job)
     uint32_t first = (uint32_t)(wanted->first + (uint64_t)job * CS_REPLICATIONS_PER_BATCH);
     uint32_t count = batch_size(wanted, job);
     if (place->arena == NULL) {
-        build_engine(wanted, place);
+        build_engine(wanted, running->is_in_turn, place);
     }
     if (wanted->contest != NULL) {
         cs_contest_clear(wanted->contest, place->contest_tally);
         cs_contest_run(place->contest_engine, first, count, place->contest_tally);
         return;
     }
-    cs_tally_clear(place->tally);
+    if (!running->is_in_turn) {
+        cs_tally_clear(place->tally);
+    }
     if (wanted->followed != NULL) {
         cs_followed_run(place->engine, first, count, place->tally, wanted->followed);
     } else {
@@ -77,7 +82,7 @@ static bool take_batch(void *context, size_t job)
     const struct place *place = &running->places[job % running->window];
     if (wanted->contest != NULL) {
         cs_contest_merge(wanted->contest, wanted->contest_tally, place->contest_tally);
-    } else {
+    } else if (!running->is_in_turn) {
         cs_tally_merge(wanted->tally, place->tally);
     }
     running->done += batch_size(wanted, job);
@@ -108,7 +113,9 @@ bool cs_replications_run(const struct cs_workers *workers,
     size_t count = (size_t)((replications->count + CS_REPLICATIONS_PER_BATCH - 1) /
                             CS_REPLICATIONS_PER_BATCH);
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    struct running running = {.wanted = replications, .window = workers->window(workers, count)};
+    struct running running = {.wanted = replications,
+                              .window = workers->window(workers, count),
+                              .is_in_turn = workers->run == cs_serial_workers.run};
     running.places = CS_NEW_ARRAY(arena, struct place, running.window);
     const struct cs_jobs jobs = {.count = count,
                                  .run = run_batch,

@@ -17,8 +17,8 @@ static void expect(const char *command, const char *out)
 Test(length, a_precise_answer_takes_fewer_years_than_a_close_verdict)
 {
     expect(INIT "@ campaign d.json --target 'Log in=99%'" YEARS
-                "close=$(@ campaign d.json --json | jq '.services[] | select(.subject == "
-                "\"client/Log in\") | .availability.value * 1e7 | round / 1e5'); "
+                "close=$(@ campaign d.json --json | jq '.services[] | select(.id == "
+                "\"client/Log in\") | .availability.value * 1e6 | round / 1e4'); "
                 "@ campaign d.json --target \"Log in=$close%\"" YEARS
                 "@ campaign d.json --target 'Log in=2d'" YEARS
                 "@ campaign d.json --years 2000" YEARS ":",
