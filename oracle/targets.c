@@ -133,7 +133,7 @@ static unsigned copies_gone(const struct cs_observed *world, size_t place, bool 
     bool has_no_power = cs_same_text(verb_of(world, note), "PowerLoss");
     bool is_off = has_no_power || cs_same_text(verb_of(world, note), "FailDomain");
     if (!is_in_force(world, note) || (is_off && !off_is_destroyed) ||
-        (has_no_power && is_site(world, place))) {
+        (has_no_power && cs_told_failure_type(world, note->seq) == CS_AFTER_SITE)) {
         return 0;
     }
     return cs_same_text(note->to, "first copy")    ? FIRST_COPY

@@ -28,8 +28,9 @@ const char *cs_injected_step_id(struct cs_arena *arena, const struct cs_operatio
 {
     enum { NAME_MOST = 80 }; /* leaves an id that a scenario may have */
     const char *id = cs_injected_id(arena, place);
-    bool is_named = operation->n_steps == 1 &&
-                    cs_imitation_of(operation->name, operation->steps) != CS_NO_IMITATION &&
+    const enum cs_imitation imitation = cs_imitation_of(operation->name, operation->steps);
+    bool is_named = imitation != CS_NO_IMITATION &&
+                    (operation->n_steps == 1 || imitation == CS_IMITATES_SITE) &&
                     strlen(operation->name) <= NAME_MOST;
     return is_named ? cs_arena_printf(arena, "%s - %s", operation->name, id) : id;
 }

@@ -44,7 +44,8 @@ static const struct {
 } named_processes[] = {{"action/MistakenRestart", CS_AFTER_OTHER},
                        {"action/ConfigurationError", CS_AFTER_OTHER},
                        {"action/BadUpdate of ", CS_AFTER_SOFTWARE},
-                       {"action/Volume of ", CS_AFTER_STORAGE}};
+                       {"action/Volume of ", CS_AFTER_STORAGE},
+                       {"action/SitePower - ", CS_AFTER_SITE}};
 
 bool cs_is_repair(const char *verb)
 {

@@ -15,5 +15,6 @@ enum cs_imitation cs_imitation_of(const char *name, const struct cs_action_spec 
     bool is_off = step->verb == CS_V_POWER_LOSS && step->computer != CS_NONE;
     return ends && begins_with(name, "BadUpdate of ")  ? CS_IMITATES_UPDATE
            : is_off && begins_with(name, "Volume of ") ? CS_IMITATES_VOLUME
+           : is_off && begins_with(name, "SitePower")  ? CS_IMITATES_SITE
                                                        : CS_NO_IMITATION;
 }

@@ -51,13 +51,15 @@ static const char *say_effect(const struct cs_assessment_summary *summary,
         return cs_doc_fixed(words, upgrade->excluded != NULL ? CS_T_ASSESS_IS_EXCLUDED
                                                              : CS_T_ASSESS_NOT_ALONE);
     }
-    const char *text = NULL;
+    const char *text = NULL, *list = NULL;
     for (size_t s = 0; s < assessment->n_subjects; s++) {
+        list = cs_join(words, list, s + 1 < assessment->n_subjects ? ", " : " or ",
+                       summary->subjects[s].in_text);
         text = cs_join(words, text, " ", say_difference(summary, s, alone));
     }
     text = cs_join(words, text, " ",
                    cs_say_single_gains(summary, assessment->before.combination, alone));
-    return text != NULL ? text : cs_doc_fixed(words, CS_T_ASSESS_NO_EFFECT);
+    return text != NULL ? text : CS_SAID(words, CS_T_ASSESS_NO_EFFECT, {"list", list});
 }
 
 static void add_option(struct cs_document *document, const struct cs_upgrade *upgrade,

@@ -23,9 +23,19 @@ static const char *options_of(const struct cs_story *story, const struct cs_reco
     return its ? action->to : NULL;
 }
 
+enum cs_failure_type cs_story_failure_type(const struct cs_story *story,
+                                           const struct cs_record *record)
+{
+    const struct cs_record *action = record->kind == CS_KIND_ACTION ? record
+                                                                    : cs_story_cause(story, record);
+    return cs_failure_type_of(record->what, action != NULL && action->kind == CS_KIND_ACTION
+                                                ? action->subject
+                                                : record->subject);
+}
+
 /* What stands in the holes of sentences for actions. */
 struct details {
-    struct cs_hole holes[13];
+    struct cs_hole holes[14];
     char texts[4][128];
 };
 
@@ -68,6 +78,7 @@ static void find_details(struct details *details, const char *what, const char *
                   {"computer", cs_is_part(what, CS_PT_COMPUTER) ? "" : NULL},
                   {"sql", cs_is_part(what, CS_PT_INSTANCE) ? "" : NULL},
                   {"database", cs_is_part(what, CS_PT_DATABASE) ? "" : NULL},
+                  {"volume", NULL},
                   {"pool", NULL},
                   {"other", NULL}}};
     if (options == NULL) {
@@ -117,7 +128,9 @@ static const char *find_deed(const struct cs_story *story, const struct cs_recor
         cs_story_who(story, what, &who);
         details->holes[0].text = cs_text_keep(story->arena, &who);
     }
-    enum { POOL = CS_LEN(details->holes) - 2, OTHER };
+    enum { VOLUME = CS_LEN(details->holes) - 3, POOL, OTHER };
+    details->holes[VOLUME].text = cs_story_failure_type(story, record) == CS_AFTER_STORAGE ? ""
+                                                                                           : NULL;
     details->holes[POOL].text = is_web_application(story, what) ? "" : NULL;
     if (record->kind != CS_KIND_ACTION && record->object != NULL) {
         details->holes[OTHER].text = cs_story_name(record->object);

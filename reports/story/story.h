@@ -5,6 +5,7 @@
 
 #include "sim/base/text.h"
 #include "sim/trace/trace.h"
+#include "vocabulary/failure_types.h"
 #include "vocabulary/software.h"
 #include "vocabulary/verbs.h"
 
@@ -175,6 +176,10 @@ void cs_story_command(const struct cs_story *story, const struct cs_record *reco
 
 /* What an action or fault is done to; NULL: nothing. */
 const char *cs_story_target(const struct cs_record *record);
+
+/* The type of an action or its fault, as far as its verb and the action's id tell. */
+enum cs_failure_type cs_story_failure_type(const struct cs_story *story,
+                                           const struct cs_record *record);
 
 /* Makes the letter at a place of the text a large one. */
 void cs_story_enlarge(struct cs_text *text, size_t place);

@@ -78,7 +78,8 @@ static enum cs_fixed_text repair_of(const struct cs_story *story, const struct c
                                            : CS_T_UNTIL_REPAIR;
     }
     if (verb == CS_V_POWER_LOSS) {
-        return CS_T_UNTIL_POWER;
+        return cs_story_failure_type(story, fault) == CS_AFTER_STORAGE ? CS_T_UNTIL_REPAIR
+                                                                       : CS_T_UNTIL_POWER;
     }
     bool hangs = verb == CS_V_HANG_SERVICE || verb == CS_V_HANG_COMPONENT;
     return hangs && cs_monitoring_id(story) == NULL ? CS_T_UNTIL_RESTART : CS_FIXED_TEXTS;

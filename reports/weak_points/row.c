@@ -158,8 +158,11 @@ static void add_pair(const struct cs_weak_words *words, struct cs_weak_row *row)
         CS_T_WEAK_IN_RECOVERY, CS_T_WEAK_IN_AFTERWARDS};
     const struct cs_weak_finding *finding = row->finding;
     cs_time gap = finding->steps[1].at - finding->steps[0].at;
-    enum cs_fixed_text phase = finding->steps[0].failure->planned ? CS_T_WEAK_IN_MAINTENANCE
-                                                                  : phases[finding->phase];
+    const struct cs_weak_failure *first = finding->steps[0].failure;
+    enum cs_fixed_text phase = first->planned ? CS_T_WEAK_IN_MAINTENANCE
+                               : first->passes && finding->phase == CS_PHASE_AFTERWARDS
+                                   ? CS_T_WEAK_IN_RECOVERED
+                                   : phases[finding->phase];
     row->timing = CS_WEAK_SAY(words, gap == 0 ? CS_T_WEAK_SECOND_AT_ONCE : CS_T_WEAK_SECOND,
                               {"span", cs_weak_span(words, gap)},
                               {"phase", words->language->texts[phase]});

@@ -7,6 +7,7 @@
 #include "models/sql/hosting.h"
 #include "reports/story/importance.h"
 #include "reports/story/needs.h"
+#include "reports/story/partial.h"
 #include "study/advice/finders.h"
 
 /* An action that was performed. */
@@ -323,13 +324,24 @@ static bool lost_other_computer(struct incident *it)
 }
 
 /* A failover recording server had failed before it was needed. */
+/* Whether the last action on the computer before the outage began has stopped it. */
+static bool was_stopped(const struct incident *it, int computer)
+{
+    bool was = false;
+    for (size_t i = 0; i < it->n_history && it->history[i].at < it->root.at; i++) {
+        was = it->history[i].action->computer == computer ? stops(it->history[i].action) : was;
+    }
+    return was;
+}
+
 static bool standby_failed(struct incident *it)
 {
-    for (size_t i = 0; it->needs_help && is_recording(it) && i < it->n_history; i++) {
+    bool would_help = it->needs_help && is_recording(it) &&
+                      !cs_lacks_only_storage(it->evidence->story, it->outage->began);
+    for (size_t i = 0; would_help && i < it->n_history; i++) {
         const struct cs_action_spec *action = it->history[i].action;
-        if (stops(action) && it->history[i].at < it->root.at &&
-            runs(it->design, action->computer, CS_C_FAILOVER_RECORDING_SERVER) &&
-            action->computer != it->root.action->computer) {
+        if (runs(it->design, action->computer, CS_C_FAILOVER_RECORDING_SERVER) &&
+            was_stopped(it, action->computer) && action->computer != it->root.action->computer) {
             it->words.name = it->design->computers[action->computer].name;
             return true;
         }
@@ -403,7 +415,7 @@ static bool lost_power_together(struct incident *it)
         machines += it->history[i].action->verb == CS_V_POWER_LOSS &&
                     it->history[i].at == it->root.at;
     }
-    return machines > 1 && is_obstructed(it);
+    return (machines > 1 && is_obstructed(it)) || began_as(it, CS_IMITATES_SITE);
 }
 
 static bool hits_witness(const struct cs_design *design, const struct cs_action_spec *action)

@@ -157,17 +157,21 @@ static bool find_median(struct advisor *advisor, const struct cs_trial *trial, c
 /* ---- Which ones help ---- */
 
 /* Whether it helps the service at this place, without harm to a more important one, to one that was
- * not interrupted, or to the sum. */
+ * not interrupted, to the same service of another server, or to the sum. */
 static bool helps(const struct advisor *advisor, const struct cs_trial *trial, size_t place)
 {
     const struct cs_importance *services = advisor->services.list;
+    cs_time gain = services[place].served->total - trial->downtime[place].total;
     for (size_t i = 0; i < advisor->services.count; i++) {
         cs_time own = services[i].served->total;
-        if ((i < place || own == 0) && cs_is_notable(trial->downtime[i].total - own, own)) {
+        cs_time loss = trial->downtime[i].total - own;
+        bool is_peer = cs_is_same_service_family(services[i].served->told->id,
+                                                 services[place].served->told->id);
+        if (((i < place || own == 0) && cs_is_notable(loss, own)) ||
+            (is_peer && cs_is_notable(loss, gain))) {
             return false;
         }
     }
-    cs_time gain = services[place].served->total - trial->downtime[place].total;
     return !trial->spoils && trial->saved > 0 &&
            (cs_is_notable(gain, services[place].served->total) ||
             (gain > 0 && services[place].misses_target && trial->fixes > 0));

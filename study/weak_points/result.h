@@ -97,6 +97,7 @@ struct cs_weak_failure {
     const char *part;           /* the name of what fails; NULL: several things do */
     const char *group;          /* of the heat map: "Cluster1", "Storage", "SQL Server" */
     bool planned;
+    bool passes; /* it is known to need no repair */
     enum cs_failure_type after;
     size_t stands_for; /* 1, or more for identical recording servers; 0: another stands for it */
     const struct cs_weak_failure *simulated_as; /* that other one; else itself */

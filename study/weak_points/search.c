@@ -233,6 +233,7 @@ static void list_failures(struct cs_weak_search *search)
             .part = failure->part == NULL ? NULL : failure->part->name,
             .group = heat_map_group(arena, design, failure, member),
             .planned = failure->planned,
+            .passes = failure->hazard != NULL && !cs_waits_for_repair(failure),
             .after = failure->after,
             .stands_for = member == NULL ? 1 : member->stands_for,
             .per_year = cs_failure_rate(design, failure)};

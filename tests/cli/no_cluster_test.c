@@ -137,3 +137,33 @@ Test(no_cluster, roles_are_refused)
                 "grep -o 'Roles need a cluster'",
            "Roles need a cluster\n");
 }
+
+#define LINE " | tr -s '\\n ' ' ' | grep -o "
+
+Test(no_cluster, a_site_power_failure_is_no_node_failure)
+{
+    expect(INIT "@ run d.json --runs 1 --fault SitePower --target 'Log in=node 5m' --target "
+                "'Log in=site 1h'" LINE "-e 'target of [^)]*)' -e 'has no failover'",
+           "target of 1 h (site failure)\n");
+}
+
+Test(no_cluster, a_failed_volume_is_not_told_as_a_power_loss)
+{
+    expect("@ init design d.json --force --template xprotect --nodes S1 >o; "
+           "@ run d.json --runs 1 --fault 'Volume of S1'" LINE
+           "-e '0:00 The volume of S1' -e power",
+           "0:00 The volume of S1\n");
+}
+
+#define STANDBY                                                                                    \
+    "@ init design d.json --force --template xprotect --recording-servers 2 --standby-pool 1 >o; "
+#define VIDEO "--fault 'FailVideoStorage Recording Server REC1"
+
+Test(no_cluster, advice_on_video_storage_neither_harms_another_server_nor_is_futile)
+{
+    expect(
+        STANDBY
+        "for other in 'REC2 after 5m' FOREC1; do @ run d.json --fault \"PowerLoss $other\" " VIDEO
+        " at 12m'" LINE "'Recommendation: [A-Za-z]*'; done",
+        "Recommendation: Give\nRecommendation: Give\n");
+}
