@@ -60,17 +60,18 @@ struct cs_network_run {
 enum cs_air { CS_AIR_CLEAR, CS_AIR_LOSSY, CS_AIR_DEAD };
 
 struct cs_route_run {
-    uint8_t state;   /* enum cs_route_states */
-    uint8_t air;     /* enum cs_air, in force from beat `since` on */
-    bool cross_site; /* its ends are in different sites, and Windows knows of sites */
-    uint32_t ppm;    /* exchanges lost in a million while LOSSY */
+    uint8_t state;    /* enum cs_route_states */
+    uint8_t air;      /* enum cs_air, in force from beat `since` on */
+    bool cross_site;  /* its ends are in different sites, and Windows knows of sites */
+    bool lacks_phase; /* it is yet to be drawn */
+    uint32_t ppm;     /* exchanges lost in a million while LOSSY */
     int64_t since;
     int64_t carry;         /* consecutive misses just before `since` */
     int64_t misses;        /* eager: consecutive misses so far */
     int64_t last_answered; /* eager: number of the last beat that was answered, -1 none */
     uint64_t broken_by;    /* record under which the air became what it is */
     uint64_t phase_draw;   /* random bits from which the phase is made */
-    struct cs_stream loss;
+    struct cs_stream loss, phase;
 };
 
 struct cs_disk_run {

@@ -192,6 +192,17 @@ bool cs_simulator_refused_failover(const struct cs_simulator *simulator)
     return simulator->sample.rates[CS_COUNTED_REFUSED] > 0;
 }
 
+cs_nodes cs_simulator_owners(const struct cs_simulator *simulator)
+{
+    const struct cs_world *w = simulator->world;
+    cs_nodes nodes = 0;
+    for (int g = 0; g < w->design->n_groups; g++) {
+        nodes |= w->groups[g].owner == CS_NONE ? 0 : cs_one(w->groups[g].owner);
+        nodes |= w->groups[g].target == CS_NONE ? 0 : cs_one(w->groups[g].target);
+    }
+    return nodes;
+}
+
 const struct cs_world *cs_simulator_world(const struct cs_simulator *simulator)
 {
     return simulator->world;

@@ -51,6 +51,9 @@ struct cs_downtime cs_simulator_downtime(const struct cs_simulator *simulator, i
 /* Whether a role has reached its failover limit in this run. */
 bool cs_simulator_refused_failover(const struct cs_simulator *simulator);
 
+/* The nodes that have a role now, or to which one is being moved. */
+cs_nodes cs_simulator_owners(const struct cs_simulator *simulator);
+
 const struct cs_world *cs_simulator_world(const struct cs_simulator *simulator);
 
 /* Also passes each record to `sink`, without the texts that only people read; NULL ends that.

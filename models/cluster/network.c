@@ -361,9 +361,7 @@ void cs_physical_change(struct cs_world *w)
     for (int node = 0; node < w->design->n_nodes; node++) {
         cs_service_watch_networks(w, node);
     }
-    for (int route = 0; route < w->n_routes; route++) {
-        cs_route_weather(w, route);
-    }
+    cs_routes_weather(w);
     cs_work_update_all(w, NULL);
     for (int resource = 0; resource < w->design->n_resources; resource++) {
         cs_health_arm(w, resource);

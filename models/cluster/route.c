@@ -97,7 +97,12 @@ static int64_t threshold_of(const struct cs_world *w, int route)
 
 static cs_time phase_of(const struct cs_world *w, int route)
 {
-    return (cs_time)(w->route_runs[route].phase_draw % (uint64_t)cs_route_delay(w, route));
+    struct cs_route_run *run = &w->route_runs[route];
+    if (run->lacks_phase) { /* most routes of a large cluster never need it */
+        run->phase_draw = cs_stream_next(&run->phase) >> 1;
+        run->lacks_phase = false;
+    }
+    return (cs_time)(run->phase_draw % (uint64_t)cs_route_delay(w, route));
 }
 
 static cs_time beat_time(const struct cs_world *w, int route, int64_t beat)
@@ -328,6 +333,34 @@ void cs_route_weather(struct cs_world *w, int route)
     }
 }
 
+/* The nodes between which nothing disturbs the network. */
+static cs_nodes calm_nodes(const struct cs_world *w, int network)
+{
+    const struct cs_network_run *run = &w->networks[network];
+    cs_nodes nodes = 0;
+    bool is_calm = run->loss_ppm == 0 && !run->split && w->g->cuts == 0 && w->g->apart == 0;
+    for (int n = 0; is_calm && n < w->design->n_nodes; n++) {
+        nodes |= cs_link_up(w, n, network) && run->deaf[n] == 0 ? cs_one(n) : 0;
+    }
+    return nodes;
+}
+
+/* The routes grow with the square of the nodes, and most were clear and stay so. */
+void cs_routes_weather(struct cs_world *w)
+{
+    cs_nodes calm[CS_NETWORKS_MAX];
+    for (int network = 0; network < w->design->n_networks; network++) {
+        calm[network] = w->eager ? 0 : calm_nodes(w, network);
+    }
+    for (int route = 0; route < w->n_routes; route++) {
+        const struct cs_route *of = &w->routes[route];
+        if (w->route_runs[route].air != CS_AIR_CLEAR || !cs_has(calm[of->network[0]], of->node[0]) ||
+            !cs_has(calm[of->network[1]], of->node[1]) || of->cross) {
+            cs_route_weather(w, route);
+        }
+    }
+}
+
 /* ---- opening, closing, changing pace ---- */
 
 static void begin(struct cs_world *w, int route, int64_t beat)
@@ -357,10 +390,13 @@ static bool crosses_sites(const struct cs_world *w, int route)
 
 void cs_route_place(struct cs_world *w)
 {
+    bool has_sites = cs_count_domains(w->design, CS_DOMAIN_SITE) > 1;
     for (int route = 0; route < w->n_routes; route++) {
-        w->route_runs[route].cross_site = crosses_sites(w, route);
+        w->route_runs[route].cross_site = has_sites && crosses_sites(w, route);
         begin(w, route, 0);
-        arm(w, route, 0);
+        if (w->eager || w->route_runs[route].air != CS_AIR_CLEAR) {
+            arm(w, route, 0);
+        }
     }
 }
 

@@ -19,6 +19,7 @@ void cs_route_place(struct cs_world *w);
 void cs_route_open(struct cs_world *w, cs_nodes members); /* between all of them */
 void cs_route_close(struct cs_world *w, int a, int b);
 void cs_route_weather(struct cs_world *w, int route); /* its air may have changed */
+void cs_routes_weather(struct cs_world *w);           /* the same for all */
 void cs_route_retime(struct cs_world *w);             /* before a delay or threshold changes … */
 void cs_route_retimed(struct cs_world *w);            /* … and after */
 void cs_route_follow_sites(struct cs_world *w);       /* a node may be in another site now */

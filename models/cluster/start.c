@@ -99,8 +99,8 @@ static void reset_networks(struct cs_world *w, uint64_t seed, uint32_t replicati
                     cs_has(w->g->members, w->routes[i].node[1]);
         r->state = open ? CS_ROUTE_UP : CS_ROUTE_IDLE;
         r->loss = cs_stream_for(loss, w->hashes.route[i]);
-        struct cs_stream phase = cs_stream_for(phases, w->hashes.route[i]);
-        r->phase_draw = cs_stream_next(&phase) >> 1;
+        r->phase = cs_stream_for(phases, w->hashes.route[i]);
+        r->lacks_phase = true;
         r->last_answered = -1;
     }
 }

@@ -512,6 +512,19 @@ static bool starts_at_boot(const struct cs_world *w)
     return w->design->xprotect.props[CS_P_STARTUP_TYPE].value == AUTOMATIC;
 }
 
+/* Of a copy that is to run, and is not stopped. */
+static void look_at_work(struct cs_world *w, uint32_t c)
+{
+    const struct cs_copy_run *run = &w->copy_runs[c];
+    bool matters = !w->outages_only || !cs_set_has(w->lone_recorders, w->copies[c].component);
+    if (matters && run->state != CS_COPY_STARTING && run->state != CS_COPY_FAILED) {
+        look_at_needs(w, c);
+    }
+    if (w->copies[c].type == CS_C_SMART_CLIENT && run->state == CS_COPY_RUNNING && run->has_needs) {
+        look_at_token(w, c);
+    }
+}
+
 static void look_at_copy(struct cs_world *w, uint32_t c)
 {
     struct cs_copy_run *run = &w->copy_runs[c];
@@ -540,13 +553,7 @@ static void look_at_copy(struct cs_world *w, uint32_t c)
     if (run->state == CS_COPY_FAILED && hosted && !is_refused(w, c)) {
         post_once(w, c, CS_COPY_ON_STOP); /* IIS tries again with the next request: assumed */
     }
-    bool matters = !w->outages_only || !cs_set_has(w->lone_recorders, w->copies[c].component);
-    if (matters && run->state != CS_COPY_STARTING && run->state != CS_COPY_FAILED) {
-        look_at_needs(w, c);
-    }
-    if (w->copies[c].type == CS_C_SMART_CLIENT && run->state == CS_COPY_RUNNING && run->has_needs) {
-        look_at_token(w, c);
-    }
+    look_at_work(w, c);
 }
 
 /* Whether a takeover may have become possible. */
@@ -640,12 +647,18 @@ void cs_copy_noticed(struct cs_world *w, int copy, uint8_t before)
 /* Returns whether a takeover may have become possible. */
 static bool look_at_component(struct cs_world *w, int component, unsigned news)
 {
+    const int first = w->first_copy[component], end = w->first_copy[component + 1];
+    const bool is_stale = cs_set_has(w->stale, component);
     bool assign = false;
-    for (int i = w->first_copy[component]; i < w->first_copy[component + 1]; i++) {
-        if ((w->copies[i].heeds & news) != 0 || cs_set_has(w->stale, component)) {
+    news &= first < end ? w->copies[first].heeds : 0;
+    /* Other news changes only what a copy finds, not whether it runs. */
+    bool may_start_or_stop = is_stale || (news & (CS_NEWS_MACHINES | CS_NEWS_PEOPLE | CS_NEWS_IIS)) != 0;
+    for (int i = first; (news != 0 || is_stale) && i < end; i++) {
+        uint8_t state = w->copy_runs[i].state;
+        if (may_start_or_stop || (state != CS_COPY_STOPPED && state != CS_COPY_ABSENT)) {
             look_at_copy(w, (uint32_t)i);
-            assign = look_at_recording(w, i) || assign;
         }
+        assign = look_at_recording(w, i) || assign;
     }
     return assign;
 }

@@ -253,6 +253,9 @@ void cs_weak_add_method(const struct cs_weak_layout *layout)
                     {"count", cs_say_whole(arena, points->simulated.failures)},
                     {"pairs", cs_say_whole(arena, points->simulated.pairs)},
                     {"runs", cs_say_whole(arena, points->simulated.runs)}),
+        points->simulated.skips_nodes && !points->is_single_only
+            ? cs_doc_fixed(document, CS_T_WEAK_METHOD_NODES)
+            : NULL,
         points->simulated.represented == 0
             ? NULL
             : CS_WEAK_SAY(words, CS_T_WEAK_METHOD_CLASS,

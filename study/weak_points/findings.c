@@ -166,6 +166,7 @@ static void count_work(const struct cs_weak_search *search, struct cs_weak_point
         points->simulated.represented += !failure->planned && failure->stands_for == 0;
         points->simulated.placed += cs_can_be_second(failure) &&
                                     search->singles[i].placements->count > 1;
+        points->simulated.skips_nodes |= search->singles[i].earlier_kin >= CS_NODES_TRIED;
         points->n_missed += failure->missed ? failure->stands_for : 0;
     }
     uint64_t seconds = points->simulated.failures;

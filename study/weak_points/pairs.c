@@ -25,6 +25,9 @@ struct forking {
     struct cs_simulator *simulator;
     const struct cs_single *first;
     struct cs_weak_outage *worse; /* room for each service */
+    /* Of a further node without a role: by the second failure's `kin`, whether it did harm after
+     * the same failure of the node's equals. NULL: all second failures are tried. */
+    const bool *harms_equals;
 };
 
 static unsigned signs_of(const struct forking *forking)
@@ -64,6 +67,34 @@ static bool judge(const struct forking *forking, struct cs_worse_pair *pair)
     return true;
 }
 
+/* The nodes that are not like their equals at this moment. */
+static cs_nodes involved_nodes(const struct forking *forking)
+{
+    const struct cs_single *first = forking->first;
+    return cs_simulator_owners(forking->simulator) | first->owners |
+           (first->node == CS_NONE ? 0 : cs_one(first->node));
+}
+
+/* What the same failure of nodes without a role has done so far. */
+struct kin {
+    size_t tried;
+    bool harms;
+};
+
+static bool is_bystander(const struct cs_single *single, cs_nodes involved)
+{
+    return single->node != CS_NONE && !cs_has(involved, single->node);
+}
+
+static bool may_harm(const struct forking *forking, const struct cs_single *second,
+                     const struct kin *kin)
+{
+    const int node = forking->first->node;
+    return (kin->tried < CS_NODES_TRIED || kin->harms) &&
+           (forking->harms_equals == NULL || forking->harms_equals[second->kin] ||
+            second->node == node || cs_has(second->owners, node));
+}
+
 /* Outcomes go to their places in a table by second failure and phase; others stay zero. */
 static void try_phase(struct cs_arena *arena, const struct forking *forking,
                       enum cs_failure_phase phase, struct cs_worse_pair *table)
@@ -73,15 +104,24 @@ static void try_phase(struct cs_arena *arena, const struct forking *forking,
     const cs_time at = CS_FIRST_FAULT + forking->first->phases.gap[phase];
     (void)cs_simulator_advance(simulator, at - 1);
     const struct cs_saved_run *saved = cs_simulator_save(arena, simulator);
+    const cs_nodes involved = involved_nodes(forking);
+    struct kin *all = CS_NEW_ARRAY(arena, struct kin, search->count);
     for (size_t second = 0; second < search->count; second++) {
-        if (!cs_can_be_second(&search->failures[second])) {
+        struct kin alone = {0};
+        struct kin *kin = is_bystander(&search->singles[second], involved)
+                              ? &all[search->singles[second].kin]
+                              : &alone;
+        if (!cs_can_be_second(&search->failures[second]) ||
+            !may_harm(forking, &search->singles[second], kin)) {
             continue;
         }
         struct cs_worse_pair pair = {.second = second, .phase = phase};
         cs_simulator_inject(simulator,
                             (struct cs_injection){&search->singles[second].failure->fault, at});
         (void)cs_simulator_advance(simulator, CS_FIRST_FAULT + CS_PAIR_WATCH);
+        kin->tried++;
         if (judge(forking, &pair)) {
+            kin->harms = true;
             table[second * CS_FAILURE_PHASES + phase] = pair;
         }
         cs_simulator_restore(simulator, saved);
@@ -90,8 +130,41 @@ static void try_phase(struct cs_arena *arena, const struct forking *forking,
 
 struct shard {
     struct cs_weak_search *search;
-    size_t *firsts; /* by job */
+    size_t *firsts;  /* by job */
+    cs_nodes owners; /* of the roles as designed */
 };
+
+/* Sets the first failures of the same kin whose nodes have no role. False if the failure is one of
+ * them, or strikes no such node. */
+static bool find_equals(const struct shard *shard, size_t failure, size_t equals[CS_NODES_TRIED])
+{
+    const struct cs_single *singles = shard->search->singles;
+    size_t count = 0;
+    for (size_t i = singles[failure].kin; i < failure && count < CS_NODES_TRIED; i++) {
+        if (singles[i].kin == singles[failure].kin && is_bystander(&singles[i], shard->owners)) {
+            equals[count++] = i;
+        }
+    }
+    return count == CS_NODES_TRIED && is_bystander(&singles[failure], shard->owners);
+}
+
+static const bool *harms_equals(struct cs_arena *arena, const struct shard *shard, size_t failure)
+{
+    const struct cs_weak_search *search = shard->search;
+    size_t equals[CS_NODES_TRIED];
+    if (!find_equals(shard, failure, equals)) {
+        return NULL;
+    }
+    bool *harms = CS_NEW_ARRAY(arena, bool, search->count);
+    for (size_t i = 0; i < CS_NODES_TRIED; i++) {
+        const struct cs_pair_list *pairs = &search->pairs[equals[i]];
+        CS_ASSERT(pairs->done);
+        for (size_t k = 0; k < pairs->count; k++) {
+            harms[search->singles[pairs->list[k].second].kin] = true;
+        }
+    }
+    return harms;
+}
 
 static const void *simulate(void *context, size_t job, struct cs_arena *arena)
 {
@@ -99,7 +172,8 @@ static const void *simulate(void *context, size_t job, struct cs_arena *arena)
     const struct cs_weak_search *search = shard->search;
     const struct forking forking = {
         search, cs_weak_simulator(arena, search), &search->singles[shard->firsts[job]],
-        CS_NEW_ARRAY(arena, struct cs_weak_outage, search->n_services + 1)};
+        CS_NEW_ARRAY(arena, struct cs_weak_outage, search->n_services + 1),
+        harms_equals(arena, shard, shard->firsts[job])};
     size_t places = search->count * CS_FAILURE_PHASES;
     struct cs_pair_list *pairs = CS_NEW(arena, struct cs_pair_list);
     pairs->list = CS_NEW_ARRAY(arena, struct cs_worse_pair, places);
@@ -128,17 +202,43 @@ static bool take(void *context, size_t job, const void *result)
     return true;
 }
 
+static cs_nodes designed_owners(const struct cs_weak_search *search)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_simulator *simulator = cs_weak_simulator(arena, search);
+    const cs_nodes owners = cs_simulator_owners(simulator);
+    cs_simulator_free(simulator);
+    cs_arena_free(arena);
+    return owners;
+}
+
+/* The failures of further nodes need the results of their equals: they are in the same shard, and
+ * come in a second batch. */
 bool cs_weak_search_pairs(struct cs_weak_search *search, size_t shard, size_t shards,
                           const struct cs_workers *workers)
 {
+    static const char *const units[] = {"failures paired with all others",
+                                        "failures of further nodes paired"};
     CS_ASSERT(shard < shards);
-    struct shard own = {search, CS_NEW_ARRAY(search->arena, size_t, search->count + 1)};
-    struct cs_batch batch = {0, "failures paired with all others", simulate, take, &own};
-    size_t simulated = 0;
-    for (size_t first = 0; first < search->count; first++) {
-        if (search->failures[first].stands_for > 0 && simulated++ % shards == shard) {
-            own.firsts[batch.count++] = first;
+    struct shard own = {search, CS_NEW_ARRAY(search->arena, size_t, search->count + 1),
+                        designed_owners(search)};
+    bool *is_own = CS_NEW_ARRAY(search->arena, bool, search->count + 1);
+    size_t simulated = 0, equals[CS_NODES_TRIED];
+    for (size_t i = 0; i < search->count; i++) {
+        is_own[i] = search->singles[i].kin != i
+                        ? is_own[search->singles[i].kin]
+                        : search->failures[i].stands_for > 0 && simulated++ % shards == shard;
+    }
+    for (size_t round = 0; round < CS_LEN(units); round++) {
+        struct cs_batch batch = {0, units[round], simulate, take, &own};
+        for (size_t i = 0; i < search->count; i++) {
+            if (is_own[i] && find_equals(&own, i, equals) == (round > 0)) {
+                own.firsts[batch.count++] = i;
+            }
+        }
+        if (cs_batch_run(workers, &batch).interrupted) {
+            return false;
         }
     }
-    return !cs_batch_run(workers, &batch).interrupted;
+    return true;
 }

@@ -3,12 +3,14 @@
 
 #include <string.h>
 
+#include "models/actions/hazards.h"
 #include "models/cluster/years.h"
 #include "models/infrastructure/mirror.h"
 #include "models/run.h"
 #include "models/world.h"
 #include "reports/language/language.h"
 #include "study/weak_points/arrays.h"
+#include "study/weak_points/node_classes.h"
 
 enum {
     DRAWS = 1024, /* a share of a half is then right to 3 % of the time (two standard errors) */
@@ -24,6 +26,7 @@ struct drawn {
 /* Failures that tell the same nodes apart share their placements. */
 struct view {
     int kinds[CS_NODES_MAX]; /* by node: the first that is the same to the failure */
+    int struck;              /* the one node that it strikes, if that has equals; CS_NONE */
     bool sees_arrays;        /* it matters which of them serves */
     struct cs_placement_choice choice;
     size_t chosen[CS_MOST_PLACEMENTS]; /* places in `drawn` */
@@ -39,44 +42,6 @@ struct cs_placements {
     double other_array;        /* the share of the time in which it serves */
     struct view *views;
 };
-
-/* ---- Identical nodes ---- */
-
-static bool has_both_or_neither(cs_nodes set, int a, int b)
-{
-    return cs_has(set, a) == cs_has(set, b);
-}
-
-static bool have_same_timings(const struct cs_node *a, const struct cs_node *b)
-{
-    bool same = true;
-    for (int i = 0; same && i < CS_TIMINGS; i++) {
-        same = cs_dist_most(&a->timings[i].dist) == cs_dist_most(&b->timings[i].dist);
-    }
-    return same;
-}
-
-static bool are_identical(const struct cs_design *d, int a, int b)
-{
-    bool same = d->n_nodes > 2 && cs_machine_domain(d, a) == cs_machine_domain(d, b) &&
-                d->nodes[a].is_virtual == d->nodes[b].is_virtual &&
-                d->nodes[a].props[CS_P_NODE_WEIGHT].value ==
-                    d->nodes[b].props[CS_P_NODE_WEIGHT].value &&
-                have_same_timings(&d->nodes[a], &d->nodes[b]);
-    for (int i = 0; same && i < d->n_networks; i++) {
-        same = has_both_or_neither(d->networks[i].nodes, a, b);
-    }
-    for (int i = 0; same && i < d->n_disks; i++) {
-        same = has_both_or_neither(d->disks[i].seen_by, a, b);
-    }
-    for (int i = 0; same && i < d->n_resources; i++) {
-        same = has_both_or_neither(d->resources[i].possible_owners, a, b);
-    }
-    for (int i = 0; same && i < d->n_components; i++) {
-        same = has_both_or_neither(d->components[i].nodes, a, b);
-    }
-    return same;
-}
 
 /* ---- Drawing ---- */
 
@@ -120,11 +85,7 @@ struct cs_placements *cs_placements_of(struct cs_arena *arena, const struct cs_s
     }
     cs_arena_free(scratch);
     all->other_array = cs_other_array_share(design);
-    for (int n = 0; n < design->n_nodes; n++) {
-        while (all->classes[n] < n && !are_identical(design, all->classes[n], n)) {
-            all->classes[n]++;
-        }
-    }
+    cs_classify_nodes(design, all->classes);
     return all;
 }
 
@@ -212,14 +173,25 @@ static int kind_of(const struct view *view, int owner)
     return owner == CS_NONE ? CS_NONE : view->kinds[owner];
 }
 
-/* The chosen placement that differs in the fewest roles, and in how many. */
+/* In how many roles two placements differ on the node that is struck. */
+static int count_struck(const struct cs_placements *all, const struct view *view, const int8_t *one,
+                        const int8_t *other)
+{
+    int differ = 0;
+    for (int g = 0; view->struck != CS_NONE && g < all->design->n_groups; g++) {
+        differ += (one[g] == view->struck) != (other != NULL && other[g] == view->struck);
+    }
+    return differ;
+}
+
+/* The chosen placement that differs in the fewest roles, above all on the node that is struck. */
 static size_t nearest(const struct cs_placements *all, const struct view *view,
                       const struct drawn *drawn, int *distance)
 {
     size_t best = 0;
     for (size_t i = 0; i < view->choice.count; i++) {
         const int8_t *owners = all->drawn[view->chosen[i]].owners;
-        int differ = 0;
+        int differ = count_struck(all, view, owners, drawn->owners) * all->design->n_groups;
         for (int g = 0; g < all->design->n_groups; g++) {
             differ += kind_of(view, owners[g]) != kind_of(view, drawn->owners[g]);
         }
@@ -231,11 +203,15 @@ static size_t nearest(const struct cs_placements *all, const struct view *view,
     return best;
 }
 
-/* The roles that are on a kind of node on which no chosen placement has them. */
+/* The roles that are on a kind of node on which no chosen placement has them. It is new, too, that
+ * the node that is struck has one role alone, or none. */
 static size_t count_news(const struct cs_placements *all, const struct view *view,
                          const struct drawn *drawn)
 {
-    size_t news = 0;
+    size_t news = view->struck != CS_NONE && count_struck(all, view, drawn->owners, NULL) <= 1;
+    for (size_t i = 0; i < view->choice.count; i++) {
+        news &= count_struck(all, view, drawn->owners, all->drawn[view->chosen[i]].owners) > 0;
+    }
     for (int g = 0; g < all->design->n_groups; g++) {
         size_t i = 0;
         while (i < view->choice.count && kind_of(view, all->drawn[view->chosen[i]].owners[g]) !=
@@ -296,20 +272,28 @@ static void add_other_array(const struct cs_placements *all, struct view *view)
     }
 }
 
+static bool separates(const struct cs_design *design, int domain, int a, int b)
+{
+    cs_nodes inside = domain == CS_NONE ? 0 : cs_nodes_in_domain(design, domain);
+    return cs_has(inside, a) != cs_has(inside, b);
+}
+
 /* Whether the failure does the same to both nodes. A step for each node, as a faulty update has,
  * does. */
-static bool treats_alike(const struct cs_operation *fault, int a, int b)
+static bool treats_alike(const struct cs_design *design, const struct cs_operation *fault, int a,
+                         int b)
 {
     int named = 0;
     for (size_t i = 0; i < fault->n_steps; i++) {
         const struct cs_action_spec *step = &fault->steps[i];
         named += (step->node == a) - (step->node == b);
         for (int side = 0; side < step->n_sides; side++) {
-            if (!has_both_or_neither(step->sides[side], a, b)) {
+            if (cs_has(step->sides[side], a) != cs_has(step->sides[side], b)) {
                 return false;
             }
         }
-        if (step->to == a || step->to == b) {
+        if (step->to == a || step->to == b || separates(design, step->domain, a, b) ||
+            separates(design, step->to_domain, a, b)) {
             return false;
         }
     }
@@ -322,14 +306,19 @@ const struct cs_placement_choice *cs_placements_for(struct cs_placements *placem
     int kinds[CS_NODES_MAX] = {0};
     for (int n = 0; n < placements->design->n_nodes; n++) {
         while (kinds[n] < n && (placements->classes[kinds[n]] != placements->classes[n] ||
-                                !treats_alike(&failure->fault, kinds[n], n))) {
+                                !treats_alike(placements->design, &failure->fault, kinds[n], n))) {
             kinds[n]++;
         }
     }
+    int struck = cs_node_struck(placements->design, failure), equals = 0;
+    for (int n = 0; struck != CS_NONE && n < placements->design->n_nodes; n++) {
+        equals += placements->classes[n] == placements->classes[struck];
+    }
+    struck = equals > 1 ? struck : CS_NONE;
     struct view **view = &placements->views;
     bool sees_arrays = placements->other_array > 0.0 &&
                        cs_depends_on_array(placements->design, &failure->fault);
-    while (*view != NULL && ((*view)->sees_arrays != sees_arrays ||
+    while (*view != NULL && ((*view)->sees_arrays != sees_arrays || (*view)->struck != struck ||
                              memcmp((*view)->kinds, kinds, sizeof kinds) != 0)) {
         view = &(*view)->next;
     }
@@ -337,6 +326,7 @@ const struct cs_placement_choice *cs_placements_for(struct cs_placements *placem
         *view = CS_NEW(placements->arena, struct view);
         memcpy((*view)->kinds, kinds, sizeof kinds);
         (*view)->sees_arrays = sees_arrays;
+        (*view)->struck = struck;
         choose(placements, *view);
         if (sees_arrays) {
             add_other_array(placements, *view);

@@ -229,6 +229,7 @@ struct cs_weak_points {
     struct {
         size_t failures, planned; /* simulated alone */
         size_t represented;       /* further failures, of identical recording servers */
+        bool skips_nodes;         /* harmless pairs with identical nodes may be left out */
         size_t placed;            /* failures that were tried from several placements */
         uint64_t pairs, runs;     /* ordered pairs, and their runs in all phases */
         uint64_t all_pairs;       /* more than `pairs` in a partial result */

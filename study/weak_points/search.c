@@ -202,6 +202,27 @@ static const struct cs_weak_failure *simulated_for(const struct cs_weak_search *
     return &search->failures[i];
 }
 
+static void find_kin(struct cs_weak_search *search)
+{
+    const struct cs_design *design = search->scenario->design;
+    int classes[CS_NODES_MAX];
+    cs_classify_nodes(design, classes);
+    for (size_t i = 0; i < search->count; i++) {
+        struct cs_single *own = &search->singles[i];
+        own->node = cs_node_struck(design, own->failure);
+        own->kin = i;
+        for (size_t k = 0; own->node != CS_NONE && classes[own->node] != own->node && k < i; k++) {
+            const struct cs_single *other = &search->singles[k];
+            if (other->node != CS_NONE && other->node != own->node &&
+                classes[other->node] == classes[own->node] &&
+                cs_differ_in_node(own->failure, other->failure)) {
+                own->kin = other->kin;
+                own->earlier_kin++;
+            }
+        }
+    }
+}
+
 static void list_failures(struct cs_weak_search *search)
 {
     struct cs_arena *arena = search->arena;
@@ -260,6 +281,7 @@ struct cs_weak_search *cs_weak_search_begin(struct cs_arena *arena,
     search->catalogue = cs_catalogue_of(arena, calm->design);
     list_services(search);
     list_failures(search);
+    find_kin(search);
     return search;
 }
 

@@ -8,6 +8,7 @@
 
 #include "campaign/subjects.h"
 #include "study/weak_points/classes.h"
+#include "study/weak_points/node_classes.h"
 #include "study/weak_points/phases.h"
 #include "study/weak_points/placements.h"
 #include "study/weak_points/weak_points.h"
@@ -25,7 +26,12 @@ struct cs_single {
     /* As designed, within CS_PAIR_WATCH; `lasts` also if the service is lost for good only later.
      */
     struct cs_downtime *watched;
-    bool moves_roles;     /* from where the design has them */
+    bool moves_roles; /* from where the design has them */
+    cs_nodes owners;  /* of the roles after that run */
+    /* The one node that it strikes, or CS_NONE; the first failure that does the same to an
+     * identical node, or itself; and how many do so before it. */
+    int node;
+    size_t kin, earlier_kin;
     bool defeats_domains; /* as in struct cs_weak_finding */
 };
 

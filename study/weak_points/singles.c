@@ -119,6 +119,7 @@ static cs_time watch(const struct alone *alone)
         single->moves_roles = single->moves_roles || (w->groups[g].owner != roles[g].owner &&
                                                       w->groups[g].owner != CS_NONE);
     }
+    single->owners = cs_simulator_owners(alone->simulator);
     cs_time until = cs_end_of_replay(alone->arena, search, single->failure, NULL);
     cs_run_alone(alone->simulator, single->failure, 0, until);
     for (size_t s = 0; s < search->n_services; s++) {

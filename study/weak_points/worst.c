@@ -386,6 +386,9 @@ static const struct trial *try_in(const struct trying *t, const struct cs_placem
         (!t->single->phases.noticed || t->failure->after == CS_AFTER_SOFTWARE)) {
         return designed;
     }
+    if (t->single->earlier_kin > CS_NODES_TRIED && gravest(t, trial) == SIZE_MAX) {
+        return trial; /* harmless, and the failures of its equals show any race */
+    }
     repeat_until(t, trial, STEADY_RUNS);
     if (trial->durations_matter || is_race(t, trial) || any_begins_late(t, trial)) {
         repeat_until(t, trial, t->search->runs);
