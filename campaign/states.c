@@ -371,17 +371,19 @@ struct cs_states *cs_states_ask(struct cs_arena *arena, const struct cs_campaign
     list_states(arena, states);
     uint32_t enough = TRIES / (uint32_t)states->n;
     make_costs(arena, states);
-    struct asker a = {.arena = arena,
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    struct asker a = {.arena = scratch,
                       .states = states,
-                      .engine = cs_engine_new(arena, &plain),
-                      .scrap = cs_campaign_tally(arena, campaign),
+                      .engine = cs_engine_new(scratch, &plain),
+                      .scrap = cs_campaign_tally(scratch, campaign),
                       .draws = draws > enough ? draws : enough};
-    a.begin = cs_snapshot_new(arena, a.engine);
+    a.begin = cs_snapshot_new(scratch, a.engine);
     make_sound(&a, campaign->options.seed);
     a.n_recorders = count_recorders(a.engine->w);
     for (int s = 0; s < states->n_open; s++) {
         ask(&a, s);
     }
     cs_engine_free(a.engine);
+    cs_arena_free(scratch);
     return states;
 }

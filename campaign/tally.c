@@ -29,9 +29,13 @@ struct cs_tally *cs_tally_new(struct cs_arena *arena, int services, int causes)
     tally->n_causes = causes;
     tally->strikes = CS_NEW_ARRAY(arena, uint64_t, (size_t)causes + 1);
     tally->services = CS_NEW_ARRAY(arena, struct cs_tally_service, (size_t)services + 1);
+    /* In one piece: of a large design, most of it is never touched. */
+    const size_t each = (size_t)causes + 1;
+    struct cs_amount *amounts = CS_NEW_ARRAY(arena, struct cs_amount,
+                                             2 * each * (size_t)services + 1);
     for (int s = 0; s < services; s++) {
-        tally->services[s].causes = CS_NEW_ARRAY(arena, struct cs_amount, (size_t)causes + 1);
-        tally->services[s].corrections = CS_NEW_ARRAY(arena, struct cs_amount, (size_t)causes + 1);
+        tally->services[s].causes = amounts + 2 * each * (size_t)s;
+        tally->services[s].corrections = tally->services[s].causes + each;
         cs_histogram_begin(&tally->services[s].lengths);
         cs_histogram_begin(&tally->services[s].lengths2);
     }

@@ -298,11 +298,8 @@ void cs_read_settings(struct cs_reader *reader, const cJSON *object, enum cs_sco
 const char *const *cs_allowed_names(struct cs_arena *arena, const char *const *own, size_t n_own,
                                     enum cs_scope scope, size_t *count)
 {
-    const char **names = CS_NEW_ARRAY(arena, const char *, n_own + CS_PROPS + CS_TIMINGS);
+    const char *names[CS_PROPS + CS_TIMINGS];
     size_t n = 0;
-    for (size_t i = 0; i < n_own; i++) {
-        names[n++] = own[i];
-    }
     for (int i = 0; i < CS_PROPS; i++) {
         if (cs_props[i].scope == scope) {
             names[n++] = cs_props[i].name;
@@ -313,6 +310,8 @@ const char *const *cs_allowed_names(struct cs_arena *arena, const char *const *o
             names[n++] = cs_timings[i].name;
         }
     }
-    *count = n;
-    return names;
+    const char **all = cs_arena_grow(arena, own, n_own, n_own + n + 1, sizeof *all);
+    memcpy(all + n_own, names, n * sizeof *all);
+    *count = n_own + n;
+    return all;
 }

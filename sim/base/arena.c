@@ -64,8 +64,8 @@ void cs_arena_free(struct cs_arena *arena)
 static struct block *add_block(struct cs_arena *arena, size_t at_least)
 {
     size_t size = arena->next_size > at_least ? arena->next_size : at_least;
-    /* The system zeroes a large block for free. Else only what is taken is zeroed. */
-    bool is_zeroed = size >= LARGEST_BLOCK;
+    /* The system zeroes a large array for free. Else only what is taken is zeroed. */
+    bool is_zeroed = at_least >= LARGEST_BLOCK;
     struct block *block = is_zeroed ? calloc(1, sizeof *block + size)
                                     : malloc(sizeof *block + size);
     if (block == NULL) {

@@ -101,6 +101,14 @@ static size_t longest_list(const struct cs_design *design)
 }
 
 /* How many records, places, causes or findings there are for the kind to look at. */
+/* The declarations of a trace, which may be most of it, give no reason for a change. */
+static size_t first_item(const struct cs_evidence *e, const struct kind *kind)
+{
+    return kind->in_record != NULL && e->story != NULL
+               ? (size_t)(e->story->first - e->story->begin->seq)
+               : 0;
+}
+
 static size_t count_items(const struct cs_evidence *e, const struct kind *kind)
 {
     if (kind->is_only_named || (kind->for_search && !e->is_search) ||
@@ -242,7 +250,8 @@ struct cs_candidates cs_candidates_find(const struct cs_evidence *evidence, size
                       (evidence->story != NULL && kind->in_property == NULL);
         size_t most = found.count + (is_few ? FOR_RUN : FOR_DESIGN);
         size_t items = count_items(evidence, kind);
-        for (size_t item = 0; item < items && found.count < most && found.count < room; item++) {
+        for (size_t item = first_item(evidence, kind);
+             item < items && found.count < most && found.count < room; item++) {
             struct cs_candidate *next = &found.list[found.count];
             if (propose(evidence, kind, item, next) && !is_known(found, next)) {
                 give_id(evidence->arena, found, next);

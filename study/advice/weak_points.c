@@ -10,6 +10,7 @@
 
 enum {
     CANDIDATES = 24,
+    OPEN_MOST = 12,  /* changed designs with a simulator: that of a large one takes megabytes */
     REPLICATIONS = 3 /* in each of which a change must help: it may only have shifted the timing */
 };
 
@@ -18,7 +19,8 @@ struct design {
     struct cs_changes changes;
     struct cs_scenario scenario;          /* its design is NULL if the change can't be made */
     const struct cs_catalogue *catalogue; /* NULL for the design as it is */
-    struct cs_simulator *simulator;
+    struct cs_simulator *simulator;       /* NULL while it is closed */
+    struct cs_arena *arena;               /* of those two, in a changed design */
     bool is_reviewed;
     struct cs_review_change review;
     struct design *next;
@@ -49,25 +51,51 @@ struct row {
 
 /* ---- Changed designs ---- */
 
+static void close_design(struct design *design)
+{
+    if (design->simulator != NULL) {
+        cs_simulator_free(design->simulator);
+        cs_arena_free(design->arena);
+        design->simulator = NULL;
+    }
+}
+
+static void open_design(struct design *design)
+{
+    if (design->simulator == NULL && design->scenario.design != NULL) {
+        design->arena = cs_arena_new(CS_MEMORY_MOST);
+        design->catalogue = cs_catalogue_of(design->arena, design->scenario.design);
+        design->simulator = cs_simulator_new(design->arena, &design->scenario,
+                                             2 * design->catalogue->most_steps);
+    }
+}
+
+/* It becomes the first of the list, whose last are closed. */
 static struct design *design_with(struct advisor *advisor, struct cs_changes changes)
 {
     struct design **place = &advisor->changed;
     while (*place != NULL && !cs_same_changes((*place)->changes, changes)) {
         place = &(*place)->next;
     }
-    if (*place == NULL) {
-        struct design *design = *place = CS_NEW(advisor->scratch, struct design);
+    struct design *design = *place;
+    if (design == NULL) {
+        design = CS_NEW(advisor->scratch, struct design);
         design->changes = changes;
         design->scenario = advisor->own.scenario;
         design->scenario.design = cs_source_design(advisor->scratch, advisor->source, changes,
                                                    NULL);
-        if (design->scenario.design != NULL) {
-            design->catalogue = cs_catalogue_of(advisor->scratch, design->scenario.design);
-            design->simulator = cs_simulator_new(advisor->scratch, &design->scenario,
-                                                 2 * design->catalogue->most_steps);
+    }
+    *place = design->next;
+    design->next = advisor->changed;
+    advisor->changed = design;
+    size_t count = 0;
+    for (struct design *it = design; it != NULL; it = it->next) {
+        if (++count > OPEN_MOST) {
+            close_design(it);
         }
     }
-    return *place;
+    open_design(design);
+    return design;
 }
 
 static bool is_accepted(const struct advisor *advisor, struct design *design,
@@ -479,10 +507,8 @@ bool cs_advise_weak_points(struct cs_arena *arena, const struct cs_source *sourc
         points->findings[i].forbidden = advisor.forbidden[i];
     }
     advisor.own.next = advisor.changed;
-    for (const struct design *design = &advisor.own; design != NULL; design = design->next) {
-        if (design->simulator != NULL) {
-            cs_simulator_free(design->simulator);
-        }
+    for (struct design *design = &advisor.own; design != NULL; design = design->next) {
+        close_design(design);
     }
     cs_arena_free(scratch);
     return whole;

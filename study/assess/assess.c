@@ -518,9 +518,9 @@ static bool examine(const struct assessing *it, struct cs_assessment *assessment
          !cs_offer_make(it->evaluator, it->after, it->unlimited, &assessment->unlimited))) {
         return false;
     }
-    if ((assessment->verdict != CS_ASSESS_MET &&
-         !cs_confirmation_find_untried(it->evaluator, it->before, assessment)) ||
-        !cs_confirmation_examine(it->evaluator, it->before, &assessment->before)) {
+    if (!cs_confirmation_examine(it->evaluator, it->before, &assessment->before) ||
+        (assessment->verdict != CS_ASSESS_MET &&
+         !cs_confirmation_find_untried(it->evaluator, it->before, assessment))) {
         return false;
     }
     assessment->after = assessment->before;

@@ -204,14 +204,16 @@ bool cs_confirmation_find_untried(const struct cs_evaluator *evaluator,
                                   struct cs_assessment *assessment)
 {
     const struct cs_assess_request *request = evaluator->request;
-    struct cs_weak_points *points = cs_weak_search_result(original->search, &request->workers);
+    struct cs_weak_points *points = CS_COPY_ARRAY(evaluator->arena, assessment->before.points, 1);
+    points->findings = CS_COPY_ARRAY(evaluator->arena, points->findings,
+                                     points->in_list[CS_WEAK_SINGLE]);
     points->is_single_only = true;
-    points->is_partial = false;
     size_t count = 0;
     for (size_t i = 0; i < points->in_list[CS_WEAK_SINGLE]; i++) {
         points->findings[count] = points->findings[i];
         count += concerns(&evaluator->goals, &points->findings[i]);
     }
+    memset(points->in_list, 0, sizeof points->in_list);
     points->n_findings = points->in_list[CS_WEAK_SINGLE] = count;
     if (!cs_advise_weak_points(evaluator->arena, request->source, original->search, points,
                                &request->workers)) {

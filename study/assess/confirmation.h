@@ -28,7 +28,7 @@ CS_MUST_USE bool cs_confirmation_examine(const struct cs_evaluator *evaluator,
                                          struct cs_examined *examined);
 
 /* Sets `not_tried`: what the review, or the advice for single failures that concern a goal,
- * names beyond the upgrades. Call it before that is examined. False: the user interrupted it. */
+ * names beyond the upgrades. `before` must be examined. False: the user interrupted it. */
 CS_MUST_USE bool cs_confirmation_find_untried(const struct cs_evaluator *evaluator,
                                               const struct cs_confirmation *original,
                                               struct cs_assessment *assessment);
