@@ -9,6 +9,7 @@
 enum { TICKS_PER_ESTIMATE = 5 }; /* rates and remaining times would flicker */
 
 static bool was_interrupted;
+static unsigned stage_now, stages_in_all; /* 0: the command has none */
 
 struct display {
     const struct cs_jobs *jobs;
@@ -55,14 +56,21 @@ static void show(void *context, size_t taken)
         jobs->describe(jobs->context, cs_os_real_time() - display->began, &line);
     }
     if (line.length > 0) {
-        cs_progress_show(&display->progress, line.bytes);
+        struct cs_text whole = {0};
+        if (stages_in_all > 0) {
+            cs_text_printf(&whole, "step %u of %u: ", stage_now, stages_in_all);
+        }
+        cs_text_puts(&whole, line.bytes);
+        cs_progress_show(&display->progress, whole.bytes);
+        cs_text_free(&whole);
     }
     cs_text_free(&line);
 }
 
-static size_t window(const struct cs_workers *workers, size_t count)
+static size_t window(const struct cs_workers *workers, size_t count, bool is_even)
 {
-    return cs_pool_window(&(const struct cs_pool){.threads = workers->threads}, count);
+    return cs_pool_window(&(const struct cs_pool){.threads = workers->threads, .is_even = is_even},
+                          count);
 }
 
 static bool run(const struct cs_workers *workers, const struct cs_jobs *jobs)
@@ -70,6 +78,7 @@ static bool run(const struct cs_workers *workers, const struct cs_jobs *jobs)
     struct display display = {jobs, cs_progress_new(), cs_os_real_time(), 0, 0};
     bool has_line = jobs->unit != NULL || jobs->describe != NULL;
     const struct cs_pool pool = {.threads = workers->threads,
+                                 .is_even = jobs->is_even,
                                  .job = run_job,
                                  .done = job_done,
                                  .tick = display.progress.shows && has_line ? show : NULL,
@@ -80,6 +89,13 @@ static bool run(const struct cs_workers *workers, const struct cs_jobs *jobs)
     return end != CS_POOL_INTERRUPTED;
 }
 
+static void begin_stage(unsigned stage, unsigned stages)
+{
+    stage_now = stage;
+    stages_in_all = stages;
+    cs_pool_begin_stage(stage);
+}
+
 bool cs_workers_were_interrupted(void)
 {
     return was_interrupted;
@@ -88,5 +104,5 @@ bool cs_workers_were_interrupted(void)
 struct cs_workers cs_pool_workers(unsigned threads)
 {
     return (struct cs_workers){
-        .threads = threads, .window = window, .run = run, .begin_stage = cs_pool_begin_stage};
+        .threads = threads, .window = window, .run = run, .begin_stage = begin_stage};
 }

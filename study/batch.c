@@ -40,9 +40,11 @@ struct cs_batch_end cs_batch_run(const struct cs_workers *workers, const struct 
         return (struct cs_batch_end){0};
     }
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    struct running running = {.batch = batch, .window = workers->window(workers, batch->count)};
+    struct running running = {.batch = batch,
+                              .window = workers->window(workers, batch->count, false)};
     running.places = CS_NEW_ARRAY(arena, struct place, running.window);
-    const struct cs_jobs jobs = {batch->count, batch->unit, run_job, take_job, &running, NULL};
+    const struct cs_jobs jobs = {batch->count, batch->unit, run_job, take_job,
+                                 &running,     NULL,        false};
     cs_models_prepare();
     bool whole = workers->run(workers, &jobs);
     for (size_t i = 0; i < running.window; i++) {
@@ -52,10 +54,11 @@ struct cs_batch_end cs_batch_run(const struct cs_workers *workers, const struct 
     return (struct cs_batch_end){.taken = running.taken, .interrupted = !whole};
 }
 
-static size_t one_at_a_time(const struct cs_workers *workers, size_t count)
+static size_t one_at_a_time(const struct cs_workers *workers, size_t count, bool is_even)
 {
     (void)workers;
     (void)count;
+    (void)is_even;
     return 1;
 }
 

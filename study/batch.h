@@ -16,17 +16,18 @@ struct cs_jobs {
     void *context;
     /* In place of `unit`: adds the progress line, once a job is done. `elapsed` is real time. */
     void (*describe)(void *context, cs_time elapsed, struct cs_text *line);
+    bool is_even; /* they take equally long: a smaller window does */
 };
 
 /* Threads, progress and Ctrl-C: what a study needs from the operating system. */
 struct cs_workers {
     unsigned threads; /* 0: one for each processor */
     /* The most jobs that have begun and are not yet done, at any time; at least 1. */
-    size_t (*window)(const struct cs_workers *workers, size_t count);
+    size_t (*window)(const struct cs_workers *workers, size_t count, bool is_even);
     /* False when the user interrupted it. */
     bool (*run)(const struct cs_workers *workers, const struct cs_jobs *jobs);
     /* Tells which stage of a study of many batches begins, from 1. May be NULL. */
-    void (*begin_stage)(unsigned stage);
+    void (*begin_stage)(unsigned stage, unsigned stages);
 };
 
 /* One job after the other on the calling thread, without progress. A job may use it for a batch of

@@ -42,7 +42,7 @@ struct cs_batch_end cs_repeat(const struct cs_workers *workers,
     struct repeater repeater = {
         .repetition = repetition,
         .replications = cs_replications_of(arena, repetition->scenario, repetition->options),
-        .window = workers->window(workers, repetition->count)};
+        .window = workers->window(workers, repetition->count, false)};
     repeater.oracles = CS_NEW_ARRAY(arena, struct cs_oracle *, repeater.window);
     const struct cs_batch batch = {
         .count = repetition->count, .unit = "runs", .run = run_one, .context = &repeater};

@@ -25,6 +25,7 @@ enum { CS_POOL_AHEAD = 4, CS_POOL_THREADS_MAX = 1024 };
 
 struct cs_pool {
     unsigned threads; /* 0: one for each processor that may be used */
+    bool is_even;     /* the jobs take equally long, so one spare place is enough for all threads */
     cs_pool_job *job;
     cs_pool_done *done;
     cs_pool_tick *tick; /* NULL: nobody watches */
@@ -50,7 +51,7 @@ size_t cs_pool_window(const struct cs_pool *pool, size_t jobs);
  * `done`. */
 enum cs_pool_end cs_pool_run(const struct cs_pool *pool, size_t jobs);
 
-/* Tells the page which stage of a long command begins. A terminal shows only its batches. */
+/* Tells the page which stage of a long command begins. */
 void cs_pool_begin_stage(unsigned stage);
 
 #endif

@@ -502,7 +502,7 @@ static void begin_stage(const struct assessing *it, enum stage stage)
 {
     const struct cs_workers *workers = &it->evaluator->request->workers;
     if (workers->begin_stage != NULL) {
-        workers->begin_stage(stage);
+        workers->begin_stage(stage, STAGE_DOUBTS);
     }
 }
 

@@ -114,14 +114,15 @@ bool cs_replications_run(const struct cs_workers *workers,
                             CS_REPLICATIONS_PER_BATCH);
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     struct running running = {.wanted = replications,
-                              .window = workers->window(workers, count),
+                              .window = workers->window(workers, count, true),
                               .is_in_turn = workers->run == cs_serial_workers.run};
     running.places = CS_NEW_ARRAY(arena, struct place, running.window);
     const struct cs_jobs jobs = {.count = count,
                                  .run = run_batch,
                                  .done = take_batch,
                                  .context = &running,
-                                 .describe = describe};
+                                 .describe = describe,
+                                 .is_even = true};
     bool whole = workers->run(workers, &jobs);
     for (size_t i = 0; i < running.window; i++) {
         free_engine(&running.places[i]);

@@ -39,7 +39,8 @@ unsigned cs_pool_threads(const struct cs_pool *pool, size_t jobs)
 
 size_t cs_pool_window(const struct cs_pool *pool, size_t jobs)
 {
-    return (size_t)cs_pool_threads(pool, jobs) * CS_POOL_AHEAD;
+    size_t threads = cs_pool_threads(pool, jobs);
+    return pool->is_even ? threads + 1 : threads * CS_POOL_AHEAD;
 }
 
 /* ---- On the threads ---- */

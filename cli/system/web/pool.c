@@ -38,7 +38,7 @@ size_t cs_pool_window(const struct cs_pool *pool, size_t jobs)
 {
     (void)pool;
     (void)jobs;
-    return CS_POOL_AHEAD;
+    return 1;
 }
 
 enum cs_pool_end cs_pool_run(const struct cs_pool *pool, size_t jobs)

@@ -8,10 +8,10 @@ import type { Program } from '../program/program';
 import { type Design, DESIGN_FILE, fileOf } from '../state/scenario';
 import type { Result } from './result';
 
+/** One processor is left for the page and for replays. Each worker needs up to 300 MB. */
+const WORKERS = Math.min(Math.max(navigator.hardwareConcurrency - 1, 1), 8);
 /** Each shard simulates the single failures again. "Cancel" loses only unfinished shards. */
-const SHARDS = 4;
-/** One processor is left for the page and for replays. */
-const WORKERS = Math.min(Math.max(navigator.hardwareConcurrency - 1, 1), SHARDS);
+const SHARDS = Math.max(WORKERS, 4);
 const LANES = Array.from({ length: WORKERS }, (_, index) => `weak points ${index}`);
 /** So many designs keep their results, for "Undo". */
 const KEPT = 8;
@@ -124,7 +124,7 @@ export class Search {
         // A job is a failure: first all of them alone, then the shard's with each other one.
         const { files, err } = await this.#run(command, lane, ({ taken, jobs }) => {
             if (jobs < (this.result?.failures.length ?? 0)) {
-                this.#progress[shard] = taken / jobs;
+                this.#progress[shard] = Math.max(taken / jobs, this.#progress[shard] ?? 0);
                 this.#changed();
             }
         });
