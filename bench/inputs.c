@@ -137,16 +137,20 @@ bool cs_bench_print_cost(const char *kind, unsigned size, const char *const *arg
 {
     enum { SHELL_WORDS = 3 };
     const char *argv[ARGUMENTS_MOST] = {"/bin/sh", "-c", "\"$0\" \"$@\"; [ $? -le 1 ]", CS_BINARY};
-    bool is_file = strcmp(kind, "file") == 0;
+    bool names_program = strcmp(kind, "program") == 0;
+    bool is_file = names_program || strcmp(kind, "file") == 0;
     struct cs_text input = {0}, output = {0};
     struct rusage usage;
-    append(argv, SHELL_WORDS + 1, arguments);
+    append(argv, SHELL_WORDS + !names_program, arguments);
     double took = is_file || add_input(kind, size, &input)
                       ? cs_bench_process(is_file ? argv : argv + SHELL_WORDS, &input, &output)
                       : -1.0;
     bool good = took >= 0.0 && getrusage(RUSAGE_CHILDREN, &usage) == 0;
     if (good) {
-        (void)printf("%f %ld\n%s", took, usage.ru_maxrss, output.length == 0 ? "" : output.bytes);
+        double processor = (double)(usage.ru_utime.tv_sec + usage.ru_stime.tv_sec) * 1e3 +
+                           (double)(usage.ru_utime.tv_usec + usage.ru_stime.tv_usec) / 1e3;
+        (void)printf("%f %f %ld\n%s", took, processor, usage.ru_maxrss,
+                     output.length == 0 ? "" : output.bytes);
     }
     cs_text_free(&input);
     cs_text_free(&output);
@@ -166,6 +170,7 @@ bool cs_bench_measure(const char *kind, unsigned size, const char *const *argume
     if (good) {
         char *rest = NULL;
         cost->milliseconds = strtod(printed.bytes, &rest);
+        cost->processor_ms = strtod(rest, &rest);
         cost->megabytes = strtod(rest, &rest) / 1024.0;
         if (output != NULL) {
             cs_text_puts(output, rest + 1);

@@ -15,13 +15,14 @@ bool cs_bench_print_input(const char *kind, unsigned size);
 
 /* What one process of clustersim took. */
 struct cs_bench_cost {
-    double milliseconds;
+    double milliseconds, processor_ms;
     double megabytes; /* at the peak */
 };
 
 /* Runs clustersim with `arguments`, which end with NULL; the input is its standard input. What it
  * prints is added to `output`, which may be NULL. False, after a message, when it failed. The kind
- * "file" has no input: the arguments name a design, which may miss its targets. */
+ * "file" has no input: the arguments name a design, which may miss its targets. With
+ * "program", the first argument is the program to run in that way. */
 bool cs_bench_measure(const char *kind, unsigned size, const char *const *arguments,
                       struct cs_bench_cost *cost, struct cs_text *output);
 

@@ -44,8 +44,9 @@ bool cs_bench_parallel(bool tiny);
  * servers. False when it failed. */
 bool cs_bench_weak_points(bool tiny);
 
-/* Prints the time and memory of assess. False when it failed. */
-bool cs_bench_assess(bool tiny);
+/* Prints the time and memory of campaign, weak-points and assess for designs of three sizes; also
+ * those of the program `other`, unless that is NULL. False when it failed. */
+bool cs_bench_sizes(bool tiny, const char *other);
 
 /* Prints the time and memory of import for large logs. False when it failed. */
 bool cs_bench_import(bool tiny);

@@ -30,7 +30,8 @@ endfunction()
 
 # --- The Criterion tests: FOLDER/SUITE, and sanitized/FOLDER/SUITE -----------------------------------
 file(STRINGS "${SOURCE}/tests/slow.txt" SLOW REGEX "^[^#]")
-set(NOT_SANITIZED campaign/closed_forms campaign/coverage)  # many seeds for each; other suites run the same code
+# These have many seeds each. Other suites run the same code.
+set(NOT_SANITIZED campaign/closed_forms campaign/coverage cli/length_coverage)
 # These suites start early, so that none of them runs alone at the end.
 set(LONG cli/assess cli/compare cli/examples cli/failure cli/pages cli/readme cli/weak_conclusions
          cli/years_targets study/assessing study/weak_search)

@@ -10,7 +10,7 @@
 
 enum {
     CANDIDATES = 24,
-    OPEN_MOST = 12,  /* changed designs with a simulator: that of a large one takes megabytes */
+    OPEN_MOST = 8,   /* changed designs with a simulator: that of a large one takes megabytes */
     REPLICATIONS = 3 /* in each of which a change must help: it may only have shifted the timing */
 };
 

@@ -111,12 +111,13 @@ static struct cs_action_spec repair_of(const struct cs_design *design,
     return repair;
 }
 
-/* There is room for 1, 2, 4, 8 … faults. */
+/* There is room for 4, 8, 16 … faults. */
 static struct cs_fault *new_fault(struct cs_listing *l, struct cs_design_part *part)
 {
     size_t count = part->n_faults++;
-    if ((count & (count - 1)) == 0) {
-        struct cs_fault *faults = CS_NEW_ARRAY(l->arena, struct cs_fault, 2 * count + 1);
+    if (count == 0 || (count >= 4 && (count & (count - 1)) == 0)) {
+        struct cs_fault *faults = CS_NEW_ARRAY(l->arena, struct cs_fault,
+                                               count == 0 ? 4 : 2 * count);
         if (count > 0) {
             memcpy(faults, part->faults, count * sizeof *faults);
         }

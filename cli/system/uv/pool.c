@@ -2,6 +2,9 @@
 
 #include <stdlib.h>
 #include <uv.h>
+#ifdef __GLIBC__
+#include <malloc.h>
+#endif
 
 #include "cli/system/os.h"
 #include "cli/system/uv/cpus.h"
@@ -195,6 +198,17 @@ static void start(struct state *state, unsigned wanted)
     (void)uv_async_send(&state->wake);
 }
 
+/* What one thread has freed is of no use to the others, which have heaps of their own. */
+static void return_free_memory(void)
+{
+#if defined __GLIBC__ && __GLIBC__ * 100 + __GLIBC_MINOR__ >= 233
+    enum { WORTH_IT = 32 << 20 };
+    if (mallinfo2().fordblks >= WORTH_IT) {
+        (void)malloc_trim(0);
+    }
+#endif
+}
+
 enum cs_pool_end cs_pool_run(const struct cs_pool *pool, size_t jobs)
 {
     unsigned wanted = cs_pool_threads(pool, jobs);
@@ -207,6 +221,7 @@ enum cs_pool_end cs_pool_run(const struct cs_pool *pool, size_t jobs)
     if (state.ready == NULL || state.threads == NULL) {
         cs_die("out of memory");
     }
+    return_free_memory();
     open_state(&state);
     start(&state, wanted);
     (void)uv_run(uv_default_loop(), UV_RUN_DEFAULT);
