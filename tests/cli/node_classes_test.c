@@ -16,9 +16,11 @@ static void expect(const char *command, const char *out)
 /* A role is on each node for a seventh of the time. */
 Test(node_classes, the_crash_of_each_node_costs_about_the_same)
 {
-    expect(INIT "@ weak-points d.json --single-only --json | jq -c '[.failures[] | "
-                "select(.name | startswith(\"Crash \")) | .outages[0].downtimePerYear_us] | "
-                "[length, max < 1.5 * min]'",
+    expect("@ init design d.json --force --template xprotect --nodes A,B,C,D,E,F,G --hosts 7 >o; "
+           "@ weak-points d.json --single-only --json | jq -c '[.failures[] | "
+           "select(.name | test(\"^Crash .$\")) | .outages[] | "
+           "select(.service == \"client/Log in\") | .downtimePerYear_us] | "
+           "[length, max < 1.5 * min]'",
            "[7,true]\n");
 }
 
@@ -33,8 +35,8 @@ Test(node_classes, a_latent_failure_is_paired_on_the_node_that_takes_over)
 
 Test(node_classes, shards_have_the_pairs_of_one_process)
 {
-    expect(INIT
-           "for k in 1 2 3; do @ weak-points d.json --shard $k/3 --part p$k >o; done; { "
-           "@ weak-points d.json --json; @ merge p1 p2 p3 --json; } | jq -c .pairs | uniq | wc -l",
-           "1\n");
+    expect(INIT "for k in 1 2 3; do @ weak-points d.json --shard $k/3 --part p$k >o; done; { "
+                "@ weak-points d.json --json; @ merge p1 p2 p3 --json; } | jq -c .pairs | uniq -c "
+                "| cut -c7-10",
+           "2 [{\n");
 }
