@@ -164,8 +164,8 @@ static void cancel(struct cs_world *w, int route)
     cs_unpost(&w->kernel, CS_CAST_ROUTE, (uint32_t)route, CS_ROUTE_ON_BEAT);
 }
 
-/* The first beat from `from` up to `end` that reaches the threshold; `end`: none does. The last beat
- * that a streak would need is drawn first: if that is answered, those before it don't matter. */
+/* The first beat from `from` up to `end` that reaches the threshold; `end`: none does. The last
+ * beat that a streak would need is drawn first: if it is answered, earlier ones don't matter. */
 static int64_t find_threshold(const struct cs_world *w, int route, int64_t from, int64_t end)
 {
     const struct cs_route_run *run = &w->route_runs[route];
@@ -354,8 +354,10 @@ void cs_routes_weather(struct cs_world *w)
     }
     for (int route = 0; route < w->n_routes; route++) {
         const struct cs_route *of = &w->routes[route];
-        if (w->route_runs[route].air != CS_AIR_CLEAR || !cs_has(calm[of->network[0]], of->node[0]) ||
-            !cs_has(calm[of->network[1]], of->node[1]) || of->cross) {
+        bool stays_clear = w->route_runs[route].air == CS_AIR_CLEAR && !of->cross &&
+                           cs_has(calm[of->network[0]], of->node[0]) &&
+                           cs_has(calm[of->network[0]], of->node[1]);
+        if (!stays_clear) {
             cs_route_weather(w, route);
         }
     }

@@ -652,7 +652,8 @@ static bool look_at_component(struct cs_world *w, int component, unsigned news)
     bool assign = false;
     news &= first < end ? w->copies[first].heeds : 0;
     /* Other news changes only what a copy finds, not whether it runs. */
-    bool may_start_or_stop = is_stale || (news & (CS_NEWS_MACHINES | CS_NEWS_PEOPLE | CS_NEWS_IIS)) != 0;
+    bool may_start_or_stop = is_stale ||
+                             (news & (CS_NEWS_MACHINES | CS_NEWS_PEOPLE | CS_NEWS_IIS)) != 0;
     for (int i = first; (news != 0 || is_stale) && i < end; i++) {
         uint8_t state = w->copy_runs[i].state;
         if (may_start_or_stop || (state != CS_COPY_STOPPED && state != CS_COPY_ABSENT)) {
