@@ -282,6 +282,9 @@ struct cs_sizing {
  * worst; its `name` says which. NULL: the design doesn't have it. */
 const struct cs_sizing_service *cs_sizing_subject(const struct cs_sizing *sizing, const char *id);
 
+/* The same, but always the class with the most downtime, whatever its targets limit. */
+const struct cs_sizing_service *cs_sizing_most_down(const struct cs_sizing *sizing, const char *id);
+
 /* The same of the headline. */
 const struct cs_sizing_service *cs_sizing_lead(const struct cs_sizing *sizing);
 

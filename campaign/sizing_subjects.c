@@ -40,7 +40,8 @@ static const struct cs_sizing_service *find_worst(const struct cs_sizing_service
     return worst == NULL ? whole : worst;
 }
 
-const struct cs_sizing_service *cs_sizing_subject(const struct cs_sizing *sizing, const char *id)
+static const struct cs_sizing_service *find_subject(const struct cs_sizing *sizing, const char *id,
+                                                    bool by_downtime)
 {
     sizing = sizing->full != NULL ? sizing->full : sizing;
     const struct cs_sizing_service *found = sizing->services;
@@ -55,9 +56,19 @@ const struct cs_sizing_service *cs_sizing_subject(const struct cs_sizing *sizing
     const struct cs_sizing_service *whole = own == NULL ? found : own->whole;
     const struct cs_sizing_target *target = own == NULL ? &whole[1].target : &own->target;
     return find_worst(whole, own,
-                      target->availability > 0.0 ? BY_DOWNTIME
-                      : target->limits_outages   ? BY_OUTAGES
-                                                 : BY_LOSSES);
+                      by_downtime || target->availability > 0.0 ? BY_DOWNTIME
+                      : target->limits_outages                  ? BY_OUTAGES
+                                                                : BY_LOSSES);
+}
+
+const struct cs_sizing_service *cs_sizing_subject(const struct cs_sizing *sizing, const char *id)
+{
+    return find_subject(sizing, id, false);
+}
+
+const struct cs_sizing_service *cs_sizing_most_down(const struct cs_sizing *sizing, const char *id)
+{
+    return find_subject(sizing, id, true);
 }
 
 const struct cs_sizing_service *cs_sizing_lead(const struct cs_sizing *sizing)

@@ -60,6 +60,9 @@ static void add_remedy(const struct merge *m, uint64_t shard, struct cs_text *ou
 {
     cs_text_printf(out, "%s --shard %" PRIu64 "/%" PRIu64 " --part FILE",
                    cs_years_command(&m->asked, m->args->arena), shard, m->parts[0].shards);
+    if (strcmp(m->parts[0].version, CS_VERSION) != 0) {
+        cs_text_printf(out, " (with version %s, as the other parts)", m->parts[0].version);
+    }
 }
 
 /* Whether each part is there once, and whole. */

@@ -258,7 +258,8 @@ static const void *run_failures(void *context, size_t job, struct cs_arena *aren
     const struct cs_class_member *classes = cs_classes_of(arena, bench->scenario.design);
     for (size_t i = 0; i < bench->catalogue->count; i++) {
         const struct cs_failure *failure = &bench->catalogue->list[i];
-        const struct cs_class_member *member = cs_class_of(classes, failure);
+        const struct cs_class_member *member = cs_class_of(bench->scenario.design, classes,
+                                                           failure);
         changed->tested += !failure->planned;
         if (!failure->planned && (member == NULL || member->stands_for > 0)) {
             (void)outcome_of(arena, bench, i);

@@ -51,7 +51,8 @@ const struct cs_causes *cs_causes_of(struct cs_arena *arena, const struct cs_goa
 {
     struct cs_causes *all = CS_NEW_ARRAY(arena, struct cs_causes, goals->n_subjects + 1);
     for (size_t s = 0; s < goals->n_subjects; s++) {
-        const struct cs_sizing_service *service = cs_sizing_subject(sizing, goals->subjects[s].id);
+        const struct cs_sizing_service *service = cs_sizing_most_down(sizing,
+                                                                      goals->subjects[s].id);
         CS_ASSERT(service != NULL);
         all[s].downtime_us = service->downtime_us;
         all[s].kinds = CS_NEW_ARRAY(arena, struct cs_cause_kind, service->n_causes + 1);

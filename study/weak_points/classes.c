@@ -53,13 +53,20 @@ static void describe_components(const struct cs_design *design, struct described
     }
 }
 
+int cs_computer_struck(const struct cs_design *design, const struct cs_action_spec *step)
+{
+    return step->verb == CS_V_FAIL_VIDEO_STORAGE ? design->components[step->component].computer
+                                                 : step->computer;
+}
+
 static void describe_rates(const struct cs_design *design, struct described *all)
 {
     for (int h = 0; h < design->n_hazards; h++) {
         const struct cs_hazard *hazard = &design->hazards[h];
         for (int i = 0; i < hazard->n_strikes && !hazard->never; i++) {
-            if (hazard->steps[i].computer != CS_NONE) {
-                struct cs_text *text = &all[hazard->steps[i].computer].text;
+            int computer = cs_computer_struck(design, &hazard->steps[i]);
+            if (computer != CS_NONE) {
+                struct cs_text *text = &all[computer].text;
                 cs_text_printf(text, "|%d %d %s", hazard->kind, hazard->crew,
                                hazard->kind == CS_NONE ? hazard->name : "");
                 cs_text_dist(text, &hazard->every.dist);
@@ -178,12 +185,13 @@ const struct cs_class_member *cs_classes_of(struct cs_arena *arena, const struct
     return members;
 }
 
-const struct cs_class_member *cs_class_of(const struct cs_class_member *classes,
+const struct cs_class_member *cs_class_of(const struct cs_design *design,
+                                          const struct cs_class_member *classes,
                                           const struct cs_failure *failure)
 {
-    int computer = failure->fault.steps[0].computer;
+    int computer = cs_computer_struck(design, failure->fault.steps);
     for (size_t i = 0; i < failure->fault.n_steps; i++) {
-        if (failure->fault.steps[i].computer != computer) {
+        if (cs_computer_struck(design, &failure->fault.steps[i]) != computer) {
             return NULL;
         }
     }

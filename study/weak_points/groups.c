@@ -151,6 +151,27 @@ static const char *likeness_of(const struct grouping *g, size_t place)
                            is_recorder ? "recorder" : equal);
 }
 
+/* A part that fails far more often than another of its kind gets a row of its own. */
+static void set_frequent_apart(struct grouping *g)
+{
+    const double far = 2.0;
+    struct cs_weak_group *list = g->groups.list;
+    bool *is_frequent = CS_NEW_ARRAY(g->arena, bool, g->groups.count + 1);
+    for (size_t i = 0; i < g->groups.count; i++) {
+        const struct cs_weak_failure *own = list[i].finding.steps->failure;
+        for (size_t k = 0; k < g->groups.count && !is_frequent[i]; k++) {
+            const struct cs_weak_failure *other = list[k].finding.steps->failure;
+            is_frequent[i] = other->per_year > 0.0 && own->per_year > far * other->per_year &&
+                             strcmp(list[i].parts, list[k].parts) == 0 &&
+                             strcmp(own->kind, other->kind) == 0;
+        }
+    }
+    for (size_t i = 0; i < g->groups.count; i++) {
+        list[i].parts = is_frequent[i] ? cs_arena_printf(g->arena, "%s frequent", list[i].parts)
+                                       : list[i].parts;
+    }
+}
+
 static void add_singles(struct grouping *g)
 {
     const struct cs_weak_search *search = g->search;
@@ -263,7 +284,8 @@ static struct cs_weak_group member_of(const struct cs_weak_search *search, size_
 static bool affects_recorder(const struct cs_design *design, const struct cs_single *single)
 {
     for (int c = 0; single->member != NULL && c < design->n_components; c++) {
-        if (design->components[c].computer == single->failure->fault.steps->computer &&
+        if (design->components[c].computer ==
+                cs_computer_struck(design, single->failure->fault.steps) &&
             design->components[c].type == CS_C_RECORDING_SERVER) {
             return true;
         }
@@ -366,6 +388,7 @@ struct cs_weak_groups cs_weak_groups_find(const struct cs_weak_search *search)
     g.groups.of_latent = CS_NEW_ARRAY(g.arena, size_t, search->count + 1);
     describe_failures(&g);
     add_singles(&g);
+    set_frequent_apart(&g);
     g.latent = CS_NEW_ARRAY(g.arena, bool, search->count + 1);
     for (size_t i = 0; i < search->count; i++) {
         g.latent[i] = is_latent(search, i);

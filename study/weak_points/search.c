@@ -162,7 +162,7 @@ static const char *heat_map_group(struct cs_arena *arena, const struct cs_design
                  {CS_PT_NETWORK, CS_T_FINDING_NETWORK},
                  {CS_PT_NODE, CS_T_FINDING_NODE}};
     if (member != NULL) {
-        return design->computers[failure->fault.steps[0].computer].name;
+        return design->computers[cs_computer_struck(design, failure->fault.steps)].name;
     }
     if (failure->part == NULL) {
         return failure->kind;
@@ -235,8 +235,9 @@ static void list_failures(struct cs_weak_search *search)
     search->pairs = CS_NEW_ARRAY(arena, struct cs_pair_list, most + 1);
     for (size_t k = 0; k < most; k++) {
         const struct cs_failure *failure = &search->catalogue->list[k];
-        const struct cs_class_member *member = cs_class_of(classes, failure);
-        if (member != NULL && cs_is_workstation(design, failure->fault.steps->computer)) {
+        const struct cs_class_member *member = cs_class_of(design, classes, failure);
+        if (member != NULL &&
+            cs_is_workstation(design, cs_computer_struck(design, failure->fault.steps))) {
             continue;
         }
         size_t i = search->count++;

@@ -67,9 +67,26 @@ static bool is_same_folded(struct reading *reading, const char *key, const char 
     return strcmp(folded(arena, key, strlen(key)), folded(arena, name, length)) == 0;
 }
 
+/* "REC1" of "Recording, Recording Server REC1"; NULL: it is no such name. */
+static const char *recorder_of(const char *name)
+{
+    static const char service[] = "Recording, ", type[] = "Recording Server ";
+    if (strncmp(name, service, strlen(service)) != 0) {
+        return NULL;
+    }
+    name += strlen(service);
+    return strncmp(name, type, strlen(type)) == 0 ? name + strlen(type) : name;
+}
+
+/* Also as results name it: "Recording on REC1". */
 static bool is_named(struct reading *reading, const char *key, const char *name)
 {
-    return is_same_folded(reading, key, name, strlen(name));
+    const char *recorder = recorder_of(name);
+    const char *shown = recorder == NULL
+                            ? name
+                            : cs_arena_printf(reading->reader->arena, "Recording on %s", recorder);
+    return is_same_folded(reading, key, name, strlen(name)) ||
+           is_same_folded(reading, key, shown, strlen(shown));
 }
 
 /* Whether `key` names it: whole, or as "Recording" names "Recording, Recording Server REC1". */
@@ -128,7 +145,15 @@ static const char *nearest_service(struct reading *reading, const char *key)
     const char **names = CS_NEW_ARRAY(reading->reader->arena, const char *, count + 1);
     size_t n = 0;
     for (int i = 0; i < reading->clients.count; i++) {
-        names[n++] = reading->clients.names[i];
+        const char *name = reading->clients.names[i], *recorder = recorder_of(name);
+        names[n++] = recorder == NULL
+                         ? name
+                         : cs_arena_printf(reading->reader->arena, "Recording on %s", recorder);
+        const char *component = strchr(name, ',');
+        if (recorder != NULL && (is_same_folded(reading, key, recorder, strlen(recorder)) ||
+                                 is_same_folded(reading, key, component, strlen(component)))) {
+            return cs_meant(reading->reader, names[n - 1]);
+        }
     }
     for (int i = 0; i < reading->groups.count; i++) {
         names[n++] = reading->groups.names[i];
