@@ -40,7 +40,8 @@ static void add_time_left(struct display *display, size_t taken, struct cs_text 
         display->seconds_left = left / CS_SECOND + 1;
     }
     if (display->seconds_left > 0) {
-        cs_text_printf(line, ", %lld s left", display->seconds_left);
+        cs_text_printf(line, ", %lld s left%s", display->seconds_left,
+                       stages_in_all > 0 ? " in this round" : "");
     }
 }
 

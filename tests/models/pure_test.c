@@ -497,6 +497,41 @@ Test(pure, the_next_beat_is_still_to_come)
     end();
 }
 
+static enum cs_air air_after(int route, uint32_t loss_ppm, cs_nodes apart, bool deaf)
+{
+    cs_world_reset(w, 1, 0);
+    struct cs_network_run *network = &w->networks[w->routes[route].network[0]];
+    network->loss_ppm = loss_ppm;
+    network->deaf[0] = deaf ? cs_one(1) : 0;
+    network->deaf[1] = deaf ? cs_one(0) : 0;
+    w->g->apart = apart;
+    cs_routes_weather(w);
+    return w->route_runs[route].air;
+}
+
+Test(pure, no_disturbance_counts_as_calm, .init = three_nodes, .fini = end)
+{
+    int route = route_of(0, 1, false);
+    cr_expect_eq(air_after(route, 0, 0, false), CS_AIR_CLEAR);
+    cr_expect_eq(air_after(route, 1, 0, false), CS_AIR_LOSSY);
+    cr_expect_eq(air_after(route, 0, cs_one(0), false), CS_AIR_DEAD);
+    cr_expect_eq(air_after(route, 0, 0, true), CS_AIR_DEAD);
+}
+
+/* The threshold is reached by a beat that is still to come, however many were missed before. */
+Test(pure, loss_after_enough_misses_waits_for_the_next_beat, .init = three_nodes, .fini = end)
+{
+    int route = route_of(0, 1, false);
+    w->networks[w->routes[route].network[0]].loss_ppm = 999999;
+    const struct cs_route_run before = {.state = CS_ROUTE_UP,
+                                        .air = CS_AIR_DEAD,
+                                        .since = 5,
+                                        .carry = w->props[CS_P_SAME_SUBNET_THRESHOLD]};
+    (void)weather(route, before, 5 * CS_SECOND, false);
+    cr_expect_eq(cs_due(&w->kernel, CS_CAST_ROUTE, (uint32_t)route, CS_ROUTE_ON_THRESHOLD),
+                 5 * CS_SECOND);
+}
+
 /* What is missed in a row is counted on over a change of the weather. */
 Test(pure, misses_in_a_row, .init = three_nodes, .fini = end)
 {
