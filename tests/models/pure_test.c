@@ -445,6 +445,21 @@ Test(pure, a_monitor_that_cannot_be_ended_takes_the_node_with_it)
     }
 }
 
+Test(pure, machines_without_a_place_of_their_own_are_not_confused)
+{
+    begin("airport", "");
+    int beyond[2], count = 0;
+    for (int m = w->design->n_nodes; count < 2; m++) {
+        beyond[count] = m;
+        count += w->reach_place[m] == CS_REACH_MOST;
+    }
+    w->computers[beyond[1] - w->design->n_nodes].unplugged = true;
+    cs_machines_look(w);
+    cr_expect(cs_machines_talk(w, 0, beyond[0]));
+    cr_expect_not(cs_machines_talk(w, 0, beyond[1]));
+    end();
+}
+
 /* ---- Heartbeats ---- */
 
 /* The weather of a route changes at `now`; what was so far is as given. Returns the route's run. */

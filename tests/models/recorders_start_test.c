@@ -4,7 +4,7 @@
 
 #define CUT_OFF(computer)                                                                          \
     "\"Computers[" computer "].Network\": \"Heartbeat\", \"Computers[" computer "].Address\": "    \
-                                                                                "null"
+    "null"
 #define MISLED(component)                                                                          \
     "\"XProtect.Components[" component "].ManagementServer\": \"http://Cluster2\""
 #define STANDBY "Failover Recording Server FOREC1"
@@ -36,6 +36,9 @@ Test(recorders_start, a_server_with_another_management_server_has_its_own_state)
 {
     expect_states(MISLED("Recording Server REC1"), "WRR");
     expect_states(MISLED("Recording Server REC2"), "RWR");
+    expect_states("\"XProtect.Components[Recording Server REC1].ManagementServer\": "
+                  "\"http://Cluster1\"," MISLED("Recording Server REC2"),
+                  "RWR");
     expect_states(MISLED("Recording Server REC2") "," MISLED(STANDBY), "RWW");
 }
 
