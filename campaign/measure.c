@@ -70,7 +70,21 @@ static bool has_prefix(const char *text, const char *prefix, size_t length)
     return strncmp(text, prefix, length) == 0;
 }
 
-/* Whether reports say `name` for the subject: "role SQL" for "group/SQL". */
+static const char *after(const char *text, const char *prefix)
+{
+    return has_prefix(text, prefix, strlen(prefix)) ? text + strlen(prefix) : NULL;
+}
+
+static bool is_recording_on(const char *subject, const char *name)
+{
+    const char *component = after(subject, "client/Recording, ");
+    const char *server = component == NULL ? NULL : after(component, "Recording Server ");
+    name = after(name, "Recording on ");
+    return component != NULL && name != NULL &&
+           strcmp(server != NULL ? server : component, name) == 0;
+}
+
+/* Whether reports say `name` for the subject: "role SQL" for "group/SQL", "Recording on REC1". */
 static bool is_said(const char *subject, const char *name)
 {
     static const char group[] = "group/", role[] = "role ";
@@ -80,7 +94,7 @@ static bool is_said(const char *subject, const char *name)
     const char *rest = is_role && has_prefix(name, role, strlen(role))        ? name + strlen(role)
                        : has_prefix(name, subject, kind) && name[kind] == ' ' ? name + kind + 1
                                                                               : name;
-    return strcmp(slash + 1, rest) == 0;
+    return strcmp(slash + 1, rest) == 0 || is_recording_on(subject, name);
 }
 
 int cs_measures_find(const struct cs_measures *m, const char *name)

@@ -54,8 +54,9 @@ static void digest_failures(struct finder *f)
         for (int i = 0; i < hazard->n_strikes && !hazard->never; i++) {
             const struct cs_action_spec *step = &hazard->steps[i];
             uint64_t digest = cs_mix(cs_mix(times, step->verb), step->chance_ppm);
-            if (step->computer != CS_NONE) {
-                f->failures[step->computer] += digest;
+            const int computer = cs_computer_struck(design, step);
+            if (computer != CS_NONE) {
+                f->failures[computer] += digest;
             }
             if (step->domain != CS_NONE && step->to_domain == CS_NONE) {
                 f->failures[design->n_computers + step->domain] += digest;

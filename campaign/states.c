@@ -8,8 +8,9 @@
 #include "models/actions/strikes.h"
 #include "models/world.h"
 
-/* After a failure or a repair the model has so long to settle: roles that were given up are tried
- * again after an hour (RetryPeriodOnFailure). Then it is looked at, and once more much later. */
+/* After a failure or a repair the model has at least so long to settle: roles that were given up
+ * are tried again after an hour (RetryPeriodOnFailure). Then it is looked at, and once more much
+ * later. */
 #define SETTLES (2 * CS_HOUR)
 #define LATER   (10 * CS_HOUR)
 
@@ -33,6 +34,8 @@ struct asker {
     cs_nodes *owners;          /* by draw: the nodes that have a role */
     int n_recorders;           /* computers that are there for recording alone */
     uint32_t draws;
+    cs_time recovers; /* observation time after a repair, or a failure that needs none */
+    cs_time settles;  /* that of the last change */
 };
 
 /* ---- The states ---- */
@@ -176,13 +179,14 @@ static void change(struct asker *a, int failure, bool strikes)
     cs_because(&e->w->kernel, 0);
     const int h = a->states->hazards[failure];
     const struct cs_hazard *hazard = &e->w->design->hazards[h];
+    a->settles = strikes && failure < a->states->n_lasting ? SETTLES : a->recovers;
     cs_hazard_set(e->w, (uint32_t)h, strikes);
     if (cs_is_brief(hazard)) {
         cs_time lasts = cs_dist_sample(&hazard->repair.dist, &e->w->hazards[h].repair);
-        run_until(a, begin + (lasts < SETTLES ? lasts : SETTLES));
+        run_until(a, begin + (lasts < a->settles ? lasts : a->settles));
         cs_hazard_end(e->w, (uint32_t)h);
     }
-    run_until(a, begin + SETTLES);
+    run_until(a, begin + a->settles);
 }
 
 /* Adds what has followed from the last change, for so many tries. */
@@ -194,8 +198,8 @@ static void add_costs(const struct asker *a, double tries, struct cs_state_costs
     for (int s = 0; s < a->states->n_services; s++) {
         cs_time since = now[s].since > begin ? now[s].since : begin;
         double lost = cs_time_value(e->sample->services[s].downtime) +
-                      (now[s].out ? (double)(begin + SETTLES - since) : 0.0);
-        costs->extra[s] += tries * (lost - (now[s].out ? (double)SETTLES : 0.0));
+                      (now[s].out ? (double)(begin + a->settles - since) : 0.0);
+        costs->extra[s] += tries * (lost - (now[s].out ? (double)a->settles : 0.0));
         costs->out[s] += tries * now[s].out;
     }
     costs->tries += tries;
@@ -352,6 +356,29 @@ static void ask(struct asker *a, int state)
     }
 }
 
+static cs_time longer(cs_time span, const struct cs_duration *duration)
+{
+    cs_time most = cs_dist_most(&duration->dist);
+    most = most < CS_YEAR ? most : 3 * cs_dist_mean(&duration->dist);
+    return most > span && most < CS_YEAR ? most : span;
+}
+
+/* Also until the slowest machine has booted and the slowest component has started. */
+static cs_time time_to_recover(const struct cs_design *design)
+{
+    cs_time boot = 0, start = 0;
+    for (int n = 0; n < design->n_nodes; n++) {
+        boot = longer(boot, &design->nodes[n].timings[CS_T_BOOT]);
+    }
+    for (int c = 0; c < design->n_computers; c++) {
+        boot = longer(boot, &design->computers[c].timings[CS_T_COMPUTER_BOOT]);
+    }
+    for (int c = 0; c < design->n_components; c++) {
+        start = longer(start, &design->components[c].timings[CS_T_START_TIME]);
+    }
+    return boot + start > CS_HOUR ? SETTLES + boot + start : SETTLES;
+}
+
 struct cs_states *cs_states_ask(struct cs_arena *arena, const struct cs_campaign *campaign,
                                 int depth, uint32_t draws)
 {
@@ -376,7 +403,8 @@ struct cs_states *cs_states_ask(struct cs_arena *arena, const struct cs_campaign
                       .states = states,
                       .engine = cs_engine_new(scratch, &plain),
                       .scrap = cs_campaign_tally(scratch, campaign),
-                      .draws = draws > enough ? draws : enough};
+                      .draws = draws > enough ? draws : enough,
+                      .recovers = time_to_recover(campaign->scenario->design)};
     a.begin = cs_snapshot_new(scratch, a.engine);
     make_sound(&a, campaign->options.seed);
     a.n_recorders = count_recorders(a.engine->w);

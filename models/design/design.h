@@ -664,4 +664,13 @@ struct cs_scenario {
     const char *review_command;
 };
 
+/* The computer that a step is done to, also if it names only a component there; CS_NONE. */
+static inline int cs_computer_struck(const struct cs_design *design,
+                                     const struct cs_action_spec *step)
+{
+    return step->computer == CS_NONE && step->component != CS_NONE
+               ? design->components[step->component].computer
+               : step->computer;
+}
+
 #endif

@@ -27,6 +27,7 @@ const char *cs_weak_affected(const struct cs_weak_words *words,
     }
     return CS_WEAK_SAY(words,
                        servers < subject->n_services ? CS_T_WEAK_SOME_SERVERS
+                       : subject->is_rest            ? CS_T_WEAK_OTHER_SERVERS
                        : servers == 2                ? CS_T_WEAK_BOTH_SERVERS
                                                      : CS_T_WEAK_ALL_SERVERS,
                        {"name", subject->short_name}, {"machine", service->machine},

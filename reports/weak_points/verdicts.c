@@ -44,8 +44,10 @@ static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summa
         it.frequency = cs_weak_frequency(words, verdict->missed_per_year);
         const struct cs_weak_service *service = verdict->outage->service;
         if (service->subject->n_services > 1) {
-            it.frequency = CS_WEAK_SAY(words, CS_T_WEAK_PER_MACHINE, {"frequency", it.frequency},
-                                       {"machine", service->machine});
+            it.frequency = CS_WEAK_SAY(words,
+                                       service->subject->is_uneven ? CS_T_WEAK_WORST_MACHINE
+                                                                   : CS_T_WEAK_PER_MACHINE,
+                                       {"frequency", it.frequency}, {"machine", service->machine});
         }
     }
     static const enum cs_fixed_text texts[] = {[CS_WEAK_NO_TARGETS] = CS_T_WEAK_IS_NOT_JUDGED,

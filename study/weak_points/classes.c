@@ -53,12 +53,6 @@ static void describe_components(const struct cs_design *design, struct described
     }
 }
 
-int cs_computer_struck(const struct cs_design *design, const struct cs_action_spec *step)
-{
-    return step->verb == CS_V_FAIL_VIDEO_STORAGE ? design->components[step->component].computer
-                                                 : step->computer;
-}
-
 static void describe_rates(const struct cs_design *design, struct described *all)
 {
     for (int h = 0; h < design->n_hazards; h++) {
@@ -198,18 +192,23 @@ const struct cs_class_member *cs_class_of(const struct cs_design *design,
     return computer == CS_NONE ? NULL : &classes[computer];
 }
 
+int cs_computer_of_service(const struct cs_design *design, const char *service)
+{
+    const char *comma = strstr(service, ", ");
+    for (int i = 0; comma != NULL && i < design->n_components; i++) {
+        if (strcmp(design->components[i].name, comma + strlen(", ")) == 0) {
+            return design->components[i].computer;
+        }
+    }
+    return CS_NONE;
+}
+
 const char *cs_simulated_service(struct cs_arena *arena, const struct cs_design *design,
                                  const struct cs_class_member *classes, const char *service)
 {
     const char *comma = strstr(service, ", ");
-    int first = CS_NONE;
-    for (int i = 0; comma != NULL && i < design->n_components; i++) {
-        const struct cs_component *it = &design->components[i];
-        if (it->computer != CS_NONE && strcmp(it->name, comma + strlen(", ")) == 0 &&
-            classes[it->computer].stands_for == 0) {
-            first = classes[it->computer].first;
-        }
-    }
+    const int own = cs_computer_of_service(design, service);
+    const int first = own != CS_NONE && classes[own].stands_for == 0 ? classes[own].first : CS_NONE;
     for (int i = 0; first != CS_NONE && i < design->n_components; i++) {
         if (design->components[i].computer == first) {
             return cs_arena_printf(arena, "%.*s, %s", (int)(comma - service), service,

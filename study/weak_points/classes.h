@@ -19,13 +19,13 @@ struct cs_class_member {
  * of the Management Server, durations, failure rates, target and kind or pool of standbys. */
 const struct cs_class_member *cs_classes_of(struct cs_arena *arena, const struct cs_design *design);
 
-/* The computer that a step is done to, also if it names only a component there; CS_NONE. */
-int cs_computer_struck(const struct cs_design *design, const struct cs_action_spec *step);
-
 /* The place of the one computer that a failure affects; NULL: it affects something else. */
 const struct cs_class_member *cs_class_of(const struct cs_design *design,
                                           const struct cs_class_member *classes,
                                           const struct cs_failure *failure);
+
+/* The computer of a service that is one of several ("client/Recording, …"); CS_NONE. */
+int cs_computer_of_service(const struct cs_design *design, const char *service);
 
 /* The service that is simulated for `service` ("client/Recording, Recording Server REC5"): that of
  * the first server of its class if another stands for its server, else itself. The arena's. */

@@ -151,24 +151,34 @@ static const char *likeness_of(const struct grouping *g, size_t place)
                            is_recorder ? "recorder" : equal);
 }
 
-/* A part that fails far more often than another of its kind gets a row of its own. */
-static void set_frequent_apart(struct grouping *g)
+/* Recording servers are compared by their downtime, too. That of a node depends on its roles. */
+static bool is_far_worse(const struct cs_weak_failure *own, const struct cs_weak_failure *other)
 {
     const double far = 2.0;
+    bool are_recorders = cs_service_server(own->outages->service->id) != NULL;
+    return other->per_year > 0.0 &&
+           (own->per_year > far * other->per_year ||
+            (are_recorders && own->outages->lasts == other->outages->lasts &&
+             ((own->missed && !other->missed && own->outages->lasts) ||
+              own->downtime_per_year > far * other->downtime_per_year)));
+}
+
+/* A part that is far worse than another of its kind gets a row of its own. */
+static void set_worse_apart(struct grouping *g)
+{
     struct cs_weak_group *list = g->groups.list;
-    bool *is_frequent = CS_NEW_ARRAY(g->arena, bool, g->groups.count + 1);
+    bool *is_worse = CS_NEW_ARRAY(g->arena, bool, g->groups.count + 1);
     for (size_t i = 0; i < g->groups.count; i++) {
         const struct cs_weak_failure *own = list[i].finding.steps->failure;
-        for (size_t k = 0; k < g->groups.count && !is_frequent[i]; k++) {
+        for (size_t k = 0; k < g->groups.count && !is_worse[i]; k++) {
             const struct cs_weak_failure *other = list[k].finding.steps->failure;
-            is_frequent[i] = other->per_year > 0.0 && own->per_year > far * other->per_year &&
-                             strcmp(list[i].parts, list[k].parts) == 0 &&
-                             strcmp(own->kind, other->kind) == 0;
+            is_worse[i] = strcmp(list[i].parts, list[k].parts) == 0 &&
+                          strcmp(own->kind, other->kind) == 0 && is_far_worse(own, other);
         }
     }
     for (size_t i = 0; i < g->groups.count; i++) {
-        list[i].parts = is_frequent[i] ? cs_arena_printf(g->arena, "%s frequent", list[i].parts)
-                                       : list[i].parts;
+        list[i].parts = is_worse[i] ? cs_arena_printf(g->arena, "%s worse", list[i].parts)
+                                    : list[i].parts;
     }
 }
 
@@ -388,7 +398,7 @@ struct cs_weak_groups cs_weak_groups_find(const struct cs_weak_search *search)
     g.groups.of_latent = CS_NEW_ARRAY(g.arena, size_t, search->count + 1);
     describe_failures(&g);
     add_singles(&g);
-    set_frequent_apart(&g);
+    set_worse_apart(&g);
     g.latent = CS_NEW_ARRAY(g.arena, bool, search->count + 1);
     for (size_t i = 0; i < search->count; i++) {
         g.latent[i] = is_latent(search, i);

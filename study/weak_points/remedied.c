@@ -271,8 +271,9 @@ static const char *say_missed(struct cs_arena *arena, struct counterparts row)
                              {"frequency", cs_say_how_often(arena, language, per_year)});
         }
         if (per_year > 0.0 && subject->n_services > 1) {
-            text = CS_FILLED(arena, language, CS_T_WEAK_PER_MACHINE, {"frequency", text},
-                             {"machine", left.outage->service->machine});
+            text = CS_FILLED(arena, language,
+                             subject->is_uneven ? CS_T_WEAK_WORST_MACHINE : CS_T_WEAK_PER_MACHINE,
+                             {"frequency", text}, {"machine", left.outage->service->machine});
         }
         list = list == NULL ? text : cs_arena_printf(arena, "%s; %s", list, text);
     }

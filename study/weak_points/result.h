@@ -127,6 +127,8 @@ struct cs_outage_verdict {
 struct cs_weak_subject {
     const char *id, *name, *short_name; /* as in campaign/subjects.h */
     size_t n_services;
+    bool is_rest;   /* other servers of its kind are subjects of their own */
+    bool is_uneven; /* its servers are not all identical */
     bool is_asked;  /* a target; without any: recording, log-in, or a role */
     bool has_limit; /* for outages after failures */
     /* Of one that is asked, in a result. That for planned maintenance stays empty. */

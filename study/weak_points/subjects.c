@@ -32,6 +32,27 @@ static void add_family(struct cs_weak_search *search, size_t first)
     }
 }
 
+static void compare_servers(const struct cs_weak_search *search)
+{
+    const struct cs_design *design = search->scenario->design;
+    const struct cs_class_member *classes = cs_classes_of(search->arena, design);
+    for (struct cs_weak_subject *it = search->subjects; it < search->subjects + search->n_subjects;
+         it++) {
+        int class = CS_NONE;
+        for (size_t s = 0; it->n_services > 1 && s < search->n_services; s++) {
+            const struct cs_weak_service *service = &search->services[s];
+            const int computer = cs_computer_of_service(design, service->id);
+            if (service->subject != it) {
+                it->is_rest = it->is_rest || cs_is_same_service_family(service->id, it->id);
+            } else if (computer != CS_NONE) {
+                it->is_uneven = it->is_uneven ||
+                                (class != CS_NONE && classes[computer].first != class);
+                class = classes[computer].first;
+            }
+        }
+    }
+}
+
 void cs_subjects_list(struct cs_weak_search *search, struct cs_subject_list asked)
 {
     search->subjects = CS_NEW_ARRAY(search->arena, struct cs_weak_subject,
@@ -56,6 +77,7 @@ void cs_subjects_list(struct cs_weak_search *search, struct cs_subject_list aske
         }
     }
     search->asked = asked;
+    compare_servers(search);
 }
 
 /* ---- What a row does to them ---- */

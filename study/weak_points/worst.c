@@ -397,10 +397,11 @@ static const struct trial *try_in(const struct trying *t, const struct cs_placem
     return trial;
 }
 
-/* An outage that lasts, and is still within its limit, is judged by its known repair times. */
+/* An outage that lasts is judged by its known repair times, not by the end of the replay. */
 static bool misses(const struct tally *tally, cs_time limit)
 {
-    return tally->too_long > 0 || (limit > 0 && tally->lasting > 0 && tally->repaired > limit);
+    return tally->too_long > tally->lasting_too_long ||
+           (limit > 0 && tally->lasting > 0 && tally->repaired > limit);
 }
 
 /* In how many of the runs the limit is exceeded, if the failure is repaired. */

@@ -1,0 +1,58 @@
+/* One recording server differs from its equals: no class may hide it. */
+#include <criterion/criterion.h>
+#include <stdlib.h>
+
+#include "tests/cli/support.h"
+
+#define INIT "@ init design d.json --force --template xprotect --recording-servers 6 >o; "
+#define LINE " 2>&1 | tr -s '\\n ' ' ' | grep -o "
+#define REC5 "Recording Server REC5"
+
+static void expect(const char *command, const char *out)
+{
+    struct outcome *outcome = shell(command);
+    cr_expect_str_eq(outcome->out, out, "%s\nprints\n%s%s", command, outcome->out, outcome->err);
+    free(outcome);
+}
+
+Test(odd_recorder, failures_of_its_video_storage_are_not_averaged)
+{
+    expect(INIT "@ campaign d.json --years 100 --require-targets --target Recording=99.9% --set "
+                "'Failures.RAID={Do:[{do:FailVideoStorage,component:" REC5 "}],"
+                "Undo:[{do:RepairVideoStorage,component:" REC5
+                "}],Every:exponential(1y),Repair:24h}' "
+                ">o; echo $?",
+           "1\n");
+}
+
+Test(odd_recorder, its_long_repair_has_a_row_of_its_own)
+{
+    expect(
+        INIT "@ weak-points d.json --single-only --target Recording=3d --set "
+             "'Failures.ComputerHardware of REC5.Repair=5d' --json | jq -c '[.findings[] | "
+             "select(.title | startswith(\"Computer hardware failure (REC\")) | .title, .missed]'",
+        "[\"Computer hardware failure (REC5)\",true,\"Computer hardware failure (REC1)\",false]\n");
+}
+
+Test(odd_recorder, its_slow_start_is_in_the_cross_check)
+{
+    expect(INIT "@ campaign d.json --service 'Recording on REC5' --set 'XProtect.Components[" REC5
+                "].StartTime=3h' >o; echo $?",
+           "0\n");
+}
+
+Test(odd_recorder, a_target_names_it_as_results_do)
+{
+    expect(INIT "@ weak-points d.json --single-only --details --target 'Recording on REC5=1h'" LINE
+                "'on the other 5' | uniq; @ run d.json --fault SitePower --target REC5=1h" LINE
+                "'mean \"Recording on REC5\"'",
+           "on the other 5\nmean \"Recording on REC5\"\n");
+}
+
+Test(odd_recorder, video_storage_failures_share_a_row_and_a_restart_in_time_meets_a_limit)
+{
+    expect(INIT "@ weak-points d.json --single-only --target 'Recording=software 30m' --json | "
+                "jq -c '[([.findings[] | select(.title | startswith(\"Video\"))] | length), "
+                "any(.findings[]; .missed)]'",
+           "[1,false]\n");
+}
