@@ -16,7 +16,7 @@
 #define ONLY(id)                                                                                   \
     "$(@ assess d.json --list --json | jq -r '.changes[].id | select(. != \"" id "\") | "          \
     "\"--forbid=\" + sub(\":.* .*\"; \"\")') "
-#define ONLY_STANDBY ONLY("standby:1")
+#define ONLY_STANDBY ONLY("standby:1") "--forbid storage-shutdown "
 
 static void expect_verdict(const char *options, const char *want)
 {
@@ -198,7 +198,7 @@ Test(assess, a_target_that_another_use_of_the_budget_meets_is_not_out_of_reach)
 
 Test(assess, a_step_that_only_an_outage_limit_needs_says_so)
 {
-    expect(TWO_CHANGES "--target Recording=3m >a; "
+    expect(TWO_CHANGES "--forbid storage-shutdown --target Recording=3m >a; "
                        "jq -c '[.summary.steps[].reason | test(\"chosen to come closer\")]' a; "
                        "grep 'All assumed failures 3 times less often |' r.md | cut -d'|' -f5",
            0, "[true,false]\n None. Only the outage limits then need change 1 \n");

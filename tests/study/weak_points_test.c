@@ -229,11 +229,13 @@ Test(weak_search, a_comparison_names_what_has_become_worse_or_better)
     cr_expect(row_of(same, CS_WEAK_SINGLE, "FailStorage")->is_better);
 }
 
-Test(weak_search, a_verdict_is_that_of_the_replay_and_maintenance_has_none)
+Test(weak_search, a_verdict_counts_the_repair_and_maintenance_has_none)
 {
-    const struct cs_weak_points *points = points_of(GUIDE, CHANGES("Targets={\"Log in\":\"30m\"}"),
+    const struct cs_weak_points *points = points_of(GUIDE, CHANGES("Targets={\"Log in\":\"5m\"}"),
                                                     false);
     cr_expect(row_of(points, CS_WEAK_SINGLE, "KillComponent Cluster1 IIS")->missed);
+    points = points_of(GUIDE, CHANGES("Targets={\"Log in\":\"30m\"}"), false);
+    cr_expect_not(row_of(points, CS_WEAK_SINGLE, "KillComponent Cluster1 IIS")->missed);
     points = points_of(GUIDE, CHANGES("Targets={\"Log in\":{\"Maintenance\":\"1s\"}}"), false);
     cr_expect_eq(points->n_targets, 0);
 }
