@@ -53,7 +53,7 @@ static const char *say_effect(const struct cs_assessment_summary *summary,
     }
     const char *text = NULL, *list = NULL;
     for (size_t s = 0; s < assessment->n_subjects; s++) {
-        list = cs_join(words, list, s + 1 < assessment->n_subjects ? ", " : " or ",
+        list = cs_join(words, list, s + 1 < assessment->n_subjects ? ", " : " and ",
                        summary->subjects[s].in_text);
         text = cs_join(words, text, " ", say_difference(summary, s, alone));
     }

@@ -159,9 +159,9 @@ test('data loss, the budget and the price of one standby go into the design', ()
     await enter(page.getByRole('textbox', { name: /^Price.*failover recording server/ }).first(), 'EUR 7,000');
     const { design } = await stateOf(page);
     const { Targets, Assessment, Costs } = design;
-    const { changes } = await told('assess', design, '--list');
+    const { changes, laterChanges } = await told('assess', design, '--list');
     assert.deepEqual([Targets, Assessment, Costs],
         [{ Configuration: { DataLoss: '15m' } }, { Budget: 'EUR 15,000' }, { standby: 'EUR 7,000' }]);
     assert.equal(await page.getByRole('textbox', { name: /^Price/ }).count(),
-        new Set(changes.map(({ priceKey }) => priceKey)).size);
+        new Set([...changes, ...laterChanges].map(({ priceKey }) => priceKey)).size);
 }, withYears(YEARS)));

@@ -9,6 +9,25 @@ const AS_A_CRASH: Readonly<Record<string, string>> = {
     RepairComponent: 'Start-Service',
 };
 
+const AS_A_POWER_LOSS: Readonly<Record<string, string>> = {
+    KillService: 'PowerLoss',
+    RepairService: 'PowerOn',
+};
+
+/** A faulty update of SQL Server took its computer, and all components had one rate of crashes. */
+function failuresOfVersion11(failures: Design): Design {
+    const entries = Object.entries(failures).map(([name, failure]) => {
+        if (name !== 'BadUpdate of SQL Server') {
+            return [name.replace(/^ComponentCrash of .*/, 'ComponentCrash'), failure];
+        }
+        const text = JSON.stringify(failure, (key, value: unknown) =>
+            key === 'do' && typeof value === 'string' ? (AS_A_POWER_LOSS[value] ?? value) : value,
+        );
+        return [name, JSON.parse(text) as Design];
+    });
+    return Object.fromEntries(entries) as Design;
+}
+
 /** Up to version 1.1, clients shared the subnet of the witness, and a hang was a crash. */
 export function asOfVersion11(design: Design): Design {
     const text = JSON.stringify(design, (key, value: unknown) => {
@@ -16,6 +35,9 @@ export function asOfVersion11(design: Design): Design {
             return (value as (string | { Name?: string })[]).filter(
                 (one) => (typeof one === 'string' ? one : one.Name) !== 'Public D',
             );
+        }
+        if (key === 'Failures') {
+            return failuresOfVersion11(value as Design);
         }
         if (typeof value !== 'string') {
             return value;
