@@ -14,7 +14,9 @@ struct handout {
     bool *is_taken;    /* by standby */
     bool *is_lost;     /* by computer */
     int *given;        /* by recorder: its standby; CS_NONE */
+    int *in_order;     /* the same, if all standbys are ready at once */
     uint64_t *digests; /* by component */
+    bool shared_first; /* the standbys for the most recorders are the first to be ready */
 };
 
 bool cs_stands_in(const struct cs_component *standby, int recorder)
@@ -63,6 +65,7 @@ static int first_free(const struct handout *h, int recorder, int down)
     for (int s = 0; s < h->n_standbys; s++) {
         const struct cs_component *standby = &h->design->components[h->standbys[s]];
         int served = standby->pool_of != NULL ? standby->n_pool_of : INT_MAX - 1;
+        served = h->shared_first ? -served : served;
         if (served < fewest && !h->is_taken[s] &&
             !(is_lost(h, h->standbys[s]) && standby->computer <= down) &&
             cs_stands_in(standby, recorder)) {
@@ -89,23 +92,44 @@ static void serve(struct handout *h, bool is_early)
     }
 }
 
+static void serve_all(struct handout *h, bool is_early)
+{
+    memset(h->is_taken, 0, (size_t)h->n_standbys * sizeof *h->is_taken);
+    for (int r = 0; r < h->n_recorders; r++) {
+        h->given[r] = CS_NONE;
+    }
+    serve(h, is_early);
+    serve(h, false);
+}
+
+/* After a failover of the Management Server, a shared standby may reconnect first and take a
+ * recorder that has its own. How often another goes without for that differs for each of them. */
+static void add_race(struct handout *h)
+{
+    memcpy(h->in_order, h->given, (size_t)h->n_recorders * sizeof *h->given);
+    h->shared_first = true;
+    serve_all(h, false);
+    h->shared_first = false;
+    for (int r = 0; r < h->n_recorders; r++) {
+        if (h->in_order[r] != CS_NONE && h->given[r] == CS_NONE) {
+            h->digests[h->recorders[r]] += cs_mix(3, (uint64_t)r);
+        }
+    }
+}
+
 /* Computers go down one by one, so a recorder may first choose a standby that is lost a moment
  * later. If the Management Server fails over, all choose anew. Both outcomes count. */
 static void add_loss(struct handout *h, uint64_t loss)
 {
     for (uint64_t anew = 0; anew < 2; anew++) {
-        memset(h->is_taken, 0, (size_t)h->n_standbys * sizeof *h->is_taken);
-        for (int r = 0; r < h->n_recorders; r++) {
-            h->given[r] = CS_NONE;
-        }
-        serve(h, anew == 0);
-        serve(h, false);
+        serve_all(h, anew == 0);
         for (int r = 0; r < h->n_recorders; r++) {
             if (h->given[r] != CS_NONE) {
                 h->digests[h->recorders[r]] += cs_mix(cs_mix(loss, anew), h->speeds[h->given[r]]);
             }
         }
     }
+    add_race(h);
 }
 
 /* Whether the fault domain has nothing but recording servers and standbys. */
@@ -201,6 +225,7 @@ const uint64_t *cs_takeover_digests(struct cs_arena *arena, const struct cs_desi
                         .is_taken = CS_NEW_ARRAY(arena, bool, room),
                         .is_lost = CS_NEW_ARRAY(arena, bool, (size_t)design->n_computers + 1),
                         .given = CS_NEW_ARRAY(arena, int, room),
+                        .in_order = CS_NEW_ARRAY(arena, int, room),
                         .digests = CS_NEW_ARRAY(arena, uint64_t, room)};
     list_servers(&h);
     for (int r = 0; r < h.n_recorders; r++) {

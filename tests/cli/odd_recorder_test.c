@@ -56,3 +56,11 @@ Test(odd_recorder, video_storage_failures_share_a_row_and_a_restart_in_time_meet
                 "any(.findings[]; .missed)]'",
            "[1,false]\n");
 }
+
+Test(odd_recorder, the_last_to_get_a_shared_standby_is_not_averaged)
+{
+    expect("@ init design d.json --force --template xprotect --rooms 2 --recording-servers 24 "
+           "--standby-pool 16 --failover-recording-servers 8 >o; @ campaign d.json --years 100 "
+           "--details" LINE "'Recording on REC24 [0-9]' | cut -c1-18 | uniq",
+           "Recording on REC24\n");
+}
