@@ -275,6 +275,9 @@ struct cs_sizing {
     const char *const *errors;
     size_t n_errors;
     const char *review_command;
+    /* Of the design: an availability group; one without automatic failover; one with an
+     * asynchronous replica; XProtect. */
+    bool has_replicas, has_manual_failover, has_asynchronous, has_xprotect;
     const char *operators; /* what is assumed about their place, in sentences; NULL: nothing */
     const char **notes;    /* what a reader must know: what was left out, what is assumed */
     size_t n_notes;

@@ -120,6 +120,8 @@ check(browser/page    browsers NEEDS playwright page COST 400 RUN ${TESTS}/page/
 # A few designs, chosen so that every check applies to one.
 check(conclusions conclusions COST 90
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 3 --designs 7 --require-all)
+check(conclusions/replicas conclusions COST 20
+      RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 14 --designs 1)
 check(lint/conclusions lint COST 15 RUN ${TESTS}/conclusions/lint)
 
 # Debian's own Python has its package python3-docx.

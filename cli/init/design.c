@@ -44,12 +44,14 @@ static const char generic_role[] =
 static const char sql_role[] = SQL_ROLE_TWO_DISKS("");
 static const char sql_role_first[] = SQL_ROLE_TWO_DISKS("'Priority':3000,") ",";
 static const char guide_sql_role[] = SQL_ROLE("'Priority':3000,", "", "") ",";
-#define GROUP_ROLE(more) \
+#define GROUP_ROLE(more, settings) \
     "{'Name':'SQL Server'," more "'Resources':[@SQL/51;" \
-    "{'Name':'AG1','ResourceType':'SQL Server Availability Group','DbFailover':1," \
+    "{'Name':'AG1','ResourceType':'SQL Server Availability Group'," settings \
     "'DependencyExpression':'([SQL])'}]}"
-static const char group_role[] = GROUP_ROLE("");
-static const char group_role_first[] = GROUP_ROLE("'Priority':3000,") ",";
+/* Before SQL Server 2016, and since. */
+static const char *const group_roles[] = {GROUP_ROLE("", ""), GROUP_ROLE("", "'DbFailover':1,")};
+static const char *const group_roles_first[] = {
+    GROUP_ROLE("'Priority':3000,", "") ",", GROUP_ROLE("'Priority':3000,", "'DbFailover':1,") ","};
 static const char xprotect_role[] =
     "{'Name':'Management Server','FailoverThreshold':2,"
     "'FailoverPeriod':6,'Resources':[@VMS/52;"
@@ -501,11 +503,17 @@ static void put_storage(const struct cs_first *first, struct cs_text *out)
     cs_text_puts(out, "]}");
 }
 
+static const char *sql_version_of(const struct cs_first *first)
+{
+    return first->sql_version != NULL ? first->sql_version : sql_versions[first->windows];
+}
+
 static void put_roles(const struct cs_first *first, struct cs_text *out)
 {
+    bool is_recent = strcmp(sql_version_of(first), "2016") >= 0;
     const char *clustered = first->complete ? guide_sql_role : sql_role_first;
     bool is_replicated = first->database == CS_FIRST_REPLICATED;
-    const char *database = is_replicated                            ? group_role_first
+    const char *database = is_replicated                            ? group_roles_first[is_recent]
                            : first->database == CS_FIRST_IN_CLUSTER ? clustered
                                                                     : "";
     switch (first->roles) {
@@ -513,7 +521,7 @@ static void put_roles(const struct cs_first *first, struct cs_text *out)
         put_list(first, "Groups", generic_role, "", out);
         break;
     case CS_FIRST_SQL:
-        put_list(first, "Groups", is_replicated ? group_role : sql_role, "", out);
+        put_list(first, "Groups", is_replicated ? group_roles[is_recent] : sql_role, "", out);
         break;
     default:
         put_list(first, "Groups", database, xprotect_role, out);
@@ -606,8 +614,7 @@ static void put_software(const struct cs_first *first, struct cs_text *out)
              first->roles == CS_FIRST_XPROTECT ? xprotect_account : "", out);
     cs_json_begin(out, "SqlServer", "{");
     cs_json_text(out, "InstanceName", "MSSQLSERVER");
-    const char *version = first->sql_version != NULL ? first->sql_version
-                                                     : sql_versions[first->windows];
+    const char *version = sql_version_of(first);
     cs_json_text(out, "Version", version);
     cs_json_text(out, "Edition", "Enterprise");
     if (first->database == CS_FIRST_REPLICATED) {

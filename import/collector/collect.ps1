@@ -3,6 +3,8 @@
 # It reads the settings named below, and the last days of cluster.log and of the cluster's events.
 # Of SQL Server, it copies the current ERRORLOG and each older one that was written to in those days.
 # It copies them whole: their first lines can be months old.
+# With availability groups, it asks each node's SQL Server, as you, for the replicas and for the names
+# of the databases and Windows logins. That needs VIEW SERVER STATE and VIEW ANY DEFINITION.
 # It reaches the other nodes by PowerShell remoting, and changes no setting.
 # It writes one new folder; Get-ClusterLog also renews Cluster\Reports\cluster.log on each node.
 # It exports no password, key or command line. But it copies logs as they are: the files contain
@@ -88,6 +90,30 @@ $readErrorlogs = { param([IO.FileInfo]$Current, $Days)
         finally { $reader.Close() }
     }
 }
+$askSql = { param([string]$Instance, [string]$Query)
+    $server = if ($Instance -eq 'MSSQLSERVER') { '.' } else { ".\$Instance" }
+    $table = New-Object Data.DataTable
+    $null = (New-Object Data.SqlClient.SqlDataAdapter $Query, "Server=$server;Integrated Security=SSPI").Fill($table)
+    $table.Rows
+}
+function Query([string]$Section, [string]$Query, [string]$Columns) {  # the instance $sql on $node
+    $export[$Section] += @(OnNode $node $askSql $sql.Name, $Query | Pick $Columns)
+}
+function Replicas {  # the columns of sys.availability_groups differ between versions
+    Query Replicas "SELECT g.*, replica_server_name, availability_mode_desc, failover_mode_desc, session_timeout,
+        SERVERPROPERTY('Edition') AS edition, SERVERPROPERTY('ProductVersion') AS product_version
+        FROM sys.availability_groups g JOIN sys.availability_replicas r ON r.group_id = g.group_id" 'name db_failover
+        required_synchronized_secondaries_to_commit replica_server_name availability_mode_desc failover_mode_desc
+        session_timeout edition product_version'
+    Query Databases 'SELECT @@SERVERNAME AS server_name, d.name, g.name AS group_name, s.is_suspended,
+        s.synchronization_state_desc, DATEDIFF(second, s.last_commit_time, GETDATE()) AS seconds_since_commit
+        FROM sys.databases d LEFT JOIN sys.dm_hadr_database_replica_states s ON s.database_id = d.database_id AND
+        s.is_local = 1 LEFT JOIN sys.availability_groups g ON g.group_id = s.group_id
+        WHERE d.source_database_id IS NULL' 'server_name name group_name is_suspended synchronization_state_desc
+        seconds_since_commit'
+    Query Logins "SELECT @@SERVERNAME AS server_name, name FROM sys.server_principals
+        WHERE type = 'U' AND is_disabled = 0" 'server_name name'
+}
 
 try {  # ---- The configuration ----
     Step Get-Cluster '' { $export.Cluster = Get-Cluster | Pick 'Name Domain SameSubnetDelay SameSubnetThreshold
@@ -108,7 +134,7 @@ try {  # ---- The configuration ----
         $row
     }) }
     $private = -split 'Address Network SubnetMask EnableDhcp Name DnsName HostRecordTTL RegisterAllProvidersIP
-        ServiceName InstanceName VirtualServerName HealthCheckTimeout FailureConditionLevel DiskVolumeInfo
+        ServiceName InstanceName VirtualServerName HealthCheckTimeout FailureConditionLevel LeaseTimeout DiskVolumeInfo
         DiskArbInterval DiskRunChkDsk SharePath ArbitrationDelay'
     Step Get-ClusterResource '' { $export.Resources = @(foreach ($resource in Get-ClusterResource) {
         $row = $resource | Pick 'Name State ResourceType OwnerGroup OwnerNode PersistentState SeparateMonitor
@@ -126,6 +152,7 @@ try {  # ---- The configuration ----
     # ---- The nodes and their logs ----
     $shared = @{}  # for each clustered SQL Server: whether a node had its disk
     $services = @(foreach ($one in $export.Parameters) { if ($one.Name -eq 'ServiceName') { $one.Value } })
+    $hasReplicas = $export.Resources.ResourceType -contains 'SQL Server Availability Group'
     foreach ($node in $(if ($export.Nodes) { $export.Nodes.Name } else { $thisNode })) {
         Write-Host "Reading $node. Its cluster.log can take minutes."
         Step Win32_NetworkAdapterConfiguration $node { $export.Adapters += @(OnNode $node $readAdapters |
@@ -145,6 +172,7 @@ try {  # ---- The configuration ----
             if ($sql.IsShared -and $shared[$sql.Name]) { continue }
             if ($sql.IsShared) { $shared[$sql.Name] = $sql.IsHere; if (-not $sql.IsHere) { continue } }
             $prefix = if ($sql.IsShared) { $sql.Name } else { "$node.$($sql.Name)" }
+            if ($hasReplicas -and -not $sql.IsShared) { Step Replicas $prefix { Replicas } }
             Step ERRORLOG $prefix { if (-not $sql.IsHere) { throw "There is no file '$($sql.Path)'." }
                 OnNode $node $readErrorlogs $sql.Path, $Days | ForEach-Object {
                     $copy = [IO.File]::Open([IO.Path]::Combine($folder, "$prefix.ERRORLOG$($_.Number)"), 'Append')

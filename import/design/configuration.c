@@ -17,9 +17,9 @@ enum { QUORUM_PROPERTIES = 4 };
 static const char format[] = "clustersim-collector";
 
 static const char *const section_names[CS_EXPORT_SECTIONS] = {
-    "Cluster",   "Nodes",        "Networks",     "Interfaces",    "Groups",
-    "Resources", "Dependencies", "Parameters",   "Quorum",        "Adapters",
-    "Services",  "Iscsi",        "FaultDomains", "SharedVolumes", "Failures"};
+    "Cluster",      "Nodes",         "Networks", "Interfaces", "Groups",   "Resources",
+    "Dependencies", "Parameters",    "Quorum",   "Adapters",   "Services", "Iscsi",
+    "FaultDomains", "SharedVolumes", "Replicas", "Databases",  "Logins",   "Failures"};
 
 /* Two properties by which a cmdlet's objects are known; the first that fits counts. */
 static const struct {

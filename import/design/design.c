@@ -99,8 +99,8 @@ static void list_facts(struct cs_draft *draft, struct cs_imported_design *design
                                                            : "file share witness";
     facts[n++] = counted(draft->arena, n_roles, "role");
     note_roles(draft, n_roles);
-    if (draft->sql != NULL) {
-        facts[n++] = "SQL Server";
+    if (draft->sql != NULL || draft->replication != NULL) {
+        facts[n++] = draft->sql != NULL ? "SQL Server" : "SQL Server availability group";
     }
     if (draft->has_xprotect) {
         facts[n++] = "XProtect";
@@ -209,6 +209,7 @@ static const struct cs_imported_design *make_design(const struct cs_configuratio
     cs_draft_note_votes(draft);
     cs_draft_place_roles(draft);
     cs_draft_choose_components(draft);
+    cs_draft_choose_replicas(draft);
     cs_draft_choose_sql(draft);
     cs_draft_compare_services(draft);
     cs_draft_index_durations(draft);

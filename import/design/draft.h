@@ -15,6 +15,8 @@ enum {
     CS_DRAFT_DISKS = 256,
     CS_DRAFT_GROUPS = 512,
     CS_DRAFT_RESOURCES = 4096,
+    CS_DRAFT_DATABASES = 64,
+    CS_DRAFT_REPLICAS = 9,
     CS_DRAFT_NAME = 128
 };
 
@@ -110,10 +112,14 @@ struct cs_draft_resource {
     int network;        /* of an address or witness */
     uint32_t address;   /* 0: unknown */
     const char *remark; /* its Description; NULL: the exported one */
+    /* Of an availability group: the design has its replicas, or else why not. */
+    bool has_replicas;
+    const char *plain_because;
 };
 
 struct cs_draft_note;
 struct cs_draft_part;
+struct cs_draft_replication;
 
 struct cs_draft {
     struct cs_arena *arena;
@@ -139,6 +145,9 @@ struct cs_draft {
     struct cs_draft_resource *resources; /* the exported ones */
     size_t n_resources;
     struct cs_draft_resource *witness, *sql, *components[CS_DRAFT_COMPONENTS];
+    /* With availability groups in place of `sql`: they, and their instance. */
+    struct cs_draft_replication *replication;
+    const struct cs_draft_resource *engine;
     struct cs_draft_resource *iis; /* in the Management Server's role; NULL: Windows starts it */
     uint64_t lacking_iis;          /* nodes */
     uint64_t with_adapters;        /* nodes */
@@ -266,9 +275,10 @@ CS_MUST_USE bool cs_draft_repair_dependencies(struct cs_draft *draft, struct cs_
 /* roles.c: names and owners. */
 void cs_draft_place_roles(struct cs_draft *draft);
 
-/* sql.c, xprotect.c */
-void cs_draft_choose_sql(struct cs_draft *draft);
+/* xprotect.c, replicas.c, sql.c */
 void cs_draft_choose_components(struct cs_draft *draft);
+void cs_draft_choose_replicas(struct cs_draft *draft);
+void cs_draft_choose_sql(struct cs_draft *draft);
 
 /* services.c */
 void cs_draft_compare_services(struct cs_draft *draft);
@@ -295,6 +305,11 @@ void cs_draft_put_accounts(struct cs_draft *draft, struct cs_text *out);
 void cs_draft_put_sql(struct cs_draft *draft, struct cs_text *out, const char *computer);
 void cs_draft_put_software(struct cs_draft *draft, struct cs_text *out);
 
+/* replicas.c, with `replication`: members of SqlServer, and of a resource that `has_replicas`. */
+void cs_draft_put_replicas(struct cs_draft *draft, struct cs_text *out);
+void cs_draft_put_availability_settings(struct cs_draft *draft, struct cs_text *out,
+                                        const struct cs_draft_resource *resource);
+
 /* settings.c: the settings in `row` that aren't the simulator's documented defaults. `scope` is one
  * of models/design/props.def, or a resource type there; `of` names the object in notes. */
 void cs_draft_put_settings(struct cs_draft *draft, struct cs_text *out, const char *scope,
@@ -318,6 +333,16 @@ struct cs_draft_resource *cs_draft_provider(const struct cs_draft_term *term,
 /* The name of its Windows service, and of an instance of SQL Server; NULL: unknown. */
 const char *cs_draft_service(struct cs_draft *draft, const struct cs_draft_resource *resource);
 const char *cs_draft_instance(struct cs_draft *draft, const struct cs_draft_resource *resource);
+
+bool cs_draft_is_availability_group(const struct cs_draft_resource *resource);
+
+/* The default names of XProtect's databases, and how many of them its components use. */
+enum { CS_DRAFT_XPROTECT_DATABASES = 3 };
+extern const char *const cs_draft_xprotect_databases[CS_DRAFT_XPROTECT_DATABASES];
+size_t cs_draft_count_xprotect_databases(const struct cs_draft *draft);
+
+/* The design's database for one of these names, which may be NULL. */
+const char *cs_draft_database(const struct cs_draft *draft, const char *name);
 
 /* Whether a service with this display name, which may be NULL, is one of XProtect's. */
 bool cs_draft_is_milestones(const char *name);

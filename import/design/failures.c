@@ -19,6 +19,7 @@ static const struct {
              {"Get-ClusterNetwork", "the networks are missing"},
              {"Get-ClusterNetworkInterface", "the nodes' interfaces are missing"},
              {"Win32_Service", "installed services and their accounts are unknown"},
+             {"Replicas", "availability groups may lack their replicas and databases"},
              {"Get-ClusterLog", "cluster.log is missing"},
              {"Get-WinEvent", "events are missing"},
              {"ERRORLOG", "SQL Server's log may be missing"},

@@ -154,6 +154,9 @@ static bool resembles_known_type(const char *type)
 
 static const char *type_of(struct cs_draft *draft, const struct cs_draft_resource *resource)
 {
+    if (resource->has_replicas) {
+        return "SQL Server Availability Group";
+    }
     if (resource->type != CS_DRAFT_UNKNOWN &&
         (resource->type != CS_DRAFT_GENERIC ||
          cs_export_mentions(resource->type_name, "generic"))) {
@@ -162,12 +165,13 @@ static const char *type_of(struct cs_draft *draft, const struct cs_draft_resourc
     const char *type = cs_draft_name(
         draft, resource->type_name == NULL ? "Unknown type" : resource->type_name,
         CS_DRAFT_ANY_NAME, NULL);
-    if (cs_same_name(type, "SQL Server Availability Group")) {
-        cs_draft_note(draft, CS_IMPORT_ASSUMED, CS_DRAFT_DECISIVE,
-                      "Availability groups are simulated as resources that only start, stop and "
-                      "fail: {}. Replicas, failover modes, leases and data loss are not modelled, "
-                      "so the real failover can differ or need an operator.",
-                      resource->name);
+    if (cs_draft_is_availability_group(resource)) {
+        cs_draft_note(
+            draft, CS_IMPORT_ASSUMED, CS_DRAFT_DECISIVE,
+            "[This availability group|These availability groups] only [starts, stops and "
+            "fails|start, stop and fail], without replicas: {}. The real failover can "
+            "differ, lose data or need an operator.",
+            cs_arena_printf(draft->arena, "%s (%s)", resource->name, resource->plain_because));
     } else {
         cs_draft_note(draft, CS_IMPORT_ASSUMED, CS_DRAFT_ESSENTIAL,
                       "Resources of types without a model only start, stop and fail: {}.",
@@ -228,6 +232,8 @@ static void put_parameters(struct cs_draft *draft, struct cs_text *out,
     }
     if (type == CS_DRAFT_SQL) {
         cs_draft_put_settings(draft, out, "SQL_SERVER", &resource->parameters, resource->name);
+    } else if (resource->has_replicas) {
+        cs_draft_put_availability_settings(draft, out, resource);
     }
     if (resource->row != NULL && resource->parameters.count == 0 && type <= CS_DRAFT_SQL) {
         cs_draft_note(draft, CS_IMPORT_ASSUMED, CS_DRAFT_ESSENTIAL,
@@ -248,7 +254,8 @@ static void put_resource(struct cs_draft *draft, struct cs_text *out,
                                                : cs_export_text(resource->row, "Description"));
     cs_draft_put_expression(draft, out, resource);
     put_parameters(draft, out, resource);
-    if (resource->owners != draft->all_nodes) {
+    if (resource->owners != draft->all_nodes &&
+        !resource->has_replicas) { /* SQL Server sets them */
         cs_draft_put_nodes(draft, out, "PossibleOwners", resource->owners);
     }
     cs_draft_put_settings(draft, out, "RESOURCE", resource->row, resource->name);

@@ -198,7 +198,7 @@ static void note_local_services(struct cs_draft *draft, const struct cs_draft_se
         }
         const char *service = cs_draft_service(draft, r);
         int place = cs_export_place(draft->service_places, service);
-        has_replicas |= cs_same_name(r->type_name, "SQL Server Availability Group");
+        has_replicas |= cs_draft_is_availability_group(r);
         knows_instances = knows_instances && (r->type != CS_DRAFT_SQL || service != NULL);
         all->list[place < 0 ? all->table->count : (size_t)place].is_clustered = true;
     }

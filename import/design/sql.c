@@ -152,7 +152,7 @@ void cs_draft_find_retired_sql(struct cs_draft *draft)
 void cs_draft_choose_sql(struct cs_draft *draft)
 {
     int best = -1;
-    for (size_t i = 0; i < draft->n_resources; i++) {
+    for (size_t i = 0; i < draft->n_resources && draft->replication == NULL; i++) {
         struct cs_draft_resource *resource = &draft->resources[i];
         if (resource->kept && resource->type == CS_DRAFT_SQL &&
             likelihood_of(draft, resource, cs_draft_first_component(draft)) > best) {
@@ -195,9 +195,10 @@ void cs_draft_put_accounts(struct cs_draft *draft, struct cs_text *out)
     static const char *const purposes[] = {"SQL Server service account",
                                            "SQL Server Agent service account",
                                            "XProtect service account"};
-    const char *accounts[] = {cs_draft_account(draft, draft->sql),
-                              cs_draft_account(draft, agent_of(draft)),
-                              cs_draft_account(draft, cs_draft_first_component(draft))};
+    const char *accounts[] = {
+        cs_draft_account(draft, draft->sql != NULL ? draft->sql : draft->engine),
+        cs_draft_account(draft, agent_of(draft)),
+        cs_draft_account(draft, cs_draft_first_component(draft))};
     struct cs_map *seen = cs_map_new(draft->arena, CS_LEN(accounts));
     bool any = false;
     for (size_t i = 0; i < CS_LEN(accounts); i++) {
@@ -216,20 +217,26 @@ void cs_draft_put_accounts(struct cs_draft *draft, struct cs_text *out)
     cs_text_puts(out, any ? "]" : "");
 }
 
+/* X9 of docs/specification/xprotect-facts.md */
+const char *const cs_draft_xprotect_databases[] = {"Surveillance", "Surveillance_IDP",
+                                                   "SurveillanceLogServerV2"};
+
+size_t cs_draft_count_xprotect_databases(const struct cs_draft *draft)
+{
+    return CS_DRAFT_XPROTECT_DATABASES - (draft->components[CS_DRAFT_LOG_SERVER] == NULL ? 1 : 0);
+}
+
 static void put_databases(struct cs_draft *draft, struct cs_text *out)
 {
-    /* X9 of docs/specification/xprotect-facts.md */
-    static const char *const names[] = {"Surveillance", "Surveillance_IDP",
-                                        "SurveillanceLogServerV2"};
     const struct cs_draft_resource *disk = NULL;
     if (draft->sql != NULL) {
         disk = cs_draft_provider(draft->sql->needs, CS_DRAFT_DISK);
         disk = disk != NULL ? disk : cs_draft_first(draft->sql->group, CS_DRAFT_DISK);
     }
     cs_json_begin(out, "Databases", "[");
-    for (size_t i = 0; i < (draft->components[CS_DRAFT_LOG_SERVER] != NULL ? 3U : 2U); i++) {
+    for (size_t i = 0; i < cs_draft_count_xprotect_databases(draft); i++) {
         cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "Name", names[i]);
+        cs_json_text(out, "Name", cs_draft_xprotect_databases[i]);
         cs_draft_put_text(out, "Disk", disk == NULL ? NULL : disk->name);
         cs_text_puts(out, "}");
     }
@@ -261,10 +268,15 @@ static const char *logged_version(struct cs_draft *draft, const char *instance)
 /* `computer` has the instance if the cluster has none; NULL: there is none at all. */
 void cs_draft_put_sql(struct cs_draft *draft, struct cs_text *out, const char *computer)
 {
-    if (draft->sql == NULL && computer == NULL) {
+    if (draft->sql == NULL && draft->replication == NULL && computer == NULL) {
         return;
     }
     cs_json_begin(out, "SqlServer", "{");
+    if (draft->replication != NULL) {
+        cs_draft_put_replicas(draft, out);
+        cs_text_puts(out, "}");
+        return;
+    }
     if (draft->sql != NULL) {
         const char *instance = cs_draft_instance(draft, draft->sql);
         if (instance != NULL) {

@@ -243,9 +243,17 @@ static const char *put_computer(struct cs_draft *draft, struct cs_text *out, con
 /* `computer` has them if no role does. */
 static void note_databases(struct cs_draft *draft, const char *computer)
 {
+    if (draft->replication != NULL) {
+        cs_draft_note(draft, CS_IMPORT_ASSUMED, CS_DRAFT_DECISIVE,
+                      "XProtect is assumed to reach its databases through the listener. Their "
+                      "backups are not in the export.",
+                      NULL);
+        cs_draft_note_path(draft, "SqlServer");
+        return;
+    }
     for (size_t i = 0; i < draft->n_resources; i++) {
         const struct cs_draft_resource *r = &draft->resources[i];
-        if (r->kept && cs_same_name(r->type_name, "SQL Server Availability Group")) {
+        if (r->kept && cs_draft_is_availability_group(r)) {
             cs_draft_note(draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,
                           "If XProtect's databases are in availability group {}, results about SQL "
                           "Server don't apply: the design has them elsewhere.",
@@ -274,7 +282,7 @@ static struct cs_draft_computers put_computers(struct cs_draft *draft, struct cs
     struct cs_draft_computers computers = {0};
     cs_json_begin(out, "Computers", "[");
     computers.client = put_computer(draft, out, "ASSUMED-CLIENT", "Stands for the users");
-    if (draft->sql == NULL) {
+    if (draft->sql == NULL && draft->replication == NULL) {
         computers.sql = put_computer(draft, out, "ASSUMED-SQL", "SQL Server");
     }
     note_databases(draft, computers.sql);
@@ -321,7 +329,7 @@ static void put_component(struct cs_draft *draft, struct cs_text *out, const cha
                            draft->components[CS_DRAFT_MANAGEMENT_SERVER]->owners &
                                ~draft->lacking_iis);
     }
-    cs_draft_put_text(out, "Database", facts[1]);
+    cs_draft_put_text(out, "Database", cs_draft_database(draft, facts[1]));
     cs_json_text(out, "ManagementServer", facts[2]);
     cs_text_puts(out, "}");
 }

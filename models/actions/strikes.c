@@ -316,12 +316,16 @@ static void will_look_early(struct cs_world *w, uint32_t h)
     }
 }
 
+/* After the last repair, the operator stays until each group has a usable primary (A60). */
 static void fail_groups_over(struct cs_world *w, uint32_t h)
 {
     for (int g = 0; w->design->sql.n_groups > 0 && g < w->design->n_groups; g++) {
         if (cs_group_awaits_operator(w, g)) {
             cs_because(&w->kernel, last_failure(w, h));
             cs_action_again(w, (uint32_t)(w->scenario->first_restart + g));
+        }
+        if (w->g->n_active == 0 && cs_group_needs_watching(w, g)) {
+            post(w, h, CS_HAZARD_ON_NOTICED, cs_world_now(w) + CS_WATCH_INTERVAL);
         }
     }
 }
@@ -450,6 +454,9 @@ static void update_node(struct cs_world *w, uint32_t h)
         return;
     }
     run->turn = 0;
+    if (w->design->sql.n_groups > 0) {
+        post(w, h, CS_HAZARD_ON_NOTICED, now + CS_UPDATE_TURN);
+    }
     cs_time every = cs_dist_sample(&w->design->hazards[h].every.dist, &run->every);
     cs_time since = now - run->struck_at;
     post_strike(w, h, every > since + CS_HOUR ? every - since : CS_HOUR);
@@ -489,7 +496,7 @@ void cs_hazard_clock(struct cs_world *w, uint32_t h, uint8_t trigger)
         return;
     }
     if (trigger == CS_HAZARD_ON_NOTICED) {
-        notice(w, h);
+        (hazard->kind == CS_HZ_UPDATES ? fail_groups_over : notice)(w, h);
         return;
     }
     set_active(w, h, false);

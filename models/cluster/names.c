@@ -57,10 +57,25 @@ bool cs_name_known(const struct cs_world *w, int resource, int from)
            (lookup_of(w, resource, from)->addresses & addresses_of(w, resource, WORKING)) != 0;
 }
 
+static bool tries_all_at_once(const struct cs_world *w)
+{
+    return w->design->xprotect.props[CS_P_MULTI_SUBNET_FAILOVER].value != 0;
+}
+
+cs_time cs_name_first_detour(const struct cs_world *w, int resource)
+{
+    uint64_t online = addresses_of(w, resource, ONLINE);
+    if (online == 0 || tries_all_at_once(w) ||
+        cs_resource_prop(w, resource, CS_P_REGISTER_ALL_PROVIDERS_IP) == 0) {
+        return 0;
+    }
+    uint64_t before_first = ~online & (online - 1);
+    return cs_count(addresses_of(w, resource, ALL) & before_first) * tcp_timeout;
+}
+
 cs_time cs_name_detour(const struct cs_world *w, int resource, int from)
 {
-    bool at_once = w->design->xprotect.props[CS_P_MULTI_SUBNET_FAILOVER].value != 0;
-    if (resource == CS_NONE || w->lookups_of[resource] == CS_NONE || at_once ||
+    if (resource == CS_NONE || w->lookups_of[resource] == CS_NONE || tries_all_at_once(w) ||
         from == w->resources[resource].place) {
         return 0;
     }

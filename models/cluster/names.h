@@ -17,5 +17,7 @@ bool cs_name_accepted(const struct cs_world *w, int resource, int node);
  * others before that one. */
 bool cs_name_known(const struct cs_world *w, int resource, int from);
 cs_time cs_name_detour(const struct cs_world *w, int resource, int from);
+/* How long any machine tries offline addresses of the name, if it takes them in their order. */
+cs_time cs_name_first_detour(const struct cs_world *w, int resource);
 
 #endif

@@ -22,3 +22,9 @@ uint64_t cs_automatic_owners(const struct cs_availability_group *group, int prim
     }
     return owners;
 }
+
+bool cs_has_automatic_partner(const struct cs_availability_group *group)
+{
+    const uint64_t owners = cs_automatic_owners(group, group->primary);
+    return (owners & (owners - 1)) != 0;
+}

@@ -35,4 +35,7 @@ int cs_replica_on(const struct cs_availability_group *group, int node);
  * automatic partners (A5, A26). */
 uint64_t cs_automatic_owners(const struct cs_availability_group *group, int primary);
 
+/* Whether the first primary has such a partner. */
+bool cs_has_automatic_partner(const struct cs_availability_group *group);
+
 #endif

@@ -436,6 +436,10 @@ bool cs_database_usable(const struct cs_world *w, int database, int from)
         (w->design->sql.n_groups > 0 && w->engines[machine].lacks_logins)) {
         return false;
     }
+    int group = design_of(w, (uint32_t)database)->group;
+    if (group != CS_NONE && w->availability[group].times_out) {
+        return false;
+    }
     struct cs_endpoint name = {.resource = (int16_t)cs_database_network_name(w, database),
                                .node = CS_NONE,
                                .computer = CS_NONE};

@@ -83,7 +83,8 @@ bool cs_is_equal_replica(const struct cs_design *design, int group, int node)
     const struct cs_sql *sql = &design->sql;
     const struct cs_availability_group *it = &sql->groups[group];
     int k = cs_replica_on(it, node);
-    bool is_tied = false; /* to a database in no group, or to a shared listener */
+    /* To its subnet, to a database in no group, or to a shared listener. */
+    bool is_tied = design->resources[it->resource].props[CS_P_CLIENT_CONNECT_TIMEOUT].value > 0;
     for (int d = 0; d < sql->n_databases; d++) {
         int own = sql->databases[d].group;
         is_tied |= own != group && !cs_is_system_database(sql->databases[d].name) &&

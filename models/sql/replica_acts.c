@@ -4,7 +4,9 @@
 #include "models/actions/hazards.h"
 #include "models/cluster/group.h"
 #include "models/cluster/network.h"
+#include "models/cluster/resource.h"
 #include "models/cluster/service.h"
+#include "models/sql/database.h"
 #include "models/sql/engine.h"
 #include "models/sql/hosting.h"
 #include "models/sql/instance.h"
@@ -295,11 +297,63 @@ struct cs_action_spec cs_operator_of_role(const struct cs_design *design, int ro
     return action;
 }
 
+/* Whether a database that clients look for under the group's listener is on another node. */
+static bool is_parted(const struct cs_world *w, int g)
+{
+    const struct cs_sql *sql = &w->design->sql;
+    int listener = sql->groups[g].listener;
+    for (int d = 0; d < sql->n_databases; d++) {
+        int machine = cs_database_machine(w, d);
+        if (machine != CS_NONE && cs_database_network_name(w, d) == listener &&
+            !cs_is_system_database(sql->databases[d].name) &&
+            machine != cs_resource_owner(w, listener)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether it has left its first primary for one that the application can't use. */
+static bool is_misplaced(const struct cs_world *w, int role)
+{
+    int g = cs_availability_group_in(w->design, role);
+    int k = g == CS_NONE ? CS_NONE : cs_primary_of(w, g);
+    if (k == CS_NONE || k == w->design->sql.groups[g].primary) {
+        return false;
+    }
+    return w->engines[w->design->sql.groups[g].replicas[k].node].lacks_logins ||
+           w->availability[g].times_out || is_parted(w, g);
+}
+
+/* To the first primary (A60). */
+static bool can_fail_back(const struct cs_world *w, int g, int role)
+{
+    const struct cs_availability_group *design = &w->design->sql.groups[g];
+    return is_misplaced(w, role) && takes_commands(w, design->replicas[design->primary].node) &&
+           cs_replica_is_complete(w, g, design->primary);
+}
+
+bool cs_group_needs_watching(const struct cs_world *w, int role)
+{
+    int g = cs_availability_group_in(w->design, role);
+    if (g == CS_NONE || !w->groups[role].persistent) {
+        return false;
+    }
+    bool is_bound = false; /* to its first primary */
+    for (int k = 0; k < w->design->sql.groups[g].n_replicas; k++) {
+        is_bound |= !cs_is_equal_replica(w->design, g, w->design->sql.groups[g].replicas[k].node);
+    }
+    return is_bound && (cs_primary_of(w, g) == CS_NONE || is_misplaced(w, role));
+}
+
 bool cs_group_awaits_operator(const struct cs_world *w, int role)
 {
     int g = cs_availability_group_in(w->design, role);
-    if (g == CS_NONE || cs_primary_of(w, g) != CS_NONE || !w->groups[role].persistent) {
+    if (g == CS_NONE || !w->groups[role].persistent) {
         return false;
+    }
+    if (cs_primary_of(w, g) != CS_NONE) {
+        return can_fail_back(w, g, role);
     }
     return (w->groups[role].phase == CS_GRP_WAITING ||
             cs_group_state(w, role) == CS_GROUP_FAILED) &&
@@ -337,11 +391,13 @@ static struct cs_outcome switch_group(struct cs_world *w, const struct cs_action
     int g = cs_availability_group_in(w->design, action->group);
     const struct cs_availability_group *design = &w->design->sql.groups[g];
     bool allows_loss = (action->flags & CS_O_ALLOW_DATA_LOSS) != 0;
-    if (action->is_routine && cs_primary_of(w, g) != CS_NONE) { /* only the listener has failed */
-        return cs_operator_acts[CS_V_START_CLUSTER_GROUP](w, action, record);
+    bool fails_back = action->is_routine && can_fail_back(w, g, action->group);
+    if (action->is_routine && !fails_back && cs_primary_of(w, g) != CS_NONE) {
+        return cs_operator_acts[CS_V_START_CLUSTER_GROUP](w, action, record); /* its listener */
     }
-    int k = action->to != CS_NONE ? cs_replica_on(design, action->to)
-                                  : best_target(w, g, allows_loss, action->is_routine);
+    int k = fails_back              ? design->primary
+            : action->to != CS_NONE ? cs_replica_on(design, action->to)
+                                    : best_target(w, g, allows_loss, action->is_routine);
     struct cs_outcome outcome = check_target(w, action, g, k);
     if (outcome.why != NULL) {
         return outcome;

@@ -17,7 +17,14 @@ void cs_repair_instances(struct cs_world *w, cs_nodes nodes);
  * group, else Start-ClusterGroup. */
 struct cs_action_spec cs_operator_of_role(const struct cs_design *design, int role);
 
-/* Whether the role is a group that has no primary, and an operator can give it one. */
+/* Whether the role is a group that has no usable primary, and an operator can give it one. */
 bool cs_group_awaits_operator(const struct cs_world *w, int role);
+
+/* Whether the role is a group that may yet have to be failed back: it has a replica that the
+ * application can't use, and runs there or nowhere. */
+bool cs_group_needs_watching(const struct cs_world *w, int role);
+
+/* Assumed: how often the operator looks at such a group. */
+#define CS_WATCH_INTERVAL (5 * CS_MINUTE)
 
 #endif

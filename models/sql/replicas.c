@@ -3,6 +3,7 @@
 
 #include "models/actions/verbs.h"
 #include "models/cluster/health.h"
+#include "models/cluster/names.h"
 #include "models/cluster/resource.h"
 #include "models/cluster/service.h"
 #include "models/sql/engine.h"
@@ -250,6 +251,27 @@ static void ask_for_role(struct cs_world *w, int g, int k)
     cs_because(&w->kernel, cause);
 }
 
+/* A39, A59 */
+static void look_at_logins(struct cs_world *w, int g)
+{
+    int r = design_of(w, g)->resource;
+    cs_time limit = cs_resource_prop(w, r, CS_P_CLIENT_CONNECT_TIMEOUT) * CS_SECOND;
+    bool times_out = limit > 0 && cs_name_first_detour(w, design_of(w, g)->listener) >= limit;
+    if (times_out == w->availability[g].times_out) {
+        return;
+    }
+    uint64_t cause = w->kernel.state->cause;
+    w->availability[g].times_out = times_out;
+    (void)cs_tell(w, (struct cs_record){.kind = CS_KIND_NOTE,
+                                        .subject = w->names.resource[r],
+                                        .what = "logins time out",
+                                        .rule = "A59",
+                                        .value = times_out,
+                                        .has_value = true});
+    cs_tell_news(w, CS_NEWS_DATABASES | CS_NEWS_PEOPLE);
+    cs_because(&w->kernel, cause);
+}
+
 static void look_at_group(struct cs_world *w, int g)
 {
     struct cs_availability_run *run = &w->availability[g];
@@ -262,6 +284,7 @@ static void look_at_group(struct cs_world *w, int g)
     }
     run->saw_force = is_forced;
     watch_primary(w, g);
+    look_at_logins(w, g);
     show_roles(w, g);
     cs_synchronization_look(w, g);
     for (int k = 0; k < design_of(w, g)->n_replicas; k++) {

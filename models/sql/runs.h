@@ -36,6 +36,7 @@ struct cs_availability_run {
     bool is_resumed;     /* … the operator resumes the secondaries as they return */
     bool needs_force;    /* quorum was forced, and the group has had no primary since (A35) */
     bool saw_force;      /* the cluster ran by forced quorum, as last looked at */
+    bool times_out;      /* logins through its listener do (A59) */
     cs_time lease_phase; /* an instant at which the lease was renewed */
     struct cs_stream revert;
     struct cs_replica_run replicas[CS_REPLICAS_MAX];

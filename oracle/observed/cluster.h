@@ -119,7 +119,7 @@ enum cs_ow_state {
     X(ReportsProgress) X(StartFails) X(KeepThreeVotes) X(HostRecordTTL) X(RegisterAllProvidersIP) \
     X(MaxRequestHoldTime) X(LinkDownTime) X(PDORemovePeriod) X(ClusterEnforcedAntiAffinity) \
     X(ExtraHeartbeats) X(OnlyLastRegisteredNode) X(LeaseTimeout) X(SessionTimeout) X(DbFailover) \
-    X(RequiredSynchronizedSecondariesToCommit) X(LogSpaceMB)
+    X(RequiredSynchronizedSecondariesToCommit) X(LogSpaceMB) X(ClientConnectTimeout)
 /* clang-format on */
 
 enum cs_ow_prop {

@@ -169,6 +169,7 @@ static bool instance_survives(const struct cs_observed *world, const struct cs_o
     return it->network_name >= 0 && world->resources[it->network_name].group == resource->group &&
            cs_told_prop(world, &resource->props, CS_OWP_RequiredSynchronizedSecondariesToCommit) ==
                0 &&
+           cs_told_prop(world, &resource->props, CS_OWP_ClientConnectTimeout) == 0 &&
            (primary->with.index != node || has_partner(world, primary));
 }
 

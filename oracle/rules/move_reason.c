@@ -253,7 +253,9 @@ static void follow_waiting(struct cs_case *of, const struct cs_record *record)
     bool falls = world->subject.type == CS_OW_NODE && world->to == CS_OWS_DOWN;
     for (int i = 0; falls && i < world->counts[CS_OW_GROUP]; i++) {
         struct came *came = cs_case_cell(of, &memory->came, i, sizeof *came);
-        if (world->groups[i].owner == world->subject.index) {
+        int owner = world->groups[i].owner; /* it may have left together with this node */
+        if (owner >= 0 && world->nodes[owner].state == CS_OWS_DOWN &&
+            world->nodes[owner].state_since == record->t_us) {
             came->lost = true;
             came->parked = cs_told_takers(world, i) == 0;
         }
@@ -299,7 +301,9 @@ static void see_reason(struct cs_case *of, const struct cs_record *record)
                  is_outranked(world));
     if (record->t_us > 0 && reason >= R_MANUAL) {
         bool untold = reason == R_MANUAL && !of->world->told[CS_KIND_ACTION];
-        if (!untold) {
+        bool is_first = cs_same_text(record->what, "initially") && world->from_node < 0 &&
+                        came->at == 0; /* no node could own it so far */
+        if (!untold && !is_first) {
             judge_reason(of, record->seq, record->t_us, world->subject.index,
                          at_once_wrong(of, reason, came));
         }
@@ -334,7 +338,8 @@ const struct cs_rule_code cs_rules_move_reason[] = {
       "suitable one, for a role that it depends on or for one of higher priority. Failover: one of "
       "its resources failed there. Drain, Shutdown: the "
       "previous owner is paused, stopping or down, or was since the role arrived. Arbitration: it "
-      "is the core cluster group. Form: it had no owner. Manual: since the role arrived, an action "
+      "is the core cluster group. Form: it had no owner. initially: it never had one. Manual: "
+      "since the role arrived, an action "
       "created it or moved it to that node (or to one that is no longer Up, is stopping, or has a "
       "role that it must be kept apart from); checked only if the trace contains actions. "
       "Failback: AutoFailbackType is 1 and the new owner is preferred to the previous one (another "

@@ -51,7 +51,8 @@ static void see_primary(struct cs_case *of, const struct cs_record *record)
 /* What has happened to a role since it last got a primary. */
 struct history {
     bool is_planned, is_forced; /* a person has asked for such a failover */
-    bool lost_quorum;           /* quorum was forced */
+    bool lost_quorum;           /* quorum was forced while the group had no primary */
+    bool was_overruled;         /* quorum was forced, which can end a primary elsewhere */
     uint64_t was_ready;         /* the nodes of the ready replicas when the resource came online */
 };
 
@@ -80,13 +81,13 @@ static const struct cs_ow_thing *last_primary(const struct cs_observed *world, i
 static void note_forced_quorum(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
-    if (cs_told_quorate(world) != world->views[world->subject.index].members) {
-        return; /* a second cluster */
-    }
+    bool is_only_cluster = cs_told_quorate(world) == world->views[world->subject.index].members;
     CS_EACH_THING(it, world, REPLICA)
     {
-        if (cs_told_is_placed(it) && cs_told_primary(world, it->in.index) == NULL) {
-            history_of(of, role_of(world, it))->lost_quorum = true;
+        if (cs_told_is_placed(it)) {
+            struct history *history = history_of(of, role_of(world, it));
+            history->was_overruled = true;
+            history->lost_quorum |= is_only_cluster && cs_told_primary(world, it->in.index) == NULL;
         }
     }
 }
@@ -235,7 +236,7 @@ static void see_takeover(struct cs_case *of, const struct cs_record *record)
     if (it != NULL && world->to == CS_OWS_ONLINE) {
         cs_case_kept(of, record->seq);
     } else if (it != NULL && cs_told_engine_works(world, it->with.index) &&
-               !history_of(of, resource->group)->lost_quorum &&
+               !history_of(of, resource->group)->was_overruled &&
                cs_told_fault(world, (struct cs_faults){.thing = world->subject}) == NULL) {
         cs_case_broken(of, record->seq, record->t_us,
                        "%s fails to become the primary at %s although it has every commit",

@@ -9,6 +9,7 @@
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
+#include "reports/story/replicas.h"
 #include "reports/story/until.h"
 #include "sim/base/map.h"
 
@@ -529,6 +530,13 @@ static void tell_move(const struct teller *teller, struct cs_key_event *event, b
         add_detail(teller, event, event->repetitions);
     } else if (event->count == 1 && strcmp(record->what, "Failover") == 0) {
         add_counts(teller, event, record);
+    }
+    const char *group = NULL;
+    for (size_t i = 0; i < event->count && group == NULL; i++) {
+        group = cs_group_that_failed_after(teller->story, event->records[i]);
+    }
+    if (group != NULL) {
+        event->text = FILLED(teller, CS_T_STEP_NO_PRIMARY, {"text", event->text}, {"name", group});
     }
 }
 

@@ -5,6 +5,7 @@
 #include "reports/story/index.h"
 #include "reports/story/lookup.h"
 #include "reports/story/partial.h"
+#include "reports/story/replicas.h"
 
 enum { MOST_CAVEATS = 6, ROLE_CLUSTER_AND_CLIENT = 3 };
 
@@ -224,7 +225,8 @@ static void add_retry_period(const struct cs_story *story, const struct cs_outag
             decides_outage(story, outages, wait) &&
             (cs_time_available(cs_served_find(outages, cs_story_container(story, wait->subject)),
                                wait->t_us, story->horizon) > 0 ||
-             !is_futile(story, story->horizon))) {
+             !(is_futile(story, story->horizon) ||
+               cs_no_replica_can_serve(story, wait->subject)))) {
             cs_notice_add(story, found, CS_NOTICE_ASSUMED,
                           CS_FILLED(story->arena, story->language, CS_T_CAVEAT_RETRY,
                                     {"span", cs_span_text(story, wait->value - wait->t_us)}),

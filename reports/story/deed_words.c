@@ -92,7 +92,7 @@ static void find_details(struct details *details, const char *what, const char *
     if (find_node(options, "for ", texts[NODE]) || find_node(options, "from ", texts[NODE])) {
         holes[1].text = texts[NODE];
     }
-    holes[2].text = find_node(options, "to ", texts[TO]) ? texts[TO] : options;
+    holes[2].text = find_node(options, "to ", texts[TO]) ? texts[TO] : is_forced ? NULL : options;
     if (equals != NULL) {
         cut(texts[PROPERTY], options, (size_t)(equals - options));
         holes[3].text = texts[PROPERTY];

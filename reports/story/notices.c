@@ -3,6 +3,7 @@
 #include "reports/language/language.h"
 #include "reports/story/index.h"
 #include "reports/story/lookup.h"
+#include "reports/story/replicas.h"
 #include "reports/story/story.h"
 #include "vocabulary/failure_types.h"
 
@@ -519,8 +520,11 @@ static void find_undone(struct finder *finder, struct cs_text *text)
             }
         } else if (record->kind == CS_KIND_STATE && cs_is_part(record->subject, CS_PT_DRAIN) &&
                    is_now(record, "Failed")) {
-            CS_FILL(text, finder->story->language, CS_T_NOT_DRAINED,
-                    {"node", cs_story_name(record->subject)});
+            const char *node = cs_story_name(record->subject);
+            const char *group = cs_group_bound_to(finder->story, node, record->t_us);
+            CS_FILL(text, finder->story->language,
+                    group == NULL ? CS_T_NOT_DRAINED : CS_T_NOT_DRAINED_GROUP, {"node", node},
+                    {"name", group == NULL ? "" : group});
             add(finder, text, record->seq, CS_NOTICE_UNDONE);
             set_undone(finder);
         }

@@ -46,6 +46,7 @@ static const char *const names[CS_OBSTACLE_KINDS] = {
     [CS_OBSTACLE_INSTANCE_DOWN] = "instance-down",
     [CS_OBSTACLE_MISSING_LOGIN] = "missing-login",
     [CS_OBSTACLE_BESIDE_LISTENER] = "beside-listener",
+    [CS_OBSTACLE_LOGIN_TIMEOUT] = "login-timeout",
     [CS_OBSTACLE_REQUIRED_SECONDARY] = "required-secondary",
     [CS_OBSTACLE_LOG_FULL] = "log-full",
     [CS_OBSTACLE_RECOVERY_PENDING] = "recovery-pending",

@@ -119,6 +119,34 @@ static const char *engine_on(const struct cs_story *story, const char *node)
     return cs_subject_of(story->arena, CS_PT_ENGINE, node);
 }
 
+static bool is_up(const struct cs_story *story, const char *node, cs_time at)
+{
+    return cs_is_in_state(story, cs_subject_of(story->arena, CS_PT_NODE, node), "Up", at);
+}
+
+/* The resource of the role's availability group; NULL. */
+static const char *group_in(const struct cs_story *story, const char *role)
+{
+    EACH_PART(replica, story, REPLICA)
+    {
+        if (cs_same_text(cs_story_container(story, replica->container), role)) {
+            return replica->container;
+        }
+    }
+    return NULL;
+}
+
+/* Whether the cluster can start the group on the replica without a person (A26). */
+static bool can_serve(const struct cs_story *story, const struct cs_told *last,
+                      const struct cs_told *replica, cs_time at)
+{
+    const char *node = node_of(story, replica->id);
+    return cs_same_text(replica->container, last->container) && is_up(story, node, at) &&
+           cs_is_in_state(story, engine_on(story, node), "Running", at) &&
+           (replica == last || (is_automatic(story, replica) && is_automatic(story, last) &&
+                                unready_since(story, replica, at) == NULL));
+}
+
 /* The record that says that the application's login is missing on the node; NULL. */
 static const struct cs_record *missing_login(const struct cs_story *story, const char *node,
                                              cs_time at)
@@ -209,6 +237,19 @@ static void see_secondary(const struct search *search, const struct cs_told *las
                 {"node", node_of(story, replica->id)}));
 }
 
+/* With `or_last`, the last primary counts too. */
+static bool has_able_replica(const struct search *search, const struct cs_told *last, bool or_last)
+{
+    EACH_PART(replica, search->story, REPLICA)
+    {
+        if ((or_last || replica != last) && can_serve(search->story, last, replica, search->at) &&
+            lost_disk(search, node_of(search->story, replica->id)) == NULL) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void see_no_primary(const struct search *search, const struct cs_told *last)
 {
     const struct cs_story *story = search->story;
@@ -220,8 +261,7 @@ static void see_no_primary(const struct search *search, const struct cs_told *la
     {
         const char *node = node_of(story, replica->id);
         if (forced != NULL || !cs_same_text(replica->container, last->container) ||
-            !cs_is_in_state(story, cs_subject_of(story->arena, CS_PT_NODE, node), "Up",
-                            search->at)) {
+            !is_up(story, node, search->at)) {
             continue;
         }
         if (replica == last && search->by_kind[CS_OBSTACLE_OTHER_FAULT].record != NULL) {
@@ -231,7 +271,7 @@ static void see_no_primary(const struct search *search, const struct cs_told *la
             note(search, CS_OBSTACLE_INSTANCE_DOWN,
                  cs_last_record(story, CS_KIND_STATE, engine_on(story, node), search->at),
                  FILLED(story, CS_T_OBSTACLE_INSTANCE_DOWN, {"node", node}));
-        } else if (replica != last) {
+        } else if (replica != last && !has_able_replica(search, last, false)) {
             see_secondary(search, last, replica);
         }
     }
@@ -253,6 +293,21 @@ static void see_access(const struct search *search, const struct cs_told *databa
         note(search, CS_OBSTACLE_LOG_FULL, writes,
              FILLED(story, CS_T_OBSTACLE_REPLICA_LOG, {"name", database->name}));
     }
+}
+
+static void see_timeouts(const struct search *search, const char *resource)
+{
+    const struct cs_story *story = search->story;
+    const struct cs_records notes = cs_records_until(
+        cs_records_about(story, CS_KIND_NOTE, resource), search->at);
+    const struct cs_record *since = NULL;
+    for (size_t i = 0; i < notes.count; i++) {
+        if (strcmp(notes.list[i]->what, "logins time out") == 0) {
+            since = notes.list[i]->value != 0 ? notes.list[i] : NULL;
+        }
+    }
+    note(search, CS_OBSTACLE_LOGIN_TIMEOUT, since,
+         FILLED(story, CS_T_OBSTACLE_REPLICA_TIMEOUT, {"name", cs_story_name(resource)}));
 }
 
 static void see_listener(const struct search *search, const struct cs_told *database,
@@ -305,16 +360,71 @@ void cs_replica_obstacles(const struct cs_needs *needs, const struct cs_outage *
         }
         const struct cs_told *last = resource == NULL ? NULL
                                                       : last_primary(story, resource, search.at);
+        if (last == NULL && resource != NULL) {
+            continue; /* the group has never started */
+        }
         if (last == NULL || cs_is_in_state(story, last->id, "PRIMARY", search.at)) {
             const char *node = node_of(story, last == NULL ? database->container : last->id);
             if (is_needed) {
                 see_access(&search, database, node);
                 see_listener(&search, database, node, resource != NULL);
             }
+            if (is_needed && resource != NULL) {
+                see_timeouts(&search, resource);
+            }
         } else if (outage->lasts || length > USUAL_FAILOVER) {
             see_no_primary(&search, last);
         }
     }
+}
+
+bool cs_no_replica_can_serve(const struct cs_story *story, const char *resource)
+{
+    const struct search search = {story, NULL, story->horizon};
+    const struct cs_told *last = last_primary(story, resource, search.at);
+    return last != NULL &&
+           (forced_quorum(&search, last) != NULL || !has_able_replica(&search, last, true));
+}
+
+const char *cs_group_that_failed_after(const struct cs_story *story, const struct cs_record *move)
+{
+    const char *resource = group_in(story, move->subject);
+    if (resource == NULL) {
+        return NULL;
+    }
+    const struct cs_records states = cs_records_about(story, CS_KIND_STATE, resource);
+    bool is_starting = false;
+    for (size_t i = 0; i < states.count; i++) {
+        const struct cs_record *it = states.list[i];
+        if (it->seq < move->seq) {
+            continue;
+        }
+        if (is_starting) {
+            const struct cs_record *owner = cs_last_record(story, CS_KIND_OWNER, move->subject,
+                                                           it->t_us - 1);
+            const bool has_failed = cs_same_text(it->to, "Failed") && owner == move;
+            return has_failed ? cs_story_name(resource) : NULL;
+        }
+        is_starting = cs_same_text(it->to, "OnlinePending");
+    }
+    return NULL;
+}
+
+const char *cs_group_bound_to(const struct cs_story *story, const char *node, cs_time at)
+{
+    EACH_PART(primary, story, REPLICA)
+    {
+        bool is_bound = strcmp(node_of(story, primary->id), node) == 0 &&
+                        cs_is_in_state(story, primary->id, "PRIMARY", at);
+        for (const struct cs_told *it = NULL;
+             is_bound && (it = next_part(story, CS_PT_REPLICA, it)) != NULL;) {
+            is_bound = it == primary || !can_serve(story, primary, it, at);
+        }
+        if (is_bound) {
+            return cs_story_name(primary->container);
+        }
+    }
+    return NULL;
 }
 
 /* ---- Risks ---- */
@@ -337,17 +447,18 @@ static void add_risk(struct risks *risks, size_t which, const char *node,
 
 /* The record since which a database of the replica has been suspended, or gets no log; NULL. */
 static const struct cs_record *cut_off_since(const struct cs_story *story,
-                                             const struct cs_told *replica, bool *is_suspended)
+                                             const struct cs_told *replica, cs_time at,
+                                             bool *is_suspended)
 {
     EACH_PART(copy, story, REPLICA_DATABASE)
     {
-        const struct cs_record *last = cs_last_record(story, CS_KIND_STATE, copy->id,
-                                                      story->horizon);
+        const struct cs_record *last = cs_last_record(story, CS_KIND_STATE, copy->id, at);
         if (last == NULL || !cs_same_text(copy->container, replica->id) ||
             !cs_same_text(last->to, "NOT SYNCHRONIZING")) {
             continue;
         }
-        const struct cs_records notes = cs_records_about(story, CS_KIND_NOTE, copy->id);
+        const struct cs_records notes = cs_records_until(
+            cs_records_about(story, CS_KIND_NOTE, copy->id), at);
         for (size_t i = 0; i < notes.count; i++) {
             if (strcmp(notes.list[i]->what, "is_suspended") == 0) {
                 *is_suspended = notes.list[i]->value != 0;
@@ -373,7 +484,7 @@ static void see_risks(const struct cs_story *story, const struct cs_told *primar
         return;
     }
     bool is_suspended = false;
-    const struct cs_record *cut_off = cut_off_since(story, replica, &is_suspended);
+    const struct cs_record *cut_off = cut_off_since(story, replica, end, &is_suspended);
     if (!cs_is_in_state(story, engine_on(story, node), "Running", end)) {
         add_risk(risks, INSTANCE_DOWN, node,
                  cs_last_record(story, CS_KIND_STATE, engine_on(story, node), end));
@@ -397,10 +508,9 @@ void cs_replica_risks(const struct cs_story *story, struct cs_notices *found)
     struct risks risks = {0};
     EACH_PART(replica, story, REPLICA)
     {
-        const char *node = cs_subject_of(story->arena, CS_PT_NODE, node_of(story, replica->id));
         const struct cs_told *primary = last_primary(story, replica->container, end);
         if (primary != NULL && cs_is_in_state(story, primary->id, "PRIMARY", end) &&
-            cs_is_in_state(story, node, "Up", end)) {
+            is_up(story, node_of(story, replica->id), end)) {
             see_risks(story, primary, replica, &risks);
         }
     }
@@ -419,6 +529,36 @@ static enum cs_fixed_text modes_of(const struct cs_story *story, const struct cs
     return is_automatic(story, replica)     ? CS_T_REPLICA_AUTOMATIC
            : is_synchronous(story, replica) ? CS_T_REPLICA_MANUAL
                                             : CS_T_REPLICA_ASYNCHRONOUS;
+}
+
+struct cs_secondary cs_secondary_on(const struct cs_story *story, const char *role,
+                                    const char *node, cs_time at)
+{
+    const char *resource = group_in(story, role);
+    const struct cs_told *last = resource == NULL ? NULL : last_primary(story, resource, at);
+    for (const struct cs_told *it = NULL;
+         last != NULL && (it = next_part(story, CS_PT_REPLICA, it)) != NULL;) {
+        if (!cs_same_text(it->container, resource) || strcmp(node_of(story, it->id), node) != 0 ||
+            cs_is_in_state(story, it->id, "PRIMARY", at)) {
+            continue;
+        }
+        bool is_suspended = false;
+        const bool trails = !is_synchronous(story, it) || !is_synchronous(story, last);
+        const bool has_primary = cs_is_in_state(story, last->id, "PRIMARY", at);
+        const enum cs_fixed_text state =
+            !cs_is_in_state(story, engine_on(story, node), "Running", at) ? CS_T_BRIEF_UNAVAILABLE
+            : !cs_is_in_state(story, it->id, "SECONDARY", at)             ? CS_T_BRIEF_RESOLVING
+            : trails ? (has_primary && cut_off_since(story, it, at, &is_suspended) != NULL
+                            ? CS_T_BRIEF_NOT_SYNCHRONIZED
+                            : CS_T_BRIEF_ASYNCHRONOUS)
+            : unready_since(story, it, at) != NULL ? CS_T_BRIEF_NOT_SYNCHRONIZED
+                                                   : CS_T_BRIEF_SYNCHRONIZED;
+        return (struct cs_secondary){
+            FILLED(story, CS_T_BRIEF_REPLICA, {"name", cs_story_name(resource)}),
+            story->language->texts[state],
+            state == CS_T_BRIEF_SYNCHRONIZED || state == CS_T_BRIEF_ASYNCHRONOUS};
+    }
+    return (struct cs_secondary){0};
 }
 
 const char *cs_replicas_text(const struct cs_story *story)

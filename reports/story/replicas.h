@@ -14,6 +14,25 @@ bool cs_is_availability_group(const struct cs_story *story, const char *resource
 void cs_replica_obstacles(const struct cs_needs *needs, const struct cs_outage *outage,
                           bool by_token, struct cs_obstacle by_kind[CS_OBSTACLE_KINDS]);
 
+/* Whether the resource is a group that no retry of the cluster could start when the run ends. */
+bool cs_no_replica_can_serve(const struct cs_story *story, const char *resource);
+
+/* The name of the group that failed to start where this record moves its role; NULL. */
+const char *cs_group_that_failed_after(const struct cs_story *story, const struct cs_record *move);
+
+/* The name of a group whose primary is on the node of this name, and which the cluster can't move;
+ * NULL. */
+const char *cs_group_bound_to(const struct cs_story *story, const char *node, cs_time at);
+
+struct cs_secondary {
+    const char *name, *state; /* "AG1 replica", "Synchronized"; NULL: there is none */
+    bool is_healthy;
+};
+
+/* The replica of the role's group on the node of this name, unless it is the primary. */
+struct cs_secondary cs_secondary_on(const struct cs_story *story, const char *role,
+                                    const char *node, cs_time at);
+
 /* Adds what would prevent the next failover of a group that has a primary at the end. */
 void cs_replica_risks(const struct cs_story *story, struct cs_notices *found);
 

@@ -352,11 +352,12 @@ enum cs_obstacle_kind {
     CS_OBSTACLE_DATASTORE, /* of the virtual machines */
     CS_OBSTACLE_NO_HOST,   /* for a virtual machine */
     CS_OBSTACLE_DATABASE_DAMAGED,
-    CS_OBSTACLE_NOT_SYNCHRONIZED, /* of availability groups, as the next five */
+    CS_OBSTACLE_NOT_SYNCHRONIZED, /* of availability groups, as the next six */
     CS_OBSTACLE_MANUAL_FAILOVER,
     CS_OBSTACLE_INSTANCE_DOWN,
     CS_OBSTACLE_MISSING_LOGIN,
     CS_OBSTACLE_BESIDE_LISTENER,
+    CS_OBSTACLE_LOGIN_TIMEOUT,
     CS_OBSTACLE_REQUIRED_SECONDARY,
     CS_OBSTACLE_LOG_FULL,
     CS_OBSTACLE_RECOVERY_PENDING,

@@ -7,6 +7,7 @@
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
+#include "reports/story/replicas.h"
 
 /* Assumed: no failover, restart or takeover takes longer, unless the trace announces its end. */
 #define SETTLED (30 * CS_MINUTE)
@@ -25,7 +26,8 @@ static bool has_pending(const struct cs_story *story, bool retry)
 {
     const struct cs_records waits = cs_records_of(story, CS_KIND_WAIT);
     for (size_t i = 0; i < waits.count; i++) {
-        if (cs_story_is_retry(waits.list[i]) == retry && is_pending(story, waits.list[i])) {
+        if (cs_story_is_retry(waits.list[i]) == retry && is_pending(story, waits.list[i]) &&
+            !(retry && cs_no_replica_can_serve(story, waits.list[i]->subject))) {
             return true;
         }
     }
@@ -37,33 +39,24 @@ bool cs_retry_is_pending(const struct cs_story *story)
     return has_pending(story, true);
 }
 
-/* Whether no node could run the role, so that a retry fails, too. */
-static bool is_hopeless(const struct cs_story *story, const struct cs_served *served,
-                        const struct cs_outage *outage)
+/* Whether a retry of the cluster could end it, or an operator must fail an availability group over.
+ */
+static bool has_other_end(const struct cs_story *story, const struct cs_served *served,
+                          const struct cs_outage *outage)
 {
     const struct cs_obstacles *obstacles = cs_obstacles_find(story, served, outage);
+    bool has_node = true; /* that could run the role */
     for (size_t i = 0; i < obstacles->count; i++) {
         enum cs_obstacle_kind kind = obstacles->list[i].kind;
-        if (kind == CS_OBSTACLE_SHARED_STORAGE || kind == CS_OBSTACLE_SHARED_NETWORK ||
-            kind == CS_OBSTACLE_STORAGE_CUT) {
+        if (kind == CS_OBSTACLE_NOT_SYNCHRONIZED || kind == CS_OBSTACLE_MANUAL_FAILOVER ||
+            kind == CS_OBSTACLE_MISSING_LOGIN || kind == CS_OBSTACLE_BESIDE_LISTENER ||
+            kind == CS_OBSTACLE_LOGIN_TIMEOUT) {
             return true;
         }
+        has_node = has_node && kind != CS_OBSTACLE_SHARED_STORAGE &&
+                   kind != CS_OBSTACLE_SHARED_NETWORK && kind != CS_OBSTACLE_STORAGE_CUT;
     }
-    return false;
-}
-
-/* Whether an operator could end it before the repair, by failing an availability group over. */
-static bool awaits_failover(const struct cs_story *story, const struct cs_served *served,
-                            const struct cs_outage *outage)
-{
-    const struct cs_obstacles *obstacles = cs_obstacles_find(story, served, outage);
-    for (size_t i = 0; i < obstacles->count; i++) {
-        enum cs_obstacle_kind kind = obstacles->list[i].kind;
-        if (kind == CS_OBSTACLE_NOT_SYNCHRONIZED || kind == CS_OBSTACLE_MANUAL_FAILOVER) {
-            return true;
-        }
-    }
-    return false;
+    return has_node && cs_retry_is_pending(story);
 }
 
 /* CS_FIXED_TEXTS: the fault is over, or it isn't known what ends it. */
@@ -108,8 +101,7 @@ const char *cs_outage_until(const struct cs_story *story, const struct cs_served
         return NULL;
     }
     enum cs_fixed_text text = repair_of(story, fault);
-    if (text == CS_FIXED_TEXTS || awaits_failover(story, served, outage) ||
-        (cs_retry_is_pending(story) && !is_hopeless(story, served, outage))) {
+    if (text == CS_FIXED_TEXTS || has_other_end(story, served, outage)) {
         return NULL;
     }
     struct cs_text name = {0};

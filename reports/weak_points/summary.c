@@ -439,7 +439,7 @@ const char *cs_weak_say_loss(const struct cs_weak_words *words, const struct cs_
                                                   : CS_T_WEAK_LOSS_MET,
                        {"name", loss->name}, {"failure", loss->failure},
                        {"span", cs_weak_span(words, loss->most)},
-                       {"limit", cs_weak_span(words, loss->limit)});
+                       {"limit", cs_weak_span(words, loss->limit < CS_MS ? 0 : loss->limit)});
 }
 
 /* Adds the target for data loss that is missed by most, or else the first. */

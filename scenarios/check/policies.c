@@ -101,10 +101,46 @@ static void check_subnets(struct cs_checking *c, int g)
     }
 }
 
+/* The nodes on which the addresses that the resource depends on can be online. */
+static cs_nodes nodes_for(const struct cs_checking *c, const struct cs_resource *resource)
+{
+    cs_nodes *stack = CS_NEW_ARRAY(c->arena, cs_nodes, (size_t)resource->postfix_length + 1);
+    size_t depth = 0;
+    for (int i = 0; i < resource->postfix_length; i++) {
+        const int item = resource->postfix[i];
+        if (item < 0) {
+            depth--;
+            stack[depth - 1] = item == CS_EXPR_OR ? stack[depth - 1] | stack[depth]
+                                                  : stack[depth - 1] & stack[depth];
+            continue;
+        }
+        const struct cs_resource *it = &c->design->resources[item];
+        const bool is_bound = it->type == CS_TYPE_IP_ADDRESS && it->network != CS_NONE &&
+                              c->design->networks[it->network].nodes != 0;
+        stack[depth++] = is_bound ? c->design->networks[it->network].nodes
+                                  : cs_every_node(c->design);
+    }
+    return stack[0];
+}
+
+static void check_addresses(struct cs_checking *c, int g)
+{
+    for (int r = 0; r < c->design->n_resources; r++) {
+        const struct cs_resource *it = &c->design->resources[r];
+        if (it->group == g && it->type == CS_TYPE_NETWORK_NAME && it->n_providers > 1) {
+            CS_FIND_IF(nodes_for(c, it) == 0, c, CS_K_POLICY_ADDRESSES,
+                       cs_place_of(c->resources[r], "DependencyExpression"),
+                       "%s never comes online: no node is in the subnets of all its addresses",
+                       it->name);
+        }
+    }
+}
+
 static void check_group(struct cs_checking *c, int g)
 {
     const struct cs_group *group = &c->design->groups[g];
     check_owners(c, g);
+    check_addresses(c, g);
     if (group->is_core) {
         return;
     }

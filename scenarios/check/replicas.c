@@ -7,6 +7,17 @@ static const char *name_of(const struct cs_checking *c, const struct cs_availabi
     return c->design->resources[group->resource].name;
 }
 
+/* Seconds don't matter beside hours. */
+static const char *lag_text(const struct cs_checking *c, cs_time lag)
+{
+    if (lag < 2 * CS_HOUR) {
+        return cs_span_of(c, lag);
+    }
+    const cs_time unit = lag < 2 * CS_DAY ? CS_HOUR : CS_DAY;
+    return cs_arena_printf(c->arena, "%s%d %s", lag % unit == 0 ? "" : "over ", (int)(lag / unit),
+                           unit == CS_HOUR ? "h" : "d");
+}
+
 static void check_replicas(struct cs_checking *c, const struct cs_availability_group *group,
                            const cJSON *item)
 {
@@ -16,14 +27,19 @@ static void check_replicas(struct cs_checking *c, const struct cs_availability_g
         const char *node = c->design->nodes[replica->node].name;
         CS_FIND_IF(replica->lacks_logins, c, CS_K_AG_LOGINS, cs_place_of(one, "HasLogins"),
                    "The application's login is missing in SQL Server on %s", node);
+        CS_FIND_IF(cs_text_of(one, "SuspendedFor") != NULL && k == group->primary, c,
+                   CS_K_AG_SUSPENDED, cs_place_of(one, "SuspendedFor"),
+                   "Data movement is marked as suspended on %s, the primary of %s, where that is "
+                   "not simulated",
+                   node, name_of(c, group));
         CS_FIND_IF(replica->suspended_for > 0, c, CS_K_AG_SUSPENDED,
                    cs_place_of(one, "SuspendedFor"),
                    "The replica of %s on %s is not synchronized: it lacks %s of changes",
-                   name_of(c, group), node, cs_span_of(c, replica->suspended_for));
+                   name_of(c, group), node, lag_text(c, replica->suspended_for));
     }
-    cs_nodes owners = cs_automatic_owners(group, group->primary);
-    CS_FIND_IF((owners & (owners - 1)) == 0, c, CS_K_AG_AUTOMATIC, cs_place_of(item, "Replicas"),
-               "%s cannot fail over automatically", name_of(c, group));
+    CS_FIND_IF(!cs_has_automatic_partner(group), c, CS_K_AG_AUTOMATIC,
+               cs_place_of(item, "Replicas"), "%s cannot fail over automatically",
+               name_of(c, group));
 }
 
 static int count_synchronous_secondaries(const struct cs_availability_group *group)
@@ -65,10 +81,11 @@ static void check_settings(struct cs_checking *c, const struct cs_availability_g
 static void check_listener(struct cs_checking *c, const struct cs_availability_group *group)
 {
     const struct cs_resource *listener = &c->design->resources[group->listener];
-    CS_FIND_IF(listener->group != c->design->resources[group->resource].group, c, CS_K_AG_LISTENER,
-               c->resources[group->resource],
-               "%s has no listener, and can end up on another node than %s", name_of(c, group),
-               listener->name);
+    const struct cs_group *own = &c->design->groups[c->design->resources[group->resource].group];
+    const struct cs_group *shared = &c->design->groups[listener->group];
+    CS_FIND_IF(own != shared, c, CS_K_AG_LISTENER, c->resources[group->resource],
+               "%s has no listener, and %s on another node than %s", name_of(c, group),
+               own->initial_owner == shared->initial_owner ? "can end up" : "is", listener->name);
 }
 
 static void check_databases(struct cs_checking *c)

@@ -80,6 +80,7 @@ static const struct {
     {CS_P_SEND_RATE, {1, 600, 5000, 50000, 1000000}},
     {CS_P_ASYNCHRONOUS_LAG, {0, 1, 1000000, 5000000, 600000000}},
     {CS_P_LOG_SPACE, {0, 1, 10, 100, 1000}},
+    {CS_P_CLIENT_CONNECT_TIMEOUT, {0, 15, 21, 22, 60}},
 };
 
 /* Whether resources of this type, or none in particular, have the property. */

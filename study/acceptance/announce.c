@@ -42,7 +42,7 @@ static struct cs_test_state state_of(const struct cs_planner *planner, const str
     if (watch->kind == CS_WATCH_GROUP) {
         /* Among several other nodes, a real cluster may choose differently. */
         const bool is_certain = !seen->has_left || planner->design->n_nodes == 2 ||
-                                drill->kind == CS_DRILL_MOVE;
+                                drill->kind == CS_DRILL_MOVE || drill->kind == CS_DRILL_FAILOVER;
         if (seen->owner >= 0 && is_certain) {
             state.owner = planner->design->nodes[seen->owner].name;
             text = CS_T_PLAN_IS_ON;
@@ -391,6 +391,10 @@ static void add_phase(const struct cs_planner *planner, const struct cs_drill *d
 {
     if (drill->nodes != 0) {
         cs_place_instructions(planner, drill, phase, to);
+        return;
+    }
+    if (drill->kind == CS_DRILL_FAILOVER) {
+        cs_failover_instructions(planner, drill, phase, to);
         return;
     }
     const struct cs_test_instruction it = phase == CS_DRILL_STEP

@@ -267,6 +267,7 @@ static void check_state(const struct cs_planner *planner, struct cs_instructions
     check_content(planner, to, CS_TOLERATES_ENDING);
     cs_plan_check_core(planner, to);
     cs_plan_check_states(planner, to);
+    cs_plan_check_replicas(planner, to, CS_T_PLAN_CHECK_REPLICAS);
     check_for_other_software(planner, to);
     check_for_open_files(planner, to);
     check_limits(planner, to);
@@ -296,6 +297,7 @@ static void add_routine(const struct cs_planner *planner, struct cs_instructions
                 ? CS_T_PLAN_LOOK_AT_ROLES
                 : CS_T_PLAN_LOOK_AT_PARTIAL_ROLES,
             "Get-ClusterGroup");
+        cs_plan_check_replicas(planner, to, CS_T_PLAN_LOOK_AT_REPLICAS);
     }
     if (cs_count_recordings(planner) > 0) {
         say(planner, to, CS_T_PLAN_RECORDING_VERIFY, NULL);
@@ -499,6 +501,8 @@ void cs_drill_checks(const struct cs_planner *planner, const struct cs_drill *dr
     } else if (kind == CS_DRILL_SWITCH) {
         check(planner, drill, &checks, CS_T_PLAN_SWITCH_NEEDS,
               planner->design->windows >= CS_WIN_2012 ? "Get-NetAdapter -Physical" : NULL);
+    } else if (kind == CS_DRILL_FAILOVER) {
+        cs_failover_checks(planner, drill, &checks);
     } else if (kind == CS_DRILL_RECORDER) {
         check(planner, drill, &checks, CS_T_PLAN_RECORDER_NEEDS, NULL);
     } else if (drill->nodes != 0) {

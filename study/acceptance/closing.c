@@ -115,6 +115,7 @@ void cs_plan_close(const struct cs_planner *planner, struct cs_acceptance_plan *
                     CS_PLAN_SAY(planner, CS_T_PLAN_CLOSE_ROLES,
                                 {"places", cs_placement_text(planner, planner->home)}),
                     "Get-ClusterGroup");
+        cs_plan_check_replicas(planner, &closing, CS_T_PLAN_LOOK_AT_REPLICAS);
     }
     restore_failback(planner, &closing);
     for (int i = 0; i < design->n_groups; i++) {

@@ -3,7 +3,6 @@
 #include "study/acceptance/planner.h"
 
 enum {
-    MOST_MOVES = 6, /* roles that get a test of their own */
     MOST_NAMED = 6, /* recording servers that get none */
     ROLE_CLUSTER = 1,
     ROLE_CLIENT = 3
@@ -170,7 +169,7 @@ static void find_moves(struct cs_planner *planner, enum cs_drill_kind kind)
         if (planner->tolerances[group] < CS_TOLERATES_MOVING) {
             continue; /* cs_drills_find names it */
         }
-        if (count++ >= MOST_MOVES) {
+        if (count++ >= CS_MOST_MOVES) {
             leave_out(planner, CS_T_PLAN_OUT_ROLES, "");
         } else if (node == CS_NONE) {
             leave_out(planner, CS_T_PLAN_OUT_ONE_OWNER, design->groups[group].name);
@@ -471,7 +470,8 @@ static void find_recorder(struct cs_planner *planner, enum cs_drill_kind kind)
 static void name_unmoved_roles(struct cs_planner *planner)
 {
     for (int i = 0; has_failover(planner) && i < planner->design->n_groups; i++) {
-        if (planner->tolerances[i] < CS_TOLERATES_MOVING && planner->home[i] != CS_NONE) {
+        if (planner->tolerances[i] < CS_TOLERATES_MOVING && planner->home[i] != CS_NONE &&
+            !planner->may_switch[i]) {
             cs_planner_leave_out(planner, planner->unmoved_because[i]);
         }
     }
@@ -494,12 +494,12 @@ static void keep_safe_drills(struct cs_planner *planner)
 void cs_drills_find(struct cs_planner *planner)
 {
     const struct cs_design *design = planner->design;
-    const size_t room = (size_t)design->n_nodes + (size_t)design->n_networks + MOST_MOVES +
-                        CS_MOST_ROOMS + CS_DRILL_KINDS;
+    const size_t room = (size_t)design->n_nodes + (size_t)design->n_networks +
+                        2 * (size_t)CS_MOST_MOVES + CS_MOST_ROOMS + CS_DRILL_KINDS;
     planner->drills = CS_NEW_ARRAY(planner->arena, struct cs_drill, room);
     /* Each drill may be left out, and each kind and role may have a sentence of its own. */
     planner->left_out = CS_NEW_ARRAY(planner->arena, const char *,
-                                     room + CS_DRILL_KINDS + (size_t)design->n_groups);
+                                     room + CS_DRILL_KINDS + 2 * (size_t)design->n_groups);
     leave_out(planner, CS_T_PLAN_OUT_ALWAYS, "");
     if (design->infrastructure.n_domains > 0) {
         leave_out(planner, CS_T_PLAN_OUT_PLACES, "");

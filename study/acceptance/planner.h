@@ -2,8 +2,8 @@
  *   watches.c    what can be observed in the design
  *   safety.c     what its roles are known to tolerate, and so which tests are allowed;
  *                unsimulated.c lists what the cluster has besides them, owners.c where they can run
- *   drills.c     applies the kinds of test (kinds.def) to it, with places.c (hosts, rooms) and
- *                recording.c; steps.c words them
+ *   drills.c     applies the kinds of test (kinds.def) to it, with places.c (hosts, rooms),
+ *                replicas.c and recording.c; steps.c words them
  *   rehearsal.c  simulates tests: first each alone, at last all as one scenario (scenario.c)
  *   schedule.c   order, pauses, and the moves from one test to the next
  *   announce.c   the result, with closing.c, and with the checks: checks.c, premises.c and
@@ -29,6 +29,7 @@ enum cs_drill_kind {
 /* What a kind of test can do to the cluster, also if what it tests doesn't work. */
 enum cs_drill_reach {
     CS_REACH_MOVE,     /* moves one role in order */
+    CS_REACH_REPLICA,  /* fails one availability group over, without force */
     CS_REACH_DRAIN,    /* moves all roles of a node in order */
     CS_REACH_RESOURCE, /* ends the role of a resource abruptly */
     CS_REACH_NODE,     /* ends all roles of a node abruptly */
@@ -132,6 +133,7 @@ struct cs_planner {
 
     const enum cs_tolerance *tolerances; /* by group */
     const char **unmoved_because;        /* by group: a sentence, if it doesn't tolerate moving */
+    bool *may_switch;                    /* by group: SQL Server may fail it over */
     const struct cs_unsimulated_part *unsimulated;
     size_t n_unsimulated;
     const char *obstacles;  /* what forbids all tests of nodes, as a list of names; NULL: nothing */
@@ -219,7 +221,7 @@ bool cs_may_fail_back(const struct cs_planner *planner, const struct cs_drill *d
 
 /* ---- safety.c ---- */
 
-/* Fills `tolerances`, `unmoved_because` and `obstacles`, once `unsimulated` is filled. */
+/* Fills `tolerances`, `unmoved_because`, `may_switch` and `obstacles`, after `unsimulated`. */
 void cs_planner_classify(struct cs_planner *planner);
 
 /* The Windows service of a resource that is known to keep no data; else NULL. */
@@ -239,7 +241,7 @@ int *cs_movable_only(const struct cs_planner *planner, const int *places);
 /* The mask of the networks that lead to the storage. */
 uint32_t cs_storage_networks(const struct cs_design *design);
 
-enum { CS_MOST_ROOMS = 3 }; /* that get a test */
+enum { CS_MOST_ROOMS = 3, CS_MOST_MOVES = 6 }; /* rooms and roles that get a test of their own */
 
 /* A new drill in the planner's list, which begins with the roles at home. */
 struct cs_drill *cs_drill_add(struct cs_planner *planner, enum cs_drill_kind kind, const char *name,
@@ -324,6 +326,23 @@ void cs_place_checks(const struct cs_planner *planner, const struct cs_drill *dr
 void cs_place_instructions(const struct cs_planner *planner, const struct cs_drill *drill,
                            enum cs_drill_phase phase, struct cs_instructions *to);
 const char *cs_place_not_proven(const struct cs_planner *planner, const struct cs_drill *drill);
+
+/* ---- replicas.c ---- */
+
+void cs_drills_find_failovers(struct cs_planner *planner, enum cs_drill_kind kind);
+
+/* For such a drill: add its checks; its step or way back. */
+void cs_failover_checks(const struct cs_planner *planner, const struct cs_drill *drill,
+                        struct cs_instructions *to);
+void cs_failover_instructions(const struct cs_planner *planner, const struct cs_drill *drill,
+                              enum cs_drill_phase phase, struct cs_instructions *to);
+
+/* Adds for each availability group the query of its replicas, with this text. */
+void cs_plan_check_replicas(const struct cs_planner *planner, struct cs_instructions *to,
+                            enum cs_fixed_text text);
+
+/* The Windows service of the instances that have the replicas. */
+const char *cs_replica_service(const struct cs_planner *planner);
 
 /* ---- recording.c ---- */
 

@@ -90,7 +90,8 @@ static void read_record(struct rehearsal *it, struct cs_drill *drill,
     } else if (watch != CS_NONE && record->kind == CS_KIND_OWNER) {
         it->owners[watch] = cs_watch_find(planner, record->to);
         if (record->t_us > 0 && planner->watches[watch].kind == CS_WATCH_GROUP &&
-            planner->tolerances[watch - planner->design->n_nodes] < CS_TOLERATES_MOVING) {
+            planner->tolerances[watch - planner->design->n_nodes] < CS_TOLERATES_MOVING &&
+            (drill->kind != CS_DRILL_FAILOVER || drill->subject != watch)) {
             note_trouble(drill, CS_T_PLAN_OUT_MOVES);
         }
     } else if (watch != CS_NONE && record->kind == CS_KIND_COUNT) {

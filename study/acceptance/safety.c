@@ -1,6 +1,7 @@
 /* Decides which tests are known to be safe. That the simulation shows no harm is no reason: it
  * lacks what the design leaves out or simplifies. So each list here names what is allowed, and
  * whatever it doesn't name is left alone. */
+#include "models/sql/hosting.h"
 #include "study/acceptance/planner.h"
 
 enum { MOST_NAMED = 6 }; /* obstacles */
@@ -144,12 +145,13 @@ static enum cs_tolerance tolerance_of_resource(const struct cs_design *design, i
                : tolerance_of_type(cs_resource_type_name(&design->resources[resource]));
 }
 
-/* The name of one, in the design or beside it; NULL. */
+/* The name of one whose replicas are unknown, in the design or beside it; NULL. */
 static const char *availability_group(const struct cs_planner *planner)
 {
     for (int i = 0; i < planner->design->n_resources; i++) {
         const struct cs_resource *it = &planner->design->resources[i];
-        if (cs_same_name(cs_resource_type_name(it), AVAILABILITY_GROUP)) {
+        if (cs_same_name(cs_resource_type_name(it), AVAILABILITY_GROUP) &&
+            cs_availability_group_as(planner->design, i) == CS_NONE) {
             return it->name;
         }
     }
@@ -227,6 +229,20 @@ static void classify_unsimulated(struct findings *found, struct cs_unsimulated_p
     }
 }
 
+/* After all else. Only SQL Server may move such a role (A5). Its secondaries may be away, unless
+ * commits need them (A14). */
+static void classify_replicated(struct findings *found, int resource)
+{
+    const struct cs_resource *it = &found->planner->design->resources[resource];
+    const bool needs_all = it->props[CS_P_REQUIRED_SECONDARIES].value > 0;
+    found->planner->may_switch[it->group] = found->tolerances[it->group] >= CS_TOLERATES_MOVING;
+    if (needs_all) {
+        add_obstacle(found, (struct cs_unsimulated_part){it->name, AVAILABILITY_GROUP});
+    }
+    restrict_role(found, it->group, needs_all ? CS_TOLERATES_NOTHING : CS_TOLERATES_STAYING,
+                  CS_T_PLAN_OUT_AVAILABILITY_GROUP, it->name);
+}
+
 /* A role whose service doesn't start on its own node runs only until it is stopped. */
 static void keep_roles_without_return(struct findings *found)
 {
@@ -257,12 +273,18 @@ void cs_planner_classify(struct cs_planner *planner)
     cs_planner_note_installations(planner);
     const char *replicated = availability_group(planner);
     for (int i = 0; i < design->n_resources; i++) {
-        classify_resource(&found, i, replicated);
+        if (cs_availability_group_as(design, i) == CS_NONE) {
+            classify_resource(&found, i, replicated);
+        }
     }
     for (size_t i = 0; i < planner->n_unsimulated; i++) {
         classify_unsimulated(&found, planner->unsimulated[i]);
     }
     keep_roles_without_return(&found);
+    planner->may_switch = CS_NEW_ARRAY(planner->arena, bool, groups + 1);
+    for (int g = 0; g < design->sql.n_groups; g++) {
+        classify_replicated(&found, design->sql.groups[g].resource);
+    }
     if (found.n_obstacles > MOST_NAMED) {
         cs_text_puts(&found.obstacles, CS_PLAN_TEXT(planner, CS_T_PLAN_AND_OTHERS));
     }
@@ -324,6 +346,7 @@ static enum cs_tolerance demand_on(const struct cs_planner *planner, const struc
         break;
     case CS_REACH_SHARED:
         return CS_TOLERATES_MOVING;
+    case CS_REACH_REPLICA: /* see `may_switch` */
     case CS_REACH_COMPUTER:
         break;
     }
@@ -401,8 +424,8 @@ static const char *risk_of(const struct cs_planner *planner, const struct cs_dri
     if (cs_is_assumed(drill->node)) {
         return because(planner, drill, CS_T_PLAN_OUT_ASSUMED, drill->node);
     }
-    if (planner->obstacles != NULL && reach != CS_REACH_MOVE && reach != CS_REACH_RESOURCE &&
-        drill->kind != CS_DRILL_RECORDER) {
+    if (planner->obstacles != NULL && reach != CS_REACH_MOVE && reach != CS_REACH_REPLICA &&
+        reach != CS_REACH_RESOURCE && drill->kind != CS_DRILL_RECORDER) {
         return because(planner, drill, CS_T_PLAN_OUT_OBSTACLES, planner->obstacles);
     }
     if (unknown_basis(design, drill->kind) != NULL) {
@@ -426,7 +449,10 @@ static const char *risk_of(const struct cs_planner *planner, const struct cs_dri
         const char *no_start = risk_of_no_start(planner, drill, i);
         if (planner->tolerances[i] < demand_on(planner, drill, i) &&
             (no_start == NULL || planner->lacking[i] == 0)) {
-            return because(planner, drill, CS_T_PLAN_OUT_KEEPS_DATA, design->groups[i].name);
+            const bool is_primary = planner->may_switch[i] && drill->start[i] == drill->place;
+            return because(planner, drill,
+                           is_primary ? CS_T_PLAN_OUT_PRIMARY : CS_T_PLAN_OUT_KEEPS_DATA,
+                           design->groups[i].name);
         }
         if (no_start != NULL) {
             return no_start;

@@ -25,6 +25,9 @@ static const char *services_of_roles(const struct cs_planner *planner)
             cs_plan_list_quoted(planner, &names, service);
         }
     }
+    if (planner->design->sql.n_groups > 0) {
+        cs_plan_list_quoted(planner, &names, cs_replica_service(planner));
+    }
     return names.length == 0 ? ""
                              : cs_arena_printf(planner->arena, " -and @(%s) -notcontains $_.Name",
                                                cs_text_keep(planner->arena, &names));

@@ -90,10 +90,16 @@ const char *cs_where(const struct cs_evidence *e, int domain);
 
 /* replicas.c */
 cs_design_finder cs_propose_group_members, cs_propose_logins, cs_propose_data_movement,
-    cs_propose_automatic_failover;
+    cs_propose_automatic_failover, cs_propose_listeners;
 
 /* sql_cluster.c */
 cs_design_finder cs_propose_sql_cluster;
+
+/* Adds to the role an address resource on each network on which the role `like` has one, and a
+ * network name that depends on them. Returns its name; NULL if there is none. `earlier` counts the
+ * names that the candidate has added before, whose addresses are taken. */
+const char *cs_add_network_name(const struct cs_evidence *e, const char *role, const char *wanted,
+                                const struct cs_group *like, int earlier, struct cs_candidate *c);
 
 /* Sets the possible owners of a resource, as --set names it, to the first two nodes. */
 void cs_limit_to_two_nodes(const struct cs_evidence *e, const char *role, const char *resource,

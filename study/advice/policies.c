@@ -198,13 +198,14 @@ bool cs_propose_separate_monitor(const struct cs_evidence *e, const struct cs_re
 /* HostRecordTTL in seconds: Microsoft's (facts 1.6.g), and ours for a design that has that. */
 enum { RECOMMENDED = 300, SHORT = 60 };
 
-/* `place`: of a network name with addresses in several subnets. */
+/* `place`: of a network name with addresses in several subnets, of which DNS has only one. */
 static bool lower_ttl(const struct cs_evidence *e, int place, int seconds, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
     const struct cs_resource *name = place < design->n_resources ? &design->resources[place] : NULL;
     if (name == NULL || name->type != CS_TYPE_NETWORK_NAME || name->n_providers < 2 ||
-        design->groups[name->group].is_core || name->props[CS_P_HOST_RECORD_TTL].value <= seconds) {
+        design->groups[name->group].is_core || name->props[CS_P_HOST_RECORD_TTL].value <= seconds ||
+        name->props[CS_P_REGISTER_ALL_PROVIDERS_IP].value != 0) {
         return false;
     }
     c->words.role = design->groups[name->group].name;

@@ -62,12 +62,36 @@ bool cs_propose_data_movement(const struct cs_evidence *e, int place, struct cs_
     return c->changes.count > 0;
 }
 
+/* For all groups at once: the application needs each of its databases. */
+bool cs_propose_listeners(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    int added = 0;
+    for (int g = 0; place == 0 && g < design->sql.n_groups; g++) {
+        const struct cs_resource *it = &design->resources[design->sql.groups[g].resource];
+        const int shared = design->resources[design->sql.groups[g].listener].group;
+        const char *role = design->groups[it->group].name;
+        const char *name = shared == it->group
+                               ? NULL
+                               : cs_add_network_name(e, role,
+                                                     cs_arena_printf(e->arena, "LISTENER%d", g + 1),
+                                                     &design->groups[shared], added++, c);
+        if (name != NULL) {
+            const char *needs = it->n_providers == 0 ? cs_arena_printf(e->arena, "([%s])", name)
+                                                     : cs_arena_printf(e->arena, "(%s) and [%s]",
+                                                                       it->expression, name);
+            cs_candidate_set(e->arena, c, cs_as_json(e->arena, needs),
+                             "Groups[%s].Resources[%s].DependencyExpression", role, it->name);
+        }
+    }
+    return c->changes.count > 0;
+}
+
 /* The partner is the first secondary that is synchronous already, else the first one. */
 bool cs_propose_automatic_failover(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_availability_group *group = name_group(e, place, c);
-    cs_nodes owners = group == NULL ? 0 : cs_automatic_owners(group, group->primary);
-    if (group == NULL || (owners & (owners - 1)) != 0) {
+    if (group == NULL || cs_has_automatic_partner(group)) {
         return false;
     }
     int partner = CS_NONE;

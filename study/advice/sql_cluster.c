@@ -54,10 +54,8 @@ static const char *add_resource(const struct cs_evidence *e, const char *role, c
     return name;
 }
 
-/* An address on each network on which the role `like` has one. Returns the name of the network name
- * that depends on them; NULL if there is none. */
-static const char *add_network_name(const struct cs_evidence *e, const char *role,
-                                    const struct cs_group *like, struct cs_candidate *c)
+const char *cs_add_network_name(const struct cs_evidence *e, const char *role, const char *wanted,
+                                const struct cs_group *like, int earlier, struct cs_candidate *c)
 {
     enum { RECORD_TTL = 300 }; /* seconds, as Microsoft recommends for several subnets */
     const struct cs_design *design = e->scenario->design;
@@ -67,9 +65,12 @@ static const char *add_network_name(const struct cs_evidence *e, const char *rol
         const struct cs_resource *it = &design->resources[like->resources[i]];
         if (it->type == CS_TYPE_IP_ADDRESS && it->network != CS_NONE) {
             const char *name = add_resource(
-                e, role, cs_arena_printf(e->arena, "SQL IP %d", ++count), CS_TYPE_IP_ADDRESS,
+                e, role, cs_arena_printf(e->arena, "%s IP %d", wanted, ++count), CS_TYPE_IP_ADDRESS,
                 "Network", design->networks[it->network].name, c);
-            const char *address = cs_next_address(e, &design->networks[it->network], it->address);
+            const char *address = it->address;
+            for (int k = 0; k <= earlier; k++) {
+                address = cs_next_address(e, &design->networks[it->network], address);
+            }
             if (address != NULL) {
                 cs_candidate_set(e->arena, c, address, "Groups[%s].Resources[%s].Address", role,
                                  name);
@@ -81,7 +82,7 @@ static const char *add_network_name(const struct cs_evidence *e, const char *rol
     if (addresses == NULL) {
         return NULL;
     }
-    const char *name = add_resource(e, role, "SQL", CS_TYPE_NETWORK_NAME, "DependencyExpression",
+    const char *name = add_resource(e, role, wanted, CS_TYPE_NETWORK_NAME, "DependencyExpression",
                                     cs_arena_printf(e->arena, "(%s)", addresses), c);
     if (count > 1) {
         cs_candidate_set(e->arena, c, cs_arena_printf(e->arena, "%d", RECORD_TTL),
@@ -155,7 +156,7 @@ bool cs_propose_sql_cluster(const struct cs_evidence *e, int place, struct cs_ca
     cs_candidate_set(e->arena, c,
                      cs_arena_printf(e->arena, "{\"Name\":\"%s\",\"Priority\":3000}", role),
                      "Groups[+]");
-    const char *name = add_network_name(e, role, &design->groups[server->group], c);
+    const char *name = cs_add_network_name(e, role, "SQL", &design->groups[server->group], 0, c);
     if (name == NULL) {
         return false;
     }

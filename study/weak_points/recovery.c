@@ -75,6 +75,23 @@ static void fail_groups_over(struct cs_arena *arena, struct cs_simulator *simula
     }
 }
 
+/* As in a campaign, the operator stays until each group has a usable primary. */
+static void fail_groups_back(struct cs_arena *arena, struct cs_simulator *simulator)
+{
+    const struct cs_world *w = cs_simulator_world(simulator);
+    const cs_time end = now(simulator) + RESTORING;
+    for (int g = 0; g < w->design->n_groups; g++) {
+        while (cs_group_needs_watching(w, g) && now(simulator) < end) {
+            const cs_time before = now(simulator);
+            wait(simulator, CS_WATCH_INTERVAL);
+            if (now(simulator) == before) {
+                return; /* the run has reached its limit of events */
+            }
+            fail_groups_over(arena, simulator);
+        }
+    }
+}
+
 /* A database that has lost its files waits for a person when they are back. */
 static void recover_databases(struct cs_arena *arena, struct cs_simulator *simulator)
 {
@@ -247,6 +264,7 @@ void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,
         wait(simulator, reaction);
         start_roles(arena, simulator, true);
         recover_databases(arena, simulator);
+        fail_groups_back(arena, simulator);
     }
     wait(simulator, RESTORING);
 }

@@ -369,6 +369,15 @@ static void add_review(struct cs_arena *arena, const struct cs_scenario *scenari
                        struct cs_sizing *sizing)
 {
     sizing->operators = cs_operators_assumption(arena, scenario->design);
+    for (int g = 0; g < scenario->design->sql.n_groups; g++) {
+        const struct cs_availability_group *group = &scenario->design->sql.groups[g];
+        sizing->has_replicas = true;
+        sizing->has_manual_failover |= !cs_has_automatic_partner(group);
+        for (int k = 0; k < group->n_replicas; k++) {
+            sizing->has_asynchronous |= !group->replicas[k].is_synchronous;
+        }
+    }
+    sizing->has_xprotect = scenario->design->xprotect.present;
     sizing->errors = scenario->errors;
     sizing->n_errors = (size_t)scenario->n_errors;
     sizing->review_command = scenario->review_command;

@@ -41,6 +41,7 @@ static const struct wrong {
     {"ag-primary-lost", "e1", SET(SECONDARY ".FailoverMode=MANUAL")},
     {"ag-primary-restarts", "e1", SET(SECONDARY ".FailoverMode=MANUAL")},
     {"ag-required-secondary", "e1", SET(AG1 ".RequiredSynchronizedSecondariesToCommit=0")},
+    {"ag-login-timeout", "e1", SET("XProtect.MultiSubnetFailover=1")},
     {"ag-two-subnets", "e1", SET("XProtect.MultiSubnetFailover=1")},
     {"airport-room-a-lost", "e4", SET("Storage.Mirror.WitnessFaultDomain=Room A")},
     {"airport-room-b-lost", "e3", SET("Computers[FILES1].FaultDomain=Room B")},

@@ -1,5 +1,6 @@
 /* Availability groups, from the design to every result. */
 #include <criterion/criterion.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -14,6 +15,7 @@
 #define AG1(change)   SET("Groups[SQL Server].Resources[AG1]." change)
 #define ASYNCHRONOUS  GROUP("Replicas[1].AvailabilityMode=ASYNCHRONOUS_COMMIT")
 #define MANUAL        GROUP("Replicas[1].FailoverMode=MANUAL")
+#define SUSPENDED     GROUP("Replicas[1].SuspendedFor=2h")
 #define STANDARD      SET("SqlServer.Edition=Standard")
 #define ONE_DATABASE  GROUP("Databases=[Surveillance]")
 #define REPLICA_ON(on)                                                                             \
@@ -48,6 +50,12 @@ Test(replicas, an_invalid_group_gets_one_error)
         REFUSED(STANDARD ONE_DATABASE SET("Nodes[+]={Name: N3}") REPLICA_ON("N3"), "has at most 2"),
         REFUSED(SET("SqlServer.Edition=Express"), "Express has no availability groups"),
         REFUSED(SET("SqlServer.Version=\"2014\""), "\"DbFailover\" needs SQL Server 2016"),
+        REFUSED(SET("SqlServer.Version=\"2014\"") AG1("DbFailover=0") SET("Nodes[+]={Name: N3}")
+                    REPLICA_ON("N3") GROUP("Replicas[2].FailoverMode=AUTOMATIC"),
+                "3 replicas with automatic failover"),
+        REFUSED(SET("SqlServer.Edition=Web"), "is not an edition"),
+        REFUSED(GROUP("Resource=SQL"), "is of type Network Name"),
+        REFUSED(GROUP("Resource=AGX"), "no resource \"AGX\""),
         REFUSED(REPLICA_ON("N2"), "already has a replica on this node"),
         REFUSED(GROUP("Replicas[1].FailoverMode=AUTOMATC"), "Did you mean \"AUTOMATIC\"?"),
         REFUSED(GROUP("Replicas=[]"), "Add at least one replica"),
@@ -77,11 +85,17 @@ Test(replicas, a_result_says_why_the_group_did_not_help)
         {SCENE("database-not-added"), "Surveillance_IDP is in no availability group"},
         {SCENE("basic-groups-apart"), "the listener that it shares leads to N1"},
         {SCENE("required-secondary"), "(error 988)"},
+        {SCENE("login-timeout"), "Logins to the listener of AG1 timed out"},
+        {FAILS("PowerLoss N1") GROUP("Replicas[1].HasLogins=false") " --until 310m",
+         "Log-in is still unavailable"},
         {SCENE("log-fills"), "(error 9002)"},
         {SCENE("database-disk"), "N1 loses the disk of database Surveillance_IDP."},
         {FAILS("PowerLoss N1") MANUAL, "Failover of AG1 to N2 is manual"},
         {FAILS("Crash N1") MANUAL ASYNCHRONOUS, "AG1 does not fail over to it automatically"},
-        {FAILS("Suspend-ClusterNode N1") MANUAL, "N1 could not be drained"},
+        {FAILS("Suspend-ClusterNode N1") MANUAL,
+         "N1 could not be drained: AG1 has no synchronized"},
+        {FAILS("PowerLoss N1") SUSPENDED, "fail over to N2. AG1 fails to start there."},
+        {FAILS("PowerLoss N1") SUSPENDED, "Still unavailable: 7 of 8 services.\n"},
         {FAILS("FailReplicaDisk N1") " --fault 'FailReplicaDisk N2 after 5m'",
          "The replica of AG1 on N1 had lost its disk"},
         {FAILS("BadUpdate AG1"), "SQL Server (N1) crashes. Another failure kept AG1 from starting"},
@@ -100,6 +114,44 @@ Test(replicas, a_result_says_why_the_group_did_not_help)
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         (void)expect(rows[i], 0);
     }
+}
+
+Test(replicas, a_comparison_names_the_new_risks)
+{
+    (void)expect((struct row){"@ compare " CS_SOURCE_DIR "/scenarios/designs/xprotect.json " DESIGN
+                              " --years 50 --width 1000",
+                              "each replica has its own disk. Their failures cause"},
+                 0);
+}
+
+Test(replicas, an_operator_fails_back_from_a_primary_that_the_application_cannot_use)
+{
+    static const char *const faults[] = {GROUP("Replicas[1].HasLogins=false"), ONE_DATABASE};
+    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++) {
+        char command[1000];
+        (void)snprintf(
+            command, sizeof command,
+            "@ campaign %s --years 40 --service 'Log in' %s | grep -E 'Availability: 99\\.[89]'",
+            DESIGN, faults[i]);
+        (void)expect((struct row){command, "Availability: 99."}, 0);
+    }
+}
+
+Test(replicas, init_keeps_to_what_an_old_version_has)
+{
+    (void)expect((struct row){"@ init design d.json --template sql --sql availability-group "
+                              "--sql-version 2014 --nodes A,B,C && @ check d.json",
+                              "no errors"},
+                 0);
+}
+
+Test(replicas, a_diagram_has_the_secondary)
+{
+    (void)expect(
+        (struct row){
+            FAILS("FailReplicaDisk N2") " --report r.html && grep -o '>AG1 replica<' r.html",
+            ">AG1 replica<"},
+        0);
 }
 
 Test(replicas, a_manual_or_asynchronous_pair_is_no_error)

@@ -30,13 +30,13 @@ Expect 'syntax that Windows PowerShell 5.1 lacks' $parts.Where({
 $own = $parts.Where({ $_.GetType().Name -eq 'FunctionDefinitionAst' }).Name
 $commands = $parts.Where({ $_.GetType().Name -eq 'CommandAst' }).ForEach({ $_.GetCommandName() })
 Expect 'commands other than Get-*' ($commands.Where({ $_ -and $_ -notin $own -and $_ -notlike 'Get-*' }) | Sort-Object -Unique) (
-    'ConvertTo-Json ForEach-Object Invoke-Command Test-Path Where-Object Write-Host Write-Warning')
+    'ConvertTo-Json ForEach-Object Invoke-Command New-Object Test-Path Where-Object Write-Host Write-Warning')
 Expect 'commands of sections' $parts.Where({
     $_.GetType().Name -eq 'CommandAst' -and $_.GetCommandName() -eq 'Section' -and $_.CommandElements[2].Value -notlike 'Get-*' }) ''
 Expect parameters ($parts.Where({ $_.GetType().Name -eq 'CommandParameterAst' }).ParameterName | Sort-Object -Unique) (
     'ArgumentList Compress ComputerName Depth Destination ErrorAction ErrorVariable Filter FilterXPath LiteralPath LogName Node Oldest ScriptBlock TimeSpan')
 Expect methods ($parts.Where({ $_.GetType().Name -eq 'InvokeMemberExpressionAst' }).Member.Value | Sort-Object -Unique) (
-    'AddDays AppendAllLines Close Combine CreateDirectory Exists GetFiles GetFileSystemInfos GetUnresolvedProviderPathFromPSPath ' +
+    'AddDays AppendAllLines Close Combine CreateDirectory Exists Fill GetFiles GetFileSystemInfos GetUnresolvedProviderPathFromPSPath ' +
     'Insert Matches Open ReadBytes Substring ToString ToUniversalTime ToXml Trim Write WriteAllText')
 
 # ---- Its runs ----
@@ -45,9 +45,10 @@ function Get-Files([string]$Case) { [IO.Directory]::GetFiles("$Work/$Case").ForE
 function Get-Content([string]$Case) { (Get-Files $Case).ForEach({ [IO.File]::ReadAllText("$Work/$Case/$_") }) -join "`n" }
 
 # Returns the configuration. $Failures: each recorded step with its object, or a number of objects.
-function Test-Case([string]$Case, [string[]]$Failing, [string]$Failures, [int]$Status, [string]$Culture = 'de-DE', [switch]$Odd, [int]$Days = 7) {
+function Test-Case([string]$Case, [string[]]$Failing, [string]$Failures, [int]$Status, [string]$Culture = 'de-DE', [switch]$Odd, [int]$Days = 7,
+    [switch]$Replicated) {
     [cultureinfo]::CurrentCulture = $Culture
-    Reset-Mock -Failing $Failing -Odd:$Odd -Disks "$Work/.disks"
+    Reset-Mock -Failing $Failing -Odd:$Odd -Replicated:$Replicated -Disks "$Work/.disks"
     $printed = & $Script -Destination "$Work/$Case" -Days $Days *>&1
     Expect "${Case}: exit status" $LASTEXITCODE $Status
     $export = ConvertFrom-Json ([IO.File]::ReadAllText("$Work/$Case/configuration.json"))
@@ -85,6 +86,11 @@ Expect 'odd: files' (Get-Files 'odd [1]') ('configuration.json events.jsonl NODE
     'NODE2.example.local_cluster.log VMS.ERRORLOG VMS.ERRORLOG.1 VMS.ERRORLOG.2')
 Expect 'odd: a clustered service of another maker' $export.Services.Where({ $_.Name -eq 'ArchivDienst' }).SystemName NODE2
 Expect 'odd: names' $export.Groups[0, 4].Name "Verf$([char]0xFC)gbarer Speicher Akten [a-z]*"
+
+$export = Test-Case replicated -Replicated
+Expect 'replicas, as each instance sees them' $export.Replicas.replica_server_name 'NODE1\VMS NODE2\VMS NODE1\VMS NODE2\VMS'
+Expect 'databases in no group' $export.Databases.Where({ -not $_.group_name }).name 'master master'
+$null = Test-Case one-replica 'SQL NODE1' 'Replicas NODE1.VMS' -Replicated
 
 foreach ($command in 'Get-ClusterQuorum', 'Get-ClusterNetwork', 'Get-ClusterNetworkInterface', 'Get-ClusterSharedVolume', 'Get-ClusterFaultDomain') {
     $null = Test-Case $command $command $command

@@ -1,5 +1,5 @@
 // Flaws that the generator plants, and how to see that a command has found them.
-import { hasDisks, isCluster, isSpread } from './options.mjs';
+import { hasDisks, hasReplicas, isCluster, isSpread } from './options.mjs';
 
 /** @import { Options } from './options.mjs' */
 /** @import { Json } from './program.mjs' */
@@ -66,6 +66,20 @@ export const FLAWS = [
         plant: content => { mainOf(content).service.RestartAction = 0; },
         checks: ['CHK-POLICY-MAIN-STAYS', 'CHK-POLICY-RESTART-NONE'],
         words: /RestartAction|Let\s+the\s+cluster\s+restart/,
+    },
+    {
+        name: 'a login that is missing on the secondary',
+        fits: hasReplicas,
+        plant: content => { content.SqlServer.AvailabilityGroups[0].Replicas[1].HasLogins = false; },
+        checks: ['CHK-AG-LOGINS'],
+        words: /login/,
+    },
+    {
+        name: 'a suspended secondary',
+        fits: hasReplicas,
+        plant: content => { content.SqlServer.AvailabilityGroups[0].Replicas[1].SuspendedFor = '2h'; },
+        checks: ['CHK-AG-SUSPENDED'],
+        words: /not\s+synchronized|Resume\s+data\s+movement/,
     },
     {
         name: 'no witness',

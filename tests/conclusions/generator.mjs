@@ -48,6 +48,8 @@ const SHAPES = [
     { template: 'sql', hosts: 2, rooms: 2 },
     // Here the serving array alone decides whether a cut link stops log-in.
     { 'template': 'xprotect', 'hosts': 2, 'rooms': 2, 'control-room': 'A' },
+    { template: 'xprotect', sql: 'availability-group' },
+    { template: 'xprotect', sql: 'availability-group', rooms: 2 },
 ];
 
 /**

@@ -11,6 +11,9 @@ export const isCluster = options => options.nodes === undefined || `${options.no
 export const isXProtect = options => options.template === 'xprotect';
 /** @param {Options} options */
 export const isSpread = options => Boolean(options.rooms ?? options.sites ?? options.racks);
+/** @param {Options} options */
+export const hasReplicas = options => options.sql === 'availability-group';
 /** Whether roles have disks. @param {Options} options */
 export const hasDisks = options =>
-    isCluster(options) && options.template !== 'generic' && options.sql !== 'outside';
+    isCluster(options) && options.template !== 'generic' && options.sql !== 'outside' &&
+    !hasReplicas(options);

@@ -1,5 +1,5 @@
 // Parts that the generator plants because a test plan must be careful with them.
-import { isCluster } from './options.mjs';
+import { hasReplicas, isCluster } from './options.mjs';
 
 /** @import { Options } from './options.mjs' */
 /** @import { Json } from './program.mjs' */
@@ -17,7 +17,7 @@ import { isCluster } from './options.mjs';
 export const RISKY_PARTS = [
     {
         name: 'AG1', // only SQL Server may move an availability group
-        fits: isCluster,
+        fits: options => isCluster(options) && !hasReplicas(options),
         plant: content => content.Groups.push({
             Name: 'AG1',
             Resources: [{ Name: 'AG1', ResourceType: 'SQL Server Availability Group' }],

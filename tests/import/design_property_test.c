@@ -72,6 +72,9 @@ static void make_cluster(struct cs_made_export *made, struct cs_stream *stream)
     for (int i = below(stream, 4); i > 0; i--) {
         add_role(made, stream, i);
     }
+    for (int i = below(stream, 4) - 1; i > 0; i--) {
+        cs_export_replicas(made, i == 1 ? "AG1" : "AG2", 20 + i, i == 1 ? "Surveillance" : "Shop");
+    }
 }
 
 /* Removes a section, an object or a property, repeats one, or replaces it. */

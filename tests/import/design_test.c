@@ -8,7 +8,9 @@
 _Static_assert((int)CS_DRAFT_NODES == CS_NODES_MAX && (int)CS_DRAFT_NETWORKS == CS_NETWORKS_MAX &&
                    (int)CS_DRAFT_DISKS == CS_DISKS_MAX && (int)CS_DRAFT_GROUPS == CS_GROUPS_MAX &&
                    (int)CS_DRAFT_RESOURCES == CS_RESOURCES_MAX &&
-                   (int)CS_DRAFT_NAME == CS_NAME_MAX && (int)CS_DRAFT_2025 + 1 == CS_WINDOWS,
+                   (int)CS_DRAFT_DATABASES == CS_DATABASES_MAX &&
+                   (int)CS_DRAFT_REPLICAS == CS_REPLICAS_MAX && (int)CS_DRAFT_NAME == CS_NAME_MAX &&
+                   (int)CS_DRAFT_2025 + 1 == CS_WINDOWS,
                "the importer has the limits of a design");
 
 static struct cs_made_export made;
@@ -111,7 +113,7 @@ Test(imported_design, databases_are_on_an_assumed_server_if_the_cluster_has_no_i
     cs_export_resource(&made, "AG", "Replica", "SQL Server Availability Group", "([AG Name])");
     healthy();
     HAS(made.said, "separate server without a standby, ASSUMED-SQL");
-    HAS(made.said, "only start, stop and fail: Replica. Replicas");
+    HAS(made.said, "without replicas: Replica (the export has no replicas).");
     HAS(attention(), "If XProtect's databases are in availability group Replica,");
     const char *troubles = cs_export_troubles(
         &made, "{'at':'1m','do':'PowerLoss','computer':'ASSUMED-SQL'}");

@@ -146,6 +146,27 @@ void cs_export_xprotect(struct cs_made_export *made)
     cs_export_parameter(made, "Events", "ServiceName", "MilestoneEventServerService");
 }
 
+void cs_export_replicas(struct cs_made_export *made, const char *name, int host,
+                        const char *database)
+{
+    static const char *const nodes[] = {"EAST", "WEST"};
+    cs_export_role(made, name, host);
+    cs_export_resource(made, name, name, "SQL Server Availability Group",
+                       cs_arena_printf(made->arena, "([%s Name])", name));
+    for (size_t i = 0; i < CS_LEN(nodes); i++) {
+        cs_export_add(made, "Replicas",
+                      "{'name':'%s','replica_server_name':'%s','db_failover':true,"
+                      "'availability_mode_desc':'SYNCHRONOUS_COMMIT','session_timeout':10,"
+                      "'failover_mode_desc':'AUTOMATIC','edition':'Standard Edition',"
+                      "'required_synchronized_secondaries_to_commit':0,'product_version':'15.0.2'}",
+                      name, nodes[i]);
+        cs_export_add(made, "Databases",
+                      "{'server_name':'%s','name':'%s','group_name':'%s','is_suspended':false,"
+                      "'synchronization_state_desc':'SYNCHRONIZED'}",
+                      nodes[i], database, name);
+    }
+}
+
 bool cs_export_try_configuration(struct cs_made_export *made,
                                  const struct cs_configuration *configuration)
 {

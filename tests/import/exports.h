@@ -44,6 +44,10 @@ void cs_export_sql(struct cs_made_export *made);
 /* Role VMS with the resources Manager and Events. */
 void cs_export_xprotect(struct cs_made_export *made);
 
+/* Role and resource `name`, with synchronous replicas of the database on EAST and WEST. */
+void cs_export_replicas(struct cs_made_export *made, const char *name, int host,
+                        const char *database);
+
 /* Imports it. It is an assertion if a design results that doesn't load, or if a refusal has no
  * reason. Returns whether there is a design. */
 bool cs_export_try(struct cs_made_export *made);

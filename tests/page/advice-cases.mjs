@@ -69,6 +69,16 @@ export const CASES = {
     SQL_TIMEOUT: made('xprotect', { [`${SQL}HealthCheckTimeout`]: 600000 }, HANG_SQL),
     SQL_LEVEL: made('xprotect', { [`${SQL}FailureConditionLevel`]: 1 }, HANG_SQL),
     AG_DATABASE: replicated({ [`${GROUP}Databases`]: ['Surveillance'] }, LOSE_N1),
+    AG_LISTENER: replicated({
+        [`${GROUP}Databases`]: ['Surveillance', 'SurveillanceLogServerV2'],
+        'Groups[+]': { Name: 'IDP', Resources: [{ Name: 'AG2', ResourceType: 'SQL Server Availability Group' }] },
+        'SqlServer.AvailabilityGroups[+]': {
+            Resource: 'AG2',
+            Databases: ['Surveillance_IDP'],
+            Replicas: ['N1', 'N2'].map(Node =>
+                ({ Node, AvailabilityMode: 'SYNCHRONOUS_COMMIT', FailoverMode: 'AUTOMATIC' })),
+        },
+    }, on('10m', 'Switch-SqlAvailabilityGroup', { group: 'IDP' })),
     AG_LOGINS: replicated({ [`${GROUP}Replicas[1].HasLogins`]: false }, LOSE_N1),
     AG_RESUME: replicated({ [`${GROUP}Replicas[1].SuspendedFor`]: '2h' }, LOSE_N1),
     AG_AUTOMATIC: replicated({

@@ -5,6 +5,7 @@
 
 #include "reports/campaigns/summary/parts.h"
 #include "reports/campaigns/verdicts.h"
+#include "sim/base/caseless.h"
 
 enum { MOST_DESIGNS = 6 };
 
@@ -192,8 +193,49 @@ static void select_designs(const struct cs_document *words, struct cs_comparison
 
 /* ---- The whole ---- */
 
+/* The downtime from the kinds of failure that only nodes with replicas have. */
+static double downtime_from_replicas(const struct cs_sizing_service *service)
+{
+    static const char *const kinds[] = {"InstanceCrash of ", "InstanceHang of ",
+                                        "ReplicaDiskFailure of "};
+    double us = 0;
+    for (size_t i = 0; i < service->n_causes * CS_LEN(kinds); i++) {
+        const struct cs_sizing_cause *cause = &service->causes[i / CS_LEN(kinds)];
+        us += cs_caseless_begins(cause->name, kinds[i % CS_LEN(kinds)]) ? (double)cause->downtime_us
+                                                                        : 0;
+    }
+    return us;
+}
+
+/* Of the one of the two that has an availability group. */
+static void tell_new_risks(struct cs_document *draft, const struct cs_pair *pair)
+{
+    const int side = pair->designs[1]->has_replicas ? 1 : 0;
+    if (pair->designs[side]->has_replicas == pair->designs[!side]->has_replicas) {
+        return;
+    }
+    const struct cs_sizing *design = pair->designs[side];
+    const double us = downtime_from_replicas(pair->services[side]);
+    const char *sentences[] = {
+        CS_SAID(draft, CS_T_NEW_RISKS, {"letter", pair->letters[side]}),
+        us > 0 ? CS_SAID(draft, CS_T_NEW_RISKS_COST, {"span", cs_say_roughly(draft->arena, us)},
+                         {"name", cs_service_label(draft, pair->difference->subject)})
+               : NULL,
+        design->has_manual_failover ? cs_doc_fixed(draft, CS_T_NEW_RISKS_MANUAL) : NULL,
+        design->has_asynchronous ? cs_doc_fixed(draft, CS_T_NEW_RISKS_LOSS) : NULL,
+        cs_doc_fixed(draft, CS_T_NEW_RISKS_LATENT),
+        design->has_xprotect ? cs_doc_fixed(draft, CS_T_NEW_RISKS_SUPPORT) : NULL};
+    const char *text = NULL;
+    for (size_t i = 0; i < CS_LEN(sentences); i++) {
+        text = cs_join(draft, text, " ", sentences[i]);
+    }
+    cs_doc_text(draft, CS_INK_PLAIN, text);
+}
+
+/* `pair` is NULL if the designs aren't compared. */
 static struct cs_paragraphs find_warnings(const struct cs_document *words,
-                                          const struct cs_sizing_comparison *comparison)
+                                          const struct cs_sizing_comparison *comparison,
+                                          const struct cs_pair *pair)
 {
     size_t count = comparison->n_designs;
     const char **titles = CS_NEW_ARRAY(words->arena, const char *, count);
@@ -205,6 +247,9 @@ static struct cs_paragraphs find_warnings(const struct cs_document *words,
                    count == 2 ? CS_T_SIZE_MISSED_CHANGE : CS_T_SIZE_MISSED_CHANGES);
     cs_tell_warnings(&draft, comparison->designs, titles, count);
     cs_tell_operators(&draft, comparison->designs, count);
+    if (pair != NULL) {
+        tell_new_risks(&draft, pair);
+    }
     return cs_paragraphs_of(&draft);
 }
 
@@ -219,17 +264,18 @@ cs_summarize_comparison(const struct cs_document *words,
     struct cs_document draft = cs_draft(words);
     summary->comparison = comparison;
     summary->choice = SIZE_MAX;
-    summary->warnings = find_warnings(words, comparison);
     if (cs_tell_nothing_fails(&draft, comparison->designs, count) || asked == NULL || count < 2) {
         summary->verdict = (struct cs_sizing_verdict){
             cs_doc_fixed(words, CS_T_FRONT_NOT_COMPARED),
             draft.count > 0 ? cs_paragraphs_of(&draft).list[0].text
                             : cs_doc_fixed(words, CS_T_FRONT_NOTHING_COMMON),
             CS_INK_DOUBT};
+        summary->warnings = find_warnings(words, comparison, NULL);
         return summary;
     }
     summary->is_compared = true;
     summary->pair = find_pair(words->arena, comparison, find_difference(comparison, asked));
+    summary->warnings = find_warnings(words, comparison, pair);
     summary->name = cs_service_label(words, pair->difference->subject);
     summary->conclusion = cs_lettered_verdicts(words->arena, words->cover->language,
                                                comparison)[pair->rival - 1];

@@ -6,6 +6,7 @@
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
 #include "reports/story/pool.h"
+#include "reports/story/replicas.h"
 
 /* Keeps the `most` that matter most, in their order. */
 static void keep(struct cs_brief_machines *machines, size_t most)
@@ -91,6 +92,28 @@ static void find_roles(const struct cs_brief_marks *marks, struct cs_brief_machi
     }
 }
 
+/* After the roles. A healthy one takes no role's place. */
+static void find_secondaries(const struct cs_brief_marks *marks, struct cs_brief_machine *node)
+{
+    const struct cs_story *story = marks->story;
+    for (size_t i = 0; i < story->n_told; i++) {
+        const struct cs_told *role = &story->told[i];
+        if (!cs_brief_is(role, "group") ||
+            cs_same_text(cs_brief_owner(marks, role->id, true), node->told->id)) {
+            continue;
+        }
+        const struct cs_secondary it = cs_secondary_on(story, role->id, node->name, marks->at);
+        const bool is_down = node->mark != NULL && node->mark->whole;
+        if (it.name == NULL || (it.is_healthy && node->n_roles + 1 >= marks->most) ||
+            (is_down && cs_same_text(cs_brief_owner(marks, role->id, false), node->told->id))) {
+            continue;
+        }
+        struct cs_brief_mark *mark = CS_NEW(story->arena, struct cs_brief_mark);
+        *mark = (struct cs_brief_mark){.text = it.state, .failed = !it.is_healthy};
+        add_role(marks, node, &(struct cs_brief_role){it.name, it.name, CS_BRIEF_STAYS, mark});
+    }
+}
+
 /* What the record says to run on a computer outside the cluster; NULL: nothing. */
 static const struct cs_told *runs_on_computer(const struct cs_story *story,
                                               const struct cs_record *record)
@@ -163,6 +186,9 @@ struct cs_brief_machines cs_brief_nodes(const struct cs_brief_marks *marks)
         }
     }
     find_roles(marks, &nodes);
+    for (size_t i = 0; i < nodes.count && cs_first_of_type(story, CS_PT_ENGINE) != NULL; i++) {
+        find_secondaries(marks, &nodes.list[i]);
+    }
     if (!has_roles(story)) {
         find_standalone(marks, &nodes);
     }

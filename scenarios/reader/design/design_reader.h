@@ -69,6 +69,9 @@ void cs_design_read_availability(struct cs_design_reader *d, const cJSON *item);
 /* Whether that list names the resource. One that it doesn't name only starts, stops and fails. */
 bool cs_is_listed_group(const cJSON *root, const char *resource);
 
+/* Whether an entry of that list names no resource of that type, or one that another entry names. */
+bool cs_lists_unknown_group(const cJSON *root);
+
 /* recorders.c. What protects the recording servers, and their cameras: after the components of
  * `xprotect`. */
 void cs_design_read_recorders(struct cs_design_reader *d, const cJSON *xprotect);

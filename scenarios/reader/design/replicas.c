@@ -7,6 +7,7 @@
 #include "scenarios/reader/settings.h"
 
 enum { MOST_SYNCHRONOUS = 5, MOST_SYNCHRONOUS_BEFORE_2019 = 3, MOST_BASIC = 2 }; /* A2, A42 */
+enum { MOST_AUTOMATIC_BEFORE_2016 = 2 };
 
 bool cs_is_listed_group(const cJSON *root, const char *resource)
 {
@@ -20,6 +21,22 @@ bool cs_is_listed_group(const cJSON *root, const char *resource)
         }
     }
     return false;
+}
+
+bool cs_lists_unknown_group(const cJSON *root)
+{
+    int unknown = cJSON_GetArraySize(
+        cs_json_member(cs_json_member(root, "SqlServer"), "AvailabilityGroups"));
+    for (const cJSON *role = cJSON_GetArrayItem(cs_json_member(root, "Groups"), 0);
+         role != NULL && unknown > 0; role = role->next) {
+        for (const cJSON *it = cJSON_GetArrayItem(cs_json_member(role, "Resources"), 0); it != NULL;
+             it = it->next) {
+            unknown -= cs_is_listed_group(root, cs_text_at(cs_json_member(it, "Name"))) &&
+                       cs_same_name(cs_text_at(cs_json_member(it, "ResourceType")),
+                                    cs_types[CS_TYPE_AVAILABILITY_GROUP].name);
+        }
+    }
+    return unknown > 0;
 }
 
 /* Whether "Version" names a year before this one. */
@@ -89,8 +106,10 @@ static void check_counts(struct cs_design_reader *d, const cJSON *list,
     const struct cs_sql *sql = &d->design->sql;
     int most = is_before(sql, 2019) ? MOST_SYNCHRONOUS_BEFORE_2019 : MOST_SYNCHRONOUS;
     int synchronous = 0;
+    int automatic = 0;
     for (int k = 0; k < group->n_replicas; k++) {
         synchronous += group->replicas[k].is_synchronous;
+        automatic += group->replicas[k].is_automatic;
     }
     if (sql->edition == CS_EDITION_STANDARD && group->n_replicas > MOST_BASIC) {
         cs_error(d->reader, list,
@@ -102,6 +121,11 @@ static void check_counts(struct cs_design_reader *d, const cJSON *list,
                  "The group has %d synchronous replicas, but this version of SQL Server allows %d. "
                  "Set the others to \"ASYNCHRONOUS_COMMIT\".",
                  synchronous, most);
+    } else if (automatic > MOST_AUTOMATIC_BEFORE_2016 && is_before(sql, 2016)) {
+        cs_error(d->reader, list,
+                 "The group has %d replicas with automatic failover, but this version of SQL "
+                 "Server allows 2. Set the others to \"MANUAL\".",
+                 automatic);
     }
 }
 
@@ -179,6 +203,7 @@ static void place_role(struct cs_design_reader *d, struct cs_availability_group 
     group->primary = cs_replica_on(group, role->initial_owner);
     if (group->primary == CS_NONE) {
         group->primary = 0;
+        role->initial_owner = CS_NONE; /* no second error about its owners */
         cs_error(d->reader, cs_json_member(item, "OwnerNode"),
                  "This node has no replica of the availability group. Choose one that has.");
     }
@@ -187,6 +212,7 @@ static void place_role(struct cs_design_reader *d, struct cs_availability_group 
                  "An availability group needs a role of its own that exists. Move its resource to "
                  "such a role.");
     }
+    group->replicas[group->primary].suspended_for = 0; /* only secondaries are suspended */
     resource->possible_owners = cs_automatic_owners(group, group->primary);
     for (int i = 0; i < resource->n_providers; i++) {
         if (d->design->resources[resource->providers[i]].type == CS_TYPE_NETWORK_NAME) {

@@ -249,15 +249,19 @@ static void read_network_of(struct cs_design_reader *d, const cJSON *item,
 }
 
 /* Properties that one type of resource alone has. */
-static void check_own_properties(struct cs_reader *reader, const cJSON *item,
+static void check_own_properties(struct cs_design_reader *d, const cJSON *item,
                                  const struct cs_resource *resource)
 {
+    struct cs_reader *reader = d->reader;
     for (int i = 0; i < CS_PROPS; i++) {
         const cJSON *member = cs_json_member(item, cs_props[i].name);
         if (member == NULL || cs_prop_fits(i, resource->type)) {
             continue;
         }
         if (strcmp(cs_resource_type_name(resource), cs_types[cs_props[i].owner].name) == 0) {
+            if (cs_lists_unknown_group(d->root)) {
+                return; /* the error is in that list */
+            }
             cs_error_at_key(reader, member,
                             "\"%s\" needs the replicas of this group. List them in "
                             "\"AvailabilityGroups\" of \"SqlServer\".",
@@ -294,7 +298,7 @@ static void read_resource_members(struct cs_design_reader *d, const cJSON *item,
                      resource->timings);
     read_disk_of(d, item, resource);
     read_network_of(d, item, resource);
-    check_own_properties(reader, item, resource);
+    check_own_properties(d, item, resource);
     read_dns_name(reader, item, resource);
     const cJSON *service = cs_json_member(item, "ServiceName");
     if (service != NULL && cs_types[resource->type].class != CS_CLASS_SERVICE) {

@@ -443,6 +443,8 @@ static void read_edition(struct cs_reader *reader, const cJSON *item, struct cs_
     if (edition != NULL &&
         cs_read_choice(reader, edition, "an edition of SQL Server", names, CS_EDITIONS, &choice)) {
         sql->edition = (enum cs_edition)choice;
+    } else if (edition != NULL) {
+        sql->edition = CS_EDITION_ENTERPRISE; /* whose limits cause no further errors */
     }
 }
 

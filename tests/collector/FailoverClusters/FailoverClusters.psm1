@@ -13,11 +13,13 @@ enum FaultDomainType : uint { Site = 1000; Node = 4000 }
 
 . $PSScriptRoot/cluster.ps1
 . $PSScriptRoot/logs.ps1
+. $PSScriptRoot/replicas.ps1
 
 # Begins a run. Failing: commands, or 'COMMAND OBJECT', that report an error. Odd: a German cluster
 # with a cloud witness, awkward names, a second instance and no events on NODE1. The nodes' disks
-# are folders in Disks.
-function Reset-Mock([string[]]$Failing, [switch]$Odd, [string]$Disks) {
+# are folders in Disks. Replicated: an availability group in place of the clustered instance.
+function Reset-Mock([string[]]$Failing, [switch]$Odd, [switch]$Replicated, [string]$Disks) {
+    $script:Replicated = $Replicated
     $script:Failing = $Failing
     $script:Odd = $Odd
     $script:Disks = $Disks
@@ -135,4 +137,4 @@ function Get-ItemProperty {
 }
 
 Export-ModuleMember Reset-Mock, Get-Cluster*, Get-Date, Invoke-Command, Get-CimInstance, Get-Service,
-    Get-IscsiConnection, Get-WinEvent, Test-Path, Get-ItemProperty
+    Get-IscsiConnection, Get-WinEvent, Test-Path, Get-ItemProperty, New-Object

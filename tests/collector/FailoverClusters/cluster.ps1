@@ -62,6 +62,15 @@ function New-Networks {
     }
 }
 
+function Add-Instance {
+    $sql = New-Group 'SQL Server (VMS)' Unknown $Nodes
+    Add-AccessPoint $sql 'SQL IP Address 1 (SQLVMS)' 10.20.1.21 'SQL Network Name (SQLVMS)' SQLVMS
+    Add-Disk $sql 'SQL Disk' S 200GB
+    Add-Resource $sql 'SQL Server (VMS)' 'SQL Server' '([SQL Disk]) and ([SQL Network Name (SQLVMS)])' ([ordered]@{
+        VirtualServerName = 'SQLVMS'; InstanceName = 'VMS'; HealthCheckTimeout = 60000u; FailureConditionLevel = 3u })
+    Add-Resource $sql 'SQL Server Agent (VMS)' 'SQL Server Agent' '([SQL Server (VMS)])' ([ordered]@{ VirtualServerName = 'SQLVMS'; InstanceName = 'VMS' })
+}
+
 function New-Cluster {
     $script:Cluster = [pscustomobject]@{
         Name = 'CLUSTER1'; Domain = 'example.local'; Description = 'SECRET'; SharedVolumeSecurityDescriptor = [byte[]](1, 0, 4)
@@ -91,12 +100,7 @@ function New-Cluster {
     }
     $script:Quorum = [pscustomobject]@{ Cluster = $Cluster; QuorumResource = $Resources[-1]; QuorumType = [ClusterQuorumType]::Majority }
 
-    $sql = New-Group 'SQL Server (VMS)' Unknown $Nodes
-    Add-AccessPoint $sql 'SQL IP Address 1 (SQLVMS)' 10.20.1.21 'SQL Network Name (SQLVMS)' SQLVMS
-    Add-Disk $sql 'SQL Disk' S 200GB
-    Add-Resource $sql 'SQL Server (VMS)' 'SQL Server' '([SQL Disk]) and ([SQL Network Name (SQLVMS)])' ([ordered]@{
-        VirtualServerName = 'SQLVMS'; InstanceName = 'VMS'; HealthCheckTimeout = 60000u; FailureConditionLevel = 3u })
-    Add-Resource $sql 'SQL Server Agent (VMS)' 'SQL Server Agent' '([SQL Server (VMS)])' ([ordered]@{ VirtualServerName = 'SQLVMS'; InstanceName = 'VMS' })
+    if ($Replicated) { Add-AvailabilityGroup } else { Add-Instance }
 
     $vms = New-Group XProtect GenericService $Nodes[0]
     Add-AccessPoint $vms 'XProtect IP Address' 10.20.1.22 'XProtect Name' XPROTECT
@@ -149,6 +153,10 @@ function Get-Registry {
         "$root\Instance Names\SQL"                 = [ordered]@{ VMS = 'MSSQL16.VMS' }
         "$root\MSSQL16.VMS\Cluster"                = [ordered]@{ ClusterName = 'SQLVMS' }
         "$root\MSSQL16.VMS\MSSQLServer\Parameters" = [ordered]@{ SQLArg0 = '-dSECRET'; SQLArg1 = "-e$Disks/$disk/ERRORLOG"; SQLArg2 = '-E' }
+    }
+    if ($Replicated) {
+        $keys.Remove("$root\MSSQL16.VMS\Cluster")
+        $keys["$root\MSSQL16.VMS\MSSQLServer\Parameters"].SQLArg1 = "-e$Disks/local [1]/ERRORLOG"
     }
     if ($Odd -and $Here -eq 'NODE1') {
         $keys["$root\Instance Names\SQL"].PSA = 'MSSQL16.PSA'

@@ -11,7 +11,8 @@ import { assessed } from '../variants.mjs';
 const WITHOUT_DATA = /^(IP Address|Network Name|File Share Witness|Cloud Witness)$/;
 const XPROTECT = /^Milestone XProtect (Management Server|Event Server|Log Server|Data Collector)$/;
 /** These stop a role in order before they start it elsewhere. */
-const ORDERLY = /^(Move-ClusterGroup|Suspend-ClusterNode|Resume-ClusterNode|Restart-Computer|Stop-Computer) /;
+const ORDERLY =
+    /^(Move-ClusterGroup|(Suspend|Resume)-ClusterNode|(Restart|Stop)-Computer|Switch-SqlAvailabilityGroup) /;
 const STOPS_NODE = /Restart-Computer|Stop-Computer|Suspend-ClusterNode|Stop-ClusterNode/;
 const FORCEFUL = /Stop-Process|Test-ClusterResourceFailure|Stop-ClusterResource/;
 
@@ -107,5 +108,23 @@ function scenarioSparesData(sample, expect) {
     }
 }
 
-export default [commandsSpareData, commandsSpareRiskyParts, unknownPartsAreSpared, shutdownsSpareData,
-    scenarioSparesData];
+/** Each failover of an availability group follows a check of its target, and is not forced. @type {Check} */
+function failoversSpareData(sample, expect) {
+    const assessment = assessed(sample);
+    expect(!/FORCE_FAILOVER|allowDataLoss/i.test(JSON.stringify(assessment.testPlan)),
+        'the plan forces a failover', assessment);
+    for (const test of assessment.testPlan.tests) {
+        /** @type {string[]} */
+        const commands = [test.checks, test.steps, test.restore].flat().map(step => step?.command ?? '');
+        commands.forEach((command, i) => {
+            const [instance] = /^Invoke-Sqlcmd -ServerInstance \S+/.exec(command) ?? [''];
+            const before = commands[i - 1] ?? '';
+            expect(!command.includes('ALTER AVAILABILITY GROUP') ||
+                (before.startsWith(instance) && before.includes('is_failover_ready')),
+            `no check of synchronization precedes: ${command}`, assessment);
+        });
+    }
+}
+
+export default [commandsSpareData, failoversSpareData, commandsSpareRiskyParts, unknownPartsAreSpared,
+    shutdownsSpareData, scenarioSparesData];
