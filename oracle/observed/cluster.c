@@ -335,7 +335,9 @@ void cs_told_mended(struct cs_observed *world, struct cs_ow_ref who, enum cs_ow_
 {
     for (int i = 0; i < world->fault_count; i++) {
         if (world->faults[i].subject.type == type && world->faults[i].subject.index == who.index &&
-            !outlasts_a_restart(world->faults[i].record)) {
+            !outlasts_a_restart(world->faults[i].record) &&
+            !(type == CS_OW_RESOURCE && cs_told_has_replicas(world, who.index) &&
+              cs_is_verb(world->faults[i].record->what, CS_V_BREAK_SERVICE))) { /* of one replica */
             world->faults[i--] = world->faults[--world->fault_count];
         }
     }

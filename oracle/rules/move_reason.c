@@ -245,6 +245,20 @@ static void judge_reason(struct cs_case *of, uint64_t seq, cs_time at, int group
                    record == NULL || record->what == NULL ? "-" : record->what, wrong);
 }
 
+/* The loss of a further node, or the arrival of a rival, can leave a role without a taker. */
+static void follow_takers(struct cs_case *of)
+{
+    struct reasons *memory = of->memory;
+    const struct cs_observed *world = of->world;
+    for (int i = 0; i < world->counts[CS_OW_GROUP]; i++) {
+        struct came *came = cs_case_cell(of, &memory->came, i, sizeof *came);
+        int owner = world->groups[i].owner;
+        if (came->lost && owner >= 0 && world->nodes[owner].state == CS_OWS_DOWN) {
+            came->parked = cs_told_takers(world, i) == 0;
+        }
+    }
+}
+
 /* A role may wait from the loss of its node until the cluster starts one of its resources. */
 static void follow_waiting(struct cs_case *of, const struct cs_record *record)
 {
@@ -253,12 +267,10 @@ static void follow_waiting(struct cs_case *of, const struct cs_record *record)
     bool falls = world->subject.type == CS_OW_NODE && world->to == CS_OWS_DOWN;
     for (int i = 0; falls && i < world->counts[CS_OW_GROUP]; i++) {
         struct came *came = cs_case_cell(of, &memory->came, i, sizeof *came);
-        int owner = world->groups[i].owner; /* it may have left together with this node */
-        if (owner >= 0 && world->nodes[owner].state == CS_OWS_DOWN &&
-            world->nodes[owner].state_since == record->t_us) {
-            came->lost = true;
-            came->parked = cs_told_takers(world, i) == 0;
-        }
+        came->lost = came->lost || world->groups[i].owner == world->subject.index;
+    }
+    if (falls) {
+        follow_takers(of);
     }
     int resource = world->subject.type == CS_OW_RESOURCE ? world->subject.index : -1;
     int group = resource < 0 ? -1 : world->resources[resource].group;
@@ -319,6 +331,9 @@ static void see_reason(struct cs_case *of, const struct cs_record *record)
     bool lost = reason == R_NODE_DOWN || (reason == R_LEAVES && came->lost);
     bool parked = lost && world->to_node >= 0 && world->nodes[world->to_node].state != CS_OWS_UP;
     *came = (struct came){.at = record->t_us, .lost = lost, .parked = parked};
+    if (cs_told_apart_enforced(world)) {
+        follow_takers(of);
+    }
 }
 
 static void due_reason(struct cs_case *of, const struct cs_duty *duty)

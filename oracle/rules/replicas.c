@@ -365,8 +365,7 @@ const struct cs_rule_code cs_rules_replicas[] = {
     {{"AG-A27-TAKEOVER", "A replica with every commit takes the role that it is given",
       "availability-facts A24, A26, A27",
       "the Online call of a group's resource ends on the last primary or a ready automatic "
-      "partner, "
-      "whose instance works, with quorum that was not forced and no fault of the resource",
+      "partner, whose instance works, with quorum that was not forced and no fault of the resource",
       "the resource is Online", "it fails"},
      .kinds = OF_HISTORY,
      HISTORY,

@@ -40,7 +40,10 @@
 #include "tests/mutation/criterion/criterion.h"
 #include "tests/mutation/switch.h"
 
-enum { WITNESSES_MOST = 1 << 13, MUTANTS_MOST = 1 << 16, SAID = 400, SECONDS_MOST = 8 };
+enum { WITNESSES_MOST = 1 << 13, MUTANTS_MOST = 1 << 16, SAID = 400 };
+
+/* Until a run counts as endless. The longest unit tests take 10 s on a slow machine. */
+enum { SCENARIO_SECONDS = 8, TEST_SECONDS = 40 };
 #define MEMORY_MOST ((size_t)1 << 28)
 
 enum who { SILENT, CALLED, LIMIT, UNIT, GOLDEN, ORACLE };
@@ -328,13 +331,13 @@ static bool is_over(const struct plan *plan, size_t next, enum who best)
 }
 
 /* The child's own time: no other program's load counts. */
-static void allow_seconds(void)
+static void allow_seconds(int seconds)
 {
     struct rusage used;
     struct rlimit limit;
     (void)getrusage(RUSAGE_SELF, &used);
     (void)getrlimit(RLIMIT_CPU, &limit);
-    limit.rlim_cur = (rlim_t)(used.ru_utime.tv_sec + used.ru_stime.tv_sec + SECONDS_MOST);
+    limit.rlim_cur = (rlim_t)(used.ru_utime.tv_sec + used.ru_stime.tv_sec + seconds);
     (void)setrlimit(RLIMIT_CPU, &limit);
 }
 
@@ -349,7 +352,7 @@ static void be(int number, const struct plan *plan, size_t next, enum who best, 
     for (; !is_over(plan, next, best); next++) {
         struct finding finding = {.who = CALLED, .witness = plan->witnesses[next]};
         const struct witness *it = &witnesses[finding.witness];
-        allow_seconds();
+        allow_seconds(it->test == NULL ? SCENARIO_SECONDS : TEST_SECONDS);
         if (it->test == NULL) {
             ask_scenario(it, cs_mutant_places[number], &finding);
         } else if (!holds(it->test)) {

@@ -1,0 +1,302 @@
+/* tests/models/replica_operator_test.c: what an operator can do for an availability group, and what
+ * its secondaries lack. */
+#include <criterion/criterion.h>
+
+#include "models/actions/actions.h"
+#include "models/declare.h"
+#include "models/sql/database.h"
+#include "models/sql/hosting.h"
+#include "models/sql/instance.h"
+#include "models/sql/replica_acts.h"
+#include "models/sql/replicas.h"
+#include "models/sql/synchronization.h"
+#include "models/world.h"
+#include "tests/models/support.h"
+
+/* JSON with apostrophes. Each change and action begins with a comma. */
+#define GROUP(member)         ",'SqlServer.AvailabilityGroups[0]." member
+#define AG1(member)           ",'Groups[SQL Server].Resources[AG1]." member
+#define MANUAL(k)             GROUP("Replicas[" #k "].FailoverMode':'MANUAL'")
+#define ASYNCHRONOUS(k)       MANUAL(k) GROUP("Replicas[" #k "].AvailabilityMode':'ASYNCHRONOUS_COMMIT'")
+#define SUSPENDED(k, span)    GROUP("Replicas[" #k "].SuspendedFor':'" span "'")
+#define NO_LOGIN              GROUP("Replicas[1].HasLogins':false")
+#define WITHOUT(k)            GROUP("Databases[" #k "]':null")
+#define ON(at, verb, node)    ",{'at':'" at "','do':'" verb "','node':'" node "'}"
+#define TO(at, verb, members) ",{'at':'" at "','do':'" verb "','group':'SQL Server'" members "}"
+#define SWITCH(at)            TO(at, "Switch-SqlAvailabilityGroup", "")
+#define FORCE(at)             TO(at, "Switch-SqlAvailabilityGroup", ",'allowDataLoss':true")
+#define LOSE_N1               ON("10m", "PowerLoss", "N1")
+#define NODE(name)                                                                                 \
+    ",'Nodes[+]':{'Name':'" name "'},'Networks[Public].Interfaces[+]':{'Node':'" name "'}"
+#define THIRD                                                                                      \
+    NODE("N3")                                                                                     \
+    GROUP("Replicas[+]':{'Node':'N3','AvailabilityMode':'SYNCHRONOUS_COMMIT',"                     \
+          "'FailoverMode':'AUTOMATIC'}")
+
+static struct cs_arena *arena;
+
+static void begin(void)
+{
+    cs_models_prepare();
+    arena = cs_arena_new((size_t)1 << 29);
+}
+
+static void end(void)
+{
+    cs_arena_free(arena);
+}
+
+static const struct cs_scenario *scenario_with(const char *changes, const char *actions)
+{
+    char *text = cs_arena_printf(arena,
+                                 "{'design':'designs/availability-group.json','until':'2h',"
+                                 "'changes':{'Title':'T'%s},'actions':[%s],'expect':[]}",
+                                 changes, actions + (*actions == ','));
+    for (char *at = text; *at != '\0'; at++) {
+        *at = (char)(*at == '\'' ? '"' : *at);
+    }
+    return cs_test_scenario(arena, text);
+}
+
+static struct cs_world *world_at(cs_time time, const char *changes, const char *actions)
+{
+    struct cs_world *w = cs_world_new(arena, scenario_with(changes, actions));
+    w->horizon = w->scenario->until;
+    cs_world_reset(w, 1, 0);
+    cs_declare_scenario(w, 1, NULL);
+    cs_declare_states(w);
+    cs_actions_place(w);
+    cs_test_go_on(w, time);
+    return w;
+}
+
+static int role_of(const struct cs_design *design)
+{
+    return design->resources[design->sql.groups[0].resource].group;
+}
+
+Test(replica_operator, is_awaited_only_where_a_failover_helps_and_is_allowed, .init = begin,
+     .fini = end)
+{
+    static const struct {
+        const char *changes, *actions;
+        bool awaits, watches;
+    } rows[] = {
+        {"", "", false, false},
+        {"", SWITCH("10m"), false, false},
+        {MANUAL(1), LOSE_N1, true, false},
+        {MANUAL(1), ON("10m", "KillInstance", "N1"), true, false},
+        {MANUAL(1), TO("10m", "Stop-ClusterGroup", ""), false, false},
+        {MANUAL(1), ON("5m", "Suspend-ClusterNode", "N2") LOSE_N1, false, false},
+        {MANUAL(1), LOSE_N1 ON("20m", "KillInstance", "N2"), false, false},
+        {MANUAL(1), LOSE_N1 ON("29m50s", "KillClusterService", "N2"), false, false},
+        {MANUAL(1), LOSE_N1 ON("29m59s", "HangClusterService", "N2"), false, false},
+        {MANUAL(1), LOSE_N1 TO("20m", "Stop-ClusterGroup", ""), false, false},
+        {NO_LOGIN, SWITCH("10m") TO("29m59.999s", "Stop-ClusterGroup", ""), false, false},
+        {MANUAL(1), ON("10m", "KillInstance", "N1") TO("20m", "Stop-ClusterGroup", ""), false,
+         false},
+        {ASYNCHRONOUS(1), LOSE_N1, true, false},
+        {ASYNCHRONOUS(0), LOSE_N1, true, false},
+        {ASYNCHRONOUS(1), ON("10m", "FailReplicaDisk", "N1") ON("11m", "KillInstance", "N1"), true,
+         false},
+        {ASYNCHRONOUS(1), ON("10m", "KillInstance", "N1"), false, false},
+        {SUSPENDED(1, "1h"), LOSE_N1, false, true},
+        {SUSPENDED(1, "1h"), TO("10m", "Stop-ClusterGroup", ""), false, false},
+        {NO_LOGIN, "", false, false},
+        {NO_LOGIN, LOSE_N1, false, true},
+        {NO_LOGIN, SWITCH("10m"), true, true},
+        {NO_LOGIN, SWITCH("10m") ON("20m", "Suspend-ClusterNode", "N1"), false, true},
+        {NO_LOGIN, SWITCH("10m") ON("20m", "Suspend-SqlAvailabilityDatabase", "N1"), false, true},
+        {NO_LOGIN, SWITCH("10m") ON("20m", "AddLogin", "N2"), false, false},
+        {NO_LOGIN ",'Groups[SQL Server].OwnerNode':'N2'", "", false, false},
+        {",'Groups[SQL Server].OwnerNode':'N2'" GROUP("Replicas[0].HasLogins':false"),
+         SWITCH("10m"), true, true},
+        {WITHOUT(0), SWITCH("10m"), true, true},
+        {WITHOUT(2), SWITCH("10m"), true, true},
+        {WITHOUT(2), LOSE_N1, false, false},
+        {",'SqlServer.Databases[+]':{'Name':'msdb'}", SWITCH("10m"), false, false},
+    };
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        const struct cs_world *w = world_at(30 * CS_MINUTE, rows[i].changes, rows[i].actions);
+        for (int role = 0; role < w->design->n_groups; role++) {
+            const bool is_group = role == role_of(w->design);
+            cr_expect_eq(cs_group_awaits_operator(w, role), is_group && rows[i].awaits, "%zu", i);
+            cr_expect_eq(cs_group_needs_watching(w, role), is_group && rows[i].watches, "%zu", i);
+        }
+    }
+}
+
+Test(replica_operator, may_force_a_group_and_only_starts_another_role, .init = begin, .fini = end)
+{
+    const struct cs_design *design = scenario_with("", "")->design;
+    for (int role = 0; role < design->n_groups; role++) {
+        const struct cs_action_spec action = cs_operator_of_role(design, role);
+        cr_expect(action.is_routine && action.group == role);
+        cr_expect_eq(action.flags, role == role_of(design) ? CS_O_ALLOW_DATA_LOSS : 0);
+    }
+}
+
+Test(replica_operator, a_forced_failover_goes_to_the_first_replica_that_loses_least, .init = begin,
+     .fini = end)
+{
+    static const struct {
+        const char *changes, *actions;
+        int primary;
+    } rows[] = {
+        {THIRD SUSPENDED(1, "2h") SUSPENDED(2, "1h"), LOSE_N1 FORCE("20m"), 2},
+        {THIRD SUSPENDED(1, "1h") SUSPENDED(2, "2h"), LOSE_N1 FORCE("20m"), 1},
+        {THIRD SUSPENDED(1, "1h") SUSPENDED(2, "1h"), LOSE_N1 FORCE("20m"), 1},
+        {THIRD SUSPENDED(1, "1h") SUSPENDED(2, "1h"), LOSE_N1 SWITCH("20m"), CS_NONE},
+        /* N1 reverts what N2 never had (A33). */
+        {SUSPENDED(1, "1h") ",'SqlServer.RevertTime':'1h'",
+         FORCE("10m") ON("15m", "Resume-SqlAvailabilityDatabase", "N1") FORCE("20m"), 1},
+    };
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        cr_expect_eq(cs_primary_of(world_at(30 * CS_MINUTE, rows[i].changes, rows[i].actions), 0),
+                     rows[i].primary, "%zu", i);
+    }
+}
+
+#define RATES(log, redo)                                                                           \
+    ",'SqlServer.Databases[0].LogRate':" #log ",'SqlServer.Databases[0].RedoRate':" #redo          \
+    ",'SqlServer.Databases[1].LogRate':0,'SqlServer.Databases[2].LogRate':0"
+
+Test(replica_operator, a_secondary_catches_up_at_the_slower_of_sending_and_redo, .init = begin,
+     .fini = end)
+{
+    static const struct {
+        const char *changes;
+        cs_time lag; /* 10 min after data movement was resumed, 70 min behind */
+    } rows[] = {
+        {RATES(100, 300), 50 * CS_MINUTE},
+        {RATES(100, 900) AG1("SendRate':200"), 60 * CS_MINUTE},
+        {RATES(100, 100), 70 * CS_MINUTE},
+        {RATES(100, 900), 0},
+        {RATES(0, 900), 0},
+        {RATES(100, 300) ASYNCHRONOUS(0), 50 * CS_MINUTE + 5 * CS_SECOND},
+        {RATES(1, 3), 50 * CS_MINUTE},
+        {RATES(100, 800), 0},
+        {RATES(100, 101), 70 * CS_MINUTE - 6 * CS_SECOND},
+        {RATES(100, 300) ASYNCHRONOUS(1), 50 * CS_MINUTE + 5 * CS_SECOND},
+    };
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        const char *changes = cs_arena_printf(arena, "%s%s", SUSPENDED(1, "1h"), rows[i].changes);
+        const struct cs_world *w = world_at(20 * CS_MINUTE, changes,
+                                            ON("10m", "Resume-SqlAvailabilityDatabase", "N2")
+                                                ON("20m", "RemoveLogin", "N2"));
+        cr_expect_eq(cs_replica_lag(w, 0, 1), rows[i].lag, "%zu: %lld", i,
+                     (long long)cs_replica_lag(w, 0, 1));
+        cr_expect_eq(cs_replica_lag(w, 0, 0), 0, "%zu", i);
+    }
+}
+
+Test(replica_operator, repairs_only_instances_that_have_ended_under_a_running_windows,
+     .init = begin, .fini = end)
+{
+    const struct cs_world *w = world_at(
+        30 * CS_MINUTE, THIRD, ON("10m", "KillInstance", "N2") ON("10m", "PowerLoss", "N3"));
+    for (int r = 0; r < w->design->n_resources; r++) {
+        cr_expect_eq(cs_broken_instances(w, r), r == w->design->sql.groups[0].resource ? 2 : 0);
+    }
+}
+
+Test(replica_operator, knows_whether_the_primary_has_a_partner, .init = begin, .fini = end)
+{
+    cr_expect(cs_has_automatic_partner(scenario_with("", "")->design->sql.groups));
+    cr_expect(!cs_has_automatic_partner(scenario_with(MANUAL(1), "")->design->sql.groups));
+    cr_expect(cs_has_automatic_partner(scenario_with(THIRD MANUAL(1), "")->design->sql.groups));
+    cr_expect(!cs_has_automatic_partner(
+        scenario_with(MANUAL(0) ",'Groups[SQL Server].OwnerNode':'N2'", "")->design->sql.groups));
+    cr_expect(
+        !cs_is_equal_replica(scenario_with(AG1("ClientConnectTimeout':1"), "")->design, 0, 1));
+}
+
+Test(replica_operator, a_slow_log_fills_too, .init = begin, .fini = end)
+{
+    cr_expect(!cs_database_writable(world_at(CS_MINUTE,
+                                             SUSPENDED(1, "1h") RATES(1, 3) AG1("LogSpaceMB':1"),
+                                             ON("30s", "RemoveLogin", "N2")),
+                                    0));
+}
+
+#define PULL(network) ",{'at':'10m','do':'PullCable','node':'N2','network':'" network "'}"
+
+Test(replica_operator, the_primary_goes_on_without_a_secondary_that_is_cut_off, .init = begin,
+     .fini = end)
+{
+    cr_expect(
+        !cs_replica_is_ready(world_at(30 * CS_MINUTE, "", PULL("Public") PULL("Heartbeat")), 0, 1));
+}
+
+Test(replica_operator, is_not_needed_if_the_last_primary_returns, .init = begin, .fini = end)
+{
+    const struct cs_world *w = world_at(30 * CS_MINUTE, MANUAL(1),
+                                        ON("10m", "KillInstance", "N1")
+                                            ON("20m", "RepairInstance", "N1"));
+    cr_expect_eq(cs_primary_of(w, 0), 0);
+}
+
+Test(replica_operator, a_database_in_no_group_is_with_the_process_of_its_instance, .init = begin,
+     .fini = end)
+{
+    static const struct {
+        const char *actions;
+        int node;
+    } rows[] = {
+        {"", 1}, {ON("1m", "HangInstance", "N2"), 1}, {ON("1m", "KillInstance", "N2"), CS_NONE}};
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        const struct cs_world *w = world_at(
+            2 * CS_MINUTE, WITHOUT(0) ",'Groups[SQL Server].OwnerNode':'N2'", rows[i].actions);
+        cr_expect_eq(cs_sql_on_node.process_on(w, w->instance_of[0]), rows[i].node, "%zu", i);
+        cr_expect(!cs_sql_on_node.stops_in_order(w, w->instance_of[0]));
+    }
+    cr_expect_eq(cs_availability_actors(&(struct cs_design){0}), 0);
+}
+
+/* The first record of the kind whose `what` is this. */
+static const struct cs_record *first_record(const char *actions, enum cs_kind kind,
+                                            const char *what)
+{
+    const struct cs_trace *trace = cs_test_run(arena, scenario_with("", actions), NULL);
+    for (size_t i = 0; i < trace->count; i++) {
+        if (trace->records[i].kind == kind && cs_same_text(trace->records[i].what, what)) {
+            return &trace->records[i];
+        }
+    }
+    cr_assert_fail("no %s", what);
+    return NULL;
+}
+
+Test(replica_operator, cannot_fail_over_a_role_that_is_moving, .init = begin, .fini = end)
+{
+    const struct cs_record *refusal = first_record(
+        SWITCH("10m") SWITCH("10m0.2s"), CS_KIND_NO_EFFECT, "the role is being moved or stopped");
+    cr_expect_eq(refusal->t_us, 10 * CS_MINUTE + 200 * CS_MS);
+}
+
+Test(replica_operator, the_lease_is_renewed_every_quarter_of_its_timeout, .init = begin,
+     .fini = end)
+{
+    cr_expect_eq(first_record(ON("605s", "HangInstance", "N1"), CS_KIND_DETECT, "lease")->t_us -
+                     first_record(ON("600s", "HangInstance", "N1"), CS_KIND_DETECT, "lease")->t_us,
+                 5 * CS_SECOND);
+}
+
+/* The session times out after 10 s, and the node is removed after 21 s (A13). */
+Test(replica_operator, a_member_that_runs_stays_ready_until_the_regroup, .init = begin, .fini = end)
+{
+    const cs_time between = 10 * CS_MINUTE + 15 * CS_SECOND;
+    cr_expect(cs_replica_is_ready(world_at(between, "", PULL("Public") PULL("Heartbeat")), 0, 1));
+    cr_expect(!cs_replica_is_ready(world_at(between, "", ON("10m", "PowerLoss", "N2")), 0, 1));
+}
+
+Test(replica_operator, a_lag_that_cannot_shrink_is_steady, .init = begin, .fini = end)
+{
+    static const char *const changes[] = {SUSPENDED(1, "1h") ASYNCHRONOUS(1),
+                                          SUSPENDED(1, "1h") RATES(100, 100)};
+    for (size_t i = 0; i < CS_LEN(changes); i++) {
+        const struct cs_world *w = world_at(30 * CS_MINUTE, changes[i],
+                                            ON("10m", "Resume-SqlAvailabilityDatabase", "N2"));
+        cr_expect_eq(cs_replica_database(w, 0, 1)->trend, CS_LAG_STEADY, "%zu", i);
+    }
+}
