@@ -93,7 +93,7 @@ export const DOCTORS = {
     lowerPrice: dearer(/ --price /),
     largerBudget: dearer(/ --budget /),
     commandsSpareData: inPlan("Test-ClusterResourceFailure -Name 'Cluster Disk 1'"),
-    failoversSpareData: inPlan("Invoke-Sqlcmd -ServerInstance 'N2' -Query 'ALTER AVAILABILITY GROUP G FAILOVER'"),
+    failoversSpareData: inPlan("Invoke-Sqlcmd -ServerInstance N2 'ALTER AVAILABILITY GROUP G FAILOVER'"),
     commandsSpareRiskyParts: inPlan("Move-ClusterGroup -Name 'AG1'; Restart-Computer 'ASSUMED-VMS'"),
     unknownPartsAreSpared: inPlan("Restart-Computer -ComputerName 'N1'"),
     shutdownsSpareData: inPlan("Stop-Computer -ComputerName 'BACKUP1'"),
