@@ -17,7 +17,8 @@
 #define GROUP(member)         ",'SqlServer.AvailabilityGroups[0]." member
 #define AG1(member)           ",'Groups[SQL Server].Resources[AG1]." member
 #define MANUAL(k)             GROUP("Replicas[" #k "].FailoverMode':'MANUAL'")
-#define ASYNCHRONOUS(k)       MANUAL(k) GROUP("Replicas[" #k "].AvailabilityMode':'ASYNCHRONOUS_COMMIT'")
+#define MODE(k, mode)         GROUP("Replicas[" #k "].AvailabilityMode':'" mode "_COMMIT'")
+#define ASYNCHRONOUS(k)       MANUAL(k) MODE(k, "ASYNCHRONOUS")
 #define SUSPENDED(k, span)    GROUP("Replicas[" #k "].SuspendedFor':'" span "'")
 #define NO_LOGIN              GROUP("Replicas[1].HasLogins':false")
 #define WITHOUT(k)            GROUP("Databases[" #k "]':null")
