@@ -5,12 +5,11 @@
 #include <string.h>
 
 #include "import/design/draft.h"
+#include "vocabulary/sql_limits.h"
 
 #define XPROTECT_DATABASE "Surveillance"
 
 enum { FIRST_MAJOR = 11, MAJOR_2016 = 13, MAJOR_2017 = 14, MAJOR_2019 = 15 };    /* of SQL Server */
-enum { MOST_SYNCHRONOUS = 5, MOST_SYNCHRONOUS_BEFORE_2019 = 3, MOST_BASIC = 2 }; /* A2, A42 */
-enum { MOST_AUTOMATIC_BEFORE_2016 = 2 };
 enum { DEFAULT_SESSION_S = 10, LEAST_SESSION_S = 5, MOST_SESSION_S = 86400 }; /* A12 */
 enum { ASSUMED_SUSPENSION_S = 3600, MOST_SUSPENSION_S = 3650 * 86400 };
 
@@ -143,16 +142,6 @@ static void read_copy(struct cs_draft_replica *replica, const struct cs_draft_da
     replica->suspended_for = lag > replica->suspended_for ? lag : replica->suspended_for;
 }
 
-static bool is_system(const char *database)
-{
-    static const char *const names[] = {"master", "model", "msdb", "tempdb"};
-    bool is = false;
-    for (size_t i = 0; i < CS_LEN(names); i++) {
-        is = is || cs_same_name(database, names[i]);
-    }
-    return is;
-}
-
 /* The rows of primaries come in the first pass, so that the others can be compared with them. */
 static void read_database(struct cs_draft *draft, struct cs_draft_replication *all,
                           const struct cs_export_row *row, bool is_first_pass)
@@ -160,7 +149,7 @@ static void read_database(struct cs_draft *draft, struct cs_draft_replication *a
     const char *name = cs_export_text(row, "name");
     const char *server = cs_export_text(row, "server_name");
     (void)cs_export_enter(draft->arena, all->answered, server, 0);
-    if (name == NULL || is_system(name)) {
+    if (name == NULL || cs_is_system_database(name)) {
         return;
     }
     if (cs_export_enter(draft->arena, all->database_places, name, all->n_databases)) {
@@ -277,8 +266,8 @@ static bool is_possible(const struct cs_draft_availability *group, int major)
     }
     const int64_t required = required_secondaries(group);
     return synchronous <=
-               (is_known && major < MAJOR_2019 ? MOST_SYNCHRONOUS_BEFORE_2019 : MOST_SYNCHRONOUS) &&
-           (!is_known || automatic <= MOST_AUTOMATIC_BEFORE_2016 || major >= MAJOR_2016) &&
+               (is_known && major < MAJOR_2019 ? CS_MOST_SYNCHRONOUS_BEFORE_2019 : CS_MOST_SYNCHRONOUS) &&
+           (!is_known || automatic <= CS_MOST_AUTOMATIC_BEFORE_2016 || major >= MAJOR_2016) &&
            required >= 0 && required < group->n_replicas &&
            (!is_known || required == 0 || major >= MAJOR_2017) &&
            (!is_known || number_in(group->row, "db_failover", 0) == 0 || major >= MAJOR_2016) &&
@@ -626,7 +615,7 @@ static bool is_standard(const struct cs_draft_replication *all)
     for (size_t i = 0; i < all->n_groups; i++) {
         const struct cs_draft_availability *group = &all->groups[i];
         is = is &&
-             (!is_simulated(group) || (group->n_replicas <= MOST_BASIC && group->n_databases == 1));
+             (!is_simulated(group) || (group->n_replicas <= CS_MOST_BASIC && group->n_databases == 1));
     }
     return is;
 }

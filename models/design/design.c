@@ -451,12 +451,6 @@ bool cs_cannot_exist(const struct cs_design *design, int resource)
            cs_sql_role(design) == design->resources[resource].group;
 }
 
-bool cs_is_system_database(const char *name)
-{
-    return name != NULL && (cs_same_name(name, "master") || cs_same_name(name, "model") ||
-                            cs_same_name(name, "msdb") || cs_same_name(name, "tempdb"));
-}
-
 static void mark_system_databases(struct cs_sql *sql)
 {
     for (int d = 0; d < sql->n_databases; d++) {

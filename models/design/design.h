@@ -11,6 +11,7 @@
 #include "sim/base/caseless.h"
 #include "sim/base/dist.h"
 #include "vocabulary/software.h"
+#include "vocabulary/sql_limits.h"
 #include "vocabulary/verbs.h"
 
 /* What Windows itself allows, or what nobody has ever built; more is refused with a sentence. */
@@ -192,9 +193,6 @@ struct cs_database {
     struct cs_setting *props;
     struct cs_duration *timings;
 };
-
-/* Whether the name is that of master, model, msdb or tempdb. False for NULL. */
-bool cs_is_system_database(const char *name);
 
 /* "SqlServer": the instance of SQL Server that XProtect uses, or its availability groups. */
 struct cs_sql {

@@ -6,8 +6,6 @@
 #include "scenarios/reader/design/design_reader.h"
 #include "scenarios/reader/settings.h"
 
-enum { MOST_SYNCHRONOUS = 5, MOST_SYNCHRONOUS_BEFORE_2019 = 3, MOST_BASIC = 2 }; /* A2, A42 */
-enum { MOST_AUTOMATIC_BEFORE_2016 = 2 };
 
 bool cs_is_listed_group(const cJSON *root, const char *resource)
 {
@@ -104,14 +102,14 @@ static void check_counts(struct cs_design_reader *d, const cJSON *list,
                          const struct cs_availability_group *group)
 {
     const struct cs_sql *sql = &d->design->sql;
-    int most = is_before(sql, 2019) ? MOST_SYNCHRONOUS_BEFORE_2019 : MOST_SYNCHRONOUS;
+    int most = is_before(sql, 2019) ? CS_MOST_SYNCHRONOUS_BEFORE_2019 : CS_MOST_SYNCHRONOUS;
     int synchronous = 0;
     int automatic = 0;
     for (int k = 0; k < group->n_replicas; k++) {
         synchronous += group->replicas[k].is_synchronous;
         automatic += group->replicas[k].is_automatic;
     }
-    if (sql->edition == CS_EDITION_STANDARD && group->n_replicas > MOST_BASIC) {
+    if (sql->edition == CS_EDITION_STANDARD && group->n_replicas > CS_MOST_BASIC) {
         cs_error(d->reader, list,
                  "The group has %d replicas, but a Basic group of Standard edition has at most 2. "
                  "Remove replicas, or set \"Edition\" to \"Enterprise\".",
@@ -121,7 +119,7 @@ static void check_counts(struct cs_design_reader *d, const cJSON *list,
                  "The group has %d synchronous replicas, but this version of SQL Server allows %d. "
                  "Set the others to \"ASYNCHRONOUS_COMMIT\".",
                  synchronous, most);
-    } else if (automatic > MOST_AUTOMATIC_BEFORE_2016 && is_before(sql, 2016)) {
+    } else if (automatic > CS_MOST_AUTOMATIC_BEFORE_2016 && is_before(sql, 2016)) {
         cs_error(d->reader, list,
                  "The group has %d replicas with automatic failover, but this version of SQL "
                  "Server allows 2. Set the others to \"MANUAL\".",
