@@ -40,6 +40,8 @@ set(SEES_reports/document ${SEES_reports/story} reports/story)
 set(SEES_reports/pictures ${SEES_reports/document} reports/document)
 set(SEES_reports/formats/pdf sim/base)
 set(SEES_reports/formats  ${SEES_reports/pictures} reports/pictures reports/formats/pdf/pdf.h)
+# The plain data of an incident on a real cluster.
+set(INCIDENT import/evidence.h import/incident.h import/durations.h import/course.h import/milestones.def)
 # What has reports: years, design reviews, test suites, weak points, test plans and incidents.
 # None sees another.
 set(SEES_reports/campaigns ${SEES_reports/formats} reports/formats campaign/sizing.h)
@@ -48,21 +50,21 @@ set(SEES_reports/suite    ${SEES_reports/formats} reports/formats)
 set(SEES_reports/weak_points ${SEES_reports/formats} reports/formats study/weak_points/result.h
                             study/margin.h)
 set(SEES_reports/acceptance ${SEES_reports/formats} reports/formats study/acceptance/result.h)
-set(SEES_reports/incident ${SEES_reports/formats} reports/formats import/evidence.h import/messages.h
-                          import/incident.h import/durations.h import/design/result.h)
+set(SEES_reports/incident ${SEES_reports/formats} reports/formats import/messages.h
+                          import/design/result.h ${INCIDENT} study/replay/result.h)
 # An assessment is made of their parts.
 set(SEES_reports/assessment ${SEES_reports/formats} reports/formats reports/campaigns reports/review
                             reports/weak_points reports/acceptance campaign/sizing.h
                             study/weak_points/result.h study/acceptance/result.h study/assess/result.h)
 # Many variants of one design: takes values and returns values.
 set(SEES_study       sim/base vocabulary sim/trace sim/kernel models scenarios campaign oracle
-                     reports/language reports/story)
+                     reports/language reports/story ${INCIDENT})
 set(SEES_cli/mpi     sim/base)
 set(SEES_cli         sim/base vocabulary sim/trace sim/kernel models scenarios campaign oracle ${REPORTS}
                      import study cli/mpi/module.h)
 # --- And which layer may use which package. -------------------------------------------------------
 set(USES_scenarios   cjson uv)
-set(USES_import      cjson)
+set(USES_import      cjson expat)
 set(USES_reports/formats/pdf cairo librsvg pango)
 set(USES_reports/formats expat minizip)
 set(USES_cli/mpi     mpi uv)

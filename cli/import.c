@@ -4,6 +4,7 @@
 #include "cli/import/design_file.h"
 #include "cli/import/files.h"
 #include "cli/import/incident.h"
+#include "cli/import/replay.h"
 #include "cli/options.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
@@ -19,8 +20,10 @@ struct order {
     const struct cs_args *args;
     struct cs_import_options reading;
     struct cs_report_wish reports;
-    const char *out, *trace_file; /* NULL: not given */
-    uint64_t number;              /* of the incident; 0: not given */
+    const char *out, *trace_file;   /* NULL: not given */
+    const struct cs_source *source; /* of --design; NULL: not given */
+    const char *design_json;        /* for `found.design_file` */
+    uint64_t number;                /* of the incident; 0: not given */
     struct cs_import_report found;
     struct cs_incident_report chosen;
     const struct cs_trace *trace; /* of the chosen incident */
@@ -41,6 +44,25 @@ static int put_text(const char *string)
 }
 
 /* ---- The options ---- */
+
+static int check_replay(const struct cs_args *args)
+{
+    const char *save = cs_args_value(args, "save");
+    if (!cs_args_has(args, "replay") && (save != NULL || cs_args_has(args, "set"))) {
+        return cs_usage_error(args, "--%s applies to a replay: add --replay",
+                              save != NULL ? "save" : "set");
+    }
+    if (save != NULL && !cs_is_json_name(save)) {
+        return cs_usage_error(args,
+                              "--save \"%s\": expected a file name ending in .json for the "
+                              "scenario",
+                              save);
+    }
+    if (cs_same_text(cs_args_value(args, "design"), "")) {
+        return cs_usage_error(args, "--design requires the file of a design");
+    }
+    return CS_EXIT_HELD;
+}
 
 static int check_combinations(const struct order *order)
 {
@@ -65,10 +87,10 @@ static int check_combinations(const struct order *order)
         return cs_usage_error(args, "only one of -o -, --trace - and --json can use standard "
                                     "output: write the others to files");
     }
-    if (cs_args_has(args, "force") && order->out == NULL) {
+    if (cs_args_has(args, "force") && order->out == NULL && !cs_args_has(args, "save")) {
         return cs_usage_error(args, "--force replaces the design that -o FILE names: add -o FILE");
     }
-    return CS_EXIT_HELD;
+    return check_replay(args);
 }
 
 static int read_options(struct order *order)
@@ -79,6 +101,7 @@ static int read_options(struct order *order)
     order->reading.node = cs_args_value(args, "node");
     order->reading.has_offset = cs_args_has(args, "log-zone");
     order->reading.has_errorlog_offset = cs_args_has(args, "errorlog-zone");
+    order->reading.has_event_offset = cs_args_has(args, "event-zone");
     int status = check_combinations(order);
     if (status != CS_EXIT_HELD) {
         return status;
@@ -87,7 +110,8 @@ static int read_options(struct order *order)
         !cs_args_number(args, "incident", 1, UINT32_MAX, &order->number) ||
         !cs_args_zone(args, "zone", &order->found.zone_minutes) ||
         !cs_args_zone(args, "log-zone", &order->reading.offset_minutes) ||
-        !cs_args_zone(args, "errorlog-zone", &order->reading.errorlog_offset_minutes)) {
+        !cs_args_zone(args, "errorlog-zone", &order->reading.errorlog_offset_minutes) ||
+        !cs_args_zone(args, "event-zone", &order->reading.event_offset_minutes)) {
         return CS_EXIT_USAGE;
     }
     return cs_sizing_wish_read(args, "report", CS_OF_INCIDENT, &order->reports, &status)
@@ -98,7 +122,7 @@ static int read_options(struct order *order)
 /* The command that reads the same files in the same way. */
 static const char *command_of(const struct cs_args *args)
 {
-    static const char *const names[] = {"node", "log-zone", "errorlog-zone", "zone"};
+    static const char *const names[] = {"node", "log-zone", "errorlog-zone", "event-zone", "zone"};
     struct cs_text command = {0};
     cs_text_puts(&command, "clustersim import");
     for (size_t i = 0; i < args->n_operands; i++) {
@@ -116,7 +140,37 @@ static const char *command_of(const struct cs_args *args)
 
 static bool asks_for_incident(const struct order *order)
 {
-    return order->number > 0 || order->reports.n_files > 0 || order->trace_file != NULL;
+    return order->number > 0 || order->reports.n_files > 0 || order->trace_file != NULL ||
+           cs_args_has(order->args, "replay");
+}
+
+static bool wants_design(const struct order *order)
+{
+    return order->out != NULL || (!asks_for_incident(order) && !cs_args_has(order->args, "json"));
+}
+
+static int choose_design_file(struct order *order, const char *stem, const char *json)
+{
+    order->design_json = json;
+    order->found.design_file = cs_design_file_choose(order->args, "out", stem, json);
+    return order->found.design_file == NULL ? CS_EXIT_USAGE : CS_EXIT_HELD;
+}
+
+/* "plan-measured" of "plan.json", in the working folder. */
+static int make_copy(struct order *order)
+{
+    const struct cs_args *args = order->args;
+    const char *name = cs_path_base(cs_source_path(order->source));
+    const size_t length = strlen(name) - (cs_is_json_name(name) ? strlen(".json") : 0);
+    if (!wants_design(order)) {
+        return CS_EXIT_HELD;
+    }
+    order->found.copy = cs_import_measure(args, order->source, &order->found.durations);
+    return order->found.copy == NULL
+               ? CS_EXIT_USAGE
+               : choose_design_file(
+                     order, cs_arena_printf(args->arena, "%.*s-measured", (int)length, name),
+                     order->found.copy->json);
 }
 
 static int make_design(struct order *order, const struct cs_import *import)
@@ -148,10 +202,9 @@ static int make_design(struct order *order, const struct cs_import *import)
             cs_say("%s", reason);
             return CS_EXIT_USAGE;
         }
-    } else if (order->out != NULL ||
-               (!asks_for_incident(order) && !cs_args_has(order->args, "json"))) {
-        found->design_file = cs_design_file_choose(order->args, found->design);
-        return found->design_file == NULL ? CS_EXIT_USAGE : CS_EXIT_HELD;
+    } else if (wants_design(order)) {
+        return choose_design_file(order, cs_design_file_stem(found->design->cluster),
+                                  found->design->json);
     }
     return CS_EXIT_HELD;
 }
@@ -184,12 +237,31 @@ static int choose_incident(struct order *order)
     return CS_EXIT_HELD;
 }
 
+static int replay(struct order *order, const struct cs_import *import)
+{
+    const struct cs_args *args = order->args;
+    struct cs_incident_report *chosen = &order->chosen;
+    int status = cs_import_replay(args, import, order->source, chosen);
+    if (status == CS_EXIT_HELD && cs_args_has(args, "save")) {
+        chosen->scenario_file = cs_design_file_choose(args, "save", NULL,
+                                                      chosen->replay->trials->scenario);
+        status = chosen->scenario_file == NULL ? CS_EXIT_USAGE : status;
+    }
+    return status;
+}
+
 static int examine(struct order *order)
 {
     struct cs_arena *arena = order->args->arena;
     struct cs_import *import = cs_import_new(arena, &order->reading);
     struct cs_import_report *found = &order->found;
     int status = CS_EXIT_HELD;
+    if (cs_args_has(order->args, "design")) {
+        order->source = cs_import_open_design(order->args, &status);
+        if (order->source == NULL) {
+            return status;
+        }
+    }
     found->evidence = cs_import_operands(order->args, import, &status);
     if (found->evidence == NULL) {
         return status;
@@ -197,8 +269,10 @@ static int examine(struct order *order)
     found->command = command_of(order->args);
     found->durations = cs_durations_measure(arena, found->evidence);
     found->incidents = cs_incidents_survey(arena, found->evidence);
-    status = make_design(order, import);
-    return status == CS_EXIT_HELD && asks_for_incident(order) ? choose_incident(order) : status;
+    status = order->source != NULL ? make_copy(order) : make_design(order, import);
+    status = status == CS_EXIT_HELD && asks_for_incident(order) ? choose_incident(order) : status;
+    return status == CS_EXIT_HELD && cs_args_has(order->args, "replay") ? replay(order, import)
+                                                                        : status;
 }
 
 /* ---- The results ---- */
@@ -215,9 +289,13 @@ static int write_files(const struct order *order)
         cs_output_add(NULL, order->trace_file, &bytes);
     }
     status = cs_outputs_write(status);
+    if (status == CS_EXIT_HELD && order->chosen.scenario_file != NULL) {
+        status = cs_design_file_write(order->chosen.scenario_file,
+                                      order->chosen.replay->trials->scenario);
+    }
     const char *path = order->found.design_file;
     return status == CS_EXIT_HELD && path != NULL && !is_stdout(path)
-               ? cs_design_file_write(path, order->found.design)
+               ? cs_design_file_write(path, order->design_json)
                : status;
 }
 
@@ -225,7 +303,7 @@ static void print(const struct order *order, struct cs_paper *paper)
 {
     const struct cs_args *args = order->args;
     if (is_stdout(order->out)) {
-        cs_text_puts(paper->out, order->found.design->json);
+        cs_text_puts(paper->out, order->design_json);
         return;
     }
     if (is_stdout(order->trace_file)) {
@@ -271,15 +349,21 @@ static const struct cs_option options[] = {
     {"node", "NAME", "node that wrote the logs which name none"},
     {"log-zone", "OFFSET", "zone of the logs' times: -07:00 (default: as they say, or UTC)"},
     {"errorlog-zone", "OFFSET", "local zone of the SQL Server whose ERRORLOG states none"},
+    {"event-zone", "OFFSET", "local zone of events that were saved as CSV or text"},
     CS_HEADING("Design"),
     {"out", cs_design_output, "write the design here (short: -o; default: the cluster's name)"},
-    {"force", NULL, "overwrite that file if it exists"},
+    {"design", "FILE", "copy this design with the measured durations, or replay on it"},
+    {"force", NULL, "overwrite the file of -o or --save if it exists"},
     CS_HEADING("Incident"),
     {"incident", "N", "choose an incident of the list (default: the most severe)"},
     CS_REPORT_OPTION,
     CS_SHORT_OPTION,
     {"trace", "FILE", "save the incident as a trace, for judge, explain and report"},
     CS_ZONE_OPTION,
+    CS_HEADING("Replay"),
+    {"replay", NULL, "simulate the incident, and compare the result with the logs"},
+    {"set", "PATH=VALUE", "change a value of the replay's design; may be repeated"},
+    {"save", cs_design_output, "save the replay as a scenario, for run and test"},
     CS_HEADING("Result"),
     CS_DETAILS_OPTION,
     {"quiet", NULL, "only write the files"},
@@ -299,6 +383,8 @@ static const char *const examples[] = {
     "List the incidents in a log",
     "clustersim import export --incident 1 --zone +01:00 --report incident.pdf",
     "Write the report of an incident, in local time",
+    "clustersim import export --incident 3 --replay --save incident.json",
+    "Would the simulator have predicted it? Keep it as a regression test",
     NULL,
 };
 
@@ -306,14 +392,16 @@ const struct cs_command cs_command_import = {
     .name = "import",
     .operands = "FOLDER|FILE...",
     .summary = "create a design and incident reports from a real cluster",
-    .text = "Reads the collector's folder, or cluster.log and SQL Server ERRORLOG files alone. The "
-            "configuration becomes a design, with the start and stop times that the logs show. "
-            "Incidents are listed; each event of their reports has its file and line.\n"
-            "No design is overwritten without --force. With --incident, --report, --trace or "
-            "--json, the design is only written if -o names it.\n"
-            "The collector changes no setting and collects no secrets. It has been tested against "
-            "a mock, and has not run on a real cluster.\n"
-            "Exit status 0: the files were read, whatever happened in them.\n",
+    .text =
+        "Reads the collector's folder, or cluster.log, SQL Server's ERRORLOG and saved Windows "
+        "events alone. The "
+        "configuration becomes a design, with the start and stop times that the logs show. "
+        "Incidents are listed; each event of their reports has its file and line.\n"
+        "No design is overwritten without --force. With --incident, --replay, --report, --trace or "
+        "--json, the design is only written if -o names it.\n"
+        "The collector changes no setting and collects no secrets. It has been tested against "
+        "a mock, and has not run on a real cluster.\n"
+        "Exit status 0: the files were read, whatever happened in them.\n",
     .examples = examples,
     .options = options,
     .least = 0,

@@ -96,7 +96,7 @@ const char *cs_output_evidence(const char *path)
     static const char *const names[] = {
         [CS_FORMAT_CLUSTER_LOG] = "a real cluster log",
         [CS_FORMAT_ERRORLOG] = "an ERRORLOG of SQL Server",
-        [CS_FORMAT_EVENTS] = "the collector's events",
+        [CS_FORMAT_EVENTS] = "Windows events of a real cluster",
         [CS_FORMAT_CONFIGURATION] = "the exported configuration of a cluster",
         [CS_FORMAT_OTHER] = NULL};
     if (cs_os_type(path) != CS_OS_FILE) {

@@ -10,8 +10,15 @@ enum cs_measured_step {
     CS_MEASURED_JOIN,         /* of a node: from the start of its Cluster service until it joined */
     CS_MEASURED_SQL_START,    /* of an instance: from its first record until it is ready */
     CS_MEASURED_SQL_RECOVERY, /* of an instance: from its first record until recovery is complete */
+    /* Of a node whose Windows was restarted: */
+    CS_MEASURED_SHUTDOWN, /* from the end of its Cluster service until Windows had shut down */
+    CS_MEASURED_BOOT,     /* from then until its Cluster service started */
+    CS_MEASURED_RESTART,  /* both together, where no record lies between them */
     CS_MEASURED_STEPS
 };
+
+/* The source of a Shutdown of 0 s beside the Boot of a CS_MEASURED_RESTART. */
+#define CS_PART_OF_BOOT "included in Boot"
 
 /* All observations of one step of one subject. An observation succeeded, and has its beginning and
  * its end in one log of one node. */
@@ -22,6 +29,8 @@ struct cs_measured_duration {
     cs_time shortest, median, longest;     /* microseconds */
     const cs_time *all;                    /* the `count` observations, shortest first */
     const struct cs_log_line *begin, *end; /* of the longest */
+    /* For a design: "2350ms" or "empirical(…)", and where that is from. */
+    const char *distribution, *source;
 };
 
 struct cs_measured_durations {

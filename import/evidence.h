@@ -13,7 +13,7 @@ typedef int64_t cs_instant;
 enum cs_file_format {
     CS_FORMAT_CLUSTER_LOG,
     CS_FORMAT_ERRORLOG,
-    CS_FORMAT_EVENTS,        /* the collector's events, as JSON Lines */
+    CS_FORMAT_EVENTS,        /* Windows events: the collector's, or as people save them */
     CS_FORMAT_CONFIGURATION, /* the collector's, or the JSON of a single cmdlet */
     CS_FORMAT_OTHER          /* not read; `problem` says what it is */
 };
@@ -35,6 +35,8 @@ struct cs_log_file {
     const char *node;     /* whose log it is; NULL: unknown, or several nodes' */
     int offset_minutes;   /* its times = UTC + this */
     enum cs_offset_basis offset_basis;
+    /* Its times are cut to this: a second or a minute. 0: they have milliseconds. */
+    cs_time resolution;
     cs_instant first, last; /* of all its dated records, recognised or not; if `n_records` > 0 */
     uint64_t n_lines;       /* physical lines */
     uint64_t n_records;     /* dated records */
@@ -122,6 +124,7 @@ struct cs_inventory {
     size_t n_roles;
     const struct cs_known_resource *resources;
     size_t n_resources;
+    cs_time detection; /* of a silent node, at most: by the heartbeat settings; 0: unknown */
 };
 
 struct cs_log_evidence {

@@ -40,6 +40,7 @@ struct open_file {
     uint64_t n_bytes;
     unsigned char head[CS_FORMAT_HEAD];
     bool has_text;
+    bool has_events;     /* among its lines so far; a log may yet follow them */
     const char *format;  /* what it is or seems to be, if it is no log */
     struct cs_text held; /* lines for the reader: each a cs_decoded_line, then its text */
     struct cs_text json;
@@ -108,6 +109,7 @@ static bool read_line(struct cs_import *import, const struct cs_decoded_line *li
     return cs_store_refusal(import->store) == NULL;
 }
 
+/* `line` follows those that are held; NULL: none does. */
 static bool start_reader(struct cs_import *import, const struct cs_log_reader *reader,
                          const struct cs_decoded_line *line)
 {
@@ -123,7 +125,7 @@ static bool start_reader(struct cs_import *import, const struct cs_log_reader *r
         reader->read(open->state, open->held.bytes + at, held.length, held.number, held.is_cut);
         at += held.length + 1;
     }
-    return read_line(import, line);
+    return line == NULL || read_line(import, line);
 }
 
 /* Keeps the numbers of the lines, for messages. `before` is the number of the previous one. */
@@ -171,13 +173,16 @@ static bool search(struct cs_import *import, const struct cs_decoded_line *line)
     }
     bool is_first = !open->has_text;
     open->has_text = true;
+    bool is_json = is_first && begins_json(text);
     const char *certain = cs_certain_format(text, is_first);
+    if (!is_json && (certain == NULL || cs_is_any_xml(certain)) && cs_begins_saved_events(text)) {
+        return start_reader(import, &cs_saved_events_reader, line);
+    }
     if (certain != NULL) {
         open->phase = SURVEYING;
         open->format = cs_closer_format(certain, open->reading.file->name, text);
         return true;
     }
-    bool is_json = is_first && begins_json(text);
     bool is_configuration = is_json && strstr(text, "\"clustersim-collector\"") != NULL;
     for (size_t i = 0; i < (is_json ? 1 : CS_LEN(readers)) && !is_configuration; i++) {
         if (readers[i]->recognises(line->text, line->length)) {
@@ -187,6 +192,10 @@ static bool search(struct cs_import *import, const struct cs_decoded_line *line)
     if (is_json) {
         open->phase = GATHERING;
         return gather(import, line, line->number);
+    }
+    open->has_events = open->has_events || cs_saved_events_reader.recognises(text, line->length);
+    if (open->has_events && open->held.length > HELD_BYTES) {
+        return start_reader(import, &cs_saved_events_reader, line);
     }
     if (open->format == NULL && line->number <= SURVEY_LINES) {
         open->format = cs_likely_format(text);
@@ -209,6 +218,9 @@ static bool take_line(void *context, const struct cs_decoded_line *line)
     case GATHERING:
         return gather(import, line, before);
     case SURVEYING:
+        if (cs_is_any_xml(open->format) && cs_begins_saved_events(line->text)) {
+            return start_reader(import, &cs_saved_events_reader, line);
+        }
         open->format = cs_closer_format(open->format, open->reading.file->name, line->text);
         return line->number < SURVEY_LINES || give_up(open, open->format);
     case FINISHED:
@@ -273,8 +285,8 @@ static const char *why_no_log(const struct cs_import *import)
                             : cs_arena_printf(import->arena, "its %" PRIu64 " line%s", n_lines,
                                               n_lines == 1 ? "" : "s");
     return cs_arena_printf(import->arena,
-                           "No record of a cluster log, of SQL Server's ERRORLOG or of the "
-                           "collector's events is in %s. " CS_REMEDY_COLLECT,
+                           "No record of a cluster log, of SQL Server's ERRORLOG or of Windows' "
+                           "events is in %s. " CS_REMEDY_COLLECT,
                            where);
 }
 
@@ -375,7 +387,8 @@ static void end_reader(struct open_file *open)
             cs_store_log_name(file->format), cs_store_log_name(open->other_reader->format),
             open->other_line, file->problem == NULL ? "" : " ",
             file->problem == NULL ? "" : file->problem);
-    } else if (file->n_records == 0 && open->format != NULL && file->n_unknown > file->n_damaged) {
+    } else if (file->n_records == 0 && file->n_undated == 0 && open->format != NULL &&
+               file->n_unknown > file->n_damaged) {
         /* One line that resembles a record doesn't make a log of another text. */
         *file = (struct cs_log_file){.name = file->name,
                                      .format = CS_FORMAT_OTHER,
@@ -394,10 +407,15 @@ void cs_import_end_file(struct cs_import *import)
     if (open->phase != FINISHED) {
         cs_decoder_end(import->decoder);
     }
+    if (open->phase == SEARCHING && open->has_events) {
+        (void)start_reader(import, &cs_saved_events_reader, NULL);
+    }
     if (open->reader != NULL) {
         end_reader(open);
     } else if (open->phase == GATHERING) {
-        add_json(import);
+        if (!cs_events_read_list(&open->reading, open->json.bytes)) {
+            add_json(import);
+        }
     } else if (open->phase != FINISHED) {
         give_up(open, why_no_log(import));
     }

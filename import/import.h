@@ -3,6 +3,7 @@
  * with the recognised records, not with the files.
  *
  *   files ──> text/ ──> logs/ ──> evidence.h ──> incidents/ ──> incident.h ──> trace/
+ *               │                                    │             └──> course/
  *               │                                    └────────> durations.h ─┐
  *               └─────> design/ <────────────────────────────────────────────┘
  */
@@ -31,6 +32,10 @@ struct cs_import_options {
     /* The same for such ERRORLOGs alone. It comes first. */
     bool has_errorlog_offset;
     int errorlog_offset_minutes;
+    /* The same for events that were saved with local times. Without it, they are like an ERRORLOG.
+     */
+    bool has_event_offset;
+    int event_offset_minutes;
 };
 
 struct cs_import;

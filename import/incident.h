@@ -60,8 +60,11 @@ struct cs_interruption {
     const struct cs_log_line *first_sign;
     /* Of an unknown end: the first later record that shows it online. NULL: none does. */
     const struct cs_log_place *back;
-    /* Microseconds. `least` is what the records prove; `most` counts from the first sign, and is
-     * -1 if the beginning or the end is unknown. */
+    /* How long before the first sign, or the beginning, its node may have failed: the cluster needs
+     * time to notice that. 0: no node was lost; -1: unknown. */
+    cs_time detection;
+    /* Microseconds. `least` is what the records prove; `most` counts from the earliest time of the
+     * failure, and is -1 if that or the end is unknown. */
     cs_time least, most;
     const char *from_node, *to_node; /* its owners before and after; NULL: unknown */
     bool has_two_clocks;             /* beginning and end aren't known to be of one node */

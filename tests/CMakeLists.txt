@@ -18,7 +18,7 @@ set(LINKS_oracle    cs_oracle)
 set(LINKS_reports   cs_reports_campaigns cs_reports_review cs_reports_suite
                     cs_reports_weak_points cs_reports_incident)
 set(LINKS_campaign  cs_campaign cs_scenarios)
-set(LINKS_study     cs_study cs_reports_pictures)
+set(LINKS_study     cs_study cs_import cs_reports_pictures)
 set(LINKS_import    cs_import cs_scenarios cs_oracle)
 set(LINKS_cli       cs_cli)
 set(FOLDERS sim models scenarios campaign oracle import reports study cli)

@@ -9,33 +9,31 @@
 
 enum { LONGEST_STEM = 63, MOST_NUMBERED_FILES = 999 };
 
-static bool has_design(const char *path, const struct cs_imported_design *design)
+static bool has_text(const char *path, const char *json)
 {
-    size_t length = strlen(design->json);
+    size_t length = strlen(json);
     struct cs_text bytes = {0};
     bool has = cs_file_read_regular(path, length, &bytes) == NULL && bytes.length == length &&
-               memcmp(bytes.bytes, design->json, length) == 0;
+               memcmp(bytes.bytes, json, length) == 0;
     cs_text_free(&bytes);
     return has;
 }
 
-/* The cluster's name, if that is harmless as the name of a file. */
-static const char *stem_of(const struct cs_imported_design *design)
+const char *cs_design_file_stem(const char *cluster)
 {
     static const char plain[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-    const char *name = design->cluster == NULL ? "" : design->cluster;
+    const char *name = cluster == NULL ? "" : cluster;
     size_t length = strspn(name, plain);
     bool is_plain = length > 0 && length <= LONGEST_STEM && name[length] == '\0' && name[0] != '-';
     return is_plain ? name : "design";
 }
 
-static const char *default_file(const struct cs_args *args, const struct cs_imported_design *design)
+static const char *default_file(const struct cs_args *args, const char *stem, const char *json)
 {
-    const char *stem = stem_of(design);
     for (int number = 1; number <= MOST_NUMBERED_FILES; number++) {
         const char *path = number == 1 ? cs_arena_printf(args->arena, "%s.json", stem)
                                        : cs_arena_printf(args->arena, "%s-%d.json", stem, number);
-        if (cs_os_type(path) == CS_OS_NOTHING || has_design(path, design)) {
+        if (cs_os_type(path) == CS_OS_NOTHING || has_text(path, json)) {
             return path;
         }
     }
@@ -43,27 +41,26 @@ static const char *default_file(const struct cs_args *args, const struct cs_impo
     return NULL;
 }
 
-const char *cs_design_file_choose(const struct cs_args *args,
-                                  const struct cs_imported_design *design)
+const char *cs_design_file_choose(const struct cs_args *args, const char *option, const char *stem,
+                                  const char *json)
 {
-    const char *path = cs_args_value(args, "out");
+    const char *path = cs_args_value(args, option);
     if (path == NULL) {
-        return default_file(args, design);
+        return default_file(args, stem, json);
     }
     if (strcmp(path, "-") != 0 && cs_os_type(path) == CS_OS_FILE && !cs_args_has(args, "force") &&
-        !has_design(path, design)) {
+        !has_text(path, json)) {
         (void)cs_usage_error(args, "%s already exists; --force overwrites it", path);
         return NULL;
     }
     return path;
 }
 
-int cs_design_file_write(const char *path, const struct cs_imported_design *design)
+int cs_design_file_write(const char *path, const char *json)
 {
     struct cs_text why = {0};
-    bool is_written = has_design(path, design) ||
-                      cs_output_now(CS_OUTPUT_AUTHORED, path, design->json, strlen(design->json),
-                                    &why);
+    bool is_written = has_text(path, json) ||
+                      cs_output_now(CS_OUTPUT_AUTHORED, path, json, strlen(json), &why);
     if (!is_written) {
         cs_say("%s", why.bytes);
     }

@@ -57,7 +57,8 @@ $readServices = { $inRoles = $args; Get-CimInstance Win32_Service | Where-Object
     $inRoles -contains $_.Name -or "$($_.Name) $($_.DisplayName)" -match 'SQL|Milestone|XProtect|W3SVC|^ClusSvc ' } }
 $readIscsi = { if ((Get-Service MSiSCSI).Status -eq 'Running') { Get-IscsiConnection } }
 $readEvents = { param($Log, [long]$Days)
-    $query = "*[System[Provider[@Name='Microsoft-Windows-FailoverClustering'] and " +
+    $query = "*[System[(Provider[@Name='Microsoft-Windows-FailoverClustering'] or " +  # and Windows' start and end
+        "(Provider[@Name='Microsoft-Windows-Kernel-General'] and (EventID=12 or EventID=13))) and " +
         "TimeCreated[timediff(@SystemTime) <= $($Days * 86400000)]]]"
     $found = Get-WinEvent -LogName $Log -FilterXPath $query -Oldest -ErrorAction SilentlyContinue -ErrorVariable bad
     foreach ($e in $found) {  # one event that can't be read is an error, but mustn't cost the others

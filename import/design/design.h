@@ -2,6 +2,7 @@
 #ifndef CS_IMPORT_DESIGN_H
 #define CS_IMPORT_DESIGN_H
 
+#include "import/course.h"
 #include "import/design/result.h"
 #include "import/durations.h"
 #include "sim/base/text.h"
@@ -34,6 +35,12 @@ struct cs_inventory cs_configuration_inventory(const struct cs_configuration *co
 CS_MUST_USE const struct cs_imported_design *
 cs_design_import(const struct cs_configuration *configuration,
                  const struct cs_log_evidence *evidence,
+                 const struct cs_measured_durations *durations, struct cs_text *why);
+
+/* The same from logs alone: a small design with the nodes, roles and resources of one incident, and
+ * Windows' defaults. Its notes and description are of no use. */
+CS_MUST_USE const struct cs_imported_design *
+cs_design_sketch(struct cs_arena *arena, const struct cs_course *course,
                  const struct cs_measured_durations *durations, struct cs_text *why);
 
 #endif

@@ -236,6 +236,7 @@ void cs_draft_read_inventory(struct cs_draft *draft);
 
 /* nodes.c */
 const char *cs_draft_windows_name(enum cs_draft_windows windows);
+int64_t cs_draft_windows_build(const char *name); /* 0: unknown, or NULL */
 bool cs_draft_find_windows(const struct cs_configuration *configuration,
                            enum cs_draft_windows *windows);
 CS_MUST_USE bool cs_draft_read_nodes(struct cs_draft *draft);
@@ -285,6 +286,7 @@ void cs_draft_compare_services(struct cs_draft *draft);
 
 /* measured.c; the note comes after the resources are written. */
 void cs_draft_note_unused_durations(struct cs_draft *draft);
+void cs_draft_put_restart(struct cs_draft *draft, struct cs_text *out, const char *node);
 void cs_draft_index_durations(struct cs_draft *draft);
 
 /* ---- Writing: each adds members to the object that is open in `out` ---- */

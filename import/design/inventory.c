@@ -207,6 +207,27 @@ static void list_nodes(const struct cs_configuration *configuration, struct cs_i
     inventory->nodes = nodes;
 }
 
+/* The longer of the settings for one subnet and for several; 0: the export has neither. */
+static cs_time detection_of(const struct cs_configuration *configuration)
+{
+    enum { MOST_DELAY_MS = 4000, MOST_THRESHOLD = 120 };
+    static const char *const names[][2] = {{"SameSubnetDelay", "SameSubnetThreshold"},
+                                           {"CrossSubnetDelay", "CrossSubnetThreshold"},
+                                           {"CrossSiteDelay", "CrossSiteThreshold"}};
+    const struct cs_export_row *cluster = cs_export_section(configuration, CS_EXPORT_CLUSTER)->rows;
+    cs_time longest = 0;
+    for (size_t i = 0; i < CS_LEN(names); i++) {
+        int64_t delay = 0;
+        int64_t threshold = 0;
+        if (cs_export_number(cluster, names[i][0], &delay) && delay > 0 && delay <= MOST_DELAY_MS &&
+            cs_export_number(cluster, names[i][1], &threshold) && threshold > 0 &&
+            threshold <= MOST_THRESHOLD && delay * (threshold + 1) * CS_MS > longest) {
+            longest = delay * (threshold + 1) * CS_MS;
+        }
+    }
+    return longest;
+}
+
 struct cs_inventory cs_configuration_inventory(const struct cs_configuration *configuration)
 {
     struct cs_draft *draft = CS_NEW(configuration->arena, struct cs_draft);
@@ -230,6 +251,7 @@ struct cs_inventory cs_configuration_inventory(const struct cs_configuration *co
     qsort(roles, draft->n_groups, sizeof *roles, by_name);
     qsort(resources, draft->n_resources, sizeof *resources, by_name);
     struct cs_inventory inventory = {.cluster = configuration->cluster,
+                                     .detection = detection_of(configuration),
                                      .roles = roles,
                                      .n_roles = draft->n_groups,
                                      .resources = resources,

@@ -7,8 +7,6 @@
 
 #include "import/design/draft.h"
 
-enum { VALUES_MOST = 20 }; /* in a design: one for every 5 % of the observations */
-
 void cs_draft_index_durations(struct cs_draft *draft)
 {
     for (int step = 0; step < CS_MEASURED_STEPS; step++) {
@@ -42,41 +40,20 @@ static const struct cs_measured_duration *find(const struct cs_draft *draft,
     return place < 0 ? NULL : &draft->durations->list[place];
 }
 
-/* Always in milliseconds: "1.250s" would have two readings. */
-static void put_time(struct cs_text *out, cs_time time)
-{
-    cs_text_printf(out, "%lldms", (long long)((time + CS_MS / 2) / CS_MS));
-}
-
-static const char *distribution_of(struct cs_draft *draft,
-                                   const struct cs_measured_duration *measured)
-{
-    struct cs_text text = {0};
-    size_t count = measured->count < VALUES_MOST ? measured->count : VALUES_MOST;
-    if (measured->shortest == measured->longest) {
-        put_time(&text, measured->median);
-        return cs_text_keep(draft->arena, &text);
-    }
-    for (size_t i = 0; i < count; i++) {
-        cs_text_puts(&text, i == 0 ? "empirical(" : ", ");
-        put_time(&text, measured->all[(uint64_t)measured->count * (2 * i + 1) / (2 * count)]);
-    }
-    cs_text_puts(&text, ")");
-    return cs_text_keep(draft->arena, &text);
-}
-
-static void put_duration(struct cs_draft *draft, struct cs_text *out, const char *name,
-                         const struct cs_measured_duration *measured)
+static void put_measured(struct cs_text *out, const char *name, const char *value,
+                         const char *source)
 {
     cs_json_begin(out, name, "{");
-    cs_json_text(out, "value", distribution_of(draft, measured));
+    cs_json_text(out, "value", value);
     cs_json_text(out, "provenance", "measured");
-    cs_json_text(
-        out, "source",
-        cs_arena_printf(draft->arena, "%s, %zu observation%s",
-                        measured->step == CS_MEASURED_SQL_START ? "ERRORLOG" : "cluster.log",
-                        measured->count, measured->count == 1 ? "" : "s"));
+    cs_json_text(out, "source", source);
     cs_text_puts(out, "}");
+}
+
+static void put_duration(struct cs_text *out, const char *name,
+                         const struct cs_measured_duration *measured)
+{
+    put_measured(out, name, measured->distribution, measured->source);
 }
 
 static void note_use(struct cs_draft *draft, const char *text,
@@ -97,17 +74,36 @@ void cs_draft_put_durations(struct cs_draft *draft, struct cs_text *out,
                                                           cs_draft_instance(draft, resource))
                                                    : NULL;
     if (online != NULL) {
-        put_duration(draft, out, "OnlineTime", online);
+        put_duration(out, "OnlineTime", online);
         note_use(draft, "OnlineTime is measured for {}.", resource);
     } else if (start != NULL) {
-        put_duration(draft, out, "OnlineTime", start);
+        put_duration(out, "OnlineTime", start);
         note_use(draft,
                  "OnlineTime of {} is the time until its ERRORLOG says that it is ready. The "
                  "cluster notices that a little later.",
                  resource);
     }
     if (offline != NULL) {
-        put_duration(draft, out, "OfflineTime", offline);
+        put_duration(out, "OfflineTime", offline);
         note_use(draft, "OfflineTime is measured for {}.", resource);
     }
+}
+
+void cs_draft_put_restart(struct cs_draft *draft, struct cs_text *out, const char *node)
+{
+    const struct cs_measured_duration *shutdown = find(draft, CS_MEASURED_SHUTDOWN, node);
+    const struct cs_measured_duration *boot = find(draft, CS_MEASURED_BOOT, node);
+    boot = boot != NULL ? boot : find(draft, CS_MEASURED_RESTART, node);
+    if (boot == NULL) {
+        return;
+    }
+    put_duration(out, "Boot", boot);
+    if (shutdown != NULL) {
+        put_duration(out, "Shutdown", shutdown);
+    } else if (boot->step == CS_MEASURED_RESTART) {
+        put_measured(out, "Shutdown", "0s", CS_PART_OF_BOOT);
+    }
+    draft->uses_durations = true;
+    cs_draft_note(draft, CS_IMPORT_MEASURED, CS_DRAFT_DETAIL,
+                  "Boot is measured for {}, from restarts.", node);
 }

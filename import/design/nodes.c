@@ -16,6 +16,16 @@ const char *cs_draft_windows_name(enum cs_draft_windows windows)
     return versions[windows].name;
 }
 
+int64_t cs_draft_windows_build(const char *name)
+{
+    for (size_t i = 0; i < CS_LEN(versions); i++) {
+        if (cs_same_text(versions[i].name, name)) {
+            return versions[i].build;
+        }
+    }
+    return 0;
+}
+
 /* 0: no node has one. */
 static int64_t lowest_build(const struct cs_configuration *configuration)
 {
@@ -177,22 +187,36 @@ bool cs_draft_read_nodes(struct cs_draft *draft)
 
 /* Windows takes the vote from any one of an even number of nodes (3.2.d of
  * docs/specification/facts.md). */
-void cs_draft_note_votes(struct cs_draft *draft)
+/* The node whose vote dynamic quorum had taken to break the tie, if no setting says which; -1. */
+static int node_without_vote(const struct cs_draft *draft)
 {
     int64_t chosen = 0;
     if (draft->witness != NULL ||
         (cs_export_number(draft->cluster, "LowerQuorumPriorityNodeId", &chosen) && chosen != 0)) {
-        return;
+        return -1;
     }
     for (int n = 0; n < draft->n_nodes; n++) {
         const struct cs_export_row *row = draft->nodes[n].row;
         if (cs_export_is(row, "State", "Up", 0) && cs_export_is(row, "NodeWeight", NULL, 1) &&
             cs_export_is(row, "DynamicWeight", NULL, 0)) {
-            cs_draft_note(draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,
-                          "There is no witness, and {} had no vote at the export. A run may take "
-                          "the vote from another node, so simulate the loss of each.",
-                          draft->nodes[n].name);
+            return n;
         }
+    }
+    return -1;
+}
+
+void cs_draft_note_votes(struct cs_draft *draft)
+{
+    int node = node_without_vote(draft);
+    if (node >= 0) {
+        cs_draft_note(draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,
+                      draft->windows >= CS_DRAFT_2012_R2
+                          ? "There is no witness, and {} had no vote at the export. Runs begin so, "
+                            "by LowerQuorumPriorityNodeID. The real cluster doesn't set that, and "
+                            "may take the vote from another node after a restart."
+                          : "There is no witness, and {} had no vote at the export. A run may take "
+                            "the vote from another node, so simulate the loss of each.",
+                      draft->nodes[node].name);
     }
 }
 
@@ -210,6 +234,15 @@ void cs_draft_put_site(struct cs_draft *draft, struct cs_text *out, const struct
 static void put_lower_priority(struct cs_draft *draft, struct cs_text *out)
 {
     int64_t wanted = 0;
+    int voteless = node_without_vote(draft);
+    if (draft->windows >= CS_DRAFT_2012_R2 && voteless >= 0) {
+        cs_json_begin(out, "LowerQuorumPriorityNodeID", "{");
+        cs_json_integer(out, "value", voteless + 1);
+        cs_json_text(out, "provenance", "measured");
+        cs_json_text(out, "source", "DynamicWeight at the export; not set on the cluster");
+        cs_text_puts(out, "}");
+        return;
+    }
     if (draft->windows < CS_DRAFT_2012_R2 ||
         !cs_export_number(draft->cluster, "LowerQuorumPriorityNodeId", &wanted) || wanted == 0) {
         return;
@@ -327,6 +360,7 @@ void cs_draft_put_all_nodes(struct cs_draft *draft, struct cs_text *out)
         cs_draft_put_text(out, "Hardware", hardware_of(draft, node->row));
         cs_draft_put_text(out, "FaultDomain", node->site);
         cs_draft_put_settings(draft, out, "NODE", draft->has_votes ? node->row : NULL, node->name);
+        cs_draft_put_restart(draft, out, node->name);
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]");

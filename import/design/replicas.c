@@ -9,7 +9,7 @@
 
 #define XPROTECT_DATABASE "Surveillance"
 
-enum { FIRST_MAJOR = 11, MAJOR_2016 = 13, MAJOR_2017 = 14, MAJOR_2019 = 15 };    /* of SQL Server */
+enum { FIRST_MAJOR = 11, MAJOR_2016 = 13, MAJOR_2017 = 14, MAJOR_2019 = 15 }; /* of SQL Server */
 enum { DEFAULT_SESSION_S = 10, LEAST_SESSION_S = 5, MOST_SESSION_S = 86400 }; /* A12 */
 enum { ASSUMED_SUSPENSION_S = 3600, MOST_SUSPENSION_S = 3650 * 86400 };
 
@@ -265,8 +265,8 @@ static bool is_possible(const struct cs_draft_availability *group, int major)
         automatic += group->replicas[k].is_automatic;
     }
     const int64_t required = required_secondaries(group);
-    return synchronous <=
-               (is_known && major < MAJOR_2019 ? CS_MOST_SYNCHRONOUS_BEFORE_2019 : CS_MOST_SYNCHRONOUS) &&
+    return synchronous <= (is_known && major < MAJOR_2019 ? CS_MOST_SYNCHRONOUS_BEFORE_2019
+                                                          : CS_MOST_SYNCHRONOUS) &&
            (!is_known || automatic <= CS_MOST_AUTOMATIC_BEFORE_2016 || major >= MAJOR_2016) &&
            required >= 0 && required < group->n_replicas &&
            (!is_known || required == 0 || major >= MAJOR_2017) &&
@@ -614,8 +614,8 @@ static bool is_standard(const struct cs_draft_replication *all)
               (major == 0 || major >= MAJOR_2016);
     for (size_t i = 0; i < all->n_groups; i++) {
         const struct cs_draft_availability *group = &all->groups[i];
-        is = is &&
-             (!is_simulated(group) || (group->n_replicas <= CS_MOST_BASIC && group->n_databases == 1));
+        is = is && (!is_simulated(group) ||
+                    (group->n_replicas <= CS_MOST_BASIC && group->n_databases == 1));
     }
     return is;
 }

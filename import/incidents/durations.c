@@ -7,7 +7,12 @@
 #include "import/incidents/signals.h"
 #include "import/incidents/thresholds.h"
 #include "import/incidents/views.h"
+#include "sim/base/text.h"
 
+enum { VALUES_MOST = 20 }; /* in a design: one for every 5 % of the observations */
+
+/* Assumed: a node that is away for longer was switched off, not restarted. */
+#define LONGEST_RESTART (15 * CS_MINUTE)
 /* Assumed: a change that is told twice is told again within this time. */
 #define TOLD_AGAIN (100 * CS_MS)
 
@@ -21,6 +26,9 @@ struct cs_subject_steps {
     const struct cs_log_line *end[CS_MEASURED_STEPS];   /* of the last observation */
     struct series *series[CS_MEASURED_STEPS];
     const struct cs_log_line *restart; /* of a node: the last start or end of its service */
+    /* The same node, since its service last started: its stop on request, the end of Windows, and
+     * any record that shows a restart of Windows. */
+    const struct cs_log_line *stop, *off, *reboot;
 };
 
 struct measuring {
@@ -43,11 +51,17 @@ static struct cs_subject_steps *steps_of_writer(struct measuring *m, const struc
     return steps_of(m, cs_subject_named(m->subjects, CS_SUBJECT_NODE, line->node));
 }
 
+/* Whole seconds would make most starts take no time. */
+static bool is_exact(const struct measuring *m, const struct cs_log_line *line)
+{
+    return m->evidence->files[line->file].resolution == 0;
+}
+
 static bool are_of_one_run(struct measuring *m, const struct cs_log_line *begin,
                            const struct cs_log_line *end)
 {
     if (!cs_is_within(begin, end, CS_LONGEST_STEP) || !cs_same_writer(begin, end) ||
-        begin->process != end->process) {
+        begin->process != end->process || !is_exact(m, begin) || !is_exact(m, end)) {
         return false;
     }
     /* Of logs that overlap, each record is kept once, from either file. */
@@ -56,16 +70,10 @@ static bool are_of_one_run(struct measuring *m, const struct cs_log_line *begin,
                          end->at);
 }
 
-/* Ends the step of `steps` at `end`, and counts it for `subject`. */
-static void observe(struct measuring *m, struct cs_subject_steps *steps, enum cs_measured_step step,
-                    struct cs_log_subject *subject, const struct cs_log_line *end)
+static void add_observation(struct measuring *m, enum cs_measured_step step,
+                            struct cs_log_subject *subject, const struct cs_log_line *begin,
+                            const struct cs_log_line *end)
 {
-    const struct cs_log_line *begin = steps->begin[step];
-    if (begin == NULL || !are_of_one_run(m, begin, end)) {
-        return;
-    }
-    steps->begin[step] = NULL;
-    steps->end[step] = end;
     struct series **series = &steps_of(m, subject)->series[step];
     if (*series == NULL) {
         *series = CS_NEW(m->arena, struct series);
@@ -80,6 +88,18 @@ static void observe(struct measuring *m, struct cs_subject_steps *steps, enum cs
         result->longest = duration;
         result->begin = begin;
         result->end = end;
+    }
+}
+
+/* Ends the step of `steps` at `end`, and counts it for `subject`. */
+static void observe(struct measuring *m, struct cs_subject_steps *steps, enum cs_measured_step step,
+                    struct cs_log_subject *subject, const struct cs_log_line *end)
+{
+    const struct cs_log_line *begin = steps->begin[step];
+    if (begin != NULL && are_of_one_run(m, begin, end)) {
+        steps->begin[step] = NULL;
+        steps->end[step] = end;
+        add_observation(m, step, subject, begin, end);
     }
 }
 
@@ -136,6 +156,62 @@ static void read_resource(struct measuring *m, struct cs_log_subject *resource,
 }
 
 /* ---- Nodes and instances ---- */
+
+static void end_restart(struct measuring *m, struct cs_log_subject *node,
+                        const struct cs_log_line *start)
+{
+    struct cs_subject_steps *steps = steps_of(m, node);
+    const struct cs_log_line *stop = steps->stop;
+    const struct cs_log_line *off = steps->off;
+    if (m->evidence->files[start->file].resolution > CS_SECOND) {
+        stop = off = NULL;
+    }
+    if (cs_is_within(off, start, LONGEST_RESTART)) {
+        add_observation(m, CS_MEASURED_BOOT, node, off, start);
+    } else if (cs_is_within(stop, start, LONGEST_RESTART) &&
+               cs_is_within(steps->reboot, stop, CS_PENDING)) {
+        add_observation(m, CS_MEASURED_RESTART, node, stop, start);
+    }
+    steps->stop = steps->off = steps->reboot = NULL;
+}
+
+/* The logs don't show when a node got power, so only a restart has both ends. */
+static void follow_restart(struct measuring *m, const struct cs_log_line *line)
+{
+    const struct cs_message *message = line->message;
+    struct cs_log_subject *node = cs_subject_named(m->subjects, CS_SUBJECT_NODE, line->node);
+    struct cs_subject_steps *steps = steps_of(m, node);
+    switch ((int)message->type) {
+    case CS_MESSAGE_SERVICE_STOPPING:
+    case CS_MESSAGE_SERVICE_STOPPED:
+        steps->stop = line;
+        break;
+    case CS_MESSAGE_SERVICE_ENDED:
+        steps->stop = cs_is_within(steps->stop, line, CS_PENDING) ? line : NULL;
+        break;
+    case CS_MESSAGE_HOST_STATE:
+        steps->reboot = line;
+        if (cs_names_match(message->to, "Off") &&
+            m->evidence->files[line->file].resolution <= CS_SECOND) {
+            if (cs_is_within(steps->stop, line, LONGEST_RESTART) &&
+                (steps->off == NULL || steps->off < steps->stop)) {
+                add_observation(m, CS_MEASURED_SHUTDOWN, node, steps->stop, line);
+            }
+            steps->off = line;
+        }
+        break;
+    case CS_MESSAGE_SQL_STOPPING:
+        steps->reboot = cs_names_match(message->detail, "shutdown") ? line : steps->reboot;
+        break;
+    case CS_MESSAGE_SERVICE_STARTING:
+        end_restart(m, node, line);
+        break;
+    default:
+        steps->stop = message->type == CS_MESSAGE_NODE_JOINED && message->subject == NULL
+                          ? NULL
+                          : steps->stop;
+    }
+}
 
 static void read_service(struct measuring *m, const struct cs_log_line *line)
 {
@@ -208,6 +284,41 @@ static int compare_results(const void *one, const void *other)
     return strcmp(a->subject != NULL ? a->subject : "", b->subject != NULL ? b->subject : "");
 }
 
+/* Always in milliseconds: "1.250s" would have two readings. */
+static void put_time(struct cs_text *out, cs_time time)
+{
+    cs_text_printf(out, "%lldms", (long long)((time + CS_MS / 2) / CS_MS));
+}
+
+static const char *distribution_of(struct cs_arena *arena,
+                                   const struct cs_measured_duration *measured)
+{
+    struct cs_text text = {0};
+    size_t values = measured->count < VALUES_MOST ? measured->count : VALUES_MOST;
+    if (measured->shortest == measured->longest) {
+        put_time(&text, measured->median);
+        return cs_text_keep(arena, &text);
+    }
+    for (size_t i = 0; i < values; i++) {
+        cs_text_puts(&text, i == 0 ? "empirical(" : ", ");
+        put_time(&text, measured->all[(uint64_t)measured->count * (2 * i + 1) / (2 * values)]);
+    }
+    cs_text_puts(&text, ")");
+    return cs_text_keep(arena, &text);
+}
+
+static const char *source_of(struct cs_arena *arena, const struct cs_log_evidence *evidence,
+                             const struct cs_measured_duration *measured)
+{
+    enum cs_file_format format = evidence->files[measured->end->file].format;
+    return cs_arena_printf(arena, "%s, %zu observation%s%s",
+                           format == CS_FORMAT_ERRORLOG ? "ERRORLOG"
+                           : format == CS_FORMAT_EVENTS ? "Windows events"
+                                                        : "cluster.log",
+                           measured->count, measured->count == 1 ? "" : "s",
+                           measured->step == CS_MEASURED_RESTART ? " of shutdown and boot" : "");
+}
+
 static struct cs_measured_duration result_of(struct cs_arena *arena, const struct series *series)
 {
     struct cs_measured_duration result = series->result;
@@ -218,6 +329,7 @@ static struct cs_measured_duration result_of(struct cs_arena *arena, const struc
     result.count = count;
     result.shortest = all[0];
     result.median = (all[(count - 1) / 2] + all[count / 2]) / 2;
+    result.distribution = distribution_of(arena, &result);
     return result;
 }
 
@@ -231,6 +343,9 @@ struct cs_measured_durations cs_durations_measure(struct cs_arena *arena,
         const struct cs_log_line *line = &evidence->lines[i];
         enum cs_message_type type = line->message->type;
         struct cs_log_subject *resource = cs_subject_resource(m.subjects, line->message);
+        if (resource == NULL && line->node != NULL) {
+            follow_restart(&m, line);
+        }
         if (resource != NULL) {
             read_resource(&m, resource, line);
         } else if (type >= CS_MESSAGE_SQL_STARTING && type <= CS_MESSAGE_SQL_STOPPING) {
@@ -243,6 +358,7 @@ struct cs_measured_durations cs_durations_measure(struct cs_arena *arena,
     struct cs_measured_duration *list = CS_NEW_ARRAY(arena, struct cs_measured_duration, count);
     for (size_t i = 0; i < count; i++) {
         list[i] = result_of(arena, m.series.list[i]);
+        list[i].source = source_of(arena, evidence, &list[i]);
     }
     qsort(list, count, sizeof *list, compare_results);
     cs_arena_free(scratch);

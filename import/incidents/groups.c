@@ -23,6 +23,7 @@ struct group {
     uint32_t result; /* its place among the results */
     uint8_t type;    /* enum cs_incident_type: the worst so far */
     bool is_open;    /* it began with a record that may concern any role */
+    bool has_paused; /* it is a disturbance of the networks that has come again */
 };
 
 struct cs_subject_topic {
@@ -47,7 +48,8 @@ struct grouping {
     uint32_t latest;                 /* the group with the latest news */
     uint32_t latest_of_node;         /* the last one in which a node went away */
     struct cs_subject_topic *events; /* of other errors, by their ids */
-    struct cs_subject_topic *witness;
+    struct cs_subject_topic *witness, *networks;
+    const char *peer;                   /* the last node to which a connection was lost */
     const struct cs_log_line *minority; /* the last removal by a node that will lose quorum */
     size_t searched;                    /* for signs: the records before this place */
     const struct cs_log_line *failure;  /* the last one of a resource */
@@ -129,7 +131,7 @@ static struct cs_subject_topic *topic_of(struct grouping *g, const struct record
     } else if (cs_is_network_sign(message) || message->type == CS_MESSAGE_ROUTE_UP ||
                message->type == CS_MESSAGE_INTERFACE_STATE ||
                message->type == CS_MESSAGE_NETWORK_STATE) {
-        name = "network";
+        return g->networks;
     }
     return topic_of_subject(g, cs_subject_named(subjects, CS_SUBJECT_OTHER, name));
 }
@@ -209,6 +211,10 @@ static bool is_repetition(const struct grouping *g, const struct record *r)
         return false;
     }
     enum cs_incident_type type = group_at(g, r->topic->group)->type;
+    if (r->line->message->type == CS_MESSAGE_CONNECTION_LOST &&
+        cs_names_differ(g->peer, r->line->message->subject)) {
+        return false;
+    }
     if (trouble == CS_INCIDENT_JOIN_FAILED || r->is_of_witness) {
         return true;
     }
@@ -228,6 +234,9 @@ static bool is_repetition(const struct grouping *g, const struct record *r)
 static cs_time reach_of(const struct group *group, const struct record *r)
 {
     enum cs_incident_type trouble = r->change.trouble;
+    if (group->type == CS_INCIDENT_NODE_LOST && trouble == CS_INCIDENT_RESOURCE_FAILED) {
+        return CS_ROLE_FOLLOWS; /* of a role that the loss hadn't interrupted */
+    }
     if (cs_is_cluster_wide(group->type)) {
         bool is_aftermath = group->type != CS_INCIDENT_NETWORK &&
                             (trouble == CS_INCIDENT_JOIN_FAILED ||
@@ -251,6 +260,14 @@ static uint32_t group_of_trouble(const struct grouping *g, const struct record *
     }
     bool is_recent = g->latest != 0 &&
                      has_news(g, g->latest, r->line, reach_of(group_at(g, g->latest), r));
+    if (is_recent && group_at(g, g->latest)->has_paused &&
+        group_at(g, g->latest)->type == CS_INCIDENT_NETWORK &&
+        r->change.trouble < CS_INCIDENT_NETWORK) {
+        return 0; /* the earlier disturbances had no such effect */
+    }
+    if (r->change.resolved_since != NULL && g->owners[place_of(g, r->change.resolved_since)] != 0) {
+        return g->owners[place_of(g, r->change.resolved_since)];
+    }
     bool repeats = is_repetition(g, r);
     bool is_awaited = r->change.trouble == CS_INCIDENT_QUORUM_LOST || r->is_of_witness;
     if (is_awaited && cs_is_within(g->minority, r->line, CS_NOTICED) &&
@@ -289,6 +306,12 @@ static uint32_t group_of_routine(const struct grouping *g, const struct record *
             return g->latest_of_node;
         }
     }
+    if (type == CS_MESSAGE_QUORUM_REGAINED &&
+        has_news(g, g->latest_of_node, r->line, CS_LATEST_RETURN) &&
+        group_at(g, g->latest_of_node)->type == CS_INCIDENT_QUORUM_LOST &&
+        g->latest == g->latest_of_node) {
+        return g->latest;
+    }
     if (has_news(g, g->latest, r->line, CS_QUIET) &&
         cs_is_cluster_wide(group_at(g, g->latest)->type)) {
         return g->latest;
@@ -318,8 +341,9 @@ static bool is_sign_of(struct grouping *g, const struct cs_log_line *line, const
     bool is_free = g->owners[place_of(g, line)] == 0;
     bool is_planned = cs_is_planned(r->change.trouble);
     if (cs_is_network_sign(message) || message->type == CS_MESSAGE_QUORUM_AT_RISK) {
-        return (cs_is_cluster_wide(r->change.trouble) || cs_is_takeover(r->line->message)) &&
-               !is_planned;
+        return r->change.resolved_since != NULL ||
+               ((cs_is_cluster_wide(r->change.trouble) || cs_is_takeover(r->line->message)) &&
+                !is_planned);
     }
     if (message->type == CS_MESSAGE_NODE_PAUSED) {
         return is_free && is_planned;
@@ -364,6 +388,10 @@ static uint32_t begin_group(struct grouping *g, const struct record *r)
             g->owners[i - 1] = number;
         }
     }
+    const struct cs_log_line *disturbance = g->networks->last;
+    if (disturbance != NULL && g->owners[place_of(g, disturbance)] == number) {
+        *g->networks = (struct cs_subject_topic){number, disturbance, disturbance, NULL, false};
+    }
     g->searched = (size_t)place + 1;
     return number;
 }
@@ -386,6 +414,21 @@ static void take_errors(struct grouping *g, const struct record *r, uint32_t num
         if ((g->owners[i - 1] == 0 ||
              cs_subject_role(g->tracker.subjects, line->message) == r->change.subject) &&
             is_sign_of(g, line, r)) {
+            g->owners[i - 1] = number;
+        }
+    }
+}
+
+/* Gives a failover the errors with which its former primary replica notices it, minutes later. */
+static void take_late_errors(struct grouping *g, const struct record *r, uint32_t number)
+{
+    const struct cs_log_line *lines = g->evidence->lines;
+    size_t place = place_of(g, r->line);
+    size_t first = place > MOST_RECORDS_BETWEEN ? place - MOST_RECORDS_BETWEEN : 0;
+    for (size_t i = place; i > first && cs_is_within(&lines[i - 1], r->line, CS_TOGETHER); i--) {
+        if (lines[i - 1].message->type == CS_MESSAGE_SQL_ERROR &&
+            cs_same_writer(&lines[i - 1], r->line)) {
+            g->latest = g->latest == g->owners[i - 1] ? number : g->latest;
             g->owners[i - 1] = number;
         }
     }
@@ -443,6 +486,12 @@ static void add(struct grouping *g, const struct record *r, uint32_t number)
     if (r->topic->group != number) {
         add_context(g, number, r->change.state_line, r->change.move);
     }
+    if (r->topic == g->networks && r->topic->group == number) {
+        group->has_paused |= !cs_is_within(r->topic->last, line, CS_QUIET);
+    }
+    if (type == CS_MESSAGE_CONNECTION_LOST) {
+        g->peer = line->message->subject;
+    }
     join(r->topic, number, line);
     if (trouble < group->type && !(trouble == CS_INCIDENT_ERROR && !r->is_of_role)) {
         group->type = (uint8_t)trouble;
@@ -453,7 +502,8 @@ static void add(struct grouping *g, const struct record *r, uint32_t number)
     }
     if (r->change.is_minority) {
         g->minority = line;
-    } else if (is_about_node(type)) {
+    }
+    if (is_about_node(type) && (!r->change.is_minority || r->change.has_died)) {
         r->topic->is_away = true;
         g->latest_of_node = number;
     }
@@ -511,13 +561,19 @@ static void read_record(struct grouping *g, const struct cs_log_line *line)
         }
         g->failure = line;
     }
+    if (r.change.resolved_since != NULL) {
+        g->owners[place_of(g, r.change.resolved_since)] = group;
+    } else if (r.change.is_dispute) {
+        take_late_errors(g, &r, group);
+    }
     add(g, &r, group);
     note_busy_role(g, &r);
 }
 
 /* ---- The results ---- */
 
-static void take_records(struct cs_arena *arena, struct grouping *g, struct cs_incident *results)
+/* Returns the number of groups that have any: a later group can take all of an earlier one's. */
+static size_t take_records(struct cs_arena *arena, struct grouping *g, struct cs_incident *results)
 {
     const struct cs_log_evidence *evidence = g->evidence;
     uint32_t n_results = 0;
@@ -550,6 +606,7 @@ static void take_records(struct cs_arena *arena, struct grouping *g, struct cs_i
         }
         result->n_lines++;
     }
+    return n_results;
 }
 
 /* Contexts that compare equal are the same. */
@@ -599,14 +656,14 @@ struct cs_incident *cs_records_group(struct cs_arena *arena, const struct cs_log
                          .takes_any_error = takes_any_error,
                          .events = CS_NEW_ARRAY(scratch, struct cs_subject_topic, EVENT_TOPICS),
                          .witness = CS_NEW(scratch, struct cs_subject_topic),
+                         .networks = CS_NEW(scratch, struct cs_subject_topic),
                          .owners = CS_NEW_ARRAY(scratch, uint32_t, evidence->n_lines)};
     cs_views_begin(&g.tracker, evidence->lines, evidence->n_lines);
     for (size_t i = 0; i < evidence->n_lines; i++) {
         read_record(&g, &evidence->lines[i]);
     }
-    *count = g.groups.count;
-    struct cs_incident *results = CS_NEW_ARRAY(arena, struct cs_incident, *count);
-    take_records(arena, &g, results);
+    struct cs_incident *results = CS_NEW_ARRAY(arena, struct cs_incident, g.groups.count);
+    *count = take_records(arena, &g, results);
     take_contexts(arena, &g, results);
     cs_arena_free(scratch);
     return results;

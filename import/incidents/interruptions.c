@@ -90,6 +90,31 @@ const struct cs_log_line *cs_view_network_sign(const struct cs_view_tracker *tra
     return cs_is_within(tracker->network, line, CS_QUIET) ? tracker->first_network : NULL;
 }
 
+void cs_view_date_loss(const struct cs_view_tracker *tracker, const struct cs_log_line *line,
+                       struct cs_interruption *interruption)
+{
+    const struct cs_log_line *begin = interruption->begin.line;
+    const struct cs_log_line *sign = cs_view_network_sign(tracker, line);
+    const struct cs_log_line *missed = sign != NULL ? tracker->missed : NULL;
+    const struct cs_log_line *loss = sign != NULL && tracker->loss != NULL ? tracker->loss : begin;
+    const struct cs_log_line *first = sign != NULL && sign->at < begin->at ? sign : begin;
+    cs_time detection = tracker->evidence->inventory.detection;
+    cs_instant last_heartbeat = 0;
+    interruption->first_sign = sign;
+    if (missed != NULL && cs_silence_before(missed, loss) >= 0) {
+        last_heartbeat = missed->at - cs_silence_before(missed, loss);
+    } else if (detection > 0) {
+        last_heartbeat = loss->at - detection;
+    } else if (missed != NULL) {
+        last_heartbeat = first->at - CS_TWO_HEARTBEATS;
+    } else {
+        interruption->detection = -1;
+        return;
+    }
+    cs_time before = first->at - last_heartbeat + CS_DATING_ERROR;
+    interruption->detection = before > 0 ? before : 0;
+}
+
 void cs_view_interrupt(struct cs_view_tracker *tracker, struct cs_log_subject *role,
                        const struct cs_log_line *line, enum cs_certainty certainty)
 {
@@ -163,10 +188,14 @@ void cs_view_list(struct cs_view_tracker *tracker, struct cs_log_subject *role)
         result.first_sign = NULL;
     }
     bool is_bounded = result.begin.certainty != CS_CERTAINTY_UNKNOWN &&
-                      result.end.certainty != CS_CERTAINTY_UNKNOWN;
+                      result.end.certainty != CS_CERTAINTY_UNKNOWN && result.detection >= 0;
+    const struct cs_log_file *files = tracker->evidence->files;
     cs_instant earliest = result.first_sign != NULL ? result.first_sign->at : begin->at;
-    result.least = result.end.line->at - begin->at;
-    result.most = is_bounded ? result.end.line->at - earliest : -1;
+    cs_time proven = result.end.line->at - begin->at - files[begin->file].resolution;
+    result.least = proven > 0 ? proven : 0;
+    result.most = is_bounded ? result.end.line->at + files[result.end.line->file].resolution -
+                                   earliest + result.detection
+                             : -1;
     result.has_two_clocks = !cs_same_writer(begin, result.end.line);
     CS_LIST_ADD(tracker->arena, tracker->interruptions) = result;
 }

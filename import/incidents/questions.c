@@ -31,7 +31,7 @@ static void note_node(struct cs_node_finding *node, const struct cs_log_line *li
     }
     node->has_lost_quorum = node->has_lost_quorum || type == CS_MESSAGE_QUORUM_LOST;
     node->has_ended = node->has_ended || type == CS_MESSAGE_SERVICE_TERMINATED;
-    if (!change->is_minority) {
+    if (!change->is_minority || change->has_died) {
         node->gone = line;
         node->has_returned = false;
     }

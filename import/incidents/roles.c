@@ -1,7 +1,5 @@
 /* import/incidents/roles.c: reads the records about one role: they begin an interruption, prove
  * that it lasts, or end it. */
-#include <string.h>
-
 #include "import/incidents/reading.h"
 #include "import/incidents/thresholds.h"
 
@@ -39,6 +37,12 @@ static void count_resource(const struct cs_role_reading *r)
 
 /* ---- Whose record it is ---- */
 
+/* The nodes that are left log this of the roles of a node that is lost. */
+static bool is_orphaned(const struct cs_role_reading *r)
+{
+    return r->message->type == CS_MESSAGE_ROLE_STATE && cs_names_match(r->message->to, "Orphaned");
+}
+
 /* A record of the writer's Cluster service: a monitor that stops its resources reacts to one. */
 static const struct cs_log_line *service_of(const struct cs_role_reading *r)
 {
@@ -52,7 +56,10 @@ static const struct cs_log_line *service_of(const struct cs_role_reading *r)
 static bool is_of_former_owner(const struct cs_role_reading *r)
 {
     const struct cs_log_line *writer = service_of(r);
-    if (r->signal == CS_SIGNAL_UP || r->signal == CS_SIGNAL_STARTS ||
+    if (cs_replica_is_stale(r)) {
+        return true;
+    }
+    if (r->signal == CS_SIGNAL_UP || r->signal == CS_SIGNAL_STARTS || is_orphaned(r) ||
         r->signal == CS_SIGNAL_MOVED || !cs_is_within(r->view->taken, r->line, CS_NOTICED)) {
         return false;
     }
@@ -66,8 +73,11 @@ static bool is_of_former_owner(const struct cs_role_reading *r)
 static void note_disagreement(const struct cs_role_reading *r)
 {
     const struct cs_log_line *taken = r->view->taken;
+    if (cs_replica_is_stale(r)) {
+        taken = r->view->state_line == r->view->interruption.end.line ? r->view->state_line : NULL;
+    }
     if (!r->tracker->keeps_results || r->signal != CS_SIGNAL_LEAVES || r->is_auxiliary ||
-        taken == r->view->disputed || taken->at == r->line->at) {
+        taken == NULL || taken == r->view->disputed || taken->at == r->line->at) {
         return;
     }
     r->view->disputed = taken;
@@ -93,20 +103,6 @@ static bool repeats_move(const struct cs_role_reading *r)
 
 /* ---- Beginnings ---- */
 
-/* SQL Server's error about the availability group whose replica changes its role; NULL: none. */
-static const struct cs_log_line *error_of_replica(const struct cs_role_reading *r)
-{
-    const struct cs_log_line *error = r->tracker->replica_error;
-    if (r->message->type != CS_MESSAGE_REPLICA_ROLE || !cs_is_within(error, r->line, CS_QUIET) ||
-        !cs_same_writer(error, r->line)) {
-        return NULL;
-    }
-    const char *quote = strchr(error->message->text, '\'');
-    size_t length = strlen(r->role->name);
-    return strncmp(quote + 1, r->role->name, length) == 0 && quote[length + 1] == '\'' ? error
-                                                                                       : NULL;
-}
-
 static const struct cs_log_line *first_sign_of_failure(const struct cs_role_reading *r)
 {
     const struct cs_log_line *sign = cs_is_within(r->view->sign, r->line, CS_QUIET) ? r->view->sign
@@ -117,7 +113,7 @@ static const struct cs_log_line *first_sign_of_failure(const struct cs_role_read
         (sign == NULL || unnamed->at < sign->at)) {
         sign = unnamed;
     }
-    const struct cs_log_line *error = error_of_replica(r);
+    const struct cs_log_line *error = cs_replica_error(r);
     return error != NULL && (sign == NULL || error->at < sign->at) ? error : sign;
 }
 
@@ -173,11 +169,8 @@ static bool interrupts(const struct cs_role_reading *r)
         return view->state != CS_VIEW_OFFLINE;
     case CS_SIGNAL_OFFLINE:
         return view->state == CS_VIEW_ONLINE && !is_elsewhere;
-    case CS_SIGNAL_STARTS: /* a secondary replica takes over */
-        return r->message->type == CS_MESSAGE_REPLICA_ROLE && view->state != CS_VIEW_OFFLINE &&
-               (view->state == CS_VIEW_ONLINE
-                    ? is_elsewhere && !cs_is_within(view->taken, r->line, CS_QUIET)
-                    : cs_is_within(view->secondary, r->line, CS_PENDING));
+    case CS_SIGNAL_STARTS:
+        return cs_replica_takes_over(r);
     default:
         return false;
     }
@@ -186,7 +179,10 @@ static bool interrupts(const struct cs_role_reading *r)
 static void begin(const struct cs_role_reading *r)
 {
     struct cs_role_view *view = r->view;
-    if (r->signal != CS_SIGNAL_STARTS && r->line->node != NULL) {
+    const struct cs_log_line *removal = r->tracker->removal;
+    if (is_orphaned(r) && cs_is_within(removal, r->line, CS_TOGETHER)) {
+        view->owner = removal->message->subject;
+    } else if (r->signal != CS_SIGNAL_STARTS && !is_orphaned(r) && r->line->node != NULL) {
         view->owner = r->line->node;
     }
     cs_view_interrupt(r->tracker, r->role, r->line, certainty_of_beginning(r));
@@ -195,6 +191,10 @@ static void begin(const struct cs_role_reading *r)
     view->sign = NULL;
     if (r->message->type == CS_MESSAGE_RESOURCE_STOPPED) {
         view->interruption.first_sign = cs_view_network_sign(r->tracker, r->line);
+    } else if (is_orphaned(r) && !cs_is_within(r->tracker->any_stop, r->line, CS_QUIET)) {
+        cs_view_date_loss(r->tracker, r->line, &view->interruption);
+    }
+    if (r->message->type == CS_MESSAGE_RESOURCE_STOPPED || is_orphaned(r)) {
         view->is_lost = view->is_away = true;
         view->left_node = view->owner;
     }
@@ -247,6 +247,11 @@ static void read_move(const struct cs_role_reading *r)
         view->interruption.first_sign = removal != NULL || cs_is_takeover(r->message)
                                             ? cs_view_network_sign(r->tracker, r->line)
                                             : first_sign_of_failure(r);
+        if (removal != NULL && !cs_is_within(r->tracker->any_stop, removal, CS_QUIET)) {
+            cs_view_date_loss(r->tracker, removal, &view->interruption);
+        } else { /* a node that leaves on request has stopped its roles some time before */
+            view->interruption.begin.certainty = CS_CERTAINTY_UNKNOWN;
+        }
     }
     if (view->state == CS_VIEW_INTERRUPTED) {
         if (!view->has_moved && !cs_names_differ(view->interruption.from_node, r->message->to)) {
@@ -356,9 +361,16 @@ static void go_on(const struct cs_role_reading *r)
         note_presence(r);
     } else if (r->signal == CS_SIGNAL_LEAVES) {
         sharpen_beginning(r);
+        /* From here on, the replica's log shows whether another one takes over. */
+        if (r->message->type == CS_MESSAGE_REPLICA_ROLE && !view->has_moved &&
+            !cs_names_differ(view->left_node, r->line->node)) {
+            view->is_away = false;
+        }
     }
     count_resource(r);
-    if (r->signal == CS_SIGNAL_STARTS) {
+    /* Resources also go offline for a move that only another node logs. */
+    if (r->signal == CS_SIGNAL_STARTS ||
+        (r->part != NULL && cs_names_match(r->message->to, "Offline"))) {
         view->is_resting = false;
     } else if (comes_to_rest(r)) {
         view->is_resting = true;
@@ -473,14 +485,9 @@ static void read_auxiliary(const struct cs_role_reading *r)
 static void remember(const struct cs_role_reading *r, struct cs_view_change *change)
 {
     struct cs_role_view *view = r->view;
-    const struct cs_message *message = r->message;
     if (change->trouble == CS_INCIDENT_ERROR && !r->is_auxiliary &&
         view->state != CS_VIEW_INTERRUPTED && !cs_is_within(view->sign, r->line, CS_QUIET)) {
         view->sign = r->line;
-    }
-    if (message->type == CS_MESSAGE_REPLICA_ROLE &&
-        cs_names_match(message->from, "SECONDARY_NORMAL")) {
-        view->secondary = r->line;
     }
     if (r->signal == CS_SIGNAL_STOPPING || r->signal == CS_SIGNAL_REQUESTED) {
         view->order = r->line;
@@ -502,19 +509,12 @@ static void remember(const struct cs_role_reading *r, struct cs_view_change *cha
     }
 }
 
-/* The record by which a replica that now takes over had noticed that its group was offline; NULL:
- * none. For another reason, such as its own quorum, it may resolve while the group runs on. */
-static const struct cs_log_line *notice_of_replica(const struct cs_role_reading *r)
+/* The last record that showed the role online, or in an earlier interruption; NULL: none. */
+static const struct cs_log_line *last_known(const struct cs_role_view *view)
 {
-    const struct cs_log_line *notice = r->view->secondary;
-    const struct cs_log_line *online = r->view->state_line;
-    const struct cs_log_line *last = r->view->interruption.end.line;
-    return cs_is_within(notice, r->line, CS_QUIET) && cs_same_writer(notice, r->line) &&
-                   cs_has_words(notice->message->text, "group state has changed") &&
-                   (online == NULL || online->at < notice->at) &&
-                   (last == NULL || last->at < notice->at)
-               ? notice
-               : NULL;
+    const struct cs_log_line *online = view->state_line;
+    const struct cs_log_line *end = view->interruption.end.line;
+    return online == NULL || (end != NULL && end->at > online->at) ? end : online;
 }
 
 static void read_signal(const struct cs_role_reading *r, struct cs_view_change *change)
@@ -536,9 +536,9 @@ static void read_signal(const struct cs_role_reading *r, struct cs_view_change *
         read_move(r);
         return;
     }
-    const struct cs_log_line *notice = NULL;
+    const struct cs_log_line *known = NULL;
     if (view->state != CS_VIEW_INTERRUPTED && interrupts(r)) {
-        notice = r->signal == CS_SIGNAL_STARTS ? notice_of_replica(r) : NULL;
+        known = last_known(view);
         begin(r);
         if (change->trouble == CS_INCIDENT_TYPES && r->role->purpose != CS_ROLE_AVAILABLE_STORAGE) {
             change->trouble = CS_INCIDENT_ROLE_STOPPED;
@@ -554,8 +554,8 @@ static void read_signal(const struct cs_role_reading *r, struct cs_view_change *
     if (takes_over || (view->has_moved && !had_moved)) {
         change->trouble = CS_INCIDENT_MOVE;
     }
-    if (notice != NULL) {
-        view->interruption.begin.line = notice;
+    if (takes_over) {
+        change->resolved_since = cs_replica_date_takeover(r, known);
     }
 }
 
@@ -587,6 +587,7 @@ void cs_view_read_role(struct cs_view_tracker *tracker, const struct cs_log_line
     } else if (is_of_former_owner(&r)) {
         note_disagreement(&r);
         change->continues = r.signal == CS_SIGNAL_LEAVES;
+        change->is_dispute = cs_replica_is_stale(&r);
     } else if (r.is_auxiliary) {
         read_auxiliary(&r);
         change->continues = is_recent;
@@ -601,6 +602,7 @@ void cs_view_read_role(struct cs_view_tracker *tracker, const struct cs_log_line
     } else {
         read_signal(&r, change);
     }
+    cs_replica_remember(&r);
     if (change->trouble == CS_INCIDENT_FAILOVER && cs_is_takeover(line->message) &&
         cs_is_within(tracker->any_stop, line, CS_QUIET)) {
         change->trouble = CS_INCIDENT_MOVE;

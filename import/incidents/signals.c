@@ -135,6 +135,14 @@ bool cs_is_network_sign(const struct cs_message *message)
            cs_trouble_of(message) == CS_INCIDENT_NETWORK;
 }
 
+cs_time cs_silence_before(const struct cs_log_line *missed, const struct cs_log_line *loss)
+{
+    int64_t percent = missed->message->value;
+    return percent > 0 && percent < 100 && loss->at > missed->at
+               ? (loss->at - missed->at) * percent / (100 - percent)
+               : -1;
+}
+
 static enum cs_incident_type type_if(bool holds, enum cs_incident_type type)
 {
     return holds ? type : CS_INCIDENT_TYPES;

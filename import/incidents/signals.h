@@ -35,6 +35,10 @@ bool cs_is_takeover(const struct cs_message *message);
 /* Whether it tells that a network, or the way to a node, is in trouble. */
 bool cs_is_network_sign(const struct cs_message *message);
 
+/* How long before the warning `missed` the last heartbeat came, if `loss` is the record of the lost
+ * connection: between them lies the rest of the threshold. -1: the warning has no percentage. */
+cs_time cs_silence_before(const struct cs_log_line *missed, const struct cs_log_line *loss);
+
 /* The type of incident that it shows by itself; CS_INCIDENT_TYPES: none. */
 enum cs_incident_type cs_trouble_of(const struct cs_message *message);
 

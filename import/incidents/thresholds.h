@@ -6,6 +6,12 @@
 
 /* Assumed: the records that tell one change are at most this far apart. */
 #define CS_SAME_CHANGE (2 * CS_SECOND)
+/* Assumed: a node fails at most this long before the time that its heartbeats give. In three faults
+ * with known times, it was 0.1 s to 1.04 s. */
+#define CS_DATING_ERROR (2 * CS_SECOND)
+/* Assumed: a warning of missed heartbeats without a percentage comes at most this long after the
+ * last one. It is logged for two, and the default interval is 1 s. */
+#define CS_TWO_HEARTBEATS (3 * CS_SECOND)
 /* Assumed: a role's next resource is started within this time after its provider. */
 #define CS_NEXT_RESOURCE (5 * CS_SECOND)
 /* Assumed: what happens to different roles within this time has one reason. */

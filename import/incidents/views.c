@@ -18,7 +18,7 @@ void cs_views_begin(struct cs_view_tracker *tracker, const struct cs_log_line *l
     tracker->touched = NULL;
     tracker->removal = tracker->service_end = tracker->any_move = tracker->any_stop = NULL;
     tracker->network = tracker->first_network = tracker->unnamed_error = NULL;
-    tracker->replica_error = NULL;
+    tracker->missed = tracker->loss = tracker->connection = tracker->replica_error = NULL;
     tracker->interruptions.count = tracker->disagreements.count = 0;
 }
 
@@ -114,8 +114,15 @@ static void lose_guests(struct cs_view_tracker *tracker, struct cs_log_subject *
             view->state_line = NULL;
             continue;
         }
-        cs_view_interrupt(tracker, role, line, CS_CERTAINTY_DERIVED);
-        view->interruption.first_sign = is_planned ? NULL : cs_view_network_sign(tracker, line);
+        /* A node that leaves on request has stopped its roles some time before. */
+        bool is_removal = line->message->type == CS_MESSAGE_NODE_REMOVED;
+        cs_view_interrupt(tracker, role, line,
+                          is_planned && is_removal ? CS_CERTAINTY_UNKNOWN : CS_CERTAINTY_DERIVED);
+        if (!is_planned && is_removal) {
+            cs_view_date_loss(tracker, line, &view->interruption);
+        } else if (!is_planned) {
+            view->interruption.first_sign = cs_view_network_sign(tracker, line);
+        }
         view->is_lost = view->is_away = true;
         view->left_node = view->owner;
         CS_LIST_ADD(tracker->arena, tracker->lost) = role;
@@ -156,6 +163,31 @@ static bool is_minority(struct cs_view_tracker *tracker, const struct cs_log_lin
            cs_same_writer(tracker->service_end, line);
 }
 
+/* Whether the node that `line` removes logs nothing but its next start. One that ran on would have
+ * logged the separation. */
+static bool has_died(struct cs_view_tracker *tracker, const struct cs_log_line *line,
+                     struct cs_log_subject *node)
+{
+    struct cs_subject_view *view = cs_view_of(tracker, node);
+    if (node->n_periods == 0 || cs_is_within(view->noticed, line, CS_NOTICED)) {
+        return false;
+    }
+    const struct cs_log_line *next = view->ahead != NULL && view->ahead > line ? view->ahead : line;
+    while (next < tracker->end &&
+           (!cs_names_match(next->node, node->name) ||
+            tracker->evidence->files[next->file].format == CS_FORMAT_ERRORLOG ||
+            next->message->type == CS_MESSAGE_HOST_STATE)) {
+        next++;
+    }
+    view->ahead = next;
+    if (next == tracker->end || !cs_is_within(line, next, CS_LATEST_RETURN)) {
+        return false;
+    }
+    return (next->message->type == CS_MESSAGE_SERVICE_STARTING ||
+            (next->message->type == CS_MESSAGE_NODE_JOINED && next->message->subject == NULL)) &&
+           cs_node_is_watched(tracker->subjects, node->name, line->at, next->at);
+}
+
 static void read_removal(struct cs_view_tracker *tracker, const struct cs_log_line *line,
                          struct cs_log_subject *node, struct cs_view_change *change)
 {
@@ -166,7 +198,12 @@ static void read_removal(struct cs_view_tracker *tracker, const struct cs_log_li
         change->trouble = CS_INCIDENT_NODE_STOPPED;
     }
     change->is_minority = is_minority(tracker, line);
-    if (change->is_minority) {
+    change->has_died = change->is_minority && has_died(tracker, line, node);
+    if (line->node != NULL) {
+        cs_view_of(tracker, cs_subject_named(tracker->subjects, CS_SUBJECT_NODE, line->node))
+            ->noticed = line;
+    }
+    if (change->is_minority && !change->has_died) {
         return;
     }
     if (!cs_is_within(tracker->removal, line, CS_SAME_CHANGE) ||
@@ -226,6 +263,20 @@ static void read_network(struct cs_view_tracker *tracker, const struct cs_log_li
     if (!cs_is_within(tracker->network, line, CS_ROLE_FOLLOWS) ||
         !cs_is_within(tracker->first_network, line, CS_NOTICED)) {
         tracker->first_network = line;
+        tracker->missed = tracker->loss = NULL;
+    }
+    if (line->message->type == CS_MESSAGE_HEARTBEATS_MISSED) {
+        /* A warning without a percentage doesn't replace one that has it. */
+        if (tracker->missed == NULL || line->message->value >= tracker->missed->message->value) {
+            tracker->missed = line;
+            tracker->loss = NULL;
+        }
+    } else if (tracker->loss == NULL &&
+               (tracker->missed == NULL || cs_same_writer(tracker->missed, line))) {
+        tracker->loss = line;
+    }
+    if (line->message->type == CS_MESSAGE_CONNECTION_LOST) {
+        tracker->connection = line;
     }
     tracker->network = line;
 }

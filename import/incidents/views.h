@@ -6,6 +6,8 @@
 #include "import/incident.h"
 #include "import/incidents/subjects.h"
 
+enum { CS_MOST_RESOLVING = 4 }; /* secondary replicas that can fail over automatically */
+
 /* What is known about a role, a resource without a known role, or an instance. */
 struct cs_role_view {
     enum {
@@ -22,7 +24,8 @@ struct cs_role_view {
     const struct cs_log_line *attempt;    /* to bring it online */
     const struct cs_log_line *order;      /* to move it, or to take it offline */
     const struct cs_log_line *sign;       /* an error that may precede its failure */
-    const struct cs_log_line *secondary;  /* a replica ceased to be a secondary one */
+    /* The records by which replicas ceased to be secondary ones, while they are RESOLVING. */
+    const struct cs_log_line *resolving[CS_MOST_RESOLVING];
     /* The last interruption. While it lasts, its end is the last proof that it does. */
     struct cs_interruption interruption;
     bool is_unlisted;               /* it has ended, and may yet be resumed or confirmed */
@@ -60,9 +63,11 @@ struct cs_subject_view {
     const struct cs_log_line *down; /* its first change of state since it was online */
     /* A node or an instance. */
     struct cs_log_subject *first_guest;
-    const struct cs_log_line *stop;    /* on request */
-    const struct cs_log_line *start;   /* of its Cluster service */
-    const struct cs_log_line *ready;   /* of an instance's run that has logged no stop */
+    const struct cs_log_line *stop;  /* on request */
+    const struct cs_log_line *start; /* of its Cluster service */
+    const struct cs_log_line *ready; /* of an instance's run that has logged no stop */
+    /* Of a node: the last record in which it lost another one, and its next record of any kind. */
+    const struct cs_log_line *noticed, *ahead;
     struct cs_log_subject *stopped_on; /* of an instance on any node: the one that stopped last */
 };
 
@@ -93,6 +98,9 @@ struct cs_view_tracker {
     /* The last record of each kind. */
     const struct cs_log_line *removal, *service_end, *any_move, *any_stop, *network, *unnamed_error;
     const struct cs_log_line *first_network; /* of those that led to `network` */
+    /* Among those: the last warning of missed heartbeats, the first loss of a route or connection
+     * after it, and the last lost connection. */
+    const struct cs_log_line *missed, *loss, *connection;
     const struct cs_log_line *replica_error; /* SQL Server's, about an availability group */
     /* Results. */
     CS_LIST_OF(struct cs_interruption) interruptions;
@@ -106,6 +114,10 @@ struct cs_view_change {
     enum cs_incident_type trouble;  /* CS_INCIDENT_TYPES: none */
     bool continues;                 /* it belongs to an interruption that had begun */
     bool is_minority; /* a removal by a node that loses quorum: the other one may run on */
+    bool has_died;    /* that other one didn't, as its own log shows */
+    bool is_dispute;  /* its writer ceases to be primary, long after another node took over */
+    /* Of a replica that takes over: the record by which it ceased to be a secondary one. */
+    const struct cs_log_line *resolved_since;
     /* What was known of the subject before; NULL: nothing. */
     const struct cs_log_line *state_line, *move;
 };
@@ -148,6 +160,10 @@ void cs_view_list(struct cs_view_tracker *tracker, struct cs_log_subject *role);
 /* The first of the signs from the networks that led to `line`; NULL: none. */
 const struct cs_log_line *cs_view_network_sign(const struct cs_view_tracker *tracker,
                                                const struct cs_log_line *line);
+
+/* Dates an interruption whose node was lost, as `line` shows: sets its first sign and detection. */
+void cs_view_date_loss(const struct cs_view_tracker *tracker, const struct cs_log_line *line,
+                       struct cs_interruption *interruption);
 
 /* Reads a record about `change->subject`, a role or resource: roles.c. */
 void cs_view_read_role(struct cs_view_tracker *tracker, const struct cs_log_line *line,

@@ -13,6 +13,7 @@ enum rule {
     CONNECT,   /* the same, but the message has no error */
     FATAL,     /* the Cluster service ends with this error */
     INTERFACE, /* value is a state */
+    SHUTDOWN,  /* of Windows */
     VIEW,
     DOWNED,
     PEER, /* the subject only names a node */
@@ -250,6 +251,9 @@ static void apply_rule(enum rule rule, const char *text, struct cs_log_meaning *
         is_said = value >= 0 && value < (int64_t)CS_LEN(states);
         message->to = is_said ? states[value] : NULL;
         message->value = 0;
+        break;
+    case SHUTDOWN:
+        message->to = "ShuttingDown";
         break;
     case VIEW:
         read_view(text, meaning);

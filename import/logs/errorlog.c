@@ -32,7 +32,7 @@ struct part {
     cs_instant began; /* 0: it has no first record */
     cs_instant last;  /* of its records that are of use */
     size_t n_records;
-    bool has_offset, is_cycled, is_english, is_stopping, is_released;
+    bool has_offset, is_cycled, is_english, is_stopping, lacks_quorum, is_released;
 };
 
 struct errorlog {
@@ -70,13 +70,17 @@ static void hand_over(struct errorlog *log, const struct record *record, const c
     struct cs_message message = {0};
     if (record->size == 0 || !cs_errorlog_message(text, record->error, &names, &message) ||
         (message.type == CS_MESSAGE_SQL_STARTING && part->is_cycled) ||
+        (message.type == CS_MESSAGE_QUORUM_REGAINED && !part->lacks_quorum) || /* at each start */
         (message.type == CS_MESSAGE_SQL_STOPPING && message.detail == NULL && part->is_stopping)) {
         log->reading->file->n_unknown++;
         return;
     }
     part->is_stopping |= message.type == CS_MESSAGE_SQL_STOPPING;
     part->last = record->at;
-    message.subject = known(part->instance);
+    bool has_quorum = message.type == CS_MESSAGE_QUORUM_REGAINED;
+    part->lacks_quorum = !has_quorum &&
+                         (part->lacks_quorum || strstr(text, "has lost quorum") != NULL);
+    message.subject = has_quorum ? NULL : known(part->instance);
     if (message.type == CS_MESSAGE_SQL_STARTING && *part->node != '\0') {
         message.detail = known(part->server);
     }

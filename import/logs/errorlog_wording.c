@@ -37,6 +37,7 @@ static const struct wording WORDINGS[] = {
     FAULT(19421, "SQL Server hosting availability group ", "did not receive a process event"),
     FAULT(19422, "The renewal of the lease between availability group ", "failed"),
     FAULT(0, "Always", "(WSFC) node has lost quorum"),
+    {"Always", "Clustering node is online", NULL, CS_MESSAGE_QUORUM_REGAINED, 0},
     FAULT(41144, "The local availability replica of availability group ", "in a failed state"),
     FAULT(35206, "A connection timeout has occurred on a previously established", NULL),
     FAULT(823, "The operating system returned error ", " at offset "),

@@ -134,3 +134,13 @@ bool cs_event_text_message(const char *text, bool is_cut, struct cs_pattern_matc
     }
     return false;
 }
+
+bool cs_event_is_known(int id)
+{
+    for (size_t i = 0; i < CS_LEN(events); i++) {
+        if (events[i].id == id) {
+            return true;
+        }
+    }
+    return false;
+}

@@ -11,4 +11,7 @@
 bool cs_event_text_message(const char *text, bool is_cut, struct cs_pattern_match *match,
                            struct cs_message *message);
 
+/* Whether the cluster's event with this id is read. */
+bool cs_event_is_known(int id);
+
 #endif

@@ -1,9 +1,9 @@
-/* Reads Windows events as JSON Lines: the collector's, or the objects of Get-WinEvent. */
+/* Reads Windows events as JSON: the collector's lines, or the objects of Get-WinEvent. */
 #include <cjson/cJSON.h>
 #include <stdio.h>
 #include <string.h>
 
-#include "import/logs/reader.h"
+#include "import/logs/windows_event.h"
 #include "import/text/times.h"
 #include "sim/base/spelling.h"
 
@@ -101,14 +101,6 @@ static void read_values(cJSON *list, struct values *values)
 
 /* ---- Lines ---- */
 
-/* An id means something only together with its provider. */
-static bool is_of_cluster(const char *provider, int64_t id)
-{
-    bool is_about_service = id >= 7000 && id < 7100;
-    return cs_same_text(provider, is_about_service ? "Service Control Manager"
-                                                   : "Microsoft-Windows-FailoverClustering");
-}
-
 /* False: the event is damaged. */
 static bool read_event(struct events *events, const cJSON *event)
 {
@@ -118,24 +110,24 @@ static bool read_event(struct events *events, const cJSON *event)
     if (id < 0 || time == NULL || !cs_json_time_read(time, &at)) {
         return false;
     }
-    const char *computer = text_of(member(event, "Computer", "MachineName"));
-    const char *node = computer != NULL && *computer != '\0' ? computer : NULL;
-    cs_log_count(events->reading, at, node);
-
     struct values values;
-    struct cs_message message = {0};
     read_values(member(event, "Values", "Properties"), &values);
+    const char *computer = text_of(member(event, "Computer", "MachineName"));
+    const char *provider = text_of(member(event, "Provider", "ProviderName"));
     const char *text = text_of(cJSON_GetObjectItem(event, "Message"));
     int64_t level = number_of(cJSON_GetObjectItem(event, "Level"), UINT8_MAX);
     int64_t process = number_of(cJSON_GetObjectItem(event, "ProcessId"), UINT32_MAX);
-    if (is_of_cluster(text_of(member(event, "Provider", "ProviderName")), id) &&
-        cs_event_message((int)id, level > 0 ? (int)level : 4, values.list, values.count,
-                         text != NULL ? text : "", &message)) {
-        cs_log_add(events->reading, at, events->line, process > 0 ? (uint32_t)process : 0, node,
-                   &message);
-    } else {
-        events->reading->file->n_unknown++;
-    }
+    const struct cs_logged_event found = {
+        .id = (int)id,
+        .level = level > 0 ? (int)level : 0,
+        .provider = provider,
+        .computer = computer != NULL && *computer != '\0' ? computer : NULL,
+        .text = text != NULL ? text : "",
+        .values = values.list,
+        .n_values = values.count,
+        .line = events->line,
+        .process = process > 0 ? (uint32_t)process : 0};
+    (void)cs_windows_event_add(events->reading, &found, at);
     return true;
 }
 
@@ -194,3 +186,27 @@ static void end(void *state)
 }
 
 const struct cs_log_reader cs_events_reader = {CS_FORMAT_EVENTS, recognises, begin, read_line, end};
+
+bool cs_events_read_list(struct cs_log_reading *reading, const char *json)
+{
+    if (strstr(json, "\"TimeCreated\"") == NULL || strstr(json, "\"Id\"") == NULL ||
+        strstr(json, "\"clustersim-collector\"") != NULL) {
+        return false;
+    }
+    struct events *events = begin(reading);
+    const char *const last = json + strlen(json);
+    const char *counted = json;
+    reading->file->format = CS_FORMAT_EVENTS;
+    events->line = 1;
+    for (const char *at = strchr(json, '{'); at != NULL;) {
+        for (; counted < at; counted++) {
+            events->line += *counted == '\n';
+        }
+        cJSON *event = cJSON_ParseWithLengthOpts(at, (size_t)(last - at), &at, false);
+        reading->file->n_damaged += event == NULL || !read_event(events, event);
+        at = event == NULL ? NULL : strchr(at, '{');
+        cJSON_Delete(event);
+    }
+    end(events);
+    return true;
+}

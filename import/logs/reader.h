@@ -65,7 +65,16 @@ struct cs_log_reader {
     void (*end)(void *state);
 };
 
-extern const struct cs_log_reader cs_cluster_log_reader, cs_errorlog_reader, cs_events_reader;
+extern const struct cs_log_reader cs_cluster_log_reader, cs_errorlog_reader, cs_events_reader,
+    cs_saved_events_reader;
+
+/* Whether the line proves a file of saved events. Other lines that their reader recognises can also
+ * be quoted in a mail, above a log. */
+bool cs_begins_saved_events(const char *line);
+
+/* Reads a whole text of JSON as events: what ConvertTo-Json makes of Get-WinEvent's. False if it is
+ * something else; then nothing is read. */
+CS_MUST_USE bool cs_events_read_list(struct cs_log_reading *reading, const char *json);
 
 /* ---- Windows events, in either format: event_ids.c ---- */
 

@@ -81,20 +81,28 @@ static void borrow_zone(const struct cs_log_store *store, struct cs_store_part *
 
 static void say_unknown_zone(struct cs_log_store *store, struct cs_log_file *file)
 {
-    static const char problem[] = "Its times are the server's local ones, of an unknown zone, and "
-                                  "are read as UTC. Give the zone with --errorlog-zone.";
+    const char *problem = file->format == CS_FORMAT_EVENTS
+                              ? "Its times are local ones, of an unknown zone, and are read as "
+                                "UTC. Give the zone with --event-zone."
+                              : "Its times are the server's local ones, of an unknown zone, and "
+                                "are read as UTC. Give the zone with --errorlog-zone.";
     if (file->problem == NULL) {
         file->problem = problem;
     } else if (file->n_recognised > 0 && strstr(file->problem, problem) == NULL) {
-        file->problem = cs_arena_printf(store->arena, "%s %s", file->problem, problem);
+        file->problem = file->format == CS_FORMAT_EVENTS /* its remedy stays last */
+                            ? cs_arena_printf(store->arena, "%s %s", problem, file->problem)
+                            : cs_arena_printf(store->arena, "%s %s", file->problem, problem);
     }
 }
 
 static void apply_options(const struct cs_import_options *options, enum cs_file_format format,
                           struct cs_store_part *part)
 {
-    bool is_open = format == CS_FORMAT_ERRORLOG && part->offset_basis != CS_OFFSET_STATED;
-    if (is_open && options->has_errorlog_offset) {
+    bool is_open = format != CS_FORMAT_CLUSTER_LOG && part->offset_basis != CS_OFFSET_STATED;
+    if (is_open && format == CS_FORMAT_EVENTS && options->has_event_offset) {
+        part->offset_minutes = options->event_offset_minutes;
+        part->offset_basis = CS_OFFSET_GIVEN;
+    } else if (is_open && options->has_errorlog_offset) {
         part->offset_minutes = options->errorlog_offset_minutes;
         part->offset_basis = CS_OFFSET_GIVEN;
     } else if (options->has_offset && (is_open || format == CS_FORMAT_CLUSTER_LOG)) {
@@ -105,7 +113,8 @@ static void apply_options(const struct cs_import_options *options, enum cs_file_
 
 static bool lacks_zone(const struct cs_log_store *store, const struct cs_store_part *part)
 {
-    return format_of(store, part) == CS_FORMAT_ERRORLOG && part->offset_basis == CS_OFFSET_ASSUMED;
+    return format_of(store, part) != CS_FORMAT_CLUSTER_LOG &&
+           part->offset_basis == CS_OFFSET_ASSUMED;
 }
 
 static void find_offsets(struct cs_log_store *store)
@@ -123,6 +132,10 @@ static void find_offsets(struct cs_log_store *store)
         if (lacks_zone(store, part)) {
             borrow_zone(store, part);
         }
+    }
+    cs_store_match_zones(store);
+    for (size_t i = 0; i < store->parts.count; i++) {
+        struct cs_store_part *part = part_at(store, i);
         if (lacks_zone(store, part)) {
             say_unknown_zone(store, cs_store_file(store, part->file));
         }

@@ -221,6 +221,7 @@ struct cs_inventory cs_store_inventory(struct cs_log_store *store,
     const char *version = cs_store_name(store, configured->windows_server);
     return (struct cs_inventory){
         .windows_server = version != NULL ? version : store->windows_server,
+        .detection = configured->detection,
         .nodes = nodes,
         .n_nodes = census.nodes.count,
         .roles = array_of(store->arena, &census.roles.list, sizeof(struct cs_known_role)),

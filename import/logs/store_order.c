@@ -114,7 +114,7 @@ static bool is_copy(const struct cs_log_line *a, const struct cs_log_line *b)
 }
 
 /* An event and its line in a cluster log, whose texts may be in different languages. */
-static bool is_same_event(const struct cs_log_line *a, const struct cs_log_line *b)
+bool cs_store_is_same_event(const struct cs_log_line *a, const struct cs_log_line *b)
 {
     bool has_same_writer = a->process == b->process || a->process == 0 || b->process == 0 ||
                            (a->node != NULL && a->node == b->node);
@@ -168,7 +168,7 @@ static bool are_one(const struct ordering *ordering, const struct cs_log_line *a
                     const struct cs_log_line *b, bool by_event)
 {
     if (by_event) {
-        return is_event(ordering, a) != is_event(ordering, b) && is_same_event(a, b);
+        return is_event(ordering, a) != is_event(ordering, b) && cs_store_is_same_event(a, b);
     }
     return is_copy(a, b);
 }
@@ -199,6 +199,45 @@ static void remove_duplicates(const struct ordering *ordering, size_t count, boo
 static cs_instant millisecond_of(cs_instant at)
 {
     return at / CS_MS - (at % CS_MS < 0 ? 1 : 0);
+}
+
+/* Whether a file with more exact times has the event at `place`, too. */
+static bool has_exact_copy(const struct cs_log_store *store, size_t place)
+{
+    enum { MOST_LATER = 1024 }; /* records */
+    const struct cs_log_line *line = &store->lines[place];
+    cs_time resolution = cs_store_file(store, line->file)->resolution;
+    for (size_t i = place + 1; i < store->n_lines && i - place <= MOST_LATER &&
+                               store->lines[i].at < line->at + resolution;
+         i++) {
+        const struct cs_log_line *other = &store->lines[i];
+        if (cs_store_file(store, other->file)->resolution < resolution &&
+            cs_store_is_same_event(line, other)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void remove_rounded_copies(struct cs_log_store *store)
+{
+    bool has_rounded = false;
+    bool has_exact = false;
+    for (size_t i = 0; i < store->files.count; i++) {
+        const struct cs_log_file *file = cs_store_file(store, i);
+        has_rounded |= file->resolution > 0;
+        has_exact |= file->n_recognised > 0 && file->resolution < CS_MINUTE;
+    }
+    if (!has_rounded || !has_exact || store->files.count == 1) {
+        return;
+    }
+    size_t n_kept = 0;
+    for (size_t i = 0; i < store->n_lines; i++) {
+        if (!has_exact_copy(store, i)) {
+            store->lines[n_kept++] = store->lines[i];
+        }
+    }
+    store->n_lines = n_kept;
 }
 
 /* The recognised records of which no message is left. Those of one record are adjacent. */
@@ -249,5 +288,6 @@ void cs_store_order_lines(struct cs_log_store *store)
         }
     }
     store->n_lines = n_kept;
+    remove_rounded_copies(store);
     count_duplicates(store);
 }

@@ -2,7 +2,7 @@
  *
  *   while reading   store.c (reader.h), store_messages.c, store_names.c
  *   at the end      store_finish.c calls store_clusters.c, store_claims.c, store_writers.c,
- *                   store_order.c and store_inventory.c
+ *                   store_match.c, store_order.c and store_inventory.c
  */
 #ifndef CS_IMPORT_LOGS_STORE_STATE_H
 #define CS_IMPORT_LOGS_STORE_STATE_H
@@ -177,6 +177,13 @@ void cs_store_say_mixed(struct cs_log_store *store, size_t file, const struct cs
 
 /* Sets the node of each part and record, where it is known. */
 void cs_store_find_writers(struct cs_log_store *store, bool has_configured_nodes);
+
+/* Gives saved events the zone in which other logs have the same ones. Times are still as written.
+ */
+void cs_store_match_zones(struct cs_log_store *store);
+
+/* Whether two records can be one Windows event, whatever their times. */
+bool cs_store_is_same_event(const struct cs_log_line *a, const struct cs_log_line *b);
 
 /* Sorts the records, and removes duplicates. */
 void cs_store_order_lines(struct cs_log_store *store);

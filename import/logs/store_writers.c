@@ -8,6 +8,8 @@
 
 /* The records that announce one start of the Cluster service are within this time (assumed). */
 #define ONE_START CS_MINUTE
+/* The same for the records of one lost node. */
+#define ONE_LOSS (5 * CS_SECOND)
 
 /* ---- Stated nodes ---- */
 
@@ -167,6 +169,48 @@ static void learn_number(struct cs_log_store *store, const struct cs_store_part 
     }
 }
 
+/* The only node that records of this type name near the one at `place`; NULL: none, or several. */
+static struct cs_store_node *only_subject(const struct cs_log_store *store,
+                                          const struct cs_store_part *part, size_t place,
+                                          enum cs_message_type type)
+{
+    enum { NEAR = 32 }; /* records */
+    const struct cs_log_line *line = &store->lines[place];
+    struct cs_store_node *only = NULL;
+    size_t first = place - part->begin > NEAR ? place - NEAR : part->begin;
+    for (size_t i = first; i < part->end && i <= place + NEAR; i++) {
+        const struct cs_log_line *other = &store->lines[i];
+        if (other->message->type != type || other->process != line->process ||
+            other->at < line->at - ONE_LOSS || other->at > line->at + ONE_LOSS) {
+            continue;
+        }
+        struct cs_store_node *node = cs_store_node_at(other->message->subject);
+        if (node == NULL || (only != NULL && only != node)) {
+            return NULL;
+        }
+        only = node;
+    }
+    return only;
+}
+
+/* A process that loses its connection to one node, by name, and removes one node, by number, speaks
+ * of the same node. */
+static void learn_lost_numbers(struct cs_log_store *store, const struct cs_store_part *part)
+{
+    for (size_t i = part->begin; i < part->end; i++) {
+        const struct cs_message *message = store->lines[i].message;
+        if (message->type != CS_MESSAGE_NODE_REMOVED) {
+            continue;
+        }
+        struct cs_store_node *number = cs_store_node_at(message->subject);
+        if (number != NULL && number->is_numbered && number->same == NULL &&
+            only_subject(store, part, i, CS_MESSAGE_NODE_REMOVED) == number) {
+            cs_store_number(store, part->file, number,
+                            only_subject(store, part, i, CS_MESSAGE_CONNECTION_LOST));
+        }
+    }
+}
+
 /* ---- Derived nodes ---- */
 
 /* A process id belongs to another process beyond a start of the Cluster service, and where it
@@ -322,6 +366,9 @@ void cs_store_find_writers(struct cs_log_store *store, bool has_configured_nodes
     }
     for (size_t i = 0; i < count; i++) {
         learn_number(store, parts[i]);
+    }
+    for (size_t i = 0; i < count; i++) {
+        learn_lost_numbers(store, parts[i]);
     }
     for (size_t i = 0; i < count; i++) {
         bound_lives(store, parts[i]);

@@ -18,9 +18,12 @@ static const char html[] =
     "This is a web page (HTML). If it shows a log, save that as plain text and import it. "
     "Otherwise: " CS_REMEDY_COLLECT;
 static const char xml[] = EVENTS("This is an XML file");
-static const char event_xml[] = EVENTS("These are Windows events as XML");
-static const char event_csv[] = EVENTS("These are Windows events as CSV");
-static const char event_text[] = EVENTS("This looks like Windows events copied as text");
+static const char event_text[] = "This looks like Windows events, but no event with its id and "
+                                 "text was found. " CS_REMEDY_EVENTS;
+static const char event_log[] =
+    "This is a Windows event log (EVTX or EVT), which only Windows can decode. Convert it there "
+    "with "
+    "\"wevtutil qe FILE /lf:true /f:RenderedXml > events.xml\", and import that.";
 static const char validation[] = EVENTS("This is a cluster validation report");
 static const char console[] = EVENTS("This is PowerShell's console output");
 static const char powershell_csv[] = EVENTS("These are PowerShell objects as CSV");
@@ -47,8 +50,8 @@ static const struct {
     size_t length;
     const char *format;
 } magics[] = {
-    MAGIC(0, "ElfFile\0", EVENTS("This is a Windows event log (EVTX)")),
-    MAGIC(0, "0\0\0\0LfLe", EVENTS("This is a Windows event log (EVT)")),
+    MAGIC(0, "ElfFile\0", event_log),
+    MAGIC(0, "0\0\0\0LfLe", event_log),
     MAGIC(0, "PK\3\4", ARCHIVE("a ZIP archive", "Expand-Archive FILE FOLDER")),
     MAGIC(0, "PK\5\6", ARCHIVE("a ZIP archive", "Expand-Archive FILE FOLDER")),
     MAGIC(0, "MSCF\0", ARCHIVE("a CAB archive", "expand FILE -F:* FOLDER")),
@@ -164,8 +167,8 @@ bool cs_is_own_log(const char *line)
 
 static const char *markup_format(const char *line)
 {
-    if (begins(line, "<Event ") || begins(line, "<Events>") || begins(line, "<Event>")) {
-        return event_xml;
+    if (begins(line, "<Event")) {
+        return xml;
     }
     if (cs_caseless_begins(line, "<!DOCTYPE html") || cs_caseless_begins(line, "<html")) {
         return html;
@@ -195,14 +198,11 @@ const char *cs_certain_format(const char *line, bool is_first)
         return OWN("a trace", "Run \"clustersim judge FILE\" or \"clustersim report FILE\".");
     }
     if (begins(line, "{\"scenario\":") || begins(line, "\"seq\",\"seconds\"") ||
-        begins(line, "\"seconds\",\"time\"")) {
+        begins(line, "\"seconds\",\"time\"") || has(line, "\"node_basis\"")) {
         return report;
     }
     if (begins(line, "#TYPE ") || begins(line, "\"#TYPE ")) {
-        return has(line, "Event") ? event_csv : powershell_csv;
-    }
-    if (begins(line, "Level,Date and Time") || begins(line, "\"TimeCreated\"")) {
-        return event_csv;
+        return has(line, "Event") ? NULL : powershell_csv;
     }
     return markup_format(line);
 }
@@ -246,7 +246,7 @@ const char *cs_likely_format(const char *line)
         return EVENTS("This is a web archive (MHT), such as a cluster validation report");
     }
     if (has_shape(line, "9/9/9,9:9:9") || has_shape(line, "9.9.9,9:9:9")) {
-        return event_csv;
+        return event_text;
     }
     if (begins(line, "\"Name\",") || begins(line, "\"Name\";") ||
         (is_csv(line) && (has(line, "OwnerNode") || has(line, "OwnerGroup")))) {
@@ -256,9 +256,7 @@ const char *cs_likely_format(const char *line)
         return viewer;
     }
     if (is_event(line)) {
-        bool has_fields = has(line, "Clustering,") || has(line, "Clustering\",") ||
-                          has(line, "Clustering;") || has(line, "Event ID,");
-        return has_fields ? event_csv : event_text;
+        return event_text;
     }
     if (has(line, "VideoOS.") || has_shape(line, "9-9-9 9:9:9.9+9:9 [") ||
         has_shape(line, "9-9-9 9:9:9.9-9:9 [")) {
@@ -272,9 +270,6 @@ const char *cs_closer_format(const char *format, const char *name, const char *l
     if (format != html && format != xml) {
         return format;
     }
-    if (has(line, "schemas.microsoft.com/win/2004/08/events")) {
-        return event_xml;
-    }
     if (has(line, "Validation Report") || has(name, "Validation") ||
         has(line, "Failover Cluster Validation")) {
         return validation;
@@ -283,4 +278,9 @@ const char *cs_closer_format(const char *format, const char *name, const char *l
         return EVENTS("These are PowerShell objects as XML");
     }
     return has(line, "clustersim") || has(line, "<testsuites") ? report : format;
+}
+
+bool cs_is_any_xml(const char *format)
+{
+    return format == xml;
 }

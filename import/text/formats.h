@@ -13,6 +13,10 @@
     "Run \"Get-ClusterLog -Destination .\" on a cluster node, and import the files that it "       \
     "writes."
 
+#define CS_REMEDY_EVENTS                                                                           \
+    "Events as XML are exact: run \"wevtutil qe System /f:RenderedXml > events.xml\" on each "     \
+    "node."
+
 enum { CS_FORMAT_HEAD = 512 };
 
 /* A file that is no text, by its name and its first CS_FORMAT_HEAD bytes, or all that it has. */
@@ -26,6 +30,9 @@ const char *cs_likely_format(const char *line);
 
 /* What the other lines of a text, or its name, say about a format that these have found. */
 const char *cs_closer_format(const char *format, const char *name, const char *line);
+
+/* Whether such a format is any XML, which may yet turn out to have events. */
+bool cs_is_any_xml(const char *format);
 
 /* Whether clustersim wrote this line, at the start of its .log report. */
 bool cs_is_own_log(const char *line);

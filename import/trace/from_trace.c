@@ -187,6 +187,9 @@ static bool read_file_fact(const struct reader *r, struct cs_log_file *file)
         file->encoding = record->to;
     } else if (cs_same_text(record->what, "problem")) {
         file->problem = record->to;
+    } else if (cs_same_text(record->what, "resolution")) {
+        file->resolution = record->value;
+        return check_value(r, 0, CS_MINUTE);
     } else if (cs_same_text(record->what, "first")) {
         file->first = file->last = record->value;
         return check_value(r, -CS_TIME_MAX, CS_TIME_MAX);
@@ -229,6 +232,9 @@ static bool read_source(struct reader *r)
         r->evidence->inventory.cluster = record->to;
     } else if (cs_same_text(record->what, "windows-server")) {
         r->evidence->inventory.windows_server = record->to;
+    } else if (cs_same_text(record->what, "detection")) {
+        r->evidence->inventory.detection = record->value;
+        return check_value(r, 0, CS_HOUR);
     } else if (cs_same_text(record->what, "start")) {
         bool is_second = r->has_start;
         r->has_start = true;

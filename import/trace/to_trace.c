@@ -108,6 +108,9 @@ static void add_file(struct cs_incident_writer *writer, const struct cs_log_file
             add_number(writer, subject, it->what, (int64_t)count);
         }
     }
+    if (file->resolution > 0) {
+        add_number(writer, subject, "resolution", file->resolution);
+    }
     add_text(writer, subject, "problem", file->problem);
     for (size_t i = 0; i < file->n_undated; i++) {
         (void)add_line(writer, &file->undated[i]);
@@ -170,6 +173,9 @@ static void add_head(struct cs_incident_writer *writer, const struct cs_incident
                                           .to = evidence->inventory.cluster,
                                           .what = "cluster"});
     add_text(writer, writer->cluster, "windows-server", evidence->inventory.windows_server);
+    if (evidence->inventory.detection > 0) {
+        add_number(writer, writer->cluster, "detection", evidence->inventory.detection);
+    }
     add_inventory(writer, &evidence->inventory);
     name_files(writer, evidence);
     for (size_t i = 0; i < evidence->n_files; i++) {

@@ -185,9 +185,11 @@ static void add_limits(struct cs_incident_summary *summary)
     const struct cs_log_file total = cs_log_totals(words->evidence);
     struct cs_log_names assumed = {0};
     int offset = 0;
+    cs_time resolution = 0;
     for (size_t i = 0; i < summary->incident->n_lines; i++) {
         size_t place = summary->incident->lines[i].file;
         const struct cs_log_file *file = &words->evidence->files[place];
+        resolution = file->resolution > resolution ? file->resolution : resolution;
         if (file->offset_basis == CS_OFFSET_ASSUMED) {
             cs_log_names_add(&assumed, cs_log_file_name(words, place));
             offset = file->offset_minutes;
@@ -200,6 +202,11 @@ static void add_limits(struct cs_incident_summary *summary)
                                            {"files", cs_log_names_text(words, &assumed)},
                                            {"zone", cs_zone_name(words->arena, offset)});
         add(&summary->limits, summary->assumed_zone);
+    }
+    if (resolution > 0) {
+        add(&summary->limits,
+            cs_log_fixed(words, resolution > CS_SECOND ? CS_T_INCIDENT_LIMIT_MINUTES
+                                                       : CS_T_INCIDENT_LIMIT_SECONDS));
     }
     add_numbered(summary);
     add(&summary->limits, CS_LOG_SAY(words, CS_T_INCIDENT_LIMIT_RECORDS,

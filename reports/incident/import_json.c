@@ -52,8 +52,8 @@ static void put_design(struct cs_text *out, const struct cs_import_summary *summ
 
 static void put_durations(struct cs_text *out, const struct cs_import_summary *summary)
 {
-    static const char *const steps[CS_MEASURED_STEPS] = {"online", "offline", "join", "sql-start",
-                                                         "sql-recovery"};
+    static const char *const steps[CS_MEASURED_STEPS] = {
+        "online", "offline", "join", "sql-start", "sql-recovery", "shutdown", "boot", "restart"};
     cs_json_begin(out, "durations", "[");
     for (size_t i = 0; i < summary->n_durations; i++) {
         const struct cs_duration_row *row = &summary->durations[i];
@@ -140,6 +140,12 @@ void cs_import_json(struct cs_text *out, const struct cs_import_report *report)
     cs_json_text(out, "headline", summary->headline);
     put_design(out, summary);
     cs_json_text(out, "noDesign", report->no_design);
+    if (report->copy != NULL) {
+        cs_json_begin(out, "measuredCopy", "{");
+        cs_json_text(out, "file", report->design_file);
+        cs_json_text(out, "text", summary->copy);
+        cs_text_puts(out, "}");
+    }
     put_durations(out, summary);
     put_incidents(out, summary);
     put_reading(out, summary);

@@ -5,6 +5,7 @@
 
 #include "reports/incident/clock.h"
 #include "reports/language/numbers.h"
+#include "sim/base/caseless.h"
 #include "sim/base/map.h"
 
 static void add_design(struct cs_import_summary *summary)
@@ -27,7 +28,10 @@ static void describe(const struct cs_log_words *words, struct cs_duration_row *r
         [CS_MEASURED_OFFLINE] = CS_T_IMPORT_STEP_OFFLINE,
         [CS_MEASURED_JOIN] = CS_T_IMPORT_STEP_JOIN,
         [CS_MEASURED_SQL_START] = CS_T_IMPORT_STEP_SQL_START,
-        [CS_MEASURED_SQL_RECOVERY] = CS_T_IMPORT_STEP_SQL_RECOVERY};
+        [CS_MEASURED_SQL_RECOVERY] = CS_T_IMPORT_STEP_SQL_RECOVERY,
+        [CS_MEASURED_SHUTDOWN] = CS_T_IMPORT_STEP_SHUTDOWN,
+        [CS_MEASURED_BOOT] = CS_T_IMPORT_STEP_BOOT,
+        [CS_MEASURED_RESTART] = CS_T_IMPORT_STEP_RESTART};
     const struct cs_measured_duration *of = row->of;
     bool is_sql = of->step == CS_MEASURED_SQL_START || of->step == CS_MEASURED_SQL_RECOVERY;
     const char *subject = is_sql                ? cs_log_sql_name(words, of->subject)
@@ -68,6 +72,50 @@ static void add_durations(struct cs_import_summary *summary, size_t most)
             ties -= is_tie;
             summary->durations[summary->n_durations].of = &all->list[i];
             describe(&summary->words, &summary->durations[summary->n_durations++]);
+        }
+    }
+}
+
+static bool has_boot(const struct cs_measured_durations *all, const char *node)
+{
+    for (size_t i = 0; i < all->count; i++) {
+        if (all->list[i].step >= CS_MEASURED_BOOT && cs_same_name(all->list[i].subject, node)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void add_copy(struct cs_import_summary *summary)
+{
+    const struct cs_log_words *words = &summary->words;
+    const struct cs_import_report *report = summary->report;
+    struct cs_log_names unused = {0};
+    struct cs_log_names unbooted = {0};
+    size_t count = 0;
+    for (size_t i = 0; i < report->durations.count; i++) {
+        const struct cs_measured_duration *it = &report->durations.list[i];
+        bool fits_a_design = it->step <= CS_MEASURED_OFFLINE || it->step == CS_MEASURED_BOOT;
+        count += report->copy->is_used[i];
+        if (!report->copy->is_used[i] && fits_a_design && it->subject != NULL) {
+            cs_log_names_add(&unused, it->subject);
+        }
+    }
+    for (size_t i = 0; i < report->copy->n_nodes; i++) {
+        if (!has_boot(&report->durations, report->copy->nodes[i])) {
+            cs_log_names_add(&unbooted, report->copy->nodes[i]);
+        }
+    }
+    summary->copy = CS_LOG_SAY(words, count == 1 ? CS_T_MEASURED_COPY_ONE : CS_T_MEASURED_COPY,
+                               {"file", report->design_file}, {"original", report->copy->original},
+                               {"count", cs_log_number(words, count)});
+    const struct cs_log_names *const lists[] = {&unused, &unbooted};
+    for (size_t i = 0; i < CS_LEN(lists); i++) {
+        if (lists[i]->count > 0) {
+            summary->copy = cs_log_joined(
+                words, summary->copy,
+                CS_LOG_SAY(words, i == 0 ? CS_T_MEASURED_UNUSED : CS_T_MEASURED_NO_BOOT,
+                           {"list", cs_log_names_text(words, lists[i])}));
         }
     }
 }
@@ -248,6 +296,9 @@ const struct cs_import_summary *cs_import_summary_make(struct cs_arena *arena,
         add_design(summary);
     }
     add_durations(summary, extent->durations);
+    if (report->copy != NULL) {
+        add_copy(summary);
+    }
     add_incidents(summary, extent->incidents);
     add_headline(summary);
     add_offsets(summary);

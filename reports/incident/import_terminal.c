@@ -344,6 +344,8 @@ static void print_all(struct cs_paper *paper, const struct cs_import_report *rep
     const struct screen screen = {&document, summary, &summary->words, details, is_tight};
     if (report->design != NULL) {
         add_design(&screen);
+    } else if (report->copy != NULL) {
+        cs_doc_text(&document, CS_INK_PLAIN, summary->copy);
     } else if (report->no_design != NULL) {
         cs_doc_text(&document, CS_INK_BAD,
                     CS_LOG_SAY(screen.words, CS_T_IMPORT_NO_DESIGN, {"why", report->no_design}));

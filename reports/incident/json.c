@@ -2,7 +2,7 @@
  */
 #include "import/messages.h"
 #include "reports/incident/clock.h"
-#include "reports/incident/layout.h"
+#include "reports/incident/replay.h"
 #include "sim/base/json_writer.h"
 
 static const char *const types[CS_INCIDENT_TYPES] = {
@@ -183,6 +183,7 @@ static void put_interruptions(struct cs_text *out, const struct cs_incident_summ
         cs_json_text(out, "firstSign",
                      of->first_sign == NULL ? NULL
                                             : cs_instant_iso(words->arena, of->first_sign->at));
+        put_integer(out, "detection_us", of->detection, of->detection >= 0);
         cs_json_integer(out, "least_us", of->least);
         put_integer(out, "most_us", of->most, cs_interruption_is_bounded(of));
         cs_json_text(out, "fromNode", of->from_node);
@@ -296,6 +297,7 @@ void cs_incident_json(struct cs_text *out, const struct cs_incident_report *repo
     cs_json_text(out, "rolesText", summary->roles);
     put_interruptions(out, summary);
     put_account(out, summary);
+    cs_replay_json(out, summary);
     put_records(out, summary);
     cs_log_json_files(out, words);
     put_rules(out, summary);

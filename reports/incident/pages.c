@@ -1,6 +1,6 @@
 /* The report of an incident. First what was affected, why and when; then what happened, and how
  * much of that is certain; then the appendix. */
-#include "reports/incident/layout.h"
+#include "reports/incident/replay.h"
 
 static void add_timeline(const struct cs_incident_layout *layout)
 {
@@ -16,7 +16,9 @@ struct cs_document *cs_incident_document(const struct cs_incident_summary *summa
 {
     const struct cs_incident_layout layout = cs_incident_layout_new(summary, false);
     struct cs_document *document = layout.document;
-    cs_doc_headline(document, CS_INK_BOLD, summary->headline, summary->sentence);
+    cs_doc_headline(document, CS_INK_BOLD, summary->headline,
+                    cs_log_joined(layout.words, summary->sentence,
+                                  summary->replay != NULL ? summary->replay->headline : NULL));
     cs_doc_section(document, "answer", CS_T_LEAD_ROLES);
     cs_incident_add_roles(&layout, CS_INCIDENT_MOST_ROLES);
     cs_incident_add_text(document, CS_INK_PLAIN, summary->roles);
@@ -27,6 +29,9 @@ struct cs_document *cs_incident_document(const struct cs_incident_summary *summa
     add_timeline(&layout);
     cs_incident_add_steps(&layout);
     cs_incident_add_disagreements(&layout);
+    if (summary->replay != NULL) {
+        cs_replay_add_section(&layout);
+    }
     cs_incident_add_certainty(&layout);
     cs_incident_add_limits(&layout);
     if (!summary->cover->is_short) {

@@ -1,5 +1,5 @@
 /* reports/incident/report.h: what `import` found, on a terminal and as JSON, and the report of one
- * incident. Nothing in them is simulated. */
+ * incident. Only its replay is simulated. */
 #ifndef CS_INCIDENT_REPORT_H
 #define CS_INCIDENT_REPORT_H
 
@@ -7,6 +7,7 @@
 #include "import/durations.h"
 #include "import/incident.h"
 #include "reports/formats/format.h"
+#include "study/replay/result.h"
 
 /* ---- One incident ---- */
 
@@ -17,6 +18,8 @@ struct cs_incident_report {
     int zone_minutes;                     /* times are shown as UTC plus this */
     bool is_for_judge;                    /* its first screen has the verdict on the rules, too */
     bool is_written;                      /* to a file, too: its screen doesn't suggest that */
+    const struct cs_incident_replay *replay; /* NULL: it wasn't replayed */
+    const char *scenario_file;               /* that has the replay's scenario; NULL: none */
 };
 
 /* Its first screen; with `details`, every section. */
@@ -34,14 +37,24 @@ struct cs_result cs_incident_result(const struct cs_incident_report *report);
 
 /* ---- All that was read ---- */
 
+/* A design of the user's, with the durations that apply to it. */
+struct cs_measured_copy {
+    const char *json;
+    const char *original; /* its file */
+    const bool *is_used;  /* for each measured duration */
+    const char *const *nodes;
+    size_t n_nodes;
+};
+
 struct cs_import_report {
     const struct cs_log_evidence *evidence;
     struct cs_incident_list incidents;
     struct cs_measured_durations durations;
     const struct cs_imported_design *design; /* NULL: none */
-    const char *no_design;   /* why a configuration gave none, in sentences; NULL: it didn't fail */
-    const char *design_file; /* that has the design; NULL: none */
-    const char *command;     /* that reads the same files, for hints: "clustersim import logs" */
+    const char *no_design; /* why a configuration gave none, in sentences; NULL: it didn't fail */
+    const struct cs_measured_copy *copy; /* instead of a design; NULL: none */
+    const char *design_file;             /* that has the one or the other; NULL: none */
+    const char *command; /* that reads the same files, for hints: "clustersim import logs" */
     const struct cs_incident_report *chosen; /* the incident that was asked for; NULL: none */
     int zone_minutes;
 };

@@ -6,7 +6,8 @@
 #include "sim/base/caseless.h"
 
 enum { VARIANTS = 4 };
-enum { FAILOVER_EVENT = 1153 };   /* which has no move type */
+enum { FAILOVER_EVENT = 1153 }; /* which has no move type */
+enum { REFUSED_JOIN_EVENT = 1675 };
 enum { REPLICA_TIMEOUT = 35206 }; /* an error of SQL Server */
 
 /* The texts for each type of record, the fullest first; 0 ends them. */
@@ -43,7 +44,7 @@ static const enum cs_fixed_text records[CS_MESSAGE_TYPES][VARIANTS] = {
     SAYS(NODE_JOINED, CS_T_LOGGED_NODE_JOINED),
     SAYS(NODE_PAUSED, CS_T_LOGGED_NODE_PAUSED),
     SAYS(NODE_RESUMED, CS_T_LOGGED_NODE_RESUMED),
-    SAYS(NODE_QUARANTINED, CS_T_LOGGED_NODE_QUARANTINED),
+    SAYS(NODE_QUARANTINED, CS_T_LOGGED_NODE_QUARANTINED_UNTIL, CS_T_LOGGED_NODE_QUARANTINED),
     SAYS(JOIN_FAILED, CS_T_LOGGED_JOIN_FAILED, CS_T_LOGGED_CONNECT_FAILED,
          CS_T_LOGGED_CONNECT_FAILED_ANY),
     SAYS(QUORUM_AT_RISK, CS_T_LOGGED_QUORUM_AT_RISK),
@@ -63,6 +64,7 @@ static const enum cs_fixed_text records[CS_MESSAGE_TYPES][VARIANTS] = {
     SAYS(SQL_STOPPING, CS_T_LOGGED_SQL_STOPPING_FOR, CS_T_LOGGED_SQL_STOPPING),
     SAYS(SQL_ERROR, CS_T_LOGGED_SQL_ERROR),
     SAYS(REPLICA_ROLE, CS_T_LOGGED_REPLICA_ROLE, CS_T_LOGGED_REPLICA_ROLE_TO),
+    SAYS(HOST_STATE, CS_T_LOGGED_HOST_STOPPING),
     SAYS(OTHER_ERROR, CS_T_LOGGED_ERROR_EVENT, CS_T_LOGGED_ERROR),
 };
 
@@ -155,6 +157,14 @@ static enum cs_fixed_text special_text(const struct cs_message *message)
 {
     if (message->type == CS_MESSAGE_WITNESS_FAILED) {
         return strstr(message->text, "is better than") != NULL ? CS_T_LOGGED_WITNESS_NEWER : 0;
+    }
+    if (message->type == CS_MESSAGE_NODE_QUARANTINED) {
+        return message->event_id == REFUSED_JOIN_EVENT ? CS_T_LOGGED_JOIN_REFUSED : 0;
+    }
+    if (message->type == CS_MESSAGE_HOST_STATE) {
+        return cs_same_text(message->to, "Running") ? CS_T_LOGGED_HOST_RUNNING
+               : cs_same_text(message->to, "Off")   ? CS_T_LOGGED_HOST_OFF
+                                                    : 0;
     }
     if (message->type == CS_MESSAGE_SQL_STOPPING) {
         return cs_same_text(message->detail, "shutdown") ? CS_T_LOGGED_SQL_SHUTDOWN
@@ -411,6 +421,11 @@ const char *cs_incident_title(const struct cs_log_words *words, const struct cs_
         title = CS_LOG_SAY(words, CS_T_INCIDENT_WITH_THRESHOLD, {"what", title},
                            {"role", refused->message->subject});
     }
+    const struct cs_log_line *risk = cs_incident_first(incident, CS_MESSAGE_QUORUM_AT_RISK);
+    const struct cs_log_line *kept = cs_incident_first(incident, CS_MESSAGE_QUORUM_REGAINED);
+    if (incident->type > CS_INCIDENT_FORM_FAILED && risk != NULL && kept != NULL && kept > risk) {
+        title = CS_LOG_SAY(words, CS_T_INCIDENT_WITH_QUORUM, {"what", title});
+    }
     return title;
 }
 
@@ -485,6 +500,10 @@ const char *cs_incident_effect(const struct cs_log_words *words, const struct cs
                            ? CS_LOG_SAY(words, CS_T_INCIDENT_BRIEF_OPEN,
                                         {"least", cs_interruption_least(words, longest)})
                            : cs_interruption_brief(words, longest);
+    const char *at_most = cs_interruption_at_most(words, longest);
+    if (at_most != NULL && longest->back->at - longest->end.line->at <= CS_HOUR) {
+        text = CS_LOG_SAY(words, CS_T_INCIDENT_BRIEF_BOUND, {"most", at_most});
+    }
     if (count > 1 || !cs_same_name(longest->name, incident->subject)) {
         text = CS_LOG_SAY(words, CS_T_INCIDENT_BRIEF_OUT, {"name", longest->name},
                           {"length", text});

@@ -14,7 +14,8 @@ static bool says_the_same(const struct cs_log_line *a, const struct cs_log_line 
            cs_same_text(x->to, y->to) && cs_same_text(x->detail, y->detail) &&
            x->value == y->value && (!has_own_text || cs_same_text(x->text, y->text)) &&
            cs_log_is_sql_quorum(x) == cs_log_is_sql_quorum(y) &&
-           (x->event_id == y->event_id || x->type != CS_MESSAGE_OTHER_ERROR);
+           (x->event_id == y->event_id ||
+            (x->type != CS_MESSAGE_OTHER_ERROR && x->type != CS_MESSAGE_NODE_QUARANTINED));
 }
 
 enum weight { OTHER, KEY, PINNED };
@@ -92,7 +93,7 @@ static bool is_side_effect(const struct cs_incident *incident, const struct cs_l
         }
     }
     return message->type == CS_MESSAGE_MONITOR_ENDED || message->type == CS_MESSAGE_SQL_STARTING ||
-           message->type == CS_MESSAGE_SERVICE_STARTING ||
+           message->type == CS_MESSAGE_SERVICE_STARTING || message->type == CS_MESSAGE_HOST_STATE ||
            message->type == CS_MESSAGE_RESOURCE_STOPPED;
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "reports/incident/clock.h"
+#include "reports/incident/replay.h"
 #include "reports/language/numbers.h"
 #include "sim/base/caseless.h"
 
@@ -25,12 +26,14 @@ struct cs_log_words cs_incident_words(struct cs_arena *arena,
 
 /* Every format prints the text SIMULATED below its pages and pictures. */
 static const struct cs_cover *cover_of(const struct cs_log_words *words,
-                                       const struct cs_cover *given)
+                                       const struct cs_incident_report *report)
 {
+    const struct cs_cover *given = report->cover;
     struct cs_language *language = CS_NEW(words->arena, struct cs_language);
     struct cs_cover *cover = CS_NEW(words->arena, struct cs_cover);
     *language = *words->language;
-    language->texts[CS_T_SIMULATED] = language->texts[CS_T_INCIDENT_NOTE];
+    language->texts[CS_T_SIMULATED] =
+        language->texts[report->replay != NULL ? CS_T_REPLAY_NOTE : CS_T_INCIDENT_NOTE];
     if (given != NULL) {
         *cover = *given;
     }
@@ -113,7 +116,7 @@ static void add_rows(struct cs_incident_summary *summary)
                                               .end = end_text(words, of),
                                               .length = cs_interruption_length(words, of),
                                               .owners = owners_text(words, of)};
-        summary->has_range = summary->has_range || (of->first_sign != NULL && of->most > of->least);
+        summary->has_range = summary->has_range || of->most > of->least;
     }
     if (cs_incident_may_have_other_roles(incident)) {
         summary->roles = cs_log_fixed(words, summary->n_rows == 0 ? CS_T_INCIDENT_ROLES_NOT_NAMED
@@ -132,9 +135,10 @@ static const char *interrupted_text(const struct cs_log_words *words,
                                      ? CS_T_INCIDENT_BEGIN_IS_MISSING
                                  : cs_interruption_has_begin(of) ? CS_T_INCIDENT_END_IS_MISSING
                                                                  : CS_T_INCIDENT_BOTH_ARE_MISSING;
-    enum cs_fixed_text text = cs_interruption_is_bounded(of)    ? CS_T_INCIDENT_WAS_OUT
-                              : of->least >= CS_TELLING_MINIMUM ? CS_T_INCIDENT_WAS_OUT_OPEN
-                                                                : CS_T_INCIDENT_WAS_OUT_UNKNOWN;
+    enum cs_fixed_text text = cs_interruption_is_bounded(of)        ? CS_T_INCIDENT_WAS_OUT
+                              : cs_interruption_lacks_detection(of) ? CS_T_INCIDENT_WAS_OUT_PLUS
+                              : of->least >= CS_TELLING_MINIMUM     ? CS_T_INCIDENT_WAS_OUT_OPEN
+                                                                    : CS_T_INCIDENT_WAS_OUT_UNKNOWN;
     const char *sentence = CS_LOG_SAY(words, text,
                                       {"name", cs_interruption_label(words, incident, of)},
                                       {"length", cs_interruption_length(words, of)},
@@ -145,7 +149,7 @@ static const char *interrupted_text(const struct cs_log_words *words,
             CS_LOG_SAY(words, CS_T_INCIDENT_WAS_BACK, {"time", cs_log_time(words, of->back->at)}));
     }
     /* A range has the first sign, and one in the second of the beginning adds nothing. */
-    if (of->most >= 0 || of->first_sign == NULL ||
+    if (of->most >= 0 || of->detection < 0 || of->first_sign == NULL ||
         of->first_sign->at / CS_SECOND == of->begin.line->at / CS_SECOND) {
         return sentence;
     }
@@ -253,10 +257,13 @@ static const char *disagreement_text(const struct cs_log_words *words,
     const struct cs_message *one = of->one->message;
     if (of->type == CS_DISAGREE_OWNER) {
         const char *owner = one->type == CS_MESSAGE_ROLE_MOVED ? one->to : of->one->node;
-        return CS_LOG_SAY(words, CS_T_INCIDENT_DISAGREE_OWNER, {"subject", of->subject},
-                          {"owner", name_or(words, owner, CS_T_INCIDENT_SOME_NODE_INSIDE)},
-                          {"other", name_or(words, of->other->node, CS_T_INCIDENT_OTHER_NODE)},
-                          {"span", span});
+        bool are_replicas = one->type == CS_MESSAGE_REPLICA_ROLE &&
+                            of->other->message->type == CS_MESSAGE_REPLICA_ROLE;
+        return CS_LOG_SAY(
+            words, are_replicas ? CS_T_INCIDENT_DISAGREE_PRIMARY : CS_T_INCIDENT_DISAGREE_OWNER,
+            {"subject", of->subject},
+            {"owner", name_or(words, owner, CS_T_INCIDENT_SOME_NODE_INSIDE)},
+            {"other", name_or(words, of->other->node, CS_T_INCIDENT_OTHER_NODE)}, {"span", span});
     }
     return cs_log_capitalised(
         words,
@@ -334,7 +341,7 @@ const struct cs_incident_summary *cs_incident_summary_make(struct cs_arena *aren
     summary->words.file_names = cs_log_short_names(arena, report->incident->evidence);
     summary->report = report;
     summary->incident = report->incident;
-    summary->cover = cover_of(&summary->words, report->cover);
+    summary->cover = cover_of(&summary->words, report);
     summary->zone = cs_zone_name(arena, report->zone_minutes);
     add_headline(summary);
     add_rows(summary);
@@ -343,6 +350,9 @@ const struct cs_incident_summary *cs_incident_summary_make(struct cs_arena *aren
     cs_incident_state_certainty(summary);
     if (report->judgement != NULL) {
         add_rules(summary);
+    }
+    if (report->replay != NULL) {
+        summary->replay = cs_replay_summary_make(&summary->words, report->replay);
     }
     return summary;
 }

@@ -68,7 +68,8 @@ struct cs_incident_summary {
     /* The rules that were violated, then those that passed. */
     const struct cs_rule_verdict **rules;
     size_t n_rules, n_failed, n_undecided;
-    const char *rules_text; /* NULL: it wasn't judged */
+    const char *rules_text;                 /* NULL: it wasn't judged */
+    const struct cs_replay_summary *replay; /* replay.h; NULL: it wasn't replayed */
 };
 
 /* summary.c. It is the arena's. */

@@ -1,5 +1,5 @@
 /* An incident on a terminal: its first screen, and all of it. */
-#include "reports/incident/layout.h"
+#include "reports/incident/replay.h"
 
 enum { ROLES = 5, STEPS = 9, OPEN = 4 }; /* on the first screen */
 
@@ -96,6 +96,10 @@ static void add_first_screen(const struct cs_incident_layout *layout)
     const struct cs_incident_summary *summary = layout->summary;
     cs_doc_answer(document, CS_INK_BOLD, headline_of(summary));
     cs_doc_text(document, CS_INK_PLAIN, summary->sentence);
+    if (summary->replay != NULL) {
+        cs_replay_add_screen(layout);
+        return;
+    }
     if (summary->n_causes > 0) {
         add_labelled(layout, CS_INK_PLAIN, CS_T_INCIDENT_CAUSE,
                      cs_log_cause(layout->words, summary->incident->causes[0]));
@@ -125,6 +129,9 @@ static void add_details(const struct cs_incident_layout *layout)
     cs_incident_add_causes(layout);
     cs_incident_add_steps(layout);
     cs_incident_add_disagreements(layout);
+    if (summary->replay != NULL) {
+        cs_replay_add_section(layout);
+    }
     cs_incident_add_certainty(layout);
     cs_incident_add_limits(layout);
     cs_incident_add_appendix(layout);

@@ -166,14 +166,33 @@ const char *cs_interruption_label(const struct cs_log_words *words,
 
 bool cs_interruption_has_begin(const struct cs_interruption *interruption)
 {
-    return interruption->begin.certainty != CS_CERTAINTY_UNKNOWN &&
-           (interruption->first_sign != NULL ||
-            interruption->begin.line->message->type != CS_MESSAGE_NODE_REMOVED);
+    return interruption->begin.certainty != CS_CERTAINTY_UNKNOWN && interruption->detection >= 0;
 }
 
 bool cs_interruption_is_bounded(const struct cs_interruption *interruption)
 {
-    return interruption->most >= 0 && cs_interruption_has_begin(interruption);
+    return interruption->most >= 0;
+}
+
+bool cs_interruption_lacks_detection(const struct cs_interruption *interruption)
+{
+    return interruption->detection < 0 && interruption->end.certainty != CS_CERTAINTY_UNKNOWN &&
+           interruption->least >= MILLISECOND;
+}
+
+const char *cs_interruption_at_most(const struct cs_log_words *words,
+                                    const struct cs_interruption *interruption)
+{
+    const struct cs_log_place *back = interruption->back;
+    if (back == NULL || !cs_interruption_has_begin(interruption)) {
+        return NULL;
+    }
+    const struct cs_log_line *first = interruption->first_sign != NULL ? interruption->first_sign
+                                                                       : interruption->begin.line;
+    cs_time most = back->at + words->evidence->files[back->file].resolution - first->at +
+                   interruption->detection;
+    return CS_LOG_SAY(words, CS_T_INCIDENT_AT_MOST,
+                      {"most", cs_say_span_above(words->arena, (double)most)});
 }
 
 const char *cs_interruption_least(const struct cs_log_words *words,
@@ -192,10 +211,15 @@ const char *cs_interruption_length(const struct cs_log_words *words,
                                    const struct cs_interruption *interruption)
 {
     const char *least = cs_interruption_least(words, interruption);
+    if (cs_interruption_lacks_detection(interruption)) {
+        return CS_LOG_SAY(words, CS_T_INCIDENT_PLUS_DETECTION, {"least", least});
+    }
     if (!cs_interruption_is_bounded(interruption)) {
+        const char *at_most = cs_interruption_at_most(words, interruption);
         return interruption->least >= CS_TELLING_MINIMUM
                    ? CS_LOG_SAY(words, CS_T_INCIDENT_AT_LEAST, {"least", least})
-                   : cs_log_fixed(words, CS_T_INCIDENT_UNKNOWN);
+               : at_most != NULL ? at_most
+                                 : cs_log_fixed(words, CS_T_INCIDENT_UNKNOWN);
     }
     if (interruption->most < MILLISECOND) {
         return cs_log_fixed(words, CS_T_INCIDENT_INSTANT);
@@ -212,7 +236,8 @@ const char *cs_interruption_length(const struct cs_log_words *words,
 const char *cs_interruption_brief(const struct cs_log_words *words,
                                   const struct cs_interruption *interruption)
 {
-    if (cs_interruption_is_bounded(interruption) || interruption->least >= CS_TELLING_MINIMUM) {
+    if (cs_interruption_is_bounded(interruption) || interruption->least >= CS_TELLING_MINIMUM ||
+        cs_interruption_lacks_detection(interruption)) {
         return cs_interruption_length(words, interruption);
     }
     return cs_log_fixed(words, interruption->end.certainty == CS_CERTAINTY_UNKNOWN

@@ -82,12 +82,19 @@ const char *cs_interruption_label(const struct cs_log_words *words,
                                   const struct cs_incident *incident,
                                   const struct cs_interruption *interruption);
 
-/* Whether the logs bound its beginning. They don't if it counts from the removal of a node without
- * an earlier sign: the node failed before that. */
+/* Whether the logs bound its beginning. They don't if it counts from the loss of a node, and don't
+ * show how long the cluster needed to notice that. */
 bool cs_interruption_has_begin(const struct cs_interruption *interruption);
 
 /* Whether they bound both of its ends. */
 bool cs_interruption_is_bounded(const struct cs_interruption *interruption);
+
+/* Whether only that time is missing. */
+bool cs_interruption_lacks_detection(const struct cs_interruption *interruption);
+
+/* "at most 3 min", where a later record bounds an unknown end; else NULL. */
+const char *cs_interruption_at_most(const struct cs_log_words *words,
+                                    const struct cs_interruption *interruption);
 
 /* What the records prove of its length, rounded down; NULL: less than a millisecond. */
 const char *cs_interruption_least(const struct cs_log_words *words,

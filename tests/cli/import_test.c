@@ -1,11 +1,7 @@
 /* tests/cli/import_test.c: the command `import`: its options, its files and its exit statuses. */
 #include <criterion/criterion.h>
-#include <stdlib.h>
-#include <string.h>
 
-#include "tests/cli/support.h"
-
-#define EXPORT "cp -R " CS_SOURCE_DIR "/docs/example-export export && "
+#include "tests/cli/import_support.h"
 
 /* A planned move, and an hour later a loss of quorum. */
 #define LOG                                                                                        \
@@ -14,17 +10,6 @@
     "WEST(2) of type MoveType::Manual is about to succeed, failoverCount=0' "                      \
     "'00000a10.00000b20::2026/05/04-08:15:02.120 WARN  [QUORUM] Node 1: Lost quorum (1)' "         \
     ">EAST_cluster.log && "
-
-/* The command ends with this status, and has the text in its output or messages. */
-static void expect_says(const char *command, int status, const char *text)
-{
-    struct outcome *outcome = shell(command);
-    cr_expect_eq(outcome->status, status, "%s: status %d: %s%s", command, outcome->status,
-                 outcome->out, outcome->err);
-    cr_expect(strstr(outcome->out, text) != NULL || strstr(outcome->err, text) != NULL,
-              "%s: no \"%s\" in %s%s", command, text, outcome->out, outcome->err);
-    free(outcome);
-}
 
 static void expect_works(const char *command)
 {
@@ -55,7 +40,7 @@ Test(import, no_result_replaces_a_file_of_the_folder_that_was_read)
                 "exported configuration");
     expect_says("@ import export --trace export/NODE1_cluster.log", 2, "a real cluster log");
     expect_says("@ import export/NODE1_cluster.log --trace export/events.jsonl", 2,
-                "the collector's events");
+                "Windows events of a real cluster");
     expect_works("diff -r export " CS_SOURCE_DIR "/docs/example-export");
     expect_works("cd export && @ import . --report r.html && @ import . --report r.html");
 }
@@ -124,7 +109,7 @@ Test(import, standard_input_is_a_log_too)
 
 Test(import, what_cannot_be_used_gets_its_reason)
 {
-    expect_says("printf 'ElfFile\\0\\0\\0' >System.evtx && @ import System.evtx", 2, "--collector");
+    expect_says("printf 'ElfFile\\0\\0\\0' >System.evtx && @ import System.evtx", 2, "wevtutil");
     expect_says(LOG "@ import System.evtx EAST_cluster.log", 0, "System.evtx");
     expect_says("mkdir empty && @ import empty", 2, "empty has no files");
     expect_says("@ import EAST_clustr.log", 3, "did you mean EAST_cluster.log?");

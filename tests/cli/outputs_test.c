@@ -138,7 +138,7 @@ Test(outputs, the_files_of_a_real_cluster_are_known_by_their_content)
         {"cat e/VMS.ERRORLOG", "an ERRORLOG"},
         {"iconv -t UTF-16 e/VMS.ERRORLOG", "an ERRORLOG"},
         {"iconv -t UTF-16LE e/VMS.ERRORLOG", "an ERRORLOG"},
-        {"cat e/events.jsonl", "the collector's events"},
+        {"cat e/events.jsonl", "Windows events of a real cluster"},
         {"iconv -t UTF-16 e/configuration.json", "the exported configuration"},
         {"head -n 20 e/configuration.json", "the exported configuration"},
         {"echo '[{\"Name\":\"EAST\",\"NodeWeight\":1}]'", "the exported configuration"},

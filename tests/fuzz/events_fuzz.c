@@ -1,4 +1,4 @@
-/* Any bytes as the collector's events: see import.h. */
+/* Any bytes as events, of the collector or saved in any form: see import.h. */
 #include "tests/fuzz/import.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size)

@@ -692,20 +692,25 @@ Test(imported_design, a_cluster_has_at_most_64_nodes)
 Test(imported_design, measured_durations_have_their_source)
 {
     static const cs_time times[] = {1250000, 2000000, 90000000};
-    const struct cs_measured_duration list[] = {{.step = CS_MEASURED_ONLINE,
-                                                 .subject = "MANAGER",
-                                                 .count = 3,
-                                                 .all = times,
-                                                 .shortest = times[0],
-                                                 .median = times[1],
-                                                 .longest = times[2]},
-                                                {.step = CS_MEASURED_SQL_START,
-                                                 .subject = "cctv",
-                                                 .count = 1,
-                                                 .all = times,
-                                                 .shortest = times[0],
-                                                 .median = times[0],
-                                                 .longest = times[0]}};
+    const struct cs_measured_duration list[] = {
+        {.step = CS_MEASURED_ONLINE,
+         .subject = "MANAGER",
+         .count = 3,
+         .all = times,
+         .shortest = times[0],
+         .median = times[1],
+         .longest = times[2],
+         .distribution = "empirical(1250ms, 2000ms, 90000ms)",
+         .source = "cluster.log, 3 observations"},
+        {.step = CS_MEASURED_SQL_START,
+         .subject = "cctv",
+         .count = 1,
+         .all = times,
+         .shortest = times[0],
+         .median = times[0],
+         .longest = times[0],
+         .distribution = "1250ms",
+         .source = "ERRORLOG, 1 observation"}};
     made.durations = (struct cs_measured_durations){list, CS_LEN(list)};
     cs_export_sql(&made);
     cs_export_xprotect(&made);

@@ -47,7 +47,7 @@ static void expect_problem(const char *name, const char *bytes, size_t length, c
 
 Test(file_formats, binary_files_are_named)
 {
-    EXPECT("ElfFile\0\0\0", "(EVTX)", "import --collector");
+    EXPECT("ElfFile\0\0\0", "(EVTX or EVT)", "wevtutil qe FILE /lf:true");
     EXPECT("PK\3\4\24\0" LOST, "ZIP", "Expand-Archive");
     EXPECT("MSCF\0\0\0\0", "CAB", "expand FILE");
     EXPECT("7z\xBC\xAF\x27\x1C", "7z archive", "7z x");
@@ -65,13 +65,11 @@ Test(file_formats, other_texts_are_named)
     EXPECT("MIME-Version: 1.0\nContent-Type: multipart/related;\n", "(MHT)", collect);
     EXPECT("<?xml version=\"1.0\"?>\n<Report><Title>Failover Cluster Validation Report",
            "validation", collect);
-    EXPECT("<?xml version=\"1.0\"?>\n<Events><Event "
-           "xmlns='http://schemas.microsoft.com/win/2004/08/events/event'>\n" LOST,
-           "events as XML", collect);
-    EXPECT("Level,Date and Time,Source,Event ID,Task Category\n", "events as CSV", collect);
+    EXPECT("Level,Date and Time,Source,Event ID,Task Category\n", "whole date and time",
+           "wevtutil");
     EXPECT("Ebene;Datum;Quelle\nFehler;05.04.2031;Microsoft-Windows-FailoverClustering;1069\n",
-           "events as CSV", collect);
-    EXPECT("Log Name:      System\nEvent ID:      1135\n", "copied as text", collect);
+           "Windows events", "wevtutil");
+    EXPECT("Log Name:      System\nEvent ID:      1135\n", "Windows events", "wevtutil");
     EXPECT("PS C:\\> Get-ClusterNode\n", "console output", collect);
     EXPECT("\"Name\",\"State\"\n\"ELM\",\"Up\"\n", "objects as CSV", collect);
     EXPECT("2031-04-05 06:07:08.090+02:00 [    12] ERROR      - No answer\n", "XProtect", collect);

@@ -21,11 +21,11 @@ static bool is_sound(const struct cs_incident *incident, const struct cs_interru
 {
     const struct cs_log_line *sign = one->first_sign != NULL ? one->first_sign : one->begin.line;
     bool is_bounded = one->begin.certainty != CS_CERTAINTY_UNKNOWN &&
-                      one->end.certainty != CS_CERTAINTY_UNKNOWN;
+                      one->end.certainty != CS_CERTAINTY_UNKNOWN && one->detection >= 0;
     return one->name != NULL && is_own(incident, sign) && is_own(incident, one->begin.line) &&
            is_own(incident, one->end.line) && sign <= one->begin.line && one->least >= 0 &&
            one->least <= one->end.line->at - one->begin.line->at &&
-           one->most == (is_bounded ? one->end.line->at - sign->at : -1);
+           one->most == (is_bounded ? one->end.line->at - sign->at + one->detection : -1);
 }
 
 static bool keeps_promises(const struct cs_incident *incident)
@@ -288,7 +288,8 @@ Test(incident_properties, whole_logs_give_each_outage_exactly)
             for (size_t k = 0; k < found.list[i].n_interruptions; k++, n++) {
                 const struct cs_interruption *one = &found.list[i].interruptions[k];
                 cr_assert(n < EPISODES && one->begin.line->at == t.down[n] * CS_SECOND &&
-                              one->most == (t.up[n] - t.down[n]) * CS_SECOND,
+                              one->least == (t.up[n] - t.down[n]) * CS_SECOND &&
+                              (one->most == one->least || one->detection < 0),
                           "%s\n%s", history_text(arena, &found.list[i]), t.rows.bytes);
             }
         }

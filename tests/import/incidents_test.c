@@ -43,6 +43,39 @@ Test(incidents, an_excerpt_was_chosen_for_its_errors)
     EXPECT("5 A:excerpt resource-error D;", "error D @5 cause 5");
 }
 
+/* ---- Faults that have nothing to do with each other ---- */
+
+static size_t count_incidents(const char *rows)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const size_t count = incidents_of(arena, history_of(arena, rows)).count;
+    cs_arena_free(arena);
+    return count;
+}
+
+Test(incidents, different_faults_are_not_merged)
+{
+    cr_expect_eq(count_incidents("100 A connection-lost B; 500 A connection-lost B;"), 1);
+    cr_expect_eq(count_incidents("100 A connection-lost B; 500 A connection-lost C;"), 2);
+    cr_expect_eq(count_incidents(R_ON_A "100 A node-removed B; 120 A resource-failed D role=R;"),
+                 1);
+    cr_expect_eq(count_incidents(R_ON_A "100 A node-removed B; 145 A resource-failed D role=R;"),
+                 2);
+}
+
+#define BECOMES(at, on, change) #at " " on ":" on ".ERRORLOG replica-role I role=G " change ";"
+#define SLOW_FAILOVER                                                                              \
+    BECOMES(100, "A", "SECONDARY_NORMAL>RESOLVING_NORMAL text=group~state~has~changed")            \
+    BECOMES(400, "A", "RESOLVING_NORMAL>PRIMARY_PENDING")                                          \
+    BECOMES(401, "A", "PRIMARY_PENDING>PRIMARY_NORMAL")
+
+Test(incidents, a_slow_failover_is_found_and_a_stale_primary_adds_no_outage)
+{
+    EXPECT(SLOW_FAILOVER, "move G @400 | G ?100..401 ?>A | open cause no-log:A");
+    EXPECT(SLOW_FAILOVER BECOMES(500, "B", "PRIMARY_NORMAL>RESOLVING_NORMAL"),
+           "move G @400 | G ?100..401 ?>A | owner G 401 500 | open cause no-log:A no-log:B");
+}
+
 /* ---- Moves ---- */
 
 Test(incidents, a_move_is_told_once_however_often_it_is_logged)
@@ -441,7 +474,7 @@ Test(incidents, a_takeover_counts_from_when_the_replica_saw_its_group_offline)
     EXPECT(WATCHED TAKES_OVER("group~state~has~changed"),
            "move R @905 | R ?900..906 ?>A | open cause");
     EXPECT(WATCHED "899 A connection-lost B;" TAKES_OVER("quorum"),
-           "failover R @905 cause 899 | R ?905..906 ?>A");
+           "failover R @905 cause 899 | R ~899..906 B>A");
 }
 
 Test(incidents, an_availability_group_is_back_when_its_replica_is_primary)

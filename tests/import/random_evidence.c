@@ -108,7 +108,7 @@ const struct cs_log_evidence *random_evidence(struct cs_arena *arena, uint64_t s
         .periods = periods,
         .n_periods = 2,
         .inventory = {seed % 2 == 0 ? NULL : "Grove", seed % 3 == 0 ? NULL : "2019", nodes,
-                      CS_LEN(nodes) - 1, roles, CS_LEN(roles), resources, CS_LEN(resources)},
+                      CS_LEN(nodes) - 1, roles, CS_LEN(roles), resources, CS_LEN(resources), 0},
     };
     cs_instant at = start;
     for (size_t i = 0; i < LINES; i++) {

@@ -187,7 +187,7 @@ static struct cs_trace *example(void)
             CS_HOUR + i * CS_SECOND, &messages[i], nodes[0], 10 + i, 812, 0, CS_NODE_STATED};
     }
     const struct cs_log_evidence evidence = {
-        &file, 1, lines, CS_LEN(lines), &period, 1, {NULL, NULL, nodes, 2, &role, 1, &disk, 1}};
+        &file, 1, lines, CS_LEN(lines), &period, 1, {NULL, NULL, nodes, 2, &role, 1, &disk, 1, 0}};
     return cs_incident_trace(arena, cs_incident_of(arena, &evidence, 0, 3));
 }
 

@@ -105,6 +105,24 @@ test('an incident has the texts, the report and the trace of the command line, i
         await region(page, 'Incidents').getByText(shifted.incidents[0].time).waitFor();
     }, IMPORT));
 
+test('a replay has the texts and the scenario of the command line, and ends with its incident', () =>
+    opening(async page => {
+        await pick(page, 'Choose a folder', folder);
+        await region(page, 'Incidents').getByRole('button').first().click();
+        await button(page, 'Replay').click();
+        const { replay } = (await told('--incident', '1', '--replay', '--save', 'one.json')).incident;
+        await has(region(page, 'Replay in the simulator'), [
+            replay.headline, ...replay.milestones.flatMap(one => [one.text, one.verdictText])]);
+        await has(region(page, 'What the replay rests on'), replay.assumptions);
+        await button(page, 'Report and trace').click();
+        assert.equal(await saved(page, 'Save scenario'), await readFile(join(cwd, 'one.json'), 'utf8'));
+        await page.keyboard.press('Escape');
+        await button(page, 'All incidents').click();
+        await region(page, 'Incidents').getByRole('button').last().click();
+        await region(page, 'Cause').waitFor();
+        assert.equal(await region(page, 'Replay in the simulator').count(), 0);
+    }, IMPORT));
+
 test('the incidents survive a reload and a useless file, until they are closed', () => opening(async page => {
     await pick(page, 'Choose a folder', folder);
     await page.getByText('This browser keeps a copy').waitFor();

@@ -273,9 +273,9 @@ Test(incident, a_node_fails_before_it_is_removed)
     interrupt(28100, CS_CERTAINTY_SEEN);
     interruption.begin.line = &lines[1];
     interruption.first_sign = NULL;
-    interruption.most = interruption.least;
+    interruption.most = interruption.detection = -1;
     screen(CS_PAPER_WIDEST, false);
-    HAS("for at least 20 s; the beginning is not in the logs.");
+    HAS("for 20 s, plus the time until the cluster detected the loss of its node.");
 }
 
 Test(incident, times_are_in_the_zone_and_have_a_date_on_another_day)

@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import type { Job, Shown } from './job';
 import { count, Files, Omitted, Records, Section, Statements, Table } from './parts';
+import { ReplayView } from './replay';
 import type { Incident } from './result';
 import { SaveDialog } from './save-dialog';
 import { ShownZone } from './settings';
@@ -93,9 +94,20 @@ export function IncidentView({ job, shown, incident }: Props & { job: Job; shown
                 >
                     Report and trace
                 </button>
+                <button
+                    type="button"
+                    class="button"
+                    aria-pressed={shown.settings.replay}
+                    onClick={() => {
+                        job.change({ replay: !shown.settings.replay });
+                    }}
+                >
+                    Replay
+                </button>
                 <ShownZone job={job} />
                 <p class="hint">{incident.whenText}</p>
             </div>
+            {incident.replay && <ReplayView replay={incident.replay} />}
             <Section heading="Cause">
                 <Records records={causes} zone={zone} hasOriginals />
                 {causeText && <p>{causeText}</p>}

@@ -19,10 +19,15 @@ const SETTINGS_KEY = `${KIND} settings`;
 
 /** The options of the command, by their names. An empty one isn't given. */
 export type Settings = Readonly<
-    Record<'zone' | 'log-zone' | 'errorlog-zone' | 'node' | 'incident', string>
+    Record<'zone' | 'log-zone' | 'errorlog-zone' | 'event-zone' | 'node' | 'incident', string> & {
+        replay: boolean;
+    }
 >;
 
-const USUAL: Settings = { zone: '', 'log-zone': '', 'errorlog-zone': '', node: '', incident: '' };
+const USUAL: Settings = {
+    ...{ zone: '', 'log-zone': '', 'errorlog-zone': '', 'event-zone': '' },
+    ...{ node: '', incident: '', replay: false },
+};
 
 export interface Shown {
     readonly settings: Settings;
@@ -54,7 +59,7 @@ export class Job {
     /** Replaces the files. False: nothing in them can be used. */
     async open(files: readonly DiskFile[], settings = USUAL): Promise<boolean> {
         this.#take(files);
-        return this.#read({ ...settings, incident: '' });
+        return this.#read({ ...settings, incident: '', replay: false });
     }
 
     /** Shows the files that were last read, also before a reload; none after `close`. */
@@ -110,9 +115,10 @@ export class Job {
         }
     }
 
-    /** Shows the same files with other settings. */
+    /** Shows the same files with other settings. A replay belongs to its incident. */
     change(settings: Partial<Settings> = {}): void {
-        void this.#read({ ...this.settings, ...settings });
+        const replay = this.settings.replay && settings.incident === undefined;
+        void this.#read({ ...this.settings, replay, ...settings });
     }
 
     /** Returns to what is shown. */
@@ -128,7 +134,7 @@ export class Job {
         const given = Object.entries(settings).filter(([, value]) => value);
         const line = [
             ...['import', '--json'],
-            ...given.map(([name, value]) => `--${name}=${value}`),
+            ...given.map(([name, value]) => (value === true ? `--${name}` : `--${name}=${value}`)),
             ...args,
             ...['--', ...operandsOf(this.files)],
         ];

@@ -1,4 +1,5 @@
 /** What the page uses of `import --json`. Dates, times and texts are ready to show, in the zone. */
+import type { Recommendation } from '../program/result';
 import type { Design } from '../state/scenario';
 
 export interface LogRecord {
@@ -39,6 +40,24 @@ export interface IncidentRow {
     readonly interruptionText: string | null;
 }
 
+export interface Replay {
+    readonly headline: string;
+    readonly sentence: string | null;
+    readonly stepsText: string;
+    readonly milestones: readonly {
+        readonly text: string;
+        readonly loggedText: string;
+        readonly simulatedText: string;
+        readonly verdictText: string;
+    }[];
+    readonly milestonesText: string;
+    readonly outagesText: string;
+    readonly readings: readonly { readonly text: string; readonly fitText: string }[];
+    readonly recommendations?: readonly Recommendation[];
+    readonly remediesText: string | null;
+    readonly assumptions: readonly string[];
+}
+
 export interface Incident extends IncidentRow {
     readonly zone: string;
     readonly headline: string;
@@ -64,6 +83,7 @@ export interface Incident extends IncidentRow {
     readonly files: readonly LogFile[];
     readonly rules: { readonly text: string } | null;
     readonly limitations: readonly string[];
+    readonly replay?: Replay;
 }
 
 export interface ImportedDesign {

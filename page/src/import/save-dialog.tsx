@@ -9,7 +9,6 @@ import { Bar } from './progress';
 import type { Incident } from './result';
 
 const TRACING = 'trace';
-const TRACE_FILE = 'incident.jsonl';
 
 interface Props {
     readonly job: Job;
@@ -42,23 +41,30 @@ export function SaveDialog({ job, settings, incident, onClose }: Props) {
         key,
         prepare: () => prepared(key, () => write('--report', REPORT_FILE, PREPARING)),
     };
-    const saveTrace = async () => {
+    const save = async (option: string, extension: string) => {
+        const file = `incident.${extension}`;
         setError(undefined);
-        const { files, err } = await write('--trace', TRACE_FILE, TRACING);
-        if (files[TRACE_FILE] === undefined) {
+        const { files, err } = await write(option, file, TRACING);
+        if (files[file] === undefined) {
             throw new Error(err);
         }
-        download(name, 'jsonl', files[TRACE_FILE]);
+        download(name, extension, files[file]);
     };
     const fail = (reason: unknown) => {
         if (!(reason instanceof Cancelled)) {
             setError(reason instanceof Error ? reason.message : String(reason));
         }
     };
-    const more = (
-        <button type="button" class="button" onClick={() => void saveTrace().catch(fail)}>
-            Save trace
+    const button = (label: string, option: string, extension: string) => (
+        <button type="button" class="button" onClick={() => void save(option, extension).catch(fail)}>
+            {label}
         </button>
+    );
+    const more = (
+        <>
+            {button('Save trace', '--trace', 'jsonl')}
+            {settings.replay && button('Save scenario', '--save', 'json')}
+        </>
     );
     return (
         <DocumentDialog title="Report and trace" offers={[report]} {...{ program, more, onClose }}>

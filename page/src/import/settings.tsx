@@ -76,6 +76,14 @@ export function LogSettings({ job }: { readonly job: Job }) {
                     job.change({ 'errorlog-zone': zone, incident: '' });
                 }}
             />
+            <Zone
+                label="Saved events are in"
+                none="Automatic"
+                value={job.settings['event-zone']}
+                onChange={(zone) => {
+                    job.change({ 'event-zone': zone, incident: '' });
+                }}
+            />
             <Row label="Node of logs that name none">
                 {(attributes) => (
                     <TextField

@@ -6,7 +6,6 @@
 #include "scenarios/reader/design/design_reader.h"
 #include "scenarios/reader/settings.h"
 
-
 bool cs_is_listed_group(const cJSON *root, const char *resource)
 {
     const cJSON *item = NULL;

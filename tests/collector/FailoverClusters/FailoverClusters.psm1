@@ -112,7 +112,8 @@ function Get-IscsiConnection {
 function Get-WinEvent {
     [CmdletBinding()] param([string]$LogName, [string]$FilterXPath, [switch]$Oldest)
     if (Fails $PSCmdlet $Here) { return }
-    if ($FilterXPath -notmatch "^\*\[System\[Provider\[@Name='$Provider'\] and TimeCreated\[timediff\(@SystemTime\) <= (\d+)\]\]\]$") {
+    $whose = "\(Provider\[@Name='$Provider'\] or \(Provider\[@Name='[\w-]+'\] and \(EventID=12 or EventID=13\)\)\)"
+    if ($FilterXPath -notmatch "^\*\[System\[$whose and TimeCreated\[timediff\(@SystemTime\) <= (\d+)\]\]\]$") {
         throw "The query is invalid: $FilterXPath"
     }
     $since = $Now.ToUniversalTime().AddMilliseconds(-[long]$Matches[1])

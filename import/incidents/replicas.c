@@ -1,0 +1,120 @@
+/* import/incidents/replicas.c: what the roles of replicas prove about their availability group. One
+ * replica's log can show a failover without any record of the node that failed. */
+#include <string.h>
+
+#include "import/incidents/reading.h"
+#include "import/incidents/thresholds.h"
+
+static bool is_of_replica(const struct cs_role_reading *r)
+{
+    return r->message->type == CS_MESSAGE_REPLICA_ROLE;
+}
+
+/* The writer's place in `resolving`; NULL: it has none. */
+static const struct cs_log_line **own_entry(const struct cs_role_reading *r)
+{
+    for (size_t i = 0; i < CS_MOST_RESOLVING; i++) {
+        if (r->view->resolving[i] != NULL && cs_same_writer(r->view->resolving[i], r->line)) {
+            return &r->view->resolving[i];
+        }
+    }
+    return NULL;
+}
+
+void cs_replica_remember(const struct cs_role_reading *r)
+{
+    if (!is_of_replica(r)) {
+        return;
+    }
+    const struct cs_log_line **entry = own_entry(r);
+    if (entry != NULL) {
+        *entry = NULL;
+    }
+    if (!cs_names_match(r->message->from, "SECONDARY_NORMAL")) {
+        return;
+    }
+    entry = &r->view->resolving[0];
+    for (size_t i = 1; i < CS_MOST_RESOLVING && *entry != NULL; i++) {
+        const struct cs_log_line **other = &r->view->resolving[i];
+        entry = *other == NULL || (*other)->at < (*entry)->at ? other : entry;
+    }
+    *entry = r->line;
+}
+
+const struct cs_log_line *cs_replica_error(const struct cs_role_reading *r)
+{
+    const struct cs_log_line *error = r->tracker->replica_error;
+    if (!is_of_replica(r) || !cs_is_within(error, r->line, CS_QUIET) ||
+        !cs_same_writer(error, r->line)) {
+        return NULL;
+    }
+    const char *quote = strchr(error->message->text, '\'');
+    size_t length = strlen(r->role->name);
+    return strncmp(quote + 1, r->role->name, length) == 0 && quote[length + 1] == '\'' ? error
+                                                                                       : NULL;
+}
+
+bool cs_replica_takes_over(const struct cs_role_reading *r)
+{
+    const struct cs_role_view *view = r->view;
+    if (!is_of_replica(r) || view->state == CS_VIEW_OFFLINE) {
+        return false;
+    }
+    const struct cs_log_line **since = own_entry(r);
+    if (view->state != CS_VIEW_ONLINE) {
+        return since != NULL;
+    }
+    return (since != NULL && (*since)->at > view->state_line->at) ||
+           (cs_names_differ(view->owner, r->line->node) &&
+            !cs_is_within(view->taken, r->line, CS_QUIET));
+}
+
+/* Whether `loss` is the unplanned loss of the node that may have had the role, just before. */
+static bool is_loss_of_primary(const struct cs_role_reading *r, const struct cs_log_line *loss,
+                               const struct cs_log_line *known)
+{
+    const struct cs_interruption *interruption = &r->view->interruption;
+    return cs_is_within(loss, interruption->begin.line, CS_TOGETHER) &&
+           loss->at <= interruption->begin.line->at && (known == NULL || known->at < loss->at) &&
+           !cs_is_within(r->tracker->any_stop, loss, CS_QUIET) &&
+           !cs_names_match(loss->message->subject, r->line->node) &&
+           !cs_names_differ(loss->message->subject, interruption->from_node);
+}
+
+const struct cs_log_line *cs_replica_date_takeover(const struct cs_role_reading *r,
+                                                   const struct cs_log_line *known)
+{
+    struct cs_interruption *interruption = &r->view->interruption;
+    const struct cs_log_line **entry = own_entry(r);
+    const struct cs_log_line *since = entry != NULL ? *entry : NULL;
+    /* For another reason, such as its own quorum, a replica may resolve while the group runs on. */
+    if (since != NULL && cs_has_words(since->message->text, "group state has changed") &&
+        (known == NULL || known->at < since->at)) {
+        interruption->begin.line = since;
+    }
+    const struct cs_log_line *const losses[] = {r->tracker->removal, r->tracker->connection};
+    for (size_t i = 0; i < CS_LEN(losses); i++) {
+        if (is_loss_of_primary(r, losses[i], known)) {
+            interruption->begin = (struct cs_interruption_bound){CS_CERTAINTY_DERIVED, losses[i]};
+            interruption->from_node = losses[i]->message->subject;
+            cs_view_date_loss(r->tracker, losses[i], interruption);
+            break;
+        }
+    }
+    return since;
+}
+
+bool cs_replica_is_stale(const struct cs_role_reading *r)
+{
+    const struct cs_role_view *view = r->view;
+    const struct cs_log_line *primary = view->state_line;
+    if (!is_of_replica(r) || r->signal != CS_SIGNAL_LEAVES || view->state != CS_VIEW_ONLINE ||
+        primary->message->type != CS_MESSAGE_REPLICA_ROLE ||
+        !cs_names_differ(primary->node, r->line->node)) {
+        return false;
+    }
+    /* A replica that leaves its role logs that, unless its node fails. */
+    return cs_is_within(primary, r->line, CS_REPEATED) ||
+           cs_logs_cover(r->tracker->subjects, primary->node, CS_FORMAT_ERRORLOG, primary->at,
+                         r->line->at);
+}

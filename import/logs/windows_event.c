@@ -1,0 +1,130 @@
+/* import/logs/windows_event.c: finds out whose event it is, and what it says. */
+#include "import/logs/windows_event.h"
+
+#include <string.h>
+
+#include "import/logs/event_ids.h"
+#include "sim/base/caseless.h"
+
+enum { WINDOWS_STARTED = 12, WINDOWS_STOPPED = 13, LEVEL_INFORMATION = 4 };
+
+/* An id means something only together with its provider. */
+enum provider { UNNAMED, CLUSTER, SERVICE_MANAGER, KERNEL, OTHER };
+
+static enum provider provider_of(const char *name)
+{
+    static const char prefix[] = "Microsoft-Windows-";
+    if (name == NULL) {
+        return UNNAMED;
+    }
+    name += cs_caseless_begins(name, prefix) ? strlen(prefix) : 0;
+    /* Tables cut long names. */
+    if (cs_same_name(name, "FailoverClustering") || cs_same_name(name, "FailoverClusterin") ||
+        cs_same_name(name, "ClusSvc")) {
+        return CLUSTER;
+    }
+    if (cs_same_name(name, "Service Control Manager")) {
+        return SERVICE_MANAGER;
+    }
+    return cs_same_name(name, "Kernel-General") ? KERNEL : OTHER;
+}
+
+static bool is_about_service(int id)
+{
+    return id >= 7000 && id < 7100;
+}
+
+/* The lines of a cluster log, which its diagnostic channel has as events. */
+static bool is_diagnostic(int id)
+{
+    return id >= 2048 && id <= 2051;
+}
+
+/* Copies the only text in quotation marks. False: there is none, or several. */
+static bool only_quotation(const char *text, char out[CS_PATTERN_TEXT_MOST + 1])
+{
+    static const char *const marks[] = {"\"", "'", "„", "“", "”", "‘", "’", "«", "»"};
+    const char *ends[2] = {NULL, NULL};
+    size_t count = 0;
+    for (const char *at = text; *at != '\0'; at++) {
+        bool is_apostrophe = at > text && cs_is_log_letter(at[-1]) && *at == '\'' &&
+                             cs_is_log_letter(at[1]);
+        for (size_t i = 0; i < CS_LEN(marks) && !is_apostrophe; i++) {
+            if (strncmp(at, marks[i], strlen(marks[i])) == 0 && count++ < CS_LEN(ends)) {
+                ends[count - 1] = count == 1 ? cs_after_blanks(at + strlen(marks[i])) : at;
+            }
+        }
+    }
+    if (count != CS_LEN(ends) || ends[1] <= ends[0] || ends[1] - ends[0] > CS_PATTERN_TEXT_MOST) {
+        return false;
+    }
+    size_t length = (size_t)(ends[1] - ends[0]);
+    length -= ends[0][length - 1] == ' ';
+    memcpy(out, ends[0], length);
+    out[length] = '\0';
+    return true;
+}
+
+/* The values of an event of the Service Control Manager, from its English text. */
+static size_t service_values(const char *text, const char *values[2])
+{
+    values[0] = cs_caseless_begins(text, "The Cluster Service service ") ? "Cluster Service" : NULL;
+    values[1] = strstr(text, " running state") != NULL   ? "running"
+                : strstr(text, " stopped state") != NULL ? "stopped"
+                                                         : NULL;
+    return 2;
+}
+
+static bool message_of(const struct cs_logged_event *event, struct cs_pattern_match *match,
+                       struct cs_message *message)
+{
+    const enum provider provider = provider_of(event->provider);
+    const int level = event->level > 0 ? event->level : LEVEL_INFORMATION;
+    const char *own[2] = {match->kept[0], NULL};
+    if (provider == KERNEL) {
+        *message = (struct cs_message){.type = CS_MESSAGE_HOST_STATE,
+                                       .to = event->id == WINDOWS_STARTED ? "Running" : "Off",
+                                       .text = event->text};
+        return event->id == WINDOWS_STARTED || event->id == WINDOWS_STOPPED;
+    }
+    if (is_about_service(event->id)) {
+        return (provider == SERVICE_MANAGER || provider == UNNAMED) &&
+               cs_event_message(event->id, level, event->n_values > 0 ? event->values : own,
+                                event->n_values > 0 ? event->n_values
+                                                    : service_values(event->text, own),
+                                event->text, message);
+    }
+    if ((provider != CLUSTER && provider != UNNAMED) || is_diagnostic(event->id)) {
+        return false;
+    }
+    if (event->n_values == 0 && cs_event_text_message(event->text, false, match, message)) {
+        return true;
+    }
+    if (event->n_values > 0 || provider == UNNAMED) {
+        return provider == CLUSTER && cs_event_message(event->id, level, event->values,
+                                                       event->n_values, event->text, message);
+    }
+    /* Translations change the order of the values, so only a single one is certain. */
+    size_t n_own = only_quotation(event->text, match->kept[0]) ? 1 : 0;
+    return event->id > 0 && cs_event_message(event->id, level, own, n_own, event->text, message);
+}
+
+bool cs_windows_event_add(struct cs_log_reading *reading, const struct cs_logged_event *event,
+                          cs_instant at)
+{
+    struct cs_pattern_match match;
+    struct cs_message message = {0};
+    const bool is_of_use = message_of(event, &match, &message);
+    if (at >= 0) {
+        cs_log_count(reading, at, event->computer);
+    }
+    if (!is_of_use) {
+        reading->file->n_unknown++;
+    } else if (at >= 0) {
+        cs_log_add(reading, at, event->line, event->process, event->computer, &message);
+    } else {
+        cs_log_add_undated(reading, event->line, &message);
+    }
+    return (is_of_use && message.type != CS_MESSAGE_OTHER_ERROR) || event->n_values > 0 ||
+           provider_of(event->provider) != CLUSTER || !cs_event_is_known(event->id);
+}

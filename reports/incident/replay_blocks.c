@@ -1,0 +1,174 @@
+/* A replay as the section of a report, and on a first screen. */
+#include "reports/document/advice.h"
+#include "reports/incident/replay.h"
+
+enum { SCREEN_ROWS = 8, SCREEN_READINGS = 4, PAGE_ROWS = 60 };
+
+static enum cs_ink ink_of(enum cs_replay_outcome outcome)
+{
+    return outcome == CS_REPLAY_REPRODUCED       ? CS_INK_GOOD
+           : outcome == CS_REPLAY_NOT_REPRODUCED ? CS_INK_BAD
+                                                 : CS_INK_DOUBT;
+}
+
+static enum cs_ink ink_of_row(const struct cs_replay_row *row)
+{
+    if (row->verdict == CS_REPLAY_INSIDE) {
+        return row->is_circular ? CS_INK_PLAIN : CS_INK_GOOD;
+    }
+    return row->verdict < CS_REPLAY_INSIDE || row->verdict == CS_REPLAY_UNCONFIRMED ? CS_INK_FAINT
+           : row->verdict <= CS_REPLAY_LATER                                        ? CS_INK_DOUBT
+                                                                                    : CS_INK_BAD;
+}
+
+/* A short table has the row where the two part and the last one, then all but resources that come
+ * online, then those. */
+static const bool *choose_rows(struct cs_arena *arena, const struct cs_replay_trial *trial,
+                               size_t most)
+{
+    bool *is_chosen = CS_NEW_ARRAY(arena, bool, trial->n_rows);
+    for (int pass = 0; pass < 3; pass++) {
+        for (size_t i = 0; i < trial->n_rows && most > 0; i++) {
+            const struct cs_replay_row *row = &trial->rows[i];
+            int rank = row == trial->parting || i + 1 == trial->n_rows ? 0
+                       : row->type != CS_MILESTONE_RESOURCE_ONLINE     ? 1
+                                                                       : 2;
+            is_chosen[i] |= rank == pass;
+            most -= rank == pass;
+        }
+    }
+    return is_chosen;
+}
+
+static void add_milestones(const struct cs_incident_layout *layout, size_t most)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_replay_summary *summary = layout->summary->replay;
+    const struct cs_replay_trial *best = summary->replay->trials;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_REPLAY_MILESTONE), CS_ALIGN_START, 8},
+        {cs_doc_fixed(document, CS_T_REPLAY_LOGGED), CS_ALIGN_END, 0},
+        {cs_doc_fixed(document, CS_T_REPLAY_SIMULATED), CS_ALIGN_START, 5},
+        {cs_doc_fixed(document, CS_T_REPLAY_RESULT), CS_ALIGN_START, 0}};
+    most = best->n_rows == most + 1 ? best->n_rows : most;
+    const bool *is_chosen = choose_rows(document->arena, best, most);
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < best->n_rows; i++) {
+        const struct cs_replay_line *line = &summary->lines[i];
+        if (is_chosen[i]) {
+            cs_doc_add(document, line->what, CS_INK_PLAIN, 0);
+            cs_doc_add(document, line->logged, CS_INK_PLAIN, 0);
+            cs_doc_add(document, line->simulated, CS_INK_PLAIN, 0);
+            cs_doc_add(document, line->result, ink_of_row(line->of), 0);
+        }
+    }
+    const char *omitted = best->n_rows <= most
+                              ? NULL
+                              : CS_LOG_SAY(
+                                    layout->words, CS_T_REPLAY_ROWS_MORE,
+                                    {"count", cs_log_number(layout->words, best->n_rows - most)});
+    cs_doc_text(document, CS_INK_FAINT, cs_log_joined(layout->words, omitted, summary->legend));
+    cs_incident_add_text(document, CS_INK_DOUBT, summary->circular);
+}
+
+static void add_readings(const struct cs_incident_layout *layout, size_t most)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_replay_summary *summary = layout->summary->replay;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_REPLAY_READING), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_REPLAY_FIT), CS_ALIGN_START, 1}};
+    if (summary->replay->n_trials == 1) {
+        return;
+    }
+    cs_doc_gap(document);
+    if (summary->replay->n_trials == 2 && most != SIZE_MAX &&
+        cs_same_text(summary->choices[0].fit, summary->choices[1].fit)) {
+        cs_doc_text(document, CS_INK_PLAIN,
+                    CS_LOG_SAY(layout->words, CS_T_REPLAY_EQUAL_READINGS,
+                               {"list", summary->choices[1].what}));
+        return;
+    }
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t i = 0; i < summary->replay->n_trials && i < most; i++) {
+        cs_doc_add(document, summary->choices[i].what, CS_INK_PLAIN, 0);
+        cs_doc_add(document, summary->choices[i].fit, CS_INK_PLAIN, 0);
+    }
+}
+
+static bool has_remedies(const struct cs_incident_replay *replay)
+{
+    return replay->advice != NULL && replay->advice->count > 0;
+}
+
+static void add_remedies(const struct cs_incident_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_replay_summary *summary = layout->summary->replay;
+    const struct cs_advice_list *list = summary->replay->advice;
+    if (!has_remedies(summary->replay)) {
+        cs_incident_add_text(document, CS_INK_PLAIN, summary->no_remedy);
+        return;
+    }
+    cs_doc_section(document, "recommendations", CS_T_REPLAY_REMEDIES);
+    cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_REPLAY_REMEDIES_METHOD));
+    for (size_t i = 0; i < list->count; i++) {
+        const struct cs_advice *advice = &list->list[i];
+        cs_doc_heading(document, advice->title);
+        cs_doc_facts(document);
+        cs_doc_fact(document, CS_T_ADVICE_EFFECT, advice->effect);
+        cs_doc_fact(document, CS_T_ADVICE_DRAWBACK, cs_advice_drawbacks(document->arena, advice));
+        if (layout->is_terminal) {
+            cs_doc_advice_option(document, advice);
+        }
+    }
+}
+
+void cs_replay_add_section(const struct cs_incident_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_replay_summary *summary = layout->summary->replay;
+    cs_doc_section(document, "replay", CS_T_REPLAY);
+    cs_doc_text(document, ink_of(summary->outcome), summary->headline);
+    cs_incident_add_text(document, CS_INK_PLAIN, summary->sentence);
+    cs_doc_text(document, CS_INK_PLAIN, summary->steps);
+    add_milestones(layout, layout->is_terminal ? CS_DOC_MOST_LINES : PAGE_ROWS);
+    cs_doc_text(document, CS_INK_PLAIN, summary->outages);
+    add_readings(layout, SIZE_MAX);
+    cs_doc_heading(document, cs_doc_fixed(document, CS_T_REPLAY_ASSUMPTIONS));
+    cs_doc_list(document);
+    for (size_t i = 0; i < summary->n_assumptions; i++) {
+        cs_doc_add(document, summary->assumptions[i], CS_INK_PLAIN, 0);
+    }
+    add_remedies(layout);
+}
+
+void cs_replay_add_screen(const struct cs_incident_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_log_words *words = layout->words;
+    const struct cs_replay_summary *summary = layout->summary->replay;
+    const char *saved = layout->summary->report->scenario_file;
+    cs_doc_gap(document);
+    cs_doc_answer(document, ink_of(summary->outcome), summary->headline);
+    cs_doc_text(document, CS_INK_PLAIN, cs_log_joined(words, summary->sentence, summary->steps));
+    cs_doc_gap(document);
+    add_milestones(layout, SCREEN_ROWS);
+    add_readings(layout, SCREEN_READINGS);
+    cs_doc_gap(document);
+    cs_doc_text(document, CS_INK_PLAIN, cs_log_joined(words, summary->outages, summary->no_remedy));
+    if (has_remedies(summary->replay)) {
+        const struct cs_advice *best = summary->replay->advice->list;
+        cs_doc_text(document, CS_INK_BOLD,
+                    cs_arena_printf(words->arena, "%s: %s",
+                                    cs_log_fixed(words, CS_T_REPLAY_REMEDIES), best->title));
+        cs_doc_text(document, CS_INK_PLAIN, best->effect);
+    }
+    for (size_t i = 0; i < summary->n_decisive; i++) {
+        cs_doc_text(document, CS_INK_DOUBT, summary->assumptions[i]);
+    }
+    cs_incident_add_text(document, CS_INK_DOUBT, layout->summary->assumed_zone);
+    cs_doc_text(document, CS_INK_FAINT,
+                CS_LOG_SAY(words, saved != NULL ? CS_T_REPLAY_NEXT_SAVED : CS_T_REPLAY_NEXT,
+                           {"file", saved}));
+}

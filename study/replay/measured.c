@@ -1,0 +1,96 @@
+/* study/replay/measured.c: puts the durations of a real cluster into the design that planned it. */
+#include "sim/base/json_writer.h"
+#include "study/replay/staging.h"
+
+struct changing {
+    struct cs_arena *arena;
+    const struct cs_measured_durations *durations;
+    bool *is_used;
+    struct cs_change *list;
+    size_t count;
+};
+
+static void add(struct changing *c, const char *path, const char *value, const char *source)
+{
+    struct cs_text json = {0};
+    cs_text_puts(&json, "{");
+    cs_json_text(&json, "value", value);
+    cs_json_text(&json, "provenance", "measured");
+    cs_json_text(&json, "source", source);
+    cs_text_puts(&json, "}");
+    c->list[c->count++] = (struct cs_change){path, cs_text_keep(c->arena, &json)};
+}
+
+/* False: it wasn't measured. */
+static bool use(struct changing *c, enum cs_measured_step step, const char *subject,
+                const char *owner, const char *member)
+{
+    for (size_t i = 0; i < c->durations->count; i++) {
+        const struct cs_measured_duration *it = &c->durations->list[i];
+        if (it->step == step && cs_same_name(it->subject, subject)) {
+            c->is_used[i] = true;
+            add(c, cs_arena_printf(c->arena, "%s.%s", owner, member), it->distribution, it->source);
+            return true;
+        }
+    }
+    return false;
+}
+
+static void change_node(struct changing *c, int place, const char *name)
+{
+    const char *node = cs_arena_printf(c->arena, "Nodes[%d]", place);
+    if (!use(c, CS_MEASURED_BOOT, name, node, "Boot") &&
+        use(c, CS_MEASURED_RESTART, name, node, "Boot")) {
+        add(c, cs_arena_printf(c->arena, "%s.Shutdown", node), "0s", CS_PART_OF_BOOT);
+    } else {
+        (void)use(c, CS_MEASURED_SHUTDOWN, name, node, "Shutdown");
+    }
+}
+
+static void change_resource(struct changing *c, const struct cs_design *design,
+                            const struct cs_resource *it)
+{
+    const char *path = cs_arena_printf(c->arena, "Groups[%s].Resources[%s]",
+                                       design->groups[it->group].name, it->name);
+    if (!use(c, CS_MEASURED_ONLINE, it->name, path, "OnlineTime") &&
+        it->type == CS_TYPE_SQL_SERVER && design->sql.present) {
+        (void)use(c, CS_MEASURED_SQL_START, design->sql.instance, path, "OnlineTime");
+    }
+    (void)use(c, CS_MEASURED_OFFLINE, it->name, path, "OfflineTime");
+}
+
+/* Takes back the changes from `first` on, unless they load: a design can imply its core group. */
+static void check(struct changing *c, const struct cs_source *source, size_t first,
+                  const bool *was_used)
+{
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_changes changes = {c->list + first, c->count - first};
+    if (changes.count > 0 && cs_source_design(scratch, source, changes, NULL) == NULL) {
+        c->count = first;
+        for (size_t i = 0; i < c->durations->count; i++) {
+            c->is_used[i] = was_used[i];
+        }
+    }
+    cs_arena_free(scratch);
+}
+
+struct cs_changes cs_measured_changes(struct cs_arena *arena, const struct cs_source *source,
+                                      const struct cs_measured_durations *durations, bool *is_used)
+{
+    const struct cs_design *design = cs_source_design(arena, source, CS_NO_CHANGES, NULL);
+    CS_ASSERT(design != NULL);
+    const size_t most = 2 * (size_t)(design->n_nodes + design->n_resources) + 1;
+    struct changing c = {arena, durations, is_used, CS_NEW_ARRAY(arena, struct cs_change, most), 0};
+    for (int i = 0; i < design->n_nodes + design->n_resources; i++) {
+        const bool *was_used = cs_arena_grow(arena, is_used, durations->count, durations->count + 1,
+                                             sizeof *is_used);
+        const size_t first = c.count;
+        if (i < design->n_nodes) {
+            change_node(&c, i, design->nodes[i].name);
+        } else {
+            change_resource(&c, design, &design->resources[i - design->n_nodes]);
+        }
+        check(&c, source, first, was_used);
+    }
+    return (struct cs_changes){c.list, c.count};
+}

@@ -1,0 +1,96 @@
+/* `import --replay` and `import --design`. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/import_support.h"
+
+/* The records are "TIME TEXT", of one day. */
+#define LOG_OF(node, records)                                                                      \
+    "printf '00000a10.00000b20::2026/05/04-%s\\n' " records " >" node "_cluster.log && "
+
+/* EAST loses WEST, whose last heartbeat came at 08:00:00, and with it quorum. */
+#define ALONE                                                                                      \
+    LOG_OF("EAST",                                                                                 \
+           "\"07:00:00.000 INFO  The Cluster service successfully brought the clustered role "     \
+           "'Files' online.\" "                                                                    \
+           "'08:00:08.000 WARN  [NETWORK] Missed 40% of the heart beats with node WEST' "          \
+           "'08:00:20.000 WARN  [NETWORK] Lost connection to node WEST' "                          \
+           "'08:00:20.600 WARN  [QUORUM] Node 1: Lost quorum (1)'")
+
+#define REPLAY(options, filter)                                                                    \
+    "@ import " options " --replay --json | jq -c '.incident.replay | " filter "'"
+
+Test(import_replay, logs_alone_give_a_replay_from_the_last_heartbeat)
+{
+    expect_says(ALONE REPLAY("EAST_cluster.log", "[.design, .zero, .recommendations[0].id]"), 0,
+                "[\"logs\",\"2026-05-04T08:00:00.000Z\",\"witness\"]");
+    expect_says("@ import EAST_cluster.log --replay", 0, "from the logs alone");
+}
+
+Test(import_replay, a_design_that_behaves_otherwise_is_a_finding_and_its_scenario_fails)
+{
+    expect_says(ALONE REPLAY("EAST_cluster.log --set Cluster.SameSubnetThreshold=5",
+                             "[.outcome, .milestones[0].verdict]"),
+                0, "[\"other-times\",\"later\"]");
+    expect_says("@ import EAST_cluster.log --replay --save same.json --quiet && "
+                "@ run same.json --runs 1 --quiet",
+                0, "");
+    expect_says("@ run same.json --runs 1 --set Cluster.LowerQuorumPriorityNodeID=2", 1, "1177");
+}
+
+Test(import_replay, a_witness_that_failed_earlier_is_still_gone)
+{
+    expect_says(ALONE
+                "echo \"[System] 00000a10.00000b20::2026/05/04-07:30:00.000 ERR   Cluster resource "
+                "'File Share Witness' of type 'File Share Witness' in clustered role 'Cluster "
+                "Group' failed.\" >>EAST_cluster.log && " REPLAY("EAST_cluster.log --incident 2",
+                                                                 "[.outcome, .stepsText]"),
+                0, "[\"reproduced\",\"Replayed: the witness fails; WEST loses power.\"]");
+    expect_says("@ import EAST_cluster.log --incident 1 --replay", 2, "only the witness failed");
+}
+
+Test(import_replay, it_begins_with_the_owners_before_the_incident, .timeout = 300)
+{
+    expect_says(EXPORT "@ import export --incident 3 --replay --save s.json --report r.md --quiet "
+                       "&& grep -c 'Replay in the simulator' r.md",
+                0, "");
+    expect_says("@ run s.json --runs 1", 0, "NODE1 loses power");
+    expect_says("cat r.md", 0, "XProtect on NODE1");
+    expect_says("cat r.md", 0, "proves nothing");
+}
+
+Test(import_replay, what_cannot_be_replayed_is_refused_and_writes_nothing)
+{
+    expect_says(
+        LOG_OF("EAST",
+               "'08:00:00.000 ERR   [RES] Physical Disk <D>: Failed, status 5'") "@ import "
+                                                                                 "EAST_cluster.log "
+                                                                                 "--replay --save "
+                                                                                 "s.json",
+        2, "");
+    expect_says(ALONE "@ import EAST_cluster.log --save s.json", 2, "--replay");
+    expect_says("@ import EAST_cluster.log --replay --set Cluster.SameSubnetTreshold=5 "
+                "--save s.json",
+                2, "SameSubnetThreshold");
+    expect_says("@ import EAST_cluster.log --replay --save EAST_cluster.log --force", 2, "log");
+    expect_says("echo *", 0, "EAST_cluster.log\n");
+}
+
+Test(import_replay, a_design_gets_a_copy_with_measured_durations_and_stays_as_it_is)
+{
+    expect_says(
+        EXPORT
+        "@ import export/configuration.json -o plan.json --quiet && cp plan.json before && "
+        "printf '{\"Id\":13,\"Provider\":\"Microsoft-Windows-Kernel-General\",\"Time\":"
+        "\"2026-05-04T08:00:30.000Z\",\"Computer\":\"NODE1\"}\\n' >more.jsonl && " LOG_OF(
+            "NODE1",
+            "'08:00:00.000 INFO  The Cluster service was successfully stopped.' "
+            "'08:02:30.000 INFO  [CS] Starting clussvc as a service'") "@ import NODE1_cluster.log "
+                                                                       "more.jsonl --design "
+                                                                       "plan.json",
+        0, "as it was for NODE2");
+    expect_says("cmp plan.json before && jq -c '.Nodes[0] | [.Shutdown.value, .Boot.value, "
+                ".Boot.provenance]' plan-measured.json",
+                0, "[\"30000ms\",\"120000ms\",\"measured\"]");
+    expect_says("@ import export --design plan.json -o plan.json --force", 2, "plan.json");
+    expect_says("cmp plan.json before", 0, "");
+}
