@@ -99,9 +99,11 @@ int cs_import_replay(const struct cs_args *args, const struct cs_import *import,
         return CS_EXIT_USAGE;
     }
     if (order->course->n_steps == 0) {
-        cs_say("incident %zu can't be replayed: its records don't show what failed or what was "
-               "ordered. A replay needs a lost or stopped node, a failed resource, or a move; add "
-               "the cluster logs of all nodes",
+        cs_say("incident %zu can't be replayed. A replay begins with a working cluster, and needs "
+               "a record of a lost or "
+               "stopped node, a failed resource of a known role other than the core group, or an "
+               "ordered move or stop. The cluster "
+               "logs of all nodes show the most",
                incident->number);
         return CS_EXIT_USAGE;
     }

@@ -76,14 +76,18 @@ static void read_earlier(struct cs_tracing *t, const struct cs_log_line *line,
 
 /* ---- Nodes ---- */
 
-/* Whether its last record shows a node gone, and whole logs would show its return. */
+/* Whether its last record shows a node gone, and a log covers the time since. */
 static bool is_still_gone(struct cs_tracing *t, const struct cs_log_line *line)
 {
-    return (line->message->type == CS_MESSAGE_NODE_REMOVED ||
-            line->message->type == CS_MESSAGE_NODE_LEFT) &&
-           t->evidence->files[line->file].n_records > CS_EXCERPT_RECORDS &&
-           cs_logs_cover(t->subjects, line->node, CS_FORMAT_CLUSTER_LOG, line->at,
-                         t->incident->lines[0].at);
+    const struct cs_log_file *file = &t->evidence->files[line->file];
+    const struct cs_log_line *first = t->incident->lines;
+    if (line->message->type != CS_MESSAGE_NODE_REMOVED &&
+        line->message->type != CS_MESSAGE_NODE_LEFT) {
+        return false;
+    }
+    return file->format == CS_FORMAT_CLUSTER_LOG && file->n_records > CS_EXCERPT_RECORDS
+               ? cs_logs_cover(t->subjects, line->node, CS_FORMAT_CLUSTER_LOG, line->at, first->at)
+               : file->last >= first->at && cs_is_within(line, first, CS_RETRIED);
 }
 
 /* What the records after one say about the nodes, as a bit for each. */
@@ -129,6 +133,12 @@ static void clear_nodes_in_use(struct cs_tracing *t)
 static void find_coverage(struct cs_tracing *t)
 {
     const struct cs_log_line *main = t->incident->main;
+    /* No excerpt would leave out a loss of quorum among its other records. */
+    for (const struct cs_log_line *line = t->incident->lines; line < t->end; line++) {
+        if (line->node != NULL && t->evidence->files[line->file].format != CS_FORMAT_ERRORLOG) {
+            t->nodes[cs_tracing_writer(t, line)].quorum_until = line->at;
+        }
+    }
     for (size_t i = 0; i < t->evidence->n_files; i++) {
         const struct cs_log_file *file = &t->evidence->files[i];
         if (file->n_records <= CS_EXCERPT_RECORDS || file->node == NULL || file->first > main->at ||

@@ -131,7 +131,10 @@ const struct cs_course *cs_course_of(struct cs_arena *arena, const struct cs_inc
     course->nodes = t->nodes;
     course->n_nodes = t->n_nodes;
     course->steps = t->steps.list;
-    course->n_steps = first != NULL ? t->steps.count : 0;
+    /* A run begins with a cluster that works. */
+    const bool was_formed = incident->type != CS_INCIDENT_FORM_FAILED &&
+                            incident->type != CS_INCIDENT_JOIN_FAILED;
+    course->n_steps = first != NULL && was_formed ? t->steps.count : 0;
     course->milestones = (const struct cs_milestone *const *)t->milestones.list;
     course->n_milestones = t->milestones.count;
     course->own = durations_in(arena, incident->evidence, incident->lines, incident->n_lines);

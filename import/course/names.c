@@ -93,9 +93,13 @@ int cs_tracing_writer(struct cs_tracing *t, const struct cs_log_line *line)
     if (node >= 0 && (is_named(line->node) || node != lost)) {
         return node;
     }
-    /* The log of an unknown node is taken to be that of one which saw the loss. */
+    /* The log of an unknown node is taken to be that of one which saw the loss and got the roles. A
+     * stop on request is that of the node which the roles have left. */
+    const bool stops = line->message != NULL &&
+                       cs_trouble_of(line->message) == CS_INCIDENT_NODE_STOPPED;
     for (size_t i = 0; i < t->incident->n_interruptions; i++) {
-        node = cs_tracing_node(t, t->incident->interruptions[i].to_node);
+        const struct cs_interruption *of = &t->incident->interruptions[i];
+        node = cs_tracing_node(t, stops ? of->from_node : of->to_node);
         if (node >= 0 && node != lost) {
             return node;
         }

@@ -53,9 +53,15 @@ static void read_failure(struct following *f, struct resource_state *state,
     bool is_aftermath = cs_has_words(message->from, "Terminat") ||
                         cs_has_words(message->from, "Fail");
     if (state->start == NULL && state->failure != NULL &&
-        (state->online == NULL || state->online < state->failure) &&
-        (is_aftermath || cs_is_within(state->failure, line, CS_SAME_CHANGE))) {
-        return; /* the same failure in other words */
+        (state->online == NULL || state->online < state->failure)) {
+        bool is_same_event = message->event_id != 0 &&
+                             message->event_id == state->failure->message->event_id;
+        if (!is_same_event &&
+            (is_aftermath || cs_is_within(state->failure, line, CS_SAME_CHANGE))) {
+            return; /* the same failure in other words */
+        }
+        /* The System log has no starts. */
+        is_of_start = is_of_start || cs_is_within(state->failure, line, CS_TOGETHER);
     }
     const char *name = state->subject->name;
     struct cs_milestone *failed = cs_tracing_milestone(t, CS_MILESTONE_RESOURCE_FAILED, name, line);
@@ -118,7 +124,7 @@ static bool is_consequence(struct cs_tracing *t, const struct cs_interruption *o
 {
     const struct cs_log_line *begin = of->begin.line;
     enum cs_incident_type trouble = cs_trouble_of(begin->message);
-    if (of->detection != 0 || (trouble <= CS_INCIDENT_FAILOVER && trouble != CS_INCIDENT_TYPES) ||
+    if (of->detection != 0 || trouble <= CS_INCIDENT_FAILOVER ||
         trouble == CS_INCIDENT_NODE_STOPPED || cs_names_match(begin->message->to, "Orphaned") ||
         begin->message->type == CS_MESSAGE_RESOURCE_STOPPED ||
         begin->message->type == CS_MESSAGE_SERVICE_ENDED) {
@@ -207,17 +213,36 @@ static void add_rests(struct cs_tracing *t, const struct cs_interruption *of, bo
     }
 }
 
-/* The record of a fault in SQL Server that took the primary replica's role; NULL: none. */
-static const struct cs_log_line *fault_of_replica(const struct cs_interruption *of)
+/* Whether SQL Server was stopped by itself on the node of the primary replica. */
+static bool is_of_stopped_instance(const struct cs_tracing *t, const struct cs_interruption *of)
 {
     const struct cs_log_line *begin = of->begin.line;
-    if (begin->message->type == CS_MESSAGE_SQL_STOPPING) {
-        return begin;
+    bool has_replicas = false;
+    bool was_stopped = false;
+    for (const struct cs_log_line *line = t->incident->lines; line < t->end; line++) {
+        const enum cs_incident_type trouble = cs_trouble_of(line->message);
+        if (trouble <= CS_INCIDENT_SERVICE_FAILED || trouble == CS_INCIDENT_NODE_STOPPED) {
+            return false;
+        }
+        has_replicas |= line->message->type == CS_MESSAGE_REPLICA_ROLE &&
+                        cs_names_match(line->message->role, of->name);
+        was_stopped |= line->message->type == CS_MESSAGE_SQL_STOPPING && line <= begin &&
+                       cs_is_within(line, begin, CS_TOGETHER) &&
+                       cs_names_match(line->node, of->from_node);
     }
-    return begin->message->type == CS_MESSAGE_REPLICA_ROLE &&
-                   cs_has_words(begin->message->text, " lease ")
-               ? begin
-               : NULL;
+    return has_replicas && was_stopped;
+}
+
+/* Whether a request for a move began it. */
+static bool is_requested(struct cs_tracing *t, const struct cs_interruption *of)
+{
+    for (const struct cs_log_line *line = t->incident->lines; line < of->begin.line; line++) {
+        if (line->message->type == CS_MESSAGE_MOVE_REQUESTED && is_of_role(t, line, of->name) &&
+            cs_is_within(line, of->begin.line, CS_TOGETHER)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Adds what began an interruption that has no other reason. True if the role was stopped. */
@@ -235,15 +260,15 @@ static bool add_order(struct cs_tracing *t, const struct cs_interruption *of,
     /* A cluster that is formed hands its roles to the nodes that have them. */
     bool is_placement = moved != NULL &&
                         cs_names_match(moved->line->message->from, moved->line->message->to);
-    if (is_takeover || is_placement) { /* nothing shows why */
+    enum cs_step_type type = CS_STEP_ROLE_STOPS;
+    if (begin->message->type == CS_MESSAGE_SQL_STOPPING || is_of_stopped_instance(t, of)) {
+        type = CS_STEP_INSTANCE_STOPS;
+    } else if (is_takeover || is_placement) { /* nothing shows why */
         return false;
-    }
-    const struct cs_log_line *fault = fault_of_replica(of);
-    enum cs_step_type type = fault == NULL ? CS_STEP_ROLE_STOPS
-                             : fault->message->type == CS_MESSAGE_SQL_STOPPING
-                                 ? CS_STEP_INSTANCE_STOPS
-                                 : CS_STEP_RESOURCE_FAILS; /* it has the name of its role */
-    if (fault == NULL && (moved != NULL || (to != NULL && to != from))) {
+    } else if (begin->message->type == CS_MESSAGE_REPLICA_ROLE &&
+               cs_has_words(begin->message->text, " lease ")) {
+        type = CS_STEP_RESOURCE_FAILS; /* it has the name of its role */
+    } else if (moved != NULL || (to != NULL && to != from) || is_requested(t, of)) {
         type = CS_STEP_MOVE;
     }
     struct cs_course_step *step = cs_tracing_step(t, type, of->name, begin->at);
@@ -293,7 +318,7 @@ void cs_tracing_add_roles(struct cs_tracing *t)
         }
         const struct cs_milestone *moved = add_moves(t, of);
         bool is_failback = moved != NULL && cs_has_words(moved->line->message->detail, "Failback");
-        bool is_own = is_consequence(t, of) ||
+        bool is_own = (is_consequence(t, of) && !is_of_stopped_instance(t, of)) ||
                       (is_failback && t->incident->type < CS_INCIDENT_MOVE);
         add_rests(t, of, !is_own && add_order(t, of, moved));
         if (of->end.line < t->end) {

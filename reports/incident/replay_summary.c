@@ -340,6 +340,20 @@ static const char *chance_text(const struct cs_log_words *words,
     return NULL;
 }
 
+static const char *writer_text(const struct cs_log_words *words,
+                               const struct cs_replay_trial *trial)
+{
+    for (size_t i = 0; i < trial->n_rows; i++) {
+        const struct cs_replay_row *row = &trial->rows[i];
+        if (row->line != NULL && row->line->node == NULL && row->type >= CS_MILESTONE_QUORUM_LOST &&
+            row->type <= CS_MILESTONE_SERVICE_STARTED) {
+            return CS_LOG_SAY(words, CS_T_REPLAY_WRITER_ASSUMED,
+                              {"what", milestone_text(words, row)});
+        }
+    }
+    return NULL;
+}
+
 static void add_assumptions(const struct cs_log_words *words, struct cs_replay_summary *summary)
 {
     const struct cs_incident_replay *replay = summary->replay;
@@ -352,6 +366,8 @@ static void add_assumptions(const struct cs_log_words *words, struct cs_replay_s
     }
     assume_each(words, summary, CS_REPLAY_NO_WITNESS, CS_T_REPLAY_NO_WITNESS);
     assume_each(words, summary, CS_REPLAY_OWNER_REFUSED, CS_T_REPLAY_OWNER_REFUSED);
+    assume(summary, writer_text(words, replay->trials));
+    assume_each(words, summary, CS_REPLAY_NODE_OFF, CS_T_REPLAY_NODE_OFF);
     assume_each(words, summary, CS_REPLAY_NODE_UNNAMED, CS_T_REPLAY_NODE_UNNAMED);
     assume_all(words, summary, CS_REPLAY_NOT_IN_DESIGN, CS_T_REPLAY_NOT_IN_DESIGN);
     assume(summary, course->is_cut ? cs_log_fixed(words, CS_T_REPLAY_CUT) : NULL);
@@ -372,7 +388,6 @@ static void add_assumptions(const struct cs_log_words *words, struct cs_replay_s
     summary->n_decisive = summary->n_assumptions;
     assume(summary, is_sketch ? NULL : basis_text(words, replay));
     assume_all(words, summary, CS_REPLAY_OWNER_LOGGED, CS_T_REPLAY_OWNERS_LOGGED);
-    assume_each(words, summary, CS_REPLAY_NODE_OFF, CS_T_REPLAY_NODE_OFF);
     assume_each(words, summary, CS_REPLAY_NODE_RETURN, CS_T_REPLAY_NODE_RETURN);
     if (cs_incident_first(course->incident, CS_MESSAGE_NODE_QUARANTINED) != NULL) {
         assume(summary, cs_log_fixed(words, CS_T_REPLAY_QUARANTINE));

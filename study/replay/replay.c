@@ -201,8 +201,10 @@ static bool try_reading(struct player *player, enum cs_way way, int voteless)
     for (size_t i = 0; i < attempt->trial.n_rows; i++) {
         const struct cs_replay_row *row = &attempt->trial.rows[i];
         reading.has_chance |= row->runs > 0 && row->runs_elsewhere > 0;
+        reading.may_lose_quorum |= row->type == CS_MILESTONE_QUORUM_LOST &&
+                                   row->verdict == CS_REPLAY_UNCONFIRMED;
     }
-    if (reading.has_chance && !load(player, &reading, attempt)) {
+    if ((reading.has_chance || reading.may_lose_quorum) && !load(player, &reading, attempt)) {
         return false;
     }
     attempt->trial.way = way;

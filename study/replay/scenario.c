@@ -258,7 +258,7 @@ static void put_expectations(struct writer *w)
         is_cut_off |= stage->steps[i]->type == CS_STEP_NODE_GOES &&
                       cs_reading_way(stage, w->reading, i) == CS_WAY_CUT_OFF;
     }
-    if (has[CS_MILESTONE_QUORUM_LOST] || !is_cut_off) {
+    if (has[CS_MILESTONE_QUORUM_LOST] || !(is_cut_off || w->reading->may_lose_quorum)) {
         put_event(w, QUORUM_LOST_EVENT, has[CS_MILESTONE_QUORUM_LOST]);
     }
     if (has[CS_MILESTONE_FAILOVER_REFUSED]) {

@@ -79,8 +79,8 @@ static const char *lacking(const struct cs_design *design, enum part part, const
     return node != NULL && cs_stage_node(design, node) == CS_NONE ? node : NULL;
 }
 
-static void say_lack(const struct cs_stage *stage, enum part part, const char *name,
-                     struct cs_text *why)
+static void say_lack(const struct cs_stage *stage, const char *verb, enum part part,
+                     const char *name, struct cs_text *why)
 {
     static const char *const nouns[] = {[NODE] = "node", [RESOURCE] = "resource", [ROLE] = "role"};
     const struct cs_design *design = stage->design;
@@ -94,7 +94,7 @@ static void say_lack(const struct cs_stage *stage, enum part part, const char *n
                                   : design->resources[i].name;
     }
     const char *nearest = cs_nearest(name, names, (size_t)count);
-    cs_text_printf(why, "The incident begins with the %s \"%s\", which the design doesn't have.",
+    cs_text_printf(why, "The incident %s the %s \"%s\", which the design doesn't have.", verb,
                    nouns[part], name);
     if (nearest != NULL) {
         cs_text_printf(why, " Is that \"%s\"?", nearest);
@@ -112,7 +112,7 @@ static bool take_steps(struct cs_stage *stage, struct cs_text *why)
         const char *name = lacking(stage->design, part, step->subject, step->node);
         if (step->effect != NULL && !has_zero) {
             if (name != NULL) {
-                say_lack(stage, name == step->subject ? part : NODE, name, why);
+                say_lack(stage, "begins with", name == step->subject ? part : NODE, name, why);
                 return false;
             }
             has_zero = true;
@@ -125,6 +125,27 @@ static bool take_steps(struct cs_stage *stage, struct cs_text *why)
         }
     }
     return true;
+}
+
+/* Without any of the interrupted roles, there is no outage to compare. */
+static bool has_a_role(const struct cs_stage *stage, struct cs_text *why)
+{
+    const struct cs_incident *incident = stage->course->incident;
+    const char *lacked = NULL;
+    for (size_t i = 0; i < incident->n_interruptions; i++) {
+        const struct cs_interruption *of = &incident->interruptions[i];
+        if (of->of != CS_INTERRUPTED_ROLE || of->purpose != CS_ROLE_FOR_USERS) {
+            continue;
+        }
+        if (cs_stage_group(stage->design, of->name) != CS_NONE) {
+            return true;
+        }
+        lacked = lacked != NULL ? lacked : of->name;
+    }
+    if (lacked != NULL) {
+        say_lack(stage, "interrupts", ROLE, lacked, why);
+    }
+    return lacked == NULL;
 }
 
 static void take_milestones(struct cs_stage *stage)
@@ -266,6 +287,9 @@ static void prepare_nodes(struct cs_stage *stage)
 {
     for (size_t i = 0; i < stage->course->n_nodes; i++) {
         const struct cs_course_node *node = &stage->course->nodes[i];
+        if (cs_stage_node(stage->design, node->name) == CS_NONE) {
+            note(stage, (struct cs_replay_note){CS_REPLAY_NOT_IN_DESIGN, node->name, NULL});
+        }
         if (node->is_unnamed) {
             note(stage, (struct cs_replay_note){CS_REPLAY_NODE_UNNAMED, NULL, node->name});
         }
@@ -291,7 +315,7 @@ bool cs_stage_set(struct cs_stage *stage, struct cs_text *why)
     if (stage->course->has_witness && design->witness == CS_NONE) {
         note(stage, (struct cs_replay_note){.type = CS_REPLAY_NO_WITNESS});
     }
-    if (!take_steps(stage, why)) {
+    if (!take_steps(stage, why) || !has_a_role(stage, why)) {
         return false;
     }
     take_milestones(stage);

@@ -35,6 +35,7 @@ struct cs_reading {
     enum cs_way way;
     int voteless;                        /* a node; CS_NONE: as designed */
     bool has_chance;                     /* in where roles go, so that no owner can be expected */
+    bool may_lose_quorum;                /* in runs, where the logs can't tell */
     cs_time times[CS_COURSE_MOST_STEPS]; /* of the steps in a run */
 };
 

@@ -58,6 +58,23 @@ Test(import_replay, it_begins_with_the_owners_before_the_incident, .timeout = 30
     expect_says("cat r.md", 0, "proves nothing");
 }
 
+Test(import_replay, a_design_without_the_interrupted_role_is_refused)
+{
+    expect_says(ALONE "@ import EAST_cluster.log --replay --save s.json --quiet && "
+                      "jq .design s.json | sed s/Files/Fils/g >d.json && "
+                      "@ import EAST_cluster.log --replay --design d.json",
+                2, "Is that \"Fils\"?");
+}
+
+Test(import_replay, a_requested_move_is_no_stop)
+{
+    expect_says(LOG_OF("EAST", "'08:00:00.000 INFO  [RCM] rcm::RcmApi::MoveGroup: (Files, 2)' "
+                               "\"08:00:00.010 INFO  The Cluster service is attempting to bring "
+                               "the clustered role 'Files' offline.\"")
+                    REPLAY("EAST_cluster.log", ".stepsText"),
+                0, "role Files is moved");
+}
+
 Test(import_replay, what_cannot_be_replayed_is_refused_and_writes_nothing)
 {
     expect_says(

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "import/course/course.h"
 #include "import/design/design.h"
 #include "import/incidents/incidents.h"
 #include "import/trace/trace.h"
@@ -87,6 +88,8 @@ static const struct cs_judgement *check_trace(struct cs_arena *arena,
 
 static void check_incident(struct cs_arena *arena, const struct cs_incident *incident, size_t size)
 {
+    const struct cs_course *course = cs_course_of(arena, incident, (struct cs_course_cluster){0});
+    CS_ASSERT(course->n_nodes >= 2 && course->n_steps <= CS_COURSE_MOST_STEPS);
     CS_ASSERT(incident->n_lines > 0 && incident->main != NULL);
     for (size_t i = 0; i < incident->n_interruptions; i++) {
         const struct cs_interruption *interruption = &incident->interruptions[i];

@@ -10,6 +10,7 @@
  *   - the size of the pieces makes no difference;
  *   - a configuration gives a design in JSON, or a sentence;
  *   - an incident comes back from the bytes of its trace, and the oracle finds no violation in it;
+ *   - it has a course for a replay;
  *   - every report can be written, and does no harm.
  * Always 0. */
 int cs_fuzz_import(const char *name, const uint8_t *data, size_t size);

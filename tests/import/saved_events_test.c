@@ -52,10 +52,10 @@ static void put_titles(struct cs_text *out, enum form form)
         [TABS] = "Level\tDate and Time\tSource\tEvent ID\tTask Category\n",
         [COPIED] = "",
         [LIST] = "\n",
-        [TABLE] = "\n   ProviderName: " PROVIDER "\n\nTimeCreated  Id LevelDisplayName Message\n"
-                  "-----------  -- ---------------- -------\n",
-        [EXPORTED] = "#TYPE System.Diagnostics.Eventing.Reader.EventLogRecord\n"
-                     "\"Message\",\"Id\",\"ProviderName\",\"TimeCreated\"\n"};
+        [TABLE] = ("\n   ProviderName: " PROVIDER "\n\nTimeCreated  Id LevelDisplayName Message\n"
+                   "-----------  -- ---------------- -------\n"),
+        [EXPORTED] = ("#TYPE System.Diagnostics.Eventing.Reader.EventLogRecord\n"
+                      "\"Message\",\"Id\",\"ProviderName\",\"TimeCreated\"\n")};
     cs_text_puts(out, titles[form]);
 }
 
