@@ -98,6 +98,12 @@ int cs_import_replay(const struct cs_args *args, const struct cs_import *import,
                incident->number);
         return CS_EXIT_USAGE;
     }
+    if (order->course->n_steps == 0 && incident->type == CS_INCIDENT_FAILOVER) {
+        cs_say("incident %zu can't be replayed: no record shows why the role failed over. Add the "
+               "cluster log of the node that had it",
+               incident->number);
+        return CS_EXIT_USAGE;
+    }
     if (order->course->n_steps == 0) {
         cs_say("incident %zu can't be replayed. A replay begins with a working cluster, and needs "
                "a record of a lost or "
@@ -115,7 +121,10 @@ int cs_import_replay(const struct cs_args *args, const struct cs_import *import,
     report->replay = cs_replay_make(arena, order, &workers, &why);
     const char *reason = cs_text_keep(arena, &why);
     if (report->replay == NULL) {
-        cs_say("%s", reason[0] != '\0' ? reason : "interrupted");
+        cs_say("%s%s", reason[0] != '\0' ? reason : "interrupted",
+               reason[0] != '\0' && order->basis == CS_REPLAY_OF_EXPORT
+                   ? " Without configuration.json, the logs alone give one."
+                   : "");
         return reason[0] != '\0' ? CS_EXIT_USAGE : CS_EXIT_INTERRUPTED;
     }
     return CS_EXIT_HELD;

@@ -62,6 +62,10 @@ void cs_tracing_list_nodes(struct cs_tracing *t, const char *const *names, size_
             (void)add(t, made_up(t, inventory->nodes[i]), true);
         }
     }
+    const char *own = t->incident->subject;
+    if (count == 0 && t->n_nodes == 0 && own != NULL && cs_name_is_numbered(own)) {
+        (void)add(t, made_up(t, own), true);
+    }
     while (count == 0 && t->n_nodes < 2) {
         (void)add(t, t->n_nodes == 0 ? "Unnamed-node" : "Other-node", true);
     }

@@ -260,10 +260,12 @@ static void read_end(struct following *f, const struct cs_log_line *line, int no
     if (line->message->type == CS_MESSAGE_SERVICE_STOPPED || is_asked) {
         go(f, node, WAY(SHUTDOWN) | WAY(SERVICE_STOP), line,
            note(f, node, CS_MILESTONE_SERVICE_ENDED, line));
-    } else if (line->message->type == CS_MESSAGE_SERVICE_TERMINATED && state->gone == NO_STEP &&
-               state->lost_quorum == NULL &&
+    } else if (state->gone == NO_STEP && state->lost_quorum == NULL &&
                next_own(f, line, CS_SAME_CHANGE, node, CS_MESSAGE_QUORUM_LOST) == NULL) {
-        go(f, node, WAY(SERVICE_CRASH), line, note(f, node, CS_MILESTONE_SERVICE_ENDED, line));
+        const unsigned ways = WAY(SERVICE_CRASH) | (line->message->type == CS_MESSAGE_SERVICE_ENDED
+                                                        ? WAY(SHUTDOWN) | WAY(SERVICE_STOP)
+                                                        : 0);
+        go(f, node, ways, line, note(f, node, CS_MILESTONE_SERVICE_ENDED, line));
     }
 }
 
@@ -368,6 +370,33 @@ static void read_record(struct following *f, const struct cs_log_line *line)
     }
 }
 
+/* Nodes that are cut off at one time, and don't lose each other, are a side of a split network. */
+static void find_split(struct cs_tracing *t)
+{
+    const struct cs_course_step *first = NULL;
+    uint64_t side = 0;
+    for (size_t i = 0; i < t->steps.count; i++) {
+        const struct cs_course_step *step = &t->steps.list[i];
+        if (step->ways == WAY(CUT_OFF) && (first == NULL || step->at - first->at <= CS_TOGETHER)) {
+            first = first != NULL ? first : step;
+            side |= (uint64_t)1 << cs_tracing_node(t, step->subject);
+        }
+    }
+    for (const struct cs_log_line *line = t->incident->lines; line < t->end; line++) {
+        const int lost = line->message->type == CS_MESSAGE_NODE_REMOVED
+                             ? cs_tracing_subject(t, line)
+                             : -1;
+        const int writer = cs_tracing_writer(t, line);
+        if (lost >= 0 && lost != writer && (side >> lost & side >> writer & 1) != 0) {
+            return;
+        }
+    }
+    for (size_t i = 0; (side & (side - 1)) != 0 && i < t->steps.count; i++) {
+        struct cs_course_step *step = &t->steps.list[i];
+        step->is_split = step->ways == WAY(CUT_OFF) && step->at - first->at <= CS_TOGETHER;
+    }
+}
+
 /* A loss of quorum can follow from a witness that failed long before. */
 static void read_earlier_witness(struct following *f)
 {
@@ -408,4 +437,5 @@ void cs_tracing_add_nodes(struct cs_tracing *t)
             come_back(f, node, NULL);
         }
     }
+    find_split(t);
 }

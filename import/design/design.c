@@ -150,11 +150,15 @@ static void write_design(struct cs_draft *draft, struct cs_imported_design *desi
                   NULL);
     const char *notes = cs_draft_finish_notes(draft, design);
     cs_text_puts(&whole, "{");
-    cs_json_text(&whole, "Title", cs_arena_printf(draft->arena, "%s, as exported", draft->name));
+    cs_json_text(&whole, "Title",
+                 cs_arena_printf(draft->arena, "%s, %s", draft->name,
+                                 draft->is_sketch ? "from its logs" : "as exported"));
     cs_json_text(&whole, "Description",
-                 cs_arena_printf(draft->arena, "Imported from an export%s%s.%s",
-                                 design->collected == NULL ? "" : " of ",
-                                 design->collected == NULL ? "" : design->collected, notes));
+                 draft->is_sketch
+                     ? "Made from the logs of an incident. What they don't show is assumed."
+                     : cs_arena_printf(draft->arena, "Imported from an export%s%s.%s",
+                                       design->collected == NULL ? "" : " of ",
+                                       design->collected == NULL ? "" : design->collected, notes));
     cs_json_text(&whole, "Imported",
                  design->collected == NULL ? "date unknown" : design->collected);
     put_unknown(draft, &whole);
@@ -173,6 +177,7 @@ static struct cs_draft *new_draft(const struct cs_configuration *configuration)
                               &draft->host_names,  &draft->resource_names, &draft->addresses,
                               &draft->part_names};
     draft->arena = configuration->arena;
+    draft->is_sketch = configuration->is_sketch;
     draft->configuration = configuration;
     for (size_t i = 0; i < CS_LEN(maps); i++) {
         *maps[i] = cs_map_new(draft->arena, CS_DRAFT_NODES);

@@ -38,7 +38,7 @@ cs_design_import(const struct cs_configuration *configuration,
                  const struct cs_measured_durations *durations, struct cs_text *why);
 
 /* The same from logs alone: a small design with the nodes, roles and resources of one incident, and
- * Windows' defaults. Its notes and description are of no use. */
+ * Windows' defaults. Its notes are of no use. */
 CS_MUST_USE const struct cs_imported_design *
 cs_design_sketch(struct cs_arena *arena, const struct cs_course *course,
                  const struct cs_measured_durations *durations, struct cs_text *why);

@@ -152,7 +152,7 @@ struct cs_draft {
     uint64_t lacking_iis;          /* nodes */
     uint64_t with_adapters;        /* nodes */
     bool guesses_sql;              /* among several instances */
-    bool has_xprotect, uses_durations, assumes_networks, assumes_accounts;
+    bool is_sketch, has_xprotect, uses_durations, assumes_networks, assumes_accounts;
 
     /* Places by the exported name. */
     struct cs_map *node_places, *network_places, *group_places, *resource_places;

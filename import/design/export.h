@@ -57,6 +57,7 @@ struct cs_configuration {
     const char *cluster, *cluster_file;                   /* the first name of a cluster */
     struct cs_export_passed *passed;
     size_t n_bytes, n_values; /* of all files */
+    bool is_sketch;           /* it was made from logs */
 };
 
 /* A file that isn't used, because another one has the same section. */

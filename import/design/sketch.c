@@ -232,6 +232,7 @@ const struct cs_imported_design *cs_design_sketch(struct cs_arena *arena,
     }
     cs_text_puts(&json, "]}");
     struct cs_configuration *configuration = cs_configuration_new(arena);
+    configuration->is_sketch = true;
     const bool is_read = cs_configuration_add(configuration, "logs", json.bytes, json.length,
                                               why) == CS_CONFIGURATION_READ;
     cs_text_free(&json);

@@ -391,9 +391,11 @@ static void print_beside(struct cs_paper *paper, const struct cs_import_report *
     const struct cs_import_summary *summary = cs_import_summary_make(arena, report, &nothing);
     const struct cs_log_words *words = &summary->words;
     struct cs_log_names unread = {0};
+    const struct cs_log_file *last = NULL;
     size_t failed = 0;
     for (size_t i = 0; i < report->evidence->n_files; i++) {
         if (report->evidence->files[i].problem != NULL) {
+            last = &report->evidence->files[i];
             cs_log_names_add(&unread, report->evidence->files[i].name);
         }
     }
@@ -406,7 +408,10 @@ static void print_beside(struct cs_paper *paper, const struct cs_import_report *
                       CS_LOG_SAY(words, is_worst ? CS_T_IMPORT_CHOSEN_WORST : CS_T_IMPORT_CHOSEN,
                                  {"count", cs_log_number(words, report->incidents.count)}));
     }
-    if (unread.count > 0) {
+    if (unread.count == 1) {
+        cs_paper_text(paper, 0, CS_INK_DOUBT,
+                      cs_arena_printf(arena, "%s: %s", last->name, last->problem));
+    } else if (unread.count > 1) {
         cs_paper_text(paper, 0, CS_INK_DOUBT,
                       CS_LOG_SAY(words, CS_T_IMPORT_LACKS_FILES,
                                  {"files", cs_log_names_text(words, &unread)}));

@@ -130,6 +130,16 @@ static const char *parting_text(const struct cs_log_words *words,
                       {"runs", cs_log_number(words, trial->runs)});
 }
 
+/* Rounded times add their resolution. */
+static cs_time tolerance_of(const struct cs_course *course)
+{
+    cs_time most = 0;
+    for (size_t i = 0; i < course->n_milestones; i++) {
+        most = course->milestones[i]->resolution > most ? course->milestones[i]->resolution : most;
+    }
+    return CS_REPLAY_TOLERANCE + most;
+}
+
 static void add_answer(const struct cs_log_words *words, struct cs_replay_summary *summary)
 {
     static const enum cs_fixed_text headlines[] = {
@@ -159,7 +169,15 @@ static void add_answer(const struct cs_log_words *words, struct cs_replay_summar
         CS_LOG_SAY(words,
                    course->silence > 0 ? CS_T_REPLAY_ZERO_IS_FAULT : CS_T_REPLAY_ZERO_IS_EFFECT,
                    {"time", cs_log_time(words, course->zero)}),
-        CS_LOG_SAY(words, CS_T_REPLAY_RANGE_IS, {"runs", runs}));
+        CS_LOG_SAY(words, CS_T_REPLAY_RANGE_IS, {"runs", runs},
+                   {"tolerance", span(words, tolerance_of(course))}));
+    for (size_t i = 0; i < best->n_rows; i++) {
+        if (best->rows[i].verdict == CS_REPLAY_GIVEN) {
+            summary->legend = cs_log_joined(words, summary->legend,
+                                            cs_log_fixed(words, CS_T_REPLAY_GIVEN_IS));
+            break;
+        }
+    }
     if (best->n_circular > 0) {
         summary->circular = cs_log_fixed(words, CS_T_REPLAY_CIRCULAR);
     }
@@ -209,7 +227,9 @@ static const char *step_text(const struct cs_log_words *words, const struct cs_c
         [CS_STEP_WITNESS_FAILS] = CS_T_REPLAY_WITNESS_FAILS,
         [CS_STEP_WITNESS_RETURNS] = CS_T_REPLAY_WITNESS_RETURNS};
     return about(words,
-                 step->type == CS_STEP_NODE_GOES ? ways[cs_step_way(step, way)] : texts[step->type],
+                 step->is_split                    ? CS_T_REPLAY_SPLIT
+                 : step->type == CS_STEP_NODE_GOES ? ways[cs_step_way(step, way)]
+                                                   : texts[step->type],
                  step->subject, step->node);
 }
 
@@ -412,7 +432,9 @@ const struct cs_replay_summary *cs_replay_summary_make(const struct cs_log_words
     summary->lines = lines;
     summary->choices = choices;
     summary->steps = steps_text(words, replay);
-    summary->outages = outages_text(words, replay);
+    summary->outages = cs_log_joined(
+        words, outages_text(words, replay),
+        replay->has_functions ? cs_log_fixed(words, CS_T_REPLAY_FUNCTIONS) : NULL);
     if (best->runs_alike == 0) {
         summary->no_remedy = cs_log_fixed(words, CS_T_REPLAY_NO_REMEDY_TRIED);
     } else if (replay->n_outages > 0 && replay->advice != NULL && replay->advice->count == 0) {

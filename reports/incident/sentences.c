@@ -374,10 +374,15 @@ static const char *plain_title(const struct cs_log_words *words, const struct cs
         return takeover_title(words, incident);
     }
     struct cs_log_names without_quorum = {0};
+    struct cs_log_names lost = {0}; /* in the view of the main record's node */
     const char *to = NULL;
     for (size_t i = 0; i < incident->n_lines; i++) {
         const struct cs_log_line *line = &incident->lines[i];
-        if (line->message->type == CS_MESSAGE_QUORUM_LOST && line->node != NULL) {
+        if (line->message->type == CS_MESSAGE_NODE_REMOVED && type == CS_MESSAGE_NODE_REMOVED &&
+            line->message->subject != NULL && line->node != NULL &&
+            line->node == incident->main->node) {
+            cs_log_names_add(&lost, line->message->subject);
+        } else if (line->message->type == CS_MESSAGE_QUORUM_LOST && line->node != NULL) {
             cs_log_names_add(&without_quorum, line->node);
         } else if (line->message->type == CS_MESSAGE_ROLE_MOVED && to == NULL &&
                    cs_same_name(line->message->subject, incident->subject)) {
@@ -385,10 +390,11 @@ static const char *plain_title(const struct cs_log_words *words, const struct cs
         }
     }
     const char *names = cs_log_names_text(words, &without_quorum);
-    const struct cs_hole holes[] = {{"names", names != NULL ? names : incident->subject},
-                                    {"subject", incident->subject},
-                                    {"on", on_text(words, incident->main)},
-                                    {"to", to}};
+    const struct cs_hole holes[] = {
+        {"names", names != NULL ? names : incident->subject},
+        {"subject", lost.count > 1 ? cs_log_names_text(words, &lost) : incident->subject},
+        {"on", on_text(words, incident->main)},
+        {"to", to}};
     const char *text = first_of(words, titles[incident->type], holes, CS_LEN(holes));
     return text != NULL ? text : record_title(words, incident->main);
 }

@@ -171,6 +171,7 @@ static void spread_steps(const struct cs_stage *stage, struct cs_reading *readin
     for (size_t i = 0; i < stage->n_steps; i++) {
         reading->times[i] = first +
                             (delay + stage->steps[i]->at - stage->course->zero) / CS_MS * CS_MS;
+        reading->times[i] = cs_stage_is_with_first(stage, i) ? first : reading->times[i];
     }
     reading->times[stage->first] = first;
     keep_order(stage, reading);
@@ -339,6 +340,7 @@ static bool advise(const struct player *player, struct cs_incident_replay *repla
     for (size_t i = 0; i < services.count && replay->n_outages < MOST_OUTAGES; i++) {
         const struct cs_served *served = services.list[i].served;
         if (served->total > 0) {
+            replay->has_functions |= !cs_is_part(served->told->id, CS_PT_GROUP);
             outages[replay->n_outages++] = (struct cs_replay_outage){
                 served->told->name, served->total, cs_served_is_down(served)};
         }

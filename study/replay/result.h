@@ -92,6 +92,7 @@ struct cs_incident_replay {
     size_t n_notes;
     const struct cs_replay_outage *outages; /* the most important first */
     size_t n_outages;
+    bool has_functions;                  /* these are of XProtect, not of roles */
     const struct cs_advice_list *advice; /* NULL: no run is like the incident, or it is too long */
 };
 

@@ -7,15 +7,21 @@
 /* Observation time after the last logged milestone. */
 #define AFTERMATH (15 * CS_MINUTE)
 
-enum cs_way cs_reading_way(const struct cs_stage *stage, const struct cs_reading *reading,
-                           size_t step)
+/* The place of the step in which the node of this one went. */
+static size_t going_of(const struct cs_stage *stage, size_t step)
 {
     const char *node = stage->steps[step]->subject;
     while (step > 0 &&
            (stage->steps[step]->type != CS_STEP_NODE_GOES || stage->steps[step]->subject != node)) {
         step--;
     }
-    return cs_step_way(stage->steps[step], reading->way);
+    return step;
+}
+
+enum cs_way cs_reading_way(const struct cs_stage *stage, const struct cs_reading *reading,
+                           size_t step)
+{
+    return cs_step_way(stage->steps[going_of(stage, step)], reading->way);
 }
 
 const struct cs_milestone *cs_reading_effect(const struct cs_stage *stage,
@@ -23,7 +29,7 @@ const struct cs_milestone *cs_reading_effect(const struct cs_stage *stage,
 {
     const struct cs_course_step *it = stage->steps[step];
     if (it->type != CS_STEP_NODE_RETURNS) {
-        return it->effect;
+        return cs_stage_is_with_first(stage, step) ? NULL : it->effect;
     }
     /* Windows restarts the Cluster service by itself, unless the node is off or it was stopped. */
     switch (cs_reading_way(stage, reading, step)) {
@@ -83,6 +89,51 @@ static const char *node_name(const struct cs_design *design, const char *name)
     return node == CS_NONE ? NULL : design->nodes[node].name;
 }
 
+static cs_nodes split_nodes(const struct cs_stage *stage, size_t n_steps)
+{
+    cs_nodes nodes = 0;
+    for (size_t i = 0; i < n_steps; i++) {
+        nodes |= stage->steps[i]->is_split
+                     ? (cs_nodes)1 << cs_stage_node(stage->design, stage->steps[i]->subject)
+                     : 0;
+    }
+    return nodes;
+}
+
+static void put_side(struct writer *w, cs_nodes nodes)
+{
+    cs_json_begin(&w->out, NULL, "[");
+    for (int i = 0; i < w->design->n_nodes; i++) {
+        if ((nodes >> i & 1) != 0) {
+            cs_json_text(&w->out, NULL, w->design->nodes[i].name);
+        }
+    }
+    cs_text_puts(&w->out, "]");
+}
+
+/* The first node of a side splits the networks, and any that returns mends them. */
+static void put_split(struct writer *w, size_t step, cs_nodes side)
+{
+    for (int i = 0; i < w->design->n_networks; i++) {
+        const struct cs_network *network = &w->design->networks[i];
+        if ((network->nodes & side) == 0 || (network->nodes & ~side) == 0) {
+            continue;
+        }
+        if (w->stage->steps[step]->type == CS_STEP_NODE_RETURNS) {
+            ACT(w, step, "MendNetwork", {"network", network->name});
+        } else if (split_nodes(w->stage, step) == 0) {
+            cs_json_begin(&w->out, NULL, "{");
+            put_time(w, "at", w->reading->times[step]);
+            cs_json_text(&w->out, "do", "SplitNetwork");
+            cs_json_text(&w->out, "network", network->name);
+            cs_json_begin(&w->out, "sides", "[");
+            put_side(w, network->nodes & ~side);
+            put_side(w, network->nodes & side);
+            cs_text_puts(&w->out, "]}");
+        }
+    }
+}
+
 static void put_node(struct writer *w, size_t step)
 {
     static const char *const verbs[CS_WAYS][2] = {
@@ -96,6 +147,10 @@ static void put_node(struct writer *w, size_t step)
     const enum cs_way way = cs_reading_way(w->stage, w->reading, step);
     const char *verb = verbs[way][it->type == CS_STEP_NODE_RETURNS];
     const int node = cs_stage_node(design, it->subject);
+    if (w->stage->steps[going_of(w->stage, step)]->is_split) {
+        put_split(w, step, split_nodes(w->stage, w->stage->n_steps));
+        return;
+    }
     for (int i = 0; way == CS_WAY_CUT_OFF && i < design->n_networks; i++) {
         if ((design->networks[i].nodes >> node & 1) != 0) {
             ACT(w, step, verb, {"node", design->nodes[node].name},

@@ -56,6 +56,9 @@ struct cs_sightings {
 /* False with a sentence in `why`. */
 CS_MUST_USE bool cs_stage_set(struct cs_stage *stage, struct cs_text *why);
 
+/* Whether the step at this place is the loss of a further node in the first fault. */
+bool cs_stage_is_with_first(const struct cs_stage *stage, size_t step);
+
 /* Places in the design, by a name in any case; CS_NONE: it has none. */
 int cs_stage_node(const struct cs_design *design, const char *name);
 int cs_stage_group(const struct cs_design *design, const char *name);

@@ -66,6 +66,24 @@ Test(import_replay, a_design_without_the_interrupted_role_is_refused)
                 2, "Is that \"Fils\"?");
 }
 
+#define SEES(node, others)                                                                         \
+    "for n in " others "; do echo \"[System] 00000a10.00000b20::2026/05/04-08:00:20.600 ERR   \""  \
+    "\"Cluster node '$n' was removed from the active failover cluster membership.\"; done >" node  \
+    "_cluster.log && "
+
+Test(import_replay, nodes_that_keep_each_other_are_a_side_of_a_split)
+{
+    expect_says(SEES("C", "A B") "@ import C_cluster.log", 0, "The cluster lost A and B");
+    expect_says(
+        SEES("A", "C D E")
+            SEES("B", "C D E") "echo '00000a10.00000b20::2026/05/04-08:00:20.700 WARN  [QUORUM] "
+                               "Node 1: Lost quorum (1)' | "
+                               "tee -a A_cluster.log | sed 's/Node 1/Node 2/' >>B_cluster.log && "
+                               "@ import *.log --replay --save s.json --quiet && jq -c "
+                               "'[.actions[].sides]' s.json",
+        0, "[[[\"C\",\"D\",\"E\"],[\"A\",\"B\"]]]");
+}
+
 Test(import_replay, a_requested_move_is_no_stop)
 {
     expect_says(LOG_OF("EAST", "'08:00:00.000 INFO  [RCM] rcm::RcmApi::MoveGroup: (Files, 2)' "

@@ -107,10 +107,11 @@ test('an incident has the texts, the report and the trace of the command line, i
 
 test('a replay has the texts and the scenario of the command line, and ends with its incident', () =>
     opening(async page => {
-        await pick(page, 'Choose a folder', folder);
+        await drop(page, { 'OSLO_cluster.log': logOf('OSLO', 'BERGEN') });
         await region(page, 'Incidents').getByRole('button').first().click();
         await button(page, 'Replay').click();
-        const { replay } = (await told('--incident', '1', '--replay', '--save', 'one.json')).incident;
+        const options = ['--json', '--incident', '1', '--replay', '--save', 'one.json'];
+        const { replay } = JSON.parse(await printed('export/OSLO_cluster.log', ...options)).incident;
         await has(region(page, 'Replay in the simulator'), [
             replay.headline, ...replay.milestones.flatMap(one => [one.text, one.verdictText])]);
         await has(region(page, 'What the replay rests on'), replay.assumptions);

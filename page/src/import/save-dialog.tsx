@@ -41,7 +41,7 @@ export function SaveDialog({ job, settings, incident, onClose }: Props) {
         key,
         prepare: () => prepared(key, () => write('--report', REPORT_FILE, PREPARING)),
     };
-    const save = async (option: string, extension: string) => {
+    const save = async (option: string, extension: 'json' | 'jsonl') => {
         const file = `incident.${extension}`;
         setError(undefined);
         const { files, err } = await write(option, file, TRACING);
@@ -55,7 +55,7 @@ export function SaveDialog({ job, settings, incident, onClose }: Props) {
             setError(reason instanceof Error ? reason.message : String(reason));
         }
     };
-    const button = (label: string, option: string, extension: string) => (
+    const button = (label: string, option: string, extension: 'json' | 'jsonl') => (
         <button type="button" class="button" onClick={() => void save(option, extension).catch(fail)}>
             {label}
         </button>
