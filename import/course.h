@@ -21,6 +21,7 @@ struct cs_milestone {
     const char *node;     /* where it happened; NULL: unknown, or of no meaning */
     const char *resource; /* of ROLE_ONLINE, if only that one's record shows it; else NULL */
     const struct cs_log_line *line;
+    const char *rest;   /* of ROLE_NOT_YET_ONLINE: Failed or Offline, if it stays so; else NULL */
     cs_time resolution; /* it happened up to this much after its record's time */
 };
 
@@ -102,8 +103,9 @@ struct cs_course {
     cs_time silence;  /* of a dated fault: from the last heartbeat until its loss; else 0 */
     bool has_witness; /* the logs show one */
     const struct cs_log_line *witness_failure; /* an earlier one that lasts; NULL: none */
-    size_t n_earlier_failovers;                /* of its roles, in the six hours before it */
-    struct cs_measured_durations own;          /* in the incident's records */
+    size_t n_earlier_failures;        /* of resources of its roles, in the 15 minutes before it */
+    size_t n_earlier_failovers;       /* of its roles, in the six hours before it */
+    struct cs_measured_durations own; /* in the incident's records */
 };
 
 #endif

@@ -15,6 +15,13 @@ static bool is_on_writer(const struct cs_message *message)
            (signal == CS_SIGNAL_LEAVES && !cs_names_match(message->to, "Orphaned"));
 }
 
+/* Of two nodes, the one that is left has written the records that name none. */
+static bool is_writer_derived(const struct cs_tracing *t)
+{
+    return t->n_nodes == 2 &&
+           (t->first_lost != NULL || t->incident->type == CS_INCIDENT_QUORUM_LOST);
+}
+
 static struct cs_course_owner owner_by_incident(struct cs_tracing *t,
                                                 const struct cs_known_role *role)
 {
@@ -30,7 +37,8 @@ static struct cs_course_owner owner_by_incident(struct cs_tracing *t,
             continue;
         }
         const struct cs_log_line *begin = of->begin.line;
-        bool is_own = is_on_writer(begin->message) && (begin->node != NULL || t->n_nodes == 2) &&
+        bool is_own = is_on_writer(begin->message) &&
+                      (begin->node != NULL || is_writer_derived(t)) &&
                       (of->from_node == NULL || cs_names_match(of->from_node, begin->node));
         int node = is_own ? cs_tracing_writer(t, begin) : cs_tracing_node(t, of->from_node);
         if (node >= 0 ||
@@ -135,7 +143,8 @@ static void find_coverage(struct cs_tracing *t)
     const struct cs_log_line *main = t->incident->main;
     /* No excerpt would leave out a loss of quorum among its other records. */
     for (const struct cs_log_line *line = t->incident->lines; line < t->end; line++) {
-        if (line->node != NULL && t->evidence->files[line->file].format != CS_FORMAT_ERRORLOG) {
+        if ((line->node != NULL || is_writer_derived(t)) &&
+            t->evidence->files[line->file].format != CS_FORMAT_ERRORLOG) {
             t->nodes[cs_tracing_writer(t, line)].quorum_until = line->at;
         }
     }
@@ -154,12 +163,11 @@ static void find_coverage(struct cs_tracing *t)
     }
 }
 
-static bool is_about_own_role(struct cs_tracing *t, const struct cs_log_line *line)
+static bool is_own_role(const struct cs_tracing *t, const char *name)
 {
     bool is_own = false;
     for (size_t i = 0; i < t->incident->n_interruptions && i < CS_COURSE_MOST_STEPS; i++) {
-        is_own = is_own ||
-                 cs_names_match(t->incident->interruptions[i].name, line->message->subject);
+        is_own = is_own || cs_names_match(t->incident->interruptions[i].name, name);
     }
     return is_own;
 }
@@ -212,8 +220,11 @@ void cs_tracing_find_state(struct cs_tracing *t)
             read_earlier(t, line, owners);
         }
         read_node(t, line, &later);
+        t->course->n_earlier_failures += line->message->type == CS_MESSAGE_RESOURCE_FAILED &&
+                                         cs_is_within(line, first, CS_REPEATED) &&
+                                         is_own_role(t, line->message->role);
         if (cs_trouble_of(line->message) == CS_INCIDENT_FAILOVER &&
-            cs_is_within(line, first, FAILOVER_PERIOD) && is_about_own_role(t, line) &&
+            cs_is_within(line, first, FAILOVER_PERIOD) && is_own_role(t, line->message->subject) &&
             (failover == NULL || !cs_is_within(line, failover, CS_SAME_CHANGE))) {
             t->course->n_earlier_failovers++;
             failover = line;

@@ -33,6 +33,12 @@ static bool is_before(const struct cs_course_step *a, const struct cs_course_ste
                           : a->type == CS_STEP_STARTS_FAIL || a->type == CS_STEP_WITNESS_FAILS;
 }
 
+/* The record of a lasting rest is a later copy. */
+static bool is_earlier(const struct cs_milestone *a, const struct cs_milestone *b)
+{
+    return a->rest != NULL || b->rest != NULL ? a->line->at < b->line->at : a->line < b->line;
+}
+
 static void sort(struct cs_tracing *t)
 {
     for (size_t i = 1; i < t->steps.count; i++) {
@@ -46,7 +52,7 @@ static void sort(struct cs_tracing *t)
     for (size_t i = 1; i < t->milestones.count; i++) {
         struct cs_milestone *milestone = t->milestones.list[i];
         size_t place = i;
-        for (; place > 0 && milestone->line < t->milestones.list[place - 1]->line; place--) {
+        for (; place > 0 && is_earlier(milestone, t->milestones.list[place - 1]); place--) {
             t->milestones.list[place] = t->milestones.list[place - 1];
         }
         t->milestones.list[place] = milestone;

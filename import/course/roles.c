@@ -279,11 +279,32 @@ static bool add_order(struct cs_tracing *t, const struct cs_interruption *of,
     return type == CS_STEP_ROLE_STOPS;
 }
 
+/* A role that is failed or offline stays so while the logs of all nodes have no news of it. */
+static bool add_lasting_rest(struct cs_tracing *t, const struct cs_interruption *of)
+{
+    const struct cs_log_line *end = of->end.line;
+    const char *state = cs_signal_of(end->message) == CS_SIGNAL_OFFLINE ? "Offline"
+                        : cs_names_match(end->message->to, "Failed")    ? "Failed"
+                                                                        : NULL;
+    const cs_instant until = end->at + CS_PENDING + CS_PERIODIC; /* beyond the end of a run */
+    if (state == NULL || cs_subject_resource(t->subjects, end->message) != NULL ||
+        (of->back != NULL && of->back->at <= until) ||
+        t->incident->lines[t->incident->n_lines - 1].at > end->at + CS_PENDING ||
+        !cs_cluster_is_watched(t->subjects, end->at, until)) {
+        return false;
+    }
+    struct cs_log_line *later = CS_NEW(t->arena, struct cs_log_line);
+    *later = *end;
+    later->at += CS_PENDING;
+    cs_tracing_milestone(t, CS_MILESTONE_ROLE_NOT_YET_ONLINE, of->name, later)->rest = state;
+    return true;
+}
+
 static void add_end(struct cs_tracing *t, const struct cs_interruption *of)
 {
     const struct cs_log_line *end = of->end.line;
     if (of->end.certainty == CS_CERTAINTY_UNKNOWN) {
-        if (of->least >= CS_TOGETHER) {
+        if (!add_lasting_rest(t, of) && of->least >= CS_TOGETHER) {
             (void)cs_tracing_milestone(t, CS_MILESTONE_ROLE_NOT_YET_ONLINE, of->name, end);
         }
         return;

@@ -249,6 +249,22 @@ static cs_time reach_of(const struct group *group, const struct record *r)
     return group->is_open || (!r->is_of_role && !cs_is_planned(trouble)) ? CS_QUIET : CS_TOGETHER;
 }
 
+/* Whether the latest group is the failure of a resource, and its roles were back before `line`. */
+static bool has_recovered(const struct grouping *g, const struct cs_log_line *line)
+{
+    bool has_role = false;
+    for (size_t i = 0; i < MOST_BUSY_ROLES && g->busy[i] != NULL; i++) {
+        if (g->busy[i]->topic->group == g->latest) {
+            const struct cs_role_view *view = &g->busy[i]->view->role;
+            if (view->state != CS_VIEW_ONLINE && view->interruption.begin.line != line) {
+                return false;
+            }
+            has_role = true;
+        }
+    }
+    return has_role && group_at(g, g->latest)->type == CS_INCIDENT_RESOURCE_FAILED;
+}
+
 static uint32_t group_of_trouble(const struct grouping *g, const struct record *r)
 {
     const struct cs_subject_topic *topic = r->topic;
@@ -260,6 +276,9 @@ static uint32_t group_of_trouble(const struct grouping *g, const struct record *
     }
     bool is_recent = g->latest != 0 &&
                      has_news(g, g->latest, r->line, reach_of(group_at(g, g->latest), r));
+    if (is_recent && cs_is_cluster_wide(r->change.trouble) && has_recovered(g, r->line)) {
+        is_recent = has_news(g, g->latest, r->line, CS_TOGETHER);
+    }
     if (is_recent && group_at(g, g->latest)->has_paused &&
         group_at(g, g->latest)->type == CS_INCIDENT_NETWORK &&
         r->change.trouble < CS_INCIDENT_NETWORK) {

@@ -399,6 +399,10 @@ static void add_assumptions(const struct cs_log_words *words, struct cs_replay_s
         assume(summary, CS_LOG_SAY(words, CS_T_REPLAY_SKIPPED,
                                    {"time", cs_log_time(words, course->skipped->at)}));
     }
+    if (course->n_earlier_failures > 0) {
+        assume(summary, CS_LOG_SAY(words, CS_T_REPLAY_EARLIER_FAILURES,
+                                   {"count", cs_log_number(words, course->n_earlier_failures)}));
+    }
     if (course->n_earlier_failovers > 0) {
         assume(summary, CS_LOG_SAY(words, CS_T_REPLAY_EARLIER_FAILOVERS,
                                    {"count", cs_log_number(words, course->n_earlier_failovers)}));

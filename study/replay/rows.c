@@ -112,9 +112,10 @@ static void pair_proof(struct comparison *c, struct tally *tally)
             back = seen;
         }
     }
-    if (out == NULL) {
+    if (out == NULL || (back != NULL && tally->of->rest != NULL)) {
         c->is_alike = false;
-    } else {
+    }
+    if (out != NULL) {
         tally->times[tally->row.runs++] = back != NULL ? back->at - c->zero : CS_TIME_MAX;
     }
 }

@@ -294,13 +294,14 @@ static void put_expectations(struct writer *w)
     for (size_t i = 0; i < stage->n_milestones; i++) {
         const struct cs_milestone *it = stage->milestones[i];
         has[it->type] = true;
-        if (it->type != CS_MILESTONE_ROLE_ONLINE || !is_last_of_role(stage, i)) {
+        if ((it->type != CS_MILESTONE_ROLE_ONLINE && it->rest == NULL) ||
+            !is_last_of_role(stage, i)) {
             continue;
         }
         cs_json_begin(&w->out, NULL, "{");
         cs_json_text(&w->out, "group",
                      w->design->groups[cs_stage_group(w->design, it->subject)].name);
-        cs_json_text(&w->out, "is", "Online");
+        cs_json_text(&w->out, "is", it->rest != NULL ? it->rest : "Online");
         if (node_name(w->design, it->node) != NULL && !w->reading->has_chance) {
             cs_json_text(&w->out, "on", node_name(w->design, it->node));
         }

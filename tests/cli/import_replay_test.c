@@ -84,6 +84,22 @@ Test(import_replay, nodes_that_keep_each_other_are_a_side_of_a_split)
         0, "[[[\"C\",\"D\",\"E\"],[\"A\",\"B\"]]]");
 }
 
+#define IDLE(time) "'" time ":00.000 INFO  [API] s_ApiGetQuorumResource final status 0.' "
+
+Test(import_replay, a_role_that_stays_failed_is_expected_to)
+{
+    expect_says(
+        LOG_OF("WEST", IDLE("07:00") IDLE("09:00")) LOG_OF(
+            "EAST",
+            IDLE("07:00") "\"08:00:00.000 INFO  Cluster resource 'D' in clustered role 'Files' has "
+                          "transitioned from state Online to state ProcessingFailure.\" "
+                          "\"08:00:00.300 INFO  Group 'Files' has transitioned from state "
+                          "'Pending' to state 'Failed'.\" " IDLE("09:00"))
+            REPLAY("*.log --save s.json", ".outcome"),
+        0, "not-reproduced");
+    expect_says("@ run s.json --runs 1", 1, "Failed");
+}
+
 Test(import_replay, a_requested_move_is_no_stop)
 {
     expect_says(LOG_OF("EAST", "'08:00:00.000 INFO  [RCM] rcm::RcmApi::MoveGroup: (Files, 2)' "

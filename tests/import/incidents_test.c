@@ -57,6 +57,12 @@ Test(incidents, different_faults_are_not_merged)
 {
     cr_expect_eq(count_incidents("100 A connection-lost B; 500 A connection-lost B;"), 1);
     cr_expect_eq(count_incidents("100 A connection-lost B; 500 A connection-lost C;"), 2);
+    cr_expect_eq(count_incidents(R_ON_A "100 A resource-failed D role=R; 145 B node-removed A;"),
+                 1);
+    cr_expect_eq(count_incidents(
+                     R_ON_A
+                     "100 A resource-failed D role=R; 110 A role-online R; 145 B node-removed A;"),
+                 2);
     cr_expect_eq(count_incidents(R_ON_A "100 A node-removed B; 120 A resource-failed D role=R;"),
                  1);
     cr_expect_eq(count_incidents(R_ON_A "100 A node-removed B; 145 A resource-failed D role=R;"),
