@@ -88,8 +88,8 @@ windows assess assessed.json --years 20 --save 'saved\windows.json' >/dev/null |
 cmp saved/native.json saved/windows.json || fail "another improved design than natively"
 
 # A folder of a real cluster.
-"$native" import example-export -o native.json --date= --report native.html >/dev/null
-windows import '.\example-export' -o windows.json --date= --report windows.html >out || fail "no import: $(cat out)"
+"$native" import example-export -o native.json --replay --date= --report native.html >/dev/null
+windows import '.\example-export' -o windows.json --replay --date= --report windows.html >out || fail "no import: $(cat out)"
 cmp native.json windows.json || fail "another imported design than natively"
 cmp native.html windows.html || fail "another incident report than natively"
 
