@@ -56,7 +56,11 @@ export function SaveDialog({ job, settings, incident, onClose }: Props) {
         }
     };
     const button = (label: string, option: string, extension: 'json' | 'jsonl') => (
-        <button type="button" class="button" onClick={() => void save(option, extension).catch(fail)}>
+        <button
+            type="button"
+            class="button"
+            onClick={() => void save(option, extension).catch(fail)}
+        >
             {label}
         </button>
     );
