@@ -81,8 +81,10 @@ static void skip_unexplained(struct cs_tracing *t, const struct cs_course_step *
             t->course->skipped = it->line;
         }
     }
-    t->milestones.list += count;
-    t->milestones.count -= count;
+    if (count > 0) {
+        t->milestones.list += count;
+        t->milestones.count -= count;
+    }
 }
 
 static void trace(struct cs_tracing *t, struct cs_course_cluster cluster)
