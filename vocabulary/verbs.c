@@ -28,7 +28,8 @@ enum {
     ALONE = CS_TRAIT_ALONE,
     PARTLY = CS_TRAIT_PARTLY,
     DESTROYS = CS_TRAIT_DESTROYS,
-    REPLICAS = CS_TRAIT_REPLICAS
+    REPLICAS = CS_TRAIT_REPLICAS,
+    PAIR = CS_TRAIT_PAIR
 };
 
 /* These two share a column with other bits, and use its upper half. */

@@ -62,8 +62,9 @@ enum cs_trait {
     CS_TRAIT_PER_PAIR = 8, /* … whose repair must name the same second part */
     CS_TRAIT_ALONE = 16,   /* … that only its repair ends; and that repair, which ends no other */
     CS_TRAIT_PARTLY = 32,  /* a fault that leaves some of its part working */
-    CS_TRAIT_DESTROYS = 64, /* it may destroy data */
-    CS_TRAIT_REPLICAS = 128 /* it needs an availability group */
+    CS_TRAIT_DESTROYS = 64,  /* it may destroy data */
+    CS_TRAIT_REPLICAS = 128, /* it needs an availability group */
+    CS_TRAIT_PAIR = 256      /* it needs Management Server Failover */
 };
 
 struct cs_verb {

@@ -586,6 +586,7 @@ static int64_t *property_of(struct cs_world *w, const struct cs_action_spec *act
     case CS_SCOPE_XPROTECT:
     case CS_SCOPE_INFRASTRUCTURE:
     case CS_SCOPE_SQL:
+    case CS_SCOPE_PAIR:
     case CS_SCOPES:
         break;
     }

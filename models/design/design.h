@@ -68,6 +68,7 @@ enum cs_scope {
     CS_SCOPE_XPROTECT,
     CS_SCOPE_INFRASTRUCTURE, /* timings alone */
     CS_SCOPE_SQL,            /* timings alone, of availability groups */
+    CS_SCOPE_PAIR,           /* Management Server Failover */
     CS_SCOPES
 };
 

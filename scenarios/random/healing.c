@@ -62,6 +62,7 @@ static int64_t most_of(const struct healing *h, enum cs_prop_id property)
     case CS_SCOPE_XPROTECT:
     case CS_SCOPE_INFRASTRUCTURE:
     case CS_SCOPE_SQL:
+    case CS_SCOPE_PAIR:
     case CS_SCOPES:
         break;
     }
