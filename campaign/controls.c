@@ -169,7 +169,7 @@ static bool is_far(const struct cs_design *design, const struct cs_hazard *hazar
     int computer = hazard->steps[0].computer;
     bool far = computer != CS_NONE && hazard->kind != CS_NONE && hazard->kind != CS_HZ_SITE_POWER &&
                design->witness_host != design->n_nodes + computer + 1 &&
-               !cs_sql_runs_on(design, computer);
+               !cs_sql_runs_on(design, computer) && cs_pair_node_on(design, computer) == CS_NONE;
     enum cs_client_id service = cs_client_of(subject);
     return far && service != CS_CLIENT_RECORDING && service != CS_CLIENT_VIDEO;
 }

@@ -581,6 +581,8 @@ static void add_rates(const struct finish *f)
 {
     const char *loss_title = f->campaign->scenario->design->sql.n_groups > 0
                                  ? "Data loss by restores and forced failovers"
+                             : cs_pair_has_sql(f->campaign->scenario->design)
+                                 ? "Data loss by restores and split brain"
                                  : "Data loss since the last backup";
     const struct {
         enum cs_counted counted;

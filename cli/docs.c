@@ -20,8 +20,7 @@ static const char *scope_name(enum cs_scope scope)
         [CS_SCOPE_RESOURCE] = "Resources", [CS_SCOPE_COMPUTER] = "Computers",
         [CS_SCOPE_DATABASE] = "Databases", [CS_SCOPE_COMPONENT] = "Components",
         [CS_SCOPE_XPROTECT] = "XProtect",  [CS_SCOPE_INFRASTRUCTURE] = "Infrastructure",
-        [CS_SCOPE_SQL] = "SQL Server",
-        [CS_SCOPE_PAIR] = "Management Server Failover",
+        [CS_SCOPE_SQL] = "SQL Server",     [CS_SCOPE_PAIR] = "Management Server Failover",
     };
     return names[scope];
 }

@@ -13,6 +13,7 @@
 #include "models/cluster/storage.h"
 #include "models/cluster/survey.h"
 #include "models/infrastructure/changes.h"
+#include "models/pair/pair.h"
 #include "models/run.h"
 #include "models/sql/database.h"
 #include "models/sql/replicas.h"
@@ -153,6 +154,12 @@ void cs_array_step(struct cs_world *w, int array, uint8_t trigger)
 {
     take_row(w, CS_CAST_INFRASTRUCTURE, (uint32_t)array, &w->mirror->state[array], trigger,
              w->names.array[array]);
+}
+
+void cs_pair_step(struct cs_world *w, int node, uint8_t trigger)
+{
+    take_row(w, CS_CAST_PAIR, (uint32_t)node, &w->pair->nodes[node].state, trigger,
+             w->names.pair_node[node]);
 }
 
 /* Takes the first trigger for a node, the second for another computer. */

@@ -536,14 +536,17 @@ void cs_declare_scenario(struct cs_world *w, uint64_t seed, const char *changes)
                                .has_value = true});
     declare_all(w);
     cs_declare_software(w);
+    cs_declare_pair(w);
     cs_declare_sql(w);
     cs_declare_infrastructure(w);
     set_all(w);
     cs_set_software(w);
+    cs_set_pair(w);
     cs_set_sql(w);
     cs_set_infrastructure(w);
     link_all(w);
     cs_link_software(w);
+    cs_link_pair(w);
     cs_link_sql(w);
     cs_link_infrastructure(w);
     expect_all(w);
@@ -558,6 +561,7 @@ void cs_declare_states(struct cs_world *w)
     role_states(w);
     physical_states(w);
     cs_software_states(w);
+    cs_pair_states(w);
     cs_sql_states(w);
     cs_infrastructure_states(w);
     cs_because(&w->kernel, 0);

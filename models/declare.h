@@ -53,6 +53,12 @@ void cs_set_replicas(struct cs_world *w);
 void cs_link_replicas(struct cs_world *w);
 void cs_replica_states(struct cs_world *w);
 
+/* And those of pair/declare_pair.c. */
+void cs_declare_pair(struct cs_world *w);
+void cs_set_pair(struct cs_world *w);
+void cs_link_pair(struct cs_world *w);
+void cs_pair_states(struct cs_world *w);
+
 /* And those of declare_infrastructure.c. */
 void cs_declare_infrastructure(struct cs_world *w);
 void cs_set_infrastructure(struct cs_world *w);

@@ -176,6 +176,17 @@ static void name_replicas(struct cs_world *w, struct cs_arena *arena)
     }
 }
 
+static void name_pair(struct cs_world *w, struct cs_arena *arena)
+{
+    const struct cs_design *d = w->design;
+    w->names.pair = d->pair.present ? cs_subject_of(arena, CS_PT_PAIR, d->pair.name) : NULL;
+    for (int n = 0; d->pair.present && n < CS_PAIR_NODES; n++) {
+        const char *computer = d->computers[d->pair.computers[n]].name;
+        w->names.pair_node[n] = cs_subject_of(arena, CS_PT_PAIR_NODE, computer);
+        w->names.pair_data[n] = cs_subject_of(arena, CS_PT_PAIR_DATA, computer);
+    }
+}
+
 static void name_infrastructure(struct cs_world *w, struct cs_arena *arena)
 {
     const struct cs_design *d = w->design;
@@ -245,6 +256,7 @@ void cs_name_subjects(struct cs_world *w, struct cs_arena *arena)
     }
     name_software(w, arena);
     name_replicas(w, arena);
+    name_pair(w, arena);
     name_infrastructure(w, arena);
     hash_names(w, arena);
 }

@@ -12,6 +12,7 @@
 #include "models/cluster/runs.h"
 #include "models/design/design.h"
 #include "models/infrastructure/runs.h"
+#include "models/pair/runs.h"
 #include "models/sql/runs.h"
 #include "models/tables.h"
 #include "models/xprotect/runs.h"
@@ -228,9 +229,10 @@ struct cs_copy {
     int node, computer; /* one of them is CS_NONE */
     int machine;        /* the node, or n_nodes + computer */
     enum cs_component_id type;
-    unsigned needs; /* CS_NEEDS_… */
-    int resource;   /* as which the cluster runs it; CS_NONE */
-    unsigned heeds; /* enum cs_news: what of that may concern it */
+    unsigned needs;   /* CS_NEEDS_… */
+    int resource;     /* as which the cluster runs it; CS_NONE */
+    unsigned heeds;   /* enum cs_news: what of that may concern it */
+    bool is_mirrored; /* the pair runs it */
 };
 
 /* What software notices when the process of a resource, its place or its work changes; does not
@@ -263,6 +265,7 @@ struct cs_subjects {
     const char *registered[CS_COMPONENT_TYPES];
     const char **domain, **network_switch, **array;
     const char *mirror_witness, *hypervisor, *monitor;
+    const char *pair, *pair_node[CS_PAIR_NODES], *pair_data[CS_PAIR_NODES];
 };
 
 /* cs_hash_text of the names of what a design has many of, for their random streams. */
@@ -371,6 +374,7 @@ struct cs_world {
     struct cs_place_run *places; /* by machine */
     struct cs_part_run *switches;
     struct cs_mirror_run *mirror;
+    struct cs_pair_run *pair;
     struct cs_monitor_run *monitors; /* by service (monitoring.h) */
 };
 

@@ -64,6 +64,12 @@
 #define MACHINE_T(id)      CS_ARRAY_ON_##id
 #include "models/machine_enums.h"
 
+#define MACHINE_DEF        "models/pair/node.def"
+#define MACHINE_ENUM(kind) cs_pair_node_##kind
+#define MACHINE_S(id)      CS_PAIR_##id
+#define MACHINE_T(id)      CS_PAIR_ON_##id
+#include "models/machine_enums.h"
+
 enum cs_cast_number {
 #define CAST(id, ...) CS_CAST_##id,
 #include "models/casts.def"
@@ -98,6 +104,15 @@ enum cs_availability_timer {
     CS_AG_ON_LOG_FULL,
     CS_AG_TRIGGERS
 };
+enum cs_pair_timer {
+    CS_PAIR_TIMER_READY,
+    CS_PAIR_TIMER_HEARTBEAT,
+    CS_PAIR_TIMER_STEP,
+    CS_PAIR_TIMER_POLL,
+    CS_PAIR_TIMER_COPIED,
+    CS_PAIR_TIMER_LICENCE,
+    CS_PAIR_TIMERS
+};
 enum { CS_CALENDAR_ON_DATE, CS_CALENDAR_ON_RECYCLE, CS_CALENDAR_TRIGGERS };
 
 /* A machine whose objects have timers and no table of states. */
@@ -109,6 +124,6 @@ enum { CS_CALENDAR_ON_DATE, CS_CALENDAR_ON_RECYCLE, CS_CALENDAR_TRIGGERS };
 
 #define CAST(id, machine, ...) extern struct cs_machine cs_machine_##machine;
 #include "models/casts.def"
-extern struct cs_machine cs_machine_array;
+extern struct cs_machine cs_machine_array, cs_machine_pair_node;
 
 #endif

@@ -13,6 +13,7 @@
 #include "models/cluster/route.h"
 #include "models/cluster/second.h"
 #include "models/cluster/start.h"
+#include "models/pair/pair.h"
 #include "models/sql/database.h"
 #include "models/sql/instance.h"
 #include "models/sql/replicas.h"
@@ -102,6 +103,9 @@ void cs_world_step(struct cs_world *w, const struct cs_due_event *event)
         cs_because(&w->kernel, told + 1);
         if (w->design->sql.n_groups > 0) {
             cs_availability_look(w);
+        }
+        if (w->design->pair.present) {
+            cs_pair_look(w);
         }
         look_at_software(w);
     }

@@ -25,6 +25,7 @@ void cs_world_step(struct cs_world *w, const struct cs_due_event *event);
 void cs_route_step(struct cs_world *w, int route, uint8_t trigger);
 void cs_view_step(struct cs_world *w, int view, uint8_t trigger);
 void cs_array_step(struct cs_world *w, int array, uint8_t trigger);
+void cs_pair_step(struct cs_world *w, int node, uint8_t trigger);
 /* The same for the power of a machine: a node, or n_nodes + a computer. */
 void cs_power_step(struct cs_world *w, int machine, bool on);
 /* … and for its stall and its resumption. */

@@ -145,18 +145,24 @@ static const char *infrastructure_of(const struct cs_world *w, const struct cs_a
     return action->verb == CS_V_SWITCH_MIRROR ? names->target : NULL;
 }
 
+static const char *pair_part_of(const struct cs_world *w, const struct cs_action_spec *action)
+{
+    int node = cs_pair_node_on(w->design, action->computer);
+    return node == CS_NONE ? w->names.pair : w->names.pair_node[node];
+}
+
 const char *cs_action_object(const struct cs_world *w, const struct cs_action_spec *action)
 {
     const struct cs_subjects *names = &w->names;
-    const char *part = infrastructure_of(w, action);
+    const char *part = cs_verb_has(action->verb, CS_TRAIT_PAIR) ? pair_part_of(w, action)
+                                                                : infrastructure_of(w, action);
     if (part != NULL) {
         return part;
     }
     if (action->component != CS_NONE) {
-        int machine = action->node != CS_NONE       ? action->node
-                      : action->computer != CS_NONE ? w->design->n_nodes + action->computer
-                                                    : CS_NONE;
-        int copy = machine == CS_NONE ? CS_NONE : cs_copy_on(w, action->component, machine);
+        int copy = cs_names_copy(w, action)
+                       ? cs_copy_on(w, action->component, cs_machine_of(w, action))
+                       : CS_NONE;
         return copy == CS_NONE ? names->component[action->component] : names->copy[copy];
     }
     if (action->database != CS_NONE) {
@@ -299,9 +305,9 @@ static void release_others(struct cs_world *w, uint32_t i)
 
 cs_verb_act *cs_own_act(enum cs_verb_id verb)
 {
-    cs_verb_act *const *const tables[] = {cs_fault_acts,  cs_operator_acts,
-                                          cs_sql_acts,    cs_replica_acts,
-                                          cs_people_acts, cs_infrastructure_acts};
+    cs_verb_act *const *const tables[] = {cs_fault_acts,   cs_operator_acts, cs_sql_acts,
+                                          cs_replica_acts, cs_people_acts,   cs_infrastructure_acts,
+                                          cs_pair_acts};
     cs_verb_act *act = NULL;
     for (size_t i = 0; act == NULL && i < CS_LEN(tables); i++) {
         act = tables[i][verb];

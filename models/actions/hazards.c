@@ -3,6 +3,7 @@
 
 #include "models/actions/hazards_maker.h"
 #include "models/actions/imitations.h"
+#include "models/pair/pair.h"
 #include "models/sql/hosting.h"
 #include "models/sql/replica_acts.h"
 #include "models/state.h"
@@ -321,7 +322,7 @@ bool cs_is_workstation(const struct cs_design *d, int computer)
         }
         people = people || c->computer == computer;
     }
-    return people;
+    return people && cs_pair_node_on(d, computer) == CS_NONE;
 }
 
 /* All machines that are in no site, at once. The storage is not a machine, and has a failure of its
@@ -511,7 +512,7 @@ const struct cs_scenario *cs_scenario_with_hazards(struct cs_arena *arena,
         total += d->hazards[h].n_strikes + d->hazards[h].n_repairs;
     }
     with->first_restart = total;
-    total += d->n_groups + 1 + d->infrastructure.mirror.present;
+    total += d->n_groups + 1 + d->infrastructure.mirror.present + d->pair.present;
     struct cs_action_spec *all = CS_NEW_ARRAY(arena, struct cs_action_spec, (size_t)total + 1);
     if (scenario->n_actions > 0) {
         memcpy(all, scenario->actions, (size_t)scenario->n_actions * sizeof *all);
@@ -535,6 +536,9 @@ const struct cs_scenario *cs_scenario_with_hazards(struct cs_arena *arena,
         without_members(CS_V_SET_DATABASE_ONLINE));
     if (d->infrastructure.mirror.present) {
         operators[CS_OPERATOR_SWITCHES_MIRROR] = of_operator(without_members(CS_V_SWITCH_MIRROR));
+    }
+    if (d->pair.present) {
+        all[total - 1] = of_operator(cs_operator_of_pair());
     }
     with->actions = all;
     with->n_actions = total;

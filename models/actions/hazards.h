@@ -53,7 +53,7 @@ bool cs_is_workstation(const struct cs_design *design, int computer);
 struct cs_duration cs_default_reaction(void);
 
 /* What operators do besides starting roles. In a scenario with hazards these actions follow those
- * for the roles; the last only if the storage is mirrored. */
+ * for the roles; the last only if the storage is mirrored. That for a pair comes after them. */
 enum { CS_OPERATOR_RECOVERS_DATABASES, CS_OPERATOR_SWITCHES_MIRROR };
 
 /* The scenario with the design's hazards in it, for cs_run or a cs_runner: `scenario` itself when

@@ -6,6 +6,7 @@
 #include "models/cluster/health.h"
 #include "models/cluster/placement.h"
 #include "models/infrastructure/monitoring.h"
+#include "models/pair/pair.h"
 #include "models/sql/database.h"
 #include "models/xprotect/app_pool.h"
 #include "models/xprotect/components.h"
@@ -35,8 +36,17 @@ void cs_tell_set(struct cs_world *w, const char *subject, const char *what, cons
 
 /* ---- Which copy, which machine ---- */
 
+bool cs_names_copy(const struct cs_world *w, const struct cs_action_spec *action)
+{
+    return action->node != CS_NONE || action->computer != CS_NONE ||
+           cs_pair_runs(w->design, action->component);
+}
+
 int cs_machine_of(const struct cs_world *w, const struct cs_action_spec *action)
 {
+    if (action->component != CS_NONE && cs_pair_runs(w->design, action->component)) {
+        return cs_pair_machine_meant(w, action->computer);
+    }
     if (action->node != CS_NONE) {
         return action->node;
     }
@@ -54,7 +64,7 @@ static int copy_of(const struct cs_world *w, const struct cs_action_spec *action
 {
     int first = w->first_copy[action->component];
     int end = w->first_copy[action->component + 1];
-    if (action->node != CS_NONE || action->computer != CS_NONE) {
+    if (cs_names_copy(w, action)) {
         return cs_copy_on(w, action->component, cs_machine_of(w, action));
     }
     int found = CS_NONE;

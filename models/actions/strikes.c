@@ -5,6 +5,7 @@
 #include "models/actions/hazards.h"
 #include "models/cluster/group.h"
 #include "models/infrastructure/mirror.h"
+#include "models/pair/pair.h"
 #include "models/sql/replica_acts.h"
 #include "models/xprotect/identity.h"
 
@@ -280,6 +281,24 @@ static uint64_t last_failure(const struct cs_world *w, uint32_t h)
 
 /* ---- Operators ---- */
 
+void cs_call_operator(struct cs_world *w, enum cs_verb_id verb, struct cs_stream *reaction)
+{
+    const struct cs_scenario *scenario = w->scenario;
+    for (int i = scenario->first_restart; cs_world_hazards(w) > 0 && i < scenario->n_actions; i++) {
+        if (scenario->actions[i].verb != verb ||
+            cs_due(&w->kernel, CS_CAST_ACTION, (uint32_t)i, CS_ACTION_ON_DUE) != CS_NEVER) {
+            continue;
+        }
+        cs_time takes = w->design->no_reaction
+                            ? 0
+                            : cs_dist_sample(&w->design->reaction.dist, reaction);
+        if (takes <= CS_TIME_MAX - cs_world_now(w)) {
+            cs_post_at(&w->kernel, CS_CAST_ACTION, (uint32_t)i, CS_ACTION_ON_DUE,
+                       cs_world_now(w) + takes, CS_BAND_FAULT);
+        }
+    }
+}
+
 /* Somebody sees, some time after a failure or its repair, whether all roles run again. */
 static void will_notice(struct cs_world *w, uint32_t h)
 {
@@ -467,6 +486,10 @@ static void strike(struct cs_world *w, uint32_t h)
     const struct cs_hazard *hazard = &w->design->hazards[h];
     if (hazard->kind == CS_HZ_UPDATES) {
         update_node(w, h);
+        return;
+    }
+    if (hazard->kind == CS_HZ_COMPUTER_UPDATES && cs_pair_defers_work(w, hazard->steps->computer)) {
+        post(w, h, CS_HAZARD_ON_STRIKE, cs_world_now(w) + CS_UPDATE_TURN);
         return;
     }
     struct cs_hazard_run *run = &w->hazards[h];

@@ -56,6 +56,8 @@ void cs_tell_set(struct cs_world *w, const char *subject, const char *what, cons
                  const char *by);
 /* The machine that the action names, or that has its component; CS_NONE. */
 int cs_machine_of(const struct cs_world *w, const struct cs_action_spec *action);
+/* Whether an action on a component means its copy on that machine, and not just any. */
+bool cs_names_copy(const struct cs_world *w, const struct cs_action_spec *action);
 /* An orderly restart of a node, or else of a computer. */
 struct cs_outcome cs_restart(struct cs_world *w, int node, int computer);
 
@@ -67,6 +69,7 @@ extern cs_verb_act *const cs_operator_acts[CS_VERBS];
 extern cs_verb_act *const cs_fault_acts[CS_VERBS];
 extern cs_verb_act *const cs_sql_acts[CS_VERBS];
 extern cs_verb_act *const cs_replica_acts[CS_VERBS];
+extern cs_verb_act *const cs_pair_acts[CS_VERBS];
 extern cs_verb_act *const cs_people_acts[CS_VERBS];
 extern cs_verb_act *const cs_infrastructure_acts[CS_VERBS];
 

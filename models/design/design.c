@@ -265,7 +265,11 @@ static bool find_host(const struct cs_design *design, const char *host, size_t l
             return true;
         }
     }
-    return false;
+    const struct cs_failover_pair *pair = &design->pair;
+    address->is_virtual = pair->present && (is_host(pair->name, host, length) ||
+                                            is_host(pair->address, host, length));
+    address->computer = address->is_virtual ? pair->computers[CS_PRIMARY] : CS_NONE;
+    return address->is_virtual;
 }
 
 struct cs_address cs_address_resolve(const struct cs_design *design, const char *text)

@@ -7,6 +7,7 @@
 
 #include "models/design/availability.h"
 #include "models/design/infrastructure.h"
+#include "models/design/pair.h"
 #include "sim/base/arena.h"
 #include "sim/base/caseless.h"
 #include "sim/base/dist.h"
@@ -149,6 +150,7 @@ struct cs_address {
     int resource;     /* a Network Name or IP Address resource: the node that it is online on */
     int node;
     int computer;
+    bool is_virtual; /* that of the pair: `computer` has it when the run begins */
 };
 
 /* A computer that is no node of the cluster. */
@@ -497,6 +499,7 @@ struct cs_design {
     int n_computers, n_accounts, n_components;
     struct cs_sql sql;
     struct cs_xprotect xprotect;
+    struct cs_failover_pair pair;
     struct cs_infrastructure infrastructure;
     struct cs_hazard *hazards; /* of no meaning to a run, unless its scenario has them */
     struct cs_crew *crews;
@@ -641,7 +644,8 @@ struct cs_action_spec {
 /* Whether the action names a computer in place of a resource: it means SQL Server on it. */
 static inline bool cs_is_about_sql_outside(const struct cs_action_spec *action)
 {
-    return action->computer != CS_NONE && (cs_verbs[action->verb].may & CS_A_COMPUTER) != 0;
+    return action->computer != CS_NONE && (cs_verbs[action->verb].needs & CS_A_RESOURCE) != 0 &&
+           (cs_verbs[action->verb].may & CS_A_COMPUTER) != 0;
 }
 
 /* ---- What fails by itself, in campaigns ---- */

@@ -31,6 +31,7 @@ struct cs_data_place cs_database_place(const struct cs_design *design, int datab
     const struct cs_database *it = &design->sql.databases[database];
     int computer = it->share_on != CS_NONE ? it->share_on : design->sql.computer;
     return it->group != CS_NONE      ? (struct cs_data_place){CS_PLACE_REPLICAS, it->group}
+           : cs_pair_has_sql(design) ? (struct cs_data_place){CS_PLACE_PAIR, CS_NONE}
            : it->disk != CS_NONE     ? (struct cs_data_place){CS_PLACE_STORAGE, it->disk}
            : it->local_to != CS_NONE ? cs_machine_place(design, it->local_to)
            : computer != CS_NONE     ? cs_machine_place(design, design->n_nodes + computer)
@@ -167,9 +168,28 @@ unsigned cs_replica_destroyed(const struct cs_design *design, const struct cs_re
                : one_place_destroyed(design, cs_machine_place(design, replica->node), action);
 }
 
+/* The copies that are lost of data in two places, from those that each place loses. */
+static unsigned of_two_places(unsigned first, unsigned second)
+{
+    return first == second ? first /* such as one array of their common datastore */
+                           : (all_if(first == CS_COPIES_ALL) & CS_COPY_FIRST) |
+                                 (all_if(second == CS_COPIES_ALL) & CS_COPY_SECOND);
+}
+
+static unsigned pair_node_destroyed(const struct cs_design *design, int node,
+                                    const struct cs_action_spec *action)
+{
+    int machine = design->n_nodes + design->pair.computers[node];
+    return one_place_destroyed(design, cs_machine_place(design, machine), action);
+}
+
 unsigned cs_place_destroyed(const struct cs_design *design, struct cs_data_place place,
                             const struct cs_action_spec *action)
 {
+    if (place.type == CS_PLACE_PAIR) {
+        return of_two_places(pair_node_destroyed(design, CS_PRIMARY, action),
+                             pair_node_destroyed(design, CS_SECONDARY, action));
+    }
     if (place.type != CS_PLACE_REPLICAS) {
         return one_place_destroyed(design, place, action);
     }
@@ -179,9 +199,7 @@ unsigned cs_place_destroyed(const struct cs_design *design, struct cs_data_place
     for (int k = 1; k < group->n_replicas; k++) {
         others &= cs_replica_destroyed(design, &group->replicas[k], action);
     }
-    return first == others ? first /* such as one array of their common datastore */
-                           : (all_if(first == CS_COPIES_ALL) & CS_COPY_FIRST) |
-                                 (all_if(others == CS_COPIES_ALL) & CS_COPY_SECOND);
+    return of_two_places(first, others);
 }
 
 static bool is_about(const struct cs_action_spec *action, int database)

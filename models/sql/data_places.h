@@ -10,6 +10,7 @@ enum cs_data_place_type {
     CS_PLACE_STORAGE, /* the shared storage */
     CS_PLACE_MACHINE, /* the own disks of a node or computer */
     CS_PLACE_NODES,   /* the own disks of whichever node ran SQL Server */
+    CS_PLACE_PAIR,    /* the disks of both nodes of the mirrored pair */
     CS_PLACE_REPLICAS /* the own disks of each replica of the availability group `index` */
 };
 
@@ -19,8 +20,8 @@ struct cs_data_place {
                 */
 };
 
-/* The copies in a place, as a mask. Only a mirror or an availability group can lose one of them
- * alone. The second copy of a group is all its replicas but the first. */
+/* The copies in a place, as a mask. Only a mirror, a pair or an availability group can lose one of
+ * them alone. The second copy of a group is all its replicas but the first. */
 enum { CS_COPY_FIRST = 1, CS_COPY_SECOND = 2, CS_COPIES_ALL = 3 };
 
 /* Where the machine's own files are: those of a virtual machine may be on the shared storage. */

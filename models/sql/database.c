@@ -7,7 +7,9 @@
 
 #include "models/actions/actions.h"
 #include "models/actions/procedures.h"
+#include "models/actions/strikes.h"
 #include "models/cluster/storage.h"
+#include "models/pair/pair.h"
 #include "models/sql/data_places.h"
 #include "models/sql/instance.h"
 #include "models/sql/replicas.h"
@@ -296,26 +298,6 @@ bool cs_database_awaits_person(const struct cs_world *w, int database)
            !is_told(w, d, CS_DB_ON_SET_ONLINE);
 }
 
-/* Among random failures an operator sets it online, as one starts a failed role. Where nobody
- * reacts, whoever has repaired its files does. */
-static void call_operator(struct cs_world *w, uint32_t d)
-{
-    const struct cs_scenario *scenario = w->scenario;
-    for (int i = scenario->first_restart; cs_world_hazards(w) > 0 && i < scenario->n_actions; i++) {
-        if (scenario->actions[i].verb != CS_V_SET_DATABASE_ONLINE ||
-            cs_due(&w->kernel, CS_CAST_ACTION, (uint32_t)i, CS_ACTION_ON_DUE) != CS_NEVER) {
-            continue;
-        }
-        cs_time takes = w->design->no_reaction
-                            ? 0
-                            : cs_dist_sample(&w->design->reaction.dist, &w->databases[d].recovery);
-        if (takes <= CS_TIME_MAX - cs_world_now(w)) {
-            cs_post_at(&w->kernel, CS_CAST_ACTION, (uint32_t)i, CS_ACTION_ON_DUE,
-                       cs_world_now(w) + takes, CS_BAND_FAULT);
-        }
-    }
-}
-
 static void look_at_files(struct cs_world *w, uint32_t d, int machine)
 {
     uint8_t state = w->databases[d].state;
@@ -331,7 +313,7 @@ static void look_at_files(struct cs_world *w, uint32_t d, int machine)
         }
     }
     if (cs_database_awaits_person(w, (int)d)) {
-        call_operator(w, d);
+        cs_call_operator(w, CS_V_SET_DATABASE_ONLINE, &w->databases[d].recovery);
     }
 }
 
@@ -430,6 +412,9 @@ static bool has_lost_tempdb(const struct cs_world *w, int instance)
 
 bool cs_database_usable(const struct cs_world *w, int database, int from)
 {
+    if (w->design->pair.present && cs_pair_has_second_sql(w, from)) {
+        return !w->databases[database].damaged;
+    }
     int machine = cs_database_machine(w, database);
     if (machine == CS_NONE || w->databases[database].state != CS_DB_ONLINE ||
         w->databases[database].lacks_secondaries || has_lost_tempdb(w, w->instance_of[database]) ||

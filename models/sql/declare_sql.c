@@ -2,12 +2,13 @@
 #include "models/declare.h"
 #include "models/sql/instance.h"
 
-/* The resource, computer or node that the instance rests on. */
+/* The resource, pair, computer or node that the instance rests on. */
 static const char *base_of(const struct cs_world *w, const struct cs_instance *it)
 {
-    return it->resource != CS_NONE   ? w->names.resource[it->resource]
-           : it->computer != CS_NONE ? w->names.computer[it->computer]
-                                     : w->names.node[it->node];
+    return it->resource != CS_NONE       ? w->names.resource[it->resource]
+           : it->way == &cs_sql_mirrored ? w->names.pair
+           : it->computer != CS_NONE     ? w->names.computer[it->computer]
+                                         : w->names.node[it->node];
 }
 
 void cs_declare_sql(struct cs_world *w)
@@ -64,6 +65,8 @@ void cs_link_sql(struct cs_world *w)
         int computer = database->share_on != CS_NONE ? database->share_on : sql->computer;
         if (database->disk != CS_NONE) {
             cs_link(w, names->database[d], "lies-on", names->disk[database->disk]);
+        } else if (cs_pair_has_sql(w->design)) {
+            cs_link(w, names->database[d], "lies-on", names->pair);
         } else if (computer != CS_NONE) {
             cs_link(w, names->database[d], "lies-on", names->computer[computer]);
         }

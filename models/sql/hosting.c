@@ -36,7 +36,8 @@ bool cs_sql_runs_as(const struct cs_design *design, int resource)
 
 bool cs_sql_runs_on(const struct cs_design *design, int computer)
 {
-    return computer != CS_NONE && computer == cs_sql_computer(design);
+    return cs_pair_has_sql(design) ? cs_pair_node_on(design, computer) != CS_NONE
+                                   : computer != CS_NONE && computer == cs_sql_computer(design);
 }
 
 int cs_availability_group_in(const struct cs_design *design, int role)

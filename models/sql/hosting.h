@@ -30,7 +30,7 @@ bool cs_is_equal_replica(const struct cs_design *design, int group, int node);
 /* Whether the design says that the application's login is missing on the node. */
 bool cs_lacks_logins(const struct cs_design *design, int node);
 
-/* False for CS_NONE. */
+/* False for CS_NONE. An instance on the pair runs on both of its computers. */
 bool cs_sql_runs_as(const struct cs_design *design, int resource);
 bool cs_sql_runs_on(const struct cs_design *design, int computer);
 

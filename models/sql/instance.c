@@ -7,6 +7,7 @@
 static struct cs_instance plain_instance(const struct cs_design *design)
 {
     struct cs_instance it = {.way = cs_sql_role(design) != CS_NONE ? &cs_sql_clustered
+                                    : cs_pair_has_sql(design)      ? &cs_sql_mirrored
                                                                    : &cs_sql_standalone,
                              .resource = cs_sql_resource(design),
                              .computer = cs_sql_computer(design),
@@ -58,7 +59,8 @@ int cs_instance_as(const struct cs_world *w, int resource)
 int cs_instance_on(const struct cs_world *w, int computer)
 {
     for (int i = 0; i < w->n_instances; i++) {
-        if (w->instances[i].computer == computer) {
+        if (w->instances[i].computer == computer ||
+            (w->instances[i].way == &cs_sql_mirrored && cs_sql_runs_on(w->design, computer))) {
             return i;
         }
     }

@@ -15,7 +15,7 @@ struct cs_sql_way {
     bool (*stops_in_order)(const struct cs_world *w, int instance);
     bool checkpoints_at_once; /* in such a stop; else when cs_sql_stopped is called */
 };
-extern const struct cs_sql_way cs_sql_clustered, cs_sql_standalone, cs_sql_on_node;
+extern const struct cs_sql_way cs_sql_clustered, cs_sql_standalone, cs_sql_on_node, cs_sql_mirrored;
 
 /* Does not change in a run. Each availability group counts as an instance, at its own place, that
  * runs where its primary is. The databases in no group are one more. */
@@ -42,7 +42,8 @@ int cs_instance_machine(const struct cs_world *w, int instance);
 
 /* ---- standalone.c: an instance outside the cluster ---- */
 
-/* Its process: CS_PROC_WELL, CS_PROC_HUNG or CS_PROC_KILLED; CS_PROC_NONE while Windows is down. */
+/* Its process: CS_PROC_WELL, CS_PROC_HUNG or CS_PROC_KILLED; CS_PROC_NONE while Windows is down, or
+ * the pair has not started it. */
 enum cs_process cs_standalone_process(const struct cs_world *w, int instance);
 void cs_standalone_set(struct cs_world *w, int instance, enum cs_process process);
 

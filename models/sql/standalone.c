@@ -7,10 +7,13 @@
 enum cs_process cs_standalone_process(const struct cs_world *w, int instance)
 {
     const struct cs_instance_run *run = &w->instance_runs[instance];
-    return !cs_computer_has_windows(w, w->instances[instance].computer) ? CS_PROC_NONE
-           : run->ended                                                 ? CS_PROC_KILLED
-           : run->hung                                                  ? CS_PROC_HUNG
-                                                                        : CS_PROC_WELL;
+    const struct cs_instance *it = &w->instances[instance];
+    bool is_started = it->way == &cs_sql_mirrored ? w->pair->sql_on != CS_NONE
+                                                  : cs_computer_has_windows(w, it->computer);
+    return !is_started  ? CS_PROC_NONE
+           : run->ended ? CS_PROC_KILLED
+           : run->hung  ? CS_PROC_HUNG
+                        : CS_PROC_WELL;
 }
 
 void cs_standalone_set(struct cs_world *w, int instance, enum cs_process process)
@@ -27,7 +30,7 @@ void cs_standalone_set(struct cs_world *w, int instance, enum cs_process process
 void cs_standalone_boots(struct cs_world *w, int computer)
 {
     int instance = cs_instance_on(w, computer);
-    if (instance != CS_NONE) {
+    if (instance != CS_NONE && w->instances[instance].way == &cs_sql_standalone) {
         w->instance_runs[instance].ended = w->instance_runs[instance].hung = false;
     }
 }

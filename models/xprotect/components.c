@@ -52,7 +52,8 @@ static struct cs_copy copy_of(const struct cs_design *design, int component, int
                             .type = type,
                             .needs = cs_component_types[type].needs,
                             .resource = design->components[component].resource,
-                            .heeds = heeds(type)};
+                            .heeds = heeds(type),
+                            .is_mirrored = cs_pair_runs(design, component)};
 }
 
 static int index_copies(struct cs_world *w)
@@ -63,6 +64,12 @@ static int index_copies(struct cs_world *w)
     for (int i = 0; i < design->n_components; i++) {
         const struct cs_component *component = &design->components[i];
         w->first_copy[i] = copies;
+        if (cs_pair_runs(design, i)) {
+            for (int n = 0; n < CS_PAIR_NODES; n++) {
+                w->copies[copies++] = copy_of(design, i, CS_NONE, design->pair.computers[n]);
+            }
+            continue;
+        }
         if (component->computer != CS_NONE) {
             w->copies[copies++] = copy_of(design, i, CS_NONE, component->computer);
             continue;
@@ -136,7 +143,7 @@ void cs_components_index(struct cs_world *w, struct cs_arena *arena)
     const struct cs_design *design = w->design;
     size_t copies = 1;
     for (int i = 0; i < design->n_components; i++) {
-        copies += 1 + (size_t)cs_count(places_of(design, &design->components[i]));
+        copies += CS_PAIR_NODES + (size_t)cs_count(places_of(design, &design->components[i]));
     }
     size_t clients = (size_t)design->n_components * CS_CLIENT_TYPES + 1;
     w->copies = CS_NEW_ARRAY(arena, struct cs_copy, copies);
@@ -354,8 +361,8 @@ static bool has_needs(const void *v, uint32_t c)
     if (!cs_machines_talk(w, machine, machine) || w->copy_runs[copy].hung) { /* stands still */
         return false;
     }
-    if ((is_supervised(w, copy) && cs_supervisor_of(w, copy)->hangs(w, copy)) ||
-        is_unregistered(w, copy)) {
+    const struct cs_supervisor *supervisor = cs_supervisor_of(w, copy);
+    if ((supervisor->hangs != NULL && supervisor->hangs(w, copy)) || is_unregistered(w, copy)) {
         return false;
     }
     if ((needs & CS_NEEDS_DATABASE) != 0 && component->database != CS_NONE &&
@@ -410,6 +417,12 @@ static void look_at_token(struct cs_world *w, uint32_t c)
     } else {
         let_token_expire(w, c);
     }
+}
+
+cs_time cs_copy_next_start_time(const struct cs_world *w, int copy)
+{
+    struct cs_stream ahead = w->copy_runs[copy].start;
+    return cs_dist_sample(&component_of(w, copy)->timings[CS_T_START_TIME].dist, &ahead);
 }
 
 static void begin_start(void *v, uint32_t c)
@@ -730,7 +743,7 @@ bool cs_copy_stop(struct cs_world *w, int copy, const char *why)
     if (run->state == CS_COPY_ABSENT || run->state == CS_COPY_STOPPED) {
         return false;
     }
-    if (is_supervised(w, copy)) {
+    if (cs_supervisor_of(w, copy)->stopped != NULL) {
         cs_supervisor_of(w, copy)->stopped(w, copy, why);
     }
     run->by_windows = false;
@@ -744,11 +757,12 @@ bool cs_copy_start(struct cs_world *w, int copy)
     struct cs_copy_run *run = &w->copy_runs[copy];
     int machine = cs_copy_machine(w, copy);
     bool idle = run->state == CS_COPY_STOPPED || run->state == CS_COPY_FAILED;
-    if (!idle || !cs_machines_talk(w, machine, machine)) {
+    if (!idle || !cs_machines_talk(w, machine, machine) ||
+        (w->copies[copy].is_mirrored && !runs_supervised(w, copy))) {
         return false;
     }
     run->stopped = false;
-    if (is_supervised(w, copy)) {
+    if (cs_supervisor_of(w, copy)->started != NULL) {
         cs_supervisor_of(w, copy)->started(w, copy);
     }
     if (run->state == CS_COPY_FAILED) {

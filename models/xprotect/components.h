@@ -60,6 +60,8 @@ void cs_copy_restart(struct cs_world *w, int copy); /* stops, and starts again *
 void cs_copy_hang(struct cs_world *w, int copy);    /* until it stops */
 void cs_copy_install(struct cs_world *w, int copy);
 void cs_copy_remove(struct cs_world *w, int copy);
+/* The StartTime that its next start will draw, in microseconds. */
+cs_time cs_copy_next_start_time(const struct cs_world *w, int copy);
 /* Whether what the resource stands for is installed on the node, as far as the design says. */
 bool cs_service_installed(const struct cs_world *w, int resource, int node);
 /* The cluster brings the resource online on the node: an instance that Windows runs there is

@@ -69,6 +69,12 @@ static uint32_t networks_of(const struct cs_world *w, int machine)
     return on;
 }
 
+bool cs_machine_is_on(const struct cs_world *w, int machine, int network)
+{
+    return (networks_of(w, machine) >> network & 1U) != 0 &&
+           w->networks[network].loss_ppm < 1000000;
+}
+
 bool cs_machine_reaches_network(const struct cs_world *w, int machine, int network)
 {
     const struct cs_design *design = w->design;
@@ -225,7 +231,8 @@ struct cs_endpoint cs_endpoint_of(const struct cs_address *address)
 {
     return (struct cs_endpoint){.resource = (int16_t)address->resource,
                                 .node = (int16_t)address->node,
-                                .computer = (int16_t)address->computer};
+                                .computer = (int16_t)address->computer,
+                                .is_virtual = address->is_virtual};
 }
 
 int cs_endpoint_machine(const struct cs_world *w, struct cs_endpoint target, int from)

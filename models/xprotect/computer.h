@@ -22,6 +22,8 @@ static inline bool cs_machines_talk(const struct cs_world *w, int a, int b)
 }
 /* Whether the machine runs, and has a cable in a network for clients. */
 bool cs_machine_is_plugged_in(const struct cs_world *w, int machine);
+/* Whether the network would carry what the machine sends, whether or not that runs. */
+bool cs_machine_is_on(const struct cs_world *w, int machine, int network);
 /* Whether a machine that runs reaches the devices on a network, such as cameras. If the design
  * doesn't connect it to that network, it has an adapter for them that never fails (F26). */
 bool cs_machine_reaches_network(const struct cs_world *w, int machine, int network);

@@ -13,7 +13,8 @@ static void index_computers(struct cs_world *w, struct cs_arena *arena)
     for (int i = 0; i < design->n_computers; i++) {
         const struct cs_computer *computer = &design->computers[i];
         jobs[i] = computer->dns_server + computer->domain_controller + cs_sql_runs_on(design, i) +
-                  (design->witness_host == design->n_nodes + i + 1);
+                  (design->witness_host == design->n_nodes + i + 1) +
+                  (design->pair.present && design->pair.checker == i);
         for (int d = 0; d < design->sql.n_databases; d++) {
             const struct cs_database *database = &design->sql.databases[d];
             jobs[i] += (database->share_on == i) + (database->backup.computer == i);

@@ -8,6 +8,7 @@
 /* Where an address leads, as in struct cs_address. */
 struct cs_endpoint {
     int16_t resource, node, computer;
+    int16_t is_virtual; /* as wide as the others: endpoints are compared as bytes */
 };
 
 struct cs_database_run {

@@ -501,6 +501,33 @@ static void check_replicas(struct cs_scenario_reader *s, const cJSON *item,
     }
 }
 
+bool cs_check_pair_node(struct cs_scenario_reader *s, const cJSON *at, int computer)
+{
+    const struct cs_design *design = s->design;
+    if (!design->pair.present) {
+        cs_error(s->reader, at,
+                 "The design has no failover pair. Add \"ManagementServerFailover\".");
+        return false;
+    }
+    if (computer != CS_NONE && cs_pair_node_on(design, computer) == CS_NONE) {
+        cs_error(s->reader, at, "%s is no node of the failover pair. Choose %s or %s.",
+                 design->computers[computer].name,
+                 design->computers[design->pair.computers[CS_PRIMARY]].name,
+                 design->computers[design->pair.computers[CS_SECONDARY]].name);
+        return false;
+    }
+    return true;
+}
+
+static void check_pair(struct cs_scenario_reader *s, const cJSON *item,
+                       const struct cs_action_spec *action)
+{
+    if (cs_verb_has(action->verb, CS_TRAIT_PAIR)) {
+        const char *key = action->computer == CS_NONE ? "do" : "computer";
+        (void)cs_check_pair_node(s, cs_json_member(item, key), action->computer);
+    }
+}
+
 static void read_objects(struct cs_scenario_reader *s, const cJSON *item,
                          struct cs_action_spec *action)
 {
@@ -511,6 +538,7 @@ static void read_objects(struct cs_scenario_reader *s, const cJSON *item,
     check_places(s, item, action);
     check_infrastructure(s, item, action);
     check_replicas(s, item, action);
+    check_pair(s, item, action);
     read_software(s, item, action);
     read_sides(s, item, action);
     read_flags(s, item, action);

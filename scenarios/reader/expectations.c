@@ -207,6 +207,16 @@ static const char *read_subject(struct cs_scenario_reader *s, const cJSON *item,
     if (!cs_read_reference(s->reader, item, names, &place)) {
         return NULL;
     }
+    if ((kind == CS_PT_PAIR_NODE || kind == CS_PT_PAIR_DATA) &&
+        !cs_check_pair_node(s, item, place)) {
+        return NULL;
+    }
+    if (kind == CS_PT_PAIR_DATA && !cs_pair_has_sql(s->design)) {
+        cs_error_at_key(
+            s->reader, item,
+            "The nodes have no data, because SQL Server is not on the pair. Use \"pairNode\".");
+        return NULL;
+    }
     if (kind == CS_PT_ENGINE && (cs_replica_nodes(s->design) >> place & 1) == 0) {
         cs_error(s->reader, item, "Node %s has no replica of an availability group.",
                  names->names[place]);

@@ -150,6 +150,9 @@ static cs_nodes nodes_of(const struct cs_design *design, const struct cs_compone
 bool cs_has_copy(const struct cs_design *design, int component, int node, int computer)
 {
     const struct cs_component *it = &design->components[component];
+    if (cs_pair_runs(design, component)) {
+        return cs_pair_node_on(design, computer) != CS_NONE;
+    }
     return computer != CS_NONE ? it->computer == computer : (nodes_of(design, it) >> node & 1) != 0;
 }
 
@@ -163,8 +166,10 @@ const char *cs_copy_machines(struct cs_arena *arena, const struct cs_design *des
             names[n++] = design->nodes[i].name;
         }
     }
-    if (it->computer != CS_NONE) {
-        names[n++] = design->computers[it->computer].name;
+    for (int i = 0; i < design->n_computers; i++) {
+        if (cs_has_copy(design, component, CS_NONE, i)) {
+            names[n++] = design->computers[i].name;
+        }
     }
     return cs_diag_list(arena, names, n);
 }

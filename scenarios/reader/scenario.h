@@ -42,6 +42,9 @@ void cs_scenario_expect_targets(struct cs_scenario_reader *s);
 
 /* Whether a component is, or can be, installed on the machine: one of the two is CS_NONE. */
 bool cs_has_copy(const struct cs_design *design, int component, int node, int computer);
+/* Whether the design has a pair, of which the computer, unless it is CS_NONE, is a node. If not,
+ * that is an error at `at`. */
+bool cs_check_pair_node(struct cs_scenario_reader *s, const cJSON *at, int computer);
 
 /* The machines that it can be on, for a message. */
 const char *cs_copy_machines(struct cs_arena *arena, const struct cs_design *design, int component);

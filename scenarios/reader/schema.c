@@ -470,7 +470,7 @@ static bool add_members(struct cs_text *out, const cJSON *parts, const char *pla
         {"<network settings>", CS_SCOPE_NETWORK},   {"<group settings>", CS_SCOPE_GROUP},
         {"<resource settings>", CS_SCOPE_RESOURCE}, {"<computer settings>", CS_SCOPE_COMPUTER},
         {"<database settings>", CS_SCOPE_DATABASE}, {"<component settings>", CS_SCOPE_COMPONENT},
-        {"<xprotect settings>", CS_SCOPE_XPROTECT}};
+        {"<xprotect settings>", CS_SCOPE_XPROTECT}, {"<pair settings>", CS_SCOPE_PAIR}};
     for (size_t i = 0; i < CS_LEN(settings); i++) {
         if (strcmp(settings[i].name, placeholder) == 0) {
             add_settings(out, settings[i].scope);

@@ -73,6 +73,9 @@ static bool can_happen(const struct cs_listing *l, const struct cs_design_part *
         enum cs_component_id type = design->components[action->component].type;
         return cs_component_types[type].service_name[0] != '\0';
     }
+    if (action->verb == CS_V_FAIL_REPLICATION) {
+        return cs_pair_has_sql(design);
+    }
     if (action->verb == CS_V_CUT_ROUTE) {
         return cs_link_routes(design, action->domain, action->to_domain) > 1;
     }
@@ -224,8 +227,15 @@ void cs_list_computer_faults(struct cs_listing *l, struct cs_design_part *part, 
     if (about.network != CS_NONE) {
         cs_list_faults(l, part, CS_PT_CABLE, design->networks[about.network].name, about);
     }
-    if (cs_sql_runs_on(design, computer)) {
+    int node = cs_pair_node_on(design, computer);
+    if (cs_sql_computer(design) == computer) {
         cs_list_faults(l, part, CS_PT_INSTANCE, NULL, about);
+    }
+    if (node != CS_NONE) {
+        cs_list_faults(l, part, CS_PT_PAIR_NODE, NULL, about);
+    }
+    if (node == CS_PRIMARY) {
+        cs_list_faults(l, part, CS_PT_PAIR, NULL, about);
     }
 }
 

@@ -115,6 +115,10 @@ static void add_nodes(struct cs_listing *l)
 static const char *purpose_of(const struct cs_listing *l, int computer)
 {
     const struct cs_design *design = l->list->design;
+    int node = cs_pair_node_on(design, computer);
+    if (node != CS_NONE) {
+        return node == CS_PRIMARY ? "Primary node" : "Secondary node";
+    }
     if (cs_sql_runs_on(design, computer)) {
         return "SQL Server";
     }

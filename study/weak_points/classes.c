@@ -163,7 +163,8 @@ const struct cs_class_member *cs_classes_of(struct cs_arena *arena, const struct
         const struct cs_computer *computer = &design->computers[c];
         members[c].unit = all[c].computer = c;
         all[c].is_special = computer->domain_controller || computer->dns_server ||
-                            cs_sql_runs_on(design, c) ||
+                            cs_sql_runs_on(design, c) || cs_pair_node_on(design, c) != CS_NONE ||
+                            (design->pair.present && design->pair.checker == c) ||
                             design->witness_host == design->n_nodes + c + 1;
         all[c].place = (uint64_t)(cs_machine_domain(design, design->n_nodes + c) + 1);
         cs_text_printf(&all[c].text, "%d", computer->network);

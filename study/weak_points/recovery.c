@@ -5,6 +5,7 @@
 #include "models/actions/strikes.h"
 #include "models/cluster/group.h"
 #include "models/infrastructure/mirror.h"
+#include "models/pair/pair.h"
 #include "models/sql/hosting.h"
 #include "models/sql/replica_acts.h"
 #include "study/weak_points/search.h"
@@ -42,6 +43,9 @@ static void start_roles(struct cs_arena *arena, struct cs_simulator *simulator, 
             steps[start.n_steps++] = cs_operator_of_role(w->design, g);
         }
     }
+    if (cs_pair_awaits_operator(w)) {
+        steps[start.n_steps++] = cs_operator_of_pair();
+    }
     perform(simulator, &start);
 }
 
@@ -67,11 +71,12 @@ static bool switch_mirror(struct cs_arena *arena, struct cs_simulator *simulator
 static void fail_groups_over(struct cs_arena *arena, struct cs_simulator *simulator)
 {
     const struct cs_world *w = cs_simulator_world(simulator);
+    bool awaits = cs_pair_awaits_operator(w);
     for (int g = 0; g < w->design->n_groups; g++) {
-        if (cs_group_awaits_operator(w, g)) {
-            start_roles(arena, simulator, true);
-            return;
-        }
+        awaits |= cs_group_awaits_operator(w, g);
+    }
+    if (awaits) {
+        start_roles(arena, simulator, true);
     }
 }
 
@@ -249,7 +254,8 @@ void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,
     const cs_time repaired = CS_FIRST_FAULT + response.repair;
     cs_run_alone(simulator, failure, replication, 0);
     if (!design->no_reaction &&
-        (design->infrastructure.mirror.present || design->sql.n_groups > 0) &&
+        (design->infrastructure.mirror.present || design->sql.n_groups > 0 ||
+         design->pair.present) &&
         2 * reaction < response.repair) {
         wait(simulator, CS_FIRST_FAULT + reaction);
         fail_groups_over(arena, simulator);

@@ -386,12 +386,19 @@ static bool has_written_placeholder(const struct cs_design *design)
 
 struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *root, const char *file)
 {
-    static const char *const allowed[] = {
-        "$schema",          "Title",           "Cluster",         "Nodes",        "Networks",
-        "Storage",          "Quorum",          "Groups",          "Computers",    "SqlServer",
-        "XProtect",         "ServiceAccounts", "ClusterServices", "Failures",     "RepairCrews",
-        "OperatorReaction", "Targets",         "Costs",           "FaultDomains", "Hypervisor",
-        "Monitoring",       "Imported",        "Unknown",         "NotSimulated", "Assessment"};
+    static const char *const allowed[] = {"$schema",         "Title",
+                                          "Cluster",         "Nodes",
+                                          "Networks",        "Storage",
+                                          "Quorum",          "Groups",
+                                          "Computers",       "SqlServer",
+                                          "XProtect",        "ServiceAccounts",
+                                          "ClusterServices", "Failures",
+                                          "RepairCrews",     "OperatorReaction",
+                                          "Targets",         "Costs",
+                                          "FaultDomains",    "Hypervisor",
+                                          "Monitoring",      "Imported",
+                                          "Unknown",         "NotSimulated",
+                                          "Assessment",      "ManagementServerFailover"};
     size_t before = reader->diags->count;
     if (!cs_is_object(reader, root, "a design")) {
         return NULL;
@@ -414,12 +421,16 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
     cs_design_read_roles(&d, root);
     cs_design_read_quorum(&d, root);
     cs_design_read_computers(&d, root);
+    cs_design_read_pair(&d, root);
     cs_design_read_witness_share(&d, root);
     cs_design_read_places(&d, root);
     cs_design_read_remedies(&d, root);
     cs_design_read_accounts(&d, root);
     cs_design_read_sql(&d, root);
     cs_design_read_xprotect(&d, root);
+    if (reader->diags->count == before) {
+        cs_design_check_pair(&d, root);
+    }
     d.design->lacks_cluster |= has_written_placeholder(d.design);
     read_origin(&d, root);
     read_not_simulated(&d, root);

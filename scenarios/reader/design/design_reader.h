@@ -43,6 +43,14 @@ int cs_read_items(struct cs_reader *reader, const cJSON *list, const char *kind,
 int cs_read_entities(struct cs_reader *reader, const cJSON *list, const char *kind, int most,
                      const cJSON ***items, struct cs_name_index *names);
 
+/* Reads the reference in the member `key`, which must be there. False after an error. */
+bool cs_read_needed(struct cs_reader *reader, const cJSON *object, const char *key,
+                    const struct cs_name_index *names, int *place);
+
+/* pair.c: the first after the computers, the second after XProtect has been read without errors. */
+void cs_design_read_pair(struct cs_design_reader *d, const cJSON *root);
+void cs_design_check_pair(struct cs_design_reader *d, const cJSON *root);
+
 /* no_cluster.c: whether the design has computers, and neither a node nor a cluster with a name. */
 bool cs_omits_cluster(const cJSON *root);
 /* The member of the first computer that has it; NULL. */

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
+#include "models/actions/imitations.h"
 #include "models/sql/hosting.h"
 #include "scenarios/reader/dates.h"
 #include "scenarios/reader/design/server_failures.h"
@@ -269,12 +270,37 @@ static void restore_sql_fault(const struct cs_design *design, const struct cs_ha
     }
 }
 
+enum { PAIR_UPDATE_STEPS = 3 };
+
+/* A faulty update is written as the end of a process, which a pair would simply restart. There it
+ * also keeps the services from starting (M39), until a person rolls it back and starts the nodes.
+ */
+static void extend_pair_update(const struct cs_design *design, struct cs_hazard *hazard,
+                               struct cs_action_spec *steps)
+{
+    if (design == NULL || hazard->n_strikes != 1 || hazard->n_repairs != 1 ||
+        cs_imitation_of(hazard->name, steps) != CS_IMITATES_UPDATE ||
+        !(steps->component == CS_NONE ? cs_pair_has_sql(design)
+                                      : cs_pair_runs(design, steps->component))) {
+        return;
+    }
+    static const enum cs_verb_id verbs[PAIR_UPDATE_STEPS] = {
+        CS_V_BREAK_PAIR_START, CS_V_REPAIR_PAIR_START, CS_V_START_PAIR_NODE};
+    steps[1 + PAIR_UPDATE_STEPS] = steps[1];
+    for (int i = 0; i < PAIR_UPDATE_STEPS; i++) {
+        steps[1 + i] = cs_no_action();
+        steps[1 + i].verb = verbs[i];
+    }
+    hazard->n_strikes = 2;
+    hazard->n_repairs = PAIR_UPDATE_STEPS;
+}
+
 /* "Do" and "Undo" of a process of the design's own. */
 static void read_steps(struct failures *f, const cJSON *item, struct cs_hazard *hazard)
 {
     const cJSON *strikes = cs_json_member(item, "Do");
     const cJSON *repairs = cs_json_member(item, "Undo");
-    size_t room = (size_t)steps_in(strikes) + (size_t)steps_in(repairs) + 1;
+    size_t room = (size_t)steps_in(strikes) + (size_t)steps_in(repairs) + PAIR_UPDATE_STEPS;
     struct cs_action_spec *steps = CS_NEW_ARRAY(f->reader->arena, struct cs_action_spec, room);
     hazard->steps = steps;
     if (cs_is_list(f->reader, strikes, "actions")) {
@@ -289,6 +315,7 @@ static void read_steps(struct failures *f, const cJSON *item, struct cs_hazard *
     }
     restore_hang(f->steps.design, hazard, steps);
     restore_sql_fault(f->steps.design, hazard, steps);
+    extend_pair_update(f->steps.design, hazard, steps);
 }
 
 static void read_own(struct failures *f, const cJSON *item)
@@ -483,6 +510,17 @@ static bool defines(const cJSON *own, const cJSON *failure)
     return false;
 }
 
+/* The network of the computer; NULL if it has none, or one with several switches. */
+static const char *single_link_of(const struct cs_design *design, int computer)
+{
+    int network = design->computers[computer].network;
+    int switches = 0;
+    for (int s = 0; s < design->infrastructure.n_switches; s++) {
+        switches += design->infrastructure.switches[s].network == network;
+    }
+    return network == CS_NONE || switches > 1 ? NULL : design->networks[network].name;
+}
+
 /* What `init` would write for the servers of a design without a cluster, but for the failures that
  * `own` defines. The caller deletes it. */
 static cJSON *supplied_failures(const struct cs_design *design, const cJSON *own)
@@ -497,10 +535,15 @@ static cJSON *supplied_failures(const struct cs_design *design, const cJSON *own
                 names[design->components[i].type] = design->components[i].name;
             }
         }
-        if (cs_sql_runs_on(design, k) || names[CS_C_MANAGEMENT_SERVER] != NULL) {
+        bool has_sql = cs_sql_computer(design) == k;
+        if (has_sql || names[CS_C_MANAGEMENT_SERVER] != NULL ||
+            cs_pair_node_on(design, k) != CS_NONE) {
             cs_put_machine_failures(&text, computer);
+            if (design->pair.present) {
+                cs_put_further_failures(&text, computer, single_link_of(design, k), has_sql, names);
+            }
         }
-        if (cs_sql_runs_on(design, k)) {
+        if (has_sql) {
             cs_put_sql_server_failures(&text, computer);
         }
         cs_put_service_failures(&text, computer, names);

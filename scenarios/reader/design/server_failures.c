@@ -29,11 +29,17 @@ static const struct failure
     crash = {"ComponentCrash of ", "", CS_VERBS, CS_VERBS, NULL, "exponential(365d)",
              "ServiceCrash", ""},
     hang = {"ServiceHang of ", "", CS_V_HANG_COMPONENT, CS_V_REPAIR_COMPONENT, HANG_TIMES, ""},
-    update = {"BadUpdate of ", "", CS_V_KILL_COMPONENT, CS_V_START_SERVICE, UPDATE_TIMES, ""};
+    update = {"BadUpdate of ", "", CS_V_KILL_COMPONENT, CS_V_START_SERVICE, UPDATE_TIMES, ""},
+    restart = {"MistakenRestart of ", "", CS_V_RESTART_COMPUTER, CS_VERBS, NULL,
+               "exponential(3650d)", "MistakenRestart", ""},
+    cable = {"InterfaceFailure of ", "", CS_V_PULL_CABLE, CS_V_PLUG_CABLE,
+             "triangular(30m, 2h, 1d)", "exponential(7300d)", "InterfaceFailure", ""},
+    sql_crash = {"ServiceCrash of ", "", CS_V_KILL_SERVICE, CS_V_REPAIR_SERVICE,
+                 "triangular(1m, 2m, 10m)", "exponential(365d)", "ServiceCrash", ""};
 /* clang-format on */
 
 static void put_step(struct cs_text *out, const char *member, enum cs_verb_id verb,
-                     const char *component, const char *computer)
+                     const char *part, const char *computer)
 {
     if (verb == CS_VERBS) {
         return;
@@ -41,7 +47,10 @@ static void put_step(struct cs_text *out, const char *member, enum cs_verb_id ve
     cs_json_begin(out, member, "[{");
     cs_json_text(out, "do", cs_verbs[verb].name);
     if (cs_verb_takes(verb, CS_M_COMPONENT)) {
-        cs_json_text(out, "component", component);
+        cs_json_text(out, "component", part);
+    }
+    if (cs_verb_takes(verb, CS_M_NETWORK)) {
+        cs_json_text(out, "network", part);
     }
     cs_json_text(out, "computer", computer);
     cs_text_puts(out, "}]");
@@ -64,7 +73,11 @@ static void put(struct cs_text *out, const struct failure *it, const char *of, c
         return;
     }
     struct cs_text name = {0};
-    cs_text_printf(&name, "%s%s%s", it->before, of, it->after);
+    cs_text_puts(&name, it->before);
+    if (it == &cable) {
+        cs_text_printf(&name, "%s - ", computer);
+    }
+    cs_text_printf(&name, "%s%s", of, it->after);
     cs_json_begin(out, name.bytes, "{");
     put_step(out, "Do", it->does, of, computer);
     put_step(out, "Undo", it->undo, of, computer);
@@ -98,6 +111,17 @@ void cs_put_service_failures(struct cs_text *out, const char *computer,
         put(out, &hang, names[types[i]], computer);
     }
     put(out, &update, names[CS_C_MANAGEMENT_SERVER], computer);
+}
+
+void cs_put_further_failures(struct cs_text *out, const char *computer, const char *network,
+                             bool has_sql, const char *const names[CS_COMPONENT_TYPES])
+{
+    put(out, &restart, computer, computer);
+    put(out, &cable, network, computer);
+    put(out, &sql_crash, has_sql ? "SQL Server" : NULL, computer);
+    put(out, &update, names[CS_C_EVENT_SERVER], computer);
+    put(out, &update, names[CS_C_LOG_SERVER], computer);
+    put(out, &update, names[CS_C_DATA_COLLECTOR], computer);
 }
 
 bool cs_is_time_of_kind(const char *source, const char *kind)

@@ -19,6 +19,12 @@ void cs_put_sql_server_failures(struct cs_text *out, const char *computer);
 void cs_put_service_failures(struct cs_text *out, const char *computer,
                              const char *const names[CS_COMPONENT_TYPES]);
 
+/* The other failures that a cluster has: an accidental restart, the link to `network` (NULL: it is
+ * teamed), a crash of SQL Server, and faulty updates of the lesser services. The reader supplies
+ * them only to a design with a pair. */
+void cs_put_further_failures(struct cs_text *out, const char *computer, const char *network,
+                             bool has_sql, const char *const names[CS_COMPONENT_TYPES]);
+
 /* Whether the source of a time, which may be NULL, is ours for a time taken from that kind of
  * hazards.def. */
 bool cs_is_time_of_kind(const char *source, const char *kind);

@@ -64,9 +64,8 @@ static void read_flag(struct cs_reader *reader, const cJSON *object, const char 
     }
 }
 
-/* Reads the member `key`, which must be there. */
-static bool read_needed(struct cs_reader *reader, const cJSON *object, const char *key,
-                        const struct cs_name_index *names, int *place)
+bool cs_read_needed(struct cs_reader *reader, const cJSON *object, const char *key,
+                    const struct cs_name_index *names, int *place)
 {
     const cJSON *item = cs_json_member(object, key);
     if (item == NULL) {
@@ -249,6 +248,9 @@ static void read_component(struct cs_design_reader *d, const cJSON *item,
                      component->timings);
     read_component_place(d, item, component);
     component->manager = read_address_member(d, item, "ManagementServer");
+    if (component->manager.text == NULL && d->design->pair.present) {
+        component->manager = cs_address_resolve(d->design, d->design->pair.name);
+    }
     read_component_database(d, item, component);
 }
 
@@ -366,7 +368,7 @@ static void read_certificate(struct cs_design_reader *d, const cJSON *item, bool
                                            &certificate.expires)) {
         certificate.expires = CS_MOMENT_NEVER;
     }
-    if (!read_needed(reader, item, "Node", &d->nodes, &node)) {
+    if (!cs_read_needed(reader, item, "Node", &d->nodes, &node)) {
         return;
     }
     if (seen[node]) {
@@ -400,8 +402,8 @@ static void read_external(struct cs_design_reader *d, const cJSON *item)
     }
     cs_check_members(d->reader, item, "an external identity provider", keys, CS_LEN(keys));
     bool named = cs_read_name_member(d->reader, item, &name);
-    if (!read_needed(d->reader, item, "EnteredOn", &d->nodes,
-                     &d->design->xprotect.external_entered_on) ||
+    if (!cs_read_needed(d->reader, item, "EnteredOn", &d->nodes,
+                        &d->design->xprotect.external_entered_on) ||
         !named) {
         d->design->xprotect.external_entered_on = CS_NONE;
     }

@@ -1,0 +1,36 @@
+/* models/pair/pair.h: XProtect Management Server Failover in a run, as the other models see it.
+ * roles.c decides which node leads, services.c starts, watches and stops what that node runs,
+ * replication.c keeps track of the data, and acts.c performs the verbs. Unless it says otherwise, a
+ * function needs a design with a pair. */
+#ifndef CS_PAIR_H
+#define CS_PAIR_H
+
+#include "models/state.h"
+
+/* The primary is PRIM, the secondary SECOND. Does nothing without a pair. */
+void cs_pair_reset(struct cs_world *w, uint64_t seed, uint32_t replication);
+
+/* To be called after an event that emitted anything, before the software is looked at. */
+void cs_pair_look(struct cs_world *w);
+
+/* A timer (enum cs_pair_timer) of the node has run out. */
+void cs_pair_clock(struct cs_world *w, uint32_t node, uint8_t timer);
+
+/* The machine that an action on the pair's software means: `computer` if it leads, else the node
+ * that does. `computer` may be CS_NONE. */
+int cs_pair_machine_meant(const struct cs_world *w, int computer);
+
+/* Whether the machine runs a second SQL Server, as in a split brain. The states of the databases
+ * are those of the first. */
+bool cs_pair_has_second_sql(const struct cs_world *w, int machine);
+
+/* Whether planned work on the computer must wait: it is a node, and its partner isn't ready to
+ * stand in. False without a pair. */
+bool cs_pair_defers_work(const struct cs_world *w, int computer);
+
+/* What an operator who gives up no newer data does, and whether that would have an effect now:
+ * false without a pair. */
+struct cs_action_spec cs_operator_of_pair(void);
+bool cs_pair_awaits_operator(const struct cs_world *w);
+
+#endif
