@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "campaign/sizing.h"
+#include "campaign/split_brain.h"
 #include "models/actions/hazards.h"
 #include "models/actions/strikes.h"
 #include "models/sql/data_places.h"
@@ -97,6 +98,12 @@ struct cs_loss_rate cs_hazard_loss_rate(const struct cs_design *design,
     } else if (loss.most > target->data_loss) { /* it comes at any time between two backups */
         rate *= 1.0 - (double)target->data_loss / (double)loss.most;
         *(restores(hazard) ? &found.restored : &found.destroyed) = rate;
+    }
+    const struct cs_split_loss split = cs_split_loss_after(design, target, hazard->steps,
+                                                           (size_t)hazard->n_strikes, hazard);
+    if (split.most > 0) {
+        found.restored += rate_of(design, hazard) * split.missed;
+        found.is_tested |= !hazard->never;
     }
     return found;
 }

@@ -8,7 +8,7 @@
 
 /* Frequencies are per year. */
 struct cs_loss_rate {
-    double restored;  /* by failures whose repair restores a backup: a campaign also counts these */
+    double restored; /* by a restore, forced failover or split brain, which a campaign counts too */
     double destroyed; /* by the others */
     bool is_tested;   /* a failure with a rate destroys one of the databases */
     bool is_unknown;  /* and the design doesn't say whether that has backups */

@@ -46,6 +46,11 @@ struct cs_mirror cs_mirror_placed(const struct cs_design *design,
     return mirror;
 }
 
+int cs_leader_placed(const struct cs_design *design, const struct cs_placement *placement)
+{
+    return placement != NULL && placement->is_pair_swapped ? CS_SECONDARY : design->pair.leader;
+}
+
 void cs_place_action(const struct cs_design *design, const struct cs_mirror *placed,
                      struct cs_action_spec *action)
 {
@@ -65,5 +70,6 @@ const struct cs_design *cs_design_placed(struct cs_arena *arena, const struct cs
     placed->groups = CS_NEW_ARRAY(arena, struct cs_group, (size_t)design->n_groups + 1);
     cs_place_roles(design, placement, placed->groups);
     placed->infrastructure.mirror = cs_mirror_placed(design, placement);
+    placed->pair.leader = cs_leader_placed(design, placement);
     return placed;
 }

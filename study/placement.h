@@ -17,6 +17,9 @@ void cs_place_roles(const struct cs_design *design, const struct cs_placement *p
 struct cs_mirror cs_mirror_placed(const struct cs_design *design,
                                   const struct cs_placement *placement);
 
+/* The node of a mirrored pair that leads in the placement. */
+int cs_leader_placed(const struct cs_design *design, const struct cs_placement *placement);
+
 /* Makes an action on the design name the same array in that mirror. */
 void cs_place_action(const struct cs_design *design, const struct cs_mirror *placed,
                      struct cs_action_spec *action);

@@ -110,6 +110,7 @@ void cs_simulator_place(struct cs_simulator *simulator, const struct cs_placemen
         names[0] = names[1];
         names[1] = name;
     }
+    simulator->placed.pair.leader = cs_leader_placed(simulator->designed, placement);
     simulator->is_placed = placement != NULL;
 }
 

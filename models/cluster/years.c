@@ -5,6 +5,7 @@
 #include "models/actions/hazards.h"
 #include "models/cluster/placement.h"
 #include "models/cluster/resource.h"
+#include "models/pair/pair.h"
 #include "models/sql/hosting.h"
 #include "models/world.h"
 
@@ -97,6 +98,7 @@ void cs_hazards_use(struct cs_world *w, struct cs_arena *arena)
         use->homes[g] = find_homes(w, g);
     }
     count_losses(w->design, use);
+    use->pair_swapped = cs_pair_swapped_share(w->design);
     w->use = use;
 }
 

@@ -15,6 +15,7 @@ struct cs_failover_pair {
     const char *name;    /* "VirtualName" */
     const char *address; /* "VirtualAddress"; NULL when not given */
     int computers[CS_PAIR_NODES];
+    int leader;  /* when a run begins: CS_PRIMARY, unless a study tries the other node */
     int checker; /* the computer that the split-brain checker pings; CS_NONE */
     struct cs_setting *props;
     struct cs_duration *timings;

@@ -59,12 +59,17 @@ void cs_pair_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
     struct cs_stream phases = cs_world_stream(seed, replication, w->names.pair, "phase");
     pair->has_contact = pair->is_in_step = true;
     pair->heartbeat_phase = (cs_time)(cs_stream_next(&phases) % CS_DAY);
+    pair->poll_phase = (cs_time)(cs_stream_next(&phases) % CS_DAY);
+    bool is_swapped = w->use != NULL &&
+                      cs_stream_below(&phases, CS_PAIR_SHARES) < w->use->pair_swapped;
+    pair->preferred = pair->announced = (int8_t)(is_swapped ? CS_SECONDARY
+                                                            : w->design->pair.leader);
     pair->reaction = cs_world_stream(seed, replication, w->names.pair, "reaction");
     for (int n = 0; n < CS_PAIR_NODES; n++) {
         struct cs_pair_node_run *node = &pair->nodes[n];
-        node->state = n == CS_PRIMARY ? CS_PAIR_PRIM : CS_PAIR_SECOND;
-        node->poll_phase = (cs_time)(cs_stream_next(&phases) % CS_DAY);
-        node->durations = cs_world_stream(seed, replication, w->names.pair_node[n], "durations");
+        node->state = n == pair->preferred ? CS_PAIR_PRIM : CS_PAIR_SECOND;
+        node->durations = cs_world_stream(seed, replication, w->names.pair,
+                                          cs_machine_pair_node.states[node->state].name);
         check_licence(w, n);
     }
     cs_services_reset(w);

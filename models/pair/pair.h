@@ -7,7 +7,13 @@
 
 #include "models/state.h"
 
-/* The primary is PRIM, the secondary SECOND. Does nothing without a pair. */
+enum { CS_PAIR_SHARES = 1024 };
+
+/* For how many of CS_PAIR_SHARES of the time the secondary leads, in the long run; 0 without a
+ * pair. */
+uint32_t cs_pair_swapped_share(const struct cs_design *design);
+
+/* One node is PRIM, the other SECOND. Does nothing without a pair. */
 void cs_pair_reset(struct cs_world *w, uint64_t seed, uint32_t replication);
 
 /* To be called after an event that emitted anything, before the software is looked at. */
@@ -23,6 +29,9 @@ int cs_pair_machine_meant(const struct cs_world *w, int computer);
 /* Whether the machine runs a second SQL Server, as in a split brain. The states of the databases
  * are those of the first. */
 bool cs_pair_has_second_sql(const struct cs_world *w, int machine);
+
+/* In a split brain, the microseconds of work that its end would discard now; else 0. */
+cs_time cs_pair_doomed_work(const struct cs_world *w);
 
 /* Whether planned work on the computer must wait: it is a node, and its partner isn't ready to
  * stand in. False without a pair. */

@@ -58,6 +58,15 @@ void cs_replication_account(struct cs_world *w)
     pair->looked_at = now;
 }
 
+cs_time cs_pair_doomed_work(const struct cs_world *w)
+{
+    const struct cs_pair_run *pair = w->pair;
+    const struct cs_pair_node_run *loser = &pair->nodes[cs_partner(pair->preferred)];
+    return cs_keeps_lead(&pair->nodes[pair->preferred]) && loser->is_serving
+               ? loser->unreplicated + cs_world_now(w) - pair->looked_at
+               : 0;
+}
+
 static void discard(struct cs_world *w, int n, const char *why, const char *fact)
 {
     struct cs_pair_node_run *node = &w->pair->nodes[n];

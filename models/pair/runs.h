@@ -30,7 +30,6 @@ struct cs_pair_node_run {
     int32_t restarts; /* in place, since `counted_from` */
     cs_time counted_from;
     cs_time unreplicated; /* time for which it has served without replication */
-    cs_time poll_phase;
     struct cs_stream durations;
 };
 
@@ -44,7 +43,7 @@ struct cs_pair_run {
     bool is_split;    /* SplitPair */
     bool is_in_step;  /* PRIM and SECOND with contact, as last looked at */
     bool cannot_replicate; /* FailReplication */
-    cs_time in_step_until, looked_at, last_heartbeat, heartbeat_phase;
+    cs_time in_step_until, looked_at, last_heartbeat, heartbeat_phase, poll_phase;
     struct cs_stream reaction;
 };
 

@@ -159,9 +159,10 @@ static void begin_step(struct cs_world *w, int n, enum step step)
 
 void cs_services_reset(struct cs_world *w)
 {
-    w->pair->nodes[CS_PRIMARY].step = RUNNING;
-    w->pair->nodes[CS_PRIMARY].started = EVERYTHING;
-    w->pair->sql_on = cs_pair_has_sql(w->design) ? CS_PRIMARY : CS_NONE;
+    struct cs_pair_run *pair = w->pair;
+    pair->nodes[pair->preferred].step = RUNNING;
+    pair->nodes[pair->preferred].started = EVERYTHING;
+    pair->sql_on = (int8_t)(cs_pair_has_sql(w->design) ? pair->preferred : CS_NONE);
 }
 
 void cs_services_start(struct cs_world *w, int n)
@@ -233,7 +234,7 @@ static struct finding next_finding(const struct cs_world *w, int n)
         if (!is_missing || interval == 0) {
             continue;
         }
-        cs_time age = (cs_world_now(w) + w->pair->nodes[n].poll_phase) % interval;
+        cs_time age = (cs_world_now(w) + w->pair->poll_phase) % interval;
         cs_time after = (interval - age) % interval;
         if (after < first.after) {
             first = (struct finding){after, checks[i].what,

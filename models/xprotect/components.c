@@ -900,6 +900,16 @@ static void settle_at_start(struct cs_world *w)
     }
 }
 
+/* Names the copy's random streams. In a pair they go by the node's first role, so that swapping two
+ * equal nodes changes no figure. */
+static uint64_t stream_name_of(const struct cs_world *w, int copy)
+{
+    const struct cs_copy *it = &w->copies[copy];
+    const char *state = runs_supervised(w, copy) ? "PRIM" : "SECOND";
+    return it->is_mirrored ? cs_hash_text(w->names.component[it->component]) ^ cs_hash_text(state)
+                           : w->hashes.copy[copy];
+}
+
 void cs_components_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 {
     const struct cs_xprotect *xprotect = &w->design->xprotect;
@@ -916,8 +926,8 @@ void cs_components_reset(struct cs_world *w, uint64_t seed, uint32_t replication
             .has_needs = true,
             .partner = CS_NONE,
             .manager = cs_endpoint_of(&component_of(w, i)->manager),
-            .start = cs_stream_for(start, w->hashes.copy[i]),
-            .reconnect = cs_stream_for(reconnect, w->hashes.copy[i]),
+            .start = cs_stream_for(start, stream_name_of(w, i)),
+            .reconnect = cs_stream_for(reconnect, stream_name_of(w, i)),
         };
         if (w->copies[i].type == CS_C_MANAGEMENT_SERVER && runs_supervised(w, i)) {
             w->g->login_node = (int8_t)w->copies[i].node;

@@ -46,6 +46,8 @@ const char *const *cs_left_out_of(struct cs_arena *arena, const struct cs_design
         {design->n_computers > 0, design->lacks_cluster
                                       ? "freezes of computers"
                                       : "freezes of computers outside the cluster"},
+        {design->pair.present,
+         "faults of the failover software itself, and conflicts of its address"},
         {has.unclustered, "hangs of IIS, recording servers and mobile servers"},
     };
     const char **texts = CS_NEW_ARRAY(arena, const char *, CS_LEN(all));

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "campaign/data_loss.h"
+#include "campaign/split_brain.h"
 #include "models/sql/data_places.h"
 
 static int by_gravity(const void *a, const void *b)
@@ -34,7 +35,11 @@ struct cs_failure_losses cs_failure_losses_of(struct cs_arena *arena,
         const struct cs_loss_rate rate = failure->hazard == NULL
                                              ? (struct cs_loss_rate){0}
                                              : cs_hazard_loss_rate(design, target, failure->hazard);
-        list[i] = (struct cs_failure_loss){failure, loss.most, rate.restored + rate.destroyed};
+        const cs_time split = cs_split_loss_after(design, target, failure->fault.steps,
+                                                  failure->fault.n_steps, failure->hazard)
+                                  .most;
+        list[i] = (struct cs_failure_loss){failure, split > loss.most ? split : loss.most,
+                                           rate.restored + rate.destroyed};
         losses.is_unknown = losses.is_unknown || loss.is_unknown;
     }
     qsort(list, losses.count, sizeof *list, by_gravity);

@@ -78,7 +78,9 @@ void cs_name_failure(struct cs_arena *arena, struct cs_failure *failure)
         /* The design's words stay as they are. */
         failure->label = kind == hazard->name ? kind : with_initial(arena, kind, true);
     } else {
-        const char *part = failure->part == NULL ? NULL : failure->part->name;
+        bool is_of_both = fault != NULL &&
+                          fault->type->part == CS_PT_PAIR; /* listed under the primary */
+        const char *part = failure->part == NULL || is_of_both ? NULL : failure->part->name;
         const char *other = fault == NULL ? NULL : in_brackets(arena, fault->title, kind);
         const char *synonym = fault == NULL ? NULL : synonym_of(fault);
         failure->subject = other == NULL ? part : cs_arena_printf(arena, "%s, %s", part, other);

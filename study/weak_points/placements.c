@@ -6,6 +6,7 @@
 #include "models/actions/hazards.h"
 #include "models/cluster/years.h"
 #include "models/infrastructure/mirror.h"
+#include "models/pair/pair.h"
 #include "models/run.h"
 #include "models/world.h"
 #include "reports/language/language.h"
@@ -65,6 +66,39 @@ static void count_owners(struct cs_placements *all, const struct cs_world *w, si
     all->drawn[all->count++] = (struct drawn){.owners = owners, .times = times};
 }
 
+/* A name as the value of --set, where one that looks like a number needs quotes. */
+static const char *as_value(struct cs_arena *arena, const char *name)
+{
+    return strspn(name, "0123456789-") > 0 ? cs_arena_printf(arena, "\"%s\"", name) : name;
+}
+
+/* A pair has no roles: its only other placement is that with the nodes swapped. */
+static void add_swapped_pair(struct cs_placements *all, size_t times)
+{
+    static const char *const members[CS_PAIR_NODES] = {"Secondary", "Primary"};
+    const struct cs_design *design = all->design;
+    const char **changes = CS_NEW_ARRAY(all->arena, const char *, CS_PAIR_NODES);
+    for (int n = 0; n < CS_PAIR_NODES; n++) {
+        changes[n] = cs_arena_printf(
+            all->arena, "ManagementServerFailover.%s=%s", members[n],
+            as_value(all->arena, design->computers[design->pair.computers[n]].name));
+    }
+    const char *where = CS_FILLED(
+        all->arena, cs_languages[0], CS_T_FINDING_ON_NODE,
+        {"name", design->computers[design->pair.computers[CS_SECONDARY]].name});
+    const struct cs_placement placement = {
+        .is_pair_swapped = true,
+        .changes = changes,
+        .n_changes = CS_PAIR_NODES,
+        .condition = CS_FILLED(all->arena, cs_languages[0], CS_T_FINDING_ROLE_RUNS,
+                               {"role", "XProtect"}, {"where", where})};
+    all->drawn->times -= times;
+    all->drawn[all->count++] = (struct drawn){
+        .owners = all->drawn->owners,
+        .times = times,
+        .placement = CS_COPY_ARRAY(all->arena, &placement, 1)};
+}
+
 struct cs_placements *cs_placements_of(struct cs_arena *arena, const struct cs_scenario *scenario)
 {
     const struct cs_design *design = scenario->design;
@@ -82,6 +116,9 @@ struct cs_placements *cs_placements_of(struct cs_arena *arena, const struct cs_s
         }
         cs_placement_age(w, 0, draw);
         count_owners(all, w, 1);
+    }
+    if (w->use->pair_swapped > 0) {
+        add_swapped_pair(all, (size_t)w->use->pair_swapped * DRAWS / CS_PAIR_SHARES);
     }
     cs_arena_free(scratch);
     all->other_array = cs_other_array_share(design);
@@ -151,10 +188,8 @@ static const struct cs_placement *placement_of(const struct cs_placements *all, 
             const char *role = strchr(group->name, ']') == NULL
                                    ? group->name
                                    : cs_arena_printf(all->arena, "%d", g);
-            struct cs_text change = {0};
-            cs_text_printf(&change, "Groups[%s].OwnerNode=", role);
-            cs_text_printf(&change, strspn(node, "0123456789-") > 0 ? "\"%s\"" : "%s", node);
-            changes[placement->n_changes++] = cs_text_keep(all->arena, &change);
+            changes[placement->n_changes++] = cs_arena_printf(all->arena, "Groups[%s].OwnerNode=%s",
+                                                              role, as_value(all->arena, node));
             moved[placement->count++] = (struct cs_role_owner){
                 group->name, node,
                 group->props[CS_P_AUTO_FAILBACK_TYPE].value == 1 && group->n_preferred > 0};
@@ -192,6 +227,7 @@ static size_t nearest(const struct cs_placements *all, const struct view *view,
     for (size_t i = 0; i < view->choice.count; i++) {
         const int8_t *owners = all->drawn[view->chosen[i]].owners;
         int differ = count_struck(all, view, owners, drawn->owners) * all->design->n_groups;
+        differ += all->design->pair.present && drawn != &all->drawn[view->chosen[i]];
         for (int g = 0; g < all->design->n_groups; g++) {
             differ += kind_of(view, owners[g]) != kind_of(view, drawn->owners[g]);
         }

@@ -65,6 +65,7 @@ struct cs_placement {
     } * moved;           /* the roles that are not where the design has them */
     size_t count;
     const char *array;          /* of a mirror, which serves in place of its first; NULL: none */
+    bool is_pair_swapped;       /* the secondary of a mirrored pair leads */
     const char *const *changes; /* all that for --set: "Groups[App].OwnerNode=N2"; at least one */
     size_t n_changes;
     const char *condition; /* "while the roles run in Room B" */

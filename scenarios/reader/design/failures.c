@@ -514,11 +514,10 @@ static bool defines(const cJSON *own, const cJSON *failure)
 static const char *single_link_of(const struct cs_design *design, int computer)
 {
     int network = design->computers[computer].network;
-    int switches = 0;
-    for (int s = 0; s < design->infrastructure.n_switches; s++) {
-        switches += design->infrastructure.switches[s].network == network;
-    }
-    return network == CS_NONE || switches > 1 ? NULL : design->networks[network].name;
+    int first = 0;
+    return network == CS_NONE || cs_network_switches(design, network, &first) > 1
+               ? NULL
+               : design->networks[network].name;
 }
 
 /* What `init` would write for the servers of a design without a cluster, but for the failures that
