@@ -2,7 +2,7 @@
  *
  *   while reading   store.c (reader.h), store_messages.c, store_names.c
  *   at the end      store_finish.c calls store_clusters.c, store_claims.c, store_writers.c,
- *                   store_match.c, store_order.c and store_inventory.c
+ *                   store_zones.c, store_order.c and store_inventory.c
  */
 #ifndef CS_IMPORT_LOGS_STORE_STATE_H
 #define CS_IMPORT_LOGS_STORE_STATE_H
@@ -127,6 +127,17 @@ static inline struct cs_log_file *cs_store_file(const struct cs_log_store *store
     return store->files.items[place];
 }
 
+static inline struct cs_store_part *cs_store_part_at(const struct cs_log_store *store, size_t place)
+{
+    return store->parts.items[place];
+}
+
+static inline enum cs_file_format cs_store_format(const struct cs_log_store *store,
+                                                  const struct cs_store_part *part)
+{
+    return cs_store_file(store, part->file)->format;
+}
+
 /* ---- store_names.c. Each returns NULL for NULL and for an empty name. ---- */
 
 /* A plain copy, which equal texts share. */
@@ -178,9 +189,8 @@ void cs_store_say_mixed(struct cs_log_store *store, size_t file, const struct cs
 /* Sets the node of each part and record, where it is known. */
 void cs_store_find_writers(struct cs_log_store *store, bool has_configured_nodes);
 
-/* Gives saved events the zone in which other logs have the same ones. Times are still as written.
- */
-void cs_store_match_zones(struct cs_log_store *store);
+/* Sets the offset from UTC of each part. Times are still as written. */
+void cs_store_find_offsets(struct cs_log_store *store);
 
 /* Whether two records can be one Windows event, whatever their times. */
 bool cs_store_is_same_event(const struct cs_log_line *a, const struct cs_log_line *b);
