@@ -1,8 +1,10 @@
-/* import/durations.h: how long starts and stops took on a real cluster. Plain data. */
+/* import/durations.h: how long starts and stops took on a real cluster. Plain data, and
+ * how a design holds it. */
 #ifndef CS_IMPORT_DURATIONS_H
 #define CS_IMPORT_DURATIONS_H
 
 #include "import/evidence.h"
+#include "sim/base/json_writer.h"
 
 enum cs_measured_step {
     CS_MEASURED_ONLINE,       /* of a resource: from the call until it is Online */
@@ -16,9 +18,6 @@ enum cs_measured_step {
     CS_MEASURED_RESTART,  /* both together, where no record lies between them */
     CS_MEASURED_STEPS
 };
-
-/* The source of a Shutdown of 0 s beside the Boot of a CS_MEASURED_RESTART. */
-#define CS_PART_OF_BOOT "included in Boot"
 
 /* All observations of one step of one subject. An observation succeeded, and has its beginning and
  * its end in one log of one node. */
@@ -37,5 +36,34 @@ struct cs_measured_durations {
     const struct cs_measured_duration *list; /* by step, then by subject */
     size_t count;
 };
+
+/* What a node of a design gets. NULL: the member stays as it is. */
+struct cs_node_durations {
+    const struct cs_measured_duration *shutdown, *boot;
+};
+
+/* Chooses among the steps of one node, of which each may be NULL. A whole restart stands in for a
+ * missing boot. It contains the shutdown, which is then a constant of 0 s without observations. */
+static inline struct cs_node_durations
+cs_node_durations_of(const struct cs_measured_duration *shutdown,
+                     const struct cs_measured_duration *boot,
+                     const struct cs_measured_duration *restart)
+{
+    static const struct cs_measured_duration included = {
+        .step = CS_MEASURED_SHUTDOWN, .distribution = "0s", .source = "included in Boot"};
+    return boot == NULL && restart != NULL ? (struct cs_node_durations){&included, restart}
+                                           : (struct cs_node_durations){shutdown, boot};
+}
+
+/* Adds it as the member `name` of a design or, with NULL, as a value alone. */
+static inline void cs_measured_put(struct cs_text *out, const char *name,
+                                   const struct cs_measured_duration *measured)
+{
+    cs_json_begin(out, name, "{");
+    cs_json_text(out, "value", measured->distribution);
+    cs_json_text(out, "provenance", "measured");
+    cs_json_text(out, "source", measured->source);
+    cs_text_puts(out, "}");
+}
 
 #endif

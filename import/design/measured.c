@@ -40,27 +40,10 @@ static const struct cs_measured_duration *find(const struct cs_draft *draft,
     return place < 0 ? NULL : &draft->durations->list[place];
 }
 
-static void put_measured(struct cs_text *out, const char *name, const char *value,
-                         const char *source)
-{
-    cs_json_begin(out, name, "{");
-    cs_json_text(out, "value", value);
-    cs_json_text(out, "provenance", "measured");
-    cs_json_text(out, "source", source);
-    cs_text_puts(out, "}");
-}
-
-static void put_duration(struct cs_text *out, const char *name,
-                         const struct cs_measured_duration *measured)
-{
-    put_measured(out, name, measured->distribution, measured->source);
-}
-
-static void note_use(struct cs_draft *draft, const char *text,
-                     const struct cs_draft_resource *resource)
+static void note_use(struct cs_draft *draft, const char *text, const char *name)
 {
     draft->uses_durations = true;
-    cs_draft_note(draft, CS_IMPORT_MEASURED, CS_DRAFT_DETAIL, text, resource->name);
+    cs_draft_note(draft, CS_IMPORT_MEASURED, CS_DRAFT_DETAIL, text, name);
 }
 
 void cs_draft_put_durations(struct cs_draft *draft, struct cs_text *out,
@@ -74,36 +57,34 @@ void cs_draft_put_durations(struct cs_draft *draft, struct cs_text *out,
                                                           cs_draft_instance(draft, resource))
                                                    : NULL;
     if (online != NULL) {
-        put_duration(out, "OnlineTime", online);
-        note_use(draft, "OnlineTime is measured for {}.", resource);
+        cs_measured_put(out, "OnlineTime", online);
+        note_use(draft, "OnlineTime is measured for {}.", resource->name);
     } else if (start != NULL) {
-        put_duration(out, "OnlineTime", start);
+        cs_measured_put(out, "OnlineTime", start);
         note_use(draft,
                  "OnlineTime of {} is the time until its ERRORLOG says that it is ready. The "
                  "cluster notices that a little later.",
-                 resource);
+                 resource->name);
     }
     if (offline != NULL) {
-        put_duration(out, "OfflineTime", offline);
-        note_use(draft, "OfflineTime is measured for {}.", resource);
+        cs_measured_put(out, "OfflineTime", offline);
+        note_use(draft, "OfflineTime is measured for {}.", resource->name);
     }
 }
 
 void cs_draft_put_restart(struct cs_draft *draft, struct cs_text *out, const char *node)
 {
-    const struct cs_measured_duration *shutdown = find(draft, CS_MEASURED_SHUTDOWN, node);
-    const struct cs_measured_duration *boot = find(draft, CS_MEASURED_BOOT, node);
-    boot = boot != NULL ? boot : find(draft, CS_MEASURED_RESTART, node);
-    if (boot == NULL) {
-        return;
+    const struct cs_node_durations chosen = cs_node_durations_of(
+        find(draft, CS_MEASURED_SHUTDOWN, node), find(draft, CS_MEASURED_BOOT, node),
+        find(draft, CS_MEASURED_RESTART, node));
+    if (chosen.boot != NULL) {
+        cs_measured_put(out, "Boot", chosen.boot);
+        note_use(draft, "Boot is measured for {}, from restarts.", node);
     }
-    put_duration(out, "Boot", boot);
-    if (shutdown != NULL) {
-        put_duration(out, "Shutdown", shutdown);
-    } else if (boot->step == CS_MEASURED_RESTART) {
-        put_measured(out, "Shutdown", "0s", CS_PART_OF_BOOT);
+    if (chosen.shutdown != NULL) {
+        cs_measured_put(out, "Shutdown", chosen.shutdown);
+        if (chosen.shutdown->count > 0) {
+            note_use(draft, "Shutdown is measured for {}.", node);
+        }
     }
-    draft->uses_durations = true;
-    cs_draft_note(draft, CS_IMPORT_MEASURED, CS_DRAFT_DETAIL,
-                  "Boot is measured for {}, from restarts.", node);
 }

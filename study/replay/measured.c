@@ -1,5 +1,4 @@
 /* study/replay/measured.c: puts the durations of a real cluster into the design that planned it. */
-#include "sim/base/json_writer.h"
 #include "study/replay/staging.h"
 
 struct changing {
@@ -10,41 +9,42 @@ struct changing {
     size_t count;
 };
 
-static void add(struct changing *c, const char *path, const char *value, const char *source)
-{
-    struct cs_text json = {0};
-    cs_text_puts(&json, "{");
-    cs_json_text(&json, "value", value);
-    cs_json_text(&json, "provenance", "measured");
-    cs_json_text(&json, "source", source);
-    cs_text_puts(&json, "}");
-    c->list[c->count++] = (struct cs_change){path, cs_text_keep(c->arena, &json)};
-}
-
-/* False: it wasn't measured. */
-static bool use(struct changing *c, enum cs_measured_step step, const char *subject,
-                const char *owner, const char *member)
+/* NULL: it wasn't measured. */
+static const struct cs_measured_duration *find(const struct changing *c, enum cs_measured_step step,
+                                               const char *subject)
 {
     for (size_t i = 0; i < c->durations->count; i++) {
         const struct cs_measured_duration *it = &c->durations->list[i];
         if (it->step == step && cs_same_name(it->subject, subject)) {
-            c->is_used[i] = true;
-            add(c, cs_arena_printf(c->arena, "%s.%s", owner, member), it->distribution, it->source);
-            return true;
+            return it;
         }
     }
-    return false;
+    return NULL;
+}
+
+static void use(struct changing *c, const struct cs_measured_duration *measured, const char *owner,
+                const char *member)
+{
+    if (measured == NULL) {
+        return;
+    }
+    if (measured->count > 0) { /* else it is none of the list */
+        c->is_used[measured - c->durations->list] = true;
+    }
+    const char *path = cs_arena_printf(c->arena, "%s.%s", owner, member);
+    struct cs_text json = {0};
+    cs_measured_put(&json, NULL, measured);
+    c->list[c->count++] = (struct cs_change){path, cs_text_keep(c->arena, &json)};
 }
 
 static void change_node(struct changing *c, int place, const char *name)
 {
     const char *node = cs_arena_printf(c->arena, "Nodes[%d]", place);
-    if (!use(c, CS_MEASURED_BOOT, name, node, "Boot") &&
-        use(c, CS_MEASURED_RESTART, name, node, "Boot")) {
-        add(c, cs_arena_printf(c->arena, "%s.Shutdown", node), "0s", CS_PART_OF_BOOT);
-    } else {
-        (void)use(c, CS_MEASURED_SHUTDOWN, name, node, "Shutdown");
-    }
+    const struct cs_node_durations chosen = cs_node_durations_of(
+        find(c, CS_MEASURED_SHUTDOWN, name), find(c, CS_MEASURED_BOOT, name),
+        find(c, CS_MEASURED_RESTART, name));
+    use(c, chosen.boot, node, "Boot");
+    use(c, chosen.shutdown, node, "Shutdown");
 }
 
 static void change_resource(struct changing *c, const struct cs_design *design,
@@ -52,11 +52,12 @@ static void change_resource(struct changing *c, const struct cs_design *design,
 {
     const char *path = cs_arena_printf(c->arena, "Groups[%s].Resources[%s]",
                                        design->groups[it->group].name, it->name);
-    if (!use(c, CS_MEASURED_ONLINE, it->name, path, "OnlineTime") &&
-        it->type == CS_TYPE_SQL_SERVER && design->sql.present) {
-        (void)use(c, CS_MEASURED_SQL_START, design->sql.instance, path, "OnlineTime");
+    const struct cs_measured_duration *online = find(c, CS_MEASURED_ONLINE, it->name);
+    if (online == NULL && it->type == CS_TYPE_SQL_SERVER && design->sql.present) {
+        online = find(c, CS_MEASURED_SQL_START, design->sql.instance);
     }
-    (void)use(c, CS_MEASURED_OFFLINE, it->name, path, "OfflineTime");
+    use(c, online, path, "OnlineTime");
+    use(c, find(c, CS_MEASURED_OFFLINE, it->name), path, "OfflineTime");
 }
 
 /* Takes back the changes from `first` on, unless they load: a design can imply its core group. */

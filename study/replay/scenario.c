@@ -57,11 +57,8 @@ struct writer {
 
 static void put_time(struct writer *w, const char *name, cs_time time)
 {
-    /* "1.250s" would have two readings. */
-    long long ms = (long long)(time / CS_MS);
-    cs_json_text(&w->out, name,
-                 ms % 1000 == 0 ? cs_arena_printf(w->stage->arena, "%llds", ms / 1000)
-                                : cs_arena_printf(w->stage->arena, "%lldms", ms));
+    char text[32];
+    cs_json_text(&w->out, name, cs_duration_text(time, text, sizeof text));
 }
 
 /* Members are pairs of a name and a value, of which those without a value are left out. */

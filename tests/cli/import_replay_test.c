@@ -145,3 +145,18 @@ Test(import_replay, a_design_gets_a_copy_with_measured_durations_and_stays_as_it
     expect_says("@ import export --design plan.json -o plan.json --force", 2, "plan.json");
     expect_says("cmp plan.json before", 0, "");
 }
+
+#define SHUT_DOWN                                                                                  \
+    "echo '{\"Id\":13,\"Provider\":\"Microsoft-Windows-Kernel-General\",\"Time\":"                 \
+    "\"2026-05-04T08:00:30.000Z\",\"Computer\":\"NODE1\"}' >more.jsonl && " LOG_OF(                \
+        "NODE1", "'08:00:00.000 INFO  The Cluster service was successfully stopped.'")
+
+Test(import_replay, an_imported_design_and_a_copy_both_get_a_shutdown_without_a_boot)
+{
+    expect_says(EXPORT SHUT_DOWN
+                "@ import export/configuration.json -o plan.json --quiet && "
+                "@ import *.log more.jsonl --design plan.json -o a.json --quiet && "
+                "@ import *.log more.jsonl export/configuration.json -o b.json --quiet && "
+                "jq -sc 'map(.Nodes[0].Shutdown.value)' a.json b.json",
+                0, "[\"30000ms\",\"30000ms\"]");
+}
