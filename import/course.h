@@ -87,11 +87,12 @@ struct cs_course_node {
 
 struct cs_course {
     const struct cs_incident *incident;
+    const char *refusal; /* why it can't be replayed, to follow a colon; NULL: it can */
     const struct cs_course_node *nodes;
     size_t n_nodes;
     const struct cs_course_owner *owners; /* before it, as far as the logs show them */
     size_t n_owners;
-    const struct cs_course_step *steps; /* by time; none: the logs don't show what happened */
+    const struct cs_course_step *steps; /* by time; none with a refusal */
     size_t n_steps;
     const struct cs_milestone *const *milestones; /* by time */
     size_t n_milestones;

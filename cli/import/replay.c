@@ -92,25 +92,8 @@ int cs_import_replay(const struct cs_args *args, const struct cs_import *import,
         return status;
     }
     order->course = order->course != NULL ? order->course : course_in(arena, incident, design);
-    if (order->course->n_steps == 0 && incident->type == CS_INCIDENT_WITNESS_FAILED) {
-        cs_say("incident %zu has nothing to compare with a simulation: only the witness failed. "
-               "To see what a design does then, use run DESIGN --fault FailWitness",
-               incident->number);
-        return CS_EXIT_USAGE;
-    }
-    if (order->course->n_steps == 0 && incident->type == CS_INCIDENT_FAILOVER) {
-        cs_say("incident %zu can't be replayed: no record shows why the role failed over. Add the "
-               "cluster log of the node that had it",
-               incident->number);
-        return CS_EXIT_USAGE;
-    }
-    if (order->course->n_steps == 0) {
-        cs_say("incident %zu can't be replayed. A replay begins with a working cluster, and needs "
-               "a record of a lost or "
-               "stopped node, a failed resource of a known role other than the core group, or an "
-               "ordered move or stop. The cluster "
-               "logs of all nodes show the most",
-               incident->number);
+    if (order->course->refusal != NULL) {
+        cs_say("incident %zu can't be replayed: %s", incident->number, order->course->refusal);
         return CS_EXIT_USAGE;
     }
     const struct cs_log_words words = cs_incident_words(arena, report);

@@ -15,13 +15,6 @@ static bool is_on_writer(const struct cs_message *message)
            (signal == CS_SIGNAL_LEAVES && !cs_names_match(message->to, "Orphaned"));
 }
 
-/* Of two nodes, the one that is left has written the records that name none. */
-static bool is_writer_derived(const struct cs_tracing *t)
-{
-    return t->n_nodes == 2 &&
-           (t->first_lost != NULL || t->incident->type == CS_INCIDENT_QUORUM_LOST);
-}
-
 static struct cs_course_owner owner_by_incident(struct cs_tracing *t,
                                                 const struct cs_known_role *role)
 {
@@ -37,8 +30,7 @@ static struct cs_course_owner owner_by_incident(struct cs_tracing *t,
             continue;
         }
         const struct cs_log_line *begin = of->begin.line;
-        bool is_own = is_on_writer(begin->message) &&
-                      (begin->node != NULL || is_writer_derived(t)) &&
+        bool is_own = is_on_writer(begin->message) && cs_tracing_knows_writer(t, begin) &&
                       (of->from_node == NULL || cs_names_match(of->from_node, begin->node));
         int node = is_own ? cs_tracing_writer(t, begin) : cs_tracing_node(t, of->from_node);
         if (node >= 0 ||
@@ -143,7 +135,7 @@ static void find_coverage(struct cs_tracing *t)
     const struct cs_log_line *main = t->incident->main;
     /* No excerpt would leave out a loss of quorum among its other records. */
     for (const struct cs_log_line *line = t->incident->lines; line < t->end; line++) {
-        if ((line->node != NULL || is_writer_derived(t)) &&
+        if (cs_tracing_knows_writer(t, line) &&
             t->evidence->files[line->file].format != CS_FORMAT_ERRORLOG) {
             t->nodes[cs_tracing_writer(t, line)].quorum_until = line->at;
         }
@@ -190,15 +182,6 @@ bool cs_tracing_shows_witness(struct cs_tracing *t)
     return shows;
 }
 
-const struct cs_log_line *cs_tracing_end_of_earlier(const struct cs_tracing *t)
-{
-    const struct cs_log_line *end = t->evidence->lines + t->evidence->n_lines;
-    while (end > t->evidence->lines && end[-1].at >= t->incident->lines[0].at) {
-        end--;
-    }
-    return end;
-}
-
 void cs_tracing_find_state(struct cs_tracing *t)
 {
     enum { MOST_ROLES = 256 }; /* that are searched */
@@ -211,7 +194,7 @@ void cs_tracing_find_state(struct cs_tracing *t)
                                    : (struct cs_course_owner){.role = &inventory->roles[i]};
     }
     find_coverage(t);
-    const size_t end = (size_t)(cs_tracing_end_of_earlier(t) - t->evidence->lines);
+    const size_t end = t->n_earlier;
     const struct cs_log_line *failover = NULL;
     struct later later = {0};
     for (size_t i = end; i > 0 && end - i < CS_TRACING_MOST_EARLIER; i--) {

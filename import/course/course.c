@@ -110,6 +110,32 @@ static struct cs_measured_durations durations_in(struct cs_arena *arena,
     return cs_durations_measure(arena, &part);
 }
 
+static size_t count_earlier(const struct cs_incident *incident)
+{
+    size_t count = incident->evidence->n_lines;
+    while (count > 0 && incident->evidence->lines[count - 1].at >= incident->lines[0].at) {
+        count--;
+    }
+    return count;
+}
+
+static const char *refusal_of(const struct cs_incident *incident, bool has_fault)
+{
+    if (incident->type == CS_INCIDENT_FORM_FAILED || incident->type == CS_INCIDENT_JOIN_FAILED) {
+        return "a node failed to form or join the cluster, and a replay begins with a working one";
+    }
+    if (has_fault) {
+        return NULL;
+    }
+    if (incident->type == CS_INCIDENT_FAILOVER) {
+        return "no record shows why the role failed over. Add the cluster log of the node that had "
+               "it";
+    }
+    return "no record shows a lost or stopped node, a failed witness, a failed resource of a known "
+           "role other than the core group, or an ordered move or stop. Add the cluster logs of "
+           "all nodes";
+}
+
 const struct cs_course *cs_course_of(struct cs_arena *arena, const struct cs_incident *incident,
                                      struct cs_course_cluster cluster)
 {
@@ -119,7 +145,8 @@ const struct cs_course *cs_course_of(struct cs_arena *arena, const struct cs_inc
                              .incident = incident,
                              .evidence = incident->evidence,
                              .subjects = cs_subjects_new(arena, incident->evidence),
-                             .course = course};
+                             .course = course,
+                             .n_earlier = count_earlier(incident)};
     size_t count = incident->n_lines < MOST_RECORDS ? incident->n_lines : MOST_RECORDS;
     do {
         t->end = incident->lines + count;
@@ -139,10 +166,8 @@ const struct cs_course *cs_course_of(struct cs_arena *arena, const struct cs_inc
     course->nodes = t->nodes;
     course->n_nodes = t->n_nodes;
     course->steps = t->steps.list;
-    /* A run begins with a cluster that works. */
-    const bool was_formed = incident->type != CS_INCIDENT_FORM_FAILED &&
-                            incident->type != CS_INCIDENT_JOIN_FAILED;
-    course->n_steps = first != NULL && was_formed ? t->steps.count : 0;
+    course->refusal = refusal_of(incident, first != NULL);
+    course->n_steps = course->refusal == NULL ? t->steps.count : 0;
     course->milestones = (const struct cs_milestone *const *)t->milestones.list;
     course->n_milestones = t->milestones.count;
     course->own = durations_in(arena, incident->evidence, incident->lines, incident->n_lines);

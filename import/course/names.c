@@ -111,6 +111,15 @@ int cs_tracing_writer(struct cs_tracing *t, const struct cs_log_line *line)
     return lost == 0 && t->n_nodes > 1 ? 1 : 0;
 }
 
+/* Of two nodes, the one that is left has written the records that name none. So has one that lost
+ * quorum, but what comes online may then be on the other. */
+bool cs_tracing_knows_writer(const struct cs_tracing *t, const struct cs_log_line *line)
+{
+    const bool is_of_outsider = t->incident->type == CS_INCIDENT_QUORUM_LOST &&
+                                cs_signal_of(line->message) != CS_SIGNAL_UP;
+    return line->node != NULL || (t->n_nodes == 2 && (t->first_lost != NULL || is_of_outsider));
+}
+
 int cs_tracing_subject(struct cs_tracing *t, const struct cs_log_line *line)
 {
     const char *name = line->message->subject;

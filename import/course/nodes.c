@@ -402,7 +402,7 @@ static void read_earlier_witness(struct following *f)
 {
     struct cs_tracing *t = f->t;
     const struct cs_log_line *first = t->incident->lines;
-    const struct cs_log_line *end = cs_tracing_end_of_earlier(t);
+    const struct cs_log_line *end = t->evidence->lines + t->n_earlier;
     for (const struct cs_log_line *after = end;
          t->incident->type == CS_INCIDENT_QUORUM_LOST && after > t->evidence->lines &&
          end - after < CS_TRACING_MOST_EARLIER;

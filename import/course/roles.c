@@ -37,9 +37,7 @@ static struct resource_state *state_of(struct following *f, const struct cs_log_
 /* A node that is unknown stays so: a guess would pass for a disagreement. */
 static const char *place_of(struct cs_tracing *t, const struct cs_log_line *line)
 {
-    return line->node != NULL || (t->n_nodes == 2 && t->first_lost != NULL)
-               ? cs_tracing_name(t, cs_tracing_writer(t, line))
-               : NULL;
+    return cs_tracing_knows_writer(t, line) ? cs_tracing_name(t, cs_tracing_writer(t, line)) : NULL;
 }
 
 /* ---- Resources ---- */

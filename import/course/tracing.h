@@ -19,6 +19,7 @@ struct cs_tracing {
     struct cs_course *course;
     /* The incident's records up to here are traced. */
     const struct cs_log_line *end;
+    size_t n_earlier; /* of the evidence's records, those before the incident */
     struct cs_course_node nodes[CS_MOST_LOGGED_NODES];
     size_t n_nodes;
     bool has_witness;       /* by the design; without one, by the logs */
@@ -41,6 +42,9 @@ int cs_tracing_node(struct cs_tracing *t, const char *name);
 int cs_tracing_writer(struct cs_tracing *t, const struct cs_log_line *line);
 int cs_tracing_subject(struct cs_tracing *t, const struct cs_log_line *line);
 
+/* Whether that writer is stated or follows from the incident; else it is a guess. */
+bool cs_tracing_knows_writer(const struct cs_tracing *t, const struct cs_log_line *line);
+
 /* NULL for -1. */
 const char *cs_tracing_name(const struct cs_tracing *t, int node);
 
@@ -56,9 +60,6 @@ struct cs_course_step *cs_tracing_step(struct cs_tracing *t, enum cs_step_type t
 /* ---- before.c ---- */
 
 enum { CS_TRACING_MOST_EARLIER = 100000 }; /* records that are searched for the state before */
-
-/* The end of the evidence's records that are earlier than the incident. */
-const struct cs_log_line *cs_tracing_end_of_earlier(const struct cs_tracing *t);
 
 bool cs_tracing_shows_witness(struct cs_tracing *t);
 

@@ -45,7 +45,6 @@ Test(import_replay, a_witness_that_failed_earlier_is_still_gone)
                 "Group' failed.\" >>EAST_cluster.log && " REPLAY("EAST_cluster.log --incident 2",
                                                                  "[.outcome, .stepsText]"),
                 0, "[\"reproduced\",\"Replayed: the witness fails; WEST loses power.\"]");
-    expect_says("@ import EAST_cluster.log --incident 1 --replay", 2, "only the witness failed");
 }
 
 Test(import_replay, it_begins_with_the_owners_before_the_incident, .timeout = 300)
@@ -159,4 +158,13 @@ Test(import_replay, an_imported_design_and_a_copy_both_get_a_shutdown_without_a_
                 "@ import *.log more.jsonl export/configuration.json -o b.json --quiet && "
                 "jq -sc 'map(.Nodes[0].Shutdown.value)' a.json b.json",
                 0, "[\"30000ms\",\"30000ms\"]");
+}
+
+Test(import_replay, a_refusal_names_its_own_reason)
+{
+    expect_says(
+        LOG_OF("EAST",
+               "\"08:00:00.000 ERR   Node 'EAST' failed to form a cluster.\"") "@ import *.log "
+                                                                               "--replay",
+        2, "failed to form or join");
 }
