@@ -8,6 +8,12 @@
 
 enum { CS_COURSE_MOST_STEPS = 64, CS_COURSE_MOST_MILESTONES = 400 };
 
+/* The subject of the witness's milestones: not all of its records have its name. */
+#define CS_THE_WITNESS "witness"
+/* Assumed: failures of the witness that follow each other within this time are one attempt, with
+ * its restarts on each node. WitnessRestartInterval is at least 5 min. */
+#define CS_WITNESS_ATTEMPT (3 * CS_MINUTE)
+
 /* What both a log and a run can show. Names never change: JSON has them. */
 enum cs_milestone_type {
 #define MILESTONE(symbol, name) CS_MILESTONE_##symbol,

@@ -164,24 +164,6 @@ static bool is_own_role(const struct cs_tracing *t, const char *name)
     return is_own;
 }
 
-bool cs_tracing_shows_witness(struct cs_tracing *t)
-{
-    const struct cs_inventory *inventory = &t->evidence->inventory;
-    bool shows = false;
-    for (const struct cs_log_line *line = t->incident->lines; line < t->end; line++) {
-        const struct cs_log_subject *resource = cs_subject_resource(t->subjects, line->message);
-        shows = shows || line->message->type == CS_MESSAGE_WITNESS_FAILED ||
-                line->message->type == CS_MESSAGE_QUORUM_AT_RISK ||
-                (resource != NULL && resource->is_witness);
-    }
-    for (size_t i = 0; i < inventory->n_resources; i++) {
-        shows = shows ||
-                cs_subject_named(t->subjects, CS_SUBJECT_RESOURCE, inventory->resources[i].name)
-                    ->is_witness;
-    }
-    return shows;
-}
-
 void cs_tracing_find_state(struct cs_tracing *t)
 {
     enum { MOST_ROLES = 256 }; /* that are searched */

@@ -98,6 +98,9 @@ static void trace(struct cs_tracing *t, struct cs_course_cluster cluster)
     t->has_witness = cluster.n_nodes > 0 ? cluster.has_witness : t->course->has_witness;
     cs_tracing_add_roles(t);
     cs_tracing_add_nodes(t);
+    if (t->incident->type == CS_INCIDENT_WITNESS_FAILED && first_fault(t) == NULL) {
+        cs_tracing_add_lone_witness(t);
+    }
 }
 
 static struct cs_measured_durations durations_in(struct cs_arena *arena,

@@ -100,26 +100,11 @@ static unsigned ways_of_loss(struct following *f, const struct cs_log_line *line
     return ways;
 }
 
-static bool is_of_witness(struct following *f, const struct cs_log_line *line)
-{
-    const struct cs_log_subject *resource = cs_subject_resource(f->t->subjects, line->message);
-    return resource != NULL && resource->is_witness;
-}
-
-/* A witness that another node has won is no failed one. */
-static bool is_witness_failure(struct following *f, const struct cs_log_line *line)
-{
-    enum cs_incident_type trouble = cs_trouble_of(line->message);
-    return (trouble == CS_INCIDENT_WITNESS_FAILED ||
-            (trouble == CS_INCIDENT_RESOURCE_FAILED && is_of_witness(f, line))) &&
-           !cs_has_words(line->message->text, "is better than");
-}
-
 static bool misses_witness(struct following *f, const struct cs_log_line *line)
 {
     const struct cs_log_line *next = line;
     while (next < f->t->end && cs_is_within(line, next, CS_NOTICED) &&
-           !is_witness_failure(f, next)) {
+           !cs_tracing_is_witness_failure(f->t, next)) {
         next++;
     }
     return next < f->t->end && cs_is_within(line, next, CS_NOTICED);
@@ -286,7 +271,7 @@ static void read_windows(struct following *f, const struct cs_log_line *line, in
 static void read_witness(struct following *f, const struct cs_log_line *line)
 {
     /* A node that is cut off can't reach a witness that works. */
-    if (is_witness_failure(f, line) && !f->lacks_witness &&
+    if (cs_tracing_is_witness_failure(f->t, line) && !f->lacks_witness &&
         f->nodes[cs_tracing_writer(f->t, line)].gone == NO_STEP) {
         f->lacks_witness = true;
         cs_instant at = line->at;
@@ -298,7 +283,7 @@ static void read_witness(struct following *f, const struct cs_log_line *line)
             at = has_led_to_it && step->at < at ? step->at : at;
         }
         (void)cs_tracing_step(f->t, CS_STEP_WITNESS_FAILS, NULL, at);
-    } else if (f->lacks_witness && is_of_witness(f, line) &&
+    } else if (f->lacks_witness && cs_tracing_is_of_witness(f->t, line) &&
                cs_signal_of(line->message) == CS_SIGNAL_UP) {
         f->lacks_witness = false;
         (void)cs_tracing_step(f->t, CS_STEP_WITNESS_RETURNS, NULL, line->at - CS_TOGETHER);
@@ -409,10 +394,10 @@ static void read_earlier_witness(struct following *f)
          after--) {
         const struct cs_log_line *line = after - 1;
         if (line->message->type == CS_MESSAGE_QUORUM_REGAINED ||
-            (is_of_witness(f, line) && cs_signal_of(line->message) == CS_SIGNAL_UP)) {
+            (cs_tracing_is_of_witness(f->t, line) && cs_signal_of(line->message) == CS_SIGNAL_UP)) {
             return;
         }
-        if (is_witness_failure(f, line)) {
+        if (cs_tracing_is_witness_failure(f->t, line)) {
             f->lacks_witness = t->course->has_witness = true;
             t->course->witness_failure = line;
             (void)cs_tracing_step(t, CS_STEP_WITNESS_FAILS, NULL, first->at);

@@ -2,6 +2,7 @@
  *
  *   names.c    which node a record means     nodes.c    losses and returns of nodes, and quorum
  *   before.c   the state before it           roles.c    failures, moves and starts
+ *   witness.c  the witness
  */
 #ifndef CS_IMPORT_COURSE_TRACING_H
 #define CS_IMPORT_COURSE_TRACING_H
@@ -61,12 +62,18 @@ struct cs_course_step *cs_tracing_step(struct cs_tracing *t, enum cs_step_type t
 
 enum { CS_TRACING_MOST_EARLIER = 100000 }; /* records that are searched for the state before */
 
+/* ---- witness.c ---- */
+
+bool cs_tracing_is_of_witness(struct cs_tracing *t, const struct cs_log_line *line);
+bool cs_tracing_is_witness_failure(struct cs_tracing *t, const struct cs_log_line *line);
 bool cs_tracing_shows_witness(struct cs_tracing *t);
 
 /* ---- The parts, in their order ---- */
 
 void cs_tracing_add_roles(struct cs_tracing *t);
 void cs_tracing_add_nodes(struct cs_tracing *t);
+/* Replaces the steps, where these have no fault for which the witness only sets the scene. */
+void cs_tracing_add_lone_witness(struct cs_tracing *t);
 void cs_tracing_find_state(struct cs_tracing *t);
 
 #endif

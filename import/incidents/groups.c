@@ -554,12 +554,22 @@ static bool follow_witness(struct grouping *g, const struct record *r)
            cs_is_within(g->witness->last, r->line, CS_QUIET) && !goes_on_with_topic(r);
 }
 
+/* The return of the witness ends its failure, and is no news that would draw in other trouble. */
+static void take_witness_return(struct grouping *g, const struct cs_log_line *line)
+{
+    if (cs_is_within(g->witness->last, line, CS_RETRIED) &&
+        group_at(g, g->witness->group)->type == CS_INCIDENT_WITNESS_FAILED) {
+        g->owners[place_of(g, line)] = g->witness->group;
+    }
+}
+
 static void read_record(struct grouping *g, const struct cs_log_line *line)
 {
     struct record r = {.line = line, .change = cs_views_read(&g->tracker, line)};
     if (g->takes_any_error && cs_is_excerpt_error(g->evidence, line)) {
         r.change.trouble = CS_INCIDENT_ERROR;
     }
+    const bool lacked_witness = g->witness->is_away;
     r.is_of_witness = follow_witness(g, &r);
     r.topic = topic_of(g, &r);
     r.is_of_role = r.change.subject != NULL && r.change.subject->kind == CS_SUBJECT_ROLE;
@@ -572,6 +582,9 @@ static void read_record(struct grouping *g, const struct cs_log_line *line)
         group = group != 0 ? group : begin_group(g, &r);
     }
     if (group == 0) {
+        if (lacked_witness && !g->witness->is_away) {
+            take_witness_return(g, line);
+        }
         return;
     }
     if (r.change.trouble == CS_INCIDENT_RESOURCE_FAILED && r.change.subject != NULL) {

@@ -6,6 +6,8 @@
 
 /* Observation time after the last logged milestone. */
 #define AFTERMATH (15 * CS_MINUTE)
+/* The same after the return of the witness, which the cluster may try only once an hour. */
+#define WITNESS_AFTERMATH (CS_HOUR + AFTERMATH)
 
 /* The place of the step in which the node of this one went. */
 static size_t going_of(const struct cs_stage *stage, size_t step)
@@ -168,6 +170,11 @@ static void put_witness(struct writer *w, size_t step)
     } else {
         ACT(w, step, fails ? "FailDisk" : "RepairDisk", {"disk", w->design->disks[disk].name});
     }
+    /* The logs date the failed check. A run's own check might miss a short failure. */
+    if (w->stage->steps[step]->effect != NULL) {
+        ACT(w, step, "Test-ClusterResourceFailure",
+            {"resource", w->design->resources[w->design->witness].name});
+    }
 }
 
 /* A group without replicas stands for its instance by its resource. */
@@ -273,6 +280,11 @@ static bool is_last_of_role(const struct cs_stage *stage, size_t place)
     return true;
 }
 
+static bool ends_with_witness(const struct cs_stage *stage)
+{
+    return stage->milestones[stage->n_milestones - 1]->type == CS_MILESTONE_WITNESS_ONLINE;
+}
+
 static void put_event(struct writer *w, int id, bool is_logged)
 {
     cs_json_begin(&w->out, NULL, "{");
@@ -302,6 +314,13 @@ static void put_expectations(struct writer *w)
         if (node_name(w->design, it->node) != NULL && !w->reading->has_chance) {
             cs_json_text(&w->out, "on", node_name(w->design, it->node));
         }
+        cs_json_flag(&w->out, "atEnd", true);
+        cs_text_puts(&w->out, "}");
+    }
+    if (ends_with_witness(stage)) {
+        cs_json_begin(&w->out, NULL, "{");
+        cs_json_text(&w->out, "resource", w->design->resources[w->design->witness].name);
+        cs_json_text(&w->out, "is", "Online");
         cs_json_flag(&w->out, "atEnd", true);
         cs_text_puts(&w->out, "}");
     }
@@ -338,7 +357,9 @@ const char *cs_reading_scenario(const struct cs_stage *stage, const struct cs_re
         last = reading->times[i] > last ? reading->times[i] : last;
     }
     cs_text_puts(&w.out, "]");
-    put_time(&w, "until", (last / CS_MINUTE + 1) * CS_MINUTE + AFTERMATH);
+    put_time(&w, "until",
+             (last / CS_MINUTE + 1) * CS_MINUTE +
+                 (ends_with_witness(stage) ? WITNESS_AFTERMATH : AFTERMATH));
     put_expectations(&w);
     cs_text_puts(&w.out, "}");
     struct cs_text file = {0};

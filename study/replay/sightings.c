@@ -15,6 +15,7 @@ struct watch {
     const char **owners;          /* by group */
     cs_time silent[CS_NODES_MAX]; /* when its heartbeats were last missed for too long; 0: never */
     cs_nodes unsure;              /* that have lost quorum, or wait for the witness */
+    cs_time witness_failure;      /* the last one; 0: it is online */
 };
 
 static void see(struct watch *watch, enum cs_milestone_type type, const char *subject,
@@ -88,6 +89,17 @@ static void read_service(struct watch *watch, const struct cs_record *record)
     }
 }
 
+static void see_witness(struct watch *watch, bool is_online, cs_time at)
+{
+    const bool was_online = watch->witness_failure == 0;
+    if (is_online && !was_online) {
+        see(watch, CS_MILESTONE_WITNESS_ONLINE, CS_THE_WITNESS, NULL, at);
+    } else if (!is_online && (was_online || at - watch->witness_failure > CS_WITNESS_ATTEMPT)) {
+        see(watch, CS_MILESTONE_WITNESS_FAILED, CS_THE_WITNESS, NULL, at);
+    }
+    watch->witness_failure = is_online ? 0 : at;
+}
+
 static void read_resource(struct watch *watch, const struct cs_record *record)
 {
     const int place = cs_stage_resource(watch->design, cs_story_name(record->subject));
@@ -96,6 +108,9 @@ static void read_resource(struct watch *watch, const struct cs_record *record)
         const struct cs_resource *it = &watch->design->resources[place];
         see(watch, is_online ? CS_MILESTONE_RESOURCE_ONLINE : CS_MILESTONE_RESOURCE_FAILED,
             it->name, watch->owners[it->group], record->t_us);
+        if (place == watch->design->witness) {
+            see_witness(watch, is_online, record->t_us);
+        }
     }
 }
 

@@ -69,6 +69,7 @@ static enum part part_of_step(enum cs_step_type type)
 static enum part part_of_milestone(enum cs_milestone_type type)
 {
     return type <= CS_MILESTONE_NODE_JOINED       ? NODE
+           : type <= CS_MILESTONE_WITNESS_ONLINE  ? WITNESS
            : type <= CS_MILESTONE_RESOURCE_ONLINE ? RESOURCE
                                                   : ROLE;
 }
@@ -82,7 +83,7 @@ static const char *lacking(const struct cs_design *design, enum part part, const
                 : part == ROLE     ? cs_stage_group(design, name)
                                    : design->witness;
     if (place == CS_NONE) {
-        return part == WITNESS ? "witness" : name;
+        return part == WITNESS ? CS_THE_WITNESS : name;
     }
     return node != NULL && cs_stage_node(design, node) == CS_NONE ? node : NULL;
 }
@@ -119,6 +120,11 @@ static bool take_steps(struct cs_stage *stage, struct cs_text *why)
         const enum part part = part_of_step(step->type);
         const char *name = lacking(stage->design, part, step->subject, step->node);
         if (step->effect != NULL && !has_zero) {
+            if (name != NULL && part == WITNESS) {
+                cs_text_puts(why, "The incident is a failure of the witness, but the design has "
+                                  "none. A design needs the Quorum of the real cluster.");
+                return false;
+            }
             if (name != NULL) {
                 say_lack(stage, "begins with", name == step->subject ? part : NODE, name, why);
                 return false;

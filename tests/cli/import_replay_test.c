@@ -168,3 +168,27 @@ Test(import_replay, a_refusal_names_its_own_reason)
                                                                                "--replay",
         2, "failed to form or join");
 }
+
+#define WITNESS(time, change)                                                                      \
+    "'" time ".000 INFO  [RCM] TransitionToState(File Share Witness) " change ".' "
+#define WITNESS_FAILS      WITNESS("08:00:00", "Online-->ProcessingFailure")
+#define WITNESS_BACK(time) WITNESS(time, "OnlinePending-->Online")
+#define VERDICTS           "[.outcome, .milestones[].verdict]"
+
+Test(import_replay, a_witness_failure_alone_is_replayed_with_its_return)
+{
+    expect_says(LOG_OF("EAST", WITNESS_FAILS) REPLAY("*.log", "[.outcome, .outagesText]"), 0,
+                "[\"not-compared\",\"In the simulation, no role is interrupted.\"]");
+    expect_says(LOG_OF("EAST", WITNESS_FAILS WITNESS_BACK("08:05:00")) REPLAY("*.log", VERDICTS), 0,
+                "[\"other-times\",\"zero\",\"earlier\"]");
+    expect_says(LOG_OF("EAST", WITNESS_FAILS WITNESS_BACK("08:15:06"))
+                    REPLAY("*.log --save s.json", VERDICTS),
+                0, "[\"reproduced\",\"zero\",\"inside\"]");
+    expect_says("@ run s.json --runs 1", 0, "");
+    expect_says(LOG_OF("EAST", WITNESS_FAILS WITNESS_BACK("08:00:20"))
+                    REPLAY("*.log", ".milestones[1].most_us < 60e6"),
+                0, "true");
+    expect_says("@ import *.log --replay --design " CS_SOURCE_DIR
+                "/scenarios/designs/quorum-2.json",
+                2, "the design has none");
+}
