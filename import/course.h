@@ -107,8 +107,9 @@ struct cs_course {
     /* Times count from here: from the first fault if missed heartbeats date it, and else from the
      * first step's effect. */
     cs_instant zero;
-    cs_time silence;  /* of a dated fault: from the last heartbeat until its loss; else 0 */
-    bool has_witness; /* the logs show one */
+    cs_time silence;   /* of a dated fault: from the last heartbeat until its loss; else 0 */
+    int64_t threshold; /* with a silence: the heartbeats that were missed until a route was down */
+    bool has_witness;  /* the logs show one */
     const struct cs_log_line *witness_failure; /* an earlier one that lasts; NULL: none */
     size_t n_earlier_failures;        /* of resources of its roles, in the 15 minutes before it */
     size_t n_earlier_failovers;       /* of its roles, in the six hours before it */

@@ -43,7 +43,8 @@ static const struct cs_course *course_in(struct cs_arena *arena, const struct cs
     }
     return cs_course_of(
         arena, incident,
-        (struct cs_course_cluster){nodes, (size_t)design->n_nodes, design->witness != CS_NONE});
+        (struct cs_course_cluster){nodes, (size_t)design->n_nodes, design->witness != CS_NONE,
+                                   design->props[CS_P_SAME_SUBNET_DELAY].value * CS_MS});
 }
 
 /* Sets the source and the basis of an order without --design, and for logs alone its course. */

@@ -93,6 +93,7 @@ static void trace(struct cs_tracing *t, struct cs_course_cluster cluster)
     t->steps.count = t->milestones.count = t->n_nodes = 0;
     t->first_lost = NULL;
     t->dated = NULL;
+    t->heartbeat = cluster.heartbeat > 0 ? cluster.heartbeat : CS_SECOND;
     cs_tracing_list_nodes(t, cluster.nodes, cluster.n_nodes);
     t->course->has_witness = cs_tracing_shows_witness(t);
     t->has_witness = cluster.n_nodes > 0 ? cluster.has_witness : t->course->has_witness;

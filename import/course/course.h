@@ -10,6 +10,7 @@ struct cs_course_cluster {
     const char *const *nodes; /* nodes without a name in the logs are matched to these */
     size_t n_nodes;
     bool has_witness;
+    cs_time heartbeat; /* the time between two; 0: the default of 1 s */
 };
 
 /* With a `cluster` without nodes, the course has the nodes of the logs, and at least two. */

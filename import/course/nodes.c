@@ -21,7 +21,6 @@ struct following {
     struct cs_tracing *t;
     struct node_state nodes[CS_MOST_LOGGED_NODES];
     const struct cs_log_line *silence; /* the last sign that heartbeats were missing */
-    const struct cs_log_line *missed;  /* the last such warning with a percentage */
     bool lacks_witness;
 };
 
@@ -80,10 +79,8 @@ static void go(struct following *f, int node, unsigned ways, const struct cs_log
     struct cs_course_step *step = &t->steps.list[state->gone];
     step->effect = step->effect != NULL ? step->effect : effect;
     if (t->dated == NULL && step->effect == effect && effect != NULL &&
-        cs_is_within(f->missed, line, CS_NOTICED) && cs_same_writer(f->missed, line) &&
-        cs_silence_before(f->missed, line) >= 0) {
-        t->dated = line;
-        t->course->silence = line->at - f->missed->at + cs_silence_before(f->missed, line);
+        (ways & WAY(CUT_OFF)) != 0) {
+        cs_tracing_date_loss(t, line);
     }
 }
 
@@ -309,7 +306,6 @@ static void read_record(struct following *f, const struct cs_log_line *line)
     case CS_MESSAGE_HEARTBEATS_MISSED:
     case CS_MESSAGE_ROUTE_DOWN:
         f->silence = line;
-        f->missed = line->message->value > 0 ? line : f->missed;
         break;
     case CS_MESSAGE_CONNECTION_LOST:
     case CS_MESSAGE_NODE_REMOVED:

@@ -2,7 +2,7 @@
  *
  *   names.c    which node a record means     nodes.c    losses and returns of nodes, and quorum
  *   before.c   the state before it           roles.c    failures, moves and starts
- *   witness.c  the witness
+ *   witness.c  the witness                   dating.c   the last heartbeat of a lost node
  */
 #ifndef CS_IMPORT_COURSE_TRACING_H
 #define CS_IMPORT_COURSE_TRACING_H
@@ -24,6 +24,7 @@ struct cs_tracing {
     struct cs_course_node nodes[CS_MOST_LOGGED_NODES];
     size_t n_nodes;
     bool has_witness;       /* by the design; without one, by the logs */
+    cs_time heartbeat;      /* the time between two */
     const char *first_lost; /* the first node that another one loses, by its name; NULL: none */
     const struct cs_log_line *dated; /* the first loss with a `silence`; NULL: none */
     CS_LIST_OF(struct cs_course_step) steps;
@@ -61,6 +62,12 @@ struct cs_course_step *cs_tracing_step(struct cs_tracing *t, enum cs_step_type t
 /* ---- before.c ---- */
 
 enum { CS_TRACING_MOST_EARLIER = 100000 }; /* records that are searched for the state before */
+
+/* ---- dating.c ---- */
+
+/* Sets `dated`, and the course's `silence` and `threshold`, if a warning of missed heartbeats dates
+ * the fault behind this record of the incident. */
+void cs_tracing_date_loss(struct cs_tracing *t, const struct cs_log_line *loss);
 
 /* ---- witness.c ---- */
 

@@ -178,10 +178,9 @@ static void put_cluster(struct cs_text *out, const struct cs_course *course)
     cs_json_text(out, "Name", inventory->cluster != NULL ? inventory->cluster : "Cluster");
     if (course->silence > 0) { /* at the default of a heartbeat each second */
         enum { DEFAULT_ACROSS = 20 };
-        const int64_t threshold = (course->silence + CS_SECOND / 2) / CS_SECOND;
-        cs_json_integer(out, "SameSubnetThreshold", threshold);
-        if (threshold > DEFAULT_ACROSS) { /* it can't be lower */
-            cs_json_integer(out, "CrossSubnetThreshold", threshold);
+        cs_json_integer(out, "SameSubnetThreshold", course->threshold);
+        if (course->threshold > DEFAULT_ACROSS) { /* it can't be lower */
+            cs_json_integer(out, "CrossSubnetThreshold", course->threshold);
         }
     }
     cs_text_puts(out, "}");

@@ -67,6 +67,7 @@ static bool tell_route(struct cs_message *message)
 {
     if (strstr(message->text, "has missed") != NULL) {
         message->type = CS_MESSAGE_HEARTBEATS_MISSED;
+        message->value = strstr(message->text, " 40 percent") != NULL ? 40 : 0;
         return true;
     }
     if (strstr(message->text, "has established") != NULL) {

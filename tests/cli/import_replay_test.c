@@ -192,3 +192,30 @@ Test(import_replay, a_witness_failure_alone_is_replayed_with_its_return)
                 "/scenarios/designs/quorum-2.json",
                 2, "the design has none");
 }
+
+#define MISSED(time, count, host)                                                                  \
+    "'" time ".000 INFO  [IM] got event: LocalEndpoint 10.0.0.1:~3343~ has missed " count          \
+    " consecutive heartbeats from 10.0.0." host ":~3343~' "
+#define ROUTE_DOWN                                                                                 \
+    "'08:00:20.000 INFO  [IM] Marking Route from 10.0.0.1:~3343~ to 10.0.0.2:~3343~ as down' "
+#define REMOVED                                                                                    \
+    "\"08:00:20.600 ERR   Cluster node 'WEST' was removed from the active failover cluster "       \
+    "membership.\" "
+#define DATING(options) REPLAY("*.log " options, "[.zero[11:23], .milestones[0].verdict]")
+
+Test(import_replay, each_warning_of_missed_heartbeats_dates_the_fault)
+{
+    const char *dated = "[\"08:00:00.000\",\"inside\"]";
+    expect_says(LOG_OF("EAST", MISSED("08:00:08", "two-fifth", "2") REMOVED) DATING(""), 0, dated);
+    expect_says(LOG_OF("EAST", MISSED("08:00:02", "two", "2") REMOVED) DATING("--save s.json"), 0,
+                dated);
+    expect_says(
+        "jq .design s.json >d.json && " DATING("--design d.json --set Cluster.SameSubnetDelay=500"),
+        0, "[\"08:00:01.000\",\"later\"]");
+}
+
+Test(import_replay, a_warning_about_another_route_dates_nothing)
+{
+    expect_says(LOG_OF("EAST", MISSED("08:00:12", "two", "3") ROUTE_DOWN REMOVED) DATING(""), 0,
+                "[\"08:00:20.600\",\"zero\"]");
+}

@@ -194,7 +194,7 @@ static const struct cs_incident_replay *replay_of(const struct trip *trip,
     static const char *const nodes[MOST_SIMULATED_NODES] = {"N1", "N2", "N3", "N4"};
     const char *design = trip->cluster->design;
     const struct cs_course_cluster known = {nodes, (size_t)trip->cluster->n_nodes,
-                                            strstr(design, "FileShare") != NULL};
+                                            strstr(design, "FileShare") != NULL, CS_SECOND};
     struct cs_replay_order *order = CS_NEW(trip->arena, struct cs_replay_order);
     *order = (struct cs_replay_order){.course = cs_course_of(trip->arena, incident, known),
                                       .source = cs_source_of_bytes(trip->arena, "design.json",
