@@ -554,6 +554,28 @@ static bool follow_witness(struct grouping *g, const struct record *r)
            cs_is_within(g->witness->last, r->line, CS_QUIET) && !goes_on_with_topic(r);
 }
 
+/* Whether a role leaves Online because of a resource whose failure is logged just after that. */
+static bool precedes_failure(const struct grouping *g, const struct record *r)
+{
+    if (r->change.trouble != CS_INCIDENT_ROLE_STOPPED ||
+        r->line->message->type != CS_MESSAGE_ROLE_STATE ||
+        r->change.subject->purpose != CS_ROLE_FOR_USERS ||
+        cs_is_within(r->change.subject->view->role.order, r->line, CS_SAME_CHANGE)) {
+        return false;
+    }
+    const struct cs_log_line *end = g->evidence->lines + g->evidence->n_lines;
+    for (const struct cs_log_line *next = r->line + 1;
+         next < end && next - r->line <= MOST_RECORDS_BETWEEN &&
+         cs_is_within(r->line, next, CS_SAME_CHANGE);
+         next++) {
+        if (cs_trouble_of(next->message) == CS_INCIDENT_RESOURCE_FAILED &&
+            cs_subject_role(g->tracker.subjects, next->message) == r->change.subject) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The return of the witness ends its failure, and is no news that would draw in other trouble. */
 static void take_witness_return(struct grouping *g, const struct cs_log_line *line)
 {
@@ -568,6 +590,8 @@ static void read_record(struct grouping *g, const struct cs_log_line *line)
     struct record r = {.line = line, .change = cs_views_read(&g->tracker, line)};
     if (g->takes_any_error && cs_is_excerpt_error(g->evidence, line)) {
         r.change.trouble = CS_INCIDENT_ERROR;
+    } else if (precedes_failure(g, &r)) {
+        r.change.trouble = CS_INCIDENT_RESOURCE_FAILED;
     }
     const bool lacked_witness = g->witness->is_away;
     r.is_of_witness = follow_witness(g, &r);

@@ -219,3 +219,25 @@ Test(import_replay, a_warning_about_another_route_dates_nothing)
     expect_says(LOG_OF("EAST", MISSED("08:00:12", "two", "3") ROUTE_DOWN REMOVED) DATING(""), 0,
                 "[\"08:00:20.600\",\"zero\"]");
 }
+
+#define FILES(time, from, to)                                                                      \
+    "\"" time " INFO  Group 'Files' has transitioned from state '" from "' to state '" to "'.\" "
+#define FAILS(time)                                                                                \
+    FILES(time ".000", "Online", "Pending")                                                        \
+    "\"" time ".010 ERR   Cluster resource 'D' of type 'Generic Service' in clustered role "       \
+              "'Files' failed.\" "
+#define BACK(time) FILES(time ".000", "Pending", "Online")
+#define COUNT      "@ import *.log --json | jq .incidentCount"
+
+Test(import_replay, a_failure_repeats_although_its_role_is_logged_first)
+{
+    expect_says(LOG_OF("EAST", FAILS("08:00:00") BACK("08:00:05")
+                                   FILES("08:05:00.000", "Online", "Pending")) COUNT,
+                0, "2");
+    expect_says(LOG_OF("EAST", FAILS("08:00:00") BACK("08:00:05") FAILS("08:05:00"))
+                    LOG_OF("WEST", FILES("08:05:01.000", "Offline", "Pending") BACK("08:05:06"))
+                        COUNT,
+                0, "1");
+    expect_says(REPLAY("*.log", "[.stepsText, .readings[0].runsAlike]"), 0,
+                "resource D fails; resource D fails.\",100]");
+}
