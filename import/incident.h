@@ -98,6 +98,7 @@ struct cs_incident {
     const struct cs_log_evidence *evidence;
     size_t number; /* from 1, by time */
     enum cs_incident_type type;
+    bool is_minor; /* it was requested, or no outage for users follows from its records */
     /* The lengths of the lists below; they are small because incidents can be very many. */
     uint32_t n_context, n_causes, n_interruptions, n_disagreements, n_questions;
     const struct cs_log_line *main; /* the record that gives it its type */
@@ -120,10 +121,18 @@ struct cs_incident {
     const struct cs_open_question *questions;
 };
 
+enum { CS_INCIDENT_RANKS = 2 * CS_INCIDENT_TYPES };
+
+/* 0 is the most severe. The incident need not be complete. */
+static inline size_t cs_incident_rank(const struct cs_incident *incident)
+{
+    return (size_t)incident->type + (incident->is_minor ? CS_INCIDENT_TYPES : 0U);
+}
+
 struct cs_incident_list {
     const struct cs_incident *list; /* by time */
     size_t count;
-    /* If not NULL, an incident has only its number, type, main record and records, until
+    /* If not NULL, an incident has only its number, type, rank, main record and records, until
      * cs_incident_at asks for it. */
     void (*complete)(void *state, size_t place);
     void *state;

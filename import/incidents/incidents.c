@@ -289,6 +289,45 @@ static void complete(void *state, size_t place)
     }
 }
 
+/* The System log alone has failures, but not where roles are. */
+static bool follows_roles(const struct cs_log_evidence *evidence)
+{
+    for (size_t i = 0; i < evidence->n_lines; i++) {
+        const enum cs_role_signal signal = cs_signal_of(evidence->lines[i].message);
+        if (signal != CS_SIGNAL_NONE && signal != CS_SIGNAL_FAILS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool starts_a_role(const struct cs_incident_findings *findings)
+{
+    for (size_t i = 0; i < findings->incident->n_lines; i++) {
+        const struct cs_message *message = findings->incident->lines[i].message;
+        const struct cs_log_subject *role = cs_subject_role(findings->tracker.subjects, message);
+        if (role != NULL && role->purpose == CS_ROLE_FOR_USERS &&
+            cs_signal_of(message) == CS_SIGNAL_UP) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Of the incident that was read last. A lost node was empty if logs that follow the roles show none
+ * that is interrupted or comes online. */
+static bool is_minor(const struct cs_incident_findings *findings, bool are_roles_followed)
+{
+    const enum cs_incident_type type = findings->incident->type;
+    bool is_outage = type <= CS_INCIDENT_FORM_FAILED ||
+                     (type <= CS_INCIDENT_SERVICE_FAILED &&
+                      (!are_roles_followed || starts_a_role(findings)));
+    for (size_t i = 0; !is_outage && i < findings->tracker.interruptions.count; i++) {
+        is_outage = findings->tracker.interruptions.list[i].purpose == CS_ROLE_FOR_USERS;
+    }
+    return !is_outage || cs_is_planned(type);
+}
+
 /* Keeps those of `count` candidates that are incidents. */
 static struct cs_incident_list survey_of(struct cs_arena *arena,
                                          const struct cs_log_evidence *evidence,
@@ -308,10 +347,12 @@ static struct cs_incident_list survey_of(struct cs_arena *arena,
     for (size_t i = 0; i < evidence->inventory.n_roles; i++) {
         findings->n_user_roles += evidence->inventory.roles[i].purpose == CS_ROLE_FOR_USERS;
     }
+    const bool are_roles_followed = follows_roles(evidence);
     size_t kept = 0;
     for (size_t i = 0; i < count; i++) {
         if (read_records(findings, &list[i])) {
             list[i].number = kept + 1;
+            list[i].is_minor = is_minor(findings, are_roles_followed);
             list[kept++] = list[i];
         }
     }
@@ -362,7 +403,7 @@ const struct cs_incident *cs_incident_worst(const struct cs_incident_list *incid
 {
     const struct cs_incident *worst = &incidents->list[0];
     for (size_t i = 1; i < incidents->count; i++) {
-        if (incidents->list[i].type <= worst->type) {
+        if (cs_incident_rank(&incidents->list[i]) <= cs_incident_rank(worst)) {
             worst = &incidents->list[i];
         }
     }

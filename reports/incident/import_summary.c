@@ -125,24 +125,25 @@ static void add_copy(struct cs_import_summary *summary)
 static void add_incidents(struct cs_import_summary *summary, size_t most)
 {
     const struct cs_incident_list *all = &summary->report->incidents;
-    size_t skipped[CS_INCIDENT_TYPES] = {0}; /* the earliest of each type */
+    size_t skipped[CS_INCIDENT_RANKS] = {0}; /* the earliest of each rank */
     size_t room = all->count < most ? all->count : most;
     summary->incidents = CS_NEW_ARRAY(summary->words.arena, const struct cs_incident *, room + 1);
     for (size_t i = 0; i < all->count; i++) {
         const struct cs_incident *incident = &all->list[i];
-        skipped[incident->type]++;
-        if (summary->worst == NULL || incident->type <= summary->worst->type) {
+        skipped[cs_incident_rank(incident)]++;
+        if (summary->worst == NULL ||
+            cs_incident_rank(incident) <= cs_incident_rank(summary->worst)) {
             summary->worst = incident;
         }
     }
-    for (size_t type = 0; type < CS_INCIDENT_TYPES; type++) {
-        size_t shown = skipped[type] < room ? skipped[type] : room;
-        skipped[type] -= shown;
+    for (size_t rank = 0; rank < CS_INCIDENT_RANKS; rank++) {
+        size_t shown = skipped[rank] < room ? skipped[rank] : room;
+        skipped[rank] -= shown;
         room -= shown;
     }
     for (size_t i = 0; i < all->count; i++) {
-        if (skipped[all->list[i].type] > 0) {
-            skipped[all->list[i].type]--;
+        if (skipped[cs_incident_rank(&all->list[i])] > 0) {
+            skipped[cs_incident_rank(&all->list[i])]--;
         } else {
             summary->incidents[summary->n_incidents++] = cs_incident_at(all, i);
         }

@@ -225,7 +225,7 @@ Test(import_replay, a_warning_about_another_route_dates_nothing)
 #define FAILS(time)                                                                                \
     FILES(time ".000", "Online", "Pending")                                                        \
     "\"" time ".010 ERR   Cluster resource 'D' of type 'Generic Service' in clustered role "       \
-              "'Files' failed.\" "
+    "'Files' failed.\" "
 #define BACK(time) FILES(time ".000", "Pending", "Online")
 #define COUNT      "@ import *.log --json | jq .incidentCount"
 
@@ -240,4 +240,17 @@ Test(import_replay, a_failure_repeats_although_its_role_is_logged_first)
                 0, "1");
     expect_says(REPLAY("*.log", "[.stepsText, .readings[0].runsAlike]"), 0,
                 "resource D fails; resource D fails.\",100]");
+}
+
+#define WORST                                                                                      \
+    "@ import *.log --json | jq -j .mostSevere && @ import *.log --replay --json | jq "            \
+    ".incident.number"
+
+Test(import_replay, an_outage_is_more_severe_than_the_loss_of_an_empty_node)
+{
+    expect_says(LOG_OF("EAST", FAILS("07:00:00") BACK("07:00:05") REMOVED) WORST, 0, "11");
+    expect_says(LOG_OF("EAST", FAILS("07:00:00") BACK("07:00:05") REMOVED BACK("08:00:30")) WORST,
+                0, "22");
+    /* Without the states of roles, nothing shows that it was empty. */
+    expect_says("sed -i /transitioned/d EAST_cluster.log && " WORST, 0, "22");
 }
