@@ -1,6 +1,7 @@
 /* cli/import/files.c: finds the files that `import` is given, and streams them to its readers. */
 #include "cli/import/files.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "cli/outputs.h"
@@ -56,6 +57,12 @@ static int add_folder(const struct cs_args *args, struct paths *paths, const cha
     return status;
 }
 
+static int by_path(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *)a, *(const char *const *)b);
+}
+
+/* Sorted: their order decides which of two equal records is cited, and which is the duplicate. */
 static int find_files(const struct cs_args *args, struct paths *paths)
 {
     paths->files = CS_NEW_ARRAY(args->arena, const char *, CS_IMPORT_MOST_FILES);
@@ -74,6 +81,7 @@ static int find_files(const struct cs_args *args, struct paths *paths)
                args->operands[0]);
         return CS_EXIT_USAGE;
     }
+    qsort(paths->files, paths->n_files, sizeof *paths->files, by_path);
     return status;
 }
 

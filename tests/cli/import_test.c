@@ -142,3 +142,11 @@ Test(import, a_damaged_configuration_is_named_and_leaves_the_logs_usable)
     expect_says("sed s/CLUSTER1/OTHER/ export/configuration.json >z.json && @ import export z.json",
                 2, ".json: It describes cluster");
 }
+
+Test(import, the_order_of_the_files_changes_no_byte)
+{
+    expect_says(EXPORT "@ import $(find export -type f | sort) --incident 3 --json >a && "
+                       "@ import $(find export -type f | sort -r) --incident 3 --json >b && "
+                       "@ import export --incident 3 --json >c && cmp a b && cmp a c",
+                0, "");
+}
