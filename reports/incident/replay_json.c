@@ -66,6 +66,20 @@ static void put_readings(struct cs_text *out, const struct cs_replay_summary *su
     cs_text_puts(out, "]");
 }
 
+static void put_detection(struct cs_text *out, const struct cs_faster_detection *it)
+{
+    if (it == NULL) {
+        return;
+    }
+    cs_json_begin(out, "lowerThreshold", "{");
+    cs_json_integer(out, "from", it->from);
+    cs_json_integer(out, "to", it->to);
+    cs_json_text(out, "service", it->service);
+    cs_json_integer(out, "before_us", it->before);
+    cs_json_integer(out, "after_us", it->after);
+    cs_text_puts(out, "}");
+}
+
 void cs_replay_json(struct cs_text *out, const struct cs_incident_summary *incident)
 {
     static const char *const outcomes[] = {"reproduced", "other-times", "in-some-runs",
@@ -93,6 +107,7 @@ void cs_replay_json(struct cs_text *out, const struct cs_incident_summary *incid
     cs_json_text(out, "outagesText", summary->outages);
     put_readings(out, summary);
     cs_advice_json(out, replay->advice);
+    put_detection(out, replay->detection);
     cs_json_text(out, "remediesText", summary->no_remedy);
     cs_log_json_texts(out, "assumptions", summary->assumptions, summary->n_assumptions);
     cs_text_puts(out, "}");

@@ -207,6 +207,23 @@ static const char *outages_text(const struct cs_log_words *words,
                         : CS_LOG_SAY(words, CS_T_REPLAY_OUTAGES, {"list", list});
 }
 
+static const char *detection_text(const struct cs_log_words *words,
+                                  const struct cs_faster_detection *it)
+{
+    if (it == NULL) {
+        return NULL;
+    }
+    const char *before = cs_say_span(words->arena, (double)it->before);
+    const char *after = cs_say_span(words->arena, (double)it->after);
+    const bool helps = it->after < it->before && strcmp(before, after) != 0;
+    const char *text = CS_LOG_SAY(words,
+                                  helps ? CS_T_REPLAY_FASTER_DETECTION : CS_T_REPLAY_FASTER_IN_VAIN,
+                                  {"from", cs_log_number(words, (size_t)it->from)},
+                                  {"to", cs_log_number(words, (size_t)it->to)}, {"name", it->name},
+                                  {"before", before}, {"after", after});
+    return cs_log_joined(words, text, helps ? it->warning : NULL);
+}
+
 /* ---- Steps and readings ---- */
 
 static const char *step_text(const struct cs_log_words *words, const struct cs_course_step *step,
@@ -442,11 +459,8 @@ const struct cs_replay_summary *cs_replay_summary_make(const struct cs_log_words
     if (best->runs_alike == 0) {
         summary->no_remedy = cs_log_fixed(words, CS_T_REPLAY_NO_REMEDY_TRIED);
     } else if (replay->n_outages > 0 && replay->advice != NULL && replay->advice->count == 0) {
-        const bool is_silent = replay->open_step != NULL &&
-                               cs_step_way(replay->open_step, best->way) <= CS_WAY_CUT_OFF;
-        summary->no_remedy = cs_log_joined(
-            words, cs_log_fixed(words, CS_T_REPLAY_NO_REMEDY),
-            is_silent ? cs_log_fixed(words, CS_T_REPLAY_FASTER_DETECTION) : NULL);
+        summary->no_remedy = cs_log_joined(words, cs_log_fixed(words, CS_T_REPLAY_NO_REMEDY),
+                                           detection_text(words, replay->detection));
     }
     add_answer(words, summary);
     add_assumptions(words, summary);

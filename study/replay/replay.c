@@ -337,9 +337,11 @@ static bool advise(const struct player *player, struct cs_incident_replay *repla
     const struct cs_ranked_services services = cs_services_rank(
         arena, cs_outages_find(cs_story_new(arena, trace)), judgement);
     struct cs_replay_outage *outages = CS_NEW_ARRAY(arena, struct cs_replay_outage, MOST_OUTAGES);
+    const struct cs_served *foremost = NULL;
     for (size_t i = 0; i < services.count && replay->n_outages < MOST_OUTAGES; i++) {
         const struct cs_served *served = services.list[i].served;
         if (served->total > 0) {
+            foremost = foremost != NULL ? foremost : served;
             replay->has_functions |= !cs_is_part(served->told->id, CS_PT_GROUP);
             outages[replay->n_outages++] = (struct cs_replay_outage){
                 served->told->name, served->total, cs_served_is_down(served)};
@@ -351,6 +353,11 @@ static bool advise(const struct player *player, struct cs_incident_replay *repla
         return false;
     }
     replay->advice = simulated_only(arena, replay->advice);
+    const bool is_silent = replay->open_step != NULL &&
+                           cs_step_way(replay->open_step, best->trial.way) <= CS_WAY_CUT_OFF;
+    if (is_silent && foremost != NULL && replay->advice != NULL && replay->advice->count == 0) {
+        replay->detection = cs_detection_try(arena, &run, foremost);
+    }
     return true;
 }
 

@@ -76,6 +76,14 @@ struct cs_replay_outage {
     bool lasts;
 };
 
+/* The most important outage of that run, with a lower SameSubnetThreshold. */
+struct cs_faster_detection {
+    int64_t from, to;           /* heartbeats */
+    const char *service, *name; /* "client/Log in", "Log in" */
+    cs_time before, after;      /* its downtime; it need not be shorter */
+    const char *warning;        /* a sentence on new warnings of the design review; NULL: none */
+};
+
 enum cs_replay_basis { CS_REPLAY_OF_EXPORT, CS_REPLAY_OF_FILE, CS_REPLAY_OF_LOGS };
 
 struct cs_incident_replay {
@@ -94,6 +102,8 @@ struct cs_incident_replay {
     size_t n_outages;
     bool has_functions;                  /* these are of XProtect, not of roles */
     const struct cs_advice_list *advice; /* NULL: no run is like the incident, or it is too long */
+    /* Tried if a node went silent and the advice is empty; else NULL. */
+    const struct cs_faster_detection *detection;
 };
 
 #endif

@@ -4,6 +4,7 @@
  *   scenario.c  one reading as a scenario
  *   sightings.c the milestones of a run
  *   rows.c      these beside the logged ones
+ *   detection.c the same run with a lower threshold
  */
 #ifndef CS_STUDY_REPLAY_STAGING_H
 #define CS_STUDY_REPLAY_STAGING_H
@@ -89,5 +90,16 @@ struct cs_sightings cs_sightings_of(struct cs_arena *arena, const struct cs_desi
 size_t cs_rows_compare(const struct cs_stage *stage, const struct cs_reading *reading,
                        const struct cs_sightings *runs, size_t count,
                        struct cs_replay_trial *trial);
+
+/* ---- detection.c ---- */
+
+struct cs_advised_run;
+struct cs_served;
+
+/* For a service of the run. NULL if it doesn't recover, or no lower threshold is usual. The result
+ * is the arena's. */
+const struct cs_faster_detection *cs_detection_try(struct cs_arena *arena,
+                                                   const struct cs_advised_run *run,
+                                                   const struct cs_served *served);
 
 #endif

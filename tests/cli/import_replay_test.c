@@ -254,3 +254,16 @@ Test(import_replay, an_outage_is_more_severe_than_the_loss_of_an_empty_node)
     /* Without the states of roles, nothing shows that it was empty. */
     expect_says("sed -i /transitioned/d EAST_cluster.log && " WORST, 0, "22");
 }
+
+#define TAKEN_OVER                                                                                 \
+    LOG_OF("WEST", BACK("07:59:50") IDLE("08:00"))                                                 \
+    LOG_OF("EAST", MISSED("08:00:02", "two", "2") REMOVED BACK("08:00:30"))
+
+Test(import_replay, a_lower_threshold_has_a_simulated_figure)
+{
+    expect_says(
+        TAKEN_OVER REPLAY("*.log", ".lowerThreshold | [.from, .to, .before_us - .after_us]"), 0,
+        "[20,10,10000000]");
+    expect_says(REPLAY("*.log", ".remediesText"), 0, "from 20 to 10 gives");
+    expect_says(REPLAY("*.log --set Cluster.SameSubnetThreshold=5", ".lowerThreshold"), 0, "null");
+}
