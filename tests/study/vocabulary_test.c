@@ -19,6 +19,7 @@ static const struct {
     {"scenarios/designs/hospital.json", {NULL}},
     {"scenarios/designs/availability-group.json", {NULL}},
     {"scenarios/designs/xprotect-standalone.json", {NULL}},
+    {"scenarios/designs/failover-pair.json", {NULL}},
 };
 
 /* What the faults of all designs have shown, by line of faults.def. */

@@ -1,0 +1,203 @@
+/* The mirrored pair: what a design says about it, who reaches it, and its operator. The documented
+ * sequences are in scenarios/failover-pair/. */
+#include <criterion/criterion.h>
+#include <string.h>
+
+#include "models/actions/actions.h"
+#include "models/actions/hazards.h"
+#include "models/pair/pair.h"
+#include "models/sql/database.h"
+#include "models/sql/hosting.h"
+#include "models/sql/instance.h"
+#include "models/world.h"
+#include "models/xprotect/components.h"
+#include "tests/models/support.h"
+
+#define SETTING(name, value) "\"ManagementServerFailover." name "\": " value
+#define EXTERNAL             "\"SqlServer.Computer\": \"MOB1\""
+#define DO(at, verb)         "{\"at\": \"" at "\", \"do\": \"" verb "\"},"
+#define ON(at, verb, computer)                                                                     \
+    "{\"at\": \"" at "\", \"do\": \"" verb "\", \"computer\": \"" computer "\"},"
+#define BLACKOUT ON("1m", "PowerLoss", "MS1") ON("1m", "PowerLoss", "MS2")
+
+enum { MS1, MS2, REC1, MOB1 = 5 }; /* computers; as machines they follow the placeholder node */
+
+static struct cs_arena *arena;
+
+static void begin(void)
+{
+    arena = cs_arena_new((size_t)1 << 28);
+    cs_models_prepare();
+}
+
+static void end(void)
+{
+    cs_arena_free(arena);
+}
+
+TestSuite(pair, .init = begin, .fini = end);
+
+/* Each action ends with a comma. */
+static const struct cs_scenario *scenario_with(const char *changes, const char *actions)
+{
+    int length = actions[0] == '\0' ? 0 : (int)strlen(actions) - 1;
+    return cs_test_scenario(
+        arena, cs_arena_printf(arena,
+                               "{\"design\": \"designs/failover-pair.json\", \"changes\": {%s}, "
+                               "\"until\": \"2d\", \"actions\": [%.*s], \"expect\": []}",
+                               changes, length, actions));
+}
+
+static struct cs_world *after_an_hour(const char *changes, const char *actions)
+{
+    struct cs_world *w = cs_world_new(arena, scenario_with(changes, actions));
+    w->horizon = CS_DAY;
+    cs_world_reset(w, 0, 0);
+    cs_actions_place(w);
+    cs_test_go_on(w, CS_HOUR);
+    return w;
+}
+
+Test(pair, its_processes_take_as_long_as_in_a_cluster)
+{
+    static const int rows[][3] = {
+        {CS_T_MIRRORED_SQL_START, CS_TYPE_SQL_SERVER, CS_T_ONLINE_TIME},
+        {CS_T_MIRRORED_SQL_STOP, CS_TYPE_SQL_SERVER, CS_T_OFFLINE_TIME},
+        {CS_T_MIRRORED_SERVICE_START, CS_TYPE_GENERIC_SERVICE, CS_T_ONLINE_TIME},
+        {CS_T_MIRRORED_SERVICE_STOP, CS_TYPE_GENERIC_SERVICE, CS_T_OFFLINE_TIME}};
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        const struct cs_dist *own = &cs_timings[rows[i][0]].fallback;
+        const struct cs_dist *its = &cs_default_timings(arena, CS_SCOPE_RESOURCE,
+                                                        (enum cs_type_id)rows[i][1])[rows[i][2]]
+                                         .dist;
+        cr_expect(own->a == its->a && own->b == its->b && own->c == its->c, "row %zu", i);
+    }
+}
+
+Test(pair, both_nodes_have_sql_server_unless_it_is_external)
+{
+    for (int is_external = 0; is_external <= 1; is_external++) {
+        const struct cs_world *w = after_an_hour(is_external ? EXTERNAL : "", "");
+        for (int c = 0; c < w->design->n_computers; c++) {
+            bool has = is_external ? c == MOB1 : c <= MS2;
+            cr_expect_eq(cs_sql_runs_on(w->design, c), has);
+            cr_expect_eq(cs_instance_on(w, c), has ? 0 : CS_NONE);
+        }
+    }
+}
+
+Test(pair, the_virtual_name_and_address_follow_a_takeover)
+{
+    const struct cs_world *w = after_an_hour("", ON("1m", "Crash", "MS1"));
+    static const struct {
+        const char *text;
+        int machine;
+    } rows[] = {{"http://xprotect.testdomain.local:80/", 1 + MS2},
+                {"177.16.0.215", 1 + MS2},
+                {"MS1", 1 + MS1},
+                {"XPROTECT2", CS_NONE}};
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        const struct cs_address address = cs_address_resolve(w->design, rows[i].text);
+        cr_expect_eq(cs_endpoint_machine(w, cs_endpoint_of(&address), 1 + REC1), rows[i].machine,
+                     "%s", rows[i].text);
+    }
+    cr_expect_eq(cs_pair_machine_meant(w, MS1), 1 + MS2);
+}
+
+Test(pair, only_the_loss_of_all_packets_on_its_network_cuts_a_node_off)
+{
+    struct cs_world *w = after_an_hour("\"Networks[+]\": {\"Name\": \"Other\", \"Role\": 3}", "");
+    w->networks[0].loss_ppm = 999999;
+    cr_expect(cs_machine_is_on(w, 1 + MS1, 0));
+    cr_expect_not(cs_machine_is_on(w, 1 + MS1, 1));
+    w->networks[0].loss_ppm++;
+    cr_expect_not(cs_machine_is_on(w, 1 + MS1, 0));
+}
+
+Test(pair, sql_server_has_a_process_only_while_a_node_leads)
+{
+    cr_expect_eq(cs_standalone_process(after_an_hour("", ON("1m", "PowerLoss", "MS1")), 0),
+                 CS_PROC_WELL);
+    cr_expect_eq(cs_standalone_process(after_an_hour("", BLACKOUT ON("2m", "PowerOn", "MS1")), 0),
+                 CS_PROC_NONE);
+    cr_expect_eq(cs_standalone_process(after_an_hour("", ON("1m", "Crash", "MS1")
+                                                             ON("20m", "HangService", "MS1")
+                                                                 ON("21m", "Crash", "MS1")),
+                                       0),
+                 CS_PROC_HUNG, "a boot of the other node doesn't end a hang");
+}
+
+Test(pair, in_a_split_brain_each_node_has_its_own_databases)
+{
+    struct cs_world *w = after_an_hour("", DO("1m", "SplitPair") ON("30m", "HangService", "MS1"));
+    cr_expect_not(cs_database_usable(w, 0, 1 + MS1));
+    cr_expect(cs_database_usable(w, 0, 1 + MS2));
+    cr_expect_gt(cs_pair_doomed_work(w), 20 * CS_MINUTE);
+    w->databases[0].damaged = true;
+    cr_expect_not(cs_database_usable(w, 0, 1 + MS2));
+    cr_expect_eq(cs_pair_doomed_work(after_an_hour("", ON("1m", "PowerLoss", "MS1"))), 0);
+}
+
+Test(pair, the_operator_gives_up_no_newer_data)
+{
+    static const struct {
+        const char *changes, *actions;
+        bool acts;
+    } rows[] = {
+        {"", "", false},
+        {"", ON("1m", "Stop-PairNode", "MS2"), false},
+        {SETTING("StartAtBoot", "0"), ON("1m", "Crash", "MS2"), true},
+        {SETTING("StartAtBoot", "0"), DO("1m", "BreakPairStart") ON("1m", "Crash", "MS2"), false},
+        {SETTING("AutomaticFailover", "0"), ON("1m", "PowerLoss", "MS1"), true},
+        {"", BLACKOUT ON("9m", "PowerOn", "MS2"), true},
+        {"", ON("1m", "PowerLoss", "MS2") ON("5m", "PowerLoss", "MS1") ON("9m", "PowerOn", "MS2"),
+         false},
+    };
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        cr_expect_eq(cs_pair_awaits_operator(after_an_hour(rows[i].changes, rows[i].actions)),
+                     rows[i].acts, "row %zu", i);
+    }
+}
+
+static const struct cs_trace *among_failures(const char *changes, const char *actions)
+{
+    return cs_test_run(arena, cs_scenario_with_hazards(arena, scenario_with(changes, actions)),
+                       NULL);
+}
+
+Test(pair, among_random_failures_an_operator_starts_a_stopped_node)
+{
+    const struct cs_trace *trace = among_failures(SETTING("StartAtBoot", "0"),
+                                                  ON("1m", "Crash", "MS1"));
+    cr_expect_str_eq(cs_test_at(trace, "pair-node/MS1", 3 * CS_MINUTE), "STOP");
+    cr_expect_str_eq(cs_test_at(trace, "pair-node/MS1", CS_HOUR), "SECOND");
+}
+
+Test(pair, a_faulty_update_stops_both_nodes_until_it_is_rolled_back)
+{
+    const struct cs_trace *trace = among_failures(
+        "\"Failures\": {\"BadUpdate of Management Server\": {\"Every\": \"30h\", \"Repair\": "
+        "\"2h\"}}",
+        "");
+    cr_expect_str_eq(cs_test_at(trace, "pair-node/MS1", 31 * CS_HOUR), "STOP");
+    cr_expect_str_eq(cs_test_at(trace, "pair-node/MS2", 31 * CS_HOUR), "STOP");
+    cr_expect_str_eq(cs_test_at(trace, "client/Log in", 32 * CS_HOUR + 6 * CS_MINUTE), "working");
+}
+
+Test(pair, updates_that_are_due_together_take_one_node_at_a_time)
+{
+    const struct cs_trace *trace = among_failures(
+        "\"Failures\": {\"ComputerUpdates\": {\"Every\": \"30h\"}}", "");
+    cr_expect_str_eq(cs_test_at(trace, "pair-node/MS2", 31 * CS_HOUR + 25 * CS_MINUTE), "PRIM");
+    cr_expect_str_eq(cs_test_last_state(trace, "pair-node/MS1"), "PRIM");
+}
+
+Test(pair, the_node_that_fails_less_often_leads_longer)
+{
+    cr_expect_eq(cs_pair_swapped_share(scenario_with("", "")->design), CS_PAIR_SHARES / 2);
+    cr_expect_gt(
+        cs_pair_swapped_share(
+            scenario_with("\"Failures\": {\"SystemCrash of MS1\": {\"Every\": \"10d\"}}", "")
+                ->design),
+        CS_PAIR_SHARES * 9 / 10);
+}
