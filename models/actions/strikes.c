@@ -3,6 +3,7 @@
 
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
+#include "models/actions/verbs.h"
 #include "models/cluster/group.h"
 #include "models/infrastructure/mirror.h"
 #include "models/pair/pair.h"
@@ -240,6 +241,13 @@ static bool has_backups(const struct cs_world *w, int database)
     return design->props[CS_P_BACKUP_INTERVAL].value > 0 || w->databases[database].backed_up >= 0;
 }
 
+static bool is_frozen(const struct cs_world *w, int machine)
+{
+    int computer = machine - w->design->n_nodes;
+    return computer < 0 ? w->nodes[machine].host == CS_HOST_FROZEN
+                        : w->computers[computer].state == CS_CPU_FROZEN;
+}
+
 void cs_hazard_refused(struct cs_world *w, uint32_t action)
 {
     enum { AGAIN = 10 }; /* minutes */
@@ -247,8 +255,9 @@ void cs_hazard_refused(struct cs_world *w, uint32_t action)
     bool paused = step->verb == CS_V_RESUME_CLUSTER_NODE && w->nodes[step->node].paused;
     bool damaged = step->verb == CS_V_RESTORE_SQLDATABASE && w->databases[step->database].damaged &&
                    has_backups(w, step->database);
+    bool frozen = step->verb == CS_V_START_SERVICE && is_frozen(w, cs_machine_of(w, step));
     cs_time at = cs_world_now(w) + AGAIN * CS_MINUTE;
-    if ((paused || damaged) && at <= CS_TIME_MAX) {
+    if ((paused || damaged || frozen) && at <= CS_TIME_MAX) {
         cs_post_at(&w->kernel, CS_CAST_ACTION, action, CS_ACTION_ON_DUE, at, CS_BAND_FAULT);
     }
 }
