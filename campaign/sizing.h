@@ -366,6 +366,8 @@ struct cs_sizing_comparison {
     size_t n_differences;
     struct cs_sizing_missed missed; /* of the differences that the verdicts are about */
     const char **verdicts; /* a sentence for each design but the first, and what it hangs on */
+    /* study/architectures/result.h; NULL: the designs are the user's own. */
+    const struct cs_architectures *architectures;
 };
 
 /* What the difference of the design to the first one means. */

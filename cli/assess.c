@@ -56,6 +56,7 @@ static const struct cs_option options[] = {
     {"details", NULL, "show what the document says, not only the first screen"},
     {"quiet", NULL, "show only the verdict"},
     {"save", "FILE", "write the design with the recommended changes: .json"},
+    {"save-architecture", "FILE", "write the design in another architecture, if one is better"},
     CS_JSON_OPTION,
     CS_WIDTH_OPTION,
     CS_HELP_OPTION,
@@ -112,6 +113,8 @@ const struct cs_command cs_command_assess = {
             "effective ones. If a target is out of reach, the steps are those that come notably "
             "closer, and the result says what still misses. A limit for outages has a verdict for "
             "each type of failure.\n"
+            "For XProtect, the result also names another architecture if that meets more targets, "
+            "or the same for less. --forbid architecture rules that out.\n"
             "Prices come from --price or from Costs in the design, and are never assumed: with "
             "--budget, a purchase without a price is left out. Of a "
             "scenario, only its design, changes and targets are used.\n"

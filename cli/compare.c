@@ -4,6 +4,7 @@
 #include "cli/campaign/options.h"
 #include "cli/campaign/ranks.h"
 #include "cli/cli.h"
+#include "cli/compare/architectures.h"
 #include "cli/options.h"
 #include "cli/paths.h"
 #include "cli/report.h"
@@ -185,7 +186,7 @@ static const char **find_prices(const struct cs_args *args, const struct alterna
     return any ? prices : NULL;
 }
 
-/* Adds the names and prices of the designs, the commands that repeat it, and the verdicts. */
+/* Adds the names, settings and prices of the designs. */
 static void complete(const struct cs_args *args, const struct alternatives *all,
                      const struct cs_compared *result)
 {
@@ -194,8 +195,6 @@ static void complete(const struct cs_args *args, const struct alternatives *all,
     comparison->labels = CS_NEW_ARRAY(arena, const char *, all->count);
     comparison->titles = CS_NEW_ARRAY(arena, const char *, all->count);
     for (size_t i = 0; i < all->count; i++) {
-        result->designs[i]->command = cs_years_command(args, arena);
-        result->designs[i]->details = cs_command_with(args, arena, "--details");
         comparison->labels[i] = all->entries[i].label;
         comparison->titles[i] = all->entries[i].title;
     }
@@ -204,7 +203,29 @@ static void complete(const struct cs_args *args, const struct alternatives *all,
         comparison->settings[i] = cs_settings_that_differ(arena, all->sources[0], all->sources[i]);
     }
     comparison->prices = find_prices(args, all);
-    comparison->verdicts = cs_verdicts(arena, cs_languages[0], comparison);
+}
+
+/* Compares the files and their variants. Returns an exit status, after messages. */
+static int compare_entries(const struct cs_args *args, struct cs_plan_of_years *plan,
+                           struct cs_compared *compared)
+{
+    struct alternatives all = {0};
+    int status = CS_EXIT_HELD;
+    if (!find_entries(args, &all, &status)) {
+        return status;
+    }
+    for (size_t i = 0; i < all.count; i++) {
+        if (!cs_service_is_known(args, plan, all.scenarios[i]) ||
+            !cs_require_campaign_targets(args, all.scenarios[i])) {
+            return CS_EXIT_USAGE;
+        }
+        cs_plan_of_years_fit(plan, all.scenarios[i]);
+    }
+    *compared = cs_years_compare(args->arena, plan, all.scenarios, all.count);
+    if (compared->comparison != NULL) {
+        complete(args, &all, compared);
+    }
+    return CS_EXIT_HELD;
 }
 
 /* Undecided when a difference is not known as well as --precision asked for, or when nothing is
@@ -225,36 +246,34 @@ static int status_of(const struct cs_sizing_comparison *comparison, bool interru
 static int command(const struct cs_args *args)
 {
     struct cs_plan_of_years plan;
-    struct alternatives all = {0};
     int status = CS_EXIT_HELD;
     struct cs_text out = {0};
     struct cs_paper paper;
     struct cs_report_wish wish;
     if (!cs_ranks_is_alone(args) || !cs_plan_of_years_read(args, &plan) ||
-        !cs_paper_for(args, &out, &paper)) {
+        !cs_paper_for(args, &out, &paper) || !cs_architecture_options_fit(args)) {
         return CS_EXIT_USAGE;
     }
-    if (!cs_sizing_wish_read(args, "report", CS_OF_COMPARISON, &wish, &status) ||
-        !find_entries(args, &all, &status)) {
+    if (!cs_sizing_wish_read(args, "report", CS_OF_COMPARISON, &wish, &status)) {
         return status;
     }
-    for (size_t i = 0; i < all.count; i++) {
-        if (!cs_service_is_known(args, &plan, all.scenarios[i]) ||
-            !cs_require_campaign_targets(args, all.scenarios[i])) {
-            return CS_EXIT_USAGE;
-        }
-        cs_plan_of_years_fit(&plan, all.scenarios[i]);
+    struct cs_compared compared = {0};
+    bool is_of_ways = cs_args_has(args, "architectures");
+    status = (is_of_ways ? cs_compare_architectures : compare_entries)(args, &plan, &compared);
+    struct cs_sizing_comparison *comparison = compared.comparison;
+    if (status != CS_EXIT_HELD) {
+        return status;
     }
-    const struct cs_compared compared = cs_years_compare(args->arena, &plan, all.scenarios,
-                                                         all.count);
-    const struct cs_sizing_comparison *comparison = compared.comparison;
     if (comparison == NULL) {
-        cs_say("interrupted before the first replications were complete");
+        cs_say("interrupted before %s complete",
+               is_of_ways ? "the comparison was" : "the first replications were");
         return CS_EXIT_INTERRUPTED;
     }
-    complete(args, &all, &compared);
+    comparison->verdicts = cs_verdicts(args->arena, cs_languages[0], comparison);
     status = status_of(comparison, compared.interrupted, compared.agree);
-    for (size_t i = 0; i < all.count; i++) {
+    for (size_t i = 0; i < comparison->n_designs; i++) {
+        compared.designs[i]->command = cs_years_command(args, args->arena);
+        compared.designs[i]->details = cs_command_with(args, args->arena, "--details");
         status = cs_worse(status,
                           cs_require_status(args, comparison->designs[i], comparison->labels[i]));
     }
@@ -277,6 +296,11 @@ static const struct cs_option options[] = {
     {"with", "PATH=VALUE", "add the first design with this change; may be repeated"},
     {"and", "PATH=VALUE", "add another change to the preceding --with"},
     {"as", "NAME", "name the design of the preceding --with"},
+    CS_HEADING("Architectures"),
+    {"architectures", NULL, "compare the design in each architecture of XProtect"},
+    {"price", "ID=AMOUNT", "a price, such as \"node=EUR 9,000\"; may be repeated"},
+    {"forbid", "ID", "rule out an architecture, purchase or setting; may be repeated"},
+    {"save-designs", "FOLDER", "write the design of each architecture"},
     CS_YEARS_RESULT_OPTIONS("show only the conclusions",
                             "also show the difference for every service"),
     CS_YEARS_OPTIONS,
@@ -288,6 +312,8 @@ static const struct cs_option options[] = {
 };
 
 static const char *const examples[] = {
+    "clustersim compare design.json --architectures",
+    "One server, a virtual server, a failover pair or a cluster?",
     "clustersim compare standalone.json cluster.json",
     "How much downtime does the cluster save?",
     "clustersim compare design.json --with \"Quorum={QuorumType:NodeMajority}\"",
@@ -301,16 +327,21 @@ const struct cs_command cs_command_compare = {
     .name = "compare",
     .operands = "SCENARIO|DESIGN...",
     .summary = "compare the downtime of designs under the same failures",
-    .text = "Runs a campaign for each design. Components that designs have in common fail at the "
-            "same times. The result is the difference in downtime per year to the first design, "
-            "its confidence interval, and the failure that contributes most. Compare files, or use "
-            "--with to compare the first file with a changed copy.\n"
-            "--precision applies to the difference: the command stops when it is known to within P "
-            "percent, or known to be below 1 % of the downtime. \"No significant difference\" is a "
-            "result, too, and has exit status 0.\n"
-            "Exit status 1: as for campaign, for at least one design. Exit status 4: --precision "
-            "was not reached, or nothing in a design can fail. A missed target changes the exit "
-            "status only with --require-targets, which applies to all designs.\n",
+    .text =
+        "Runs a campaign for each design. Components that designs have in common fail at the "
+        "same times. The result is the difference in downtime per year to the first design, "
+        "its confidence interval, and the failure that contributes most. Compare files, or use "
+        "--with to compare the first file with a changed copy.\n"
+        "--architectures builds one XProtect design as single-server, virtual-server, "
+        "failover-pair, cluster and availability-group, and chooses among them by its targets "
+        "and prices. The default is then 200 to 1000 years. For --price and --forbid, the id of an "
+        "architecture has the form architecture:cluster.\n"
+        "--precision applies to the difference: the command stops when it is known to within P "
+        "percent, or known to be below 1 % of the downtime. \"No significant difference\" is a "
+        "result, too, and has exit status 0.\n"
+        "Exit status 1: as for campaign, for at least one design. Exit status 4: --precision "
+        "was not reached, or nothing in a design can fail. A missed target changes the exit "
+        "status only with --require-targets, which applies to all designs.\n",
     .examples = examples,
     .options = options,
     .least = 1,

@@ -245,8 +245,9 @@ static int check_output(const struct file *output)
 /* Every other option that takes a FILE names an input. */
 static bool is_output(const char *option)
 {
-    static const char *const outputs[] = {"report", "out",        "junit", "tap",      "trace",
-                                          "part",   "checkpoint", "save",  "test-plan"};
+    static const char *const outputs[] = {
+        "report", "out",        "junit", "tap",       "trace",
+        "part",   "checkpoint", "save",  "test-plan", "save-architecture"};
     for (size_t i = 0; i < CS_LEN(outputs); i++) {
         if (strcmp(option, outputs[i]) == 0) {
             return true;

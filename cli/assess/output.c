@@ -12,6 +12,7 @@
 #include "reports/story/folders.h"
 #include "scenarios/reader/save.h"
 #include "sim/base/json_writer.h"
+#include "study/architectures/result.h"
 #include "study/weak_points/result.h"
 
 /* ---- --list ---- */
@@ -154,16 +155,18 @@ static struct cs_assessment_report report_of(const struct cs_assess_order *order
     cs_add_path(&command, args->operands[0]);
     add_options(order, &command, false);
     add_options(order, &options, true);
-    return (struct cs_assessment_report){.assessment = assessment,
-                                         .cover = &order->reports.cover,
-                                         .command = cs_text_keep(args->arena, &command),
-                                         .options = cs_text_keep(args->arena, &options),
-                                         .saved = order->save,
-                                         .review = review_of(args->arena, &assessment->before),
-                                         .review_after = review_of(args->arena, &assessment->after),
-                                         .plan = plan,
-                                         .scenarios = order->runs,
-                                         .n_scenarios = order->n_runs};
+    return (struct cs_assessment_report){
+        .assessment = assessment,
+        .cover = &order->reports.cover,
+        .command = cs_text_keep(args->arena, &command),
+        .options = cs_text_keep(args->arena, &options),
+        .saved = order->save,
+        .saved_architecture = cs_args_value(args, "save-architecture"),
+        .review = review_of(args->arena, &assessment->before),
+        .review_after = review_of(args->arena, &assessment->after),
+        .plan = plan,
+        .scenarios = order->runs,
+        .n_scenarios = order->n_runs};
 }
 
 /* ---- The same for people who don't know our folders ---- */
@@ -230,6 +233,19 @@ static void collect_design(const struct cs_assess_order *order,
     cs_output_add(NULL, order->save, &bytes);
 }
 
+static void collect_architecture(const struct cs_assess_order *order, const char *file,
+                                 const struct cs_other_architecture *other)
+{
+    if (other == NULL) {
+        cs_warnings_add(cs_arena_printf(
+            order->args->arena, "%s was not written: no other architecture is recommended.", file));
+        return;
+    }
+    struct cs_text bytes = {0};
+    cs_text_puts(&bytes, other->way.design);
+    cs_output_add(NULL, file, &bytes);
+}
+
 struct plan_scenario {
     const struct cs_source *source;
     const char *members;
@@ -262,6 +278,9 @@ static int write_files(const struct cs_assess_order *order,
 {
     if (order->save != NULL) {
         collect_design(order, report->assessment);
+    }
+    if (report->saved_architecture != NULL) {
+        collect_architecture(order, report->saved_architecture, report->assessment->architecture);
     }
     if (order->test_plans.n_files > 0) {
         status = collect_test_plans(order, plans, status);
@@ -311,6 +330,9 @@ int cs_assess_output(const struct cs_assess_order *order, const struct cs_assess
     status = write_files(order, &report, plans, status);
     if (report.saved != NULL && !cs_output_is_written(report.saved)) {
         report.saved = NULL;
+    }
+    if (report.saved_architecture != NULL && !cs_output_is_written(report.saved_architecture)) {
+        report.saved_architecture = NULL;
     }
     bool is_json = cs_args_has(args, "json"), is_quiet = cs_detail_of(args) == CS_DETAIL_QUIET;
     if (is_json) {

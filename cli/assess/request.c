@@ -18,21 +18,24 @@
 
 static int check_combinations(const struct cs_args *args)
 {
-    static const char *const not_with_list[] = {"save", "report", "test-plan", "test-plan-for",
-                                                "scenario"};
+    static const char *const not_with_list[] = {"save",          "report",   "test-plan",
+                                                "test-plan-for", "scenario", "save-architecture"};
     for (size_t i = 0; i < CS_LEN(not_with_list); i++) {
         if (cs_args_has(args, "list") && cs_args_has(args, not_with_list[i])) {
             return cs_usage_error(args, "--%s cannot be used with --list", not_with_list[i]);
         }
     }
     size_t count = 0;
-    const char *const *saved = cs_args_values(args, "save", &count);
-    if (count > 1) {
-        return cs_usage_error(args, "--save: expected one file, found %zu", count);
-    }
-    if (count == 1 && !cs_is_json_name(saved[0])) {
-        return cs_usage_error(args, "--save \"%s\": expected a file name ending in .json",
-                              saved[0]);
+    static const char *const designs[] = {"save", "save-architecture"};
+    for (size_t i = 0; i < CS_LEN(designs); i++) {
+        const char *const *saved = cs_args_values(args, designs[i], &count);
+        if (count > 1) {
+            return cs_usage_error(args, "--%s: expected one file, found %zu", designs[i], count);
+        }
+        if (count == 1 && !cs_is_json_name(saved[0])) {
+            return cs_usage_error(args, "--%s \"%s\": expected a file name ending in .json",
+                                  designs[i], saved[0]);
+        }
     }
     const char *const *scenarios = cs_args_values(args, "scenario", &count);
     for (size_t i = 0; i < count; i++) {

@@ -27,12 +27,14 @@ static bool read_share(const struct cs_args *args, const char *text, uint32_t *p
     return end != NULL && *end == '\0' && *ppm > 0;
 }
 
+const char *const cs_method_names[CS_METHODS + 1] = {"plain", "biased", "splitting",
+                                                     "control-variates", "auto"};
+
 static bool read_method(const struct cs_args *args, struct cs_plan_of_years *plan)
 {
-    static const char *const names[] = {"plain", "biased", "splitting", "control-variates", "auto"};
     const char *text = cs_args_value(args, "method");
-    for (size_t i = 0; text != NULL && i < CS_LEN(names); i++) {
-        if (strcmp(text, names[i]) == 0) {
+    for (size_t i = 0; text != NULL && i < CS_LEN(cs_method_names); i++) {
+        if (strcmp(text, cs_method_names[i]) == 0) {
             plan->is_method_given = i < CS_METHODS;
             plan->options.method = plan->is_method_given ? (enum cs_method)i : CS_METHOD_PLAIN;
             return true;
@@ -169,9 +171,10 @@ const struct cs_scenario *cs_load_for_years(struct cs_arena *arena, const struct
 /* The options that the result depends on. */
 static bool matters(const char *option)
 {
-    static const char *const matter[] = {"years", "replication", "warm-up", "precision", "method",
-                                         "seed",  "set",         "vary",    "with",      "and",
-                                         "as",    "service",     "target"};
+    static const char *const matter[] = {"years",  "replication", "warm-up", "precision",
+                                         "method", "seed",        "set",     "vary",
+                                         "with",   "and",         "as",      "service",
+                                         "target", "price",       "forbid",  "architectures"};
     bool found = false;
     for (size_t i = 0; i < CS_LEN(matter); i++) {
         found = found || strcmp(option, matter[i]) == 0;

@@ -4,6 +4,7 @@
 #include <math.h>
 
 #include "reports/acceptance/report.h"
+#include "reports/assessment/layout.h"
 #include "reports/assessment/summary.h"
 #include "reports/document/review.h"
 #include "reports/document/summary.h"
@@ -533,6 +534,7 @@ void cs_assessment_json(struct cs_text *out, const struct cs_assessment_report *
     put_search(out, assessment);
     put_doubts(out, assessment);
     put_extras(out, summary);
+    cs_assessment_architecture_json(out, summary);
     cs_text_puts(out, "}\n");
     cs_arena_free(arena);
 }

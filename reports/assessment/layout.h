@@ -26,6 +26,17 @@ void cs_assessment_gap(const struct cs_assessment_layout *layout);
 enum { CS_SUBJECT_COLUMNS = 3 };
 size_t cs_assessment_columns(const struct cs_assessment_layout *layout, size_t first);
 
+/* ---- architecture.c: nothing is added unless another architecture is better ---- */
+
+/* Its verdict; what it takes; its section. */
+void cs_assessment_name_architecture(const struct cs_assessment_layout *layout);
+void cs_assessment_outline_architecture(const struct cs_assessment_layout *layout);
+void cs_assessment_add_architecture(const struct cs_assessment_layout *layout);
+
+/* The member "architecture", which may be null. */
+void cs_assessment_architecture_json(struct cs_text *out,
+                                     const struct cs_assessment_summary *summary);
+
 /* ---- tables.c ---- */
 
 /* A terminal also gets the reason for each; a document has it with the proposed design. */

@@ -36,6 +36,8 @@ static void add_first_page(const struct cs_assessment_layout *layout)
                         cs_join(document, summary->answer, " ",
                                 summary->sentence[0] == '\0' ? NULL : summary->sentence));
     }
+    cs_assessment_name_architecture(layout);
+    cs_assessment_outline_architecture(layout);
     cs_tell_paragraphs(document, &summary->warnings);
     cs_doc_conclusion(document);
     if (summary->assessment->n_steps > 0) {
@@ -221,6 +223,7 @@ void cs_assessment_add_all(const struct cs_assessment_layout *layout)
     cs_doc_part(layout->document, "");
     add_design(layout);
     add_proposal(layout);
+    cs_assessment_add_architecture(layout);
     cs_assessment_add_recorders(layout);
     cs_assessment_add_failures(layout);
     cs_assessment_add_weak_points(layout);

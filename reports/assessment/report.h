@@ -17,6 +17,7 @@ struct cs_assessment_report {
      * " --set … --target … --seed …". NULL: nothing. */
     const char *options;
     const char *saved; /* the file that has the improved design; NULL: none was written */
+    const char *saved_architecture; /* the same of the design in another architecture */
     /* The reviews of `assessment->before` and `assessment->after`, as reports read them. */
     const struct cs_design_review *review, *review_after;
     const struct cs_acceptance_plan *plan;    /* for the design as it is; NULL: none was made */

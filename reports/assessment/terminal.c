@@ -23,6 +23,7 @@ static void add_answer(const struct cs_assessment_layout *layout)
     cs_doc_answer(layout->document, CS_INK_BOLD, layout->summary->headline);
     cs_tell_optional(layout->document, CS_INK_PLAIN,
                      layout->summary->sentence[0] == '\0' ? NULL : layout->summary->sentence);
+    cs_assessment_name_architecture(layout);
 }
 
 static void add_saved(const struct cs_assessment_layout *layout)
@@ -51,6 +52,7 @@ void cs_assessment_print_summary(struct cs_paper *paper, const struct cs_assessm
     struct cs_document *document = layout.document;
     bool has_steps = report->assessment->n_steps > 0;
     add_answer(&layout);
+    cs_assessment_outline_architecture(&layout);
     cs_tell_paragraphs(document, &summary->warnings);
     cs_doc_gap(document);
     if (has_steps) {

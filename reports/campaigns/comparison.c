@@ -2,6 +2,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "reports/campaigns/architectures/layout.h"
 #include "reports/campaigns/pictures.h"
 #include "reports/campaigns/subjects.h"
 #include "reports/campaigns/summary/layout.h"
@@ -246,7 +247,7 @@ static void tell_differences(struct cs_document *document,
 {
     size_t first = cs_sizing_first_difference(comparison);
     bool all = wish->detail == CS_DETAIL_ALL;
-    if (comparison->n_differences == 0) {
+    if (comparison->n_differences == 0 || comparison->n_designs == 1) {
         return;
     }
     cs_doc_section(document, "designs", CS_T_SIZE_COMPARED);
@@ -398,11 +399,32 @@ static void tell_report(struct cs_document *document, const struct cs_sizing_com
     tell_rest(document, comparison, wish);
 }
 
+static struct cs_document *tell_architectures(struct cs_arena *arena,
+                                              const struct cs_sizing_comparison *comparison,
+                                              const struct cs_sizing_wish *wish)
+{
+    struct cs_document *document = cs_sizing_document(arena, wish, CS_T_WAYS_TITLE,
+                                                      comparison->architectures->title);
+    if (wish->detail == CS_DETAIL_QUIET) {
+        cs_tell_way_choice(document, comparison->architectures);
+    } else if (wish->detail == CS_DETAIL_NORMAL) {
+        cs_tell_ways_briefly(document, comparison);
+    } else {
+        cs_tell_ways(document, comparison, wish->pictured == NULL);
+        cs_doc_part(document, cs_doc_fixed(document, CS_T_FRONT_APPENDIX));
+        tell_rest(document, comparison, wish);
+    }
+    return document;
+}
+
 struct cs_document *cs_tell_comparison(struct cs_arena *arena,
                                        const struct cs_sizing_comparison *comparison,
                                        const struct cs_sizing_wish *wish)
 {
     CS_ASSERT(comparison->n_designs > 0);
+    if (comparison->architectures != NULL) {
+        return tell_architectures(arena, comparison, wish);
+    }
     struct cs_document *document = cs_sizing_document(
         arena, wish, CS_T_SIZE_COMPARISON_TITLE,
         all_labels(arena, comparison, wish->cover->language));

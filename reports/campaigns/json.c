@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "reports/campaigns/architectures/layout.h"
 #include "reports/campaigns/numbers.h"
 #include "reports/campaigns/sizing_report.h"
 #include "reports/campaigns/summary/layout.h"
@@ -495,7 +496,12 @@ void cs_sizing_comparison_json(struct cs_text *out, const struct cs_sizing_compa
         put_sizing(&object, NULL, comparison->designs[i]);
     }
     cs_text_puts(&object, "]");
-    cs_comparison_screen_json(&object, comparison);
+    if (count > 1) {
+        cs_comparison_screen_json(&object, comparison);
+    }
+    if (comparison->architectures != NULL) {
+        cs_ways_json(&object, comparison);
+    }
     cs_text_puts(&object, "}\n");
     cs_text_add(out, object.bytes, object.length);
     cs_text_free(&object);

@@ -48,7 +48,8 @@ static void print(struct cs_paper *paper, const struct cs_sizing_result *result,
     }
     const struct cs_sizing_result *shown = cs_result_by_subject(arena, &titled);
     size_t begin = paper->out->length;
-    if (detail == CS_DETAIL_NORMAL) {
+    bool has_own_screen = result->comparison != NULL && result->comparison->architectures != NULL;
+    if (detail == CS_DETAIL_NORMAL && !has_own_screen) {
         print_summary(paper, &(struct cs_document){.arena = arena, .cover = &cover}, shown);
     } else {
         cs_document_print(paper, cs_tell_result(arena, shown, &wish));

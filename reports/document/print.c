@@ -4,6 +4,7 @@
 #include "reports/document/document.h"
 
 enum { INDENT = 2, GAP = 2, COLUMNS = 8, NARROWEST = 12 };
+enum { MANY = 6, NARROWEST_OF_MANY = 11 }; /* so they still fit into a line of 80 */
 
 static unsigned max(unsigned a, unsigned b)
 {
@@ -80,8 +81,13 @@ static void measure(const struct cs_block *table, unsigned *widths)
 static bool squeeze(const struct cs_block *table, unsigned room, unsigned *widths)
 {
     unsigned narrowest[COLUMNS];
+    size_t giving = 0;
     for (size_t i = 0; i < table->n_columns; i++) {
-        narrowest[i] = max(NARROWEST, widest_piece(table->columns[i].title));
+        giving += table->columns[i].weight > 0;
+    }
+    for (size_t i = 0; i < table->n_columns; i++) {
+        narrowest[i] = max(giving < MANY ? NARROWEST : NARROWEST_OF_MANY,
+                           widest_piece(table->columns[i].title));
     }
     for (;;) {
         unsigned taken = 0;

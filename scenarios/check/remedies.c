@@ -18,6 +18,21 @@ bool cs_names_remedy(const char *name, const char *id)
     return cs_same_name(name, id) || (family[0] != '\0' && cs_same_name(name, family));
 }
 
+/* Two remedies are also architectures. */
+static bool covers_synonym(const char *name, const char *id)
+{
+    static const char *const synonyms[][2] = {{"virtual-machine", "architecture:virtual-server"},
+                                              {"cluster", "architecture:cluster"}};
+    bool covers = false;
+    for (size_t i = 0; i < CS_LEN(synonyms); i++) {
+        for (int side = 0; side < 2; side++) {
+            covers = covers || (cs_names_remedy(synonyms[i][side], id) &&
+                                cs_names_remedy(name, synonyms[i][1 - side]));
+        }
+    }
+    return covers;
+}
+
 bool cs_covers_remedy(const char *name, const char *id)
 {
     char as_move[3 * CS_NAME_MAX] = "";
@@ -25,7 +40,13 @@ bool cs_covers_remedy(const char *name, const char *id)
         (void)snprintf(as_move, sizeof as_move, "%s%s", cs_remedies[CS_R_MOVE].id,
                        id + strcspn(id, ":"));
     }
-    return cs_names_remedy(name, id) || (as_move[0] != '\0' && cs_names_remedy(name, as_move));
+    return cs_names_remedy(name, id) || covers_synonym(name, id) ||
+           (as_move[0] != '\0' && cs_names_remedy(name, as_move));
+}
+
+bool cs_is_for_architecture(enum cs_remedy_id remedy)
+{
+    return remedy >= CS_R_ARCHITECTURE && remedy <= CS_R_SQL_LICENCE;
 }
 
 enum cs_remedy_id cs_remedy_find(const char *id)

@@ -31,6 +31,9 @@ extern const struct cs_remedy cs_remedies[CS_REMEDIES];
 /* The remedy that has the id, whatever its detail and the case of its letters; else CS_REMEDIES. */
 enum cs_remedy_id cs_remedy_find(const char *id);
 
+/* Whether it is a change of the architecture, or something that only such a change buys. */
+bool cs_is_for_architecture(enum cs_remedy_id remedy);
+
 /* Whether the user's `name` stands for the id: it is the same, or the id without its detail. */
 bool cs_names_remedy(const char *name, const char *id);
 

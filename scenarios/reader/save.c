@@ -95,6 +95,13 @@ void cs_design_save(const struct cs_source *source, struct cs_changes changes, c
     cs_arena_free(arena);
 }
 
+void cs_tree_save(const cJSON *design, struct cs_text *out)
+{
+    struct cs_text compact = {0};
+    put_design(&compact, NULL, design, NULL);
+    lay_out(out, &compact);
+}
+
 void cs_scenario_save(const struct cs_source *source, const char *members, struct cs_text *out)
 {
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);

@@ -3,6 +3,7 @@
 #ifndef CS_SCENARIOS_SAVE_H
 #define CS_SCENARIOS_SAVE_H
 
+#include "scenarios/reader/json.h"
 #include "scenarios/reader/source.h"
 
 /* The "$schema" of the source's design, in the arena; NULL if it has none. The design must load. */
@@ -12,6 +13,9 @@ const char *cs_design_schema(struct cs_arena *arena, const struct cs_source *sou
  * "$schema"; NULL leaves that member out. */
 void cs_design_save(const struct cs_source *source, struct cs_changes changes, const char *schema,
                     struct cs_text *out);
+
+/* Adds the tree of a design, which need not load, without its "$schema". */
+void cs_tree_save(const cJSON *design, struct cs_text *out);
 
 /* Adds a scenario that contains the source's design. `members` is a JSON object with its other
  * members. */

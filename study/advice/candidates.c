@@ -264,7 +264,7 @@ struct cs_candidates cs_candidates_find(const struct cs_evidence *evidence, size
 
 bool cs_is_simulated(enum cs_remedy_id remedy)
 {
-    bool is = remedy == CS_R_MEASURE;
+    bool is = remedy == CS_R_MEASURE || cs_is_for_architecture(remedy);
     for (const struct kind *kind = kinds; kind < kinds + CS_LEN(kinds); kind++) {
         is = is || (kind->remedy == remedy && !kind->is_only_named);
     }

@@ -3,6 +3,7 @@
 
 #include <float.h>
 
+#include "study/assess/architecture.h"
 #include "study/assess/choice.h"
 #include "study/assess/doubts.h"
 #include "study/assess/operators.h"
@@ -584,5 +585,5 @@ const struct cs_assessment *cs_assess(struct cs_arena *arena,
     }
     add_search(&it, assessment);
     assessment->lost_operators = cs_operators_lost(it.evaluator->scenario->design, assessment);
-    return assessment;
+    return cs_architecture_find(it.evaluator, assessment) ? assessment : NULL;
 }

@@ -4,7 +4,8 @@
  * goals.h turns targets into goals, and standings.h judges a design by them. evaluation.h simulates
  * one combination. space.h remembers such results; progress.h, choice.h and steps.h search in it,
  * and know nothing of clusters. confirmation.h examines the winner, and stages.h the steps to it.
- * doubts.h varies the failure rates, and operators.h the place of the control room.
+ * doubts.h varies the failure rates, and operators.h the place of the control room. architecture.h
+ * tries the other architectures.
  */
 #ifndef CS_STUDY_ASSESS_H
 #define CS_STUDY_ASSESS_H

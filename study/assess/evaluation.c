@@ -85,14 +85,19 @@ static bool has_error(const struct cs_review *review, enum cs_check_id check)
     return has;
 }
 
-/* By kind: a new node repeats the errors of the others. */
+const struct cs_finding *cs_new_error(const struct cs_review *own, const struct cs_review *changed)
+{
+    for (size_t i = 0; i < changed->of[CS_SEVERITY_ERROR]; i++) {
+        if (!has_error(own, changed->sorted[i]->check)) {
+            return changed->sorted[i];
+        }
+    }
+    return NULL;
+}
+
 static bool adds_errors(const struct cs_review *own, const struct cs_review *changed)
 {
-    bool adds = changed == NULL;
-    for (size_t i = 0; !adds && i < changed->of[CS_SEVERITY_ERROR]; i++) {
-        adds = !has_error(own, changed->sorted[i]->check);
-    }
-    return adds;
+    return changed == NULL || cs_new_error(own, changed) != NULL;
 }
 
 /* A design that has lost a service has no downtime of it, and is no better for that. */

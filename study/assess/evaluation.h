@@ -72,6 +72,10 @@ const struct cs_evaluation *cs_evaluate_with(const struct cs_evaluator *evaluato
                                              cs_upgrade_set set, struct cs_change change,
                                              bool *interrupted);
 
+/* The first error of a kind that `own` lacks; NULL. By kind, because a new node repeats the errors
+ * of the others. */
+const struct cs_finding *cs_new_error(const struct cs_review *own, const struct cs_review *changed);
+
 /* The changes of a set that is possible. */
 struct cs_changes cs_changes_of_set(struct cs_arena *arena, const struct cs_evaluator *evaluator,
                                     cs_upgrade_set set);

@@ -28,20 +28,6 @@ static void add(struct lacking *lacking, enum cs_remedy_id remedy, const char *t
     }
 }
 
-/* The command that writes a cluster for as many recording servers. */
-static const char *cluster_command(const struct cs_evidence *e)
-{
-    const struct cs_design *design = e->scenario->design;
-    int recorders = 0;
-    for (int i = 0; i < design->n_components; i++) {
-        recorders += design->components[i].type == CS_C_RECORDING_SERVER;
-    }
-    return cs_arena_printf(e->arena,
-                           "clustersim init design cluster.json --template xprotect "
-                           "--recording-servers %d",
-                           recorders);
-}
-
 void cs_list_not_tried(const struct cs_evidence *e, struct cs_upgrades *upgrades)
 {
     struct lacking lacking = {.arena = e->arena,
@@ -55,7 +41,7 @@ void cs_list_not_tried(const struct cs_evidence *e, struct cs_upgrades *upgrades
         }
         const char *step = cs_checks[check].what_to_do;
         const char *end = strstr(step, ". ");
-        const struct cs_advice_words words = {.value = cluster_command(e)};
+        const struct cs_advice_words words = {.value = "clustersim compare --architectures"};
         add(&lacking, remedy,
             remedy == CS_R_SECOND_NODE
                 ? cs_remedy_title(e->arena, remedy)

@@ -209,6 +209,8 @@ struct cs_assessment {
     /* By goal that the steps miss: the cheapest design found within the budget that doesn't, with
      * confirmed figures. NULL: there is none, or the steps don't miss it. The list may be NULL. */
     const struct cs_combination *const *instead;
+    /* study/architectures/result.h; NULL: none is cheaper or meets more targets. */
+    const struct cs_other_architecture *architecture;
 };
 
 #endif

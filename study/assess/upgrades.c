@@ -58,6 +58,11 @@ static const char *flaw_removed(const struct cs_review *own, const struct cs_rev
     return NULL;
 }
 
+static bool is_correction(const struct cs_candidate *it)
+{
+    return it->is_flaw && cs_remedies[it->remedy].type == CS_REMEDY_CORRECTION;
+}
+
 /* Unless it adds an error to the design review. Returns whether it was added. */
 static bool add_remedy(const struct listing *listing, const struct cs_candidate *it)
 {
@@ -75,7 +80,7 @@ static bool add_remedy(const struct listing *listing, const struct cs_candidate 
     }
     struct cs_advice advice = cs_advice_of(e->arena, e->scenario->design, it);
     cs_advice_announce(e->arena, &review, &advice);
-    bool corrects = it->is_flaw && cs_remedies[it->remedy].type == CS_REMEDY_CORRECTION;
+    bool corrects = is_correction(it);
     recipes->of[recipes->count] = *it;
     recipes->list[recipes->count++] = (struct cs_upgrade){.id = advice.id,
                                                           .title = advice.title,
@@ -271,6 +276,28 @@ bool cs_upgrades_find(struct cs_arena *arena, const struct cs_source *source,
     cs_list_not_tried(&listing.evidence, upgrades);
     return cs_apply_wishes(arena, listing.evidence.scenario->design, wishes, listing.recipes,
                            upgrades, diags);
+}
+
+bool cs_upgrades_quote(const struct cs_source *source, const struct cs_design *design,
+                       const struct cs_upgrade_wishes *wishes,
+                       const struct cs_candidates *candidates, struct cs_upgrades *upgrades,
+                       struct cs_diags *diags)
+{
+    struct cs_arena *arena = diags->arena;
+    struct cs_upgrade_recipes *recipes = CS_NEW(arena, struct cs_upgrade_recipes);
+    CS_ASSERT(candidates->count <= CS_UPGRADES_MAX);
+    cs_peek_prices(arena, wishes, recipes);
+    for (size_t i = 0; i < candidates->count; i++) {
+        const struct cs_candidate *it = &candidates->list[i];
+        recipes->of[recipes->count] = *it;
+        recipes->list[recipes->count++] = (struct cs_upgrade){
+            .id = it->id,
+            .title = cs_advice_of(arena, design, it).title,
+            .is_correction = is_correction(it)};
+    }
+    *upgrades = (struct cs_upgrades){
+        .source = source, .list = recipes->list, .count = recipes->count, .recipes = recipes};
+    return cs_apply_wishes(arena, design, wishes, recipes, upgrades, diags);
 }
 
 /* ---- Combinations ---- */

@@ -21,12 +21,14 @@ struct cs_upgrade_wishes {
     size_t n_forbidden;
     const char *const *prices; /* of --price: "ID=AMOUNT" */
     size_t n_prices;
-    const char *budget; /* of --budget: an amount, which may be 0; NULL: not given */
+    const char *budget;   /* of --budget: an amount, which may be 0; NULL: not given */
+    bool has_checked_ids; /* with another design, which has changes that this one may lack */
 };
 
 struct cs_upgrades {
     const struct cs_source *source;
-    const struct cs_upgrade *list; /* also those that are excluded */
+    struct cs_upgrade_wishes wishes; /* by which they are priced and forbidden */
+    const struct cs_upgrade *list;   /* also those that are excluded */
     size_t count;
     const struct cs_upgrade_recipes *recipes; /* recipes.h */
     /* What the design review names, and the list lacks. */
@@ -42,6 +44,15 @@ struct cs_upgrades {
 CS_MUST_USE bool cs_upgrades_find(struct cs_arena *arena, const struct cs_source *source,
                                   const struct cs_upgrade_wishes *wishes,
                                   struct cs_upgrades *upgrades, struct cs_diags *diags);
+
+/* A list of just these candidates, at most CS_UPGRADES_MAX, with their prices and prohibitions in
+ * the source's `design`. It has none of the user's own changes. It is in the arena of `diags`.
+ * Errors as above. */
+struct cs_candidates;
+CS_MUST_USE bool cs_upgrades_quote(const struct cs_source *source, const struct cs_design *design,
+                                   const struct cs_upgrade_wishes *wishes,
+                                   const struct cs_candidates *candidates,
+                                   struct cs_upgrades *upgrades, struct cs_diags *diags);
 
 /* `not_tried`, and the remedies for these weak points that the list lacks. The arena's. */
 const struct cs_not_tried *cs_upgrades_not_tried(struct cs_arena *arena,

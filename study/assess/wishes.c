@@ -158,8 +158,15 @@ bool cs_read_tried(struct cs_arena *arena, const struct cs_source *source,
 static bool check_id(const struct cs_upgrade_recipes *recipes, const char *option, const char *name,
                      struct cs_diags *diags)
 {
-    const char *names[CS_UPGRADES_MAX + CS_REMEDIES + 1] = {CS_USERS_ID};
+    static const char *const ways[] = {
+#define WAY(name, id, ...) "architecture:" id,
+#include "vocabulary/architectures.def"
+        "sql-licence:Standard", "sql-licence:Enterprise"};
+    const char *names[CS_UPGRADES_MAX + CS_REMEDIES + CS_LEN(ways) + 1] = {CS_USERS_ID};
     size_t count = 1;
+    for (size_t i = 0; i < CS_LEN(ways); i++) {
+        names[count++] = ways[i];
+    }
     for (size_t i = 0; i < recipes->count; i++) {
         names[count++] = recipes->list[i].id;
     }
@@ -248,7 +255,7 @@ static const struct cs_change_cost *read_prices(struct cs_arena *arena,
                          "an id and an amount, such as \"mirror=EUR 18,000\"", NULL);
             return NULL;
         }
-        if (!check_id(recipes, "--price", costs[i].change, diags)) {
+        if (!wishes->has_checked_ids && !check_id(recipes, "--price", costs[i].change, diags)) {
             return NULL;
         }
     }
@@ -285,7 +292,9 @@ static const char *unused_prices(struct cs_arena *arena, const struct cs_design 
     for (size_t i = 0; i < n_given + (size_t)design->n_costs; i++) {
         const struct cs_change_cost *cost = i < n_given ? &given[i] : &design->costs[i - n_given];
         const struct cs_candidate same = {.id = cost->change, .remedy = CS_REMEDIES};
-        bool is_used = cs_cost_among(given, i < n_given ? i : n_given, &same) != NULL;
+        bool is_used = cs_cost_among(given, i < n_given ? i : n_given, &same) != NULL ||
+                       (design->xprotect.present &&
+                        cs_is_for_architecture(cs_remedy_find(cost->change)));
         for (size_t j = 0; !is_used && j < recipes->count; j++) {
             const char *part = recipes->of[j].includes;
             is_used = cs_cost_among(cost, 1, &recipes->of[j]) != NULL ||
@@ -323,7 +332,8 @@ static bool forbid(const struct cs_design *design, const struct cs_upgrade_wishe
                    struct cs_upgrade_recipes *recipes, struct cs_diags *diags)
 {
     for (size_t i = 0; i < wishes->n_forbidden; i++) {
-        if (!check_id(recipes, "--forbid", wishes->forbidden[i], diags)) {
+        if (!wishes->has_checked_ids &&
+            !check_id(recipes, "--forbid", wishes->forbidden[i], diags)) {
             return false;
         }
     }
@@ -364,6 +374,7 @@ bool cs_apply_wishes(struct cs_arena *arena, const struct cs_design *design,
     if (upgrades->has_budget) {
         upgrades->budget.text = cs_price_text(arena, &recipes->currency, upgrades->budget.cents);
     }
+    upgrades->wishes = *wishes;
     upgrades->unused_prices = unused_prices(arena, design, given, wishes->n_prices, recipes);
     return true;
 }

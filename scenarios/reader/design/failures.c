@@ -491,9 +491,7 @@ static void leave_out_defaults(struct failures *f)
     f->n_hazards = kept;
 }
 
-/* Whether `own`, which may be NULL, defines the failure: under its name, or with its steps under
- * another name of its kind. A hang is one under any name. */
-static bool defines(const cJSON *own, const cJSON *failure)
+bool cs_defines_failure(const cJSON *own, const cJSON *failure)
 {
     const cJSON *does = cs_json_member(failure, "Do");
     const char *verb = cs_text_at(cs_json_member(cJSON_GetArrayItem(does, 0), "do"));
@@ -552,7 +550,7 @@ static cJSON *supplied_failures(const struct cs_design *design, const cJSON *own
     cs_text_free(&text);
     for (cJSON *item = all == NULL ? NULL : all->child, *next; item != NULL; item = next) {
         next = item->next;
-        if (defines(own, item)) {
+        if (cs_defines_failure(own, item)) {
             cJSON_Delete(cJSON_DetachItemViaPointer(all, item));
         }
     }

@@ -25,6 +25,11 @@ void cs_put_service_failures(struct cs_text *out, const char *computer,
 void cs_put_further_failures(struct cs_text *out, const char *computer, const char *network,
                              bool has_sql, const char *const names[CS_COMPONENT_TYPES]);
 
+/* Whether the "Failures" `own`, which may be NULL, define one of these: under its name, or with its
+ * steps under another name of its kind. A hang is one under any name. */
+struct cJSON;
+bool cs_defines_failure(const struct cJSON *own, const struct cJSON *failure);
+
 /* Whether the source of a time, which may be NULL, is ours for a time taken from that kind of
  * hazards.def. */
 bool cs_is_time_of_kind(const char *source, const char *kind);

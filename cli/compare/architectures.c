@@ -1,0 +1,126 @@
+/* Reads the design and the wishes of `compare --architectures`, and saves the ways. */
+#include "cli/compare/architectures.h"
+
+#include <math.h>
+
+#include "campaign/measure.h"
+#include "cli/campaign/options.h"
+#include "cli/outputs.h"
+#include "cli/paths.h"
+#include "cli/require_targets.h"
+#include "cli/system/os.h"
+#include "reports/campaigns/architectures/words.h"
+#include "study/architectures/comparison.h"
+
+bool cs_architecture_options_fit(const struct cs_args *args)
+{
+    static const char *const own[] = {"price", "forbid", "save-designs"};
+    static const char *const others[CS_LEN(own)] = {"with", "and", "as"};
+    bool is_asked = cs_args_has(args, "architectures");
+    for (size_t i = 0; i < CS_LEN(own); i++) {
+        const char *name = is_asked ? others[i] : own[i];
+        if (cs_args_has(args, name)) {
+            (void)cs_usage_error(args, "--%s %s --architectures", name,
+                                 is_asked ? "cannot be used with" : "requires");
+            return false;
+        }
+    }
+    if (is_asked && args->n_operands > 1) {
+        (void)cs_usage_error(args, "--architectures: expected one design, found %zu",
+                             args->n_operands);
+        return false;
+    }
+    return true;
+}
+
+static int check_folder(const struct cs_args *args, const char *folder)
+{
+    if (folder[0] == '\0' || folder[0] == '-' || cs_os_type(folder) == CS_OS_FILE) {
+        return cs_usage_error(args, "--save-designs \"%s\": expected the name of a folder", folder);
+    }
+    for (size_t i = 0; i < CS_WAYS; i++) {
+        const char *file = cs_way_file(args->arena, folder, &cs_way_types[i]);
+        if (cs_os_type(file) != CS_OS_NOTHING) {
+            return cs_usage_error(
+                args, "--save-designs would replace %s: delete it, or choose another folder", file);
+        }
+    }
+    return CS_EXIT_HELD;
+}
+
+static int check_design(const struct cs_args *args, const struct cs_plan_of_years *plan,
+                        const struct cs_scenario *scenario)
+{
+    if (cs_way_of(scenario->design) == CS_WAYS) {
+        return cs_usage_error(args,
+                              "--architectures needs a design with an XProtect Management Server, "
+                              "SQL Server and a network. To create one: clustersim init design "
+                              "--template xprotect");
+    }
+    if (!cs_service_is_known(args, plan, scenario) ||
+        !cs_require_campaign_targets(args, scenario)) {
+        return CS_EXIT_USAGE;
+    }
+    const struct cs_campaign *campaign = cs_campaign_new(args->arena, scenario,
+                                                         &(struct cs_campaign_options){0});
+    if (plan->options.about != NULL &&
+        cs_campaign_find(campaign, plan->options.about) >= campaign->measures->n_clients) {
+        return cs_usage_error(args,
+                              "--service \"%s\": not every architecture has it. Name a service for "
+                              "users, such as \"Log in\"",
+                              plan->options.about);
+    }
+    return CS_EXIT_HELD;
+}
+
+static const char *campaign_options(struct cs_arena *arena, const struct cs_plan_of_years *plan,
+                                    const struct cs_sizing *sizing)
+{
+    char span[32];
+    struct cs_text text = {0};
+    cs_add_option(&text, "service", plan->options.about);
+    cs_text_printf(&text, " --years %.0f", ceil(sizing->years));
+    cs_add_option(&text, "replication",
+                  cs_duration_text(plan->options.replication, span, sizeof span));
+    cs_add_option(&text, "warm-up", cs_duration_text(plan->options.warm_up, span, sizeof span));
+    cs_add_option(&text, "method", cs_method_names[plan->options.method]);
+    return cs_text_keep(arena, &text);
+}
+
+int cs_compare_architectures(const struct cs_args *args, struct cs_plan_of_years *plan,
+                             struct cs_compared *compared)
+{
+    struct cs_arena *arena = args->arena;
+    const char *folder = cs_args_value(args, "save-designs");
+    int status = folder == NULL ? CS_EXIT_HELD : check_folder(args, folder);
+    if (status != CS_EXIT_HELD) {
+        return status;
+    }
+    const struct cs_source *source = cs_open_input(args, arena, args->operands[0],
+                                                   CS_SOURCE_EITHER);
+    const struct cs_scenario *scenario = cs_load_for_years(arena, source, &status);
+    status = scenario == NULL ? status : check_design(args, plan, scenario);
+    if (status != CS_EXIT_HELD) {
+        return status;
+    }
+    plan->is_fitted = !cs_args_has(args, "years") && !plan->is_open_ended;
+    struct cs_upgrade_wishes wishes = {0};
+    wishes.forbidden = cs_args_values(args, "forbid", &wishes.n_forbidden);
+    wishes.prices = cs_args_values(args, "price", &wishes.n_prices);
+    struct cs_diags diags;
+    cs_diags_init(&diags, arena);
+    const struct cs_compared_ways ways = cs_ways_compare(source, &wishes, plan, &diags);
+    *compared = ways.years;
+    if (ways.architectures == NULL) {
+        return diags.count > 0 ? cs_say_diags(&diags) : CS_EXIT_HELD;
+    }
+    struct cs_architectures *all = ways.architectures;
+    all->campaign_options = campaign_options(arena, plan, compared->designs[0]);
+    all->folder = folder == NULL ? NULL : cs_path_settle(arena, folder);
+    for (size_t i = 0; folder != NULL && i < all->n_ways; i++) {
+        struct cs_text bytes = {0};
+        cs_text_puts(&bytes, all->ways[i].design);
+        cs_output_add(all->folder, cs_way_file(arena, all->folder, all->ways[i].type), &bytes);
+    }
+    return CS_EXIT_HELD;
+}

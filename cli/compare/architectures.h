@@ -1,0 +1,16 @@
+/* cli/compare/architectures.h: the designs of `compare --architectures`. */
+#ifndef CS_CLI_COMPARE_ARCHITECTURES_H
+#define CS_CLI_COMPARE_ARCHITECTURES_H
+
+#include "cli/cli.h"
+#include "study/years/comparison.h"
+
+/* Whether the options fit together, with or without --architectures. False after a message. */
+CS_MUST_USE bool cs_architecture_options_fit(const struct cs_args *args);
+
+/* Compares the architectures, and leaves the files of --save-designs to cs_outputs_write. The
+ * comparison has its labels. Returns an exit status, after messages. */
+CS_MUST_USE int cs_compare_architectures(const struct cs_args *args, struct cs_plan_of_years *plan,
+                                         struct cs_compared *compared);
+
+#endif

@@ -1,0 +1,113 @@
+/* What an assessment says about another architecture. */
+#include "reports/assessment/layout.h"
+#include "reports/campaigns/architectures/layout.h"
+#include "sim/base/json_writer.h"
+
+static const char *say_total(const struct cs_document *words, const struct cs_price *price)
+{
+    return price->text == NULL && price->purchases == 0 ? cs_doc_fixed(words, CS_T_BUY_NOTHING)
+                                                        : cs_say_price(words, price);
+}
+
+static const char *say_headline(const struct cs_document *words,
+                                const struct cs_assessment *assessment)
+{
+    const struct cs_other_architecture *other = assessment->architecture;
+    size_t met = cs_count_standings(other->way.standings, assessment->n_goals, CS_TARGET_MET);
+    return CS_SAID(words, other->meets_more ? CS_T_WAYS_OTHER_BETTER : CS_T_WAYS_OTHER_CHEAPER,
+                   {"name", cs_say_way(words, &other->way)},
+                   {"targets", cs_say_so_many_targets(words, met, assessment->n_goals)},
+                   {"price", say_total(words, &other->way.price)},
+                   {"other", say_total(words, &assessment->after.combination->price)});
+}
+
+/* What it takes, and what to know. */
+static const char *say_sentence(const struct cs_document *words,
+                                const struct cs_other_architecture *other)
+{
+    const struct cs_way *way = &other->way;
+    const char *purchases = cs_say_upgrades(words, way->purchases, way->n_purchases, ", ");
+    const char *changes = cs_say_upgrades(words, way->improvements, way->n_improvements, "; ");
+    const char *const sentences[] = {
+        purchases == NULL ? NULL : CS_SAID(words, CS_T_WAYS_OTHER_NEEDS, {"list", purchases}),
+        changes == NULL ? NULL : CS_SAID(words, CS_T_WAYS_OTHER_CHANGES, {"list", changes}),
+        way->notes, way->type->is_documented ? NULL : cs_doc_fixed(words, way->type->source),
+        other->measure == NULL ? NULL
+                               : CS_SAID(words, CS_T_WAYS_OTHER_CLOSE, {"what", other->measure})};
+    const char *text = NULL;
+    for (size_t i = 0; i < CS_LEN(sentences); i++) {
+        text = cs_join(words, text, " ", sentences[i]);
+    }
+    return text;
+}
+
+void cs_assessment_name_architecture(const struct cs_assessment_layout *layout)
+{
+    const struct cs_assessment *assessment = layout->summary->assessment;
+    if (assessment->architecture != NULL) {
+        cs_doc_text(layout->document, CS_INK_BOLD, say_headline(layout->document, assessment));
+    }
+}
+
+void cs_assessment_outline_architecture(const struct cs_assessment_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_other_architecture *other = layout->summary->assessment->architecture;
+    const char *file = layout->summary->report->saved_architecture;
+    if (other == NULL) {
+        return;
+    }
+    const char *text = say_sentence(document, other);
+    if (layout->is_terminal) {
+        text = cs_join(document, text, " ",
+                       file == NULL ? cs_doc_fixed(document, CS_T_WAYS_OTHER_SAVE)
+                                    : CS_SAID(document, CS_T_WAYS_OTHER_SAVED, {"file", file}));
+    }
+    cs_doc_text(document, CS_INK_PLAIN,
+                cs_join(document, text, " ", cs_doc_fixed(document, CS_T_WAYS_OTHER_REST)));
+}
+
+void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
+{
+    struct cs_document *document = layout->document;
+    const struct cs_assessment *assessment = layout->summary->assessment;
+    if (assessment->architecture == NULL) {
+        return;
+    }
+    const struct cs_way *way = &assessment->architecture->way;
+    const struct cs_combination *present = assessment->after.combination;
+    const struct cs_column columns[] = {
+        {cs_doc_fixed(document, CS_T_TARGET), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, CS_T_WAYS_OTHER_PRESENT), CS_ALIGN_START, 1},
+        {cs_doc_fixed(document, way->type->title), CS_ALIGN_START, 1}};
+    cs_doc_section(document, "architecture", CS_T_WAYS_OTHER);
+    cs_doc_text(document, CS_INK_PLAIN, cs_say_way_description(document, way));
+    cs_doc_table(document, NULL, columns, CS_LEN(columns));
+    for (size_t g = 0; g < assessment->n_goals; g++) {
+        const struct cs_goal *goal = &assessment->goals[g];
+        cs_tell_cell(document, cs_say_way_goal(document, assessment->subjects, goal));
+        cs_tell_way_standing(document, goal, &present->standings[g]);
+        cs_tell_way_standing(document, goal, &way->standings[g]);
+    }
+    cs_tell_cell(document, cs_doc_fixed(document, CS_T_ASSESS_COST));
+    cs_tell_cell(document, say_total(document, &present->price));
+    cs_tell_cell(document, say_total(document, &way->price));
+    cs_tell_way_diagram(document, way);
+}
+
+void cs_assessment_architecture_json(struct cs_text *out,
+                                     const struct cs_assessment_summary *summary)
+{
+    const struct cs_assessment *assessment = summary->assessment;
+    const struct cs_other_architecture *other = assessment->architecture;
+    cs_json_begin(out, "architecture", other == NULL ? "null" : "{");
+    if (other != NULL) {
+        cs_way_json(out, &other->way, assessment->subjects, assessment->goals, assessment->n_goals);
+        cs_json_text(out, "reason", other->meets_more ? "meets more" : "cheaper");
+        cs_json_text(out, "headline", say_headline(summary->words, assessment));
+        cs_json_text(out, "sentence", say_sentence(summary->words, other));
+        cs_json_text(out, "measure", other->measure);
+        cs_json_text(out, "saved", summary->report->saved_architecture);
+        cs_text_puts(out, "}");
+    }
+}

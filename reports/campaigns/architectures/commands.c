@@ -1,0 +1,63 @@
+/* The commands that confirm the figures of an architecture with its saved design. */
+#include <inttypes.h>
+
+#include "reports/campaigns/architectures/words.h"
+#include "reports/language/shell.h"
+
+const char *cs_way_file(struct cs_arena *arena, const char *folder, const struct cs_way_type *type)
+{
+    return cs_arena_printf(arena, "%s%s%s.json", folder == NULL ? "" : folder,
+                           folder == NULL ? "" : "/", type->id);
+}
+
+static struct cs_text begin(struct cs_arena *arena, const char *name,
+                            const struct cs_sizing_comparison *comparison, const struct cs_way *way)
+{
+    struct cs_text command = {0};
+    cs_text_printf(&command, "clustersim %s ", name);
+    cs_shell_word(&command, cs_way_file(arena, comparison->architectures->folder, way->type),
+                  CS_SHELL_HERE);
+    if (comparison->designs[0]->seed != 1) {
+        cs_text_printf(&command, " --seed %" PRIu64, comparison->designs[0]->seed);
+    }
+    return command;
+}
+
+const char *cs_way_campaign(struct cs_arena *arena, const struct cs_sizing_comparison *comparison,
+                            const struct cs_way *way)
+{
+    struct cs_text command = begin(arena, "campaign", comparison, way);
+    cs_text_puts(&command, comparison->architectures->campaign_options);
+    return cs_text_keep(arena, &command);
+}
+
+const char *cs_way_run(struct cs_arena *arena, const struct cs_sizing_comparison *comparison,
+                       const struct cs_way *way, const struct cs_way_outage *outage)
+{
+    if (outage->fault == NULL) {
+        return NULL;
+    }
+    char until[32];
+    struct cs_text command = begin(arena, "run", comparison, way);
+    cs_shell_option(&command, "fault", outage->fault);
+    for (size_t i = 0; outage->placement != NULL && i < outage->placement->n_changes; i++) {
+        cs_shell_option(&command, "set", outage->placement->changes[i]);
+    }
+    cs_shell_option(&command, "until", cs_duration_text(outage->until, until, sizeof until));
+    if (outage->replication > 0) {
+        cs_text_printf(&command, " --replication %" PRIu32, outage->replication);
+    }
+    return cs_text_keep(arena, &command);
+}
+
+const char *cs_way_loss_run(struct cs_arena *arena, const struct cs_sizing_comparison *comparison,
+                            const struct cs_way *way)
+{
+    if (way->loss.fault == NULL) {
+        return NULL;
+    }
+    struct cs_text command = begin(arena, "run", comparison, way);
+    cs_shell_option(&command, "fault", way->loss.fault);
+    cs_shell_option(&command, "target", "Configuration=data loss 0s");
+    return cs_text_keep(arena, &command);
+}

@@ -1,0 +1,178 @@
+/* Lays out a comparison of architectures: the first screen, and the pages of a report. */
+#include "reports/campaigns/architectures/layout.h"
+
+#include "reports/document/own_words.h"
+
+static void begin_table(struct cs_document *document, const struct cs_architectures *all,
+                        const struct cs_way_table *table)
+{
+    struct cs_column columns[CS_WAYS + 1] = {{"", CS_ALIGN_START, 1}};
+    for (size_t i = 0; i < all->n_ways; i++) {
+        columns[i + 1] = (struct cs_column){table->columns[i], CS_ALIGN_START, 1};
+    }
+    cs_doc_table(document, NULL, columns, all->n_ways + 1);
+}
+
+static void tell_table(struct cs_document *document, const struct cs_architectures *all)
+{
+    const struct cs_way_table table = cs_way_table_of(document, all);
+    begin_table(document, all, &table);
+    for (size_t r = 0; r < table.n_rows; r++) {
+        cs_tell_cell(document, table.rows[r].title);
+        for (size_t i = 0; i < all->n_ways; i++) {
+            cs_doc_add(document, table.rows[r].cells[i],
+                       &all->ways[i] == all->choice ? CS_INK_BOLD : CS_INK_PLAIN, 0);
+        }
+    }
+}
+
+static void tell_notes(struct cs_document *document, const struct cs_sizing_comparison *comparison)
+{
+    const char *notes[CS_WAY_NOTES];
+    cs_say_way_notes(document, comparison, notes);
+    for (size_t i = 0; i < CS_WAY_NOTES; i++) {
+        cs_tell_optional(document, i + 1 < CS_WAY_NOTES ? CS_INK_PLAIN : CS_INK_FAINT, notes[i]);
+    }
+    cs_tell_missed(document, &comparison->missed, comparison->designs[0]->years,
+                   CS_T_SIZE_MISSED_CHANGES);
+    (void)cs_tell_nothing_fails(document, comparison->designs, comparison->n_designs);
+    for (size_t i = 0; i < comparison->n_designs; i++) {
+        (void)cs_tell_check(document, comparison->designs[i], comparison->labels[i]);
+    }
+}
+
+void cs_tell_way_choice(struct cs_document *document, const struct cs_architectures *all)
+{
+    cs_doc_answer(document, CS_INK_BOLD, cs_say_way_headline(document, all));
+    cs_doc_text(document, CS_INK_PLAIN, cs_say_way_reason(document, all));
+    cs_tell_optional(document, CS_INK_PLAIN, cs_say_way_certainty(document, all));
+}
+
+void cs_tell_ways_briefly(struct cs_document *document,
+                          const struct cs_sizing_comparison *comparison)
+{
+    const struct cs_architectures *all = comparison->architectures;
+    cs_tell_way_choice(document, all);
+    cs_doc_gap(document);
+    tell_table(document, all);
+    cs_doc_gap(document);
+    tell_notes(document, comparison);
+    cs_doc_text(document, CS_INK_PLAIN,
+                all->folder == NULL ? cs_doc_fixed(document, CS_T_WAYS_MORE)
+                                    : CS_SAID(document, CS_T_WAYS_SAVED, {"folder", all->folder}));
+}
+
+/* ---- Pages ---- */
+
+static void tell_targets(struct cs_document *document, const struct cs_architectures *all)
+{
+    const struct cs_way_table table = cs_way_table_of(document, all);
+    cs_summary_section(document, "targets", cs_doc_fixed(document, CS_T_TARGETS),
+                       cs_doc_fixed(document, CS_T_WAYS_TARGETS_ARE));
+    begin_table(document, all, &table);
+    for (size_t g = 0; g < all->n_goals; g++) {
+        cs_tell_cell(document, cs_say_way_goal(document, all->subjects, &all->goals[g]));
+        for (size_t i = 0; i < all->n_ways; i++) {
+            cs_tell_way_standing(document, &all->goals[g], &all->ways[i].standings[g]);
+        }
+    }
+}
+
+void cs_tell_way_standing(struct cs_document *document, const struct cs_goal *goal,
+                          const struct cs_goal_standing *standing)
+{
+    cs_doc_add(document, cs_say_way_standing(document, goal, standing),
+               standing->result == CS_TARGET_MET      ? CS_INK_GOOD
+               : standing->result == CS_TARGET_MISSED ? CS_INK_BAD
+                                                      : CS_INK_DOUBT,
+               0);
+}
+
+void cs_tell_way_diagram(struct cs_document *document, const struct cs_way *way)
+{
+    struct cs_report *calm = CS_NEW(document->arena, struct cs_report);
+    *calm = (struct cs_report){.story = way->calm, .cover = document->cover};
+    document->report = calm;
+    cs_doc_picture(document, CS_PICTURE_DESIGN, cs_doc_fixed(document, CS_T_WEAK_DESIGN_SHOWS));
+    document->report = NULL;
+}
+
+static void tell_commands(struct cs_document *document,
+                          const struct cs_sizing_comparison *comparison, const struct cs_way *way)
+{
+    struct cs_arena *arena = document->arena;
+    const char *const commands[] = {cs_way_campaign(arena, comparison, way),
+                                    cs_way_run(arena, comparison, way, &way->server_failure),
+                                    cs_way_run(arena, comparison, way, &way->patching),
+                                    cs_way_loss_run(arena, comparison, way)};
+    cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_WAYS_CONFIRM));
+    for (size_t i = 0; i < CS_LEN(commands); i++) {
+        if (commands[i] != NULL) {
+            cs_doc_command(document, commands[i]);
+        }
+    }
+    for (size_t i = 0; i < way->n_single_points; i++) {
+        cs_doc_command(document, cs_way_run(arena, comparison, way, &way->single_points[i]));
+    }
+}
+
+static void tell_way(struct cs_document *document, const struct cs_way *way)
+{
+    enum { CAUSES = 3 };
+    const char *causes = NULL, *points = NULL, *purchases = NULL;
+    for (size_t i = 0; i < way->n_causes && i < CAUSES; i++) {
+        causes = cs_join(document, causes, "; ",
+                         cs_say_with(document, cs_doc_sentence(document, way->causes[i].title),
+                                     cs_say_roughly(document->arena, way->causes[i].us)));
+    }
+    for (size_t i = 0; i < way->n_single_points; i++) {
+        points = cs_join(document, points, "; ", way->single_points[i].title);
+    }
+    for (size_t i = 0; i < way->n_purchases; i++) {
+        const char *title = cs_doc_sentence(document, way->purchases[i].title);
+        const char *price = way->purchases[i].price.text;
+        purchases = cs_join(document, purchases, "; ",
+                            price == NULL ? title : cs_say_with(document, title, price));
+    }
+    cs_doc_heading(document, cs_doc_fixed(document, way->type->title));
+    cs_doc_text(document, CS_INK_PLAIN, cs_say_way_description(document, way));
+    cs_doc_facts(document);
+    cs_doc_fact(document, CS_T_WAYS_CAUSES, causes);
+    cs_doc_fact(document, CS_T_WAYS_ROW_POINTS, points);
+    cs_doc_fact(document, CS_T_WAYS_ROW_BUY, purchases);
+    cs_doc_fact(document, CS_T_WAYS_IMPROVEMENTS,
+                cs_say_upgrades(document, way->improvements, way->n_improvements, "; "));
+    cs_doc_fact(document, CS_T_WAYS_VENDOR, cs_doc_fixed(document, way->type->source));
+}
+
+void cs_tell_ways(struct cs_document *document, const struct cs_sizing_comparison *comparison,
+                  bool is_terminal)
+{
+    const struct cs_architectures *all = comparison->architectures;
+    const char *certainty = cs_say_way_certainty(document, all);
+    cs_doc_headline(document, CS_INK_BOLD, cs_say_way_headline(document, all),
+                    cs_say_way_reason(document, all));
+    cs_doc_conclusion(document);
+    cs_doc_section(document, "architectures", CS_T_WAYS_TABLE);
+    tell_table(document, all);
+    tell_notes(document, comparison);
+    if (certainty != NULL) {
+        cs_doc_section(document, "certainty", CS_T_WAYS_CERTAINTY);
+        cs_doc_text(document, CS_INK_PLAIN, certainty);
+    }
+    if (all->n_goals > 0) {
+        tell_targets(document, all);
+    }
+    if (!is_terminal) {
+        cs_doc_section(document, "design", CS_T_WAYS_CHOSEN);
+        cs_tell_way_diagram(document, all->choice);
+    }
+    cs_doc_section(document, "ways", CS_T_WAYS_EACH);
+    cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_WAYS_FAIRNESS));
+    for (size_t i = 0; i < all->n_ways; i++) {
+        tell_way(document, &all->ways[i]);
+        if (is_terminal) {
+            tell_commands(document, comparison, &all->ways[i]);
+        }
+    }
+}

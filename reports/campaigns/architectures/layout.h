@@ -1,0 +1,31 @@
+/* reports/campaigns/architectures/layout.h: the parts that a comparison has if its designs are
+ * architectures. */
+#ifndef CS_REPORTS_ARCHITECTURES_LAYOUT_H
+#define CS_REPORTS_ARCHITECTURES_LAYOUT_H
+
+#include "reports/campaigns/architectures/words.h"
+
+/* The choice with its reason; and the whole first screen. */
+void cs_tell_way_choice(struct cs_document *document, const struct cs_architectures *all);
+void cs_tell_ways_briefly(struct cs_document *document,
+                          const struct cs_sizing_comparison *comparison);
+
+/* The first page, and a description of each way. Only a terminal gets the commands. */
+void cs_tell_ways(struct cs_document *document, const struct cs_sizing_comparison *comparison,
+                  bool is_terminal);
+
+/* The next cell, in the ink of its result. */
+void cs_tell_way_standing(struct cs_document *document, const struct cs_goal *goal,
+                          const struct cs_goal_standing *standing);
+
+/* The diagram of a way's design. */
+void cs_tell_way_diagram(struct cs_document *document, const struct cs_way *way);
+
+/* The member "architectures" of a comparison. */
+void cs_ways_json(struct cs_text *out, const struct cs_sizing_comparison *comparison);
+
+/* The members that a way has in comparisons and in assessments, in an object that is open. */
+void cs_way_json(struct cs_text *out, const struct cs_way *way, const struct cs_subject *subjects,
+                 const struct cs_goal *goals, size_t n_goals);
+
+#endif

@@ -1,0 +1,226 @@
+/* The sentences about the choice of an architecture. */
+#include <string.h>
+
+#include "reports/campaigns/architectures/words.h"
+
+const char *cs_say_way(const struct cs_document *words, const struct cs_way *way)
+{
+    const char *name = cs_doc_fixed(words, way->type->name);
+    return way->type->way == CS_WAY_PAIR ? CS_SAID(words, CS_T_WAYS_PAIR_PRODUCT, {"name", name})
+                                         : name;
+}
+
+const char *cs_say_way_description(const struct cs_document *words, const struct cs_way *way)
+{
+    return cs_join(words, cs_doc_fixed(words, way->type->description), " ",
+                   CS_SAID(words, CS_T_WAYS_SERVERS, {"value", way->servers}));
+}
+
+const char *cs_say_way_goal(const struct cs_document *words, const struct cs_subject *subjects,
+                            const struct cs_goal *goal)
+{
+    const struct cs_subject *subject = &subjects[goal->subject];
+    return cs_say_with(words, subject->n_services > 1 ? subject->short_name : subject->name,
+                       goal->kind == CS_GOAL_DATA_LOSS
+                           ? CS_SAID(words, CS_T_WAYS_LOSS_OF, {"text", goal->text})
+                           : goal->text);
+}
+
+const char *cs_say_so_many_targets(const struct cs_document *words, size_t count, size_t all)
+{
+    return CS_SAID(words, count == all ? CS_T_WAYS_ALL_TARGETS : CS_T_WAYS_SOME_TARGETS,
+                   {"count", cs_doc_number(words, count)}, {"all", cs_doc_number(words, all)});
+}
+
+const char *cs_say_way_headline(const struct cs_document *words, const struct cs_architectures *all)
+{
+    return CS_SAID(words, all->choice->is_present ? CS_T_WAYS_KEEP : CS_T_WAYS_CHOOSE,
+                   {"name", cs_say_way(words, all->choice)});
+}
+
+static enum cs_fixed_text ground_of(const struct cs_architectures *all)
+{
+    bool is_tie = all->reason == CS_CHOICE_TIE;
+    if (all->n_ways == 1) {
+        return CS_T_WAYS_ALONE;
+    }
+    if (all->reason == CS_CHOICE_PRICE) {
+        return all->n_equals == 1                ? CS_T_WAYS_ONLY
+               : all->has_all_prices             ? CS_T_WAYS_CHEAPEST
+               : all->choice->price.text == NULL ? CS_T_WAYS_FEWEST
+                                                 : CS_T_WAYS_FEWEST_UNPRICED;
+    }
+    if (!all->has_deciding_goal) {
+        return is_tie ? CS_T_WAYS_ABOUT_LEAST : CS_T_WAYS_LEAST;
+    }
+    return cs_count_standings(all->choice->standings, all->n_goals, CS_TARGET_MISSED) == 0
+               ? CS_T_WAYS_UNDECIDED
+           : is_tie ? CS_T_WAYS_ABOUT_CLOSEST
+                    : CS_T_WAYS_CLOSEST;
+}
+
+static const char *say_downtime(const struct cs_document *words, const struct cs_architectures *all)
+{
+    const struct cs_way *present = all->ways;
+    while (!present->is_present) {
+        present++;
+    }
+    return CS_SAID(words, present == all->choice ? CS_T_WAYS_DOWNTIME : CS_T_WAYS_DOWNTIME_AGAINST,
+                   {"name", all->service_name},
+                   {"span", cs_service_downtime(words, all->choice->service)},
+                   {"other", cs_service_downtime(words, present->service)});
+}
+
+const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all)
+{
+    const struct cs_way *choice = all->choice;
+    size_t met = all->reason == CS_CHOICE_PRICE
+                     ? cs_count_standings(choice->standings, all->n_goals, CS_TARGET_MET)
+                     : all->n_goals;
+    const char *text = CS_SAID(words, ground_of(all),
+                               {"count", cs_doc_number(words, all->n_equals)},
+                               {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
+    text = cs_join(words, text, " ", say_downtime(words, all));
+    return choice->type->is_documented
+               ? text
+               : cs_join(words, text, " ", cs_doc_fixed(words, choice->type->source));
+}
+
+static const char *say_close(const struct cs_document *words, const char *names, const char *what)
+{
+    return what == NULL ? CS_SAID(words, CS_T_WAYS_CLOSE_CHANCE, {"name", names})
+                        : CS_SAID(words, CS_T_WAYS_CLOSE, {"name", names}, {"what", what});
+}
+
+const char *cs_say_way_rival(const struct cs_document *words, const struct cs_way_rival *call)
+{
+    return say_close(words, cs_doc_fixed(words, call->rival->type->name), call->measure);
+}
+
+static bool is_same_measure(const struct cs_way_rival *one, const struct cs_way_rival *other)
+{
+    return one->measure == other->measure || cs_same_text(one->measure, other->measure);
+}
+
+const char *cs_say_way_certainty(const struct cs_document *words,
+                                 const struct cs_architectures *all)
+{
+    const char *text = NULL;
+    bool is_told[CS_WAYS] = {false};
+    for (size_t i = 0; i < all->n_close_calls; i++) {
+        const char *list = NULL, *last = NULL;
+        for (size_t k = i; k < all->n_close_calls; k++) {
+            if (!is_told[k] && is_same_measure(&all->close_calls[i], &all->close_calls[k])) {
+                is_told[k] = true;
+                list = cs_join(words, list, ", ", last);
+                last = cs_doc_fixed(words, all->close_calls[k].rival->type->name);
+            }
+        }
+        last = list == NULL ? last : CS_SAID(words, CS_T_WAYS_AND, {"list", list}, {"last", last});
+        if (last != NULL) {
+            text = cs_join(words, text, " ", say_close(words, last, all->close_calls[i].measure));
+        }
+    }
+    return text != NULL || all->n_ways == 1 ? text : cs_doc_fixed(words, CS_T_WAYS_ROBUST);
+}
+
+/* ---- Notes ---- */
+
+/* What the choice still misses or lacks, and the ways that were left out. */
+static const char *say_cautions(const struct cs_document *words, const struct cs_architectures *all)
+{
+    const struct cs_way *choice = all->choice;
+    const char *text = NULL;
+    for (size_t g = 0; g < all->n_goals; g++) {
+        if (choice->standings[g].result == CS_TARGET_MISSED) {
+            text = cs_join(words, text, "; ",
+                           cs_say_way_goal(words, all->subjects, &all->goals[g]));
+        }
+    }
+    text = text == NULL ? NULL : CS_SAID(words, CS_T_WAYS_STILL_MISSED, {"targets", text});
+    for (const struct cs_way *it = all->ways; it < all->ways + all->n_ways; it++) {
+        if (it->n_errors > 0 && (it == choice || it->is_present)) {
+            const char *errors = CS_SAID(words, CS_T_WAYS_ERRORS, {"text", it->error},
+                                         {"count", cs_doc_number(words, it->n_errors)});
+            text = cs_join(words, text, " ",
+                           CS_SAID(words, CS_T_WAYS_TITLED,
+                                   {"name", cs_doc_fixed(words, it->type->title)},
+                                   {"value", errors}));
+        }
+    }
+    for (size_t i = 0; i < all->n_misfits; i++) {
+        text = cs_join(words, text, " ",
+                       CS_SAID(words, CS_T_WAYS_NOT_COMPARED,
+                               {"name", cs_doc_fixed(words, all->misfits[i].type->name)},
+                               {"reason", all->misfits[i].misfit}));
+    }
+    return text;
+}
+
+/* Ways with the same notes share them. */
+static const char *say_conversions(const struct cs_document *words,
+                                   const struct cs_architectures *all)
+{
+    const char *text = NULL;
+    bool is_told[CS_WAYS] = {false};
+    for (size_t i = 0; i < all->n_ways; i++) {
+        const char *notes = all->ways[i].notes;
+        const char *names = NULL;
+        for (size_t k = i; notes != NULL && k < all->n_ways; k++) {
+            if (!is_told[k] && cs_same_text(all->ways[k].notes, notes)) {
+                is_told[k] = true;
+                names = cs_join(words, names, ", ", cs_doc_fixed(words, all->ways[k].type->title));
+            }
+        }
+        if (names != NULL) {
+            text = cs_join(words, text, " ",
+                           CS_SAID(words, CS_T_WAYS_TITLED, {"name", names}, {"value", notes}));
+        }
+    }
+    return text;
+}
+
+/* The title, with the ways that have this improvement unless all do. NULL if one before `first`
+ * has it. */
+static const char *say_improvement(const struct cs_document *words,
+                                   const struct cs_architectures *all, size_t first,
+                                   const char *title)
+{
+    const char *names = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < all->n_ways; i++) {
+        for (size_t k = 0; k < all->ways[i].n_improvements; k++) {
+            if (strcmp(all->ways[i].improvements[k].title, title) != 0) {
+                continue;
+            }
+            if (i < first) {
+                return NULL;
+            }
+            names = cs_join(words, names, ", ", cs_doc_fixed(words, all->ways[i].type->title));
+            count++;
+        }
+    }
+    return count == all->n_ways ? title : cs_say_with(words, title, names);
+}
+
+void cs_say_way_notes(const struct cs_document *words,
+                      const struct cs_sizing_comparison *comparison,
+                      const char *notes[CS_WAY_NOTES])
+{
+    const struct cs_architectures *all = comparison->architectures;
+    const char *list = NULL;
+    for (size_t i = 0; i < all->n_ways; i++) {
+        for (size_t k = 0; k < all->ways[i].n_improvements; k++) {
+            list = cs_join(words, list, "; ",
+                           say_improvement(words, all, i, all->ways[i].improvements[k].title));
+        }
+    }
+    notes[0] = say_cautions(words, all);
+    notes[1] = say_conversions(words, all);
+    notes[2] = list == NULL ? NULL : CS_SAID(words, CS_T_WAYS_FREE, {"list", list});
+    notes[3] = cs_arena_printf(
+        words->arena, "%s %s %s", CS_SAID(words, CS_T_WAYS_LEGEND, {"name", all->service_name}),
+        cs_doc_fixed(words, all->is_installed ? CS_T_WAYS_BEYOND_PRESENT : CS_T_WAYS_BEYOND_SERVER),
+        CS_SAID(words, CS_T_WAYS_BASIS,
+                {"years", cs_say_count(words->arena, comparison->designs[0]->years)}));
+}

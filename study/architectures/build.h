@@ -1,0 +1,42 @@
+/* study/architectures/build.h: converts an XProtect design to another architecture.
+ * docs/architectures.md says what is kept, and where new parts are put. */
+#ifndef CS_STUDY_ARCHITECTURES_BUILD_H
+#define CS_STUDY_ARCHITECTURES_BUILD_H
+
+#include "scenarios/reader/source.h"
+#include "study/architectures/result.h"
+
+extern const struct cs_way_type cs_way_types[CS_WAYS];
+
+/* CS_WAYS: the design has no Management Server, or no SQL Server. */
+enum cs_way_id cs_way_of(const struct cs_design *design);
+
+/* Whether the machine (nodes, then computers) is one that the architecture consists of: it can run
+ * the Management Server or SQL Server. */
+bool cs_is_central_machine(const struct cs_design *design, int machine);
+
+/* A way with what simulations need. Of a misfit, only `way.type` and `way.misfit` may be read. */
+struct cs_built_way {
+    struct cs_way way;
+    const struct cs_source *source; /* of `way.design` */
+    const struct cs_design *design;
+};
+
+/* The source's design, which has a way, in the architecture `id`: without purchases, improvements
+ * and figures. The present one only gets the failures and durations that make it comparable. All
+ * is the arena's. */
+struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source *source,
+                                 enum cs_way_id id);
+
+/* Makes changes, which must load, part of the way's design. */
+void cs_way_change(struct cs_arena *arena, struct cs_built_way *built, struct cs_changes changes);
+
+/* Makes the way a misfit if its review has a kind of error that `original` lacks. */
+void cs_way_review(struct cs_arena *arena, struct cs_built_way *built,
+                   const struct cs_review *original);
+
+/* The kind of a failure for people, the same in every architecture: the failure of a host, a node
+ * and the only server are all "server hardware failure". It lives as long as the design. */
+const char *cs_common_failure_title(const struct cs_hazard *hazard);
+
+#endif

@@ -1,0 +1,133 @@
+/* Gives the servers and processes of a converted design the durations of the original's. */
+#include <string.h>
+
+#include "models/sql/hosting.h"
+#include "study/advice/finders.h"
+#include "study/architectures/sketch.h"
+
+/* The source of a Boot that includes the start of processes begins so, and goes on with the time
+ * that was added. So a saved design can be converted again. */
+#define WITH_START "includes the start of processes, as in a cluster: "
+
+/* The same duration of a process in a cluster and in a pair. */
+static const struct process_time {
+    bool is_sql;
+    enum cs_timing_id of_resource, of_pair;
+} process_times[] = {{true, CS_T_ONLINE_TIME, CS_T_MIRRORED_SQL_START},
+                     {true, CS_T_OFFLINE_TIME, CS_T_MIRRORED_SQL_STOP},
+                     {false, CS_T_ONLINE_TIME, CS_T_MIRRORED_SERVICE_START},
+                     {false, CS_T_OFFLINE_TIME, CS_T_MIRRORED_SERVICE_STOP}};
+
+/* NULL: the original has no such duration. */
+static const struct cs_duration *original(const struct cs_sketch *sketch,
+                                          const struct process_time *time)
+{
+    const struct cs_design *design = sketch->from;
+    int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
+    int resource = time->is_sql ? cs_sql_resource(design) : design->components[manager].resource;
+    return resource != CS_NONE ? &design->resources[resource].timings[time->of_resource]
+           : sketch->present == CS_WAY_PAIR ? &design->pair.timings[time->of_pair]
+                                            : NULL;
+}
+
+/* Unless it is the default. */
+static void put(struct cs_sketch *sketch, cJSON *object, enum cs_timing_id timing,
+                const struct cs_duration *duration, const struct cs_dist *usual)
+{
+    bool is_usual = duration->provenance == CS_PROV_ASSUMED &&
+                    cs_dist_mean(&duration->dist) == cs_dist_mean(usual);
+    cs_sketch_put(sketch, object, cs_timings[timing].name,
+                  is_usual ? NULL : cs_sketch_duration(sketch, duration));
+}
+
+static void carry_process(struct cs_sketch *sketch, const struct process_time *time)
+{
+    const struct cs_duration *given = original(sketch, time);
+    const struct cs_dist *usual = &cs_timings[time->of_pair].fallback;
+    if (given == NULL) {
+        return;
+    }
+    if (sketch->way == CS_WAY_PAIR) {
+        put(sketch, cs_json_member(sketch->root, CS_PAIR_MEMBER), time->of_pair, given, usual);
+    }
+    for (cJSON *role = cs_sketch_first(sketch->root, "Groups"); role != NULL; role = role->next) {
+        for (cJSON *it = cs_sketch_first(role, "Resources"); it != NULL; it = it->next) {
+            if (strcmp(cs_text_at(cs_json_member(it, "ResourceType")),
+                       time->is_sql ? "SQL Server" : "Generic Service") == 0) {
+                put(sketch, it, time->of_resource, given, usual);
+            }
+        }
+    }
+}
+
+/* A family that can't be shifted becomes its mean. */
+static struct cs_dist shifted(struct cs_dist dist, cs_time by)
+{
+    if ((dist.family != CS_DIST_TRIANGULAR && dist.family != CS_DIST_UNIFORM) || dist.a + by < 0) {
+        cs_time mean = cs_dist_mean(&dist) + by;
+        return (struct cs_dist){.family = CS_DIST_CONSTANT, .a = mean > 0 ? mean : 0};
+    }
+    dist.a += by;
+    dist.b += by;
+    dist.c += dist.family == CS_DIST_TRIANGULAR ? by : 0;
+    return dist;
+}
+
+static struct cs_duration without_start(struct cs_duration boot)
+{
+    cs_time added = 0;
+    if (strncmp(boot.source, WITH_START, strlen(WITH_START)) == 0 &&
+        cs_duration_read(boot.source + strlen(WITH_START), &added)) {
+        boot.dist = shifted(boot.dist, -added);
+        boot.source = "the original design";
+    }
+    return boot;
+}
+
+/* On a computer, processes run as soon as Windows does. In a cluster they take time, and the
+ * Management Server waits for the slower of its own and that of SQL Server. */
+static struct cs_duration with_start(const struct cs_sketch *sketch, struct cs_duration boot)
+{
+    cs_time most = 0;
+    for (size_t i = 0; i < CS_LEN(process_times); i++) {
+        const struct process_time *time = &process_times[i];
+        const struct cs_duration *given = original(sketch, time);
+        cs_time mean = cs_dist_mean(given != NULL ? &given->dist
+                                                  : &cs_timings[time->of_pair].fallback);
+        most = time->of_resource == CS_T_ONLINE_TIME && mean > most ? mean : most;
+    }
+    most -= most % CS_SECOND;
+    return (struct cs_duration){
+        shifted(boot.dist, most), CS_PROV_ASSUMED,
+        cs_arena_printf(sketch->arena, WITH_START "%llds", (long long)(most / CS_SECOND))};
+}
+
+static void carry_server(struct cs_sketch *sketch, const struct cs_server_slot *slot, bool is_alone)
+{
+    const struct cs_design *design = sketch->from;
+    int machine = slot->machine != CS_NONE ? slot->machine : sketch->slots[0].machine;
+    bool was_node = machine < design->n_nodes;
+    const struct cs_duration *given = was_node
+                                          ? design->nodes[machine].timings
+                                          : design->computers[machine - design->n_nodes].timings;
+    cJSON *server = cs_sketch_named(
+        sketch->root, cs_is_clustered(sketch->way) ? "Nodes" : "Computers", slot->name);
+    struct cs_duration boot = without_start(given[was_node ? CS_T_BOOT : CS_T_COMPUTER_BOOT]);
+    boot = is_alone ? with_start(sketch, boot) : boot;
+    put(sketch, server, CS_T_BOOT, &boot, &cs_timings[CS_T_BOOT].fallback);
+    put(sketch, server, CS_T_SHUTDOWN, &given[was_node ? CS_T_SHUTDOWN : CS_T_COMPUTER_DOWN],
+        &cs_timings[CS_T_SHUTDOWN].fallback);
+}
+
+void cs_sketch_carry_durations(struct cs_sketch *sketch)
+{
+    if (sketch->way == CS_WAY_SINGLE || sketch->way == CS_WAY_VIRTUAL) {
+        carry_server(sketch, &sketch->slots[0], true);
+    } else if (sketch->way != sketch->present && !sketch->keeps_cluster) {
+        carry_server(sketch, &sketch->slots[0], false);
+        carry_server(sketch, &sketch->slots[1], false);
+        for (size_t i = 0; i < CS_LEN(process_times); i++) {
+            carry_process(sketch, &process_times[i]);
+        }
+    }
+}

@@ -1,0 +1,195 @@
+/* Repeats the loss and the patching of each central server, and looks for hardware whose failure
+ * stops the service until somebody acts. */
+#include "study/architectures/outages.h"
+
+#include <stdlib.h>
+
+#include "models/sql/data_places.h"
+#include "study/architectures/build.h"
+#include "study/faults/losses.h"
+#include "study/weak_points/search.h"
+
+enum { RUNS = 100 };        /* as `run` makes */
+#define UNTIL (3 * CS_HOUR) /* well after the longest update */
+
+/* Whether it takes both of two redundant parts at once: a common cause, and no single point. */
+static bool is_common_cause(const struct cs_design *design, const struct cs_action_spec *step)
+{
+    if (step->verb == CS_V_FAIL_NETWORK || step->verb == CS_V_PULL_CABLE) {
+        return step->network != CS_NONE && cs_network_switches(design, step->network, NULL) > 1;
+    }
+    if (step->verb == CS_V_CUT_LINK) {
+        return cs_link_routes(design, step->domain, step->to_domain) > 1;
+    }
+    return step->verb == CS_V_FAIL_STORAGE && design->infrastructure.mirror.present;
+}
+
+/* ---- Servers ---- */
+
+static int by_length(const void *a, const void *b)
+{
+    const struct cs_way_outage *left = a;
+    const struct cs_way_outage *right = b;
+    if (left->length != right->length) {
+        return left->length < right->length ? -1 : 1;
+    }
+    return (left->replication > right->replication) - (left->replication < right->replication);
+}
+
+static struct cs_way_outage median_after(struct cs_simulator *simulator,
+                                         const struct cs_failure *failure,
+                                         const struct cs_subject *subject)
+{
+    const struct cs_measures *measures = cs_simulator_measures(simulator);
+    struct cs_way_outage runs[RUNS];
+    for (uint32_t r = 0; r < RUNS; r++) {
+        runs[r] = (struct cs_way_outage){.fault = failure->fault.name,
+                                         .title = failure->title,
+                                         .type = failure->after,
+                                         .replication = r,
+                                         .until = UNTIL};
+        cs_simulator_begin(simulator, r);
+        cs_simulator_inject(simulator, (struct cs_injection){&failure->fault, CS_FIRST_FAULT});
+        (void)cs_simulator_advance(simulator, UNTIL);
+        for (size_t s = 0; s < subject->n_services; s++) {
+            const struct cs_downtime down = cs_simulator_downtime(
+                simulator, cs_measures_find(measures, subject->services[s]));
+            runs[r].length = down.total > runs[r].length ? down.total : runs[r].length;
+            runs[r].lasts = runs[r].lasts || down.lasts;
+        }
+    }
+    qsort(runs, RUNS, sizeof *runs, by_length);
+    return runs[(RUNS - 1) / 2];
+}
+
+/* Whether it does that to a central machine. The hardware of a virtual one is its host. */
+static bool strikes_centre(const struct cs_design *design, const struct cs_failure *failure,
+                           enum cs_verb_id verb)
+{
+    const struct cs_action_spec *step = failure->fault.steps;
+    int struck = step->computer != CS_NONE ? design->n_nodes + step->computer : step->node;
+    bool does = false;
+    for (int i = 0; failure->type != NULL && i < design->n_nodes + design->n_computers; i++) {
+        int host = cs_domain_around(design, cs_machine_domain(design, i), CS_DOMAIN_HOST);
+        does = does || (cs_is_central_machine(design, i) &&
+                        (verb == CS_V_POWER_LOSS && host != CS_NONE
+                             ? step->verb == CS_V_FAIL_DOMAIN && step->domain == host
+                             : step->verb == verb && struck == i));
+    }
+    return does;
+}
+
+static struct cs_way_outage worst_server(const struct cs_weak_search *search,
+                                         const struct cs_subject *subject, enum cs_verb_id verb)
+{
+    struct cs_simulator *simulator = cs_weak_simulator(search->arena, search);
+    struct cs_way_outage worst = {0};
+    for (size_t i = 0; i < search->catalogue->count; i++) {
+        const struct cs_failure *failure = &search->catalogue->list[i];
+        if (strikes_centre(search->scenario->design, failure, verb)) {
+            const struct cs_way_outage own = median_after(simulator, failure, subject);
+            worst = worst.fault == NULL || own.length > worst.length ? own : worst;
+        }
+    }
+    cs_simulator_free(simulator);
+    return worst;
+}
+
+/* ---- Data ---- */
+
+static struct cs_way_loss worst_loss(const struct cs_weak_search *search)
+{
+    const struct cs_sql *sql = &search->scenario->design->sql;
+    struct cs_service_target all = {
+        .data_loss = 1,
+        .databases = CS_NEW_ARRAY(search->arena, const char *, (size_t)sql->n_databases + 1)};
+    for (int i = 0; i < sql->n_databases; i++) {
+        if (!sql->databases[i].is_system) {
+            all.databases[all.n_databases++] = cs_arena_printf(search->arena, "database/%s",
+                                                               sql->databases[i].name);
+        }
+    }
+    const struct cs_failure_losses losses = cs_failure_losses_of(search->arena, search->catalogue,
+                                                                 &all);
+    struct cs_way_loss worst = {0};
+    for (size_t i = 0; i < losses.count; i++) {
+        const struct cs_failure *it = losses.list[i].failure;
+        bool counts = cs_failure_rate(search->scenario->design, it) > 0.0 &&
+                      it->after >= CS_AFTER_NODE && it->after <= CS_AFTER_NETWORK &&
+                      !is_common_cause(search->scenario->design, it->fault.steps);
+        bool is_unknown = cs_data_loss_after(search->scenario->design, &all, it->fault.steps,
+                                             it->fault.n_steps)
+                              .is_unknown;
+        if (counts && worst.fault == NULL && (losses.list[i].most > 0 || is_unknown)) {
+            worst = (struct cs_way_loss){it->fault.name, it->title, it->after, losses.list[i].most,
+                                         is_unknown};
+        }
+    }
+    return worst;
+}
+
+/* ---- Single points of failure ---- */
+
+static bool is_hardware(const struct cs_weak_failure *failure)
+{
+    return !failure->planned && failure->per_year > 0.0 && failure->after != CS_AFTER_OTHER &&
+           failure->after != CS_AFTER_SOFTWARE;
+}
+
+/* An outage of all the subject's services that lasts; NULL. */
+static const struct cs_weak_outage *lasting(const struct cs_weak_failure *failure,
+                                            const struct cs_subject *subject)
+{
+    const struct cs_weak_outage *found = NULL;
+    size_t count = 0;
+    for (size_t i = 0; i < failure->n_outages; i++) {
+        const struct cs_weak_outage *it = &failure->outages[i];
+        if (it->lasts && cs_is_one_of(it->service->id, subject->services, subject->n_services)) {
+            found = it;
+            count += it->servers >= it->service->subject->n_services;
+        }
+    }
+    return count >= subject->n_services ? found : NULL;
+}
+
+static void list_single_points(const struct cs_weak_search *search,
+                               const struct cs_subject *subject, struct cs_way *way)
+{
+    struct cs_way_outage *list = CS_NEW_ARRAY(search->arena, struct cs_way_outage,
+                                              search->count + 1);
+    way->single_points = list;
+    for (enum cs_failure_type type = 0; type < CS_AFTER_TYPES; type++) {
+        for (size_t i = 0; i < search->count; i++) {
+            const struct cs_weak_failure *failure = &search->failures[i];
+            const struct cs_weak_outage *it = failure->after == type ? lasting(failure, subject)
+                                                                     : NULL;
+            if (it != NULL) {
+                list[way->n_single_points++] = (struct cs_way_outage){
+                    failure->name,   failure->title, type,         it->placement,
+                    it->replication, it->until,      it->downtime, true};
+            }
+        }
+    }
+}
+
+bool cs_way_find_outages(struct cs_arena *arena, const struct cs_scenario *scenario,
+                         const struct cs_subject *subject, const struct cs_workers *workers,
+                         struct cs_way *way)
+{
+    enum { FEW_RUNS = 4 }; /* whether an outage lasts is hardly a matter of chance */
+    struct cs_weak_search *search = cs_weak_search_begin(arena, scenario, FEW_RUNS);
+    for (size_t i = 0; i < search->count; i++) {
+        if (!is_hardware(&search->failures[i]) ||
+            is_common_cause(scenario->design, search->singles[i].failure->fault.steps)) {
+            search->failures[i].stands_for = 0;
+        }
+    }
+    if (!cs_singles_simulate(search, workers)) {
+        return false;
+    }
+    list_single_points(search, subject, way);
+    way->server_failure = worst_server(search, subject, CS_V_POWER_LOSS);
+    way->patching = worst_server(search, subject, CS_V_INSTALL_UPDATES);
+    way->loss = worst_loss(search);
+    return true;
+}

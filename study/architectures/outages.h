@@ -1,0 +1,15 @@
+/* study/architectures/outages.h: what single failures and patching do to one architecture. */
+#ifndef CS_STUDY_ARCHITECTURES_OUTAGES_H
+#define CS_STUDY_ARCHITECTURES_OUTAGES_H
+
+#include "study/architectures/result.h"
+#include "study/batch.h"
+
+/* Sets the way's outages, loss and single points of failure, in the arena. `scenario` is that of
+ * its design for what-if runs, and `subject` has the compared services. False when the user
+ * interrupted it. */
+CS_MUST_USE bool cs_way_find_outages(struct cs_arena *arena, const struct cs_scenario *scenario,
+                                     const struct cs_subject *subject,
+                                     const struct cs_workers *workers, struct cs_way *way);
+
+#endif

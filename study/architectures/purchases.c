@@ -1,0 +1,134 @@
+/* Counts the equipment of a design, and prices what another one lacks of it. */
+#include "study/architectures/purchases.h"
+
+#include "models/sql/hosting.h"
+#include "study/advice/candidates.h"
+#include "study/assess/space.h"
+
+enum item { SERVERS, STORAGE, MIRROR, WITNESS, HEARTBEAT, HYPERVISOR, PAIR_LICENCE, SQL, ITEMS };
+
+static const struct {
+    enum cs_remedy_id remedy;
+    enum cs_fixed_text title;
+} items[ITEMS] = {[SERVERS] = {CS_R_NODE, CS_T_BUY_SERVER},
+                  [STORAGE] = {CS_R_SHARED_STORAGE, CS_T_BUY_STORAGE},
+                  [MIRROR] = {CS_R_MIRROR, CS_T_BUY_MIRROR},
+                  [WITNESS] = {CS_R_WITNESS, CS_T_BUY_WITNESS},
+                  [HEARTBEAT] = {CS_R_HEARTBEAT_NETWORK, CS_T_BUY_HEARTBEAT},
+                  [HYPERVISOR] = {CS_R_HYPERVISOR_HA, CS_T_BUY_HYPERVISOR},
+                  [PAIR_LICENCE] = {CS_R_FAILOVER_LICENCE, CS_T_BUY_FAILOVER_LICENCE},
+                  [SQL] = {CS_R_SQL_LICENCE, CS_T_BUY_SQL_STANDARD}};
+
+struct equipment {
+    int of[ITEMS]; /* numbers; of SQL the enum cs_edition that it needs */
+};
+
+/* The servers of the architecture, and those of the `original` that stay for other duties. */
+static int count_servers(const struct cs_design *design, const struct cs_design *original)
+{
+    int count = cs_way_of(design) == CS_WAY_VIRTUAL; /* the spare host */
+    for (int i = 0; i < design->n_nodes + design->n_computers; i++) {
+        bool counts = cs_is_central_machine(design, i);
+        for (int k = 0; i >= design->n_nodes && k < original->n_computers; k++) {
+            counts = counts || (cs_is_central_machine(original, original->n_nodes + k) &&
+                                cs_same_name(original->computers[k].name,
+                                             design->computers[i - design->n_nodes].name));
+        }
+        count += counts;
+    }
+    return count;
+}
+
+static struct equipment equipment_of(const struct cs_design *design,
+                                     const struct cs_design *original)
+{
+    struct equipment it = {{0}};
+    it.of[SERVERS] = count_servers(design, original);
+    it.of[STORAGE] = design->storage != NULL;
+    it.of[MIRROR] = design->infrastructure.mirror.present;
+    it.of[WITNESS] = design->quorum_type == CS_QUORUM_FILE_SHARE ||
+                     design->quorum_type == CS_QUORUM_CLOUD;
+    it.of[HEARTBEAT] = design->pair.present && design->pair.props[CS_P_SECOND_HEARTBEAT].value != 0;
+    for (int i = 0; !design->lacks_cluster && i < design->n_networks; i++) {
+        it.of[HEARTBEAT] |= design->networks[i].props[CS_P_ROLE].value == 1;
+    }
+    it.of[HYPERVISOR] = design->infrastructure.hypervisor.restarts;
+    it.of[PAIR_LICENCE] = design->pair.present;
+    it.of[SQL] = design->sql.n_groups > 0 && design->sql.edition != CS_EDITION_STANDARD
+                     ? CS_EDITION_ENTERPRISE
+                 : cs_sql_computer(design) == CS_NONE ? CS_EDITION_STANDARD
+                                                      : CS_EDITION_EXPRESS;
+    return it;
+}
+
+static size_t list_purchases(struct cs_arena *arena, struct equipment needed,
+                             struct equipment owned, struct cs_candidate *list)
+{
+    size_t count = 0;
+    for (int i = 0; i < ITEMS; i++) {
+        if (needed.of[i] <= owned.of[i]) {
+            continue;
+        }
+        struct cs_candidate *it = &list[count++];
+        *it = cs_candidate_of(items[i].remedy);
+        it->title = items[i].title;
+        it->purchases = i == SERVERS ? needed.of[i] - owned.of[i] : 1;
+        if (i == SQL) {
+            bool is_enterprise = needed.of[i] == CS_EDITION_ENTERPRISE;
+            it->title = is_enterprise ? CS_T_BUY_SQL_ENTERPRISE : it->title;
+            it->id = cs_arena_printf(arena, "%s:%s", it->id,
+                                     cs_edition_name((enum cs_edition)needed.of[i]));
+        } else if (it->purchases > 1) {
+            it->title = CS_T_BUY_SERVERS;
+            it->words.value = cs_arena_printf(arena, "%d", it->purchases);
+            it->id = cs_arena_printf(arena, "%s:%d", it->id, it->purchases);
+        }
+    }
+    return count;
+}
+
+bool cs_way_quote(struct cs_built_way *built, const struct cs_design *original, bool is_owned,
+                  const struct cs_upgrade_wishes *wishes, struct cs_diags *diags)
+{
+    struct cs_arena *arena = diags->arena;
+    struct cs_way *way = &built->way;
+    const struct equipment present = equipment_of(original, original);
+    const struct equipment needed = equipment_of(built->design, original);
+    struct equipment owned = is_owned ? present : (struct equipment){{[SERVERS] = 1}};
+    owned.of[SQL] = is_owned ? (int)original->sql.edition : owned.of[SQL];
+    struct cs_candidate list[ITEMS + 1];
+    size_t count = list_purchases(arena, needed, owned, list);
+    list[count] = cs_candidate_of(CS_R_ARCHITECTURE);
+    list[count].id = cs_arena_printf(arena, "%s:%s", list[count].id, way->type->id);
+    list[count].title = CS_T_BUY_MIGRATION;
+    struct cs_upgrades quoted;
+    if (!cs_upgrades_quote(built->source, original, wishes,
+                           &(struct cs_candidates){list, count + 1}, &quoted, diags)) {
+        return false;
+    }
+    for (size_t i = 0; !way->is_present && i <= count; i++) {
+        bool is_new = i == count; /* a prohibition is about what the original lacks */
+        for (int k = 0; k < ITEMS; k++) {
+            is_new = is_new || (items[k].remedy == list[i].remedy && needed.of[k] > present.of[k]);
+        }
+        if (is_new && quoted.list[i].excluded != NULL) {
+            way->misfit = CS_FILLED(arena, cs_advice_language(), CS_T_WAYS_FORBIDDEN,
+                                    {"name", list[i].id});
+        }
+    }
+    /* Rebuilding a real installation is work, even if it needs no new part. */
+    way->n_purchases = count + (original->imported != NULL && !way->is_present);
+    way->purchases = quoted.list;
+    bool has_own_price = quoted.list[count].price.unpriced == 0 && !(is_owned && way->is_present);
+    way->price = cs_upgrades_price(arena, &quoted,
+                                   has_own_price ? cs_only(count) : cs_only(way->n_purchases) - 1);
+    return true;
+}
+
+int cs_prices_compare(const struct cs_price *a, const struct cs_price *b)
+{
+    if (a->unpriced != b->unpriced) {
+        return a->unpriced - b->unpriced;
+    }
+    return a->cents != b->cents ? (a->cents > b->cents ? 1 : -1) : a->purchases - b->purchases;
+}

@@ -1,0 +1,112 @@
+/* study/architectures/result.h: one installation in each architecture ("way"), and the choice among
+ * them, as plain data for reports. Texts are English and belong to the result's arena. Times are
+ * microseconds; lists may be empty. */
+#ifndef CS_STUDY_ARCHITECTURES_RESULT_H
+#define CS_STUDY_ARCHITECTURES_RESULT_H
+
+#include "reports/language/language.h"
+#include "study/assess/result.h"
+
+enum cs_way_id {
+#define WAY(name, ...) CS_WAY_##name,
+#include "vocabulary/architectures.def"
+    CS_WAYS
+};
+
+/* One line of vocabulary/architectures.def, with its texts. */
+struct cs_way_type {
+    enum cs_way_id way;
+    const char *id;
+    bool is_documented;
+    enum cs_fixed_text title, name, description, vendor, source, measure;
+};
+
+/* A run that shows an outage of the compared service. */
+struct cs_way_outage {
+    const char *fault; /* as --fault takes it */
+    const char *title; /* "Disk failure (Data)" */
+    enum cs_failure_type type;
+    const struct cs_placement *placement; /* NULL: as designed */
+    uint32_t replication;
+    cs_time until, length;
+    bool lasts; /* until somebody acts */
+};
+
+/* The most that one failed server, host, storage or link destroys of the databases. */
+struct cs_way_loss {
+    const char *fault, *title; /* as above; NULL: none destroys anything */
+    enum cs_failure_type type;
+    cs_time most;    /* CS_TIME_MAX: all */
+    bool is_unknown; /* the design doesn't say whether there are backups */
+};
+
+/* The installation in one architecture. */
+struct cs_way {
+    const struct cs_way_type *type;
+    bool is_present;
+    const char *misfit;  /* why it is left out, a clause after "because"; NULL: it isn't */
+    const char *design;  /* the text of its file, with the improvements */
+    const char *servers; /* "N1 in Room A, N2 in Room B" */
+    const char *notes;   /* sentences about what it couldn't keep; NULL: none */
+    const struct cs_upgrade *purchases, *improvements;
+    size_t n_purchases, n_improvements;
+    struct cs_price price;                    /* of both */
+    const struct cs_goal_standing *standings; /* by goal */
+    const struct cs_story *calm;              /* of a run without failures, for its diagram */
+    size_t n_errors;   /* of its review, all of kinds that the original has, too */
+    const char *error; /* the first of them */
+
+    /* The rest is only set in a comparison. */
+    size_t index; /* among its designs */
+    const struct cs_sizing_service *service;
+    const struct cs_way_cause {
+        const char *title; /* the same in all ways: "server hardware failure" */
+        double us;         /* a year */
+    } * causes;            /* of the service's downtime, the largest first */
+    size_t n_causes;
+    struct cs_way_outage server_failure, patching; /* the median run of the worst server */
+    struct cs_way_loss loss;
+    const struct cs_way_outage *single_points; /* hardware whose failure lasts, by type */
+    size_t n_single_points;
+};
+
+/* Another way would be chosen if an assumed value were wrong. */
+struct cs_way_rival {
+    const struct cs_way *rival;
+    const char *measure; /* "the rate of storage failure"; NULL: chance decides */
+};
+
+enum cs_choice_reason {
+    CS_CHOICE_PRICE,    /* it meets the targets that depend on the architecture, for the least */
+    CS_CHOICE_DOWNTIME, /* there are none, or no way meets them: it comes closest */
+    CS_CHOICE_TIE       /* the same, but a dearer way leads by too little to call */
+};
+
+struct cs_architectures {
+    const char *title;                   /* of the design */
+    const char *service_name;            /* "Log in" */
+    const struct cs_way *ways, *misfits; /* in the order of enum cs_way_id */
+    size_t n_ways, n_misfits;
+    const struct cs_subject *subjects;
+    const struct cs_goal *goals;
+    size_t n_goals;
+    bool has_deciding_goal; /* one that depends on the architecture */
+    bool is_installed;      /* purchases are those beyond the present way, not beyond one server */
+    const struct cs_way *choice;
+    enum cs_choice_reason reason;
+    size_t n_equals;     /* ways that meet as many targets, with the choice */
+    bool has_all_prices; /* of those */
+    struct cs_way_rival close_calls[CS_WAYS];
+    size_t n_close_calls;
+    const char *folder; /* that has the designs, each as <id>.json; NULL: they aren't saved */
+    const char *campaign_options; /* that repeat a way's campaign: " --years 1000 …" */
+};
+
+/* What an assessment recommends beside the best changes within the present architecture. */
+struct cs_other_architecture {
+    struct cs_way way;   /* its `improvements` are all its further changes */
+    bool meets_more;     /* else it meets the same targets for less */
+    const char *measure; /* an assumed value by which it could miss a target; NULL: none */
+};
+
+#endif
