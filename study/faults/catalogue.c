@@ -344,6 +344,11 @@ static void cover_by_others(const struct maker *m)
         const struct cs_action_spec *step = failure->fault.steps;
         if (failure->type != NULL && step->verb == CS_V_POWER_LOSS) {
             failure->covered |= cs_is_on_host(design, step);
+            /* High availability is all that protects such a computer: only a person leaves it off.
+             */
+            failure->planned |= failure->hazard == NULL && step->computer != CS_NONE &&
+                                cs_is_on_host(design, step) &&
+                                design->infrastructure.hypervisor.restarts;
         } else if (failure->type != NULL && step->verb == CS_V_FAIL_SWITCH) {
             int network = design->infrastructure.switches[step->network_switch].network;
             failure->covered |= cs_network_switches(design, network, NULL) == 1;

@@ -167,3 +167,12 @@ Test(no_cluster, advice_on_video_storage_neither_harms_another_server_nor_is_fut
         " at 12m'" LINE "'Recommendation: [A-Za-z]*'; done",
         "Recommendation: Give\nRecommendation: Give\n");
 }
+
+Test(no_cluster, a_virtual_server_that_is_left_off_is_no_server_failure)
+{
+    struct outcome *outcome = shell(
+        "@ weak-points " CS_SOURCE_DIR
+        "/scenarios/designs/virtual-server.json --single-only --target 'Log in=server 10m'");
+    cr_expect_eq(outcome->status, 0, "%s", outcome->out);
+    free(outcome);
+}
