@@ -74,6 +74,8 @@ static const struct {
 static const char *take_options(const struct cs_args *args, struct cs_first *first,
                                 unsigned fallbacks)
 {
+    /* What is usual for the options before --template depends on it. */
+    first->pair = cs_same_text(given_for(args, "template"), CS_FIRST_PAIR_TEMPLATE);
     const char *sql = given_for(args, "sql");
     if (sql != NULL && cs_same_name(sql, "availability-group")) {
         first->database =
@@ -367,18 +369,18 @@ static int command(const struct cs_args *args)
 static const struct cs_option options[] = {
     CS_HEADING("Cluster"),
     {"template", "KIND",
-     "roles: generic, sql, xprotect, or guide: XProtect with all components as in the clustering "
-     "guide (default: generic)"},
+     "roles: generic, sql, xprotect, guide: XProtect as in the clustering guide, or failover-pair: "
+     "Management Server Failover (default: generic)"},
     {"nodes", "A,B",
      "names of 2 to 64 nodes; one name: a single server with XProtect (default: N1,N2)"},
     {"witness", "KIND",
      "disk, file-share, cloud or none (default: disk; in two places file-share)"},
     {"windows", "VERSION",
      "Windows Server 2008 R2, 2012, 2012 R2, 2016, 2019, 2022 or 2025 (default: 2019)"},
-    {"name", "NAME", "name of the cluster (default: CLUSTER)"},
+    {"name", "NAME", "name of the cluster (default: CLUSTER), or virtual name of a pair (VMS)"},
     {"heartbeat", "KIND",
      "heartbeat network: separate, or shared with the clients (default: separate; in two sites "
-     "shared)"},
+     "and in a pair shared)"},
     {"storage", "KIND",
      "connection of the shared storage: direct, iscsi, or mpio with two iSCSI networks (default: "
      "direct)"},

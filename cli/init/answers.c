@@ -16,7 +16,7 @@ static const char *const kinds[] = {"design", "scenario"};
 static const char *const witnesses[] = {"disk", "file-share", "cloud", "none"};
 static const char *const heartbeats[] = {"separate", "shared"};
 static const char *const databases[] = {"cluster", "outside", "none", "availability-group"};
-static const char *const roles[] = {"generic", "sql", "xprotect", "guide"};
+static const char *const roles[] = {"generic", "sql", "xprotect", "guide", CS_FIRST_PAIR_TEMPLATE};
 static const char *const storages[] = {"direct", "iscsi", "mpio"};
 
 void cs_first_init(struct cs_first *first)
@@ -72,8 +72,8 @@ static const char *take_node(struct cs_arena *arena, struct cs_first *first, con
                                name, CS_FIRST_NAME);
     }
     if (cs_compare_names(first->name, name) == 0) {
-        return cs_arena_printf(
-            arena, "%s is the name of the cluster: choose another name for the node", name);
+        return cs_arena_printf(arena, "%s is the name of the %s: choose another name for the node",
+                               name, first->pair ? "pair" : "cluster");
     }
     for (int i = 0; i < first->n_nodes; i++) {
         if (cs_compare_names(first->nodes[i], name) == 0) {
@@ -184,10 +184,30 @@ static const char *take_mobile(struct cs_arena *arena, struct cs_first *first, c
     return NULL;
 }
 
+static const char *pair_misfit(const struct cs_first *first)
+{
+    if (first->n_nodes != CS_PAIR_NODES) {
+        return "failover-pair has exactly two nodes: choose two names, such as --nodes MS1,MS2";
+    }
+    if (first->sites > 1) {
+        return "failover-pair needs one subnet for its virtual address: choose --rooms 2 instead "
+               "of --sites";
+    }
+    if (first->witness != CS_FIRST_NO_WITNESS) {
+        return "failover-pair has no witness: leave out --witness";
+    }
+    return first->database != CS_FIRST_ON_PAIR && first->database != CS_FIRST_OUTSIDE
+               ? "failover-pair mirrors SQL Server itself: leave out --sql, or choose --sql outside"
+               : NULL;
+}
+
 /* What the roles cannot have, or must have, of what was chosen before; NULL: all is well. */
 static const char *misfit(const struct cs_first *first)
 {
     bool servers = first->recorders > 0 || first->failover_recorders > 0 || first->mobile;
+    if (first->pair && pair_misfit(first) != NULL) {
+        return pair_misfit(first);
+    }
     if (cs_first_is_single(first) && first->roles != CS_FIRST_XPROTECT) {
         return "a failover cluster needs at least two nodes, such as N1,N2; for a single server "
                "choose xprotect or guide";
@@ -219,10 +239,43 @@ static const char *misfit(const struct cs_first *first)
     }
 }
 
+/* A disk is in one of the two places, or fails with their mirror. */
+static const char *usual_witness(const struct cs_first *first)
+{
+    bool has_majority = first->places == CS_FIRST_PLACES && first->n_nodes % 2 == 1;
+    return !cs_first_is_cluster(first) || has_majority                   ? "none"
+           : first->places > 1 || first->database == CS_FIRST_REPLICATED ? "file-share"
+                                                                         : "disk";
+}
+
+static const char *usual_name(const struct cs_first *first)
+{
+    return first->pair ? "VMS" : "CLUSTER";
+}
+
+/* The dialogue learns of a pair late, and takes back what was only usual for a cluster. */
+static void make_pair(struct cs_first *first)
+{
+    const struct cs_first before = *first;
+    first->pair = true;
+    first->roles = CS_FIRST_XPROTECT;
+    first->database = first->database == CS_FIRST_UNSAID ? CS_FIRST_ON_PAIR : first->database;
+    first->heartbeat = before.pair ? first->heartbeat : CS_FIRST_SHARED;
+    if (strcmp(witnesses[first->witness], usual_witness(&before)) == 0) {
+        first->witness = CS_FIRST_NO_WITNESS;
+    }
+    if (strcmp(first->name, usual_name(&before)) == 0) {
+        first->name = usual_name(first);
+    }
+}
+
 /* Sets what was not chosen to what is usual with the roles. */
 static void complete(struct cs_first *first)
 {
-    enum { GUIDE = CS_FIRST_XPROTECT + 1 };
+    enum { GUIDE = CS_FIRST_XPROTECT + 1, PAIR };
+    if (first->roles == PAIR) {
+        make_pair(first);
+    }
     first->complete = first->roles == GUIDE;
     if (first->complete) {
         first->roles = CS_FIRST_XPROTECT;
@@ -395,10 +448,10 @@ static const char *take_storage(struct cs_arena *arena, struct cs_first *first, 
 {
     const char *wrong = cs_first_choose(arena, storages, CS_LEN(storages), answer, &first->storage);
     return wrong == NULL && first->storage != CS_FIRST_DIRECT && !cs_first_has_storage(first)
-               ? cs_arena_printf(arena,
-                                 "%s requires shared storage: choose a disk witness, or SQL Server "
-                                 "in the cluster",
-                                 answer)
+               ? cs_arena_printf(arena, "%s requires shared storage: %s", answer,
+                                 first->pair
+                                     ? cs_first_storage_hint(first)
+                                     : "choose a disk witness, or SQL Server in the cluster")
                : wrong;
 }
 
@@ -407,8 +460,8 @@ static const char *take_controllers(struct cs_arena *arena, struct cs_first *fir
 {
     const char *wrong = cs_first_count(arena, 0, CS_FIRST_CONTROLLERS, answer, &first->controllers);
     return wrong == NULL && first->controllers > 0 && !cs_first_has_storage(first)
-               ? "controllers require shared storage: choose a disk witness, SQL Server in the "
-                 "cluster, or --hypervisor-ha"
+               ? cs_arena_printf(arena, "controllers require shared storage: %s",
+                                 cs_first_storage_hint(first))
                : wrong;
 }
 
@@ -541,11 +594,6 @@ static bool is_scenario(const struct cs_first *first)
     return first->scenario;
 }
 
-static bool is_cluster(const struct cs_first *first)
-{
-    return !cs_first_is_single(first);
-}
-
 static bool is_detailed(const struct cs_first *first)
 {
     return first->detailed;
@@ -553,7 +601,7 @@ static bool is_detailed(const struct cs_first *first)
 
 static bool may_have_sites(const struct cs_first *first)
 {
-    return first->detailed && is_cluster(first);
+    return first->detailed && cs_first_is_cluster(first);
 }
 
 static bool may_have_rooms(const struct cs_first *first)
@@ -591,19 +639,10 @@ static bool may_place_operators(const struct cs_first *first)
     return first->places > 1 && first->roles == CS_FIRST_XPROTECT;
 }
 
-/* A disk is in one of the two places, or fails with their mirror. */
-static const char *usual_witness(const struct cs_first *first)
-{
-    bool has_majority = first->places == CS_FIRST_PLACES && first->n_nodes % 2 == 1;
-    return cs_first_is_single(first) || has_majority                     ? "none"
-           : first->places > 1 || first->database == CS_FIRST_REPLICATED ? "file-share"
-                                                                         : "disk";
-}
-
 /* With a heartbeat network across two subnets, one cable fails the addresses in both (1.3.c). */
 static const char *usual_heartbeat(const struct cs_first *first)
 {
-    return cs_first_is_single(first) || first->sites > 1 ? "shared" : "separate";
+    return !cs_first_is_cluster(first) || first->sites > 1 ? "shared" : "separate";
 }
 
 static const char *usual_roles(const struct cs_first *first)
@@ -631,7 +670,7 @@ const struct cs_question cs_question_kind = {NULL, "Design or scenario", "scenar
 
 const struct cs_question cs_questions[CS_QUESTIONS] = {
     {"title", .take = take_title},
-    {"name", "Cluster name", "CLUSTER", .take = take_name},
+    {"name", "Cluster name", .take = take_name, .usual_for = usual_name},
     {"nodes", "Node names, separated by commas", "N1,N2", .take = take_nodes},
     {"windows", "Windows Server version: 2008 R2, 2012, 2012 R2, 2016, 2019, 2022 or 2025", "2019",
      .take = take_windows},
@@ -646,14 +685,15 @@ const struct cs_question cs_questions[CS_QUESTIONS] = {
     {"hypervisor", .take = cs_first_take_hypervisor},
     {"hypervisor-ha", "Hypervisor HA restarts virtual machines: yes or no", "no",
      cs_first_take_hypervisor_ha, .is_asked = may_have_ha},
-    {"witness", "Witness: disk, file-share, cloud or none", NULL, take_witness, is_cluster,
+    {"witness", "Witness: disk, file-share, cloud or none", NULL, take_witness, cs_first_is_cluster,
      usual_witness},
     {"heartbeat", .take = take_heartbeat, .usual_for = usual_heartbeat},
     {"sql", .take = take_database},
     {"recording-servers", .take = take_recorders},
     {"failover-recording-servers", .take = take_failover_recorders},
     {"mobile-server", .take = take_mobile},
-    {"template", "Roles: generic, sql, xprotect or guide", NULL, take_roles, NULL, usual_roles},
+    {"template", "Roles: generic, sql, xprotect, guide or failover-pair", NULL, take_roles, NULL,
+     usual_roles},
     {NULL, "Recording servers", NULL, take_recorders_later, may_have_recorders, usual_recorders},
     {"hot-standbys", .usual = "0", .take = take_hot_standbys},
     {"standby-pool", "Failover recording servers in a pool", "0", take_pool,

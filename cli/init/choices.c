@@ -126,12 +126,18 @@ const char *cs_first_take_hypervisor_ha(struct cs_arena *arena, struct cs_first 
 
 /* ---- The remedies ---- */
 
+const char *cs_first_storage_hint(const struct cs_first *first)
+{
+    return first->pair ? "a pair has it only with --hosts 2 --hypervisor-ha"
+                       : "choose a disk witness, SQL Server in the cluster, or --hypervisor-ha";
+}
+
 const char *cs_first_take_mirror(struct cs_arena *arena, struct cs_first *first, const char *answer)
 {
     const char *wrong = cs_first_yes(arena, answer, &first->mirror);
     return first->mirror && !cs_first_has_storage(first)
-               ? "a mirror requires shared storage: choose a disk witness, SQL Server in the "
-                 "cluster, or --hypervisor-ha"
+               ? cs_arena_printf(arena, "a mirror requires shared storage: %s",
+                                 cs_first_storage_hint(first))
                : wrong;
 }
 
@@ -165,6 +171,9 @@ static const char one_place[] = "the design has one place: add --rooms 2 or --si
 const char *cs_first_take_witness_in(struct cs_arena *arena, struct cs_first *first,
                                      const char *answer)
 {
+    if (first->pair && !first->mirror) {
+        return "failover-pair has no witness: leave out --witness-in";
+    }
     if (first->places == 1) {
         return one_place;
     }

@@ -27,4 +27,7 @@ cs_first_take cs_first_take_detailed, cs_first_take_sites, cs_first_take_rooms, 
     cs_first_take_routes, cs_first_take_control_rooms, cs_first_take_cameras,
     cs_first_take_monitoring;
 
+/* How the design would get shared storage, for the end of a message. */
+const char *cs_first_storage_hint(const struct cs_first *first);
+
 #endif

@@ -255,7 +255,7 @@ static int list_workstations(const struct cs_first *first, struct computer *list
     return n + 1;
 }
 
-/* Sets the computers, without a single server; returns how many. */
+/* Sets the computers, without a single server or a pair; returns how many. */
 static int list_computers(const struct cs_first *first, struct computer list[COMPUTERS])
 {
     int n = 0;
@@ -281,15 +281,23 @@ static int list_computers(const struct cs_first *first, struct computer list[COM
 
 static const char *sql_computer(const struct cs_first *first)
 {
-    return cs_first_is_single(first) ? first->nodes[0] : "SQL1";
+    return cs_first_is_single(first) || first->database == CS_FIRST_ON_PAIR ? first->nodes[0]
+                                                                            : "SQL1";
+}
+
+static const char *manager_name(const struct cs_first *first)
+{
+    return first->pair ? first->name : cs_first_is_single(first) ? first->nodes[0] : "VMS";
 }
 
 const char *cs_first_taken(struct cs_arena *arena, const struct cs_first *first, const char *name)
 {
     const char *const roles[] = {
         first->roles == CS_FIRST_GENERIC ? "App" : NULL,
-        first->roles != CS_FIRST_GENERIC && first->database != CS_FIRST_OUTSIDE ? "SQL" : NULL,
-        first->roles == CS_FIRST_XPROTECT && !cs_first_is_single(first) ? "VMS" : NULL,
+        first->roles != CS_FIRST_GENERIC && first->database != CS_FIRST_OUTSIDE && !first->pair
+            ? "SQL"
+            : NULL,
+        first->roles == CS_FIRST_XPROTECT && cs_first_is_cluster(first) ? "VMS" : NULL,
     };
     struct computer computers[COMPUTERS];
     int n = list_computers(first, computers);
@@ -350,7 +358,7 @@ static void put(const struct cs_first *first, const char *text, struct cs_text *
         } else if (*c == '~') {
             cs_text_puts(out, sql_computer(first));
         } else if (*c == '%') {
-            cs_text_puts(out, cs_first_is_single(first) ? first->nodes[0] : "VMS");
+            cs_text_puts(out, manager_name(first));
         } else if (*c == '#') {
             cs_text_puts(out, cs_first_public(first, site_of_witness(first)));
         } else if (*c == '@') {
@@ -419,7 +427,7 @@ static void put_network(const struct cs_first *first, const char *name, int role
         cs_first_put_switches(first, name, public && first->sites > 1 ? site : CS_FIRST_NOWHERE,
                               out);
     }
-    if (cs_first_is_single(first) && subnet != CAMERAS) {
+    if (!cs_first_is_cluster(first) && subnet != CAMERAS) {
         cs_text_puts(out, "}");
         return;
     }
@@ -445,7 +453,7 @@ static void put_networks(const struct cs_first *first, struct cs_text *out)
     for (int site = 0; site < count_public(first); site++) {
         put_network(first, cs_first_public(first, site), 3, subnet_of_site(site), site, out);
     }
-    if (first->heartbeat == CS_FIRST_SEPARATE) {
+    if (first->heartbeat == CS_FIRST_SEPARATE && !first->pair) {
         put_network(first, "Heartbeat", 1, HEARTBEAT, 0, out);
     }
     if (first->storage != CS_FIRST_DIRECT) {
@@ -546,10 +554,13 @@ static void put_computers(const struct cs_first *first, struct cs_text *out)
     struct computer computers[COMPUTERS];
     int n = list_computers(first, computers);
     cs_json_begin(out, "Computers", "[");
-    if (cs_first_is_single(first)) {
-        begin_computer(first, first->nodes[0], "SQL Server and Management Server", 0, NODES, out);
+    for (int i = 0; !cs_first_is_cluster(first) && i < first->n_nodes; i++) {
+        bool has_sql = sql_computer(first) == first->nodes[0];
+        begin_computer(first, first->nodes[i],
+                       has_sql ? "SQL Server and Management Server" : "Management Server", 0,
+                       address_of_node(i), out);
         cs_json_text(out, "WindowsServer", cs_windows_name((enum cs_windows)first->windows));
-        cs_first_put_node_domain(first, 0, out);
+        cs_first_put_node_domain(first, i, out);
         cs_text_puts(out, "}");
     }
     for (const struct computer *it = computers; it < computers + n; it++) {
@@ -727,7 +738,7 @@ static void put_parts(const struct cs_first *first, struct cs_text *out)
     for (size_t i = 0; i < CS_LEN(parts) - !first->complete; i++) {
         cs_json_begin(out, NULL, "{");
         cs_json_text(out, "Component", parts[i].type);
-        if (cs_first_is_single(first)) {
+        if (!cs_first_is_cluster(first)) {
             cs_json_text(out, "Computer", first->nodes[0]);
         } else if (parts[i].in_role) {
             cs_text_printf(out, ",\"Resource\":\"Milestone XProtect %s\"", parts[i].type);
@@ -816,6 +827,20 @@ static void put_cluster(const struct cs_first *first, struct cs_text *out)
     cs_text_puts(out, "]");
 }
 
+static void put_pair(const struct cs_first *first, struct cs_text *out)
+{
+    char text[32];
+    cs_json_begin(out, "ManagementServerFailover", "{");
+    cs_json_text(out, "Primary", first->nodes[CS_PRIMARY]);
+    cs_json_text(out, "Secondary", first->nodes[CS_SECONDARY]);
+    cs_json_text(out, "VirtualName", first->name);
+    cs_json_text(out, "VirtualAddress", address(text, PUBLIC, CLUSTER));
+    if (first->heartbeat == CS_FIRST_SEPARATE) {
+        cs_json_integer(out, cs_props[CS_P_SECOND_HEARTBEAT].name, 1);
+    }
+    cs_text_puts(out, "}");
+}
+
 void cs_first_put_design(const struct cs_first *first, struct cs_text *out)
 {
     bool single = cs_first_is_single(first);
@@ -824,15 +849,18 @@ void cs_first_put_design(const struct cs_first *first, struct cs_text *out)
                  : single             ? first->nodes[0]
                                       : first->name);
     cs_first_put_description(first, out);
-    (single ? cs_first_put_domains : put_cluster)(first, out);
+    (cs_first_is_cluster(first) ? put_cluster : cs_first_put_domains)(first, out);
     put_networks(first, out);
     put_storage(first, out);
-    if (!single) {
+    if (cs_first_is_cluster(first)) {
         put_member(first, "Quorum", witnesses[first->witness], out);
         put_roles(first, out);
     }
     if (first->roles != CS_FIRST_GENERIC || first->witness == CS_FIRST_FILE_SHARE) {
         put_computers(first, out);
+    }
+    if (first->pair) {
+        put_pair(first, out);
     }
     if (first->roles != CS_FIRST_GENERIC) {
         put_software(first, out);
@@ -843,7 +871,8 @@ void cs_first_put_design(const struct cs_first *first, struct cs_text *out)
         cs_json_begin(out, "XProtect", "null");
     }
     cs_first_put_monitoring(first, out);
-    if (first->roles != CS_FIRST_GENERIC && first->database == CS_FIRST_OUTSIDE) {
+    /* The reader supplies the failures of a pair. */
+    if (first->roles != CS_FIRST_GENERIC && first->database == CS_FIRST_OUTSIDE && !first->pair) {
         cs_json_begin(out, "Failures", "{");
         const char *names[CS_COMPONENT_TYPES] = {0};
         for (size_t i = 0; single && i < CS_COMPONENT_TYPES; i++) {

@@ -17,6 +17,8 @@ enum {
     CS_FIRST_UNSAID = -1 /* what the roles need */
 };
 
+#define CS_FIRST_PAIR_TEMPLATE "failover-pair"
+
 enum cs_first_roles { CS_FIRST_GENERIC, CS_FIRST_SQL, CS_FIRST_XPROTECT };
 enum cs_first_witness { CS_FIRST_DISK, CS_FIRST_FILE_SHARE, CS_FIRST_CLOUD, CS_FIRST_NO_WITNESS };
 enum cs_first_heartbeat { CS_FIRST_SEPARATE, CS_FIRST_SHARED };
@@ -24,7 +26,8 @@ enum cs_first_database {
     CS_FIRST_IN_CLUSTER,
     CS_FIRST_OUTSIDE,
     CS_FIRST_NO_SQL,
-    CS_FIRST_REPLICATED
+    CS_FIRST_REPLICATED,
+    CS_FIRST_ON_PAIR
 };
 enum cs_first_storage { CS_FIRST_DIRECT, CS_FIRST_ISCSI, CS_FIRST_MPIO };
 
@@ -43,6 +46,7 @@ struct cs_first {
     int roles;               /* enum cs_first_roles */
     bool complete;           /* XProtect with all components of the clustering guide */
     int database;            /* enum cs_first_database */
+    bool pair;               /* the two nodes are no cluster, but run Management Server Failover */
     const char *sql_version; /* NULL: one that runs on the version of Windows Server */
     int recorders, failover_recorders;
     int pool;             /* further failover recording servers, each for any recording server */
@@ -123,6 +127,11 @@ const char *cs_first_answer(struct cs_arena *arena, const struct cs_question *qu
 static inline bool cs_first_is_single(const struct cs_first *first)
 {
     return first->n_nodes == 1;
+}
+
+static inline bool cs_first_is_cluster(const struct cs_first *first)
+{
+    return !cs_first_is_single(first) && !first->pair;
 }
 
 static inline bool cs_first_has_operators(const struct cs_first *first, int place)

@@ -157,7 +157,7 @@ void cs_first_put_description(const struct cs_first *first, struct cs_text *out)
                  first->switches == 0 && first->pool == 0 && first->hot_standbys == 0 &&
                  first->camera_count == 0 && first->edge_storage == NULL && !first->cameras &&
                  first->monitoring == CS_MONITORING_NONE;
-    if (plain && !single) {
+    if (plain && cs_first_is_cluster(first)) {
         return;
     }
     struct cs_text text = {0};

@@ -16,7 +16,8 @@ struct subjects {
     const char *node, *public, *heartbeat, *disk;
     const char *role;
     bool log_in, storage;
-    bool single; /* `node` is a single server, a computer outside the cluster */
+    bool is_computer; /* `node` is a single server, or the primary of a pair */
+    bool pair;
 };
 
 /* Each fault is repaired. All designs then meet the expectation that the role is online again:
@@ -116,20 +117,24 @@ static struct subjects find_subjects(const struct cs_design *design)
     int role = main_role(design);
     int node = owner_of(design, role);
     int disk = main_disk(design, role);
-    int server = role == CS_NONE ? cs_management_computer(design) : CS_NONE;
+    int server = design->pair.present ? design->pair.computers[CS_PRIMARY]
+                 : role == CS_NONE    ? cs_management_computer(design)
+                                      : CS_NONE;
     int clients = 0;
     for (int i = 0; i < design->n_components; i++) {
         clients += design->components[i].type == CS_C_SMART_CLIENT;
     }
     return (struct subjects){
         .node = server != CS_NONE ? design->computers[server].name : design->nodes[node].name,
-        .public = network_with(design, node, 3),
+        .public = design->pair.present ? design->networks[design->computers[server].network].name
+                                       : network_with(design, node, 3),
         .heartbeat = network_with(design, node, 1),
         .disk = disk == CS_NONE ? NULL : design->disks[disk].name,
         .role = role == CS_NONE ? NULL : design->groups[role].name,
         .log_in = clients == 1,
         .storage = design->n_disks > 0 || design->infrastructure.hypervisor.shared_datastore,
-        .single = server != CS_NONE,
+        .is_computer = server != CS_NONE,
+        .pair = design->pair.present,
     };
 }
 
@@ -150,10 +155,11 @@ static struct subjects subjects_of(const struct cs_first *first)
         .disk = data                              ? "Data"
                 : first->witness == CS_FIRST_DISK ? "Witness"
                                                   : NULL,
-        .role = cs_first_is_single(first) ? NULL : roles[first->roles],
+        .role = cs_first_is_cluster(first) ? roles[first->roles] : NULL,
         .log_in = first->roles == CS_FIRST_XPROTECT,
         .storage = storage,
-        .single = cs_first_is_single(first),
+        .is_computer = !cs_first_is_cluster(first),
+        .pair = first->pair,
     };
 }
 
@@ -161,7 +167,12 @@ const char *cs_first_lacks(const struct cs_first *first)
 {
     struct subjects subjects = subjects_of(first);
     unsigned strikes = faults[first->fault].strikes;
-    if (subjects.single && (strikes & (PUBLIC | HEARTBEAT | DISK)) != 0) {
+    if (subjects.pair &&
+        ((strikes & (HEARTBEAT | DISK)) != 0 || ((strikes & STORAGE) != 0 && !subjects.storage))) {
+        return "a cluster, and the design has a failover pair: choose power-loss, restart or "
+               "public-cable";
+    }
+    if (subjects.is_computer && !subjects.pair && (strikes & (PUBLIC | HEARTBEAT | DISK)) != 0) {
         return "a cluster, and the design has a single server";
     }
     if (((strikes & STORAGE) != 0 && !subjects.storage) ||
@@ -208,7 +219,7 @@ static void put_action(const char *id, const char *at, const char *verb, unsigne
     cs_json_text(out, "at", at);
     cs_json_text(out, "do", verb);
     if ((strikes & NODE) != 0) {
-        cs_json_text(out, subjects->single ? "computer" : "node", subjects->node);
+        cs_json_text(out, subjects->is_computer ? "computer" : "node", subjects->node);
     }
     if ((strikes & (PUBLIC | HEARTBEAT)) != 0) {
         cs_json_text(out, "network", network);
@@ -320,6 +331,9 @@ static void put_scenario(const struct cs_first *first, struct cs_text *out)
     const struct fault *fault = &faults[first->fault];
     struct subjects subjects = subjects_of(first);
     const char *most = can_retry(first) ? "90m" : may_stop(first) ? "30m" : "5m";
+    if (subjects.pair && (fault->strikes & NODE) != 0) {
+        most = "10m"; /* the partner takes over long before the repair */
+    }
     cs_time until = 2 * CS_HOUR;
     char time[32];
     if (failure != NULL) {
@@ -332,7 +346,7 @@ static void put_scenario(const struct cs_first *first, struct cs_text *out)
     if (first->design != NULL) {
         cs_json_text(out, "design", first->design_path);
     } else {
-        if (failure == NULL && !subjects.single) {
+        if (failure == NULL && !subjects.is_computer) {
             put_text("description", fault->description, &subjects, out);
         }
         cs_json_begin(out, "design", "{");
