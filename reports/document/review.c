@@ -5,7 +5,7 @@
 
 static const enum cs_ink inks[CS_PRIORITIES] = {CS_INK_BAD, CS_INK_DOUBT, CS_INK_PLAIN};
 
-void cs_doc_finding_sources(struct cs_document *document, uint32_t used)
+void cs_doc_finding_sources(struct cs_document *document, uint64_t used)
 {
     cs_doc_facts(document);
     for (size_t i = 0; cs_review_source_at(i) != NULL; i++) {
@@ -35,7 +35,7 @@ static const char *to_do_text(const struct cs_document *document, const struct c
                            {"number", first->numbers});
 }
 
-uint32_t cs_doc_findings(struct cs_document *document, const struct cs_review_summary *summary)
+uint64_t cs_doc_findings(struct cs_document *document, const struct cs_review_summary *summary)
 {
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_REVIEW_NUMBER), CS_ALIGN_START, 0},
@@ -44,7 +44,7 @@ uint32_t cs_doc_findings(struct cs_document *document, const struct cs_review_su
         {cs_doc_fixed(document, CS_T_REVIEW_RISK), CS_ALIGN_START, 3},
         {cs_doc_fixed(document, CS_T_SOURCE), CS_ALIGN_START, 4}};
     const struct cs_review_item *first = summary->rows;
-    uint32_t used = 0;
+    uint64_t used = 0;
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < summary->n_rows; i++) {
         const struct cs_review_item *row = &summary->rows[i];
@@ -64,7 +64,7 @@ uint32_t cs_doc_findings(struct cs_document *document, const struct cs_review_su
     return used;
 }
 
-static void add_source_links(struct cs_document *document, uint32_t used)
+static void add_source_links(struct cs_document *document, uint64_t used)
 {
     cs_doc_heading(document, cs_doc_fixed(document, CS_T_APPENDIX_REVIEW_SOURCES));
     cs_doc_list(document);
@@ -101,7 +101,7 @@ void cs_doc_main_findings(struct cs_document *document, const struct cs_review_s
         {cs_doc_fixed(document, CS_T_APPENDIX_SEVERITY), CS_ALIGN_START, 0},
         {cs_doc_fixed(document, CS_T_REVIEW_FINDING), CS_ALIGN_START, 1},
         {cs_doc_fixed(document, CS_T_REVIEW_TO_DO), CS_ALIGN_START, 1}};
-    uint32_t used = 0;
+    uint64_t used = 0;
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (enum cs_priority priority = CS_PRIORITY_ERROR; priority < CS_PRIORITIES; priority++) {
         for (size_t i = 0; i < summary->n_checks; i++) {
@@ -127,7 +127,7 @@ void cs_doc_review_section(struct cs_document *document)
         document->arena, document->cover->language, document->report->review);
     cs_doc_section(document, "review", CS_T_REVIEW);
     cs_doc_text(document, CS_INK_PLAIN, summary->counts);
-    uint32_t used = cs_doc_findings(document, summary);
+    uint64_t used = cs_doc_findings(document, summary);
     if (used != 0) {
         cs_doc_heading(document, cs_doc_fixed(document, CS_T_REVIEW_SOURCES));
         cs_doc_finding_sources(document, used);

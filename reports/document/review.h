@@ -67,7 +67,7 @@ const char *cs_design_gap_text(struct cs_arena *arena, const struct cs_language 
                                const struct cs_design_gap *gap);
 
 /* The title and address of each source in the set. */
-void cs_doc_finding_sources(struct cs_document *document, uint32_t used);
+void cs_doc_finding_sources(struct cs_document *document, uint64_t used);
 
 /* ---- Sources (reports/document/review_sources.c) ---- */
 
@@ -83,7 +83,7 @@ struct cs_review_source {
  * page 7; Create a failover cluster". Adds to the set `used` a bit for each document, which
  * cs_review_source_at has. */
 const char *cs_review_source_text(const struct cs_document *document, const char *source,
-                                  uint32_t *used);
+                                  uint64_t *used);
 const struct cs_review_source *cs_review_source_at(size_t place); /* NULL behind the last */
 
 #endif

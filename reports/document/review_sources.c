@@ -42,10 +42,14 @@ enum source {
     VMOTION,
     MIRROR,
     ALWAYS_ON,
+    PAIR,
+    PAIR_CONSOLE,
+    SAFEKIT,
+    SAFEKIT_MODULE,
     SOURCES
 };
 
-_Static_assert(SOURCES <= 32, "a set of sources is a uint32_t");
+_Static_assert(SOURCES <= 64, "a set of sources is a uint64_t");
 
 static const struct cs_review_source sources[SOURCES] = {
     [GUIDE] = {"Milestone guide", "XProtect VMS Failover clustering guide, version 2 (2022 R1)"},
@@ -104,6 +108,18 @@ static const struct cs_review_source sources[SOURCES] = {
     [ALWAYS_ON] = {"Always On availability groups",
                    LEARN "sql/database-engine/availability-groups/windows/"
                          "overview-of-always-on-availability-groups-sql-server"},
+    [PAIR] = {"XProtect Management Server Failover",
+              "https://doc.milestonesys.com/2022R2/en-US/system/failover/management_server/"
+              "fms_managementserverfailoverexplained.htm"},
+    [PAIR_CONSOLE] = {"Milestone's failover web console",
+                      "https://doc.milestonesys.com/latest/en-US/system/failover/management_server/"
+                      "fms_statusexplained.htm"},
+    [SAFEKIT] = {"SafeKit User's Guide (inferred for XProtect)",
+                 "https://safekit.eviden.com/resources/safekit-user-guide-82/"},
+    [SAFEKIT_MODULE] =
+        {"SafeKit's module for XProtect (inferred for Milestone's product)",
+         "https://safekit.eviden.com/quick-install/"
+         "safekit-quick-installation-guide-with-milestone-xprotect-management-server/"},
 };
 
 /* Where a fact is from. A section stands for all below it that have no line of their own. */
@@ -111,37 +127,41 @@ static const struct {
     const char *fact;
     enum source source;
 } facts[] = {
-    {"1.1", THRESHOLDS},    {"1.3.e", NETWORKS},     {"1.4", NETWORKS},
-    {"2.1.a", CLUSTER},     {"2.5.k", CLUSTER},      {"3", QUORUM},
-    {"4.1", ARBITRATION},   {"5", RESOURCE},         {"6.1", GROUP},
-    {"6.4", FAILOVER},      {"6.5", FAILOVER},       {"6.7", FAILBACK},
-    {"6.8", GROUP},         {"6.8.f", DEPENDENCIES}, {"7.1", SQL_DEPENDENCIES},
-    {"7.2", SQL_POLICY},    {"7.3", SQL_RECOVERY},   {"10.2", TESTS},
-    {"N6", THRESHOLDS},     {"N10", CLUSTER},        {"N16", CLUSTER},
-    {"N25", RESOURCE},      {"N26", RESOURCE},       {"N28", RESOURCE},
-    {"N32", GROUP},         {"N33", GROUP},          {"N34", GROUP},
-    {"N35", CLUSTER},       {"N37", ARBITRATION},    {"N44", SQL_POLICY},
-    {"N46", SQL_POLICY},    {"N48", SQL_RECOVERY},   {"X7", GUIDE},
-    {"X13", GUIDE},         {"X14", GUIDE},          {"X30", GUIDE},
-    {"X31", GUIDE},         {"X53", GUIDE},          {"X63", GUIDE},
-    {"X66", GUIDE},         {"X126", GUIDE},         {"X127", GUIDE},
-    {"X128", GUIDE},        {"X148", GUIDE},         {"X154", GUIDE},
-    {"X160", ACCOUNTS},     {"X161", ACCOUNTS},      {"X168", GUIDE},
-    {"X170", SQL_EDITIONS}, {"X173", SQL_RECOVERY},  {"X178", SQL_STORAGE},
-    {"X179", SQL_STORAGE},  {"X190", SQL_BEFORE},    {"X191", SQL_WINDOWS},
-    {"X192", GUIDE},        {"X200", CREATE},        {"X201", CREATE},
-    {"X202", CREATE},       {"X203", GUIDE},         {"X204", CREATE},
-    {"X205", NETWORKS},     {"X206", HARDWARE},      {"X207", GUIDE},
-    {"X208", GUIDE},        {"X209", HEARTBEAT},     {"X210", HARDWARE},
-    {"X211", QUORUM},       {"X212", QUORUM},        {"X213", HARDWARE},
-    {"X216", SQL_EDITIONS}, {"X217", GUIDE},         {"X220", GUIDE},
-    {"X221", GUIDE},        {"X222", GUIDE},         {"X224", GUIDE},
-    {"X225", GUIDE},        {"RFC 1918", PRIVATE},   {"RFC 1122", HOSTS},
-    {"1.3.c", TWO_SITES},   {"F1", TOPOLOGIES},      {"F2", TOPOLOGIES},
-    {"F7", QUORUM},         {"F14", VSPHERE_HA},     {"F22", VMOTION},
-    {"F28", MIRROR},        {"A4", ALWAYS_ON},       {"A14", ALWAYS_ON},
-    {"A15", ALWAYS_ON},     {"A19", ALWAYS_ON},      {"A22", ALWAYS_ON},
-    {"A26", ALWAYS_ON},     {"A40", ALWAYS_ON},
+    {"1.1", THRESHOLDS},     {"1.3.e", NETWORKS},     {"1.4", NETWORKS},
+    {"2.1.a", CLUSTER},      {"2.5.k", CLUSTER},      {"3", QUORUM},
+    {"4.1", ARBITRATION},    {"5", RESOURCE},         {"6.1", GROUP},
+    {"6.4", FAILOVER},       {"6.5", FAILOVER},       {"6.7", FAILBACK},
+    {"6.8", GROUP},          {"6.8.f", DEPENDENCIES}, {"7.1", SQL_DEPENDENCIES},
+    {"7.2", SQL_POLICY},     {"7.3", SQL_RECOVERY},   {"10.2", TESTS},
+    {"N6", THRESHOLDS},      {"N10", CLUSTER},        {"N16", CLUSTER},
+    {"N25", RESOURCE},       {"N26", RESOURCE},       {"N28", RESOURCE},
+    {"N32", GROUP},          {"N33", GROUP},          {"N34", GROUP},
+    {"N35", CLUSTER},        {"N37", ARBITRATION},    {"N44", SQL_POLICY},
+    {"N46", SQL_POLICY},     {"N48", SQL_RECOVERY},   {"X7", GUIDE},
+    {"X13", GUIDE},          {"X14", GUIDE},          {"X30", GUIDE},
+    {"X31", GUIDE},          {"X53", GUIDE},          {"X63", GUIDE},
+    {"X66", GUIDE},          {"X126", GUIDE},         {"X127", GUIDE},
+    {"X128", GUIDE},         {"X148", GUIDE},         {"X154", GUIDE},
+    {"X160", ACCOUNTS},      {"X161", ACCOUNTS},      {"X168", GUIDE},
+    {"X170", SQL_EDITIONS},  {"X173", SQL_RECOVERY},  {"X178", SQL_STORAGE},
+    {"X179", SQL_STORAGE},   {"X190", SQL_BEFORE},    {"X191", SQL_WINDOWS},
+    {"X192", GUIDE},         {"X200", CREATE},        {"X201", CREATE},
+    {"X202", CREATE},        {"X203", GUIDE},         {"X204", CREATE},
+    {"X205", NETWORKS},      {"X206", HARDWARE},      {"X207", GUIDE},
+    {"X208", GUIDE},         {"X209", HEARTBEAT},     {"X210", HARDWARE},
+    {"X211", QUORUM},        {"X212", QUORUM},        {"X213", HARDWARE},
+    {"X216", SQL_EDITIONS},  {"X217", GUIDE},         {"X220", GUIDE},
+    {"X221", GUIDE},         {"X222", GUIDE},         {"X224", GUIDE},
+    {"X225", GUIDE},         {"RFC 1918", PRIVATE},   {"RFC 1122", HOSTS},
+    {"1.3.c", TWO_SITES},    {"F1", TOPOLOGIES},      {"F2", TOPOLOGIES},
+    {"F7", QUORUM},          {"F14", VSPHERE_HA},     {"F22", VMOTION},
+    {"F28", MIRROR},         {"A4", ALWAYS_ON},       {"A14", ALWAYS_ON},
+    {"A15", ALWAYS_ON},      {"A19", ALWAYS_ON},      {"A22", ALWAYS_ON},
+    {"A26", ALWAYS_ON},      {"A40", ALWAYS_ON},      {"M2", PAIR},
+    {"M3", PAIR_CONSOLE},    {"M11", PAIR_CONSOLE},   {"M26", SAFEKIT},
+    {"M27", SAFEKIT},        {"M28", SAFEKIT},        {"M29", SAFEKIT},
+    {"M30", SAFEKIT},        {"M36", SAFEKIT_MODULE}, {"M37", SAFEKIT_MODULE},
+    {"M38", SAFEKIT_MODULE},
 };
 
 const struct cs_review_source *cs_review_source_at(size_t place)
@@ -170,14 +190,14 @@ static enum source find_source(const char *text, size_t length)
 
 /* The sources of "facts 1.5.b, 10.2 (Validate IP Configuration)" as a set; what stands in
  * parentheses is not looked at. */
-static uint32_t find_sources(const char *piece, size_t length)
+static uint64_t find_sources(const char *piece, size_t length)
 {
-    uint32_t found = 0;
+    uint64_t found = 0;
     for (size_t i = 0; i < length && piece[i] != '(';) {
         size_t word = strcspn(piece + i, " ,;(");
         word = word < length - i ? word : length - i;
         enum source source = find_source(piece + i, word);
-        found |= source == SOURCES ? 0 : (uint32_t)1 << source;
+        found |= source == SOURCES ? 0 : (uint64_t)1 << source;
         i += word == 0 ? 1 : word;
     }
     return found;
@@ -198,7 +218,7 @@ static void add_test(struct cs_text *out, const char *source)
     }
 }
 
-static void add_titles(struct cs_text *out, const char *source, uint32_t found)
+static void add_titles(struct cs_text *out, const char *source, uint64_t found)
 {
     for (size_t i = 0; i < SOURCES; i++) {
         if ((found >> i & 1) != 0) {
@@ -224,21 +244,21 @@ static void add_pages(struct cs_text *out, const char *pages, size_t length)
 }
 
 const char *cs_review_source_text(const struct cs_document *document, const char *source,
-                                  uint32_t *used)
+                                  uint64_t *used)
 {
     static const char guide[] = "guide, ";
     struct cs_text text = {0};
-    uint32_t titles = 0;
-    uint32_t named = 0; /* already, with pages */
+    uint64_t titles = 0;
+    uint64_t named = 0; /* already, with pages */
     for (const char *at = source; *at != '\0';) {
         size_t length = strcspn(at, ";");
         const char *before = text.length == 0 ? "" : "; ";
         if (begins(at, guide)) {
-            named |= (uint32_t)1 << GUIDE;
+            named |= (uint64_t)1 << GUIDE;
             cs_text_printf(&text, "%s%s, ", before, sources[GUIDE].title);
             add_pages(&text, at + strlen(guide), length - strlen(guide));
         } else if (begins(at, "RFC ")) {
-            named |= (uint32_t)1 << find_source(at, strcspn(at, ",;"));
+            named |= (uint64_t)1 << find_source(at, strcspn(at, ",;"));
             cs_text_printf(&text, "%s%.*s", before, (int)length, at);
         } else {
             titles |= find_sources(at, length);

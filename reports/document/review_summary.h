@@ -45,7 +45,7 @@ const struct cs_review_summary *cs_review_summary_make(struct cs_arena *arena,
                                                        const struct cs_design_review *review);
 
 /* A table of all findings. Returns the set of their sources, as cs_review_source_text adds them. */
-uint32_t cs_doc_findings(struct cs_document *document, const struct cs_review_summary *summary);
+uint64_t cs_doc_findings(struct cs_document *document, const struct cs_review_summary *summary);
 
 /* The same for a customer: a row for each check, the gravest first, and links to the sources.
  * What only the design's author can complete is left out. The second returns the number of rows. */

@@ -199,7 +199,7 @@ struct cs_document *cs_tell_review(struct cs_arena *arena, const struct cs_revie
     const struct cs_review_summary *summary = cs_review_summary_make(
         arena, document->cover->language, report->review);
     add_summary(document, summary);
-    uint32_t used = 0;
+    uint64_t used = 0;
     if (summary->n_rows > 0) {
         cs_doc_section(document, "findings", CS_T_REVIEW_FINDINGS);
         cs_doc_text(document, CS_INK_FAINT, cs_doc_fixed(document, CS_T_REVIEW_FINDINGS_ARE));

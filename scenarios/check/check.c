@@ -123,6 +123,7 @@ static const enum cs_check_id for_xprotect[] = {CS_K_SERVER_WINDOWS, CS_K_SERVER
 /* What only a cluster needs. */
 static const enum cs_check_id for_clusters[] = {CS_K_SERVER_TWO,
                                                 CS_K_DOMAIN_MISSING,
+                                                CS_K_DOMAIN_SAME_SIDE,
                                                 CS_K_NET_GATEWAY_MISSING,
                                                 CS_K_STORAGE_TWO,
                                                 CS_K_SQL_OUTSIDE,
@@ -224,6 +225,14 @@ const cJSON *cs_first(const cJSON *object, const char *key)
 {
     const cJSON *list = object == NULL ? NULL : cs_json_member(object, key);
     return cJSON_IsArray(list) ? list->child : NULL;
+}
+
+const cJSON *cs_peer_item(const struct cs_checking *c, int peer)
+{
+    const struct cs_failover_pair *pair = &c->design->pair;
+    return pair->present
+               ? cJSON_GetArrayItem(cs_json_member(c->root, "Computers"), pair->computers[peer])
+               : c->nodes[peer];
 }
 
 cs_nodes cs_every_node(const struct cs_design *design)
@@ -371,6 +380,7 @@ void cs_review_design(struct cs_review *review, const struct cs_json *json, cons
                             .storage = cs_json_member(root, "Storage"),
                             .sql = cs_json_member(root, "SqlServer"),
                             .xprotect = cs_json_member(root, "XProtect"),
+                            .pair = cs_json_member(root, "ManagementServerFailover"),
                             .design = design,
                             .today = today};
     review->file = design->file;
@@ -399,6 +409,7 @@ void cs_review_design(struct cs_review *review, const struct cs_json *json, cons
     cs_check_quorum(&c);
     cs_check_policies(&c);
     cs_check_sql(&c);
+    cs_check_pair(&c);
     cs_check_xprotect(&c);
     cs_check_recorders(&c);
     if (design->unknown[CS_UNKNOWN_RECORDING_SERVERS]) {
@@ -461,7 +472,8 @@ void cs_check_document(struct cs_text *out)
         "| warning | likely to cause an outage |\n"
         "| advice | a recommendation |\n\n"
         "Sources: X… are facts in [xprotect-facts.md](../specification/xprotect-facts.md), F… in "
-        "[infrastructure-facts.md](../specification/infrastructure-facts.md); N… and other numbers "
+        "[infrastructure-facts.md](../specification/infrastructure-facts.md), M… in "
+        "[pair-facts.md](../specification/pair-facts.md); N… and other numbers "
         "are in [facts.md](../specification/facts.md).\n\n"
         "`\"XProtect\": null` states that a design has no XProtect. If no resource runs an "
         "XProtect "

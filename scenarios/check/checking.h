@@ -10,7 +10,7 @@ struct cs_checking {
     struct cs_review *review;
     struct cs_arena *arena;
     const struct cs_json *json;
-    const cJSON *root, *cluster, *storage, *sql, *xprotect;
+    const cJSON *root, *cluster, *storage, *sql, *xprotect, *pair;
     bool without_xprotect;          /* the plan says that it has none, and has none */
     const struct cs_design *design; /* complete */
     /* By place in the design; NULL for what cs_design_complete has added. */
@@ -50,6 +50,9 @@ const cJSON *cs_place_of(const cJSON *object, const char *key);
 /* The elements of a list member, one after another: NULL, then each. */
 const cJSON *cs_first(const cJSON *object, const char *key);
 
+/* The element of "Nodes" or "Computers" of a peer (peers.h). */
+const cJSON *cs_peer_item(const struct cs_checking *c, int peer);
+
 cs_nodes cs_every_node(const struct cs_design *design);
 
 /* The nodes that may own all resources of the group. */
@@ -84,6 +87,7 @@ void cs_check_quorum(struct cs_checking *c);
 void cs_check_policies(struct cs_checking *c);
 void cs_check_sql(struct cs_checking *c);
 void cs_check_replicas(struct cs_checking *c);
+void cs_check_pair(struct cs_checking *c);
 void cs_check_xprotect(struct cs_checking *c);
 void cs_check_recorders(struct cs_checking *c);
 void cs_check_registration(struct cs_checking *c);

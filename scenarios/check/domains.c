@@ -1,5 +1,6 @@
 /* Checks of fault domains: what one site, room, rack or host takes with it. */
 #include "scenarios/check/checking.h"
+#include "scenarios/check/peers.h"
 
 static const char *name_of(const struct cs_checking *c, int domain)
 {
@@ -9,33 +10,6 @@ static const char *name_of(const struct cs_checking *c, int domain)
 static int parent_of(const struct cs_checking *c, int domain)
 {
     return c->design->infrastructure.domains[domain].parent;
-}
-
-static cs_nodes nodes_in(const struct cs_design *design, int domain)
-{
-    cs_nodes nodes = 0;
-    for (int n = 0; n < design->n_nodes; n++) {
-        if (cs_domain_within(design, cs_machine_domain(design, n), domain)) {
-            nodes |= (cs_nodes)1 << n;
-        }
-    }
-    return nodes;
-}
-
-/* Whether the domain has some nodes and not all: the cluster is meant to survive its loss. */
-static bool splits_nodes(const struct cs_design *design, int domain)
-{
-    cs_nodes nodes = nodes_in(design, domain);
-    return nodes != 0 && nodes != cs_every_node(design);
-}
-
-/* The innermost domain from this one outwards that splits the nodes; CS_NONE. */
-static int splitting_domain(const struct cs_checking *c, int domain)
-{
-    while (domain != CS_NONE && !splits_nodes(c->design, domain)) {
-        domain = parent_of(c, domain);
-    }
-    return domain;
 }
 
 /* The innermost domain that has both; CS_NONE. */
@@ -66,9 +40,9 @@ static int domain_of_disks(const struct cs_checking *c)
 static void check_nodes(struct cs_checking *c)
 {
     const struct cs_design *design = c->design;
-    int domain = cs_machine_domain(design, 0);
-    for (int n = 1; n < design->n_nodes; n++) {
-        domain = common_domain(c, domain, cs_machine_domain(design, n));
+    int domain = cs_peer_domain(design, 0);
+    for (int n = 1; n < cs_count_peers(design); n++) {
+        domain = common_domain(c, domain, cs_peer_domain(design, n));
     }
     while (domain != CS_NONE && !cs_is_avoidable(design, domain)) {
         domain = parent_of(c, domain);
@@ -78,9 +52,9 @@ static void check_nodes(struct cs_checking *c)
     if (domain != CS_NONE && design->infrastructure.domains[domain].type != CS_DOMAIN_SITE) {
         bool is_host = design->infrastructure.domains[domain].type == CS_DOMAIN_HOST;
         cs_find(c, CS_K_DOMAIN_NODES_TOGETHER,
-                cs_place_of(c->nodes[design->n_nodes - 1], "FaultDomain"), "%s nodes are %s %s",
-                design->n_nodes == 2 ? "Both" : "All", is_host ? "on host" : "in",
-                name_of(c, domain));
+                cs_place_of(cs_peer_item(c, cs_count_peers(design) - 1), "FaultDomain"),
+                "%s nodes are %s %s", cs_count_peers(design) == 2 ? "Both" : "All",
+                is_host ? "on host" : "in", name_of(c, domain));
     }
 }
 
@@ -109,7 +83,7 @@ static void check_votes(struct cs_checking *c, int domain)
     const struct cs_design *design = c->design;
     const cJSON *quorum = cs_json_member(c->root, "Quorum");
     int all = votes_of(design, cs_every_node(design));
-    int lost = votes_of(design, nodes_in(design, domain));
+    int lost = votes_of(design, cs_peers_in(design, domain));
     bool witness = design->quorum_type != CS_QUORUM_NODE_MAJORITY &&
                    (all % 2 == 0 || design->props[CS_P_DYNAMIC_WITNESS].value != 1);
     all += witness ? 1 : 0;
@@ -133,7 +107,7 @@ static void check_quorum(struct cs_checking *c)
     const struct cs_infrastructure *all = &c->design->infrastructure;
     for (int type = CS_DOMAIN_HOST; type >= 0; type--) {
         for (int d = 0; d < all->n_domains; d++) {
-            if ((int)all->domains[d].type == type && splits_nodes(c->design, d)) {
+            if ((int)all->domains[d].type == type && cs_splits_peers(c->design, d)) {
                 check_votes(c, d);
             }
         }
@@ -143,7 +117,7 @@ static void check_quorum(struct cs_checking *c)
 static void check_preferred(struct cs_checking *c, int site, const cJSON *object)
 {
     if (site != CS_NONE) {
-        CS_FIND_IF(nodes_in(c->design, site) == 0, c, CS_K_DOMAIN_PREFERRED,
+        CS_FIND_IF(cs_peers_in(c->design, site) == 0, c, CS_K_DOMAIN_PREFERRED,
                    cs_place_of(object, "PreferredSite"), "The preferred site %s has no node",
                    name_of(c, site));
     }
@@ -154,7 +128,7 @@ static void check_preferred(struct cs_checking *c, int site, const cJSON *object
 static void check_storage(struct cs_checking *c)
 {
     const struct cs_mirror *mirror = &c->design->infrastructure.mirror;
-    int domain = splitting_domain(c, domain_of_disks(c));
+    int domain = cs_splitting_domain(c->design, domain_of_disks(c));
     cs_applies(c, CS_K_DOMAIN_STORAGE);
     if (domain != CS_NONE) {
         cs_find(c, CS_K_DOMAIN_STORAGE,
@@ -192,8 +166,8 @@ static bool has_two_routes(const struct cs_checking *c, int a, int b)
 static void check_sides(struct cs_checking *c)
 {
     const struct cs_array *arrays = c->design->infrastructure.mirror.arrays;
-    int first = splitting_domain(c, arrays[0].domain);
-    int second = splitting_domain(c, arrays[1].domain);
+    int first = cs_splitting_domain(c->design, arrays[0].domain);
+    int second = cs_splitting_domain(c->design, arrays[1].domain);
     cs_applies(c, CS_K_DOMAIN_SAME_SIDE);
     if (first != CS_NONE && second != CS_NONE && !cs_domain_within(c->design, first, second) &&
         !cs_domain_within(c->design, second, first) && !has_two_routes(c, first, second)) {
@@ -202,6 +176,24 @@ static void check_sides(struct cs_checking *c)
             "If the link between %s and %s is cut, the cluster and the serving array can end up "
             "on different sides",
             name_of(c, first), name_of(c, second));
+    }
+}
+
+/* A second heartbeat network takes the same route. */
+static void check_pair_link(struct cs_checking *c)
+{
+    const struct cs_design *design = c->design;
+    for (int type = CS_DOMAIN_SITE; type <= CS_DOMAIN_ROOM; type++) {
+        int first = cs_domain_around(design, cs_peer_domain(design, CS_PRIMARY),
+                                     (enum cs_domain_type)type);
+        int second = cs_domain_around(design, cs_peer_domain(design, CS_SECONDARY),
+                                      (enum cs_domain_type)type);
+        if (first != CS_NONE && second != CS_NONE && first != second) {
+            CS_FIND_IF(cs_link_routes(design, first, second) < 2, c, CS_K_PAIR_LINK, c->pair,
+                       "One cut of the link between %s and %s separates the nodes",
+                       name_of(c, first), name_of(c, second));
+            return;
+        }
     }
 }
 
@@ -242,11 +234,11 @@ static void check_switches(struct cs_checking *c, int network)
     for (int s = first + 1; s < first + count; s++) {
         domain = common_domain(c, domain, switches[s].domain);
     }
-    domain = splitting_domain(c, domain);
+    domain = cs_splitting_domain(c->design, domain);
     cs_applies(c, CS_K_DOMAIN_SWITCHES);
-    cs_nodes users = design->networks[network].nodes;
+    cs_nodes users = design->pair.present ? 0 : design->networks[network].nodes;
     /* The subnet of one site needs no switch elsewhere. */
-    if (domain != CS_NONE && (users == 0 || (users & ~nodes_in(design, domain)) != 0)) {
+    if (domain != CS_NONE && (users == 0 || (users & ~cs_peers_in(design, domain)) != 0)) {
         cs_find(c, CS_K_DOMAIN_SWITCHES, cs_place_of(c->networks[network], "Switches"),
                 "%s of network %s %s in %s", count == 1 ? "The only switch" : "All switches",
                 design->networks[network].name, count == 1 ? "is" : "are", name_of(c, domain));
@@ -268,14 +260,15 @@ static void check_unplaced(struct cs_checking *c)
     const struct cs_infrastructure *all = &design->infrastructure;
     bool is_split = false;
     for (int d = 0; d < all->n_domains; d++) {
-        is_split = is_split || (all->domains[d].type != CS_DOMAIN_HOST && splits_nodes(design, d));
+        is_split = is_split ||
+                   (all->domains[d].type != CS_DOMAIN_HOST && cs_splits_peers(design, d));
     }
     if (!is_split) {
         return;
     }
-    for (int n = 0; n < design->n_nodes; n++) {
-        check_placed(c, cs_machine_domain(design, n), c->nodes[n],
-                     cs_arena_printf(c->arena, "Node %s", design->nodes[n].name));
+    for (int n = 0; n < cs_count_peers(design); n++) {
+        check_placed(c, cs_peer_domain(design, n), cs_peer_item(c, n),
+                     cs_arena_printf(c->arena, "Node %s", cs_peer_name(design, n)));
     }
     if (design->quorum_type == CS_QUORUM_FILE_SHARE) {
         check_placed(c, all->of_witness, cs_json_member(c->root, "Quorum"), "The witness share");
@@ -299,10 +292,12 @@ void cs_check_domains(struct cs_checking *c)
     if (design->infrastructure.n_domains == 0) {
         return;
     }
-    if (design->n_nodes > 1) {
+    if (cs_count_peers(design) > 1) {
         check_nodes(c);
     }
-    if (design->quorum_type != CS_QUORUM_DISK_ONLY) {
+    if (design->pair.present) {
+        check_pair_link(c);
+    } else if (design->quorum_type != CS_QUORUM_DISK_ONLY) {
         check_quorum(c);
     }
     if (design->storage != NULL) {

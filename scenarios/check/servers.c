@@ -150,7 +150,8 @@ void cs_check_servers(struct cs_checking *c)
 {
     CS_FIND_IF(c->design->n_nodes < 2, c, CS_K_SERVER_TWO, cs_json_member(c->root, "Nodes"),
                "The cluster has only one node");
-    if (c->design->lacks_cluster && cs_management_computer(c->design) != CS_NONE) {
+    if (c->design->lacks_cluster && !c->design->pair.present &&
+        cs_management_computer(c->design) != CS_NONE) {
         cs_find(c, CS_K_SERVER_SINGLE, cs_json_member(c->root, "Computers"),
                 "The Management Server runs on a single server");
     }

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "scenarios/check/checking.h"
+#include "scenarios/check/peers.h"
 
 static int manager_group(const struct cs_checking *c)
 {
@@ -385,11 +386,17 @@ static void check_address(struct cs_checking *c, const cJSON *item, const char *
     CS_FIND_IF(address.node != CS_NONE && !role, c, CS_K_XP_ADDRESS_NODE, item,
                "%s: %s is the address of a single node (%s)", what, item->valuestring,
                address.node != CS_NONE ? c->design->nodes[address.node].name : "");
-    CS_FIND_IF(!nowhere && !role && address.node == CS_NONE && !leads_to_manager(c, &address) &&
-                   !leads_to_service(c, &address, service),
-               c, CS_K_XP_ADDRESS_OTHER, item,
-               "%s: %s does not lead to the role of the Management Server", what,
-               item->valuestring);
+    bool is_of_pair_node = cs_names_pair_node(c->design, &address, service);
+    if (c->design->pair.present) {
+        CS_FIND_IF(is_of_pair_node, c, CS_K_PAIR_ADDRESS, item,
+                   "%s: %s is the address of a single node (%s)", what, item->valuestring,
+                   c->design->computers[address.computer].name);
+    }
+    CS_FIND_IF(
+        !nowhere && !role && !is_of_pair_node && !address.is_virtual && address.node == CS_NONE &&
+            !leads_to_manager(c, &address) && !leads_to_service(c, &address, service),
+        c, CS_K_XP_ADDRESS_OTHER, item, "%s: %s does not lead to the role of the Management Server",
+        what, item->valuestring);
     if (!nowhere) {
         check_suffix(c, item, what, host, domain_of(c, &address));
     }
@@ -404,7 +411,8 @@ static void check_components(struct cs_checking *c)
         if (type == CS_NONE) {
             continue;
         }
-        if ((cs_component_types[type].needs & CS_NEEDS_MANAGER) != 0) {
+        /* With a pair, no address means its virtual name. */
+        if ((cs_component_types[type].needs & CS_NEEDS_MANAGER) != 0 && !c->design->pair.present) {
             CS_FIND_IF(address == NULL, c, CS_K_XP_ADDRESS_MISSING, item,
                        "%s does not have the address of the Management Server", full_name(c, item));
         }

@@ -92,6 +92,10 @@ const char *cs_where(const struct cs_evidence *e, int domain);
 cs_design_finder cs_propose_group_members, cs_propose_logins, cs_propose_data_movement,
     cs_propose_automatic_failover, cs_propose_listeners;
 
+/* pair.c. The first switches on again what the candidate's remedy is about. */
+cs_design_finder cs_propose_pair_default, cs_propose_pair_heartbeat, cs_propose_checker,
+    cs_propose_other_checker, cs_propose_pair_sql;
+
 /* sql_cluster.c */
 cs_design_finder cs_propose_sql_cluster;
 

@@ -9,6 +9,7 @@
 #include "reports/story/infrastructure.h"
 #include "reports/story/needs.h"
 #include "reports/story/partial.h"
+#include "scenarios/check/peers.h"
 #include "study/advice/finders.h"
 
 /* An action that was performed. */
@@ -266,7 +267,8 @@ static bool runs(const struct cs_design *design, int computer, enum cs_component
 static bool lost_only_server(struct incident *it)
 {
     const struct cs_action_spec *root = it->root.action;
-    return it->needs_help && is_fault(root) && root->component == CS_NONE &&
+    return !it->design->pair.present && it->needs_help && is_fault(root) &&
+           root->component == CS_NONE &&
            ((it->design->n_nodes == 1 && root->node != CS_NONE) ||
             runs(it->design, root->computer, CS_C_MANAGEMENT_SERVER));
 }
@@ -306,6 +308,7 @@ static int lost_computer(struct incident *it)
     const struct cs_action_spec *root = it->root.action;
     if (root == NULL || root->computer == CS_NONE || root->component != CS_NONE ||
         root->verb == CS_V_CONFIGURE_SERVER ||
+        cs_pair_node_on(it->design, root->computer) != CS_NONE ||
         runs(it->design, root->computer, CS_C_MANAGEMENT_SERVER)) {
         return CS_NONE;
     }
@@ -315,7 +318,7 @@ static int lost_computer(struct incident *it)
 
 static bool lost_sql_computer(struct incident *it)
 {
-    return cs_sql_runs_on(it->design, lost_computer(it));
+    return !it->design->pair.present && cs_sql_runs_on(it->design, lost_computer(it));
 }
 
 static bool lost_file_server(struct incident *it)
@@ -436,6 +439,54 @@ static bool lost_video_storage(struct incident *it)
 static bool log_was_full(struct incident *it)
 {
     return cause(it, CS_V_FILL_LOG) != NULL || cause(it, CS_V_FILL_DISK) != NULL;
+}
+
+/* ---- Management Server Failover ---- */
+
+static bool lost_sql_beside_pair(struct incident *it)
+{
+    return it->design->pair.present && cs_sql_runs_on(it->design, lost_computer(it));
+}
+
+static bool pair_start_was_broken(struct incident *it)
+{
+    it->words.name = "XProtect";
+    return it->needs_help && !is_recording(it) && earlier(it, CS_V_BREAK_PAIR_START) != NULL;
+}
+
+/* It had both nodes, their only datastore, or all switches of their network. */
+static bool pair_lost_domain(struct incident *it)
+{
+    const struct cs_design *design = it->design;
+    const struct cs_action_spec *fault = name_domain(it, CS_V_FAIL_DOMAIN);
+    return design->pair.present && fault != NULL && it->needs_help && !is_recording(it) &&
+           cs_peers_in(design, fault->domain) != 0 &&
+           (!cs_splits_peers(design, fault->domain) ||
+            obstacle(it, CS_OBSTACLE_DATASTORE) != NULL ||
+            obstacle(it, CS_OBSTACLE_SHARED_NETWORK) != NULL);
+}
+
+/* One node had been ALONE for so long that somebody could have reacted, and then it failed. */
+static bool pair_was_degraded(struct incident *it)
+{
+    const struct cs_story *story = it->evidence->story;
+    if (!it->design->pair.present || !it->needs_help || !is_fault(it->root.action) ||
+        is_recording(it)) {
+        return false;
+    }
+    const struct cs_record *alone = NULL;
+    for (const struct cs_record *at = story->begin; at < story->end && at->t_us <= it->outage->from;
+         at++) {
+        if (at->kind != CS_KIND_STATE || !cs_is_part(at->subject, CS_PT_PAIR_NODE)) {
+            continue;
+        }
+        if (cs_same_text(at->to, "ALONE")) {
+            alone = at;
+        } else if (alone != NULL && at->t_us >= it->root.at && cs_same_text(at->from, "ALONE")) {
+            return alone->t_us + CS_MINUTE <= it->root.at;
+        }
+    }
+    return false;
 }
 
 /* ---- Quorum ---- */

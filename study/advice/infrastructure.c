@@ -2,6 +2,7 @@
  * Where a scenario lets the only array, switch, adapter or route fail, the first of the two fails
  * instead. */
 #include "models/actions/hazards.h"
+#include "scenarios/check/peers.h"
 #include "study/advice/finders.h"
 
 static const struct cs_infrastructure *infrastructure_of(const struct cs_evidence *e)
@@ -18,8 +19,8 @@ static const char *domain_name(const struct cs_evidence *e, int domain)
 
 int cs_twin_domain(const struct cs_design *design, int domain)
 {
-    for (int node = 0; domain != CS_NONE && node < design->n_nodes; node++) {
-        int other = cs_domain_around(design, cs_machine_domain(design, node),
+    for (int node = 0; domain != CS_NONE && node < cs_count_peers(design); node++) {
+        int other = cs_domain_around(design, cs_peer_domain(design, node),
                                      design->infrastructure.domains[domain].type);
         if (other != CS_NONE && other != domain) {
             return other;
@@ -69,8 +70,8 @@ static bool has_node_or_array(const struct cs_design *design, int domain)
     for (int i = 0; mirror->present && i < 2; i++) {
         has = has || cs_domain_within(design, mirror->arrays[i].domain, domain);
     }
-    for (int node = 0; node < design->n_nodes; node++) {
-        has = has || cs_domain_within(design, cs_machine_domain(design, node), domain);
+    for (int node = 0; node < cs_count_peers(design); node++) {
+        has = has || cs_domain_within(design, cs_peer_domain(design, node), domain);
     }
     return has;
 }
@@ -95,7 +96,8 @@ static const char *third_place(const struct cs_evidence *e, int now, struct cs_c
 /* Whether the network is the subnet of the site: it has nodes, and all of them are there. */
 static bool is_subnet_of(const struct cs_design *design, int network, int site)
 {
-    cs_nodes nodes = network == CS_NONE ? 0 : design->networks[network].nodes;
+    cs_nodes nodes = network == CS_NONE || design->pair.present ? 0
+                                                                : design->networks[network].nodes;
     return nodes != 0 && (nodes & ~cs_nodes_in_domain(design, site)) == 0;
 }
 
@@ -453,15 +455,15 @@ const char *cs_domain_beside(const struct cs_evidence *e, int domain, int *exist
 bool cs_propose_nodes_apart(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    int domain = cs_machine_domain(design, 0);
-    if (place == 0 || place != design->n_nodes - 1 || domain == CS_NONE ||
-        cs_machine_domain(design, place) != domain) {
+    int domain = cs_peer_domain(design, 0);
+    if (place == 0 || place != cs_count_peers(design) - 1 || domain == CS_NONE ||
+        cs_peer_domain(design, place) != domain) {
         return false;
     }
-    c->words.name = design->nodes[place].name;
+    c->words.name = cs_peer_name(design, place);
     c->words.now = domain_name(e, domain);
     int other = CS_NONE;
-    cs_candidate_set(e->arena, c, cs_domain_beside(e, domain, &other, c), "Nodes[%s].FaultDomain",
-                     c->words.name);
+    cs_candidate_set(e->arena, c, cs_domain_beside(e, domain, &other, c), "%s[%s].FaultDomain",
+                     design->pair.present ? "Computers" : "Nodes", c->words.name);
     return true;
 }

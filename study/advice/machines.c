@@ -243,8 +243,8 @@ bool cs_propose_virtual_machine(const struct cs_evidence *e, int place, struct c
     const struct cs_design *design = e->scenario->design;
     int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
     int server = manager == CS_NONE ? CS_NONE : design->components[manager].computer;
-    if (place > 0 || e->story != NULL || server == CS_NONE || design->storage != NULL ||
-        cs_count_domains(design, CS_DOMAIN_HOST) > 0) {
+    if (place > 0 || e->story != NULL || server == CS_NONE || design->pair.present ||
+        design->storage != NULL || cs_count_domains(design, CS_DOMAIN_HOST) > 0) {
         return false;
     }
     int around = cs_component_domain(design, manager);

@@ -2,12 +2,13 @@
 #include <string.h>
 
 #include "models/declare.h"
+#include "scenarios/check/peers.h"
 #include "scenarios/check/recorders.h"
 #include "study/advice/finders.h"
 
 /* ---- Addresses ---- */
 
-/* The DNS name of the Management Server's role; NULL: it has none. */
+/* The DNS name of the Management Server's role or pair; NULL: it has none. */
 static const char *role_name(const struct cs_design *design)
 {
     for (int i = 0; i < design->n_components; i++) {
@@ -22,7 +23,7 @@ static const char *role_name(const struct cs_design *design)
             }
         }
     }
-    return NULL;
+    return design->pair.present ? design->pair.name : NULL;
 }
 
 /* The address with another host. */
@@ -34,9 +35,11 @@ static const char *with_host(struct cs_arena *arena, const char *address, const 
                            old + strcspn(old, ":/"));
 }
 
-static bool names_node(const struct cs_address *address)
+static bool names_node(const struct cs_design *design, const struct cs_address *address,
+                       enum cs_component_id service)
 {
-    return address->text != NULL && address->node != CS_NONE;
+    return address->text != NULL &&
+           (address->node != CS_NONE || cs_names_pair_node(design, address, service));
 }
 
 /* All addresses at once: a service needs several of them. */
@@ -50,18 +53,18 @@ bool cs_propose_role_name(const struct cs_evidence *e, int place, struct cs_cand
     }
     for (int i = 0; i < design->n_components; i++) {
         const struct cs_component *it = &design->components[i];
-        if (names_node(&it->manager)) {
+        if (names_node(design, &it->manager, CS_C_MANAGEMENT_SERVER)) {
             cs_candidate_set(e->arena, c, with_host(e->arena, it->manager.text, host),
                              "XProtect.Components[%s].ManagementServer", it->name);
         }
     }
     for (int i = 0; i < CS_COMPONENT_TYPES; i++) {
-        if (names_node(&xprotect->registered[i])) {
+        if (names_node(design, &xprotect->registered[i], (enum cs_component_id)i)) {
             cs_candidate_set(e->arena, c, with_host(e->arena, xprotect->registered[i].text, host),
                              "XProtect.RegisteredServices[%s].Url", cs_component_types[i].name);
         }
     }
-    if (names_node(&xprotect->service_address)) {
+    if (names_node(design, &xprotect->service_address, CS_C_MANAGEMENT_SERVER)) {
         cs_candidate_set(e->arena, c, with_host(e->arena, xprotect->service_address.text, host),
                          "XProtect.ServiceAddress");
     }

@@ -1,61 +1,76 @@
-/* Management Server Failover: invalid designs and actions, and what searches and campaigns find. */
+/* Management Server Failover in `init`, `check` and recommendations. */
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
 
-#include "sim/base/base.h"
 #include "tests/cli/support.h"
 
-#define DESIGNS      CS_SOURCE_DIR "/scenarios/designs/"
-#define DESIGN       DESIGNS "failover-pair.json --width 1000"
-#define SET(change)  " --set '" change "'"
-#define PAIR(change) SET("ManagementServerFailover." change)
-#define RUN          "@ run " DESIGN " --fault 'PowerLoss REC1'"
-#define LOSS_TARGET                                                                                \
-    SET("Targets={Configuration: {DataLoss: 1h}}")                                                 \
-    SET("SqlServer.Databases[0].BackupInterval=30m")                                               \
-    SET("SqlServer.Databases[1].BackupInterval=30m")
+#define INIT "@ init design --template failover-pair "
+#define ON(options, command)                                                                       \
+    "f=$(mktemp) && " INIT options " >$f && @ " command " $f --width 1000; rm $f"
+#define PAIR(change) " --set ManagementServerFailover." change
+#define RUN(fault)   "run --runs 2 --fault '" fault "'"
 
-Test(pair_design, an_invalid_pair_gets_one_error)
+struct row {
+    const char *command, *has, *lacks;
+};
+
+static void expect(const struct row *rows, size_t count, int status)
 {
-    static const char *const rows[][2] = {
-        {RUN PAIR("Secondary=MS1"), "MS1 is already the \"Primary\""},
-        {RUN PAIR("Secondary=MS22"), "MS2"},
-        {RUN PAIR("VirtualName=ms1"), "belongs to computer MS1"},
-        {RUN PAIR("VirtualAddress=177.16.0.221"), "belongs to computer REC1"},
-        {RUN PAIR("VirtualAddress=10.0.0.1"), "outside the subnet"},
-        {RUN PAIR("SplitBrainChecker=MS2"), "Choose a third computer"},
-        {RUN PAIR("MaxLop=2"), "MaxLoop"},
-        {RUN PAIR("Primary=MOB1"), "The pair has no Management Server"},
-        {RUN SET("Networks[+]={Name: B, Role: 3}") SET("Computers[MS2].Network=B"),
-         "not on one network"},
-        {RUN SET("XProtect.Components[+]={Component: Event Server, Computer: MS2}"),
-         "List it once"},
-        {"@ campaign " DESIGNS "xprotect.json" SET("ManagementServerFailover={}"),
-         "an alternative to a failover cluster"},
-        {RUN SET("Failures.Own={Every: 1d, Do: [{do: Stop-PairNode, computer: REC1}]}"),
-         "Choose MS1 or MS2"},
-        {"@ campaign " DESIGNS
-         "xprotect.json" SET("Failures.Own={Every: 1d, Do: [{do: Switch-Pair}]}"),
-         "has no failover pair"},
-    };
-    for (size_t i = 0; i < CS_LEN(rows); i++) {
-        struct outcome *outcome = shell(rows[i][0]);
-        cr_expect_eq(outcome->status, 2, "%s", rows[i][0]);
-        cr_expect_not_null(strstr(outcome->err, rows[i][1]), "%s: %s", rows[i][0], outcome->err);
-        cr_expect_eq(strchr(outcome->err, '\n'), strrchr(outcome->err, '\n'), "%s", outcome->err);
+    for (const struct row *row = rows; row < rows + count; row++) {
+        struct outcome *outcome = shell(row->command);
+        const char *text = status == 0 ? outcome->out : outcome->err;
+        cr_expect_eq(outcome->status, status, "%s: %s", row->command, outcome->err);
+        cr_expect_not_null(strstr(text, row->has), "%s: %s%s", row->command, text, outcome->err);
+        cr_expect(row->lacks == NULL || strstr(text, row->lacks) == NULL, "%s: %s", row->command,
+                  text);
         free(outcome);
     }
 }
 
-Test(pair_design, a_split_brain_misses_a_data_loss_target)
+#define EXPECT(rows, status) expect(rows, sizeof(rows) / sizeof *(rows), status)
+
+Test(pair_design, init_refuses_what_only_a_cluster_has)
 {
-    struct outcome *outcome = shell("@ weak-points " DESIGN LOSS_TARGET " --details");
-    cr_expect_eq(outcome->status, 1, "%s", outcome->err);
-    cr_expect_not_null(strstr(outcome->out, "Worst failure: Connection between the nodes lost"));
-    cr_expect_not_null(strstr(outcome->out, "failure (MS2) while XProtect runs on MS2"));
-    free(outcome);
-    outcome = shell("@ weak-points " DESIGN LOSS_TARGET PAIR("SecondHeartbeatNetwork=1"));
-    cr_expect_eq(outcome->status, 0, "%s", outcome->out);
-    free(outcome);
+    static const struct row rows[] = {
+        {INIT "--nodes A,B,C", "exactly two nodes", NULL},
+        {INIT "--nodes VMS,B", "name of the pair", NULL},
+        {INIT "--sites 2", "one subnet", NULL},
+        {INIT "--witness disk", "no witness", NULL},
+        {INIT "--sql availability-group", "--sql outside", NULL},
+        {INIT "--mirror", "--hypervisor-ha", "witness"},
+        {"@ init scenario --template failover-pair --fault disk", "has a failover pair", NULL},
+    };
+    EXPECT(rows, 2);
+}
+
+Test(pair_design, check_speaks_of_the_pair)
+{
+    static const struct row rows[] = {
+        {ON("", "check --details"), "CHK-PAIR-HEARTBEAT", "CHK-SERVER-SINGLE"},
+        {ON("--heartbeat separate --rooms 2 --routes 2", "check --details"), "CHK-ASSUMED",
+         "CHK-PAIR"},
+        {ON("--rooms 2 --hosts 2 --hypervisor-ha", "check --details"), "CHK-PAIR-LINK",
+         "the cluster"},
+        {ON("--hosts 1", "check"), "Remedy: node-place", NULL},
+        {ON("--sql outside", "check"), "Remedy: pair-sql", NULL},
+        {ON("--nodes A,B --name X", "check --set XProtect.ServiceAddress=http://A/"),
+         "Remedy: pair-address", NULL},
+    };
+    EXPECT(rows, 0);
+}
+
+Test(pair_design, recommendations_fit_the_pair)
+{
+    static const struct row rows[] = {
+        {ON("", RUN("PowerLoss N1") PAIR("AutomaticFailover=0")), "Switch on automatic failover",
+         "second node"},
+        {ON("", RUN("BadUpdate of SQL Server")), "Test each update of SQL Server", NULL},
+        {ON("", RUN("PowerLoss N2") " --fault 'PowerLoss N1 at 1h'"), "not PRIM and SECOND", NULL},
+        {ON("--sql outside", RUN("PowerLoss SQL1")), "on both nodes of the pair",
+         "cluster instance"},
+        {ON("--hosts 1", RUN("FailDomain HOST1")), "Move node N2 out of HOST1", NULL},
+        {ON("", "assess --list"), "pair-heartbeat", "virtual-machine"},
+    };
+    EXPECT(rows, 0);
 }

@@ -32,6 +32,10 @@ const lose = domain => on('10m', 'FailDomain', { domain });
 const network = (name, repair) =>
     [on('10m', 'FailNetwork', { network: name }), on(repair, 'RepairNetwork', { network: name })];
 
+const paired = (...rest) => made('failover-pair', ...rest);
+const PAIR = 'ManagementServerFailover.';
+const LOSE_MS1 = on('1h', 'PowerLoss', { computer: 'MS1' });
+
 const cutAfterFailover = {
     ...made('airport', {}, on('10m', 'Crash', { node: 'N1' }),
         on('24h', 'CutLink', { domain: 'Room A', toDomain: 'Room B' })),
@@ -88,6 +92,17 @@ export const CASES = {
     AG_REQUIRED: replicated({ [`${AG1}RequiredSynchronizedSecondariesToCommit`]: 1 },
         on('10m', 'PowerLoss', { node: 'N2' })),
     AG_DB_FAILOVER: replicated({ [`${AG1}DbFailover`]: 0 }, on('10m', 'FailReplicaDisk', { node: 'N1' })),
+    PAIR_ADDRESS: paired({ 'XProtect.Components[Smart Client OPS1].ManagementServer': 'MS1' }, LOSE_MS1),
+    PAIR_FAILOVER: paired({ [`${PAIR}AutomaticFailover`]: 0 }, LOSE_MS1),
+    PAIR_BOOT: paired({ [`${PAIR}StartAtBoot`]: 0 }, on('10m', 'Restart-Computer', { computer: 'MS2' }), LOSE_MS1),
+    PAIR_PROCESSES: paired({ [`${PAIR}ProcessPollInterval`]: '0s' }, on('10m', 'KillService', { computer: 'MS1' })),
+    PAIR_HEARTBEAT: paired({}, on('10m', 'SplitPair'), on('1h', 'MendPair')),
+    PAIR_CHECKER: paired({
+        FaultDomains: [{ Name: 'Left', Type: 'Rack' }],
+        'Computers[MS1].FaultDomain': 'Left',
+        'Computers[ADM1].FaultDomain': 'Left',
+        [`${PAIR}SplitBrainChecker`]: 'ADM1',
+    }, lose('Left')),
     STANDBY: made('xprotect', {}, on('10m', 'PowerLoss', { computer: 'REC2' })),
     STORAGE_SHUTDOWN: made('xprotect',
         { 'XProtect.Components[Failover Recording Server FOREC1].StandsInFor': null },
@@ -138,7 +153,7 @@ export const CASES = {
 };
 
 // Those of campaigns (YEARS) are only in reports, and no run can show the gain of these.
-const NOT_FOR_RUNS = ['SQL_CLUSTER', 'VIRTUAL_MACHINE', 'BACKUPS', 'BACKUPS_APART', 'NODE', 'EDGE_STORAGE'];
+const NOT_FOR_RUNS = ['SQL_CLUSTER', 'PAIR_SQL', 'VIRTUAL_MACHINE', 'BACKUPS', 'BACKUPS_APART', 'NODE', 'EDGE_STORAGE'];
 export const KINDS = [...new Set([...readFileSync('study/advice/advice.def', 'utf8')
     .matchAll(/^(?!YEARS|NAMED)[A-Z]+\((\w+),/gm)].map(([, name]) => name))]
     .filter(name => !NOT_FOR_RUNS.includes(name));
