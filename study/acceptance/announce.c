@@ -81,6 +81,9 @@ static bool is_announced(const struct cs_planner *planner, const struct cs_drill
     if (seen->state == NULL || place == drill->subject) {
         return seen->state != NULL;
     }
+    if (watch->kind == CS_WATCH_PAIR_NODE) {
+        return cs_drill_reach(drill) == CS_REACH_PAIR;
+    }
     if (watch->kind == CS_WATCH_STANDBY) {
         return cs_same_text(seen->state, "StandingIn");
     }
@@ -391,6 +394,10 @@ static void add_phase(const struct cs_planner *planner, const struct cs_drill *d
 {
     if (drill->nodes != 0) {
         cs_place_instructions(planner, drill, phase, to);
+        return;
+    }
+    if (cs_drill_reach(drill) == CS_REACH_PAIR && phase == CS_DRILL_BACK) {
+        cs_pair_way_back(planner, drill, to);
         return;
     }
     if (drill->kind == CS_DRILL_FAILOVER) {

@@ -348,6 +348,8 @@ void cs_plan_prepare(const struct cs_planner *planner, struct cs_acceptance_plan
             cs_plan_check_premises(planner, &it.all);
             end_topic(planner, &it, CS_T_PLAN_TOPIC_SETTINGS, CS_T_PLAN_TOPIC_SETTINGS_WHY);
         }
+        cs_plan_check_pair(planner, &it.all, CS_T_PLAN_PAIR_STATE);
+        end_topic(planner, &it, CS_T_PLAN_TOPIC_PAIR, CS_T_PLAN_TOPIC_PAIR_WHY);
         add_start(planner, &it.all);
         end_topic(planner, &it, CS_T_PLAN_TOPIC_START, CS_T_PLAN_TOPIC_START_WHY);
         add_routine(planner, &it.all);
@@ -503,6 +505,8 @@ void cs_drill_checks(const struct cs_planner *planner, const struct cs_drill *dr
               planner->design->windows >= CS_WIN_2012 ? "Get-NetAdapter -Physical" : NULL);
     } else if (kind == CS_DRILL_FAILOVER) {
         cs_failover_checks(planner, drill, &checks);
+    } else if (cs_drill_reach(drill) == CS_REACH_PAIR) {
+        cs_pair_checks(planner, drill, &checks, test);
     } else if (kind == CS_DRILL_RECORDER) {
         check(planner, drill, &checks, CS_T_PLAN_RECORDER_NEEDS, NULL);
     } else if (drill->nodes != 0) {

@@ -117,6 +117,7 @@ void cs_plan_close(const struct cs_planner *planner, struct cs_acceptance_plan *
                     "Get-ClusterGroup");
         cs_plan_check_replicas(planner, &closing, CS_T_PLAN_LOOK_AT_REPLICAS);
     }
+    cs_plan_check_pair(planner, &closing, CS_T_PLAN_PAIR_STATE);
     restore_failback(planner, &closing);
     for (int i = 0; i < design->n_groups; i++) {
         const struct cs_exposed_role role = still_counted(planner, cs_watch_of_group(planner, i));

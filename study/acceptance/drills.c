@@ -150,7 +150,7 @@ static void find_restarts(struct cs_planner *planner, enum cs_drill_kind kind)
 static void find_server(struct cs_planner *planner, enum cs_drill_kind kind)
 {
     const int server = cs_management_computer(planner->design);
-    if (server != CS_NONE) {
+    if (server != CS_NONE && !planner->design->pair.present) {
         cs_drill_add(planner, kind, "", CS_NONE, CS_NONE)->node =
             planner->design->computers[server].name;
     }
@@ -500,11 +500,11 @@ void cs_drills_find(struct cs_planner *planner)
     /* Each drill may be left out, and each kind and role may have a sentence of its own. */
     planner->left_out = CS_NEW_ARRAY(planner->arena, const char *,
                                      room + CS_DRILL_KINDS + 2 * (size_t)design->n_groups);
-    leave_out(planner, CS_T_PLAN_OUT_ALWAYS, "");
+    leave_out(planner, design->pair.present ? CS_T_PLAN_OUT_PAIR : CS_T_PLAN_OUT_ALWAYS, "");
     if (design->infrastructure.n_domains > 0) {
         leave_out(planner, CS_T_PLAN_OUT_PLACES, "");
     }
-    if (design->n_nodes == 1) {
+    if (design->n_nodes == 1 && !design->pair.present) {
         leave_out(planner, CS_T_PLAN_OUT_ONE_NODE, "");
     }
     if (planner->stopped != NULL) {

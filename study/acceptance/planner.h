@@ -3,7 +3,7 @@
  *   safety.c     what its roles are known to tolerate, and so which tests are allowed;
  *                unsimulated.c lists what the cluster has besides them, owners.c where they can run
  *   drills.c     applies the kinds of test (kinds.def) to it, with places.c (hosts, rooms),
- *                replicas.c and recording.c; steps.c words them
+ *                replicas.c, pair.c and recording.c; steps.c words them
  *   rehearsal.c  simulates tests: first each alone, at last all as one scenario (scenario.c)
  *   schedule.c   order, pauses, and the moves from one test to the next
  *   announce.c   the result, with closing.c, and with the checks: checks.c, premises.c and
@@ -34,6 +34,7 @@ enum cs_drill_reach {
     CS_REACH_RESOURCE, /* ends the role of a resource abruptly */
     CS_REACH_NODE,     /* ends all roles of a node abruptly */
     CS_REACH_SHARED,   /* takes one of two parts from all servers */
+    CS_REACH_PAIR,     /* stops one node of Management Server Failover in order */
     CS_REACH_COMPUTER  /* stops services of a computer outside the cluster in order */
 };
 
@@ -54,6 +55,7 @@ enum cs_watch_kind {
     CS_WATCH_GROUP,
     CS_WATCH_RESOURCE,
     CS_WATCH_INTERFACE,
+    CS_WATCH_PAIR_NODE,
     CS_WATCH_STANDBY
 };
 
@@ -343,6 +345,21 @@ void cs_plan_check_replicas(const struct cs_planner *planner, struct cs_instruct
 
 /* The Windows service of the instances that have the replicas. */
 const char *cs_replica_service(const struct cs_planner *planner);
+
+/* ---- pair.c ---- */
+
+/* The drill's `node` is the one that it acts on, and its `detail` the partner. */
+void cs_drills_find_pair(struct cs_planner *planner, enum cs_drill_kind kind);
+
+/* For such a drill: add its checks and what it doesn't prove; its way back. */
+void cs_pair_checks(const struct cs_planner *planner, const struct cs_drill *drill,
+                    struct cs_instructions *to, struct cs_acceptance_test *test);
+void cs_pair_way_back(const struct cs_planner *planner, const struct cs_drill *drill,
+                      struct cs_instructions *to);
+
+/* Adds the text with the normal states of the nodes; nothing without a pair. */
+void cs_plan_check_pair(const struct cs_planner *planner, struct cs_instructions *to,
+                        enum cs_fixed_text text);
 
 /* ---- recording.c ---- */
 

@@ -109,7 +109,9 @@ static cs_time read_until(struct rehearsal *it, struct cs_drill *drill, cs_time 
         if (record->t_us > 0 || record->kind == CS_KIND_STATE || record->kind == CS_KIND_OWNER) {
             read_record(it, drill, record);
         }
-        if (record->kind == CS_KIND_STATE && record->t_us - last <= SILENCE) {
+        /* A node of a pair may copy its data for longer. */
+        if (record->kind == CS_KIND_STATE &&
+            (record->t_us - last <= SILENCE || cs_is_part(record->subject, CS_PT_PAIR_NODE))) {
             keep_longer(&last, record->t_us);
         }
     }

@@ -347,6 +347,7 @@ static enum cs_tolerance demand_on(const struct cs_planner *planner, const struc
     case CS_REACH_SHARED:
         return CS_TOLERATES_MOVING;
     case CS_REACH_REPLICA: /* see `may_switch` */
+    case CS_REACH_PAIR:
     case CS_REACH_COMPUTER:
         break;
     }
@@ -436,7 +437,11 @@ static const char *risk_of(const struct cs_planner *planner, const struct cs_dri
         return because(planner, drill, CS_T_PLAN_OUT_ROUTE,
                        cs_planner_part(planner, CS_PART_STORAGE_ROUTE, NULL));
     }
-    if (drill->kind == CS_DRILL_SERVER && database_served_by(design, drill->node) != NULL) {
+    if (design->pair.present && reach == CS_REACH_SHARED) {
+        return because(planner, drill, CS_T_PLAN_OUT_SPLIT, "");
+    }
+    if ((drill->kind == CS_DRILL_SERVER || drill->kind == CS_DRILL_PAIR_RESTART) &&
+        database_served_by(design, drill->node) != NULL) {
         return because(planner, drill, CS_T_PLAN_OUT_KEEPS_DATA,
                        database_served_by(design, drill->node));
     }

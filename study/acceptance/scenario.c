@@ -113,6 +113,10 @@ const char *cs_drills_actions(const struct cs_planner *planner, const struct cs_
                                        "\"mayHaveNoEffect\":true",
                                        planner->watches[drill->subject].selector));
         }
+        if (drill->kind == CS_DRILL_PAIR_STOP) {
+            add_action(&out, cs_arena_printf(arena, "%s-swap", id),
+                       cs_drill_begins(drill, CS_DRILL_MOVES), "\"do\":\"Switch-Pair\"");
+        }
         add_moves(planner, &out, id, cs_drill_begins(drill, CS_DRILL_MOVES), drill->moves);
     }
     cs_text_puts(&out, "]");

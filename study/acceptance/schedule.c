@@ -61,7 +61,7 @@ static void lead_to(const struct cs_planner *planner, struct cs_drill *drill, co
 {
     const struct cs_design *design = planner->design;
     int *moves = CS_NEW_ARRAY(planner->arena, int, (size_t)design->n_groups + 1);
-    drill->lasts[CS_DRILL_MOVES] = 0;
+    drill->lasts[CS_DRILL_MOVES] = drill->kind == CS_DRILL_PAIR_STOP ? planner->move_time : 0;
     for (int i = 0; i < design->n_groups; i++) {
         const int owner = drill->sightings[cs_watch_of_group(planner, i)].last_owner;
         const bool wanders = drill->kind == CS_DRILL_WITNESS && design->groups[i].is_core;

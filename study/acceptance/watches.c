@@ -1,6 +1,7 @@
 /* Lists what a tester can observe: states, services, and where the roles run. */
 #include <string.h>
 
+#include "scenarios/check/peers.h"
 #include "sim/base/map.h"
 #include "study/acceptance/planner.h"
 
@@ -140,7 +141,7 @@ void cs_planner_watch(struct cs_planner *planner, const struct cs_story *calm)
 {
     const struct cs_design *design = planner->design;
     const size_t room = (size_t)cs_watch_of_interface(planner, design->n_nodes, 0) +
-                        (size_t)design->n_components;
+                        (size_t)design->n_components + CS_PAIR_NODES;
     planner->watches = CS_NEW_ARRAY(planner->arena, struct cs_watch, room);
     planner->watch_ids = cs_map_new(planner->arena, room);
     add_cluster(planner);
@@ -154,6 +155,12 @@ void cs_planner_watch(struct cs_planner *planner, const struct cs_story *calm)
         if (it->type == CS_C_FAILOVER_RECORDING_SERVER && it->computer != CS_NONE) {
             add_standby(planner, it);
         }
+    }
+    for (int n = 0; design->pair.present && n < CS_PAIR_NODES; n++) {
+        struct cs_watch *watch = add(planner, CS_WATCH_PAIR_NODE, "pair-node",
+                                     cs_peer_name(design, n));
+        watch->selector = cs_arena_printf(planner->arena, "\"pairNode\":%s",
+                                          cs_plan_json_string(planner->arena, watch->name));
     }
     read_start(planner, calm->trace);
 

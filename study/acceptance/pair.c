@@ -1,0 +1,63 @@
+/* Management Server Failover. Its tests stop the services in order, begin only while the nodes are
+ * synchronized, and never force a node or separate the two. M… are the facts of pair-facts.md. */
+#include "scenarios/check/peers.h"
+#include "study/acceptance/planner.h"
+
+void cs_drills_find_pair(struct cs_planner *planner, enum cs_drill_kind kind)
+{
+    const struct cs_design *design = planner->design;
+    if (design->pair.present) {
+        const bool is_second = kind == CS_DRILL_PAIR_RESTART;
+        struct cs_drill *drill = cs_drill_add(planner, kind, "", CS_NONE, CS_NONE);
+        drill->node = cs_peer_name(design, is_second ? CS_SECONDARY : CS_PRIMARY);
+        drill->detail = cs_peer_name(design, is_second ? CS_PRIMARY : CS_SECONDARY);
+    }
+}
+
+/* With an external SQL Server, the console shows no state of the data (M3). */
+static void require_roles(const struct cs_planner *planner, struct cs_instructions *to,
+                          enum cs_fixed_text text, int leader)
+{
+    const struct cs_design *design = planner->design;
+    const char *states = CS_PLAN_SAY(
+        planner, cs_pair_has_sql(design) ? CS_T_PLAN_PAIR_UPTODATE : CS_T_PLAN_PAIR_ROLES,
+        {"node", cs_peer_name(design, leader)},
+        {"other", cs_peer_name(design, leader == CS_PRIMARY ? CS_SECONDARY : CS_PRIMARY)});
+    cs_instruct(planner, to, CS_PLAN_SAY(planner, text, {"states", states}), NULL);
+}
+
+void cs_plan_check_pair(const struct cs_planner *planner, struct cs_instructions *to,
+                        enum cs_fixed_text text)
+{
+    if (planner->design->pair.present) {
+        require_roles(planner, to, text, CS_PRIMARY);
+    }
+}
+
+void cs_pair_checks(const struct cs_planner *planner, const struct cs_drill *drill,
+                    struct cs_instructions *to, struct cs_acceptance_test *test)
+{
+    cs_plan_check_pair(planner, to, CS_T_PLAN_PAIR_READY);
+    if (drill->kind == CS_DRILL_PAIR_RESTART) {
+        cs_instruct(planner, to, cs_drill_say(planner, drill, CS_T_PLAN_CHECK_SERVER),
+                    cs_other_services_command(planner, false));
+        return;
+    }
+    cs_instruct(planner, to, CS_PLAN_TEXT(planner, CS_T_PLAN_PAIR_QUIET), NULL);
+    if (drill->kind == CS_DRILL_PAIR_STOP) {
+        cs_instruct(planner, to, cs_drill_say(planner, drill, CS_T_PLAN_PAIR_MEASURE), NULL);
+        test->not_proven = CS_PLAN_TEXT(planner, CS_T_PLAN_PAIR_LIMIT);
+    }
+}
+
+void cs_pair_way_back(const struct cs_planner *planner, const struct cs_drill *drill,
+                      struct cs_instructions *to)
+{
+    if (drill->kind == CS_DRILL_PAIR_STOP) {
+        cs_instruct(planner, to, cs_drill_instruction(planner, drill, CS_DRILL_BACK).text, NULL);
+    }
+    if (drill->kind != CS_DRILL_PAIR_RESTART) {
+        require_roles(planner, to, CS_T_PLAN_PAIR_READY_AGAIN, CS_SECONDARY);
+        cs_instruct(planner, to, cs_drill_say(planner, drill, CS_T_PLAN_SWAP_BACK), NULL);
+    }
+}
