@@ -5,6 +5,7 @@ import { Causes } from '../availability/causes';
 import { forThePage } from '../design/hints';
 import { Applied } from '../parts/applied';
 import { ErrorNote } from '../parts/error-note';
+import { OpenDesign } from '../parts/open-design';
 import { Unbroken } from '../parts/unbroken';
 import { useFollowed } from '../parts/use-followed';
 import { download } from '../share/download';
@@ -71,6 +72,7 @@ export function Assessment(view: View) {
                             isStale={isStale}
                             onApplied={() => headline.current?.focus()}
                         />
+                        {!isStale && <OtherArchitecture {...view} result={shown.result} />}
                     </Answer>
                 )}
                 {needsTarget && <Start onStart={setIsForced.bind(null, true)} />}
@@ -137,6 +139,18 @@ function Statement({ heading, text }: { readonly heading: string; readonly text:
                 <Unbroken text={forThePage(text)} />
             </p>
         </section>
+    ) : null;
+}
+
+function OtherArchitecture({ result, ...view }: View & { readonly result: Result }) {
+    const { architecture } = result;
+    return architecture ? (
+        <>
+            <Statement heading={architecture.headline} text={architecture.sentence} />
+            <div class="buttons">
+                <OpenDesign {...view} title={architecture.title} design={architecture.design} />
+            </div>
+        </>
     ) : null;
 }
 

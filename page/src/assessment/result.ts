@@ -1,5 +1,6 @@
 /** What the page reads of `assess --json` and `assess --list --json`. */
 import type { Cause } from '../availability/screen';
+import type { Design } from '../state/scenario';
 
 /** A change that the assessment can make. */
 export interface Upgrade {
@@ -80,4 +81,11 @@ export interface Summary {
 
 export interface Result {
     readonly summary: Summary;
+    /** Another one that is cheaper, or meets more targets. */
+    readonly architecture?: {
+        readonly title: string;
+        readonly headline: string;
+        readonly sentence: string;
+        readonly design: Design;
+    } | null;
 }

@@ -1,6 +1,6 @@
 /** Designs that the current one can be compared with. */
 import { isLab } from '../design/edits/lab';
-import { GUIDE, type Options, optionsOf, TEMPLATES } from '../design/options';
+import { GUIDE, type Options, optionsOf, PAIR, TEMPLATES } from '../design/options';
 import { make, ofOptions } from '../design/plan';
 import type { Program } from '../program/program';
 import { appliedTo } from '../state/changes';
@@ -32,9 +32,10 @@ function keptOf(design: Design, names: readonly string[]): Options {
 
 /** It can't span sites: the recording servers are then in one place. */
 async function singleServer(program: Program, design: Design, options: Options): Promise<Design> {
-    const { places = 'none' } = optionsOf(design);
+    const { places = 'none', template } = optionsOf(design);
     const made = await make(program, {
         ...keptOf(design, [...RECORDING, ...SURROUNDINGS]),
+        ...(template === PAIR && { template: 'xprotect' }),
         ...options,
         nodes: 'SERVER',
         places: places === 'Site' ? 'none' : places,

@@ -1,5 +1,6 @@
 /** `screen` in the JSON of `campaign` and `compare`: the first page of their report. */
 import type { Tone } from '../program/result';
+import type { Design } from '../state/scenario';
 
 /** A share of the time, from 0 to 1, and in words. */
 export interface Share {
@@ -111,4 +112,28 @@ export interface ComparisonScreen extends Screen {
     }[];
     readonly warnings?: readonly string[];
     readonly basis?: readonly string[];
+}
+
+export interface ArchitecturesResult {
+    /** The id of the recommended way. */
+    readonly choice: string;
+    readonly headline: string;
+    readonly sentence: string;
+    readonly closeCalls: readonly { readonly sentence: string }[];
+    readonly notes: readonly string[];
+    /** Its columns are the `ways`. */
+    readonly table: {
+        readonly columns: readonly string[];
+        readonly rows: readonly { readonly title: string; readonly cells: readonly string[] }[];
+    };
+    readonly ways: readonly {
+        readonly id: string;
+        readonly title: string;
+        readonly design: Design;
+    }[];
+    readonly notCompared: readonly { readonly title: string; readonly reason: string }[];
+}
+
+export interface ArchitecturesScreen extends ComparisonScreen {
+    readonly architectures?: ArchitecturesResult;
 }

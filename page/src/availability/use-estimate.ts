@@ -35,9 +35,10 @@ function read({ out, err }: Output): Result<unknown> {
     if (!out.startsWith('{')) {
         return { screen: undefined, error: err };
     }
-    const all = JSON.parse(out) as Partial<Inputs> & { screen?: object };
-    const { screen, failures = [], guesses = [] } = all;
-    return { screen: screen && { ...screen, inputs: { failures, guesses } }, error: undefined };
+    const all = JSON.parse(out) as Partial<Inputs> & { screen?: object; architectures?: object };
+    const { screen, architectures, failures = [], guesses = [] } = all;
+    const inputs = { failures, guesses };
+    return { screen: screen && { ...screen, architectures, inputs }, error: undefined };
 }
 
 /** Commands of one `kind` replace each other. The `steps` are years, the fewest first. */

@@ -8,7 +8,7 @@ import { type EstimateState, useEstimate } from './use-estimate';
 /** What the figure of a design is based on. An assessment begins with as many. */
 export const YEARS = 1000;
 /** Preliminary results come first; the first takes a fraction of a second. */
-const STEPS = [200, YEARS];
+export const STEPS = [200, YEARS];
 
 /** What campaigns read of a scenario: failures happen at random, not as in its actions. */
 export function withoutEvents(

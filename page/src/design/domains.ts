@@ -36,16 +36,28 @@ export function componentsOf(design: Design): readonly JsonObject[] {
     return listOf(objectOf(design.XProtect).Components);
 }
 
-/** The computer that runs XProtect in a design without a cluster, or with a placeholder for one. */
-export function singleServerOf(design: Design): string | undefined {
+/** The computers of Management Server Failover, the primary first; else none. */
+export function pairOf(design: Design): readonly string[] {
+    const { Primary, Secondary } = objectOf(design.ManagementServerFailover);
+    const names = listOf(design.Computers).map(({ Name }) => textOf(Name));
+    return [Primary, Secondary].flatMap((node) =>
+        names.filter((name) => name.toLowerCase() === textOf(node).toLowerCase()),
+    );
+}
+
+/** The computers that run XProtect in a design without a cluster, or with a placeholder for one. */
+export function serversOf(design: Design): readonly string[] {
+    if (design.ManagementServerFailover) {
+        return pairOf(design);
+    }
     const server = componentsOf(design).find(({ Component }) => Component === 'Management Server');
     const isUnused = listOf(design.Nodes).length <= 1 && !listOf(design.Groups).length;
-    return isUnused && server?.Computer ? textOf(server.Computer) : undefined;
+    return isUnused && server?.Computer ? [textOf(server.Computer)] : [];
 }
 
 /** What states the design's version of Windows and its domain. */
 export function mainOf(design: Design): JsonObject {
-    const server = singleServerOf(design);
+    const [server] = serversOf(design);
     return objectOf(design.Cluster ?? listOf(design.Computers).find(({ Name }) => Name === server));
 }
 

@@ -3,12 +3,12 @@ import { NumberField, TextField } from '../parts/field';
 import type { Cluster } from '../program/cluster';
 import { type Design, objectOf, textOf } from '../state/scenario';
 import type { View } from '../view';
-import { singleServerOf } from './domains';
+import { serversOf } from './domains';
 import { asOwn, isLab } from './edits/lab';
 import { Choice, Problem, Row } from './fields';
 import { Locations } from './locations';
 import { namedIn, Names } from './names';
-import { hasDisks, type Options, withNodes } from './options';
+import { hasDisks, type Options, PAIR, withNodes } from './options';
 import { type Field, hostQuestions, placeQuestions } from './questions';
 import { endedBy, recordingQuestions } from './recording';
 import { Targets } from './targets';
@@ -39,6 +39,12 @@ const CLUSTER: readonly Field[] = [
         },
     ],
 ];
+const OF_PAIR: readonly Field[] = [
+    ['places', 'Places', { none: 'One', Rack: '2 racks', Room: '2 rooms' }],
+    ['heartbeat', 'Heartbeat network', { separate: 'Direct cable', shared: 'Shared with clients' }],
+    ...CLUSTER.filter(([option]) => option === 'storage' || option === 'controllers'),
+    ['sql', 'SQL Server', { pair: 'Mirrored on the pair', outside: 'Outside' }],
+];
 const INFRASTRUCTURE: readonly Field[] = [
     ['hosts', 'Virtualisation hosts'],
     ['hypervisor-ha', 'Hypervisor HA', { none: 'Off', vsphere: 'vSphere', 'hyper-v': 'Hyper-V' }],
@@ -53,19 +59,20 @@ const INFRASTRUCTURE: readonly Field[] = [
 ];
 
 function hasXProtect({ template }: Options): boolean {
-    return template === 'xprotect' || template === 'guide';
+    return template === 'xprotect' || template === 'guide' || template === PAIR;
 }
 
 /** The fields that mean something, given the other options. */
 function useful(fields: readonly Field[], options: Options, isCluster: boolean): readonly Field[] {
     const isXProtect = hasXProtect(options);
+    const hasFailover = isCluster || options.template === PAIR;
     const isUseful: Options = {
         witness: isCluster,
-        heartbeat: isCluster,
+        heartbeat: hasFailover,
         storage: hasDisks(options),
         controllers: hasDisks(options),
         mirror: hasDisks(options),
-        sql: isXProtect && isCluster,
+        sql: isXProtect && hasFailover,
         'camera-network': isXProtect,
         'hypervisor-ha': Number(options.hosts) > 1,
     };
@@ -215,8 +222,9 @@ export function Form({ cluster, ...view }: Props) {
     const state = useOptions(view);
     const { options, error, note, set } = state;
     const { design } = view.scenario;
-    const isCluster = singleServerOf(design) === undefined;
-    const first = useful(CLUSTER, options, isCluster).flatMap((field) => [
+    const isCluster = serversOf(design).length === 0;
+    const essentials = options.template === PAIR ? OF_PAIR : CLUSTER;
+    const first = useful(essentials, options, isCluster).flatMap((field) => [
         field,
         ...(field[0] === (isCluster ? 'witness' : 'places') ? placeQuestions(design) : []),
     ]);

@@ -10,7 +10,7 @@ import {
     textOf,
 } from '../state/scenario';
 import type { View } from '../view';
-import { hostsOf, placesOf, singleServerOf } from './domains';
+import { hostsOf, placesOf, serversOf } from './domains';
 import { hasShareOfItsOwn } from './edits/places';
 import { put } from './edits/values';
 import { hasMirrorWitness } from './edits/whereabouts';
@@ -38,7 +38,7 @@ function locatedIn(design: Design): readonly Located[] {
     const mirror = objectOf(storage.Mirror);
     const hasWitness = hasMirrorWitness(design);
     return [
-        ...(singleServerOf(design) ? [] : listOf(design.Nodes).map(machine)),
+        ...(serversOf(design).length ? [] : listOf(design.Nodes).map(machine)),
         ...hostsOf(design).map((host) => one(host, textOf(host.Name), 'Parent')),
         ...(hasShareOfItsOwn(design) ? [one(objectOf(design.Quorum), 'File share witness')] : []),
         ...(design.Storage && !storage.Mirror ? [one(storage, 'Storage')] : []),

@@ -1,7 +1,7 @@
 /** The names of places, hosts and recording servers. */
 import { TextField } from '../parts/field';
 import { type Design, listOf, textOf } from '../state/scenario';
-import { recordersOf } from './domains';
+import { pairOf, recordersOf } from './domains';
 import { Row } from './fields';
 import type { OptionsState } from './use-options';
 
@@ -12,7 +12,7 @@ export function namedIn(design: Design): readonly (readonly [option: string, nam
     );
     const computers = listOf(design.Computers)
         .map(({ Name }, at) => [`Computers-${at}`, textOf(Name)] as const)
-        .filter(([, name]) => recorders.includes(name));
+        .filter(([, name]) => recorders.includes(name) || pairOf(design).includes(name));
     return [...domains, ...computers];
 }
 
@@ -20,7 +20,9 @@ export function Names({ design, options, error, set }: OptionsState & { readonly
     const all = namedIn(design);
     return all.length ? (
         <details class="locations">
-            <summary>Names of places, hosts and recording servers</summary>
+            <summary>
+                Names of {pairOf(design).length > 0 && 'nodes, '}places, hosts and recording servers
+            </summary>
             {all.map(([option, name]) => (
                 <Row
                     key={option}

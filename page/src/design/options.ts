@@ -9,7 +9,7 @@ import {
     textOf,
 } from '../state/scenario';
 import { camerasOf, edgeStorageOf, sum } from './cameras';
-import { hostsOf, mainOf, placesOf, singleServerOf } from './domains';
+import { hostsOf, mainOf, pairOf, placesOf, serversOf } from './domains';
 import { CLUSTER_ONLY, NOT_FOR_THE_CLUSTER, roleOf } from './network-roles';
 import { groupsOf, ofKind, usedAs } from './standbys';
 
@@ -31,6 +31,8 @@ const SQL_PLACES = {
     Resource: 'cluster',
     AvailabilityGroups: 'availability-group',
 };
+/** The `template` of Management Server Failover. Its `sql` is "pair" or "outside". */
+export const PAIR = 'failover-pair';
 export const STORAGES = ['direct', 'iscsi', 'mpio'];
 export const HYPERVISORS: Readonly<Record<string, string>> = {
     vsphere: 'vSphere',
@@ -79,6 +81,19 @@ function recordingOf(design: Design): Options {
     };
 }
 
+function pairOptionsOf(design: Design): Options {
+    const { VirtualName, SecondHeartbeatNetwork } = objectOf(design.ManagementServerFailover);
+    const sql = textOf(objectOf(design.SqlServer).Computer).toLowerCase();
+    const hasCable = objectOf(SecondHeartbeatNetwork).value ?? SecondHeartbeatNetwork;
+    return {
+        template: PAIR,
+        name: textOf(VirtualName),
+        nodes: pairOf(design).join(','),
+        heartbeat: hasCable ? 'separate' : 'shared',
+        sql: pairOf(design).some((node) => node.toLowerCase() === sql) ? 'pair' : 'outside',
+    };
+}
+
 export function optionsOf(design: Design): Options {
     const cluster = mainOf(design);
     const sql = objectOf(design.SqlServer);
@@ -86,7 +101,7 @@ export function optionsOf(design: Design): Options {
     const storage = objectOf(design.Storage);
     const paths = listOf(storage.Networks).length;
     const nodes = listOf(design.Nodes).map(({ Name }) => textOf(Name));
-    const server = singleServerOf(design);
+    const [server] = serversOf(design);
     return {
         template: templateOf(design),
         name: server === undefined ? textOf(cluster.Name, 'CLUSTER') : 'CLUSTER',
@@ -103,6 +118,7 @@ export function optionsOf(design: Design): Options {
         windows: textOf(cluster.WindowsServer, '2019'),
         ...infrastructureOf(design),
         ...recordingOf(design),
+        ...(design.ManagementServerFailover ? pairOptionsOf(design) : {}),
     };
 }
 
@@ -125,6 +141,7 @@ export function argsOf(options: Options): readonly string[] {
     const hasSites = sites === '2' || places === 'Site';
     const all: Options = {
         ...rest,
+        ...(rest.sql === 'pair' && { sql: false }),
         sites: hasSites && '2',
         rooms: !hasSites && places === 'Room' && '2',
         racks: !hasSites && places === 'Rack' && '2',
@@ -158,6 +175,15 @@ export function withNodes(nodes: string, count: number): string {
     return names.join(',');
 }
 
+export const PAIR_TEMPLATE: Options = {
+    template: PAIR,
+    name: 'VMS',
+    nodes: 'MS1,MS2',
+    witness: 'none',
+    heartbeat: 'shared',
+    sql: 'pair',
+};
+
 /** Each differs from the guide's cluster in these options. */
 export const TEMPLATES: Readonly<Record<string, Options>> = {
     'Two nodes': {},
@@ -172,6 +198,7 @@ export const TEMPLATES: Readonly<Record<string, Options>> = {
         heartbeat: 'shared',
         mirror: true,
     },
+    'Failover pair': PAIR_TEMPLATE,
 };
 
 /** The template with these options, on any version of Windows, with or without the guide's lab. */
@@ -179,6 +206,6 @@ export function templateNameOf(options: Options): string | undefined {
     const { windows = '', template = '' } = options;
     const same = { windows, template: template === 'xprotect' ? template : 'guide' };
     return Object.keys(TEMPLATES).find((name) =>
-        isSame(options, { ...GUIDE, ...TEMPLATES[name], ...same }),
+        isSame(options, { ...GUIDE, ...same, ...TEMPLATES[name] }),
     );
 }

@@ -8,10 +8,19 @@ import { withoutPlacement } from '../state/placement';
 import { type Design, FIRST, fileOf, isEqual, type Scenario } from '../state/scenario';
 import { split, withDetails, withDetailsKept } from './details';
 import { edit } from './edits/edit';
-import { asOwn, isLab, wishesOf, withoutLab } from './edits/lab';
+import { asOwn, isLab, UNNAMED, wishesOf, withoutLab } from './edits/lab';
 import { namesOf, renamed, renamings } from './edits/nodes';
 import { put } from './edits/values';
-import { argsOf, GUIDE, isSame, type Options, optionsOf, templateNameOf } from './options';
+import {
+    argsOf,
+    GUIDE,
+    isSame,
+    type Options,
+    optionsOf,
+    PAIR,
+    PAIR_TEMPLATE,
+    templateNameOf,
+} from './options';
 
 /** What the program says if it refuses. */
 export interface Refusal {
@@ -93,13 +102,22 @@ export async function edited(program: Program, design: Design, options: Options)
     return edit(design, options, 'design' in model ? model.design : design);
 }
 
-/** The guide's cluster with these options, as the user's own unless `keepsLab`. */
+async function plainPair(program: Program): Promise<Design> {
+    const made = await make(program, { ...GUIDE, ...PAIR_TEMPLATE });
+    if ('error' in made) {
+        throw new Error(made.error);
+    }
+    return put(made.design, { Title: UNNAMED, Description: undefined });
+}
+
+/** A pair or the guide's cluster with these options, as the user's own unless `keepsLab`. */
 export async function ofOptions(
     program: Program,
     options: Options,
     keepsLab = false,
 ): Promise<Design> {
-    const base = keepsLab ? FIRST.design : withoutLab(FIRST.design);
+    const cluster = keepsLab ? FIRST.design : withoutLab(FIRST.design);
+    const base = options.template === PAIR ? await plainPair(program) : cluster;
     return withDetailsKept(base, await edited(program, base, options));
 }
 

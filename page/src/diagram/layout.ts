@@ -1,5 +1,5 @@
 /** What the diagram takes from the design: where each component is, and what it is there for. */
-import { shareServerOf, singleServerOf } from '../design/domains';
+import { serversOf, shareServerOf } from '../design/domains';
 import { hotFor, usedAs } from '../design/standbys';
 import type { Cluster, Component } from '../program/cluster';
 import { type Design, isList, type Json, listOf, objectOf, textOf } from '../state/scenario';
@@ -24,13 +24,16 @@ function domainOf(design: Design, { type, name }: Component): Json | undefined {
     return domains[type];
 }
 
-/** A single server stands where nodes do, instead of the placeholder. */
-function withServer(components: readonly Component[], server: string): readonly Component[] {
+/** A single server or a pair stands where nodes do, instead of the placeholder. */
+function withServers(
+    components: readonly Component[],
+    servers: readonly string[],
+): readonly Component[] {
     return components
         .filter(({ type }) => type !== 'node')
         .map((one) => {
-            const isServer = one.type === 'computer' && one.name === server;
-            const nodes = one.nodes.map(() => server);
+            const isServer = one.type === 'computer' && servers.includes(one.name);
+            const nodes = one.nodes.flatMap(() => servers);
             return { ...one, type: isServer ? 'node' : one.type, nodes };
         });
 }
@@ -62,6 +65,10 @@ export function withLayout(cluster: Cluster, design: Design): Cluster {
                 !one.nodes.length,
         };
     });
-    const server = singleServerOf(design);
-    return { ...cluster, components: server ? withServer(components, server) : components };
+    const servers = serversOf(design);
+    return {
+        ...cluster,
+        cluster: textOf(objectOf(design.ManagementServerFailover).VirtualName, cluster.cluster),
+        components: servers.length ? withServers(components, servers) : components,
+    };
 }

@@ -3,7 +3,7 @@
  * that `init` makes, or the guide's cluster as the form changes it.
  */
 import { open } from '../design/open';
-import { GUIDE, type Options, optionsOf } from '../design/options';
+import { GUIDE, type Options, optionsOf, PAIR } from '../design/options';
 import { type Answer, edited, make, ofOptions } from '../design/plan';
 import type { Program } from '../program/program';
 import { withChangesMade } from '../state/changes';
@@ -40,7 +40,7 @@ async function templateOf(program: Program, options: Options, base: Base) {
     if ('error' in made) {
         return undefined;
     }
-    if (base === OWN) {
+    if (base === OWN || (base === EDITED && options.template === PAIR)) {
         return { ...FIRST, design: await ofOptions(program, options) } as unknown as Json;
     }
     const hasSubnetsOnly = options.sites === '2' && options.places === 'none';

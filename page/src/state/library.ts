@@ -55,4 +55,5 @@ export const EXAMPLE_DESIGNS: Readonly<Record<string, Scenario>> = {
     'Hospital on two hosts': startWith('hospital'),
     'Airport with two rooms': startWith('airport'),
     'One virtual server': startWith('virtual-server'),
+    'Management Server Failover': startWith('failover-pair'),
 };

@@ -6,6 +6,7 @@ import { withCameras, withEdgeStorage } from './cameras';
 import { hasUsualGroups, withoutGroups, withUsualGroups } from './groups';
 import { withCameraNetwork, withHeartbeat, withSecondSite, withStoragePaths } from './networks';
 import { withNodeNames } from './nodes';
+import { withPairHeartbeat, withPairSql } from './pair';
 import { withHosts, withPlaces, withSharePlaced } from './places';
 import { withRecorders } from './recorders';
 import { withHypervisorHa, withMirror, withMonitoring, withSwitches } from './redundancy';
@@ -48,6 +49,14 @@ const EDITS: Readonly<Record<string, Edit>> = {
     windows: withWindows,
 };
 
+/** The nodes of a pair are computers, which `withName` renames. */
+const PAIR_EDITS: typeof EDITS = {
+    ...EDITS,
+    nodes: (design) => design,
+    sql: withPairSql,
+    heartbeat: withPairHeartbeat,
+};
+
 /** Hot standbys go first, so that their recording servers are free for reserved ones. */
 function withoutSpareHotStandbys(design: Design, options: Options): Design {
     const count = Number(options['hot-standbys'] ?? Infinity);
@@ -55,7 +64,8 @@ function withoutSpareHotStandbys(design: Design, options: Options): Design {
 }
 
 export function edit(design: Design, options: Options, model: Design): Design {
-    const after = Object.entries(EDITS).reduce((before, [option, make]) => {
+    const edits = design.ManagementServerFailover ? PAIR_EDITS : EDITS;
+    const after = Object.entries(edits).reduce((before, [option, make]) => {
         const value = options[option];
         const isAsked = value !== undefined && value !== optionsOf(before)[option];
         return isAsked ? make(before, String(value), model) : before;

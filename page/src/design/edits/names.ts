@@ -15,9 +15,10 @@ import { mapTree, put } from './values';
 
 export type Named = 'FaultDomains' | 'Computers';
 
+const OF_PAIR = ['Primary', 'Secondary', 'SplitBrainChecker'];
 const REFERENCES = {
     FaultDomains: NAMES_DOMAIN,
-    Computers: ['Computer', 'StandsInFor', 'HotStandby', 'Servers'],
+    Computers: ['Computer', 'StandsInFor', 'HotStandby', 'Servers', ...OF_PAIR],
 };
 /** The names of their members hold names of parts: "HostFailure of HOST1", "link:A-B". */
 const KEYED = ['Failures', 'Targets', 'Costs'];

@@ -15,10 +15,11 @@ import {
     hostsOf,
     mainPlacesOf,
     outermost,
+    pairOf,
     placesOf,
     RECORDER,
+    serversOf,
     shareServerOf,
-    singleServerOf,
 } from '../domains';
 import { firstUsersOf, ofKind, placeOf, protectedBy } from '../standbys';
 import { mapTree, put, unused } from './values';
@@ -73,6 +74,9 @@ function placeOfRecorder(design: Design, component: JsonObject): string | undefi
 /** Clients are in no place. */
 export function placeOfComputer(design: Design, name: Json | undefined): string | undefined {
     const [a, b, third] = mainPlacesOf(design);
+    if (pairOf(design).includes(textOf(name))) {
+        return name === pairOf(design)[0] ? a : b;
+    }
     const component = componentsOf(design).find(({ Computer }) => Computer === name);
     const kind = textOf(component?.Component);
     if (component && (kind === RECORDER || kind === FAILOVER_RECORDER)) {
@@ -83,6 +87,12 @@ export function placeOfComputer(design: Design, name: Json | undefined): string 
     }
     const isServer = component !== undefined || objectOf(design.SqlServer).Computer === name;
     return kind.endsWith('Client') ? undefined : isServer ? a : b;
+}
+
+export function withComputerPlaced(design: Design, name: string): Design {
+    const place = placeOfComputer(design, name);
+    const Computers = placed(design.Computers, ({ Name }) => (Name === name ? place : undefined));
+    return put(design, { Computers });
 }
 
 /** The switches of a site's subnet are in no place: others use that subnet from outside. */
@@ -125,7 +135,7 @@ export function withPlaces(design: Design, type: string | undefined): Design {
     const names = ['A', 'B', 'C'].map((letter) => `${type} ${letter}`);
     const hosts = hostsOf(bare).map((host, at) => put(host, { Parent: names[at % 2] }));
     const next = withDomains(bare, [...names.map((Name) => ({ Name, Type: type })), ...hosts]);
-    const half = singleServerOf(next) ? 0 : listOf(next.Nodes).length / 2;
+    const half = serversOf(next).length ? 0 : listOf(next.Nodes).length / 2;
     const all = put(next, {
         Nodes: half ? placed(next.Nodes, (_, at) => names[at < half ? 0 : 1]) : next.Nodes,
         Computers: placed(next.Computers, ({ Name }) => placeOfComputer(next, Name)),
@@ -137,7 +147,7 @@ export function withPlaces(design: Design, type: string | undefined): Design {
 /** The nodes, or a single server, take turns on the hosts of their place. */
 function withGuestsSpread(design: Design): Design {
     const hosts = hostsOf(design).map(({ Name }) => textOf(Name));
-    const server = singleServerOf(design);
+    const servers = serversOf(design);
     const counts = new Map<string, number>();
     const onHost = (machine: JsonObject) => {
         const place = outermost(design, textOf(machine.FaultDomain));
@@ -149,8 +159,8 @@ function withGuestsSpread(design: Design): Design {
         const Hardware = machine.Hardware === undefined ? undefined : 'Virtual';
         return put(machine, { FaultDomain, Hardware });
     };
-    const ifServer = (one: JsonObject) => (one.Name === server ? onHost(one) : one);
-    return server === undefined
+    const ifServer = (one: JsonObject) => (servers.includes(textOf(one.Name)) ? onHost(one) : one);
+    return servers.length === 0
         ? { ...design, Nodes: listOf(design.Nodes).map(onHost) }
         : { ...design, Computers: listOf(design.Computers).map(ifServer) };
 }

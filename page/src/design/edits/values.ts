@@ -9,7 +9,7 @@ import {
     objectOf,
     textOf,
 } from '../../state/scenario';
-import { componentsOf, mainOf, RECORDER } from '../domains';
+import { componentsOf, mainOf, pairOf, RECORDER } from '../domains';
 import { CLUSTER_AND_CLIENT, roleOf } from '../network-roles';
 
 /** The object with these members. Those that are undefined are removed. */
@@ -93,6 +93,8 @@ export function withComputer(design: Design, Name: string, Purpose: string): Des
 /** Without the computer and the failures that are about it, unless XProtect still runs on it. */
 export function withoutComputer(design: Design, name: Json | undefined): Design {
     const isUsed =
+        pairOf(design).includes(textOf(name)) ||
+        objectOf(design.ManagementServerFailover).SplitBrainChecker === textOf(name) ||
         objectOf(design.SqlServer).Computer === name ||
         listOf(objectOf(design.XProtect).Components).some(({ Computer }) => Computer === name);
     if (isUsed) {
@@ -134,7 +136,8 @@ export function mapResources(
 
 export function withWindows(design: Design, WindowsServer: string): Design {
     const main = mainOf(design);
-    const changed = (one: JsonObject) => (one === main ? put(one, { WindowsServer }) : one);
+    const isMain = (one: JsonObject) => one === main || pairOf(design).includes(textOf(one.Name));
+    const changed = (one: JsonObject) => (isMain(one) ? put(one, { WindowsServer }) : one);
     return design.Cluster
         ? { ...design, Cluster: changed(main) }
         : { ...design, Computers: listOf(design.Computers).map(changed) };

@@ -1,0 +1,43 @@
+import { useState } from 'preact/hooks';
+import { adopt, ignoreCancelled } from '../design/plan';
+import type { Design } from '../state/scenario';
+import type { View } from '../view';
+import { ErrorNote } from './error-note';
+import { mayReplace } from './replace';
+
+interface Props extends View {
+    readonly title: string;
+    readonly design: Design;
+}
+
+const KEPT = 'Events that do not fit the other design are removed.';
+
+/** A button that puts a design of the program's in the place of the user's, and shows it. */
+export function OpenDesign({ program, scenario, change, title, design }: Props) {
+    const [error, setError] = useState<string>();
+    const open = async () => {
+        if (!(await mayReplace(scenario.design, `“${title}”`, KEPT))) {
+            return;
+        }
+        const answer = await adopt(program, scenario, design);
+        if ('error' in answer) {
+            setError(answer.error);
+        } else {
+            change(answer.scenario);
+            location.hash = '#design';
+        }
+    };
+    return (
+        <>
+            <button
+                type="button"
+                class="button"
+                aria-label={`Use this design: ${title}`}
+                onClick={() => void open().catch(ignoreCancelled)}
+            >
+                Use this design
+            </button>
+            {error && <ErrorNote title="That design can't be opened." text={error} />}
+        </>
+    );
+}

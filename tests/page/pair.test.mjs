@@ -1,0 +1,50 @@
+// Management Server Failover in the form and the diagram, and all architectures side by side.
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { idle } from './commands.mjs';
+import { choose, click, component, enter, fail, opening, saved, stateOf, tab, told } from './page.mjs';
+
+async function select(page, group, name) {
+    await page.getByRole('group', { name: group, exact: true }).getByLabel(name, { exact: true }).click();
+    await idle(page);
+}
+
+test('the form edits a pair, and its second node takes over', () => opening(async page => {
+    await choose(page, 'Failover pair');
+    assert.ok(await page.getByLabel('Failover pair', { exact: true }).isChecked());
+    assert.equal(await page.getByRole('group', { name: 'Witness' }).count(), 0);
+    await select(page, 'Places', '2 rooms');
+    await select(page, 'Heartbeat network', 'Direct cable');
+    await select(page, 'SQL Server', 'Outside');
+    assert.equal((await stateOf(page)).design.SqlServer.Computer, 'SQL1');
+    await select(page, 'SQL Server', 'Mirrored on the pair');
+    await enter(page.getByLabel('Virtualisation hosts'), '2');
+    await page.getByText('Names of nodes').click();
+    await enter(page.getByLabel('Name of MS2'), 'EAST');
+    const { ManagementServerFailover: pair, Computers, SqlServer } = (await stateOf(page)).design;
+    assert.deepEqual([pair.Secondary, pair.SecondHeartbeatNetwork, SqlServer.Computer], ['EAST', 1, 'MS1']);
+    assert.deepEqual(Computers.slice(0, 2).map(one => one.FaultDomain), ['HOST1', 'HOST2']);
+    assert.ok(Computers.every(({ Name }) => Name !== 'SQL1'));
+    await tab(page, 'Failures');
+    assert.equal(await page.locator('.diagram .node').count(), 2);
+    await fail(page, 'MS1', 'Power loss');
+    assert.match(await component(page, 'MS1').textContent(), /No power/);
+}, { fragment: '#design' }));
+
+const withFewYears = args => args.map((arg, at) => (args[at - 1] === '--years' ? '20' : arg));
+
+test('architectures are compared as on the command line, saved, and opened', () => opening(async page => {
+    await click(page, 'Compare architectures');
+    const { architectures: { table, ways } } =
+        await told('compare', JSON.parse(await saved(page, 'Save')).design, '--architectures', '--years', '20');
+    const cells = await page.getByRole('group', { name: 'All architectures' }).locator('tbody td').allTextContents();
+    const plain = text => text.replaceAll('\xa0', ' ');
+    assert.deepEqual(cells.map(plain), table.rows.flatMap(row => row.cells.map(plain)));
+    const pair = ways.find(({ id }) => id === 'failover-pair');
+    await click(page, 'Save the comparison');
+    assert.ok((await saved(page, 'Save as HTML')).includes(pair.title));
+    await page.keyboard.press('Escape');
+    await click(page, `Use this design: ${pair.title}`);
+    assert.deepEqual((await stateOf(page)).design, pair.design);
+    await page.getByLabel('Mirrored on the pair').waitFor({ state: 'attached' });
+}, { fragment: '#availability', held: /^campaign/, edited: withFewYears }));
