@@ -167,8 +167,7 @@ const char *cs_first_lacks(const struct cs_first *first)
 {
     struct subjects subjects = subjects_of(first);
     unsigned strikes = faults[first->fault].strikes;
-    if (subjects.pair &&
-        ((strikes & (HEARTBEAT | DISK)) != 0 || ((strikes & STORAGE) != 0 && !subjects.storage))) {
+    if (subjects.pair && (strikes & (HEARTBEAT | DISK)) != 0) {
         return "a cluster, and the design has a failover pair: choose power-loss, restart or "
                "public-cable";
     }
@@ -177,7 +176,7 @@ const char *cs_first_lacks(const struct cs_first *first)
     }
     if (((strikes & STORAGE) != 0 && !subjects.storage) ||
         ((strikes & DISK) != 0 && subjects.disk == NULL)) {
-        return first->design != NULL
+        return first->design != NULL || subjects.pair
                    ? "shared storage, and the design has none"
                    : "shared storage: choose a disk witness, or the roles sql or xprotect";
     }

@@ -18,6 +18,7 @@ bool cs_propose_pair_default(const struct cs_evidence *e, int place, struct cs_c
         [CS_R_PAIR_FAILOVER] = CS_P_PAIR_FAILOVER,
         [CS_R_PAIR_BOOT] = CS_P_START_AT_BOOT,
         [CS_R_PAIR_PROCESSES] = CS_P_PROCESS_POLL,
+        [CS_R_FAILOVER_LICENCE] = CS_P_LICENSED,
     };
     const struct cs_prop *setting = &cs_props[settings[c->remedy]];
     CS_ASSERT(setting->scope == CS_SCOPE_PAIR);

@@ -96,6 +96,7 @@ export const CASES = {
     PAIR_FAILOVER: paired({ [`${PAIR}AutomaticFailover`]: 0 }, LOSE_MS1),
     PAIR_BOOT: paired({ [`${PAIR}StartAtBoot`]: 0 }, on('10m', 'Restart-Computer', { computer: 'MS2' }), LOSE_MS1),
     PAIR_PROCESSES: paired({ [`${PAIR}ProcessPollInterval`]: '0s' }, on('10m', 'KillService', { computer: 'MS1' })),
+    FAILOVER_LICENCE: { ...paired({ [`${PAIR}Licensed`]: 0 }, LOSE_MS1), until: '4d' },
     PAIR_HEARTBEAT: paired({}, on('10m', 'SplitPair'), on('1h', 'MendPair')),
     PAIR_CHECKER: paired({
         FaultDomains: [{ Name: 'Left', Type: 'Rack' }],
