@@ -114,6 +114,15 @@ static void add_terms(struct cs_document *document)
 {
     cs_doc_section(document, "terms", CS_T_APPENDIX_TERMS);
     cs_doc_facts(document);
+    if (document->report->story->pair != NULL) {
+        cs_doc_fact(document, CS_T_MIRRORED_TERM_PRIM,
+                    cs_doc_fixed(document, CS_T_MIRRORED_TERM_PRIM_IS));
+        cs_doc_fact(document, CS_T_MIRRORED_TERM_ALONE,
+                    cs_doc_fixed(document, CS_T_MIRRORED_TERM_ALONE_IS));
+        cs_doc_fact(document, CS_T_MIRRORED_GUARD,
+                    cs_doc_fixed(document, CS_T_MIRRORED_TERM_SPLIT_IS));
+        return;
+    }
     cs_doc_fact(document, CS_T_APPENDIX_TERM_ROLE, cs_doc_fixed(document, CS_T_TERM_ROLE_IS));
     cs_doc_fact(document, CS_T_APPENDIX_TERM_QUORUM,
                 cs_doc_fixed(document, CS_T_APPENDIX_TERM_QUORUM_IS));

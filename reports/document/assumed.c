@@ -183,7 +183,7 @@ void cs_doc_assumed_times_section(struct cs_document *document)
         document->count--; /* the introduction, too */
         cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_ASSUMED_NONE));
     }
-    if (document->report->story->single_server == NULL) {
+    if (cs_story_has_cluster(document->report->story)) {
         name_unconfirmed(document, found);
     }
 }

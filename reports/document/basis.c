@@ -393,6 +393,9 @@ void cs_doc_main_sources(struct cs_document *document, const struct cs_summary *
     }
     cs_doc_section(document, "sources", CS_T_LEAD_SOURCES);
     cs_doc_list(document);
+    if (document->report->story->pair != NULL) {
+        cs_doc_add(document, cs_doc_fixed(document, CS_T_MIRRORED_SOURCE), CS_INK_PLAIN, 0);
+    }
     if (guide != NULL) {
         cs_doc_add(document, guide, CS_INK_PLAIN, 0);
     }

@@ -3,9 +3,11 @@
 
 #include "reports/document/appendix.h"
 #include "reports/document/pages.h"
+#include "reports/document/pair.h"
 #include "reports/document/settings.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 
 static const char *set_text(const struct cs_story *story, const char *subject, const char *property)
 {
@@ -32,7 +34,7 @@ const char *cs_doc_quorum(const struct cs_document *document)
                  {"NodeAndFileShareMajority", CS_T_QUORUM_SHARE},
                  {"NodeAndCloudMajority", CS_T_QUORUM_CLOUD},
                  {"DiskOnly", CS_T_QUORUM_DISK_ONLY}};
-    if (story->single_server != NULL) {
+    if (!cs_story_has_cluster(story)) {
         return NULL;
     }
     const char *quorum = set_text(story, story->cluster, "QuorumType");
@@ -63,7 +65,7 @@ static const char *names_of(const struct cs_document *document, const char *type
             continue;
         }
         cs_text_printf(&text, "%s%s", text.length == 0 ? "" : ", ", told->name);
-        const struct cs_record *use = strcmp(type, "network") == 0 && story->single_server == NULL
+        const struct cs_record *use = strcmp(type, "network") == 0 && cs_story_has_cluster(story)
                                           ? cs_story_set(story, told->id, "Role", 0)
                                           : NULL;
         if (use != NULL && use->value >= 0 && use->value < (int64_t)CS_LEN(uses)) {
@@ -119,16 +121,19 @@ static void add_setting(struct cs_document *document)
     cs_story_short_span(story, story->horizon, &span);
     cs_doc_facts(document);
     cs_doc_fact(document, CS_T_CLUSTER,
-                server == NULL ? cs_story_name(story->cluster)
-                               : CS_FILLED(document->arena, story->language, CS_T_LEAD_NO_CLUSTER,
-                                           {"name", server}));
+                story->pair != NULL ? cs_pair_title(story)
+                : server == NULL    ? cs_story_name(story->cluster)
+                                 : CS_FILLED(document->arena, story->language, CS_T_LEAD_NO_CLUSTER,
+                                             {"name", server}));
+    cs_doc_pair_facts(document);
     cs_doc_fact(document, CS_T_WINDOWS, set_text(story, story->cluster, "WindowsServer"));
     cs_doc_fact(document, CS_T_QUORUM, cs_doc_quorum(document));
-    cs_doc_fact(document, CS_T_NODES, server == NULL ? names_of(document, "node") : NULL);
+    cs_doc_fact(document, CS_T_NODES,
+                cs_story_has_cluster(story) ? names_of(document, "node") : NULL);
     cs_doc_fact(document, CS_T_COMPUTERS, names_of(document, "computer"));
     cs_doc_fact(document, CS_T_NETWORKS, names_of(document, "network"));
     cs_doc_fact(document, CS_T_DISKS, names_of(document, "disk"));
-    cs_doc_fact(document, CS_T_SQL_SERVER, instances_of(document));
+    cs_doc_fact(document, CS_T_SQL_SERVER, cs_doc_pair_sql(document, instances_of(document)));
     cs_doc_fact(document, CS_T_VMS, set_text(story, story->cluster, "Product"));
     const struct cs_design_facts facts = cs_infrastructure_facts(story);
     for (size_t i = 0; i < facts.count; i++) {

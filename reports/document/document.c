@@ -9,7 +9,7 @@
 struct cs_report cs_report_make(const struct cs_story *story, const struct cs_judgement *judgement,
                                 const struct cs_cover *cover, const char *replay)
 {
-    if ((story->is_real || story->single_server != NULL) && cover != NULL) {
+    if ((story->is_real || !cs_story_has_cluster(story)) && cover != NULL) {
         struct cs_story *own_story = CS_COPY_ARRAY(story->arena, story, 1);
         struct cs_cover *own_cover = CS_COPY_ARRAY(story->arena, cover, 1);
         own_story->language = cs_story_language(story, story->language);

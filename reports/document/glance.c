@@ -3,8 +3,10 @@
 #include <string.h>
 
 #include "reports/document/pages.h"
+#include "reports/document/pair.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 #include "reports/story/pool.h"
 #include "reports/story/replicas.h"
 
@@ -77,6 +79,9 @@ static const char *nodes_text(const struct cs_document *document)
 {
     const struct cs_story *story = document->report->story;
     size_t nodes = count_of(story, "node");
+    if (story->pair != NULL) {
+        return cs_pair_title(story);
+    }
     if (story->single_server != NULL) {
         return FILLED(document, CS_T_LEAD_NO_CLUSTER, {"name", story->single_server});
     }
@@ -170,7 +175,8 @@ void cs_doc_glance(struct cs_document *document)
     cs_doc_facts(document);
     add(document, cs_doc_fixed(document, CS_T_LEAD_CLUSTER), nodes_text(document));
     add(document, cs_doc_fixed(document, CS_T_QUORUM), cs_doc_quorum(document));
-    add(document, cs_doc_fixed(document, CS_T_SQL_SERVER), database_text(document));
+    add(document, cs_doc_fixed(document, CS_T_SQL_SERVER),
+        cs_doc_pair_sql(document, database_text(document)));
     add(document, cs_doc_fixed(document, CS_T_REPLICAS), replicas_text(document));
     add(document, cs_doc_fixed(document, CS_T_VMS), set_text(story, story->cluster, "Product"));
     add(document, cs_doc_fixed(document, CS_T_LEAD_RECORDING), names_of(document, is_recorder));
@@ -186,5 +192,6 @@ void cs_doc_glance(struct cs_document *document)
         }
     }
     add_limits(document);
+    cs_doc_pair_facts(document);
     (void)cs_doc_drop_if_empty(document);
 }

@@ -6,6 +6,7 @@
 #include "reports/document/appendix.h"
 #include "reports/document/clock.h"
 #include "reports/story/infrastructure.h"
+#include "reports/story/pair.h"
 #include "reports/story/timeline.h"
 #include "sim/base/map.h"
 
@@ -371,7 +372,12 @@ static void tell(struct telling *telling)
         [CS_KIND_STEP] = tell_step,      [CS_KIND_WAIT] = tell_wait,
         [CS_KIND_LINK] = tell_link,
     };
-    if (tellers[telling->record->kind] != NULL) {
+    const struct cs_story *story = telling->document->report->story;
+    enum cs_pair_turn turn = cs_pair_step_of(story, telling->record).turn;
+    if (turn >= CS_TURN_STEP) {
+        TELL(telling, CS_T_SENTENCE, {"text", cs_pair_step_text(story, telling->record)});
+        telling->ink = turn >= CS_TURN_LIMIT ? CS_INK_BOLD : CS_INK_PLAIN;
+    } else if (tellers[telling->record->kind] != NULL) {
         tellers[telling->record->kind](telling);
     }
 }
@@ -440,7 +446,7 @@ static bool repeats_cycle(struct cycle *cycle, const struct telling *telling)
     if (cycle->said == NULL || (is_deed && !cs_is_consequence(record))) {
         *cycle = (struct cycle){.said = cs_map_new(arena, 0)};
     }
-    bool is_retry = record->kind == CS_KIND_WAIT; /* its sentence has a time */
+    bool is_retry = cs_story_is_retry(record); /* its sentence has a time */
     const char *key = is_retry
                           ? record->subject
                           : cs_arena_text(arena, telling->sentence.bytes, telling->sentence.length);

@@ -9,6 +9,7 @@
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 #include "reports/story/replicas.h"
 #include "reports/story/until.h"
 #include "sim/base/map.h"
@@ -143,6 +144,15 @@ static enum cs_event_kind kind_of(const struct cs_story *story, const struct cs_
                                                    [CS_REACTION_MONITORING] = CS_EVENT_MONITORING,
                                                    [CS_REACTION_OPERATOR] = CS_EVENT_MONITORING,
                                                    [CS_REACTION_DATASTORE] = CS_EVENT_DATASTORE};
+    static const enum cs_event_kind turns[] = {[CS_TURN_NODE] = CS_EVENT_NODE,
+                                               [CS_TURN_RESTART] = CS_EVENT_RESTART,
+                                               [CS_TURN_LIMIT] = CS_EVENT_LIMIT,
+                                               [CS_TURN_MOVE] = CS_EVENT_MOVE,
+                                               [CS_TURN_FAILOVER] = CS_EVENT_FAILOVER};
+    enum cs_pair_turn turn = cs_pair_step_of(story, record).turn;
+    if (turn >= CS_TURN_NODE) {
+        return turns[turn];
+    }
     enum cs_reaction reaction = cs_reaction_of(story, record);
     if (reaction != CS_REACTION_NONE || cs_is_consequence(record)) {
         return reactions[reaction];
@@ -335,8 +345,10 @@ static bool is_repetition(const struct teller *teller, const struct item *one,
                cs_same_text(cs_story_target(a), cs_story_target(b)) &&
                cs_same_text(options_of(teller, a), options_of(teller, b));
     }
-    return one->kind != CS_EVENT_NO_EFFECT && strcmp(a->subject, b->subject) == 0 &&
-           cs_same_text(a->to, b->to) && cs_same_text(a->what, b->what) &&
+    return one->kind != CS_EVENT_NO_EFFECT &&
+           cs_pair_step_of(teller->story, a).text == cs_pair_step_of(teller->story, b).text &&
+           strcmp(a->subject, b->subject) == 0 && cs_same_text(a->to, b->to) &&
+           cs_same_text(a->what, b->what) &&
            (a->kind != CS_KIND_OWNER || cs_same_text(a->from, b->from)) &&
            (a->kind != CS_KIND_QUORUM || cs_same_text(a->object, b->object));
 }
@@ -367,6 +379,9 @@ static bool is_companion(const struct teller *teller, const struct item *one,
         return cs_origin(teller->story, a) == cs_origin(teller->story, b) &&
                cs_same_text(cs_domain_at(teller->story, a->subject, a->t_us),
                             cs_domain_at(teller->story, b->subject, b->t_us));
+    }
+    if (cs_is_part(a->object, CS_PT_PAIR_NODE) && a->kind == CS_KIND_LOSS) {
+        return a->t_us == b->t_us; /* a node loses its writes to all databases */
     }
     bool may = a->kind == CS_KIND_OWNER ? !one->repeats && !other->repeats
                                         : a->kind == CS_KIND_COUNT || one->kind == CS_EVENT_RETRY;
@@ -749,6 +764,9 @@ static void tell(const struct teller *teller, const struct item *item, struct cs
     bool is_move = item->record->kind == CS_KIND_OWNER;
     if (is_move) {
         tell_move(teller, event, item->together);
+    } else if (cs_pair_step_of(teller->story, item->record).turn != CS_TURN_NONE) {
+        event->text = FILLED(teller, CS_T_SENTENCE,
+                             {"text", cs_pair_step_text(teller->story, item->record)});
     } else if (item->record->kind == CS_KIND_COUNT) {
         tell_count(teller, event);
     } else {
@@ -781,7 +799,7 @@ static struct cs_key_event step_of(const struct teller *teller, size_t first)
         .detail = "",
         .repetitions = "",
         .is_shared = item->together,
-        .is_minor = item->kind == CS_EVENT_NODE};
+        .is_minor = item->kind == CS_EVENT_NODE && teller->story->pair == NULL};
     for (size_t i = first; event.count < item->times; i++) {
         if (teller->items[i].group == first) {
             event.records[event.count++] = teller->items[i].record;

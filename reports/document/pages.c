@@ -223,7 +223,7 @@ static void add_limits(struct cs_document *document, const struct cs_summary *su
                                                                         : CS_T_LEAD_LIMIT_RUNS,
                                           {"count", cs_doc_number(document, spread->count)}),
                CS_INK_PLAIN, 0);
-    bool has_roles = document->report->story->single_server == NULL;
+    bool has_roles = cs_story_has_cluster(document->report->story);
     cs_doc_add(
         document,
         cs_doc_fixed(document, has_roles ? CS_T_LEAD_LIMIT_PLACEMENT : CS_T_LEAD_LIMIT_FAILURES),

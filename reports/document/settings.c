@@ -50,6 +50,28 @@ static const struct own_setting {
     {"TokenLifetime", CS_T_SETTING_SESSION, MICROSECONDS},
     {"UndoTime", CS_T_SETTING_UNDO, MICROSECONDS},
     {"WitnessLoss", CS_T_SETTING_WITNESS_LOSS, PLAIN},
+    /* Management Server Failover */
+    {"AutomaticFailover", CS_T_SETTING_PAIR_FAILOVER, SWITCH},
+    {"CopyRate", CS_T_SETTING_PAIR_COPY_RATE, KILOBYTES},
+    {"HeartbeatInterval", CS_T_SETTING_PAIR_HEARTBEAT, MICROSECONDS},
+    {"HeartbeatTimeout", CS_T_SETTING_PAIR_TIMEOUT, MICROSECONDS},
+    {"InterfaceChecker", CS_T_SETTING_PAIR_INTERFACE, SWITCH},
+    {"LoopInterval", CS_T_SETTING_PAIR_LOOP_INTERVAL, MICROSECONDS},
+    {"MaxLoop", CS_T_SETTING_PAIR_MAX_LOOP, PLAIN},
+    {"NodeStartTime", CS_T_SETTING_PAIR_NODE_START, MICROSECONDS},
+    {"PoolPollInterval", CS_T_SETTING_PAIR_POOL_POLL, MICROSECONDS},
+    {"ProcessPollInterval", CS_T_SETTING_PAIR_PROCESS_POLL, MICROSECONDS},
+    {"PromotionTime", CS_T_SETTING_PAIR_PROMOTION, MICROSECONDS},
+    {"ReplicatedMB", CS_T_SETTING_PAIR_SIZE, PLAIN},
+    {"ServicePause", CS_T_SETTING_PAIR_PAUSE, MICROSECONDS},
+    {"ServiceStartTime", CS_T_SETTING_PAIR_START, MICROSECONDS},
+    {"ServiceStopTime", CS_T_SETTING_PAIR_STOP, MICROSECONDS},
+    {"SqlStartTime", CS_T_SETTING_PAIR_SQL_START, MICROSECONDS},
+    {"SqlStopTime", CS_T_SETTING_PAIR_SQL_STOP, MICROSECONDS},
+    {"StartAtBoot", CS_T_SETTING_PAIR_AT_BOOT, SWITCH},
+    {"SyncDelta", CS_T_SETTING_PAIR_SYNC_DELTA, MICROSECONDS},
+    {"UnflushedWrites", CS_T_SETTING_PAIR_UNFLUSHED, MICROSECONDS},
+    {"SecondHeartbeatNetwork", CS_T_MIRRORED_GUARD_CABLE, SWITCH},
 };
 
 static const struct own_setting *own_setting(const struct cs_record *set)

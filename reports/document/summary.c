@@ -726,6 +726,14 @@ static void find_statements(struct cs_summary *summary)
         const struct cs_served *log_in = summary->services.list[place].served;
         add_delays(summary, log_in, outage_to_explain(log_in));
     }
+    /* A takeover can leave a lesser service behind, which no key event explains. */
+    for (size_t i = 0; report->story->pair != NULL && i < summary->services.interrupted; i++) {
+        const struct cs_served *served = summary->services.list[i].served;
+        if (cs_doc_is_still_out(served)) {
+            add_delays(summary, served, outage_to_explain(served));
+            break;
+        }
+    }
 }
 
 /* ---- The moment of the diagram ---- */

@@ -94,7 +94,7 @@ enum cs_event_kind {
     CS_EVENT_LIMIT,     /* of restarts, failovers or departures */
     CS_EVENT_RETRY,     /* of what the cluster had given up */
     CS_EVENT_QUORUM,    /* lost or forced; the cluster is up again; a second one starts */
-    CS_EVENT_NODE,      /* leaves the cluster, or is back */
+    CS_EVENT_NODE,      /* leaves the cluster, or is back; of a pair: any other change */
     CS_EVENT_DATA_LOSS,
     CS_EVENT_OUTAGE,        /* of an important service, later than what caused it */
     CS_EVENT_RECOVERY,      /* of an important service */

@@ -22,6 +22,14 @@ static const struct term terms[] = {
     {CS_T_TERM_ROLE, CS_T_TERM_ROLE_IS, {"role", "Role", "resource"}},
 };
 
+/* They take the place of the terms of clusters. */
+static const enum cs_fixed_text pair_terms[][2] = {
+    {CS_T_MIRRORED_TERM_FACT, CS_T_MIRRORED_TERM_FACT_IS},
+    {CS_T_MIRRORED_TERM_PRIM, CS_T_MIRRORED_TERM_PRIM_IS},
+    {CS_T_MIRRORED_TERM_ALONE, CS_T_MIRRORED_TERM_ALONE_IS},
+    {CS_T_MIRRORED_GUARD, CS_T_MIRRORED_TERM_SPLIT_IS},
+};
+
 static bool begins_with(const char *text, const char *sign)
 {
     while (*sign != '\0' && *text != '\0' &&
@@ -61,9 +69,11 @@ static bool is_used(const struct cs_document *document, const struct term *term)
 void cs_doc_terms_section(struct cs_document *document)
 {
     const struct cs_sources *sources = cs_sources_of(document);
+    const bool has_pair = document->report != NULL && document->report->story->pair != NULL;
     bool used[CS_LEN(terms)];
     for (size_t i = 0; i < CS_LEN(terms); i++) {
-        used[i] = is_used(document, &terms[i]);
+        bool of_cluster = terms[i].mark == CS_T_TERM_SETTINGS || terms[i].mark == CS_T_TERM_ROLE;
+        used[i] = !(has_pair && of_cluster) && is_used(document, &terms[i]);
     }
     cs_doc_section(document, "terms", CS_T_TERMS);
     cs_doc_facts(document);
@@ -78,6 +88,9 @@ void cs_doc_terms_section(struct cs_document *document)
         if (used[i]) {
             cs_doc_fact(document, terms[i].mark, cs_doc_fixed(document, terms[i].meaning));
         }
+    }
+    for (size_t i = 0; has_pair && i < CS_LEN(pair_terms); i++) {
+        cs_doc_fact(document, pair_terms[i][0], cs_doc_fixed(document, pair_terms[i][1]));
     }
     for (size_t i = 0; i < sources->count; i++) {
         cs_doc_add(document, sources->list[i].key, CS_INK_FAINT, 0);

@@ -181,10 +181,10 @@ struct cs_score cs_doc_score(const struct cs_judgement *judgement, enum cs_verdi
     return tally;
 }
 
-/* Rules for clusters pass on the placeholder beside a single server, which says nothing. */
+/* Rules for clusters pass on the placeholder of a design without one, which says nothing. */
 static bool is_vacuous(const struct cs_document *document, const struct cs_rule_verdict *rule)
 {
-    return document->report->story->single_server != NULL && rule->verdict == CS_VERDICT_PASS &&
+    return !cs_story_has_cluster(document->report->story) && rule->verdict == CS_VERDICT_PASS &&
            (strncmp(rule->rule->id, "WSFC-", 5) == 0 || cs_doc_holds_always(rule->rule));
 }
 

@@ -36,6 +36,7 @@ static int weight_of_state(const struct cs_record *record)
     bool failed = strcmp(record->to, "Failed") == 0;
     bool pending = strstr(record->to, "Pending") != NULL || strcmp(record->to, "Starting") == 0;
     bool whole = cs_is_part(record->subject, CS_PT_NODE) ||
+                 cs_is_part(record->subject, CS_PT_PAIR_NODE) ||
                  cs_is_part(record->subject, CS_PT_GROUP);
     return pending ? 1 : failed || whole ? 7 : 3;
 }

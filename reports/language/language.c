@@ -28,6 +28,12 @@ static const char *const english_server[CS_FIXED_TEXTS] = {
 #undef SERVER
 };
 
+static const char *const english_pair[CS_FIXED_TEXTS] = {
+#define PAIR(name, text) [CS_T_##name] = (text),
+#include "reports/language/english_for_pair.def"
+#undef PAIR
+};
+
 static const struct cs_language english = {
     .code = "en",
     .name = "English",
@@ -38,7 +44,9 @@ static const struct cs_language english = {
         },
     .deeds = english_deeds,
     .reasons = english_reasons,
-    .variants = {[CS_FOR_REAL] = english_real, [CS_FOR_SERVER] = english_server},
+    .variants = {[CS_FOR_REAL] = english_real,
+                 [CS_FOR_SERVER] = english_server,
+                 [CS_FOR_PAIR] = english_pair},
 };
 
 const struct cs_language *const cs_languages[] = {&english, NULL};

@@ -37,6 +37,7 @@ enum cs_language_variant {
      * the trace to be complete. */
     CS_FOR_REAL,
     CS_FOR_SERVER, /* the design has no cluster */
+    CS_FOR_PAIR,   /* on top of that: it has Management Server Failover */
     CS_LANGUAGE_VARIANTS
 };
 

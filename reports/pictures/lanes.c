@@ -71,6 +71,12 @@ static const struct {
     {"Paused", CS_TONE_CALM},
     {"PartialOnline", CS_TONE_CALM},
     {"StandingIn", CS_TONE_CALM},
+    {"STOP", CS_TONE_OFF},
+    {"WAIT", CS_TONE_PENDING},
+    {"SECOND", CS_TONE_CALM},
+    {"not uptodate", CS_TONE_OFF},
+    {"resynchronizing", CS_TONE_PENDING},
+    {"incomplete", CS_TONE_BAD},
 };
 
 static enum cs_tone tone_of(const char *state)
@@ -314,6 +320,7 @@ struct cs_lanes *cs_lanes_make(const struct cs_story *story, const struct cs_out
 
 const char *cs_lane_name(const struct cs_lane *lane)
 {
-    bool in_full = lane->kind == CS_LANE_CLIENT || lane->kind == CS_LANE_COMPONENT;
+    bool in_full = lane->kind == CS_LANE_CLIENT || lane->kind == CS_LANE_COMPONENT ||
+                   cs_is_part(lane->id, CS_PT_PAIR_DATA);
     return in_full ? lane->label : cs_story_name(lane->id);
 }

@@ -64,6 +64,10 @@ static bool ends(const struct cs_record *record, const struct cs_lasting_fault *
     if (is_paired(record) || is_paired(fault->record)) {
         return cs_is_repair_of(record, fault->record);
     }
+    if (cs_is_part(fault->id, CS_PT_PAIR) && cs_is_part(fault->source, CS_PT_INSTANCE) &&
+        cs_same_text(record->to, "RECOVERING")) {
+        return true; /* the pair has started SQL Server again */
+    }
     bool boots = record->kind == CS_KIND_STATE && cs_is_part(fault->source, CS_PT_INSTANCE) &&
                  strcmp(fault->id, record->subject) == 0;
     if (strcmp(fault->source, record->subject) != 0 && !boots) {

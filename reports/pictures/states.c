@@ -380,8 +380,7 @@ static void add_part(struct finder *finder, struct cs_diagram_states *states,
     }
 }
 
-/* An array of a mirror has states of its own, and no lane. */
-static void add_array(const struct finder *finder, struct cs_diagram_states *states, const char *id)
+struct cs_state_change cs_own_state(const struct cs_story *story, const struct cs_record *record)
 {
     static const struct {
         const char *state;
@@ -392,21 +391,38 @@ static void add_array(const struct finder *finder, struct cs_diagram_states *sta
                  {"Resyncing", CS_STATE_STARTING, CS_T_BRIEF_RESYNCING},
                  {"Stale", CS_STATE_UNAVAILABLE, CS_T_BRIEF_STALE},
                  {"Suspended", CS_STATE_UNAVAILABLE, CS_T_BRIEF_SUSPENDED},
-                 {"Failed", CS_STATE_FAILED, CS_T_BRIEF_FAILED}};
+                 {"Failed", CS_STATE_FAILED, CS_T_BRIEF_FAILED},
+                 {"PRIM", CS_STATE_GOOD, CS_T_MIRRORED_PRIM},
+                 {"ALONE", CS_STATE_GOOD, CS_T_MIRRORED_ALONE},
+                 {"SECOND", CS_STATE_GOOD, CS_T_MIRRORED_SECOND},
+                 {"WAIT", CS_STATE_STARTING, CS_T_MIRRORED_WAIT},
+                 {"STOP", CS_STATE_UNAVAILABLE, CS_T_MIRRORED_STOP},
+                 {"uptodate", CS_STATE_GOOD, CS_T_MIRRORED_CURRENT},
+                 {"not uptodate", CS_STATE_UNAVAILABLE, CS_T_MIRRORED_STALE},
+                 {"resynchronizing", CS_STATE_STARTING, CS_T_BRIEF_RESYNCING},
+                 {"incomplete", CS_STATE_FAILED, CS_T_MIRRORED_INCOMPLETE}};
+    for (size_t i = 0; record != NULL && i < CS_LEN(looks); i++) {
+        if (strcmp(looks[i].state, record->to) == 0) {
+            return (struct cs_state_change){.at = record->t_us,
+                                            .tone = looks[i].tone,
+                                            .text = story->language->texts[looks[i].text]};
+        }
+    }
+    return (struct cs_state_change){0};
+}
+
+static void add_own_states(const struct finder *finder, struct cs_diagram_states *states,
+                           const char *id)
+{
     const struct cs_records records = cs_records_about(finder->story, CS_KIND_STATE, id);
     struct cs_part_states part = {
         id, CS_NEW_ARRAY(finder->story->arena, struct cs_state_change, records.count + 1), 0};
     for (size_t i = 0; i < records.count; i++) {
         const struct cs_record *record = records.list[i];
         bool is_passing = i + 1 < records.count && records.list[i + 1]->t_us == record->t_us;
-        for (size_t k = 0; k < CS_LEN(looks) && !is_passing; k++) {
-            if (strcmp(looks[k].state, record->to) == 0 &&
-                !cs_story_is_setup(finder->story, record)) {
-                part.changes[part.count++] = (struct cs_state_change){
-                    .at = record->t_us,
-                    .tone = looks[k].tone,
-                    .text = text_of(finder, looks[k].text)};
-            }
+        const struct cs_state_change state = cs_own_state(finder->story, record);
+        if (state.text != NULL && !is_passing && !cs_story_is_setup(finder->story, record)) {
+            part.changes[part.count++] = state;
         }
     }
     if (part.count > 0) {
@@ -428,8 +444,9 @@ struct cs_diagram_states cs_states_find(const struct cs_story *story,
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
         struct part part = {.told = told, .component = component_of(&finder, told)};
-        if (cs_is_part(told->id, CS_PT_ARRAY)) {
-            add_array(&finder, &states, told->id);
+        if (cs_is_part(told->id, CS_PT_ARRAY) || cs_is_part(told->id, CS_PT_PAIR_NODE) ||
+            cs_is_part(told->id, CS_PT_PAIR_DATA)) {
+            add_own_states(&finder, &states, told->id);
         }
         if (part.component == NULL && !is_shown(story, told)) {
             continue;

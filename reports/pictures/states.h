@@ -65,4 +65,8 @@ static inline bool cs_fault_lasts_at(const struct cs_lasting_fault *fault, cs_ti
     return fault->record->t_us <= at && at < fault->to;
 }
 
+/* How a diagram shows this state of an array of a mirror, or of a pair's node or its data. Without
+ * a text for NULL and for other states. */
+struct cs_state_change cs_own_state(const struct cs_story *story, const struct cs_record *record);
+
 #endif

@@ -5,6 +5,7 @@
 #include "reports/story/infrastructure.h"
 #include "reports/story/infrastructure_limits.h"
 #include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 
 struct search {
     const struct cs_story *story;
@@ -160,6 +161,10 @@ static bool matters(const struct search *search, const char *machine)
 {
     if (cs_is_part(machine, CS_PT_HOST) || cs_is_part(machine, CS_PT_NODE)) {
         return has(search, CS_OBSTACLE_QUORUM_LOST) || has(search, CS_OBSTACLE_NO_OTHER_NODE);
+    }
+    if (cs_pair_node_of(search->story, machine) != NULL) {
+        return has(search, CS_OBSTACLE_ONE_DOMAIN) || has(search, CS_OBSTACLE_NO_PARTNER) ||
+               has(search, CS_OBSTACLE_STALE_NODE);
     }
     const struct cs_record *on = NULL;
     while ((on = cs_next_link(search->story, on, NULL, "on", machine)) != NULL) {

@@ -5,6 +5,7 @@
 #include "reports/story/infrastructure.h"
 #include "reports/story/infrastructure_limits.h"
 #include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 #include "reports/story/pool.h"
 
 static void add(const struct cs_story *story, struct cs_notices *found, enum cs_fixed_text text,
@@ -143,10 +144,18 @@ static void add_switches(const struct cs_story *story, struct cs_notices *found)
     add_list(story, found, CS_T_RISK_ONE_SWITCH, &names, first);
 }
 
+/* A node of the cluster, or the computer of one of the pair. */
+static bool is_node(const struct cs_story *story, const char *id)
+{
+    return story->pair == NULL
+               ? cs_is_part(id, CS_PT_NODE)
+               : cs_is_part(id, CS_PT_COMPUTER) && cs_pair_node_of(story, id) != NULL;
+}
+
 static bool has_all_nodes(const struct cs_story *story, const char *domain, cs_time at)
 {
     for (size_t i = 0; i < story->n_told; i++) {
-        if (cs_is_part(story->told[i].id, CS_PT_NODE) &&
+        if (is_node(story, story->told[i].id) &&
             !cs_is_in_domain(story, story->told[i].id, domain, at)) {
             return false;
         }
@@ -164,8 +173,8 @@ static void add_gathered(const struct cs_story *story, struct cs_notices *found)
     size_t nodes = 0;
     for (size_t i = 0; i < story->n_told; i++) {
         const char *id = story->told[i].id;
-        nodes += cs_is_part(id, CS_PT_NODE);
-        if (cs_is_part(id, CS_PT_NODE) &&
+        nodes += is_node(story, id);
+        if (is_node(story, id) &&
             !cs_same_text(cs_domain_at(story, id, end), cs_domain_at(story, id, 0)) &&
             cs_domain_at(story, id, end) != NULL) {
             move = cs_last_record(story, CS_KIND_LINK, id, end);

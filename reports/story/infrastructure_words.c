@@ -6,6 +6,7 @@
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 #include "reports/story/pool.h"
 #include "reports/story/standbys.h"
 #include "sim/base/map.h"
@@ -40,7 +41,8 @@ static struct parts no_parts(const struct cs_story *story)
 static void add_part(struct parts *parts, const char *id)
 {
     const struct cs_story *story = parts->story;
-    if (cs_is_part(id, CS_PT_NODE) || cs_is_part(id, CS_PT_HOST)) {
+    if (cs_is_part(id, CS_PT_NODE) || cs_is_part(id, CS_PT_HOST) ||
+        cs_pair_node_of(story, id) != NULL) {
         cs_few_names_add(&parts->names[NODES], cs_story_name(id));
     } else if (cs_is_part(id, CS_PT_COMPUTER)) {
         cs_few_names_add(&parts->names[cs_map_get(parts->purposes, id, strlen(id), COMPUTERS)],

@@ -8,6 +8,7 @@
 #include "reports/story/infrastructure_limits.h"
 #include "reports/story/lookup.h"
 #include "reports/story/needs.h"
+#include "reports/story/pair.h"
 #include "reports/story/partial.h"
 #include "reports/story/placement.h"
 #include "reports/story/pool.h"
@@ -50,6 +51,13 @@ static const char *const names[CS_OBSTACLE_KINDS] = {
     [CS_OBSTACLE_REQUIRED_SECONDARY] = "required-secondary",
     [CS_OBSTACLE_LOG_FULL] = "log-full",
     [CS_OBSTACLE_RECOVERY_PENDING] = "recovery-pending",
+    [CS_OBSTACLE_BROKEN_START] = "broken-start",
+    [CS_OBSTACLE_STALE_NODE] = "stale-node",
+    [CS_OBSTACLE_FAILOVER_OFF] = "failover-off",
+    [CS_OBSTACLE_NODE_WAITS] = "node-waits",
+    [CS_OBSTACLE_NODE_STOPPED] = "node-stopped",
+    [CS_OBSTACLE_NO_PARTNER] = "no-partner",
+    [CS_OBSTACLE_NODE_ADDRESS] = "node-address",
 };
 
 /* The default interval of the thorough health check: what ends sooner had no chance to be seen. */
@@ -463,7 +471,10 @@ static void see_unclustered_hang(struct finder *finder, const struct cs_record *
     const struct cs_outage *outage = finder->outage;
     if (fault == outage->root && cs_monitoring_id(finder->story) == NULL &&
         outage->to - fault->t_us > USUAL_POLL) {
-        note(finder, CS_OBSTACLE_UNSEEN_HANG, fault, CS_T_OBSTACLE_HANG_OUTSIDE, NULL);
+        note(finder, CS_OBSTACLE_UNSEEN_HANG, fault,
+             cs_is_run_by_pair(finder->story, fault->subject) ? CS_T_OBSTACLE_PAIR_HANG
+                                                              : CS_T_OBSTACLE_HANG_OUTSIDE,
+             NULL);
     }
 }
 
@@ -676,7 +687,8 @@ const struct cs_obstacles *cs_obstacles_find(const struct cs_story *story,
     bool by_token = outage->began != NULL && cs_story_cause(story, outage->began) != NULL &&
                     is_state(cs_story_cause(story, outage->began), CS_PT_COMPONENT, "LoggedOut");
     see_workstation(&finder, served);
-    size_t first = cs_story_place(story, by_token ? start_of(outage) : outage->from);
+    const cs_time from = by_token ? start_of(outage) : outage->from;
+    size_t first = cs_story_place(story, from);
     for (const struct cs_record *at = &story->trace->records[first];
          at < story->end && (at->t_us < outage->to || outage->lasts); at++) {
         if (!cs_story_is_setup(story, at)) {
@@ -688,6 +700,7 @@ const struct cs_obstacles *cs_obstacles_find(const struct cs_story *story,
     if (cs_is_client(served, CS_CLIENT_RECORDING)) {
         see_recording(&finder, served);
     }
+    cs_pair_obstacles(&finder.needs, served, outage, from, finder.by_kind);
     cs_infrastructure_obstacles(&finder.needs, outage, finder.by_kind);
     cs_replica_obstacles(&finder.needs, outage, by_token, finder.by_kind);
     /* Where no node could have run the role, it does not matter why none was tried. */

@@ -5,6 +5,7 @@
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 #include "reports/story/story.h"
 
 /* What a piece of the path is made of: the record that it starts from, and the one that ends it. */
@@ -382,6 +383,24 @@ static bool reaction_phase(struct hop *hop)
     return true;
 }
 
+/* A check of a node of the pair that ends the time, or a step of it that takes the time. */
+static bool pair_phase(struct hop *hop)
+{
+    const struct cs_story *story = hop->story;
+    const struct cs_record *record = hop->end->kind == CS_KIND_DETECT ? hop->end : hop->start;
+    const struct cs_pair_step step = cs_pair_step_of(story, record);
+    if (step.setting == NULL || (record == hop->start && record->kind != CS_KIND_WAIT)) {
+        return false;
+    }
+    hop->label = step.phase;
+    cs_text_puts(&hop->text, cs_pair_step_text(story, record));
+    rest_on(hop, story->pair, step.setting);
+    if (hop->basis.length == 0 && record->object != NULL) {
+        rest_on(hop, record->object, step.setting);
+    }
+    return true;
+}
+
 static bool starts_call(const struct cs_record *record, const char *call, const char *pending)
 {
     return (record->kind == CS_KIND_CALL && strcmp(record->what, call) == 0) ||
@@ -392,7 +411,7 @@ static void name_hop(struct hop *hop)
 {
     const struct cs_record *start = hop->start;
     const struct cs_record *end = hop->end;
-    if (reaction_phase(hop)) {
+    if (reaction_phase(hop) || pair_phase(hop)) {
         return;
     }
     if (end->kind == CS_KIND_DETECT) {
@@ -565,7 +584,9 @@ static const struct cs_record *
 telling_one(const struct cs_story *story, const struct cs_record **path, size_t place, size_t depth)
 {
     for (size_t i = place; i <= depth && path[i]->t_us == path[place]->t_us; i++) {
-        if (path[i]->kind == CS_KIND_DETECT ||
+        const struct cs_pair_step step = cs_pair_step_of(story, path[i]);
+        bool is_immediate = step.turn != CS_TURN_NONE && step.setting == NULL;
+        if ((path[i]->kind == CS_KIND_DETECT && !is_immediate) ||
             (path[place]->kind != CS_KIND_ACTION && path[place]->kind != CS_KIND_REPAIR &&
              cs_reaction_of(story, path[i]) != CS_REACTION_NONE)) {
             return path[i];

@@ -5,6 +5,7 @@
 #include "reports/story/infrastructure.h"
 #include "reports/story/infrastructure_limits.h"
 #include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 #include "reports/story/pool.h"
 #include "reports/story/replicas.h"
 
@@ -42,7 +43,7 @@ static const enum cs_fixed_text listed[] = {
 };
 
 enum {
-    OTHER_RISKS = 3 + CS_INFRASTRUCTURE_RISKS + CS_REPLICA_RISKS
+    OTHER_RISKS = 3 + CS_INFRASTRUCTURE_RISKS + CS_REPLICA_RISKS + CS_PAIR_RISKS
 }; /* tokens, the witness, nodes */
 
 struct finder {
@@ -263,8 +264,9 @@ static void note_computer(struct finder *finder, const struct cs_record *state)
 {
     const struct cs_story *story = finder->story;
     const struct cs_record *root = cs_story_root(story, state);
-    if (strcmp(state->to, "Off") != 0 || root->kind != CS_KIND_FAULT ||
-        !cs_same_text(root->subject, state->subject) || has_lasting_outage(finder, root)) {
+    if (cs_pair_node_of(story, state->subject) != NULL || strcmp(state->to, "Off") != 0 ||
+        root->kind != CS_KIND_FAULT || !cs_same_text(root->subject, state->subject) ||
+        has_lasting_outage(finder, root)) {
         return;
     }
     const struct cs_record *copy = cs_next_link(story, NULL, NULL, "on", state->subject);
@@ -501,6 +503,7 @@ struct cs_notices *cs_risks_find(const struct cs_story *story, const struct cs_o
     if (!cs_is_in_state(story, story->cluster, "Down", story->horizon)) {
         add_members(&finder);
     }
+    cs_pair_risks(story, finder.found);
     cs_infrastructure_risks(story, finder.found);
     cs_replica_risks(story, finder.found);
     for (const struct cs_record *at = story->begin; at < story->end; at++) {

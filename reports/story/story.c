@@ -135,9 +135,25 @@ static const char *single_server(const struct cs_story *story)
     return NULL;
 }
 
+static void find_pair(struct cs_story *story)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < story->n_told && count < CS_LEN(story->pair_nodes); i++) {
+        if (cs_is_part(story->told[i].id, CS_PT_PAIR_NODE)) {
+            story->pair_nodes[count++] = story->told[i].id;
+        }
+    }
+    story->pair = cs_story_container(story, story->pair_nodes[1]);
+}
+
+bool cs_story_has_cluster(const struct cs_story *story)
+{
+    return story->single_server == NULL && story->pair == NULL;
+}
+
 bool cs_story_is_placeholder(const struct cs_story *story, const char *subject)
 {
-    enum cs_part_id kind = story->single_server == NULL ? CS_PT_NONE : cs_part_of(subject);
+    enum cs_part_id kind = cs_story_has_cluster(story) ? CS_PT_NONE : cs_part_of(subject);
     return kind == CS_PT_GROUP || kind == CS_PT_VIEW || kind == CS_PT_INTERFACE ||
            (kind != CS_PT_NONE && cs_part_kinds[kind].named_after == CS_PT_NODE);
 }
@@ -145,9 +161,13 @@ bool cs_story_is_placeholder(const struct cs_story *story, const char *subject)
 const struct cs_language *cs_story_language(const struct cs_story *story,
                                             const struct cs_language *language)
 {
-    return story->is_real                 ? cs_language_for(story->arena, language, CS_FOR_REAL)
-           : story->single_server != NULL ? cs_language_for(story->arena, language, CS_FOR_SERVER)
-                                          : language;
+    if (story->is_real) {
+        return cs_language_for(story->arena, language, CS_FOR_REAL);
+    }
+    if (!cs_story_has_cluster(story)) {
+        language = cs_language_for(story->arena, language, CS_FOR_SERVER);
+    }
+    return story->pair == NULL ? language : cs_language_for(story->arena, language, CS_FOR_PAIR);
 }
 
 struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *trace)
@@ -174,7 +194,8 @@ struct cs_story *cs_story_new(struct cs_arena *arena, const struct cs_trace *tra
         story->told[i].is_core_group = core != NULL && core->value == 1;
     }
     cs_mark_auxiliary(story);
-    story->single_server = single_server(story);
+    find_pair(story);
+    story->single_server = story->pair == NULL ? single_server(story) : NULL;
     story->language = cs_story_language(story, story->language);
     return story;
 }

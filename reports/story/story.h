@@ -42,8 +42,10 @@ struct cs_story {
     const struct cs_record *begin, *end; /* first and last record */
     cs_time horizon;                     /* when the run ended */
     const char *cluster;                 /* "cluster/…" */
-    /* The name of the computer that runs XProtect without a cluster; NULL: there is a cluster. */
+    /* The name of the computer that runs XProtect alone; NULL: there is a cluster or a pair. */
     const char *single_server;
+    const char *pair;             /* "pair/…" of Management Server Failover; NULL: none */
+    const char *pair_nodes[2];    /* with a pair: "pair-node/…", the primary first */
     uint64_t first;               /* seq of the first record that is no setting up */
     struct cs_story_index *index; /* reports/story/index.h */
     bool is_real;                 /* as cs_trace_is_real has it */
@@ -68,7 +70,10 @@ const char *cs_story_seed(const struct cs_story *story);
 /* True for what is declared, and for the state that the run begins in. */
 bool cs_story_is_setup(const struct cs_story *story, const struct cs_record *record);
 
-/* Whether the subject belongs to the cluster that the models need beside a single server. */
+/* False for a single server and for a pair. */
+bool cs_story_has_cluster(const struct cs_story *story);
+
+/* Whether the subject belongs to the cluster that the models need in a design without one. */
 bool cs_story_is_placeholder(const struct cs_story *story, const char *subject);
 
 /* The last `set` of a property of `subject` not after `at`; NULL when there is none. */
@@ -352,6 +357,13 @@ enum cs_obstacle_kind {
     CS_OBSTACLE_DATASTORE, /* of the virtual machines */
     CS_OBSTACLE_NO_HOST,   /* for a virtual machine */
     CS_OBSTACLE_DATABASE_DAMAGED,
+    CS_OBSTACLE_BROKEN_START, /* of Management Server Failover, as the next six */
+    CS_OBSTACLE_STALE_NODE,
+    CS_OBSTACLE_FAILOVER_OFF,
+    CS_OBSTACLE_NODE_WAITS, /* for its partner, although its data is up to date */
+    CS_OBSTACLE_NODE_STOPPED,
+    CS_OBSTACLE_NO_PARTNER,       /* it is down, or has no link */
+    CS_OBSTACLE_NODE_ADDRESS,     /* used instead of the virtual name */
     CS_OBSTACLE_NOT_SYNCHRONIZED, /* of availability groups, as the next six */
     CS_OBSTACLE_MANUAL_FAILOVER,
     CS_OBSTACLE_INSTANCE_DOWN,

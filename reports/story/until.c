@@ -39,8 +39,7 @@ bool cs_retry_is_pending(const struct cs_story *story)
     return has_pending(story, true);
 }
 
-/* Whether a retry of the cluster could end it, or an operator must fail an availability group over.
- */
+/* Whether a retry of the cluster could end it, or an operator must start a failover. */
 static bool has_other_end(const struct cs_story *story, const struct cs_served *served,
                           const struct cs_outage *outage)
 {
@@ -50,7 +49,8 @@ static bool has_other_end(const struct cs_story *story, const struct cs_served *
         enum cs_obstacle_kind kind = obstacles->list[i].kind;
         if (kind == CS_OBSTACLE_NOT_SYNCHRONIZED || kind == CS_OBSTACLE_MANUAL_FAILOVER ||
             kind == CS_OBSTACLE_MISSING_LOGIN || kind == CS_OBSTACLE_BESIDE_LISTENER ||
-            kind == CS_OBSTACLE_LOGIN_TIMEOUT) {
+            kind == CS_OBSTACLE_LOGIN_TIMEOUT || kind == CS_OBSTACLE_FAILOVER_OFF ||
+            kind == CS_OBSTACLE_NODE_ADDRESS) {
             return true;
         }
         has_node = has_node && kind != CS_OBSTACLE_SHARED_STORAGE &&

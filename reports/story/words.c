@@ -4,6 +4,7 @@
 
 #include "reports/language/language.h"
 #include "reports/story/infrastructure.h"
+#include "reports/story/pair.h"
 #include "reports/story/story.h"
 
 /* A fixed text with its holes filled. */
@@ -180,10 +181,13 @@ void cs_story_from_to(cs_time from, cs_time to, struct cs_text *out)
 static const char *unit_of(const char *property)
 {
     static const char *const units[][2] = {
-        {"TokenLifetime", "us"},       {"AppPoolRecycle", "us"}, {"BackupInterval", "us"},
-        {"ServiceRestartDelay", "us"}, {"Latency", "us"},        {"LogRate", " KB/s"},
-        {"RedoRate", " KB/s"},         {"SendRate", " KB/s"},    {"AsynchronousLag", "us"},
-        {"SuspendedFor", "us"},
+        {"TokenLifetime", "us"},       {"AppPoolRecycle", "us"},    {"BackupInterval", "us"},
+        {"ServiceRestartDelay", "us"}, {"Latency", "us"},           {"LogRate", " KB/s"},
+        {"RedoRate", " KB/s"},         {"SendRate", " KB/s"},       {"AsynchronousLag", "us"},
+        {"SuspendedFor", "us"},        {"HeartbeatInterval", "us"}, {"HeartbeatTimeout", "us"},
+        {"ProcessPollInterval", "us"}, {"PoolPollInterval", "us"},  {"LoopInterval", "us"},
+        {"ServicePause", "us"},        {"SyncDelta", "us"},         {"UnflushedWrites", "us"},
+        {"CopyRate", " KB/s"},
     };
     for (size_t i = 0; i < CS_LEN(units); i++) {
         if (strcmp(property, units[i][0]) == 0) {
@@ -469,8 +473,12 @@ static void say_what_is_lost(const struct cs_story *story, const struct cs_recor
         struct cs_text span = {0};
         cs_story_short_span(story, r->value, &span);
         bool is_forced = strcmp(r->what, "forced failover") == 0;
-        SAY(story, out, is_forced ? CS_T_SAY_LOST_BY_FORCE : CS_T_SAY_LOST_SPAN,
-            {"span", bytes_of(&span)}, {"whose", of}, {"since", r->what});
+        SAY(story, out,
+            cs_is_part(r->object, CS_PT_PAIR_NODE) ? CS_T_SAY_LOST_ON_NODE
+            : is_forced                            ? CS_T_SAY_LOST_BY_FORCE
+                                                   : CS_T_SAY_LOST_SPAN,
+            {"span", bytes_of(&span)}, {"whose", of}, {"since", r->what}, {"why", r->what},
+            {"node", or_none(story, r->object)});
         cs_text_free(&span);
     } else if (strcmp(r->what, "everything") == 0) {
         SAY(story, out, CS_T_SAY_LOST_ALL, {"whose", of});
@@ -623,6 +631,15 @@ static void say_count(const struct cs_story *story, const struct cs_record *r, s
         {"limit", limit}, {"how", r->to == NULL ? fixed(story, CS_T_COUNTED) : r->to});
 }
 
+static void say_pair_step(const struct cs_story *story, const struct cs_record *r,
+                          struct cs_text *out)
+{
+    cs_text_puts(out, cs_pair_step_words(story, r));
+    if (r->kind == CS_KIND_WAIT && r->has_value && r->value >= 0) {
+        SAY(story, out, CS_T_SAY_UNTIL, {"what", CLOCK(r->value)});
+    }
+}
+
 static void say_end(const struct cs_story *story, const struct cs_record *r, struct cs_text *out)
 {
     SAY(story, out, CS_T_SAY_RUN_ENDS, {"why", r->what});
@@ -657,7 +674,9 @@ void cs_story_what(const struct cs_story *story, const struct cs_record *record,
         [CS_KIND_LOG] = say_log,
         [CS_KIND_LINK] = say_link,
     };
-    if (sayings[record->kind] != NULL) {
+    if (record->kind != CS_KIND_STATE && cs_pair_step_of(story, record).turn != CS_TURN_NONE) {
+        say_pair_step(story, record, out);
+    } else if (sayings[record->kind] != NULL) {
         sayings[record->kind](story, record, out);
     } else {
         say_rest(story, record, out);

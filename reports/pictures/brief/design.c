@@ -5,6 +5,7 @@
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 #include "reports/story/pool.h"
 #include "reports/story/replicas.h"
 
@@ -167,6 +168,19 @@ static void find_standalone(const struct cs_brief_marks *marks, struct cs_brief_
     *nodes = found.count > 0 ? found : *nodes;
 }
 
+static struct cs_brief_machines pair_nodes(const struct cs_brief_marks *marks)
+{
+    const struct cs_story *story = marks->story;
+    struct cs_brief_machines nodes = room_for_all(story);
+    for (size_t i = 0; i < story->n_told; i++) {
+        const struct cs_told *told = &story->told[i];
+        if (cs_brief_is(told, "computer") && cs_pair_node_of(story, told->id) != NULL) {
+            cs_brief_fill_pair_node(marks, add(&nodes, marks, told));
+        }
+    }
+    return nodes;
+}
+
 static bool has_roles(const struct cs_story *story)
 {
     bool any = false;
@@ -189,7 +203,9 @@ struct cs_brief_machines cs_brief_nodes(const struct cs_brief_marks *marks)
     for (size_t i = 0; i < nodes.count && cs_first_of_type(story, CS_PT_ENGINE) != NULL; i++) {
         find_secondaries(marks, &nodes.list[i]);
     }
-    if (!has_roles(story)) {
+    if (story->pair != NULL) {
+        nodes = pair_nodes(marks);
+    } else if (!has_roles(story)) {
         find_standalone(marks, &nodes);
     }
     for (size_t i = 0; i < nodes.count; i++) {

@@ -45,6 +45,9 @@ struct cs_brief_machines {
  * those with roles. Of a design without a cluster's roles the computers that run XProtect. */
 struct cs_brief_machines cs_brief_nodes(const struct cs_brief_marks *marks);
 
+/* Gives the computer of a node of the pair its state, its mirrored data and its services. */
+void cs_brief_fill_pair_node(const struct cs_brief_marks *marks, struct cs_brief_machine *machine);
+
 /* All other computers, and a witness that is no disk. */
 struct cs_brief_machines cs_brief_all_servers(const struct cs_brief_marks *marks,
                                               const struct cs_brief_machines *nodes);

@@ -6,6 +6,7 @@
 #include "reports/pictures/brief/links.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 
 enum {
     BESIDE = 2, /* with so many nodes or fewer, the servers stand beside them */
@@ -737,6 +738,9 @@ static bool draw(struct cs_text *out, const struct cs_brief_marks *marks, int wi
     diagram.servers = cs_brief_servers(marks, &diagram.nodes);
     diagram.networks = cs_brief_networks(marks, &diagram.nodes);
     lay_out(&diagram);
+    if (marks->story->pair != NULL) {
+        add_note(&diagram, cs_pair_title(marks->story));
+    }
     bool has_places = cs_first_of_type(marks->story, CS_PT_DOMAIN) != NULL ||
                       is_too_narrow(&diagram);
     int end = has_places ? draw_places(&diagram) : draw_plain(&diagram);

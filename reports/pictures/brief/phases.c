@@ -90,6 +90,11 @@ static enum cs_fixed_text text_of(const struct cs_story *story, const struct cs_
         {"mirror switch", CS_T_PHASE_MIRROR_SWITCH},
         {"monitoring", CS_T_PHASE_MONITORING},
         {"operator response", CS_T_PHASE_RESPONSE},
+        {"node start", CS_T_PHASE_NODE_START},
+        {"process start", CS_T_PHASE_PROCESS_START},
+        {"service stop", CS_T_PHASE_SERVICE_STOP},
+        {"pause", CS_T_PHASE_PAUSE},
+        {"resynchronization", CS_T_PHASE_RESYNC},
     };
     if (phase->is_chosen || strcmp(phase->name, "by hand") == 0) {
         return manual_text(story, phase);

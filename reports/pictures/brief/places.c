@@ -160,7 +160,9 @@ static void add_frames(struct finder *finder)
     }
     finder->elsewhere = finder->count++;
     finder->list[finder->elsewhere].item.name = finder->elsewhere == 1
-                                                    ? cs_story_name(story->cluster)
+                                                    ? cs_story_name(story->pair != NULL
+                                                                        ? story->pair
+                                                                        : story->cluster)
                                                     : text_of(finder, CS_T_DIAGRAM_ELSEWHERE);
 }
 
@@ -479,6 +481,7 @@ struct cs_brief_places cs_brief_places(const struct cs_brief_marks *marks,
         struct cs_brief_item item = item_of(&finder, CS_BRIEF_NODE, nodes->list[i].told);
         item.id = nodes->list[i].told->id;
         item.node = &nodes->list[i];
+        item.what = item.node->purpose;
         (void)add(&finder, item.id, item, NULL);
     }
     const struct cs_brief_machines servers = cs_brief_all_servers(marks, nodes);

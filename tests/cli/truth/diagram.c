@@ -20,6 +20,10 @@ static bool took_over(const struct facts *facts, const char *node, int64_t at)
 {
     for (size_t i = 0; i < facts->count && facts->list[i].at <= at; i++) {
         const struct fact *owner = &facts->list[i];
+        if (is(owner->subject, node) && is(owner->to, "ALONE") && !is(owner->from, "PRIM")) {
+            const char *state = last_value(facts, "state", node, at); /* of a node of a pair */
+            return is(state, "ALONE") || is(state, "PRIM");
+        }
         const struct service *role = is(owner->kind, "owner") && !is(owner->to, node)
                                          ? service_with_id(facts, owner->subject)
                                          : NULL;
@@ -70,6 +74,19 @@ static bool is_standby_in(const struct facts *facts, const char *id, const char 
 /* Whether a label of the diagram is true of the entity. Labels that claim nothing definite are. */
 static bool is_true_of(const struct facts *facts, const char *label, const char *id, int64_t at)
 {
+    static const char *const of_pair[][2] = {
+        {"Active (PRIM)", "PRIM"},       {"Active (ALONE)", "ALONE"},
+        {"Standby (SECOND)", "SECOND"},  {"Not ready (WAIT)", "WAIT"},
+        {"Stopped (STOP)", "STOP"},      {"Up to date", "uptodate"},
+        {"Out of date", "not uptodate"}, {"Incomplete", "incomplete"}};
+    for (size_t i = 0; i < CS_LEN(of_pair); i++) {
+        if (is(label, of_pair[i][0])) {
+            return is(last_value(facts, "state", id, at), of_pair[i][1]);
+        }
+    }
+    if (is(label, "Resyncing") && begins(id, "pair-data/")) {
+        return is(last_value(facts, "state", id, at), "resynchronizing");
+    }
     if (is(label, "Took over")) {
         return took_over(facts, id, at);
     }

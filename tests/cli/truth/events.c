@@ -17,6 +17,12 @@ static bool is_failover(const struct fact *fact)
            (is(fact->what, "Failover") || is(fact->what, "NodeDown"));
 }
 
+/* A node of a pair gets the services. */
+static bool is_promotion(const struct fact *fact)
+{
+    return is(fact->kind, "state") && is(fact->to, "ALONE") && !is(fact->from, "PRIM");
+}
+
 static bool is_limit(const struct fact *fact)
 {
     return is(fact->kind, "count") && is(fact->to, "refused");
@@ -101,6 +107,11 @@ static bool shows(const struct facts *facts, const cJSON *event, const struct fa
     }
     if (reaction_of(fact) != NULL) {
         return is(kind, reaction_of(fact)) || is(kind, "omitted");
+    }
+    if (begins(fact->subject, "pair-node/") && !is(fact->kind, "count") && !is(kind, "omitted")) {
+        bool moves = is(kind, "move") || (is(kind, "failover") && is(fact->from, "SECOND"));
+        return begins(text, name_in(fact->subject)) &&
+               (is_promotion(fact) ? moves : is(kind, "node"));
     }
     if (is(kind, "failover") || is(kind, "move")) {
         return is(fact->kind, "owner") && is_failover(fact) == is(kind, "failover") &&
@@ -213,7 +224,7 @@ static bool is_told_by_effect(const struct facts *facts, const struct fact *fact
 static bool belongs_to_story(const struct facts *facts, const struct fact *fact)
 {
     if (!is_failover(fact) && !is_limit(fact)) {
-        return is(fact->kind, "action") || reaction_of(fact) != NULL;
+        return is(fact->kind, "action") || reaction_of(fact) != NULL || is_promotion(fact);
     }
     const char *role = fact->subject;
     for (size_t i = 0; i < facts->count && begins(role, "resource/"); i++) {
@@ -235,6 +246,10 @@ static void check_statements(struct evidence *evidence, const cJSON *statements)
                                                {"shared-storage", "fault", ""},
                                                {"shared-network", "fault", ""},
                                                {"other-fault", "fault", ""},
+                                               {"broken-start", "detect", ""},
+                                               {"stale-node", "state", "WAIT"},
+                                               {"failover-off", "state", "WAIT"},
+                                               {"node-stopped", "state", "STOP"},
                                                {"retry-wait", "wait", ""}};
     const cJSON *statement = NULL;
     cJSON_ArrayForEach(statement, statements)

@@ -1,0 +1,138 @@
+/* The nodes of Management Server Failover and their states: see pair.h. */
+#include "reports/story/pair.h"
+
+#include <string.h>
+
+#include "reports/story/index.h"
+#include "reports/story/infrastructure.h"
+#include "reports/story/lookup.h"
+
+const char *cs_pair_node_of(const struct cs_story *story, const char *id)
+{
+    if (story->pair == NULL ||
+        !(cs_is_part(id, CS_PT_PAIR_NODE) || cs_is_part(id, CS_PT_PAIR_DATA) ||
+          cs_is_part(id, CS_PT_COMPUTER))) {
+        return NULL;
+    }
+    for (size_t i = 0; i < CS_LEN(story->pair_nodes); i++) {
+        if (strcmp(cs_story_name(story->pair_nodes[i]), cs_story_name(id)) == 0) {
+            return story->pair_nodes[i];
+        }
+    }
+    return NULL;
+}
+
+const char *cs_pair_partner(const struct cs_story *story, const char *node)
+{
+    CS_ASSERT(story->pair != NULL);
+    return story->pair_nodes[cs_same_text(story->pair_nodes[0], node) ? 1 : 0];
+}
+
+const char *cs_pair_part(const struct cs_story *story, const char *node, enum cs_part_id part)
+{
+    return cs_subject_of(story->arena, part, cs_story_name(node));
+}
+
+/* Of a copy its component. */
+static const char *whole_of(const struct cs_story *story, const char *id)
+{
+    const char *container = cs_story_container(story, id);
+    return cs_is_part(container, CS_PT_COMPONENT) ? container : id;
+}
+
+bool cs_is_run_by_pair(const struct cs_story *story, const char *id)
+{
+    return story->pair != NULL && id != NULL &&
+           cs_next_link(story, NULL, story->pair, "runs", whole_of(story, id)) != NULL;
+}
+
+const char *cs_pair_external_sql(const struct cs_story *story)
+{
+    const struct cs_told *sql = story->pair == NULL ? NULL
+                                                    : cs_first_of_type(story, CS_PT_INSTANCE);
+    return sql != NULL && cs_is_part(sql->container, CS_PT_COMPUTER) ? sql->container : NULL;
+}
+
+int64_t cs_pair_setting(const struct cs_story *story, const char *name)
+{
+    const struct cs_record *set = story->pair == NULL ? NULL
+                                                      : cs_story_set(story, story->pair, name, 0);
+    return set == NULL || set->value < 0 || set->value > CS_TIME_MAX ? 0 : set->value;
+}
+
+bool cs_pair_is_down(const struct cs_story *story, const char *node, cs_time at)
+{
+    const char *computer = cs_pair_part(story, node, CS_PT_COMPUTER);
+    return !cs_is_in_state(story, computer, "Running", at) &&
+           !cs_is_in_state(story, computer, "ShuttingDown", at);
+}
+
+static bool is_leading(const char *state)
+{
+    return cs_same_text(state, "PRIM") || cs_same_text(state, "ALONE");
+}
+
+bool cs_pair_leads(const struct cs_story *story, const char *node, cs_time at)
+{
+    const struct cs_record *state = cs_last_record(story, CS_KIND_STATE, node, at);
+    return state != NULL && is_leading(state->to) && !cs_pair_is_down(story, node, at);
+}
+
+static bool is_stopping(const struct cs_story *story, const char *node, cs_time at)
+{
+    const struct cs_records waits = cs_records_until(cs_records_about(story, CS_KIND_WAIT, node),
+                                                     at);
+    for (size_t i = waits.count; i-- > 0;) {
+        const char *step = waits.list[i]->what;
+        if (strcmp(step, "ServicePause") != 0) {
+            return strcmp(step, "ServiceStopTime") == 0 || strcmp(step, "SqlStopTime") == 0;
+        }
+    }
+    return false;
+}
+
+bool cs_pair_is_split(const struct cs_story *story, cs_time at)
+{
+    bool is_split = story->pair != NULL;
+    for (size_t i = 0; is_split && i < CS_LEN(story->pair_nodes); i++) {
+        is_split = cs_pair_leads(story, story->pair_nodes[i], at) &&
+                   !is_stopping(story, story->pair_nodes[i], at);
+    }
+    return is_split;
+}
+
+const struct cs_record *cs_pair_last_lead(const struct cs_story *story, cs_time at)
+{
+    const struct cs_record *last = NULL;
+    for (size_t n = 0; story->pair != NULL && n < CS_LEN(story->pair_nodes); n++) {
+        const struct cs_records states = cs_records_until(
+            cs_records_about(story, CS_KIND_STATE, story->pair_nodes[n]), at);
+        for (size_t i = states.count; i-- > 0 && (last == NULL || states.list[i] > last);) {
+            if (is_leading(states.list[i]->to) && !is_leading(states.list[i]->from)) {
+                last = states.list[i];
+            }
+        }
+    }
+    return last;
+}
+
+const char *cs_pair_text(const struct cs_story *story, enum cs_fixed_text text, const char *node,
+                         const char *name)
+{
+    return CS_FILLED(story->arena, story->language, text, {"node", cs_story_name(node)},
+                     {"other", cs_story_name(cs_pair_partner(story, node))},
+                     {"name", name == NULL ? "" : name});
+}
+
+const char *cs_pair_title(const struct cs_story *story)
+{
+    return story->pair == NULL ? NULL
+                               : cs_pair_text(story, CS_T_MIRRORED_NODES, story->pair_nodes[0],
+                                              cs_story_name(story->pair));
+}
+
+const char *cs_pair_service_name(const struct cs_story *story, const char *id)
+{
+    return cs_is_part(id, CS_PT_INSTANCE) ? story->language->texts[CS_T_BRIEF_SQL]
+                                          : cs_story_name(whole_of(story, id));
+}
