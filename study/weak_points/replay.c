@@ -5,6 +5,7 @@
 #include "models/actions/imitations.h"
 #include "models/design/protection.h"
 #include "reports/language/language.h"
+#include "reports/story/pair.h"
 #include "reports/story/pool.h"
 #include "study/faults/duration.h"
 #include "study/weak_points/search.h"
@@ -174,6 +175,12 @@ static void explain_remedy(const struct cs_record *record, struct cs_weak_findin
 static void explain_recovery(const struct cs_story *story, const struct cs_outage *outage,
                              struct cs_weak_finding *finding)
 {
+    const struct cs_pair_recovery by_pair = cs_pair_recovery_of(story, outage);
+    if (by_pair.name != NULL) {
+        finding->cause = by_pair.name;
+        finding->reason = by_pair.text;
+        return;
+    }
     enum cs_fixed_text text = outage->lasts ? CS_T_FINDING_UNHANDLED : CS_T_FINDING_RETURNS;
     const char *node = "";
     finding->cause = outage->lasts ? "unhandled" : "returns";
