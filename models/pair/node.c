@@ -137,6 +137,7 @@ static void lose_cache(void *v, uint32_t n)
 {
     struct cs_world *w = v;
     w->pair->nodes[n].lost_cache = true;
+    w->pair->preferred = (int8_t)cs_partner((int)n); /* a swap that has begun is off */
     crash(w, n);
 }
 
