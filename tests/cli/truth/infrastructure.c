@@ -19,6 +19,7 @@ static const char *domain_of(const struct facts *facts, const char *id, int64_t 
 {
     const char *domain = "";
     id = begins(id, "host/") ? cs_arena_printf(facts->arena, "node/%s", name_in(id)) : id;
+    id = begins(id, "pair-node/") ? cs_arena_printf(facts->arena, "computer/%s", name_in(id)) : id;
     for (size_t i = 0; i < facts->count && facts->list[i].at <= at; i++) {
         const struct fact *fact = &facts->list[i];
         bool places = is(fact->kind, "link") ? is(fact->what, "in") : is(fact->kind, "declare");
@@ -49,6 +50,13 @@ static long count(const struct facts *facts, const char *prefix, const char *dom
                  (state == NULL || is(last_value(facts, "state", id, at), state));
     }
     return found;
+}
+
+/* Those of the pair if there is one, else those of the cluster. */
+static long count_nodes(const struct facts *facts, const char *domain, int64_t at)
+{
+    bool has_pair = count(facts, "pair/", NULL, NULL, 0) > 0;
+    return count(facts, has_pair ? "pair-node/" : "node/", domain, NULL, at);
 }
 
 static bool has_type(const struct facts *facts, const char *component, const char *type)
@@ -160,13 +168,13 @@ static bool is_true_of_mirror(const struct facts *facts, const char *text, int64
 static bool is_true_delay(const struct facts *facts, const char *kind, const char *text,
                           const struct fact *fact)
 {
-    long nodes = count(facts, "node/", NULL, NULL, 0);
+    long nodes = count_nodes(facts, NULL, 0);
     if (is(kind, "one-domain")) {
-        return count(facts, "node/", fact->subject, NULL, fact->at) == nodes;
+        return count_nodes(facts, fact->subject, fact->at) == nodes;
     }
     if (is(kind, "witness-in-domain")) {
         return is(fact->what, "FailDomain") && has(text, name_in(fact->subject)) &&
-               count(facts, "node/", fact->subject, NULL, fact->at) < nodes;
+               count_nodes(facts, fact->subject, fact->at) < nodes;
     }
     if (is(kind, "mirror")) {
         return is(fact->what, "FailStorage") && is_true_of_mirror(facts, text, fact->at);
@@ -192,8 +200,8 @@ static bool is_true_risk(const struct facts *facts, const char *text, const stru
     }
     if (has(text, "All nodes now run on")) {
         const char *host = domain_of(facts, fact->subject, facts->end);
-        return host[0] != '\0' && count(facts, "node/", host, NULL, facts->end) ==
-                                      count(facts, "node/", NULL, NULL, 0);
+        return host[0] != '\0' &&
+               count_nodes(facts, host, facts->end) == count_nodes(facts, NULL, 0);
     }
     return !has(text, "No failover recording server is free") ||
            free_standbys(facts, facts->end) == 0;
