@@ -349,7 +349,7 @@ bool cs_format_cluster_log(const struct cs_report *report, const struct cs_repor
     cs_text_puts(out, ": no node wrote this. Process and thread numbers are "
                       "0; lines whose shape\nis not published are left out.\n"
                       "[=== Cluster ===]\nName: ");
-    cs_paper_clean_for_file(out, cs_story_name(story->cluster));
+    cs_paper_clean_for_file(out, cs_story_system_name(story));
     cs_text_puts(out,
                  "\nUTC= localtime + time zone offset; localtime= UTC, time zone offset 0\n\n");
     for (size_t i = 0; i < story->n_told; i++) {

@@ -7,6 +7,7 @@
 #include "reports/story/explain.h"
 #include "reports/story/explain_logged.h"
 #include "reports/story/infrastructure.h"
+#include "reports/story/pair.h"
 
 struct screen {
     const struct cs_story *story;
@@ -23,6 +24,11 @@ static bool is_deed(const struct cs_record *record)
 {
     return record->kind == CS_KIND_ACTION || record->kind == CS_KIND_FAULT ||
            record->kind == CS_KIND_REPAIR;
+}
+
+static bool is_pair_work(const struct cs_record *record)
+{
+    return record->kind == CS_KIND_WAIT && cs_is_part(record->subject, CS_PT_PAIR_NODE);
 }
 
 static bool is_refusal(const struct cs_record *record)
@@ -50,17 +56,25 @@ static int weight_of(const struct cs_record *record)
         [CS_KIND_STEP] = 3,   [CS_KIND_RESERVE] = 2, [CS_KIND_VOTE] = 2,      [CS_KIND_LOG] = 3,
         [CS_KIND_CALL] = 1,   [CS_KIND_EVENT] = 2,   [CS_KIND_NOTE] = 2};
     bool undecided = record->to != NULL && strcmp(record->to, "pending") == 0;
+    if (cs_is_part(record->subject, CS_PT_PAIR_NODE) && record->kind != CS_KIND_STATE) {
+        return is_pair_work(record) ? 2 : 7;
+    }
     return record->kind == CS_KIND_STATE                 ? weight_of_state(record)
            : record->kind == CS_KIND_COUNT               ? (is_refusal(record) ? 8 : 3)
            : record->kind == CS_KIND_QUORUM && undecided ? 3
                                                          : weights[record->kind];
 }
 
-/* How long after its cause the step came. A fault or action comes when the scenario says so: 0. */
-static cs_time delay_of(const struct screen *screen, const struct cs_record *record)
+/* How long after its cause the step came. A fault or action comes when the scenario says so: 0.
+ * The work of a pair's node is recorded when it begins, so its time is that until the next step. */
+static cs_time delay_of(const struct screen *screen, size_t place)
 {
+    const struct cs_record *record = screen->chain[place];
+    if (is_pair_work(record)) {
+        return place + 1 < screen->length ? screen->chain[place + 1]->t_us - record->t_us : 0;
+    }
     const struct cs_record *cause = cs_story_cause(screen->story, record);
-    return cause == NULL || (is_deed(record) && !cs_is_consequence(record))
+    return cause == NULL || is_pair_work(cause) || (is_deed(record) && !cs_is_consequence(record))
                ? 0
                : record->t_us - cause->t_us;
 }
@@ -73,14 +87,14 @@ static void find_longest(struct screen *screen)
     const cs_time least = 10 * CS_SECOND;
     cs_time whole = 0;
     for (size_t i = 0; i < screen->length; i++) {
-        whole += delay_of(screen, screen->chain[i]);
+        whole += delay_of(screen, i);
     }
     screen->took = CS_NEW_ARRAY(screen->story->arena, cs_time, screen->length + 1);
     for (int n = 0; n < MOST; n++) {
         size_t longest = screen->length;
         cs_time most = whole / PART > least ? whole / PART : least;
         for (size_t i = 0; i < screen->length; i++) {
-            cs_time delay = screen->took[i] > 0 ? 0 : delay_of(screen, screen->chain[i]);
+            cs_time delay = screen->took[i] > 0 ? 0 : delay_of(screen, i);
             longest = delay > most ? i : longest;
             most = delay > most ? delay : most;
         }
@@ -213,6 +227,8 @@ static void say_clause(const struct screen *screen, const struct cs_record *reco
 {
     if (record->kind == CS_KIND_WORK) {
         say_work(screen, record, from, out);
+    } else if (cs_pair_step_of(screen->story, record).turn != CS_TURN_NONE) {
+        cs_text_printf(out, "%s%s", cs_pair_step_text(screen->story, record), from);
     } else if (record->kind == CS_KIND_STATE) {
         say_subject(screen, record, out);
         cs_text_printf(out, " is %s%s", record->to, from);

@@ -54,7 +54,7 @@ static void setting(struct cs_text *out, const struct cs_story *story)
 {
     cs_json_text(out, "scenario", story->begin->what);
     cs_json_text(out, "file", story->begin->to);
-    cs_json_text(out, "cluster", cs_story_name(story->cluster));
+    cs_json_text(out, "cluster", cs_story_system_name(story));
     cs_json_text(out, "seed",
                  story->begin->object == NULL ? NULL : cs_story_name(story->begin->object));
     set_value(out, "windowsServer", cs_story_set(story, story->cluster, "WindowsServer", 0));

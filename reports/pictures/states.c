@@ -6,6 +6,8 @@
 #include "reports/pictures/brief/marks.h"
 #include "reports/pictures/lanes.h"
 #include "reports/story/index.h"
+#include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 
 const char *cs_state_tone_name(enum cs_state_tone tone)
 {
@@ -22,6 +24,7 @@ struct part {
     const struct cs_told *told;
     const struct cs_lane *lane;        /* NULL: its faults are all that is known */
     const struct cs_lane *host;        /* of a node: its Windows */
+    const char *pair_node;             /* of a computer of the pair; NULL */
     const struct cs_served *component; /* has a copy on each machine, and no lane of its own */
 };
 
@@ -223,6 +226,10 @@ static struct cs_state_change state_at(struct finder *finder, const struct part 
     } else if (part->host != NULL && state.tone == CS_STATE_GOOD &&
                took_over(finder, told->name, at)) {
         state.text = text_of(finder, CS_T_BRIEF_TOOK_OVER);
+    } else if (part->pair_node != NULL && state.tone == CS_STATE_GOOD) {
+        const struct cs_state_change role = cs_own_state(
+            finder->story, cs_last_record(finder->story, CS_KIND_STATE, part->pair_node, at));
+        state = role.text == NULL ? state : role;
     }
     state.at = at;
     return state;
@@ -292,6 +299,9 @@ static void find_moments(struct finder *finder, const struct part *part)
     add_moment(finder, 0);
     add_moments(finder, part->lane);
     add_moments(finder, part->host);
+    if (part->pair_node != NULL) {
+        add_moments(finder, lane_of(finder, CS_PT_PAIR_NODE, part->told->name));
+    }
     for (size_t i = 0; part->host != NULL && i < finder->lanes->count; i++) {
         if (finder->lanes->list[i].kind == CS_LANE_ROLE) { /* that it may take over */
             add_moments(finder, &finder->lanes->list[i]);
@@ -444,14 +454,14 @@ struct cs_diagram_states cs_states_find(const struct cs_story *story,
     for (size_t i = 0; i < story->n_told; i++) {
         const struct cs_told *told = &story->told[i];
         struct part part = {.told = told, .component = component_of(&finder, told)};
-        if (cs_is_part(told->id, CS_PT_ARRAY) || cs_is_part(told->id, CS_PT_PAIR_NODE) ||
-            cs_is_part(told->id, CS_PT_PAIR_DATA)) {
+        if (cs_is_part(told->id, CS_PT_ARRAY) || cs_is_part(told->id, CS_PT_PAIR_DATA)) {
             add_own_states(&finder, &states, told->id);
         }
         if (part.component == NULL && !is_shown(story, told)) {
             continue;
         }
         part.lane = own_lane(&finder, told);
+        part.pair_node = cs_pair_node_of(story, told->id);
         part.host = strcmp(told->type, "node") == 0 ? lane_of(&finder, CS_PT_HOST, told->name)
                                                     : NULL;
         add_part(&finder, &states, &part);

@@ -146,6 +146,11 @@ static void find_pair(struct cs_story *story)
     story->pair = cs_story_container(story, story->pair_nodes[1]);
 }
 
+const char *cs_story_system_name(const struct cs_story *story)
+{
+    return cs_story_name(story->pair != NULL ? story->pair : story->cluster);
+}
+
 bool cs_story_has_cluster(const struct cs_story *story)
 {
     return story->single_server == NULL && story->pair == NULL;

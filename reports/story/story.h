@@ -70,6 +70,9 @@ const char *cs_story_seed(const struct cs_story *story);
 /* True for what is declared, and for the state that the run begins in. */
 bool cs_story_is_setup(const struct cs_story *story, const struct cs_record *record);
 
+/* The name of the cluster, or the virtual name of a pair. */
+const char *cs_story_system_name(const struct cs_story *story);
+
 /* False for a single server and for a pair. */
 bool cs_story_has_cluster(const struct cs_story *story);
 

@@ -260,7 +260,8 @@ void cs_weak_add_method(const struct cs_weak_layout *layout)
             ? NULL
             : CS_WEAK_SAY(words, CS_T_WEAK_METHOD_CLASS,
                           {"count", cs_say_whole(arena, points->simulated.represented)}),
-        points->simulated.placed == 0 ? NULL : cs_doc_fixed(document, CS_T_WEAK_METHOD_PLACEMENTS),
+        points->simulated.placed == 0 ? NULL
+                                      : summary->words.language->texts[CS_T_WEAK_METHOD_PLACEMENTS],
         cs_doc_fixed(document, CS_T_WEAK_METHOD_ROWS),
         cs_doc_fixed(document, CS_T_WEAK_METHOD_RANK),
         layout->paper != NULL ? points->operators : NULL,

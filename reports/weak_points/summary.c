@@ -576,6 +576,10 @@ static const struct cs_weak_summary *make(struct cs_arena *arena,
     struct cs_weak_summary *summary = CS_NEW(arena, struct cs_weak_summary);
     summary->words = (struct cs_weak_words){arena, report->cover == NULL ? cs_language_find("en")
                                                                          : report->cover->language};
+    const struct cs_story *calm = report->points->calm;
+    if (calm != NULL && calm->pair != NULL) {
+        summary->words.language = cs_story_language(calm, summary->words.language);
+    }
     summary->report = report;
     summary->is_for_page = room != SCREEN_LINES;
     summary->points = points;

@@ -145,6 +145,28 @@ Test(pair_story, the_report_shows_both_nodes_and_their_data)
     cs_arena_free(arena);
 }
 
+Test(pair_story, json_has_the_virtual_name_and_the_states)
+{
+    static const struct row rows[] = {
+        {POWER_LOSS " --json", "\"cluster\":\"XPROTECT\""},
+        {POWER_LOSS " --json", "Active (ALONE)"},
+        {POWER_LOSS " --json", "Out of date"},
+    };
+    expect_all(rows, CS_LEN(rows), true);
+}
+
+Test(pair_story, weak_points_say_how_the_pair_recovers)
+{
+    static const char *const texts[] = {"until MS2 has taken over",
+                                        "restarted all services in place", "Split brain: MS2 takes",
+                                        "stay where a takeover leaves them"};
+    struct outcome *outcome = shell("@ weak-points " DESIGN " --details --width 1000");
+    for (size_t i = 0; i < CS_LEN(texts); i++) {
+        cr_expect_not_null(strstr(outcome->out, texts[i]), "%s", texts[i]);
+    }
+    free(outcome);
+}
+
 static void expect_true(const struct row *rows, size_t count)
 {
     for (size_t i = 0; i < count; i += SIZED(1, 6)) {

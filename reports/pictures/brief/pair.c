@@ -87,7 +87,8 @@ void cs_brief_fill_pair_node(const struct cs_brief_marks *marks, struct cs_brief
                                    began == NULL || began->t_us == 0 ? 0 : began->t_us - 1);
     const bool has = cs_pair_leads(story, node, marks->at);
     const enum cs_brief_place place = !had ? CS_BRIEF_CAME : has ? CS_BRIEF_STAYS : CS_BRIEF_LEFT;
-    if (!cs_pair_is_down(story, node, marks->at)) { /* else the mark of its computer says more */
+    /* A mark has the state of a node that is not ready, or says why it is down. */
+    if (machine->mark == NULL || (machine->mark->failed && !machine->mark->whole)) {
         machine->purpose =
             cs_own_state(story, cs_last_record(story, CS_KIND_STATE, node, marks->at)).text;
     }

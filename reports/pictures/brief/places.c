@@ -160,9 +160,7 @@ static void add_frames(struct finder *finder)
     }
     finder->elsewhere = finder->count++;
     finder->list[finder->elsewhere].item.name = finder->elsewhere == 1
-                                                    ? cs_story_name(story->pair != NULL
-                                                                        ? story->pair
-                                                                        : story->cluster)
+                                                    ? cs_story_system_name(story)
                                                     : text_of(finder, CS_T_DIAGRAM_ELSEWHERE);
 }
 

@@ -81,7 +81,9 @@ static bool is_true_of(const struct facts *facts, const char *label, const char 
         {"Out of date", "not uptodate"}, {"Incomplete", "incomplete"}};
     for (size_t i = 0; i < CS_LEN(of_pair); i++) {
         if (is(label, of_pair[i][0])) {
-            return is(last_value(facts, "state", id, at), of_pair[i][1]);
+            return is(state_of(facts, begins(id, "pair-data/") ? "pair-data" : "pair-node",
+                               name_in(id), at),
+                      of_pair[i][1]);
         }
     }
     if (is(label, "Resyncing") && begins(id, "pair-data/")) {
