@@ -125,6 +125,8 @@ check(conclusions conclusions COST 90
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 3 --designs 7 --require-all)
 check(conclusions/replicas conclusions COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 14 --designs 1)
+check(conclusions/pair conclusions COST 20
+      RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 17 --designs 1)
 check(lint/conclusions lint COST 15 RUN ${TESTS}/conclusions/lint)
 
 # Debian's own Python has its package python3-docx.

@@ -1,6 +1,7 @@
 /* The headline of an assessment, and the sentences below it. */
 #include "reports/assessment/summary.h"
 #include "reports/document/review.h"
+#include "study/architectures/result.h"
 
 /* A fixed text with all that a verdict may say. */
 static const char *say(const struct cs_assessment_summary *summary, enum cs_fixed_text text,
@@ -10,7 +11,10 @@ static const char *say(const struct cs_assessment_summary *summary, enum cs_fixe
     const struct cs_assessment *assessment = summary->assessment;
     const char *exception = cs_say_exception(words, row, CS_AFTER);
     const char *beyond = assessment->unlimited.combination == NULL
-                             ? cs_doc_fixed(words, CS_T_ASSESS_OUT_OF_REACH)
+                             ? cs_doc_fixed(words, assessment->architecture != NULL &&
+                                                           assessment->architecture->meets_more
+                                                       ? CS_T_WAYS_OUT_OF_REACH
+                                                       : CS_T_ASSESS_OUT_OF_REACH)
                              : CS_SAID(words, CS_T_ASSESS_OUT_OF_BUDGET,
                                        {"budget", cs_say_amount(words, assessment->budget)});
     const char *within = assessment->unlimited.combination == NULL

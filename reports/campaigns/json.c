@@ -496,10 +496,9 @@ void cs_sizing_comparison_json(struct cs_text *out, const struct cs_sizing_compa
         put_sizing(&object, NULL, comparison->designs[i]);
     }
     cs_text_puts(&object, "]");
-    if (count > 1) {
+    if (comparison->architectures == NULL) {
         cs_comparison_screen_json(&object, comparison);
-    }
-    if (comparison->architectures != NULL) {
+    } else {
         cs_ways_json(&object, comparison);
     }
     cs_text_puts(&object, "}\n");

@@ -315,8 +315,12 @@ void cs_ways_choose(struct cs_arena *arena, const struct cs_goals *goals,
                                             &contenders[leads ? chosen : i], contenders,
                                             leads ? 0 : count);
         if (doubt.type != NO_DOUBT) {
+            /* A limit depends on one way's time, a lead in downtime on both. */
+            bool is_race = doubt.type == OF_TAKEOVER && !ranks[i].is_settled &&
+                           compare_targets(ranks[i], ranks[chosen]) == 0;
             result->close_calls[result->n_close_calls++] = (struct cs_way_rival){
-                ranks[i].way, say_measure(arena, doubt)};
+                ranks[i].way, is_race ? cs_advice_language()->texts[CS_T_WAYS_MEASURE_EACH]
+                                      : say_measure(arena, doubt)};
         }
     }
 }

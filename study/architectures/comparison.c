@@ -71,7 +71,7 @@ static struct cs_compared run_years(struct comparing *all)
     /* Splitting would give one way other failures than the rest. */
     all->plan->options.method = cs_first_method(all->plan);
     all->plan->is_method_given = true;
-    all->plan->checks_singles = true;
+    all->plan->skips_check = true; /* it takes longer than the years; choice.h varies the rates */
     const struct cs_compared years = cs_years_compare(all->arena, all->plan, scenarios, all->count);
     if (years.comparison != NULL) {
         years.comparison->labels = labels;

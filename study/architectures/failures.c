@@ -328,6 +328,30 @@ static void translate_steps(struct cs_sketch *sketch, const struct cs_design *de
     }
 }
 
+/* A cluster restarts each service that has ended. Elsewhere, the repair has to. */
+static void add_restarts(struct cs_sketch *sketch, cJSON *entry)
+{
+    const struct cs_hazard_kind *crash = &cs_hazard_kinds[CS_HZ_COMPONENT_CRASH];
+    for (const cJSON *it = cs_sketch_first(entry, "Do"); it != NULL; it = it->next) {
+        const char *verb = cs_text_at(cs_json_member(it, "do"));
+        bool is_sql = cs_is_verb(verb, CS_V_KILL_SERVICE);
+        if ((!is_sql && !cs_is_verb(verb, CS_V_KILL_COMPONENT)) ||
+            !cs_sketch_mentions(it, sketch->slots[0].name)) {
+            continue;
+        }
+        cJSON *restart = cs_sketch_value(
+            sketch, "{'do':$,'computer':$}",
+            cs_verbs[is_sql ? CS_V_REPAIR_SERVICE : CS_V_START_SERVICE].name,
+            sketch->slots[0].name);
+        cs_sketch_copy(sketch, cs_sketch_append(sketch, entry, "Undo", restart), "component",
+                       cs_json_member(it, "component"));
+        if (cs_json_member(entry, "Repair") == NULL) {
+            put_time(sketch, entry, "Repair",
+                     &(struct cs_duration){crash->takes, CS_PROV_ASSUMED, crash->source}, NULL);
+        }
+    }
+}
+
 /* Whether one of the converted design's failures stands for this one of the original. */
 static bool is_replaced(const struct cs_sketch *sketch, const struct cs_hazard *hazard)
 {
@@ -350,6 +374,9 @@ static void carry_entry(struct cs_sketch *sketch, const struct cs_design *design
     if (is_own) {
         translate_steps(sketch, design, cs_json_member(entry, "Do"), was->steps);
         translate_steps(sketch, design, cs_json_member(entry, "Undo"), was->steps + was->n_strikes);
+    }
+    if (is_own && !cs_is_clustered(sketch->way) && sketch->present >= CS_WAY_PAIR) {
+        add_restarts(sketch, entry);
     }
     if (is_own && cs_sketch_load(sketch).design == NULL) {
         cs_sketch_put(sketch, cs_json_member(sketch->root, "Failures"), name, NULL);

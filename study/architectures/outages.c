@@ -114,15 +114,19 @@ static struct cs_way_loss worst_loss(const struct cs_weak_search *search)
     struct cs_way_loss worst = {0};
     for (size_t i = 0; i < losses.count; i++) {
         const struct cs_failure *it = losses.list[i].failure;
-        bool counts = cs_failure_rate(search->scenario->design, it) > 0.0 &&
+        /* Corruption is left out: it can destroy the data in every architecture. */
+        bool counts = it->fault.steps->verb != CS_V_CORRUPT_VOLUME &&
+                      cs_failure_rate(search->scenario->design, it) > 0.0 &&
                       it->after >= CS_AFTER_NODE && it->after <= CS_AFTER_NETWORK &&
                       !is_common_cause(search->scenario->design, it->fault.steps);
         bool is_unknown = cs_data_loss_after(search->scenario->design, &all, it->fault.steps,
                                              it->fault.n_steps)
                               .is_unknown;
         if (counts && worst.fault == NULL && (losses.list[i].most > 0 || is_unknown)) {
-            worst = (struct cs_way_loss){it->fault.name, it->title, it->after, losses.list[i].most,
-                                         is_unknown};
+            worst = (struct cs_way_loss){
+                it->fault.name, it->title,
+                it->after,      losses.list[i].most,
+                is_unknown,     it->after == CS_AFTER_NETWORK ? it->repair.name : NULL};
         }
     }
     return worst;

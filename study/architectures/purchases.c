@@ -96,14 +96,18 @@ bool cs_way_quote(struct cs_built_way *built, const struct cs_design *original, 
     const struct equipment needed = equipment_of(built->design, original);
     struct equipment owned = is_owned ? present : (struct equipment){{[SERVERS] = 1}};
     owned.of[SQL] = is_owned ? (int)original->sql.edition : owned.of[SQL];
-    struct cs_candidate list[ITEMS + 1];
+    struct cs_candidate list[2 * ITEMS + 1];
     size_t count = list_purchases(arena, needed, owned, list);
     list[count] = cs_candidate_of(CS_R_ARCHITECTURE);
     list[count].id = cs_arena_printf(arena, "%s:%s", list[count].id, way->type->id);
     list[count].title = CS_T_BUY_MIGRATION;
+    for (size_t i = 0; i < ITEMS; i++) { /* so that all ways have one currency */
+        list[count + 1 + i] = cs_candidate_of(items[i].remedy);
+        list[count + 1 + i].title = items[i].title;
+    }
     struct cs_upgrades quoted;
     if (!cs_upgrades_quote(built->source, original, wishes,
-                           &(struct cs_candidates){list, count + 1}, &quoted, diags)) {
+                           &(struct cs_candidates){list, count + 1 + ITEMS}, &quoted, diags)) {
         return false;
     }
     for (size_t i = 0; !way->is_present && i <= count; i++) {

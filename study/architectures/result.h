@@ -36,8 +36,9 @@ struct cs_way_outage {
 struct cs_way_loss {
     const char *fault, *title; /* as above; NULL: none destroys anything */
     enum cs_failure_type type;
-    cs_time most;    /* CS_TIME_MAX: all */
-    bool is_unknown; /* the design doesn't say whether there are backups */
+    cs_time most;       /* CS_TIME_MAX: all */
+    bool is_unknown;    /* the design doesn't say whether there are backups */
+    const char *repair; /* of a network: writes are lost when it ends a split brain; else NULL */
 };
 
 /* The installation in one architecture. */

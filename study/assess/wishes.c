@@ -283,6 +283,20 @@ static bool set_prices(struct cs_arena *arena, const struct cs_design *design,
     return true;
 }
 
+/* Those of other architectures are compared with these. */
+static bool check_other_prices(struct cs_arena *arena, const struct cs_change_cost *costs,
+                               size_t count, struct cs_upgrade_recipes *recipes,
+                               struct cs_diags *diags)
+{
+    bool fit = true;
+    for (size_t i = 0; fit && i < count; i++) {
+        fit = !cs_is_for_architecture(cs_remedy_find(costs[i].change)) ||
+              check_amount(arena, recipes, (struct cs_given_text){.file = "prices"}, &costs[i],
+                           diags);
+    }
+    return fit;
+}
+
 /* The sentence about ids that have a price, and no upgrade; NULL. */
 static const char *unused_prices(struct cs_arena *arena, const struct cs_design *design,
                                  const struct cs_change_cost *given, size_t n_given,
@@ -360,6 +374,8 @@ bool cs_apply_wishes(struct cs_arena *arena, const struct cs_design *design,
                                              ? read_prices(arena, wishes, recipes, diags)
                                              : NULL;
     if (given == NULL || !set_prices(arena, design, given, wishes->n_prices, recipes, diags) ||
+        !check_other_prices(arena, given, wishes->n_prices, recipes, diags) ||
+        !check_other_prices(arena, design->costs, (size_t)design->n_costs, recipes, diags) ||
         (budget.text != NULL && !read_budget(arena, budget, recipes, upgrades, diags))) {
         return false;
     }

@@ -387,12 +387,11 @@ bool cs_years_judge(struct cs_arena *arena, const struct cs_plan_of_years *plan,
                     const struct cs_campaign *campaign, struct cs_sizing *sizing)
 {
     add_review(arena, campaign->scenario, sizing);
-    if (sizing->partial) { /* whoever has pressed Ctrl-C does not wait for it */
+    if (sizing->partial || plan->skips_check) { /* nobody waits for it after Ctrl-C */
         cs_targets_judge(sizing);
         return true;
     }
-    const struct cs_opinion_options second = {.depth = plan->checks_singles ? 1 : CS_STATE_DEPTH,
-                                              .draws = OPINION_DRAWS};
+    const struct cs_opinion_options second = {.depth = CS_STATE_DEPTH, .draws = OPINION_DRAWS};
     bool agree = cs_campaign_judge(arena, campaign, &second, sizing);
     cs_targets_judge(sizing);
     return agree;

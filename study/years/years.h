@@ -20,7 +20,7 @@ struct cs_plan_of_years {
     uint32_t precision_ppm; /* 0: none is asked for */
     bool is_open_ended;     /* the precision alone says how long it is: `replications` is a limit */
     bool is_fitted;         /* the pilot says how long it is (enough.h): the same holds */
-    bool checks_singles;    /* the cross-check leaves out pairs of failures, which take longer */
+    bool skips_check;       /* the result has no analytic cross-check, and so no sensitivity */
     uint64_t shard, shards; /* the shard that is wanted: 1 ... shards; 0: all */
     const char *checkpoint; /* for the caller: the file to save it in, and to resume from; NULL */
     const char *part;       /* for the caller: the file to write the shard to; NULL */

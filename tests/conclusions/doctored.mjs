@@ -51,6 +51,9 @@ const dearer = command => of(command, ({ after }) => { after.price.cents += 1e8;
 /** @param {string} command */
 const inPlan = command => of(/ assess /, ({ testPlan }) => testPlan?.tests.push({ steps: [{ command }] }));
 
+/** @param {Doctor} edit */
+const ofWays = edit => of(/ --architectures /, ({ architectures }) => architectures.ways.forEach(edit));
+
 /** By the name of the check. @type {Record<string, Doctor>} */
 export const DOCTORS = {
     downtimeAsDesigned: moreDowntime(/ campaign /),
@@ -114,6 +117,17 @@ export const DOCTORS = {
     frequencyInAssess: moreMisses(1.01),
     pricesInAdvice: ofEach(/ --list/, 'changes', change => { change.price = 'EUR 1'; }),
     noNegativeGain: of(/ assess /, ({ summary }) => { summary.steps[0].gain = '-4 s'; }),
+    waysPassTheReview: ofEach(/ check ways/, 'findings', finding => { finding.severity = 'error'; }),
+    downtimeOfWays: ofWays(way => { way.downtimeYear_us *= 1.01; }),
+    outagesOfWays: ofWays(({ patching }) => { patching.outage_us += SECOND_US; }),
+    singlePointsOfWays: ofWays(({ singlePoints, patching }) => singlePoints.push(patching)),
+    dataAtRiskOfWays: ofWays(({ dataAtRisk }) => { dataAtRisk.loss_us /= 2; }),
+    targetsOfChoice: ofWays(({ targets }) => {
+        targets.forEach((/** @type {Json} */ target) => { target.value_us *= 2; });
+    }),
+    choiceIsTheBest: of(/ --architectures /, ({ architectures }) => {
+        architectures.choice = 'single-server';
+    }),
     describingChangesNothing: ofEach(/ compare /, 'differences', ({ designs }) => {
         const change = designs[1].downtimeYearChange_us;
         Object.keys(change).forEach(name => { change[name] += 1200 * SECOND_US; });

@@ -83,14 +83,14 @@ export const FLAWS = [
     },
     {
         name: 'no witness',
-        fits: options => options.nodes === undefined,
+        fits: options => isCluster(options) && options.nodes === undefined,
         options: { witness: 'none' },
         checks: ['CHK-QUORUM-WITNESS'],
         words: /(Add|Use)\s+a\s+(file\s+share\s+)?witness/,
     },
     {
         name: 'the witness beside a node',
-        fits: isSpread,
+        fits: options => isCluster(options) && isSpread(options),
         options: { 'witness': 'file-share', 'witness-in': 'A' },
         checks: ['CHK-DOMAIN-WITNESS'],
         words: /witness/i,

@@ -50,6 +50,8 @@ const SHAPES = [
     { 'template': 'xprotect', 'hosts': 2, 'rooms': 2, 'control-room': 'A' },
     { template: 'xprotect', sql: 'availability-group' },
     { template: 'xprotect', sql: 'availability-group', rooms: 2 },
+    { template: 'failover-pair' },
+    { template: 'failover-pair', rooms: 2 },
 ];
 
 /**
@@ -132,7 +134,7 @@ function chooseOptions(random) {
 function chooseTargets(random, options) {
     /** @type {Target[]} */
     const targets = [];
-    for (const subject of SUBJECTS[`${options.template}`] ?? []) {
+    for (const subject of SUBJECTS[isXProtect(options) ? 'xprotect' : `${options.template}`] ?? []) {
         let limits = LIMITS.filter(([, , , fits]) => fits(subject, options));
         const count = random.share(`targets of ${subject}`) < PROBABILITY.secondTarget ? 2 : 1;
         for (let i = 0; i < count; i++) {

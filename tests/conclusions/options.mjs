@@ -6,9 +6,12 @@
  */
 
 /** @param {Options} options */
-export const isCluster = options => options.nodes === undefined || `${options.nodes}`.includes(',');
+export const isPair = options => options.template === 'failover-pair';
 /** @param {Options} options */
-export const isXProtect = options => options.template === 'xprotect';
+export const isCluster = options =>
+    !isPair(options) && (options.nodes === undefined || `${options.nodes}`.includes(','));
+/** @param {Options} options */
+export const isXProtect = options => options.template === 'xprotect' || isPair(options);
 /** @param {Options} options */
 export const isSpread = options => Boolean(options.rooms ?? options.sites ?? options.racks);
 /** @param {Options} options */

@@ -1,5 +1,6 @@
 // What a property consists of, and the list of all.
 import adviceWorks from './properties/advice-works.mjs';
+import architectures from './properties/architectures.mjs';
 import commandsAgree from './properties/commands-agree.mjs';
 import flawsFound from './properties/flaws-found.mjs';
 import invariant from './properties/invariant.mjs';
@@ -33,4 +34,5 @@ export const PROPERTIES = {
     'worst': worst,
     'one-figure': oneFigure,
     'same-hardware': sameHardware,
+    'architectures': architectures,
 };

@@ -1,5 +1,5 @@
 // Parts that the generator plants because a test plan must be careful with them.
-import { hasReplicas, isCluster } from './options.mjs';
+import { hasReplicas, isCluster, isPair } from './options.mjs';
 
 /** @import { Options } from './options.mjs' */
 /** @import { Json } from './program.mjs' */
@@ -43,7 +43,7 @@ export const RISKY_PARTS = [
     },
     {
         name: 'ASSUMED-VMS', // what import calls a server that it hasn't seen
-        fits: options => !isCluster(options),
+        fits: options => !isCluster(options) && !isPair(options),
         options: { nodes: 'ASSUMED-VMS' },
         untouchable: true,
     },

@@ -299,7 +299,8 @@ Test(upgrades, refuse_invalid_wishes)
                                                  cases[i].forbidden != NULL,
                                                  &cases[i].price,
                                                  cases[i].price != NULL,
-                                                 NULL};
+                                                 NULL,
+                                                 false};
         cr_expect_eq(find(GUIDE, "Costs={node:EUR 9}", wishes).count, 0, "%s", cases[i].message);
         cr_assert_eq(diags.count, 1, "%s", cases[i].message);
         cr_expect_not_null(strstr(diags.kept[0].message, cases[i].message), "%s",

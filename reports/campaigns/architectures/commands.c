@@ -58,6 +58,12 @@ const char *cs_way_loss_run(struct cs_arena *arena, const struct cs_sizing_compa
     }
     struct cs_text command = begin(arena, "run", comparison, way);
     cs_shell_option(&command, "fault", way->loss.fault);
+    if (way->loss.repair != NULL && way->loss.most != CS_TIME_MAX) {
+        char span[32];
+        cs_shell_option(&command, "fault",
+                        cs_arena_printf(arena, "%s after %s", way->loss.repair,
+                                        cs_duration_text(way->loss.most, span, sizeof span)));
+    }
     cs_shell_option(&command, "target", "Configuration=data loss 0s");
     return cs_text_keep(arena, &command);
 }

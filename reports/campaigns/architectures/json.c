@@ -142,6 +142,13 @@ static void put_table(struct cs_text *out, const struct cs_document *words,
     cs_text_puts(out, "]}");
 }
 
+static void put_verdict(struct cs_text *out, const struct cs_document *words,
+                        const struct cs_architectures *all)
+{
+    cs_json_text(out, "headline", cs_say_way_headline(words, all));
+    cs_json_text(out, "sentence", cs_say_way_reason(words, all));
+}
+
 void cs_ways_json(struct cs_text *out, const struct cs_sizing_comparison *comparison)
 {
     static const char *const reasons[] = {"price", "downtime", "tie"};
@@ -150,12 +157,14 @@ void cs_ways_json(struct cs_text *out, const struct cs_sizing_comparison *compar
     const struct cs_document words = {.arena = cs_arena_new(CS_SIZING_MEMORY), .cover = &cover};
     const char *notes[CS_WAY_NOTES];
     cs_say_way_notes(&words, comparison, notes);
+    cs_json_begin(out, "screen", "{");
+    put_verdict(out, &words, all);
+    cs_text_puts(out, "}");
     cs_json_begin(out, "architectures", "{");
     cs_json_text(out, "service", all->choice->service->subject);
     cs_json_text(out, "choice", all->choice->type->id);
     cs_json_text(out, "reason", reasons[all->reason]);
-    cs_json_text(out, "headline", cs_say_way_headline(&words, all));
-    cs_json_text(out, "sentence", cs_say_way_reason(&words, all));
+    put_verdict(out, &words, all);
     cs_json_text(out, "certainty", cs_say_way_certainty(&words, all));
     cs_json_begin(out, "closeCalls", "[");
     for (size_t i = 0; i < all->n_close_calls; i++) {

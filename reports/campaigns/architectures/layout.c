@@ -1,6 +1,8 @@
 /* Lays out a comparison of architectures: the first screen, and the pages of a report. */
 #include "reports/campaigns/architectures/layout.h"
 
+#include <string.h>
+
 #include "reports/document/own_words.h"
 
 static void begin_table(struct cs_document *document, const struct cs_architectures *all,
@@ -36,9 +38,6 @@ static void tell_notes(struct cs_document *document, const struct cs_sizing_comp
     cs_tell_missed(document, &comparison->missed, comparison->designs[0]->years,
                    CS_T_SIZE_MISSED_CHANGES);
     (void)cs_tell_nothing_fails(document, comparison->designs, comparison->n_designs);
-    for (size_t i = 0; i < comparison->n_designs; i++) {
-        (void)cs_tell_check(document, comparison->designs[i], comparison->labels[i]);
-    }
 }
 
 void cs_tell_way_choice(struct cs_document *document, const struct cs_architectures *all)
@@ -93,7 +92,7 @@ void cs_tell_way_diagram(struct cs_document *document, const struct cs_way *way)
     struct cs_report *calm = CS_NEW(document->arena, struct cs_report);
     *calm = (struct cs_report){.story = way->calm, .cover = document->cover};
     document->report = calm;
-    cs_doc_picture(document, CS_PICTURE_DESIGN, cs_doc_fixed(document, CS_T_WEAK_DESIGN_SHOWS));
+    cs_doc_picture(document, CS_PICTURE_DESIGN, cs_doc_fixed(document, CS_T_WAYS_DIAGRAM));
     document->report = NULL;
 }
 
@@ -116,7 +115,20 @@ static void tell_commands(struct cs_document *document,
     }
 }
 
-static void tell_way(struct cs_document *document, const struct cs_way *way)
+/* The worst failure for each limit that it misses; NULL. */
+static const char *say_misses(const struct cs_document *words, const struct cs_way *way,
+                              size_t n_goals)
+{
+    const char *text = NULL;
+    for (const struct cs_goal_standing *it = way->standings; it < way->standings + n_goals; it++) {
+        if (it->n_missed_by > 0 && (text == NULL || strstr(text, it->missed_by[0]) == NULL)) {
+            text = cs_join(words, text, "; ", it->missed_by[0]);
+        }
+    }
+    return text;
+}
+
+static void tell_way(struct cs_document *document, const struct cs_way *way, size_t n_goals)
 {
     enum { CAUSES = 3 };
     const char *causes = NULL, *points = NULL, *purchases = NULL;
@@ -139,6 +151,7 @@ static void tell_way(struct cs_document *document, const struct cs_way *way)
     cs_doc_facts(document);
     cs_doc_fact(document, CS_T_WAYS_CAUSES, causes);
     cs_doc_fact(document, CS_T_WAYS_ROW_POINTS, points);
+    cs_doc_fact(document, CS_T_WAYS_MISSED_AFTER, say_misses(document, way, n_goals));
     cs_doc_fact(document, CS_T_WAYS_ROW_BUY, purchases);
     cs_doc_fact(document, CS_T_WAYS_IMPROVEMENTS,
                 cs_say_upgrades(document, way->improvements, way->n_improvements, "; "));
@@ -170,7 +183,7 @@ void cs_tell_ways(struct cs_document *document, const struct cs_sizing_compariso
     cs_doc_section(document, "ways", CS_T_WAYS_EACH);
     cs_doc_text(document, CS_INK_PLAIN, cs_doc_fixed(document, CS_T_WAYS_FAIRNESS));
     for (size_t i = 0; i < all->n_ways; i++) {
-        tell_way(document, &all->ways[i]);
+        tell_way(document, &all->ways[i], all->n_goals);
         if (is_terminal) {
             tell_commands(document, comparison, &all->ways[i]);
         }

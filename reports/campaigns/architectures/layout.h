@@ -21,7 +21,7 @@ void cs_tell_way_standing(struct cs_document *document, const struct cs_goal *go
 /* The diagram of a way's design. */
 void cs_tell_way_diagram(struct cs_document *document, const struct cs_way *way);
 
-/* The member "architectures" of a comparison. */
+/* The members "screen" and "architectures" of a comparison. */
 void cs_ways_json(struct cs_text *out, const struct cs_sizing_comparison *comparison);
 
 /* The members that a way has in comparisons and in assessments, in an object that is open. */

@@ -31,14 +31,15 @@ static bool is_verdict(const struct cs_pdf_words *cell)
            (cell->ink == CS_PDF_GOOD || cell->ink == CS_PDF_BAD || cell->ink == CS_PDF_DOUBT);
 }
 
-/* A verdict has a shape, where it stands for itself: at the end of a row, as the one before that,
+/* A verdict has a shape, where it stands for itself: among the verdicts that end a row,
  * or at its beginning. */
 static bool has_shape(const struct cs_pdf_table *table, size_t cell)
 {
     size_t column = cell % table->n_columns;
-    bool is_last = column + 1 == table->n_columns;
-    bool is_own = column == 0 || is_last ||
-                  (column + 2 == table->n_columns && is_verdict(&table->cells[cell + 1]));
+    bool is_own = true;
+    for (size_t next = 1; column > 0 && column + next < table->n_columns; next++) {
+        is_own = is_own && is_verdict(&table->cells[cell + next]);
+    }
     return is_own && !table->columns[column].is_end && is_verdict(&table->cells[cell]);
 }
 

@@ -2,7 +2,7 @@
 // reach, unless the result names that option as not tried.
 import { SHORT_YEARS } from '../design.mjs';
 import { familyOf, noise, outagesOf, subjectOf } from '../figures.mjs';
-import { hasDisks, isCluster, isSpread, isXProtect } from '../options.mjs';
+import { hasDisks, isCluster, isPair, isSpread, isXProtect } from '../options.mjs';
 import { assessed } from '../variants.mjs';
 
 /** @import { Check } from '../property.mjs' */
@@ -15,7 +15,7 @@ import { assessed } from '../variants.mjs';
  * @type {[string, (options: Options) => Options, (options: Options) => boolean][]}
  */
 const UPGRADES = [
-    ['cluster', () => ({ nodes: 'N1,N2' }), o => !isCluster(o)],
+    ['cluster', () => ({ nodes: 'N1,N2' }), o => !isCluster(o) && !isPair(o)],
     ['sql-cluster', () => ({ sql: 'cluster' }), o => o.sql === 'outside'],
     ['hypervisor-ha', () => ({ 'hypervisor-ha': true }), o => Boolean(o.hosts)],
     ['witness', () => ({ witness: 'file-share' }), o => o.witness === 'none'],
@@ -57,6 +57,7 @@ function noOptionMeetsIt(sample, expect) {
     const assessment = assessed(sample);
     const targets = /** @type {Json[]} */ (assessment.givenTargets)
         .map((target, i) => ({ ...target, ...assessment.after.givenTargets[i] }))
+        .map((target, i) => ({ ...target, result: assessment.architecture?.targets[i].result ?? target.result }))
         .filter(target => target.kind !== 'data loss'); // init has no option for it
     const excused = [...sample.forbidden, ...notTried(assessment)];
     let options = sample.options;

@@ -1,0 +1,89 @@
+/* tests/cli/architectures_test.c: `compare --architectures`, and architectures in `assess`. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/test/suite_support.h"
+
+#define SERVER   "@ init design d.json --template xprotect --nodes S >o; "
+#define CLUSTER  "@ init design d.json --template xprotect >o; "
+#define COMPARE  "@ compare d.json --architectures --years 100 --jobs 1 "
+#define ASSESS   "@ assess d.json --years 100 --jobs 1 "
+#define CHOICE   "--json | jq -c '.architectures | [.choice, .reason, .closeCalls[0].measure]'"
+#define TWO_WAYS "--forbid shared-storage --forbid witness "
+
+Test(architectures, the_cheapest_way_that_meets_the_targets_is_chosen)
+{
+    expect(SERVER COMPARE "--target 'Log in=99.5%' " CHOICE, 0,
+           "[\"single-server\",\"price\",null]");
+    expect(COMPARE "--target 'Log in=99.975%' --price architecture:failover-pair=9000 --price "
+                   "architecture:cluster=8000 " CHOICE,
+           0, "[\"cluster\",\"price\",\"the rate of ");
+}
+
+Test(architectures, a_lead_that_rests_on_assumed_times_is_too_close_to_call)
+{
+    expect(SERVER COMPARE CHOICE, 0, "[\"failover-pair\",\"tie\",\"the takeover time of ");
+}
+
+Test(architectures, the_first_screen_has_one_table_and_the_free_improvements)
+{
+    expect(SERVER COMPARE "--width 80 >s; grep -c -e '^Choose a' -e '^  Patching .* s .* s$' -e "
+                          "'^Free improvements included: Monitor' s",
+           0, "3\n");
+    expect(COMPARE TWO_WAYS "--price monitoring=4000 | grep -c Monitor", 1, "0\n");
+}
+
+Test(architectures, a_way_that_does_not_fit_has_a_reason)
+{
+    expect(SERVER COMPARE "--set 'XProtect.Product=XProtect Professional+' --width 900", 0,
+           "Not compared: a cluster with shared storage, because the design lacks one of its "
+           "requirements (CHK-XP-PRODUCT");
+    expect(COMPARE
+           "--forbid architecture --report r.html --report r.json --report r.svg --report r.csv",
+           0, "No other architecture could be compared.");
+}
+
+Test(architectures, designs_are_saved_and_never_replaced)
+{
+    expect(SERVER COMPARE TWO_WAYS "--save-designs w --report r.md >o; ls w; grep -c 'w/' r.md", 1,
+           "failover-pair.json\nsingle-server.json\n0\n");
+    expect("echo mine >w/single-server.json; " COMPARE "--save-designs w", 2,
+           "would replace w/single-server.json");
+    expect("cat w/single-server.json", 0, "mine\n");
+}
+
+Test(architectures, invalid_input_is_refused)
+{
+    expect(CLUSTER COMPARE "d.json", 2, "expected one design, found 2");
+    expect(COMPARE "--with Title=x", 2, "--with cannot be used with --architectures");
+    expect(COMPARE "--forbid architecture:clustre", 2, "architecture:cluster");
+    expect(COMPARE "--service cluster", 2, "not every architecture has it");
+    expect(COMPARE "--price 'architecture:cluster=EUR 1' --price 'failover-licence=USD 1'", 2,
+           "the same currency");
+    expect("@ compare d.json d.json --price node=1", 2, "--price requires --architectures");
+    expect("@ init design | @ compare - --architectures", 2, "needs a design with an XProtect");
+}
+
+#define FAST  "--target 'Log in=server 270s' "
+#define OTHER "--json | jq -c '[.verdict, (.architecture | .id, .reason, .price)]'"
+
+Test(architectures, assess_changes_it_if_nothing_else_meets_a_target)
+{
+    expect(SERVER ASSESS FAST "--save-architecture other.json " OTHER, 0,
+           "[\"out of reach\",\"failover-pair\",\"meets more\",null]");
+    expect("@ assess other.json --years 100 --quiet", 0, "meets");
+    expect(ASSESS FAST "--forbid architecture:failover-pair " OTHER, 0, "\"cluster\"");
+    expect(ASSESS FAST "--forbid architecture --save-architecture none.json --width 200", 1,
+           "none.json was not written");
+}
+
+#define MIRROR_ONLY                                                                                \
+    "--target 'Log in=99.975%' --forbid controller --forbid node --forbid switch --price "         \
+    "'mirror=EUR 18,000' "
+
+Test(architectures, assess_changes_it_if_that_is_cheaper)
+{
+    expect(CLUSTER ASSESS MIRROR_ONLY "--price failover-licence=6000 " OTHER, 0,
+           "[\"reachable\",\"failover-pair\",\"cheaper\",\"EUR 6,000\"]");
+    expect(ASSESS MIRROR_ONLY "--price failover-licence=20000 " OTHER, 0,
+           "[\"reachable\",null,null,null]");
+}

@@ -1,0 +1,159 @@
+// `campaign` and `run` on the saved designs confirm each figure of a comparison of architectures.
+import { Design, SHORT_YEARS } from '../design.mjs';
+import { downtimeOf, noise, outagesOf, range, subjectOf, time } from '../figures.mjs';
+import { isXProtect } from '../options.mjs';
+import { argumentsOf } from '../program.mjs';
+import { assessed } from '../variants.mjs';
+
+/** @import { Check, Expect } from '../property.mjs' */
+/** @import { Json } from '../program.mjs' */
+/** @import { Sample } from '../generator.mjs' */
+
+const YEARS = 100;
+
+/** @param {Sample} sample */
+const compared = ({ design }) =>
+    design.ask('compare', '--architectures', '--years', `${YEARS}`, '--save-designs', 'ways', '--jobs', '1');
+
+/**
+ * @param {Sample} sample
+ * @returns {Json[]}
+ */
+const waysOf = sample => (isXProtect(sample.options) ? compared(sample).architectures.ways : []);
+
+/**
+ * The result of a command that was printed.
+ * @param {Sample} sample
+ * @param {string} command
+ */
+const repeated = ({ design }, command) => design.program.json(
+    [...argumentsOf(command), ...command.includes(' run ') ? ['--runs', '1'] : [], '--jobs', '1']);
+
+/** Log-in at each workstation. @param {Json} run */
+const logIns = run => /** @type {Json[]} */ (run.services).filter(({ id }) => subjectOf(id) === 'Log in');
+
+/** @param {Json} service of a run */
+const lasts = service => Boolean(service.outages.at(-1)?.lasts);
+
+/** @param {Json} check */
+const errorsOf = check => /** @type {Json[]} */ (check.findings)
+    .filter(({ severity }) => severity === 'error').map(finding => finding.check);
+
+/** @type {Check} */
+function waysPassTheReview(sample, expect) {
+    const ways = waysOf(sample);
+    for (const way of ways) {
+        const check = sample.design.program.json(['check', way.file]);
+        const added = errorsOf(check).filter(id => !errorsOf(sample.design.check()).includes(id));
+        expect(added.length === 0, `${way.id} has the new errors ${added}`, compared(sample), check);
+    }
+    for (const { id, reason } of ways.length > 0 ? compared(sample).architectures.notCompared : []) {
+        expect(false, `${id} was left out, because ${reason}`, compared(sample));
+    }
+}
+
+/** @type {Check} */
+function downtimeOfWays(sample, expect) {
+    for (const way of waysOf(sample)) {
+        const campaign = repeated(sample, way.campaign);
+        const own = /** @type {Json[]} */ (campaign.services).filter(({ id }) => subjectOf(id) === 'Log in');
+        const mean = own.reduce((sum, service) => sum + service.downtimeYear_us.value, 0) / own.length;
+        expect(Math.abs(mean - way.downtimeYear_us) <= mean / 1000,
+            `${way.id} has ${time(way.downtimeYear_us)}, its campaign ${time(mean)}`, compared(sample), campaign);
+    }
+}
+
+/** @type {Check} */
+function outagesOfWays(sample, expect) {
+    for (const way of waysOf(sample)) {
+        for (const outage of [way.serverFailure, way.patching]) {
+            const run = repeated(sample, outage.command);
+            const longest = Math.max(...logIns(run).map(service => service.total_us));
+            expect(outage.lasts ? logIns(run).some(lasts) : longest === outage.outage_us, `${way.id} has ` +
+                `${time(outage.outage_us)} after ${outage.fault}, the run ${time(longest)}`, compared(sample), run);
+        }
+    }
+}
+
+/** @type {Check} */
+function singlePointsOfWays(sample, expect) {
+    for (const way of waysOf(sample)) {
+        for (const point of way.singlePoints) {
+            const run = repeated(sample, point.command);
+            expect(logIns(run).every(lasts), `${way.id} survives ${point.fault}`, compared(sample), run);
+        }
+    }
+}
+
+/** A machine that is only off loses nothing yet: the run warns of its destruction. @type {Check} */
+function dataAtRiskOfWays(sample, expect) {
+    /** @param {Json} run */
+    const loses = run => /** @type {string[]} */ (run.warnings ?? []).some(text => text.includes('is destroyed')) ||
+        /** @type {Json[]} */ (run.targets).some(({ kind, verdict }) => kind === 'dataLoss' && verdict === 'fail');
+    for (const { id, dataAtRisk: { command, loss_us: loss }, serverFailure } of waysOf(sample)) {
+        const run = repeated(sample, command ?? `${serverFailure.command} --target "Configuration=data loss 0s"`);
+        expect(loses(run) === (loss !== 0), `${id} has ${time(loss)} at risk`, compared(sample), run);
+        if (loss > 0) {
+            const allowed = repeated(sample, command.replace('loss 0s', `loss ${Math.ceil(loss / 1e6)}s`));
+            expect(!loses(allowed), `${id} loses more than ${time(loss)}`, compared(sample), allowed);
+        }
+    }
+}
+
+/**
+ * @param {Json} way
+ * @param {Design} design of the way
+ * @param {Json} result that has the way
+ * @param {Expect} expect
+ */
+function confirmTargets(way, design, result, expect) {
+    for (const target of way.targets) {
+        const name = `${way.id}, ${target.service} ${target.target}`;
+        if (target.kind === 'availability') {
+            const campaign = design.campaign(SHORT_YEARS);
+            const found = downtimeOf(campaign, target.service);
+            // The printed figure has its own noise, from half as many years at least.
+            expect(Math.abs(found.value - target.value_us) <= 2 * noise(found),
+                `${name}: ${time(target.value_us)}, but ${range(found)}`, result, campaign);
+        } else if (target.kind === 'outage') {
+            const weakPoints = design.weakPoints();
+            const missed = outagesOf(weakPoints, subjectOf(target.service)).some(outage => outage.missed);
+            expect(missed === (target.result === 'missed'), `${name} is not ${target.result}`, result, weakPoints);
+        }
+    }
+}
+
+/** Also of the architecture that assess recommends. @type {Check} */
+function targetsOfChoice(sample, expect) {
+    const { program } = sample.design;
+    const way = waysOf(sample).find(({ id }) => id === compared(sample).architectures.choice);
+    if (!way) {
+        return;
+    }
+    confirmTargets(way, new Design(program, `ways/${way.id}`), compared(sample), expect);
+    const assessment = assessed(sample);
+    if (assessment.architecture) {
+        program.write('other.json', assessment.architecture.design);
+        confirmTargets(assessment.architecture, new Design(program, 'other'), assessment, expect);
+    }
+}
+
+/** @type {Check} */
+function choiceIsTheBest(sample, expect) {
+    /** @param {Json} way */
+    const faults = way => /** @type {Json[]} */ (way.targets)
+        .reduce((sum, { result }) => sum + ['undecided', 'missed'].indexOf(result) + 1, 0);
+    const ways = waysOf(sample);
+    for (const way of ways) {
+        const { choice, reason } = compared(sample).architectures;
+        const chosen = ways.find(({ id }) => id === choice);
+        const isCheaper = (way.unpriced - chosen.unpriced || way.cents - chosen.cents) < 0;
+        expect(faults(way) >= faults(chosen) && !(reason === 'price' && faults(way) === 0 && isCheaper),
+            `${way.id} beats the choice, ${choice}`, compared(sample));
+    }
+}
+
+export default [
+    waysPassTheReview, downtimeOfWays, outagesOfWays, singlePointsOfWays, dataAtRiskOfWays, targetsOfChoice,
+    choiceIsTheBest,
+];
