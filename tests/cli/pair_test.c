@@ -70,6 +70,8 @@ static const struct row risks[] = {
     {FAULT("SplitPair"), "one of them loses any changes"},
     {FAULT("SplitPair") EXTERNAL_SQL, "with the same address and databases"},
     {FAULT("SplitPair") PAIR("SecondHeartbeatNetwork=1"), "At risk: Only the second heartbeat"},
+    {FAULT("FailDomain A") DOMAINS("Host", "B") SET("Hypervisor={HighAvailability: true}"),
+     "At risk: Both nodes now run on B"},
     {FAULT("BreakPairStart MS2"), "At risk: The services cannot start on MS2"},
     {SQL_CRASH PAIR("MaxLoop=1"), "At risk: MS1 has used all its restarts"},
 };

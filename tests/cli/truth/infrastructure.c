@@ -198,7 +198,7 @@ static bool is_true_risk(const struct facts *facts, const char *text, const stru
         return count(facts, "array/", NULL, "Serving", facts->end) == 1 &&
                count(facts, "array/", NULL, "InStep", facts->end) == 0;
     }
-    if (has(text, "All nodes now run on")) {
+    if (has(text, " nodes now run on")) {
         const char *host = domain_of(facts, fact->subject, facts->end);
         return host[0] != '\0' &&
                count_nodes(facts, host, facts->end) == count_nodes(facts, NULL, 0);
