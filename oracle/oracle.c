@@ -5,6 +5,7 @@
 #include "oracle/expect.h"
 #include "oracle/gaps.h"
 #include "oracle/observed/causes.h"
+#include "oracle/observed/pair.h"
 #include "oracle/rules/rule.h"
 #include "vocabulary/failure_types.h"
 
@@ -75,13 +76,16 @@ void cs_oracle_document(struct cs_text *out)
             cs_text_printf(
                 out, "\n### %s: %s\n\n- When: %s\n- Then: %s\n- Violated: %s\n- Source: %s\n",
                 rule->id, rule->title, rule->when, rule->then, rule->violation, rule->source);
+            if (families[i].rules[k].is_advisory) {
+                cs_text_puts(out, "- Advisory: a deviation is shown as undecided, and fails no run\n");
+            }
         }
     }
 }
 
 /* ---- sets of rules ---- */
 
-enum { SET_WORDS = 4 };
+enum { SET_WORDS = 5 };
 
 /* A bit for each rule, by its number. */
 struct cs_rule_set {
@@ -272,13 +276,18 @@ struct judge {
     struct cs_rule_set woken[WAKE_BITS];      /* by each bit of `wakes` */
     struct cs_rule_set busy;                  /* who has a duty */
     struct cs_case **settling;                /* ends with NULL */
+    size_t settling_count;
+    bool has_pair; /* the rules that need one are subscribed */
     struct cs_expects *expects;
     struct cs_judgement *result;
     size_t no_effect_room;
 };
 
-static void subscribe(struct judge *judge, const struct cs_case *of)
+static void subscribe(struct judge *judge, struct cs_case *of)
 {
+    if (of->code->settle != NULL) {
+        judge->settling[judge->settling_count++] = of;
+    }
     for (int kind = 0; kind < CS_KINDS; kind++) {
         set_rule(&judge->by_kind[kind], of->number, (of->code->kinds >> kind & 1) != 0);
     }
@@ -294,7 +303,7 @@ static void open_cases(struct judge *judge, struct cs_arena *arena)
 {
     CS_ASSERT(judge->count <= (size_t)SET_WORDS * 64);
     judge->settling = CS_NEW_ARRAY(arena, struct cs_case *, judge->count + 1);
-    for (size_t i = 0, settling = 0; i < judge->count; i++) {
+    for (size_t i = 0; i < judge->count; i++) {
         struct cs_case *of = &judge->cases[i];
         of->code = code_at(i);
         of->world = judge->world;
@@ -303,9 +312,18 @@ static void open_cases(struct judge *judge, struct cs_arena *arena)
         of->memory = of->code->memory > 0 ? cs_arena_take(arena, of->code->memory) : NULL;
         of->busy = &judge->busy;
         of->number = i;
-        subscribe(judge, of);
-        if (of->code->settle != NULL) {
-            judge->settling[settling++] = of;
+        if (!of->code->needs_pair) {
+            subscribe(judge, of);
+        }
+    }
+}
+
+static void subscribe_pair_rules(struct judge *judge)
+{
+    judge->has_pair = true;
+    for (size_t i = 0; i < judge->count; i++) {
+        if (judge->cases[i].code->needs_pair) {
+            subscribe(judge, &judge->cases[i]);
         }
     }
 }
@@ -416,6 +434,9 @@ static void take(struct judge *judge, const struct cs_record *record)
     }
     uint64_t disturbed = world->disturbed_seq;
     cs_told_update(world, record);
+    if (!judge->has_pair && cs_told_pair(world) != NULL) {
+        subscribe_pair_rules(judge);
+    }
     if (world->disturbed_seq != disturbed || cs_told_earlier_work(world, record)) {
         drop_fragile(judge, record->seq);
     }
@@ -439,7 +460,11 @@ static void conclude_rules(struct judge *judge)
         struct cs_case *of = &judge->cases[i];
         struct cs_rule_verdict *verdict = of->verdict;
         verdict->open = (uint32_t)of->duty_count;
-        if (verdict->failures > 0) {
+        if (verdict->failures > 0 && of->code->is_advisory) {
+            verdict->verdict = CS_VERDICT_UNDECIDED;
+            verdict->sentence = cs_arena_printf(judge->world->arena, "the run deviates from this advisory rule: %s", verdict->sentence);
+            result->rules_undecided++;
+        } else if (verdict->failures > 0) {
             verdict->verdict = CS_VERDICT_FAIL;
             result->rules_failed++;
         } else if (verdict->unseen > 0) {

@@ -3,6 +3,7 @@
 
 #include "oracle/observed/declare.h"
 #include "oracle/observed/infrastructure.h"
+#include "oracle/observed/pair.h"
 #include "oracle/observed/replicas.h"
 #include "oracle/observed/software.h"
 #include "sim/base/map.h"
@@ -624,6 +625,7 @@ static bool mends_another(const struct cs_record *fault, const struct cs_record 
         {"DamageDatabase", "Restore-SqlDatabase"},
         {"RemoveLogin", "AddLogin"},      {"KillInstance", "RepairInstance"},
         {"HangInstance", "RepairInstance"}, {"FailReplicaDisk", "RepairReplicaDisk"},
+        {"SplitPair", "MendPair"},        {"BreakPairStart", "RepairPairStart"},
     };
     for (size_t i = 0; i < CS_LEN(pairs); i++) {
         if (cs_same_text(repair->what, pairs[i][1])) {
@@ -811,6 +813,9 @@ void cs_told_update(struct cs_observed *world, const struct cs_record *record)
         cs_replicas_follow(world, record);
     } else if (record->kind == CS_KIND_NOTE && cs_same_text(record->rule, "A54")) {
         disturb(world, record); /* a replica asks for its role, as a person would */
+    }
+    if (world->counts[CS_OW_PAIR] > 0) {
+        cs_ow_pair_follow(world, record);
     }
     *world->answers = (struct cs_ow_answers){0};
 }

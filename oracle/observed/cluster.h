@@ -49,6 +49,10 @@ enum cs_ow_type {
     CS_OW_CERTIFICATE,
     CS_OW_EXTERNAL,
     CS_OW_MONITORING,
+    /* Management Server Failover (pair.h) */
+    CS_OW_PAIR,
+    CS_OW_PAIR_NODE,
+    CS_OW_PAIR_DATA,
     /* availability groups (replicas.h) */
     CS_OW_ENGINE,
     CS_OW_REPLICA,
@@ -87,7 +91,9 @@ struct cs_ow_ref {
     X(ACTIVE, "Active") X(IDLE, "Idle") X(EVICTED, "Evicted") X(PRIMARY, "PRIMARY") \
     X(SECONDARY, "SECONDARY") X(RESOLVING, "RESOLVING") X(SYNCHRONIZED, "SYNCHRONIZED") \
     X(SYNCHRONIZING, "SYNCHRONIZING") X(NOT_SYNCHRONIZING, "NOT SYNCHRONIZING") \
-    X(REVERTING, "REVERTING")
+    X(REVERTING, "REVERTING") X(STOP, "STOP") X(WAIT, "WAIT") X(SECOND, "SECOND") X(PRIM, "PRIM") \
+    X(ALONE, "ALONE") X(UPTODATE, "uptodate") X(NOT_UPTODATE, "not uptodate") \
+    X(RESYNCHRONIZING, "resynchronizing") X(INCOMPLETE, "incomplete")
 /* clang-format on */
 
 enum cs_ow_state {
@@ -384,12 +390,14 @@ struct cs_map;
 
 struct cs_ow_addresses;
 struct cs_ow_infrastructure;
+struct cs_ow_pair;
 
 struct cs_observed {
     struct cs_arena *arena;
     struct cs_ow_addresses *addresses; /* where they lead; filled when it is asked for */
     struct cs_ow_answers *answers;
     struct cs_ow_infrastructure *infrastructure; /* NULL if the trace tells of none */
+    struct cs_ow_pair *pair;                     /* likewise */
     uint64_t revision; /* grows with declarations, links and settings, which outdate answers */
     const struct cs_trace *trace;
     bool told[CS_KINDS]; /* kinds that are told after the beginning: others are not missing */

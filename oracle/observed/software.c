@@ -4,6 +4,7 @@
 #include "oracle/observed/declare.h"
 #include "oracle/observed/faults.h"
 
+#include "oracle/observed/pair.h"
 #include "oracle/observed/replicas.h"
 #include "sim/base/text.h"
 
@@ -441,6 +442,18 @@ bool cs_told_machine_runs(const struct cs_observed *world, struct cs_ow_ref mach
            world->things[CS_OW_COMPUTER][machine.index].state == CS_OWS_RUNNING;
 }
 
+/* A mirrored instance has no state of its own: its databases show whether it runs. */
+static bool has_open_database(const struct cs_observed *world, int instance)
+{
+    for (int i = 0; i < world->counts[CS_OW_DATABASE]; i++) {
+        const struct cs_ow_database *it = &world->databases[i];
+        if (it->instance == instance && it->state != CS_OWS_DB_OFFLINE) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool instance_works(const struct cs_observed *world, int instance)
 {
     if (instance < 0) {
@@ -452,6 +465,10 @@ static bool instance_works(const struct cs_observed *world, int instance)
     }
     if (it->node >= 0) {
         return cs_told_engine_works(world, it->node);
+    }
+    if (cs_told_pair_mirrors(world, instance)) {
+        return has_open_database(world, instance) &&
+               cs_told_fault(world, (struct cs_faults){.thing = {CS_OW_INSTANCE, instance}}) == NULL;
     }
     return it->computer < 0 ||
            (cs_told_machine_runs(world, (struct cs_ow_ref){CS_OW_COMPUTER, it->computer}) &&
@@ -641,6 +658,14 @@ static int names_role(const struct cs_observed *world, const char *host)
     return -1;
 }
 
+/* Whether it is the virtual name or address of a mirrored pair. */
+static bool names_pair(const struct cs_observed *world, const char *host)
+{
+    const struct cs_ow_pair *pair = cs_told_pair(world);
+    return pair != NULL &&
+           (hosts(host, pair->name) || (pair->address != NULL && hosts(host, pair->address)));
+}
+
 /* What the last addresses name: hundreds of components share a few, and equal texts of a trace
  * are stored once. */
 struct cs_ow_addresses {
@@ -686,6 +711,9 @@ bool cs_told_names_role(const struct cs_observed *world, const char *address)
         return true;
     }
     const struct named named = named_by(world, address);
+    if (cs_told_pair(world) != NULL) {
+        return names_pair(world, host_of(address));
+    }
     return named.role >= 0 || named.server >= 0;
 }
 
@@ -707,6 +735,10 @@ static bool leads_to(const struct cs_observed *world, const char *address,
                      struct cs_ow_ref *machine)
 {
     *machine = CS_OW_NOBODY;
+    if (cs_told_pair(world) != NULL && cs_told_names_role(world, address)) {
+        *machine = (struct cs_ow_ref){CS_OW_COMPUTER, cs_told_pair_server(world)};
+        return machine->index >= 0;
+    }
     if (address == NULL) {
         return true;
     }

@@ -81,7 +81,8 @@ bool cs_told_databases_ok(const struct cs_observed *world, int component);
 int cs_told_names_node(const struct cs_observed *world, const char *address);
 
 /* Whether an address is the one that the guide asks for: the name or IP address of the role with
- * the Management Server; where no cluster runs it, the computer's that does. None said: yes. */
+ * the Management Server; where no cluster runs it, that of the pair or computer that does. None
+ * said: yes. */
 bool cs_told_names_role(const struct cs_observed *world, const char *address);
 
 /* Whether XProtect has a user's account of its own, with access to the storage: as a network

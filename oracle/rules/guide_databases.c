@@ -2,6 +2,7 @@
  */
 #include "oracle/observed/faults.h"
 #include "oracle/observed/infrastructure.h"
+#include "oracle/observed/pair.h"
 #include "oracle/observed/replicas.h"
 #include "oracle/rules/guide_common.h"
 
@@ -169,6 +170,10 @@ static void see_one_copy(struct cs_case *of, const struct cs_record *record)
     if (record->kind == CS_KIND_LOSS && world->counts[CS_OW_REPLICA] > 0 &&
         cs_same_text(record->what, "forced failover")) {
         return; /* replicas have their own copies: AG-A46-LOSS judges that */
+    }
+    if (record->kind == CS_KIND_LOSS && world->object.type == CS_OW_PAIR_NODE &&
+        cs_told_pair_mirrors(world, it->instance)) {
+        return; /* so have the nodes of a pair: PAIR-M2-LOSS */
     }
     if (record->kind == CS_KIND_LOSS) { /* what it is for is said in the same instant */
         cs_duty_open(

@@ -2,6 +2,7 @@
 #include "oracle/observed/causes.h"
 #include "oracle/observed/faults.h"
 #include "oracle/observed/infrastructure.h"
+#include "oracle/observed/pair.h"
 #include "oracle/observed/placement.h"
 #include "oracle/observed/replicas.h"
 #include "oracle/rules/guide_common.h"
@@ -11,7 +12,7 @@
 static void settle_one_active(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
-    int active = 0;
+    int active = 0, on_leaders = 0;
     bool now = false;
     uint64_t seq = 0;
     for (int i = 0; i < world->counts[CS_OW_COPY] && world->software_dirty; i++) {
@@ -19,9 +20,14 @@ static void settle_one_active(struct cs_case *of)
         if (cs_told_is_a(world, it->component, CS_OWT_MANAGEMENT_SERVER) &&
             cs_told_copy_lives(it) && cs_told_machine_runs(world, it->machine)) {
             active++;
+            int node = cs_told_pair_node(world, (struct cs_ow_ref){CS_OW_COPY, i});
+            on_leaders += node >= 0 && cs_ow_leads(world->pair->nodes[node].state);
             now |= it->since == world->now;
             seq = it->seq > seq ? it->seq : seq;
         }
+    }
+    if (active == 2 && on_leaders == 2 && cs_told_pair_leaders(world) == 2) {
+        return; /* PAIR-ONE-LEADER judges a split brain */
     }
     if (active > 1 && now) {
         cs_case_broken(of, seq, world->now, "%d Management Servers are active at %s", active,
@@ -208,6 +214,14 @@ static void open_unaffected(struct cs_case *of, const struct cs_record *record,
             (what == CS_OWC_RECORDING || has_fresh_token(world, i))) {
             cs_duty_open(of, (struct cs_duty){.who = i, .since = record->t_us, .seq = record->seq,
                 .due = record->t_us + during});
+        }
+    }
+    /* What was done earlier in this instant has not reached the clients yet. */
+    for (const struct cs_record *it = record;
+         it != world->trace->records && it->t_us == record->t_us; it--) {
+        if (it->kind == CS_KIND_FAULT || it->kind == CS_KIND_ACTION) {
+            const char *target = it->kind == CS_KIND_FAULT ? it->subject : it->object;
+            excuse_near(of, cs_told_find(world, target));
         }
     }
 }
@@ -674,7 +688,8 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "GUIDE p.5: one active management server per surveillance setup, others may be set up to "
       "take over; xprotect-facts X14, X186",
       "a copy of the Management Server starts, runs or waits on a running machine",
-      "no other copy does, wherever it is installed and whoever started it",
+      "no other copy does, wherever it is installed and whoever started it, except on the other "
+      "node of a mirrored pair in a split brain",
       "two copies at the same time"},
      .settle = settle_one_active},
     {{"GUIDE-P5-TAKEOVER", "When its node fails, the Management Server fails over to another node",

@@ -33,6 +33,11 @@ struct cs_rule_code {
     /* The time of a duty has passed: the world is as it was at the end of that instant. The duty
      * is gone afterwards. NULL: the duty was kept. */
     void (*due)(struct cs_case *of, const struct cs_duty *duty);
+    /* Its source is about a related product. A deviation counts among the verdict's `failures` and
+     * is shown, but leaves the rule undecided, so it fails no run. */
+    bool is_advisory;
+    /* It sees nothing of a trace without a complete mirrored pair, and so may rely on one. */
+    bool needs_pair;
 };
 
 #define CS_SEES(kind) (UINT32_C(1) << CS_KIND_##kind)

@@ -1,6 +1,7 @@
 /* oracle/rules/sql.c: SQL Server as a failover cluster instance: what is noticed and acted on at
  * which FailureConditionLevel, how databases come back, and who uses them. */
 #include "oracle/observed/causes.h"
+#include "oracle/observed/pair.h"
 #include "oracle/rules/guide_common.h"
 #include "oracle/rules/rule.h"
 #include "oracle/observed/faults.h"
@@ -481,13 +482,14 @@ static bool has_databases(const struct cs_observed *world, const struct cs_ow_co
 static void settle_away(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
+    bool has_two_copies = cs_told_pair_leaders(world) == 2 && world->pair->instance >= 0;
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
         if (!uses(world, i)) {
             continue;
         }
         const struct cs_ow_copy *it = &world->copies[i];
         struct cs_duty *duty = cs_duty_find(of, i, 0);
-        bool lacks = it->state == CS_OWS_RUNNING &&
+        bool lacks = it->state == CS_OWS_RUNNING && !has_two_copies &&
                      !has_databases(world, it) &&
                      cs_told_machine_runs(world, it->machine);
         if (lacks && duty == NULL) {
@@ -843,7 +845,8 @@ const struct cs_rule_code cs_rules_sql[] = {
     {{"SQL-O77-AWAY", "Components detect that their database is unavailable",
       "facts O77, 7.4.a, SQL client pages (the connection is broken); xprotect-facts X82; the "
       "limit of 1 min (call timeouts) is assumed",
-      "a database is not ONLINE, or its instance does not respond",
+      "a database is not ONLINE, or its instance does not respond. Not if both nodes of a pair "
+      "have it: the trace shows only one copy",
       "after 1 min no copy of a component that uses it is Running", "one of them is Running"},
      .settle = settle_away,
      .due = due_away},

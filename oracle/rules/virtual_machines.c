@@ -109,6 +109,8 @@ static void see_power(struct cs_case *of, const struct cs_record *record, int ma
     bool restarted = cs_ow_is_a(record->from, "hypervisor/");
     if (cs_same_text(record->what, "PowerLoss") && cs_told_is_consequence(record)) {
         await_restart(of, record, machine, of->world->infrastructure->restart_time.least);
+    } else if (record->kind == CS_KIND_NOTE && cs_same_text(record->to, "PowerOn")) {
+        await_restart(of, record, machine, 0); /* its own fault kept it from being restarted */
     } else if (restarted && duty != NULL && record->t_us < duty->since + duty->number) {
         cs_case_broken(
             of, record->seq, record->t_us,
@@ -431,7 +433,7 @@ const struct cs_rule_code cs_rules_virtual_machines[] = {
       "within RestartTime of when one has. Not if it is a computer, and nodes that wait need all "
       "free places",
       "it is switched on earlier, or stays off"},
-     .kinds = HOSTS,
+     .kinds = HOSTS | CS_SEES(NOTE),
      .wakes = CS_WITH_INFRASTRUCTURE,
      .see = see_restart,
      .due = due_restart},

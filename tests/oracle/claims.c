@@ -6,13 +6,18 @@
 static const struct {
     const struct claim *claims;
     const size_t *count;
-} all[] = {
-    {claims_safe, &claims_safe_count},        {claims_told, &claims_told_count},
-    {claims_more, &claims_more_count},        {claims_nodes, &claims_nodes_count},
-    {claims_joins, &claims_joins_count},      {claims_sql, &claims_sql_count},
-    {claims_guide, &claims_guide_count},      {claims_domain, &claims_domain_count},
-    {claims_storage, &claims_storage_count},  {claims_infrastructure, &claims_infrastructure_count},
-    {claims_replicas, &claims_replicas_count}};
+} all[] = {{claims_safe, &claims_safe_count},
+           {claims_told, &claims_told_count},
+           {claims_more, &claims_more_count},
+           {claims_nodes, &claims_nodes_count},
+           {claims_joins, &claims_joins_count},
+           {claims_sql, &claims_sql_count},
+           {claims_guide, &claims_guide_count},
+           {claims_domain, &claims_domain_count},
+           {claims_storage, &claims_storage_count},
+           {claims_infrastructure, &claims_infrastructure_count},
+           {claims_replicas, &claims_replicas_count},
+           {claims_pair, &claims_pair_count}};
 
 const struct claim *claim_at(size_t index)
 {

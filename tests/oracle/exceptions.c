@@ -2,6 +2,8 @@
  * another node, role or service: removing it would not show that the exception is too wide. */
 #include "tests/oracle/exceptions.h"
 
+#include "tests/oracle/pair_tale.h"
+
 /* clang-format off */
 #define TWO   {2, true, "2019", NULL}
 #define BARE  {2, false, "2019", NULL}
@@ -128,6 +130,13 @@
 #define UNPLUGGED STATE("10", "interface/N1 - Public", "Up", "Failed")
 
 const struct claim exception_edges[] = {
+    {"SQL-O77-AWAY", TWO,
+     MIRRORED "0 link component/Management Server~database/Db~~~uses\n" SPLIT_BRAIN
+              "50 state database/Db~~ONLINE~OFFLINE~x\n",
+     "SECOND~ALONE", "SECOND~WAIT", 200},
+    {"GUIDE-P5-ONE-ACTIVE", TWO,
+     PAIR SPLIT_BRAIN SERVICE("50", "Management Server on B", "Stopped", "Starting"),
+     "SECOND~ALONE", "SECOND~WAIT", 60},
     /* log-in doesn't need the Report Server, nor IIS on another node or after it was started */
     {"GUIDE-P7-MITIGATED", TWO, SOFTWARE WEB("IIS", "node/N2") WEB_STOPPED("5") NO_LOG_IN,
      "~IIS~", "~Report Server~", 700},

@@ -47,9 +47,9 @@ static void judge_doctored(struct cs_arena *arena, const struct base *base,
         arena, doctored_trace(arena, base->trace, doctoring));
     bool any = false;
     for (size_t i = 0; i < judgement->rule_count; i++) {
-        bool fails = judgement->rules[i].verdict == CS_VERDICT_FAIL;
-        proven[i] |= fails && base->judgement->rules[i].verdict != CS_VERDICT_FAIL;
-        any |= fails;
+        bool fails = judgement->rules[i].failures > 0;
+        proven[i] |= fails && base->judgement->rules[i].failures == 0;
+        any |= judgement->rules[i].verdict == CS_VERDICT_FAIL;
     }
     cr_expect(!any || judgement->exit_status == 1, "%s: %s", base->name, doctoring->text);
 }

@@ -19,9 +19,12 @@ static void prove(const struct claim *claim)
     struct cs_judgement *broken =
         cs_oracle_judge(arena, tell(arena, &claim->fixture, wrong, claim->end_s));
     verdict = verdict_on(broken, claim->rule);
-    cr_expect(verdict->verdict == CS_VERDICT_FAIL && verdict->failed_seq > 0,
+    bool is_advisory = strstr(verdict->rule->source, "assumed for Milestone's product") != NULL;
+    cr_expect(verdict->verdict == (is_advisory ? CS_VERDICT_UNDECIDED : CS_VERDICT_FAIL) &&
+                  verdict->failed_seq > 0,
               "%s should fail: %s", claim->rule, cs_verdict_text(verdict->verdict));
-    cr_expect(broken->exit_status == 1, "%s: a failed rule fails the run", claim->rule);
+    cr_expect(broken->exit_status == (broken->rules_failed > 0),
+              "%s: a failed rule fails the run, and a deviation does not", claim->rule);
     cs_arena_free(arena);
 }
 

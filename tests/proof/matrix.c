@@ -34,9 +34,9 @@ static void run_library(struct cs_arena *kept)
         struct base base = base_of_scenario(arena, library.names[library.count], NULL);
         for (size_t i = 0; i < library.rules; i++) {
             const struct cs_rule_verdict *verdict = &base.judgement->rules[i];
-            library.exercised[library.count][i] = verdict->verdict == CS_VERDICT_FAIL ? 2
-                                                  : verdict->exercised > 0            ? 1
-                                                                                      : 0;
+            library.exercised[library.count][i] = verdict->failures > 0    ? 2
+                                                  : verdict->exercised > 0 ? 1
+                                                                           : 0;
         }
         sample_base(&library.sample, &base, EACH);
         cs_arena_free(arena);

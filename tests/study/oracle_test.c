@@ -55,9 +55,9 @@ static void judge(struct check *check, size_t first, size_t second, cs_time gap)
     for (size_t i = 0; i < judgement->rule_count; i++) {
         const struct cs_rule_verdict *it = &judgement->rules[i];
         check->applied[i] |= it->exercised > 0;
-        if (it->verdict == CS_VERDICT_FAIL && is_known_hazard(it->rule, faults)) {
+        if (it->failures > 0 && is_known_hazard(it->rule, faults)) {
             check->hazards++;
-        } else if (it->verdict == CS_VERDICT_FAIL) {
+        } else if (it->failures > 0) {
             check->violations++;
             (void)fprintf(stderr, "%s: %s: --fault '%s' --fault '%s after %" PRId64 "ms': %s\n",
                           it->rule->id, check->design, faults[0].operation->name,

@@ -120,7 +120,7 @@ static void judge(const struct work *work, const struct cs_trace *trace, bool pe
     char sentence[CS_FAILURE_SENTENCE];
     for (size_t i = 0; i < judgement->rule_count; i++) {
         const struct cs_rule_verdict *verdict = &judgement->rules[i];
-        if (verdict->verdict == CS_VERDICT_FAIL) {
+        if (verdict->failures > 0) { /* also of an advisory rule */
             fail(work, verdict->rule->id, permuted, verdict->sentence);
         }
     }
