@@ -61,7 +61,7 @@ static enum cs_verb_id some_verb(struct maker *m)
     while (draw >= m->swarm.weight[family]) {
         draw -= m->swarm.weight[family++];
     }
-    uint64_t verbs = m->replicas.groups > 0 ? CS_VERBS
+    uint64_t verbs = m->replicas.groups > 0 ? FIRST_OF_PAIRS
                      : m->extended          ? FIRST_OF_REPLICAS
                                             : FIRST_EXTENDED;
     for (;;) {

@@ -108,6 +108,15 @@ static void choose_times(struct maker *m)
     s->repaired_within = at_most(s->repaired_within, m->until);
 }
 
+/* A pair takes minutes for what a cluster does in seconds. */
+static void choose_pair(struct maker *m)
+{
+    m->swarm.properties[CS_SCOPE_PAIR] = ONE_OF(m, 0, 15, 30, 60);
+    m->swarm.hot_for *= 3;
+    m->until *= m->until < CS_HOUR ? 4 : 1;
+    m->disks = 0;
+}
+
 /* ---- The scenario ---- */
 
 void cs_random_scenario_of_kind(struct cs_text *out, uint64_t seed, unsigned kind)
@@ -115,7 +124,8 @@ void cs_random_scenario_of_kind(struct cs_text *out, uint64_t seed, unsigned kin
     struct maker m = {.stream = cs_stream_named(seed, 0, "random"),
                       .soft = cs_stream_named(seed, 0, "random/software"),
                       .out = out};
-    bool has_replicas = (kind & CS_RANDOM_REPLICAS) != 0;
+    bool has_pair = (kind & CS_RANDOM_PAIR) != 0;
+    bool has_replicas = (kind & CS_RANDOM_REPLICAS) != 0 && !has_pair;
     m.extended = (kind & CS_RANDOM_EXTENDED) != 0;
     m.healing = chance(&m, 40) && !has_replicas;
     m.software = cs_stream_below(&m.soft, 100) < 50 || has_replicas;
@@ -131,6 +141,11 @@ void cs_random_scenario_of_kind(struct cs_text *out, uint64_t seed, unsigned kin
     cs_text_printf(out, "\"startsAt\": \"%02d:00\",\n\"design\": ", (int)(m.starts_at / CS_HOUR));
     size_t design = out->length;
     put(&m, "{\"Title\": \"random\",\n");
+    if (has_pair) {
+        choose_pair(&m);
+        cs_put_pair(&m);
+        return;
+    }
     cs_put_cluster(&m);
     cs_put_networks(&m);
     cs_put_storage(&m);
@@ -155,5 +170,6 @@ void cs_random_scenario(struct cs_text *out, uint64_t seed)
     struct cs_stream kind = cs_stream_named(seed, 0, "random/extended");
     unsigned extended = cs_stream_below(&kind, 100) < 40 ? CS_RANDOM_EXTENDED : 0;
     unsigned replicas = cs_stream_below(&kind, 100) < 15 ? CS_RANDOM_REPLICAS : 0;
-    cs_random_scenario_of_kind(out, seed, extended | replicas);
+    bool has_pair = cs_stream_below(&kind, 100) < 5 || seed / CS_RANDOM_PAIR_SEEDS == 1;
+    cs_random_scenario_of_kind(out, seed, extended | replicas | (has_pair ? CS_RANDOM_PAIR : 0));
 }

@@ -13,9 +13,13 @@
  * all of them allowed to have no effect, mostly over minutes. */
 void cs_random_scenario(struct cs_text *out, uint64_t seed);
 
+/* So many seeds, from this one on, all give a mirrored pair. One in 20 of the others does. */
+#define CS_RANDOM_PAIR_SEEDS UINT64_C(1000000000)
+
 enum cs_random_feature {
     CS_RANDOM_EXTENDED = 1, /* it may have infrastructure */
-    CS_RANDOM_REPLICAS = 2  /* it has availability groups */
+    CS_RANDOM_REPLICAS = 2, /* it has availability groups */
+    CS_RANDOM_PAIR = 4      /* it has Management Server Failover, and so no cluster and no groups */
 };
 
 /* The same, but the caller says of what kind it is, and not the seed. */

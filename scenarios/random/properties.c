@@ -81,6 +81,22 @@ static const struct {
     {CS_P_ASYNCHRONOUS_LAG, {0, 1, 1000000, 5000000, 600000000}},
     {CS_P_LOG_SPACE, {0, 1, 10, 100, 1000}},
     {CS_P_CLIENT_CONNECT_TIMEOUT, {0, 15, 21, 22, 60}},
+    {CS_P_PAIR_HEARTBEAT, {500000, 700000, 1000000, 2000001, 5000000}},
+    {CS_P_PAIR_TIMEOUT, {6000000, 10000000, 30000001, 60000000, 300000000}},
+    {CS_P_PROCESS_POLL, {0, 1000000, 7654321, 30000000, 120000000}},
+    {CS_P_POOL_POLL, {0, 1000000, 7654321, 10000000, 120000000}},
+    {CS_P_MAX_LOOP, {0, 0, 1, 1, 2}},
+    {CS_P_LOOP_INTERVAL, {1000000, 60000000, 300000000, 600000000, 3600000000}},
+    {CS_P_SERVICE_PAUSE, {0, 1, 1000000, 5000000, 60000000}},
+    {CS_P_START_AT_BOOT, {0, 0, 0, 0, 1}},
+    {CS_P_PAIR_FAILOVER, {0, 0, 0, 1, 1}},
+    {CS_P_SECOND_HEARTBEAT, {0, 1, 1, 1, 1}},
+    {CS_P_INTERFACE_CHECKER, {0, 0, 0, 0, 1}},
+    {CS_P_SYNC_DELTA, {0, 1000000, 120000000, 600000000, 86400000000}},
+    {CS_P_REPLICATED_MB, {1, 100, 1000, 5000, 30000}},
+    {CS_P_COPY_RATE, {50000, 92600, 277777, 1000000, 10000000}},
+    {CS_P_UNFLUSHED_WRITES, {0, 1, 1000000, 5000000, 60000000}},
+    {CS_P_LICENSED, {0, 0, 1, 1, 1}},
 };
 
 /* Whether resources of this type, or none in particular, have the property. */
@@ -89,6 +105,9 @@ static bool has(const struct maker *m, enum cs_prop_id property, int type)
     bool fits = type == CS_NONE || cs_prop_fits((int)property, (enum cs_type_id)type);
     if (cs_props[property].owner == CS_TYPE_AVAILABILITY_GROUP) {
         return type == CS_TYPE_AVAILABILITY_GROUP;
+    }
+    if (cs_props[property].scope == CS_SCOPE_PAIR) {
+        return true;
     }
     return fits && cs_props[property].defaults[m->windows] != CS_ABSENT &&
            (property != CS_P_NODE_WEIGHT || !m->healing) && /* somebody must have a vote */
@@ -185,7 +204,10 @@ void cs_put_set_property(struct maker *m, const struct objects *o)
         }
         return;
     }
-    size_t count = CS_LEN(tried); /* those of availability groups are the last */
+    size_t count = CS_LEN(tried); /* those of availability groups and of pairs are the last */
+    while (cs_props[tried[count - 1].property].scope == CS_SCOPE_PAIR) {
+        count--;
+    }
     while (m->replicas.groups == 0 &&
            cs_props[tried[count - 1].property].owner == CS_TYPE_AVAILABILITY_GROUP) {
         count--;
