@@ -77,7 +77,7 @@ void cs_oracle_document(struct cs_text *out)
                 out, "\n### %s: %s\n\n- When: %s\n- Then: %s\n- Violated: %s\n- Source: %s\n",
                 rule->id, rule->title, rule->when, rule->then, rule->violation, rule->source);
             if (families[i].rules[k].is_advisory) {
-                cs_text_puts(out, "- Advisory: a deviation is shown as undecided, and fails no run\n");
+                cs_text_puts(out, "- Advisory: a deviation is undecided, and fails no run\n");
             }
         }
     }
@@ -462,7 +462,9 @@ static void conclude_rules(struct judge *judge)
         verdict->open = (uint32_t)of->duty_count;
         if (verdict->failures > 0 && of->code->is_advisory) {
             verdict->verdict = CS_VERDICT_UNDECIDED;
-            verdict->sentence = cs_arena_printf(judge->world->arena, "the run deviates from this advisory rule: %s", verdict->sentence);
+            verdict->sentence = cs_arena_printf(judge->world->arena,
+                                                "the run deviates from this advisory rule: %s",
+                                                verdict->sentence);
             result->rules_undecided++;
         } else if (verdict->failures > 0) {
             verdict->verdict = CS_VERDICT_FAIL;

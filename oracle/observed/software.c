@@ -467,8 +467,8 @@ static bool instance_works(const struct cs_observed *world, int instance)
         return cs_told_engine_works(world, it->node);
     }
     if (cs_told_pair_mirrors(world, instance)) {
-        return has_open_database(world, instance) &&
-               cs_told_fault(world, (struct cs_faults){.thing = {CS_OW_INSTANCE, instance}}) == NULL;
+        struct cs_faults own = {.thing = {CS_OW_INSTANCE, instance}};
+        return has_open_database(world, instance) && cs_told_fault(world, own) == NULL;
     }
     return it->computer < 0 ||
            (cs_told_machine_runs(world, (struct cs_ow_ref){CS_OW_COMPUTER, it->computer}) &&
@@ -856,6 +856,11 @@ static bool software_can_run(const struct cs_observed *world)
 {
     cs_time since = 0;
     struct cs_faults apart = {.types = CS_OF(HOST) | CS_OF(SERVICE) | CS_OF(DISK)};
+    for (int i = 0; i < 2 && cs_told_pair(world) != NULL; i++) {
+        if (cs_told_pair_host(world, i) == CS_OWS_OFF) { /* like a cluster's node */
+            apart.thing = (struct cs_ow_ref){CS_OW_COMPUTER, world->pair->nodes[i].computer};
+        }
+    }
     return cs_told_nothing_but(world, apart) && !cs_told_old_addresses(world) &&
            cs_told_domain_up(world, &since) && cs_told_one_version(world) &&
            cs_told_account_ok(world);

@@ -7,33 +7,34 @@
         2, true, "2019", NULL                                                                      \
     }
 
-#define ACTS(t, n, verb, options) t " action action/a" t "~pair-node/" n "~~" options "~" verb "\n"
-#define DATA(t, n, from, to)      t " state pair-data/" n "~~" from "~" to "~x\n"
-#define LOSS(t, n, why, time)     t " loss database/Db~pair-node/" n "~~~" why "~" time "\n"
-#define STOPS(t, n)               t " wait pair-node/" n "~~~~ServiceStopTime~" t "s\n"
-#define OFF(n, role)              "10 state computer/" n "~~Running~Off~x\n" NODE("10", n, role, "STOP")
-#define BOOTS(n)                  "100 state computer/" n "~~Booting~Running~x\n" NODE("100", n, "STOP", "WAIT")
-#define TAKEOVER                  OFF("A", "PRIM") NODE("40", "B", "SECOND", "ALONE")
-#define COPIES                    DATA("110", "A", "uptodate", "resynchronizing")
-#define COPIED                    DATA("120", "A", "resynchronizing", "uptodate")
-#define SYNCHRONIZED              NODE("120", "A", "WAIT", "SECOND") NODE("120", "B", "ALONE", "PRIM")
-#define RETURN                    TAKEOVER BOOTS("A") COPIES COPIED SYNCHRONIZED
-#define BLACKOUT                  OFF("A", "PRIM") OFF("B", "SECOND")
-#define FORCED                                                                                     \
-    BLACKOUT BOOTS("B") ACTS("105", "B", "Start-PairNode", "allowDataLoss")                        \
-        NODE("105", "B", "WAIT", "ALONE")
-#define MENDED   "100 repair pair/V~~~~MendPair\n100 detect pair-node/B~~~~split brain\n"
-#define YIELDS   NODE("105", "B", "ALONE", "WAIT")
-#define CRASH    SERVICE("10", "Management Server on A", "Running", "Stopped")
-#define FOUND    "20 detect pair-node/A~component/Management Server on A~~~process\n"
+/* clang-format off */
+#define ACTS(t, n, verb, options) t " action action/a" t "~pair-node/" n "~~" options "~" verb \
+    "\n"
+#define DATA(t, n, from, to) t " state pair-data/" n "~~" from "~" to "~x\n"
+#define LOSS(t, n, why, time) t " loss database/Db~pair-node/" n "~~~" why "~" time "\n"
+#define STOPS(t, n) t " wait pair-node/" n "~~~~ServiceStopTime~" t "s\n"
+#define OFF(n, role) "10 state computer/" n "~~Running~Off~x\n" NODE("10", n, role, "STOP")
+#define BOOTS(n) "100 state computer/" n "~~Booting~Running~x\n" NODE("100", n, "STOP", "WAIT")
+#define TAKEOVER OFF("A", "PRIM") NODE("40", "B", "SECOND", "ALONE")
+#define COPIES DATA("110", "A", "uptodate", "resynchronizing")
+#define COPIED DATA("120", "A", "resynchronizing", "uptodate")
+#define SYNCHRONIZED NODE("120", "A", "WAIT", "SECOND") NODE("120", "B", "ALONE", "PRIM")
+#define RETURN TAKEOVER BOOTS("A") COPIES COPIED SYNCHRONIZED
+#define BLACKOUT OFF("A", "PRIM") OFF("B", "SECOND")
+#define FORCED BLACKOUT BOOTS("B") ACTS("105", "B", "Start-PairNode", "allowDataLoss") \
+    NODE("105", "B", "WAIT", "ALONE")
+#define MENDED "100 repair pair/V~~~~MendPair\n100 detect pair-node/B~~~~split brain\n"
+#define YIELDS NODE("105", "B", "ALONE", "WAIT")
+#define CRASH SERVICE("10", "Management Server on A", "Running", "Stopped")
+#define FOUND "20 detect pair-node/A~component/Management Server on A~~~process\n"
 #define HANDOVER NODE("20", "A", "PRIM", "STOP") NODE("20", "B", "SECOND", "ALONE")
-#define STARTS                                                                                     \
-    SERVICE("50", "Management Server on B", "Stopped", "Starting")                                 \
+#define STARTS SERVICE("50", "Management Server on B", "Stopped", "Starting") \
     SERVICE("60", "Event Server on B", "Stopped", "Starting")
-#define CHECKER                                                                                    \
-    "0 declare computer/X~cluster/C~~~computer\n0 link pair/V~computer/X~~~pings\n5 state "        \
+#define CHECKER \
+    "0 declare computer/X~cluster/C~~~computer\n0 link pair/V~computer/X~~~pings\n5 state " \
     "computer/X~~Booting~Running~x\n"
 #define SERVES "60 work client/Log in~computer/B~not working~working~x\n"
+/* clang-format on */
 
 const struct claim claims_pair[] = {
     {"PAIR-M9-STATES", TWO, MIRRORED RETURN, COPIED, "", 200},
