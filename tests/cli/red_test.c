@@ -15,6 +15,7 @@
 #define COMPONENT(name)   "XProtect.Components[" name "]"
 #define AG1               "Groups[SQL Server].Resources[AG1]"
 #define SECONDARY         "SqlServer.AvailabilityGroups[0].Replicas[1]"
+#define PAIR              "ManagementServerFailover"
 #define NO_WITNESS        SET("Quorum.QuorumResource=null") SET("Quorum.QuorumType=NodeMajority")
 
 /* A scenario under another policy (or, where no policy decides, with another order of events),
@@ -133,6 +134,32 @@ static const struct wrong {
     {"last-service-stopped", "e3",
      SET("actions[last].do=Stop-ClusterNode") SET("actions[last].mayHaveNoEffect=true")},
     {"detection-one-heartbeat-later", "e1", SET("Cluster.ExtraHeartbeats=0")},
+    {"pair-bad-update", "e1", SET("actions[update].computer=MS1")},
+    {"pair-blackout", "e1", SET("actions[second].at=16m")},
+    {"pair-checker", "e1", SET(PAIR ".SplitBrainChecker=null")},
+    {"pair-copy-interrupted", "e1", SET(PAIR ".ReplicatedMB=100")},
+    {"pair-count-reset", "e1", SET("actions[restart].at=50m")},
+    {"pair-crash-loop", "e1", SET(PAIR ".MaxLoop=2")},
+    {"pair-crash-takeover", "e1", SET(PAIR ".MaxLoop=3")},
+    {"pair-external-sql", "e1", SET("SqlServer.Computer=MS1")},
+    {"pair-failover-off", "e1", SET(PAIR ".AutomaticFailover=1")},
+    {"pair-forced-start", "e1", SET("actions[force].allowDataLoss=false")},
+    {"pair-link-down", "e1", SET(PAIR ".InterfaceChecker=0")},
+    {"pair-manual-return", "e1", SET(PAIR ".StartAtBoot=1")},
+    {"pair-pool-stopped", "e1", SET(PAIR ".PoolPollInterval=0s")},
+    {"pair-primary-lost", "e1", SET(PAIR ".HeartbeatTimeout=60s")},
+    {"pair-replication-ends", "e1", SET("actions[fault].do=Switch-Pair")},
+    {"pair-restarts", "e1", SET(PAIR ".StartAtBoot=0")},
+    {"pair-second-network", "e1", SET(PAIR ".SecondHeartbeatNetwork=0")},
+    {"pair-secondary-lost", "e1", SET(PAIR ".HeartbeatTimeout=60s")},
+    {"pair-short-silence", "e1", SET(PAIR ".HeartbeatTimeout=10s")},
+    {"pair-split-brain", "e1", SET(PAIR ".SecondHeartbeatNetwork=1")},
+    {"pair-stale-waits", "e1", SET(PAIR ".SyncDelta=30m")},
+    {"pair-stop-and-start", "e1", SET("actions[stop].do=PowerLoss")},
+    {"pair-swap-interrupted", "e1", SET("actions[loss].at=20m")},
+    {"pair-sync-delta", "e1", SET(PAIR ".SyncDelta=5m")},
+    {"pair-unlicensed", "e1", SET(PAIR ".Licensed=1")},
+    {"pair-unwatched", "e1", SET("actions[crash].component=Management Server")},
     {"xp-registered-last", "e1", SET("XProtect.OnlyLastRegisteredNode=false")},
     {"hung-service", "e1", SET("actions[hang].do=KillService")},
     {"iscsi-lost-both", "e3", SET("Quorum.QuorumType=DiskOnly")},

@@ -1,0 +1,122 @@
+# A golden story: clustersim test compares it with the run, and --update writes it.
+00:05:00.000000 action action/a1 [computer/MS2]: (PowerLoss)
+00:05:00.000000 fault computer/MS2: (PowerLoss)
+00:05:00.000000 state computer/MS2: Running -> Off (power-loss)
+00:05:00.000000 state pair-node/MS2: SECOND -> STOP (down)
+00:05:29.989565 detect pair-node/MS1 [pair-node/MS2]: (heartbeat) = 299989565
+00:05:29.989565 state pair-node/MS1: PRIM -> ALONE (lead)
+00:05:29.989565 state pair-data/MS2: uptodate -> not uptodate (its partner is alone)
+00:10:00.000000 action action/a2 [computer/MS2]: (PowerOn)
+00:10:00.000000 repair computer/MS2: (PowerOn)
+00:10:00.000000 state computer/MS2: Off -> Booting (power-on)
+00:11:58.677690 state computer/MS2: Booting -> Running (booted)
+00:11:58.677690 state pair-node/MS2: STOP -> WAIT (start)
+00:11:58.677690 wait pair-node/MS2: (NodeStartTime) = 762795386
+00:12:42.795386 state pair-data/MS2: not uptodate -> resynchronizing (copy)
+00:12:42.795386 wait pair-node/MS2 [pair-data/MS2]: (CopyRate) = 978778107
+00:14:30.000000 action action/loss [computer/MS1]: (PowerLoss)
+00:14:30.000000 fault computer/MS1: (PowerLoss)
+00:14:30.000000 state computer/MS1: Running -> Off (power-loss)
+00:14:30.000000 state pair-node/MS1: ALONE -> STOP (down)
+00:14:30.000000 state pair-data/MS2: resynchronizing -> incomplete (interrupted)
+00:14:30.000000 wait pair-node/MS2 [pair-node/MS1]: (partner) = -1
+00:14:30.000000 work client/Log in: working -> not working (no Management Server that works answers at its address)
+00:14:30.000000 work client/Events and alarms: working -> not working (the service does not work)
+00:14:30.000000 work client/Configuration: working -> not working (no Management Server that works answers at its address)
+00:14:30.000000 work client/Logging: working -> not working (the service does not work)
+00:14:30.000000 work client/System monitor: working -> not working (the service does not work)
+00:14:30.000000 work client/Reports: working -> not working (no Management Server works)
+00:14:30.000000 work client/API: working -> not working (no Management Server works)
+00:14:30.000000 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
+00:14:30.000000 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
+00:14:30.000000 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
+00:14:30.000000 state component/Management Server on MS1: Running -> Stopped (stop)
+00:14:30.000000 state component/Event Server on MS1: Running -> Stopped (stop)
+00:14:30.000000 state component/Log Server on MS1: Running -> Stopped (stop)
+00:14:30.000000 state component/Data Collector on MS1: Running -> Stopped (stop)
+00:14:30.000000 state component/IIS on MS1: Running -> Stopped (stop)
+00:14:30.000000 state component/Identity Provider on MS1: Running -> Stopped (stop)
+00:14:30.000000 state component/API Gateway on MS1: Running -> Stopped (stop)
+00:14:30.000000 state component/Service Channel on MS1: Running -> Stopped (stop)
+00:14:30.000000 state component/Report Server on MS1: Running -> Stopped (stop)
+00:14:30.000000 state component/Recording Server REC1 on REC1: Running -> Waiting (need-lost)
+00:14:30.000000 state component/Recording Server REC2 on REC2: Running -> Waiting (need-lost)
+00:14:30.000000 state component/Failover Recording Server FOREC1 on FOREC1: Running -> Waiting (need-lost)
+00:14:30.000000 state component/Mobile Server MOB1 on MOB1: Running -> Waiting (need-lost)
+00:14:30.000000 work client/Mobile and web: working -> not working (the service does not work)
+00:14:30.000000 state component/Smart Client OPS1 on OPS1: Running -> Waiting (need-lost)
+00:14:30.000000 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
+00:25:00.000000 action action/a4 [pair-node/MS2]: - -> allowDataLoss (Start-PairNode)
+00:25:00.000000 no-effect action/a4 [pair-node/MS2]: - -> allowed (its resynchronization was interrupted, so its files may be corrupt)
+00:35:00.000000 action action/a5 [computer/MS1]: (PowerOn)
+00:35:00.000000 repair computer/MS1: (PowerOn)
+00:35:00.000000 state computer/MS1: Off -> Booting (power-on)
+00:37:21.233997 state computer/MS1: Booting -> Running (booted)
+00:37:21.233997 state pair-node/MS1: STOP -> WAIT (start)
+00:37:21.233997 wait pair-node/MS1: (NodeStartTime) = 2263904828
+00:37:43.904828 state pair-node/MS1: WAIT -> ALONE (lead)
+00:37:43.904828 wait pair-node/MS1: (PromotionTime) = 2266970655
+00:37:43.904828 state pair-data/MS2: incomplete -> resynchronizing (copy)
+00:37:43.904828 wait pair-node/MS2 [pair-data/MS2]: (CopyRate) = 2479887549
+00:37:46.970655 wait pair-node/MS1 [component/IIS]: (StartTime) = 2276029167
+00:37:46.970655 state component/IIS on MS1: Stopped -> Starting (start)
+00:37:56.029167 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 2305574793
+00:37:56.029167 state component/IIS on MS1: Starting -> Running (started)
+00:37:56.029167 state component/Identity Provider on MS1: Stopped -> Starting (start)
+00:37:56.029167 state component/API Gateway on MS1: Stopped -> Starting (start)
+00:37:56.029167 state component/Service Channel on MS1: Stopped -> Starting (start)
+00:37:56.029167 state component/Report Server on MS1: Stopped -> Starting (start)
+00:38:00.501825 state component/API Gateway on MS1: Starting -> Waiting (started)
+00:38:05.381438 state component/Identity Provider on MS1: Starting -> Waiting (started)
+00:38:05.528030 state component/Service Channel on MS1: Starting -> Running (started)
+00:38:05.528510 state component/Report Server on MS1: Starting -> Waiting (started)
+00:38:25.574793 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 2315574793
+00:38:25.574793 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:38:25.574793 wait database/Surveillance: (analysis) = 2306662001
+00:38:25.574793 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:38:25.574793 wait database/Surveillance_IDP: (analysis) = 2307888181
+00:38:25.574793 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:38:25.574793 wait database/SurveillanceLogServerV2: (analysis) = 2306858552
+00:38:26.662001 wait database/Surveillance: 16057 -> - (redo) = 2306983141
+00:38:26.858552 wait database/SurveillanceLogServerV2: 26205 -> - (redo) = 2307382652
+00:38:26.983141 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:38:26.983141 wait database/Surveillance: (undo) = 2313059752
+00:38:27.382652 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:38:27.382652 wait database/SurveillanceLogServerV2: (undo) = 2314590173
+00:38:27.888181 wait database/Surveillance_IDP: 3875 -> - (redo) = 2307965681
+00:38:27.965681 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:38:27.965681 wait database/Surveillance_IDP: (undo) = 2315473884
+00:38:35.574793 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 2325633735
+00:38:44.693133 state component/Report Server on MS1: Waiting -> Running (reconnected)
+00:38:44.908963 state component/Identity Provider on MS1: Waiting -> Running (reconnected)
+00:38:45.633735 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 2335633735
+00:38:45.633735 state component/Management Server on MS1: Stopped -> Starting (start)
+00:38:55.633735 wait pair-node/MS1: (ServiceStartTime) = 2341315581
+00:39:01.315581 state component/Event Server on MS1: Stopped -> Starting (start)
+00:39:01.315581 state component/Log Server on MS1: Stopped -> Starting (start)
+00:39:01.315581 state component/Data Collector on MS1: Stopped -> Starting (start)
+00:39:10.653900 state component/Log Server on MS1: Starting -> Running (started)
+00:39:10.653900 work client/Logging [computer/MS1]: not working -> working (all is there)
+00:39:11.530254 state component/Data Collector on MS1: Starting -> Waiting (started)
+00:39:18.540883 state component/Event Server on MS1: Starting -> Waiting (started)
+00:40:06.069502 state component/Management Server on MS1: Starting -> Running (started)
+00:40:06.069502 work client/Log in [computer/MS1]: not working -> working (all is there)
+00:40:06.069502 work client/Configuration [computer/MS1]: not working -> working (all is there)
+00:40:06.069502 work client/Reports [computer/MS1]: not working -> working (all is there)
+00:40:06.069502 work client/API [computer/MS1]: not working -> not working (the service does not work)
+00:40:07.521393 state component/Data Collector on MS1: Waiting -> Running (reconnected)
+00:40:07.521393 work client/System monitor [computer/MS1]: not working -> working (all is there)
+00:40:11.227740 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:40:15.313505 state component/API Gateway on MS1: Waiting -> Running (reconnected)
+00:40:15.313505 work client/API [computer/MS1]: not working -> working (all is there)
+00:40:20.298734 state component/Event Server on MS1: Waiting -> Running (reconnected)
+00:40:20.298734 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
+00:40:25.155837 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:40:26.585737 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:40:30.725790 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:40:39.615941 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:40:50.770335 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:40:50.770335 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:41:19.887549 state pair-data/MS2: resynchronizing -> uptodate (copied)
+00:41:19.887549 state pair-node/MS2: WAIT -> SECOND (synchronized)
+00:41:19.887549 state pair-node/MS1: ALONE -> PRIM (synchronized)

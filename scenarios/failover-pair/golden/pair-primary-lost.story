@@ -1,0 +1,105 @@
+# A golden story: clustersim test compares it with the run, and --update writes it.
+00:10:00.000000 action action/loss [computer/MS1]: (PowerLoss)
+00:10:00.000000 fault computer/MS1: (PowerLoss)
+00:10:00.000000 state computer/MS1: Running -> Off (power-loss)
+00:10:00.000000 state pair-node/MS1: PRIM -> STOP (down)
+00:10:00.000000 work client/Log in: working -> not working (no Management Server that works answers at its address)
+00:10:00.000000 work client/Events and alarms: working -> not working (the service does not work)
+00:10:00.000000 work client/Configuration: working -> not working (no Management Server that works answers at its address)
+00:10:00.000000 work client/Logging: working -> not working (the service does not work)
+00:10:00.000000 work client/System monitor: working -> not working (the service does not work)
+00:10:00.000000 work client/Reports: working -> not working (no Management Server works)
+00:10:00.000000 work client/API: working -> not working (no Management Server works)
+00:10:00.000000 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
+00:10:00.000000 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
+00:10:00.000000 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
+00:10:00.000000 state component/Management Server on MS1: Running -> Stopped (stop)
+00:10:00.000000 state component/Event Server on MS1: Running -> Stopped (stop)
+00:10:00.000000 state component/Log Server on MS1: Running -> Stopped (stop)
+00:10:00.000000 state component/Data Collector on MS1: Running -> Stopped (stop)
+00:10:00.000000 state component/IIS on MS1: Running -> Stopped (stop)
+00:10:00.000000 state component/Identity Provider on MS1: Running -> Stopped (stop)
+00:10:00.000000 state component/API Gateway on MS1: Running -> Stopped (stop)
+00:10:00.000000 state component/Service Channel on MS1: Running -> Stopped (stop)
+00:10:00.000000 state component/Report Server on MS1: Running -> Stopped (stop)
+00:10:00.000000 state component/Recording Server REC1 on REC1: Running -> Waiting (need-lost)
+00:10:00.000000 state component/Recording Server REC2 on REC2: Running -> Waiting (need-lost)
+00:10:00.000000 state component/Failover Recording Server FOREC1 on FOREC1: Running -> Waiting (need-lost)
+00:10:00.000000 state component/Mobile Server MOB1 on MOB1: Running -> Waiting (need-lost)
+00:10:00.000000 work client/Mobile and web: working -> not working (the service does not work)
+00:10:00.000000 state component/Smart Client OPS1 on OPS1: Running -> Waiting (need-lost)
+00:10:00.000000 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
+00:10:29.989565 detect pair-node/MS2 [pair-node/MS1]: (heartbeat) = 599989565
+00:10:29.989565 state pair-node/MS2: SECOND -> ALONE (lead)
+00:10:29.989565 wait pair-node/MS2: (PromotionTime) = 634349248
+00:10:29.989565 state pair-data/MS1: uptodate -> not uptodate (its partner is alone)
+00:10:34.349248 wait pair-node/MS2 [component/IIS]: (StartTime) = 642304411
+00:10:34.349248 state component/IIS on MS2: Stopped -> Starting (start)
+00:10:42.304411 wait pair-node/MS2 [instance/MSSQLSERVER]: (SqlStartTime) = 693709313
+00:10:42.304411 state component/IIS on MS2: Starting -> Running (started)
+00:10:42.304411 state component/Identity Provider on MS2: Stopped -> Starting (start)
+00:10:42.304411 state component/API Gateway on MS2: Stopped -> Starting (start)
+00:10:42.304411 state component/Service Channel on MS2: Stopped -> Starting (start)
+00:10:42.304411 state component/Report Server on MS2: Stopped -> Starting (start)
+00:10:44.996790 state component/Service Channel on MS2: Starting -> Running (started)
+00:10:53.871987 state component/API Gateway on MS2: Starting -> Waiting (started)
+00:10:54.145192 state component/Report Server on MS2: Starting -> Waiting (started)
+00:10:56.023960 state component/Identity Provider on MS2: Starting -> Waiting (started)
+00:11:33.709313 wait pair-node/MS2 [instance/MSSQLSERVER]: (ServicePause) = 703709313
+00:11:33.709313 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:11:33.709313 wait database/Surveillance: (analysis) = 694796521
+00:11:33.709313 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:11:33.709313 wait database/Surveillance_IDP: (analysis) = 696022701
+00:11:33.709313 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:11:33.709313 wait database/SurveillanceLogServerV2: (analysis) = 694993072
+00:11:34.796521 wait database/Surveillance: 1057 -> - (redo) = 694817661
+00:11:34.817661 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:11:34.817661 wait database/Surveillance: (undo) = 700894272
+00:11:34.993072 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 695217172
+00:11:35.217172 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:11:35.217172 wait database/SurveillanceLogServerV2: (undo) = 702424693
+00:11:36.022701 wait database/Surveillance_IDP: 18875 -> - (redo) = 696400201
+00:11:36.400201 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:11:36.400201 wait database/Surveillance_IDP: (undo) = 703908404
+00:11:43.709313 wait pair-node/MS2 [component/Management Server]: (ServiceStartTime) = 725507999
+00:12:03.133189 state component/Identity Provider on MS2: Waiting -> Running (reconnected)
+00:12:05.507999 wait pair-node/MS2 [component/Management Server]: (ServicePause) = 735507999
+00:12:05.507999 state component/Management Server on MS2: Stopped -> Starting (start)
+00:12:15.507999 wait pair-node/MS2: (ServiceStartTime) = 761610853
+00:12:17.239250 state component/Report Server on MS2: Waiting -> Running (reconnected)
+00:12:41.610853 state component/Event Server on MS2: Stopped -> Starting (start)
+00:12:41.610853 state component/Log Server on MS2: Stopped -> Starting (start)
+00:12:41.610853 state component/Data Collector on MS2: Stopped -> Starting (start)
+00:12:49.169506 state component/Log Server on MS2: Starting -> Running (started)
+00:12:49.169506 work client/Logging [computer/MS2]: not working -> working (all is there)
+00:12:49.851316 state component/Data Collector on MS2: Starting -> Waiting (started)
+00:13:07.638950 state component/Event Server on MS2: Starting -> Waiting (started)
+00:13:49.164075 state component/Management Server on MS2: Starting -> Running (started)
+00:13:49.164075 work client/Log in [computer/MS2]: not working -> working (all is there)
+00:13:49.164075 work client/Configuration [computer/MS2]: not working -> working (all is there)
+00:13:49.164075 work client/Reports [computer/MS2]: not working -> working (all is there)
+00:13:49.164075 work client/API [computer/MS2]: not working -> not working (the service does not work)
+00:13:54.046290 state component/API Gateway on MS2: Waiting -> Running (reconnected)
+00:13:54.046290 work client/API [computer/MS2]: not working -> working (all is there)
+00:13:54.322313 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:13:57.757733 state component/Data Collector on MS2: Waiting -> Running (reconnected)
+00:13:57.757733 work client/System monitor [computer/MS2]: not working -> working (all is there)
+00:14:07.462026 state component/Event Server on MS2: Waiting -> Running (reconnected)
+00:14:07.462026 work client/Events and alarms [computer/MS2]: not working -> working (all is there)
+00:14:08.250410 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:14:09.680310 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:14:13.820363 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:14:22.710514 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:14:33.864908 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:14:33.864908 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:30:00.000000 action action/repair [computer/MS1]: (PowerOn)
+00:30:00.000000 repair computer/MS1: (PowerOn)
+00:30:00.000000 state computer/MS1: Off -> Booting (power-on)
+00:32:21.233997 state computer/MS1: Booting -> Running (booted)
+00:32:21.233997 state pair-node/MS1: STOP -> WAIT (start)
+00:32:21.233997 wait pair-node/MS1: (NodeStartTime) = 1963904828
+00:32:43.904828 state pair-data/MS1: not uptodate -> resynchronizing (copy)
+00:32:43.904828 wait pair-node/MS1 [pair-data/MS1]: (CopyRate) = 2179887549
+00:36:19.887549 state pair-data/MS1: resynchronizing -> uptodate (copied)
+00:36:19.887549 state pair-node/MS1: WAIT -> SECOND (synchronized)
+00:36:19.887549 state pair-node/MS2: ALONE -> PRIM (synchronized)

@@ -1,0 +1,5 @@
+# A golden story: clustersim test compares it with the run, and --update writes it.
+00:10:00.000000 action action/a1 [pair/XPROTECT]: (SplitPair)
+00:10:00.000000 fault pair/XPROTECT: (SplitPair)
+00:10:20.000000 action action/a2 [pair/XPROTECT]: (MendPair)
+00:10:20.000000 repair pair/XPROTECT: (MendPair)

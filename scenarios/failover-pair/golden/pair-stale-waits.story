@@ -1,0 +1,117 @@
+# A golden story: clustersim test compares it with the run, and --update writes it.
+00:10:00.000000 action action/a1 [computer/MS2]: (PowerLoss)
+00:10:00.000000 fault computer/MS2: (PowerLoss)
+00:10:00.000000 state computer/MS2: Running -> Off (power-loss)
+00:10:00.000000 state pair-node/MS2: SECOND -> STOP (down)
+00:10:29.989565 detect pair-node/MS1 [pair-node/MS2]: (heartbeat) = 599989565
+00:10:29.989565 state pair-node/MS1: PRIM -> ALONE (lead)
+00:10:29.989565 state pair-data/MS2: uptodate -> not uptodate (its partner is alone)
+00:15:00.000000 action action/a2 [computer/MS1]: (PowerLoss)
+00:15:00.000000 fault computer/MS1: (PowerLoss)
+00:15:00.000000 state computer/MS1: Running -> Off (power-loss)
+00:15:00.000000 state pair-node/MS1: ALONE -> STOP (down)
+00:15:00.000000 work client/Log in: working -> not working (no Management Server that works answers at its address)
+00:15:00.000000 work client/Events and alarms: working -> not working (the service does not work)
+00:15:00.000000 work client/Configuration: working -> not working (no Management Server that works answers at its address)
+00:15:00.000000 work client/Logging: working -> not working (the service does not work)
+00:15:00.000000 work client/System monitor: working -> not working (the service does not work)
+00:15:00.000000 work client/Reports: working -> not working (no Management Server works)
+00:15:00.000000 work client/API: working -> not working (no Management Server works)
+00:15:00.000000 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
+00:15:00.000000 state database/Surveillance_IDP: ONLINE -> OFFLINE (instance-ended)
+00:15:00.000000 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
+00:15:00.000000 state component/Management Server on MS1: Running -> Stopped (stop)
+00:15:00.000000 state component/Event Server on MS1: Running -> Stopped (stop)
+00:15:00.000000 state component/Log Server on MS1: Running -> Stopped (stop)
+00:15:00.000000 state component/Data Collector on MS1: Running -> Stopped (stop)
+00:15:00.000000 state component/IIS on MS1: Running -> Stopped (stop)
+00:15:00.000000 state component/Identity Provider on MS1: Running -> Stopped (stop)
+00:15:00.000000 state component/API Gateway on MS1: Running -> Stopped (stop)
+00:15:00.000000 state component/Service Channel on MS1: Running -> Stopped (stop)
+00:15:00.000000 state component/Report Server on MS1: Running -> Stopped (stop)
+00:15:00.000000 state component/Recording Server REC1 on REC1: Running -> Waiting (need-lost)
+00:15:00.000000 state component/Recording Server REC2 on REC2: Running -> Waiting (need-lost)
+00:15:00.000000 state component/Failover Recording Server FOREC1 on FOREC1: Running -> Waiting (need-lost)
+00:15:00.000000 state component/Mobile Server MOB1 on MOB1: Running -> Waiting (need-lost)
+00:15:00.000000 work client/Mobile and web: working -> not working (the service does not work)
+00:15:00.000000 state component/Smart Client OPS1 on OPS1: Running -> Waiting (need-lost)
+00:15:00.000000 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
+00:20:00.000000 action action/stale [computer/MS2]: (PowerOn)
+00:20:00.000000 repair computer/MS2: (PowerOn)
+00:20:00.000000 state computer/MS2: Off -> Booting (power-on)
+00:21:58.677690 state computer/MS2: Booting -> Running (booted)
+00:21:58.677690 state pair-node/MS2: STOP -> WAIT (start)
+00:21:58.677690 wait pair-node/MS2: (NodeStartTime) = 1362795386
+00:22:42.795386 wait pair-node/MS2 [pair-node/MS1]: (partner) = -1
+00:40:00.000000 action action/a4 [computer/MS1]: (PowerOn)
+00:40:00.000000 repair computer/MS1: (PowerOn)
+00:40:00.000000 state computer/MS1: Off -> Booting (power-on)
+00:42:21.233997 state computer/MS1: Booting -> Running (booted)
+00:42:21.233997 state pair-node/MS1: STOP -> WAIT (start)
+00:42:21.233997 wait pair-node/MS1: (NodeStartTime) = 2563904828
+00:42:43.904828 state pair-node/MS1: WAIT -> ALONE (lead)
+00:42:43.904828 wait pair-node/MS1: (PromotionTime) = 2566970655
+00:42:43.904828 state pair-data/MS2: not uptodate -> resynchronizing (copy)
+00:42:43.904828 wait pair-node/MS2 [pair-data/MS2]: (CopyRate) = 2779887549
+00:42:46.970655 wait pair-node/MS1 [component/IIS]: (StartTime) = 2576029167
+00:42:46.970655 state component/IIS on MS1: Stopped -> Starting (start)
+00:42:56.029167 wait pair-node/MS1 [instance/MSSQLSERVER]: (SqlStartTime) = 2605574793
+00:42:56.029167 state component/IIS on MS1: Starting -> Running (started)
+00:42:56.029167 state component/Identity Provider on MS1: Stopped -> Starting (start)
+00:42:56.029167 state component/API Gateway on MS1: Stopped -> Starting (start)
+00:42:56.029167 state component/Service Channel on MS1: Stopped -> Starting (start)
+00:42:56.029167 state component/Report Server on MS1: Stopped -> Starting (start)
+00:43:00.501825 state component/API Gateway on MS1: Starting -> Waiting (started)
+00:43:05.381438 state component/Identity Provider on MS1: Starting -> Waiting (started)
+00:43:05.528030 state component/Service Channel on MS1: Starting -> Running (started)
+00:43:05.528510 state component/Report Server on MS1: Starting -> Waiting (started)
+00:43:25.574793 wait pair-node/MS1 [instance/MSSQLSERVER]: (ServicePause) = 2615574793
+00:43:25.574793 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:43:25.574793 wait database/Surveillance: (analysis) = 2606662001
+00:43:25.574793 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:43:25.574793 wait database/Surveillance_IDP: (analysis) = 2607888181
+00:43:25.574793 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:43:25.574793 wait database/SurveillanceLogServerV2: (analysis) = 2606858552
+00:43:26.662001 wait database/Surveillance: 1057 -> - (redo) = 2606683141
+00:43:26.683141 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:43:26.683141 wait database/Surveillance: (undo) = 2612759752
+00:43:26.858552 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 2607082652
+00:43:27.082652 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:43:27.082652 wait database/SurveillanceLogServerV2: (undo) = 2614290173
+00:43:27.888181 wait database/Surveillance_IDP: 18875 -> - (redo) = 2608265681
+00:43:28.265681 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:43:28.265681 wait database/Surveillance_IDP: (undo) = 2615773884
+00:43:35.574793 wait pair-node/MS1 [component/Management Server]: (ServiceStartTime) = 2625633735
+00:43:44.393133 state component/Report Server on MS1: Waiting -> Running (reconnected)
+00:43:45.208963 state component/Identity Provider on MS1: Waiting -> Running (reconnected)
+00:43:45.633735 wait pair-node/MS1 [component/Management Server]: (ServicePause) = 2635633735
+00:43:45.633735 state component/Management Server on MS1: Stopped -> Starting (start)
+00:43:55.633735 wait pair-node/MS1: (ServiceStartTime) = 2641315581
+00:44:01.315581 state component/Event Server on MS1: Stopped -> Starting (start)
+00:44:01.315581 state component/Log Server on MS1: Stopped -> Starting (start)
+00:44:01.315581 state component/Data Collector on MS1: Stopped -> Starting (start)
+00:44:10.653900 state component/Log Server on MS1: Starting -> Running (started)
+00:44:10.653900 work client/Logging [computer/MS1]: not working -> working (all is there)
+00:44:11.530254 state component/Data Collector on MS1: Starting -> Waiting (started)
+00:44:18.540883 state component/Event Server on MS1: Starting -> Waiting (started)
+00:45:06.069502 state component/Management Server on MS1: Starting -> Running (started)
+00:45:06.069502 work client/Log in [computer/MS1]: not working -> working (all is there)
+00:45:06.069502 work client/Configuration [computer/MS1]: not working -> working (all is there)
+00:45:06.069502 work client/Reports [computer/MS1]: not working -> working (all is there)
+00:45:06.069502 work client/API [computer/MS1]: not working -> not working (the service does not work)
+00:45:07.521393 state component/Data Collector on MS1: Waiting -> Running (reconnected)
+00:45:07.521393 work client/System monitor [computer/MS1]: not working -> working (all is there)
+00:45:11.227740 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:45:15.313505 state component/API Gateway on MS1: Waiting -> Running (reconnected)
+00:45:15.313505 work client/API [computer/MS1]: not working -> working (all is there)
+00:45:20.298734 state component/Event Server on MS1: Waiting -> Running (reconnected)
+00:45:20.298734 work client/Events and alarms [computer/MS1]: not working -> working (all is there)
+00:45:25.155837 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:45:26.585737 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:45:30.725790 state component/Failover Recording Server FOREC1 on FOREC1: Waiting -> Running (reconnected)
+00:45:39.615941 state component/Recording Server REC2 on REC2: Waiting -> Running (reconnected)
+00:45:50.770335 state component/Mobile Server MOB1 on MOB1: Waiting -> Running (reconnected)
+00:45:50.770335 work client/Mobile and web [computer/MOB1]: not working -> working (all is there)
+00:46:19.887549 state pair-data/MS2: resynchronizing -> uptodate (copied)
+00:46:19.887549 state pair-node/MS2: WAIT -> SECOND (synchronized)
+00:46:19.887549 state pair-node/MS1: ALONE -> PRIM (synchronized)
