@@ -436,7 +436,7 @@ static void finish_target(struct cs_expects *expects, struct cs_expect *it)
     } else {
         it->lost = cs_told_lost_data(expects->world, target->object, false);
         it->longest = it->lost.everything ? CS_TIME_MAX : it->lost.most;
-        open = it->lost.unknown;
+        open = it->lost.unknown || it->lost.has_diverged;
         seq = it->lost.seq;
         it->verdict->warning = loss_warning(expects, it);
     }

@@ -278,6 +278,12 @@ static const char *undecided_text(const struct cs_expects *expects, const struct
                                "Set BackupInterval of the database",
                                it->record->object, it->verdict->expected);
     }
+    if (it->lost.has_diverged) {
+        return cs_arena_printf(arena,
+                               "the run ended in a split brain, so nothing shows whether %s. "
+                               "Let the nodes reconnect before it ends",
+                               it->verdict->expected);
+    }
     return it->counting
                ? cs_arena_printf(arena, "the run ended at %s, too early to decide whether %s",
                                  cs_expect_clock(expects, expects->world->now),

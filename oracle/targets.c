@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "oracle/observed/infrastructure.h"
+#include "oracle/observed/pair.h"
 
 /* The place of a record in the trace, where those of an eager run have no number. */
 static size_t place_of(const struct cs_trace *trace, uint64_t seq)
@@ -141,10 +142,21 @@ static unsigned copies_gone(const struct cs_observed *world, size_t place, bool 
                                                    : ALL_COPIES;
 }
 
+static bool has_diverged(const struct cs_observed *world, struct cs_ow_ref database)
+{
+    bool both = database.type == CS_OW_DATABASE &&
+                cs_told_pair_mirrors(world, world->databases[database.index].instance);
+    for (int i = 0; both && i < 2; i++) {
+        const struct cs_ow_pair_node *it = &world->pair->nodes[i];
+        both = it->alone_since >= 0 && it->data == CS_OWS_UPTODATE;
+    }
+    return both;
+}
+
 struct cs_lost_data cs_told_lost_data(const struct cs_observed *world, const char *database,
                                       bool off_is_destroyed)
 {
-    struct cs_lost_data lost = {0};
+    struct cs_lost_data lost = {.has_diverged = has_diverged(world, cs_told_find(world, database))};
     const struct cs_record *open = NULL; /* the lasting failure that took the last copy */
     unsigned data = 0, backups = 0;      /* the copies that are gone */
     for (size_t i = 0; i < world->trace->count; i++) {

@@ -25,6 +25,7 @@ struct cs_lost_data {
     bool with_backups;     /* none is left */
     bool is_place_assumed; /* nobody knows where the backups are that are taken to be left */
     bool unknown;          /* something is lost, and nobody knows since when */
+    bool has_diverged;     /* both nodes of a pair have led, and neither has yielded yet */
     uint64_t seq;          /* the record that tells the loss; 0 = none */
 };
 

@@ -178,14 +178,25 @@ static void excuse_near(struct cs_case *of, struct cs_ow_ref thing)
     }
 }
 
+/* The trace doesn't say by which network the two parts reach each other. */
+static bool are_cut_apart(const struct cs_observed *world, int a, int b)
+{
+    for (int i = 0; i < world->counts[CS_OW_NETWORK]; i++) {
+        if (cs_told_cut_from_switches(world, a, i) || cs_told_cut_from_switches(world, b, i)) {
+            return true;
+        }
+    }
+    return cs_told_parts_cut(world, a, b);
+}
+
 /* Whether a cut link keeps a recording server of the client from the cameras, or from the
- * operator (infrastructure F5, F25). */
+ * operator (infrastructure F5, F25). Cameras are where their own recording server is (X113). */
 static bool is_beyond_cut(const struct cs_observed *world, int client)
 {
     const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][client];
     bool watches = !cs_guide_client(world, client, CS_OWC_RECORDING);
     int seat = -1;
-    for (int i = 0; watches && i < world->counts[CS_OW_COPY]; i++) {
+    for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
         if (is_seen_by(it, world->copies[i].component)) {
             seat = cs_told_machine_part(world, world->copies[i].machine);
         }
@@ -196,8 +207,8 @@ static bool is_beyond_cut(const struct cs_observed *world, int client)
                        cs_told_is_a(world, copy->component, CS_OWT_RECORDING_SERVER);
         if (records && rests_on(world, client, copy) &&
             (cs_told_cut_from_cameras(world, copy->machine) ||
-             (watches &&
-              cs_told_parts_cut(world, seat, cs_told_machine_part(world, copy->machine))))) {
+             (watches ? are_cut_apart : cs_told_parts_cut)(
+                 world, seat, cs_told_machine_part(world, copy->machine)))) {
             return true;
         }
     }

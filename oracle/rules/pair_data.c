@@ -204,7 +204,8 @@ static void settle_writes(struct cs_case *of)
         const struct cs_ow_thing *client = &world->things[CS_OW_CLIENT][i];
         int node = cs_told_pair_node(world, client->machine);
         if (node >= 0 && client->client_type == CS_OWC_LOG_IN && client->state == CS_OWS_WORKING &&
-            client->since == world->now && world->pair->nodes[node].state == CS_OWS_ALONE) {
+            client->since == world->now && world->pair->nodes[node].state == CS_OWS_ALONE &&
+            world->pair->nodes[node].phase != CS_OW_STOPS) {
             has_own[node] = true;
         }
     }

@@ -96,6 +96,12 @@ static bool checker_answers(const struct cs_observed *world, int node)
             cs_told_on_network(world, pair->nodes[node].computer));
 }
 
+static bool is_silent(const struct cs_observed *world, int node)
+{
+    return world->pair->nodes[node].state == CS_OWS_STOP ||
+           cs_told_pair_host(world, node) == CS_OWS_FROZEN || cs_told_pair_parted(world);
+}
+
 /* The node that has this role must go on alone when its partner is silent. */
 static void limit_silence(struct cs_case *of, enum cs_ow_state role)
 {
@@ -103,17 +109,25 @@ static void limit_silence(struct cs_case *of, enum cs_ow_state role)
     const struct cs_ow_pair *pair = world->pair;
     for (int i = 0; i < 2; i++) {
         enum cs_ow_state state = pair->nodes[i].state;
-        bool is_silent = pair->nodes[1 - i].state == CS_OWS_STOP ||
-                         cs_told_pair_host(world, 1 - i) == CS_OWS_FROZEN ||
-                         cs_told_pair_parted(world);
         bool gave_up = state == CS_OWS_WAIT && cs_duty_find(of, i, 0) != NULL &&
                        world->disturbed_at < world->now;
         bool is_current = pair->nodes[i].data != CS_OWS_NOT_UPTODATE;
         cs_pair_limit(of, i,
-                      (struct cs_pair_limit){(state == role || gave_up) && is_silent &&
-                                                 is_current && cs_pair_is_fit(world, i) &&
-                                                 checker_answers(world, i),
-                                             state == CS_OWS_ALONE, pair->set.HeartbeatTimeout});
+                      (struct cs_pair_limit){
+                          (state == role || gave_up) && is_silent(world, 1 - i) && is_current &&
+                              cs_pair_is_fit(world, i) && checker_answers(world, i),
+                          state == CS_OWS_ALONE, pair->set.HeartbeatTimeout});
+    }
+}
+
+/* A connection ends a silence, even if it is lost again within the instant. */
+static void see_contact(struct cs_case *of, const struct cs_record *record)
+{
+    (void)record;
+    for (int i = 0; i < 2; i++) {
+        if (!is_silent(of->world, 1 - i)) {
+            cs_duty_drop(of, cs_duty_find(of, i, 0));
+        }
     }
 }
 
@@ -329,6 +343,8 @@ const struct cs_rule_code cs_rules_pair_roles[] = {
       "the partner of an up-to-date SECOND node is stopped, frozen or out of reach. Failover is "
       "on, and no checker objects",
       "it is ALONE within HeartbeatTimeout", "it is still SECOND, or waits"},
+     .kinds = CS_SEES(REPAIR),
+     .see = see_contact,
      .settle = settle_takeover,
      .due = cs_pair_overdue,
      .needs_pair = true},
@@ -355,6 +371,8 @@ const struct cs_rule_code cs_rules_pair_roles[] = {
     {{"PAIR-M20-ALONE", "The PRIM node goes on without a silent partner", CS_OF_SAFEKIT("M17, M20"),
       "the partner of the PRIM node is stopped, frozen or out of reach, and no checker objects",
       "it is ALONE within HeartbeatTimeout", "it is still PRIM"},
+     .kinds = CS_SEES(REPAIR),
+     .see = see_contact,
      .settle = settle_alone,
      .due = cs_pair_overdue,
      .is_advisory = true,

@@ -709,6 +709,11 @@ static void see_planned(struct cs_case *of, const struct cs_record *record)
 
 /* ---- SQL-7.3-UNDO: when a database can be used ---- */
 
+struct undo {
+    uint64_t recovery; /* 1 + the record of the database's state */
+    cs_time began;
+};
+
 static void see_undo(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
@@ -736,7 +741,12 @@ static void see_undo(struct cs_case *of, const struct cs_record *record)
         cs_duty_open(of, (struct cs_duty){.who = who, .whom = 1, .since = record->t_us,
             .seq = record->seq, .due = record->t_us});
     } else if (cs_ow_has(edition, "Standard")) {
-        cs_time least = record->t_us + it->undo_least;
+        /* An undo that a hang interrupted goes on, and has a second record. */
+        struct undo *undo = cs_case_cell(of, of->memory, who, sizeof *undo);
+        if (undo->recovery != it->seq + 1) {
+            *undo = (struct undo){it->seq + 1, record->t_us};
+        }
+        cs_time least = undo->began + it->undo_least;
         cs_time most = it->undo_most > 0 ? record->t_us + it->undo_most : CS_TIME_MAX;
         cs_time end = record->value < least ? least : record->value > most ? most : record->value;
         cs_duty_open(of, (struct cs_duty){.who = who, .since = record->t_us, .seq = record->seq,
@@ -876,6 +886,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "the reverse"},
      .kinds = CS_SEES(STATE) | CS_SEES(WAIT),
      .wakes = CS_NO_STATE,
+     .memory = sizeof(struct cs_cells),
      .see = see_undo,
      .due = due_undo},
     {{"SQL-7.3.a", "A database needs no redo after its instance was stopped normally",

@@ -1,5 +1,6 @@
 /* tests/oracle/rules_test.c: every rule can be kept and can be broken. */
 #include "tests/oracle/claims.h"
+#include "tests/oracle/pair_tale.h"
 
 #include <criterion/criterion.h>
 #include <string.h>
@@ -178,6 +179,41 @@ Test(rules, know_that_a_role_may_wait_longer_than_its_node_is_down)
             arena, tell(arena, &fixture, doctored(arena, tale, waits[0], waits[i]), 60));
         cr_expect_eq(verdict_on(judgement, "SAFE-REASON")->verdict,
                      i == 0 ? CS_VERDICT_NOT_EXERCISED : CS_VERDICT_FAIL);
+    }
+    cs_arena_free(arena);
+}
+
+Test(rules, an_advisory_one_shows_its_deviation_and_fails_no_run)
+{
+    struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
+    struct fixture fixture = {2, true, "2019", NULL};
+    const struct cs_judgement *judgement = cs_oracle_judge(
+        arena, tell(arena, &fixture, PAIR NODE("10", "B", "SECOND", "STOP"), 60));
+    const struct cs_rule_verdict *verdict = verdict_on(judgement, "PAIR-M20-ALONE");
+    cr_assert_eq(verdict->failures, 1);
+    cr_expect_not_null(strstr(verdict->sentence, "deviates from this advisory rule"));
+    cr_expect_eq(judgement->exit_status, 0);
+    cs_arena_free(arena);
+}
+
+#define NO_LOSS MIRRORED "0 expect database/Db~database/Db~~~target-data-loss~0~t\n"
+
+Test(rules, a_split_brain_leaves_a_target_open_until_its_loss_is_known)
+{
+    static const struct {
+        const char *tale;
+        enum cs_verdict verdict;
+    } cases[] = {
+        {NO_LOSS PARTED NODE("40", "A", "PRIM", "ALONE"), CS_VERDICT_PASS},
+        {NO_LOSS SPLIT_BRAIN, CS_VERDICT_UNDECIDED},
+        {NO_LOSS SPLIT_BRAIN "50 loss database/Db~pair-node/B~~~split brain~5s\n", CS_VERDICT_FAIL},
+    };
+    struct cs_arena *arena = cs_arena_new((size_t)64 << 20);
+    struct fixture fixture = {2, true, "2019", NULL};
+    for (size_t i = 0; i < CS_LEN(cases); i++) {
+        const struct cs_trace *trace = tell(arena, &fixture, cases[i].tale, 60);
+        cr_expect_eq(cs_oracle_judge(arena, trace)->expectations[0].verdict, cases[i].verdict,
+                     "case %zu", i);
     }
     cs_arena_free(arena);
 }
