@@ -114,7 +114,7 @@ static void choose_pair(struct maker *m)
     m->swarm.properties[CS_SCOPE_PAIR] = ONE_OF(m, 0, 15, 30, 60);
     m->swarm.hot_for *= 3;
     m->until *= m->until < CS_HOUR ? 4 : 1;
-    m->disks = 0;
+    m->disks = m->places.hosts > 0; /* their datastore */
 }
 
 /* ---- The scenario ---- */

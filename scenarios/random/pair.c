@@ -92,6 +92,8 @@ static const struct incident {
     {CS_V_STOP_SERVICE, CS_V_START_SERVICE, 30},
     {CS_V_HANG_COMPONENT, CS_V_REPAIR_COMPONENT, 20},
     {CS_V_FILL_LOG, CS_V_FREE_LOG, 5},
+    {CS_V_DAMAGE_DATABASE, CS_V_RESTORE_SQLDATABASE, 5},
+    {CS_V_FAIL_STORAGE, CS_V_REPAIR_STORAGE, 60},
     {CS_V_FAIL_DOMAIN, CS_V_REPAIR_DOMAIN, 70},
     {CS_V_CUT_LINK, CS_V_MEND_LINK, 70},
     {CS_V_FAIL_SWITCH, CS_V_REPAIR_SWITCH, 30},
@@ -112,7 +114,9 @@ static const struct incident *some_incident(struct maker *m, uint64_t left_out)
         enum cs_verb_id verb = incidents[i].verb;
         bool has_parts = (cs_verbs[verb].needs & (CS_A_DOMAIN | CS_A_SWITCH)) == 0 ||
                          cs_has_infrastructure_for(m, verb);
-        bool is_endless = m->healing && verb == CS_V_INSTALL_UPDATES;
+        has_parts &= verb != CS_V_FAIL_STORAGE || m->disks > 0;
+        bool is_endless = m->healing &&
+                          (verb == CS_V_INSTALL_UPDATES || verb == CS_V_DAMAGE_DATABASE);
         if ((i == 0 || (left_out >> i & 1) == 0) && has_parts && !is_endless &&
             chance(m, incidents[i].percent)) {
             return &incidents[i];
@@ -126,7 +130,7 @@ static struct objects objects_for(struct maker *m, enum cs_verb_id verb)
     uint64_t needs = cs_verbs[verb].needs;
     struct objects o = {.node = CS_NONE};
     cs_choose_places(m, &o);
-    o.database = 0;
+    o.database = CS_NONE;
     if ((needs & CS_A_COMPONENT) != 0) {
         o.resource = chance(m, 40) ? 0 : cs_some_component(m, verb);
     } else if ((needs & CS_A_RESOURCE) != 0) {
@@ -154,6 +158,9 @@ static void put_action(struct maker *m, cs_time at, enum cs_verb_id verb, const 
     }
     if ((cs_verbs[verb].needs & CS_A_NETWORK) != 0) {
         cs_put_one(m, "network", "Net", 0);
+    }
+    if ((cs_verbs[verb].needs & CS_A_DATABASE) != 0) {
+        cs_put_one(m, "database", "Db", 0);
     }
     cs_put_places(m, verb, o);
     if (verb == CS_V_START_PAIR_NODE && at <= m->until && chance(m, 50)) {
@@ -193,6 +200,11 @@ void cs_put_pair(struct maker *m)
 {
     put_machines(m);
     put_software(m);
+    if (m->disks > 0) {
+        put(m, ",\n\"Storage\": {\"Name\": \"T\"");
+        cs_put_place(m, "FaultDomain");
+        put(m, "}");
+    }
     cs_put_infrastructure(m);
     put(m, "},\n\"actions\": [");
     uint64_t left_out = below(m, UINT64_C(1) << CS_LEN(incidents));
