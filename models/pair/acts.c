@@ -222,7 +222,7 @@ static struct cs_outcome fail_replication(struct cs_world *w, const struct cs_ac
         return cs_refused(n == CS_NONE ? not_in_step : "SQL Server is not on the pair", 0);
     }
     (void)tell(w, action);
-    w->pair->cannot_replicate = true;
+    w->pair->nodes[n].cannot_send = true;
     cs_pair_step(w, n, CS_PAIR_ON_LEAD);
     return cs_done();
 }

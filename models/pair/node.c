@@ -118,8 +118,7 @@ static void end_node(void *v, uint32_t n)
 {
     struct cs_world *w = v;
     struct cs_pair_node_run *node = &w->pair->nodes[n];
-    w->pair->cannot_replicate = w->pair->cannot_replicate && !node->was_alone;
-    node->is_forced = false;
+    node->is_forced = node->cannot_send = false;
     for (enum cs_pair_timer timer = 0; timer < CS_PAIR_TIMERS; timer++) {
         cs_pair_set_timer(w, (int)n, timer, CS_NEVER);
     }

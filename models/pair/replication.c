@@ -136,7 +136,7 @@ static bool can_copy(const struct cs_world *w, int n)
     const struct cs_pair_run *pair = w->pair;
     const struct cs_pair_node_run *node = &pair->nodes[n], *source = &pair->nodes[cs_partner(n)];
     return node->state == CS_PAIR_WAIT && cs_has_expired(node, CS_PAIR_TIMER_READY) &&
-           !node->was_alone && pair->has_contact && !pair->cannot_replicate &&
+           !node->was_alone && pair->has_contact && !source->cannot_send &&
            source->state == CS_PAIR_ALONE && cs_keeps_lead(source) && !cs_pair_lacks_link(w, n);
 }
 
@@ -145,7 +145,8 @@ static void join(struct cs_world *w, int n)
     set_data(w, n, CS_DATA_CURRENT, "copied", "M6");
     for (int k = 0; k < CS_PAIR_NODES; k++) {
         struct cs_pair_node_run *node = &w->pair->nodes[k];
-        node->was_alone = node->needs_all = node->lost_cache = node->is_forced = false;
+        node->was_alone = node->needs_all = node->lost_cache = node->is_forced = node->cannot_send =
+            false;
         node->unreplicated = 0;
     }
     w->pair->preferred = (int8_t)cs_partner(n);

@@ -37,6 +37,8 @@ static void look_at_contact(struct cs_world *w)
         return;
     }
     cs_time age = (cs_world_now(w) + pair->heartbeat_phase) % cs_pair_prop(w, CS_P_PAIR_HEARTBEAT);
+    cs_time since = cs_world_now(w) - pair->last_heartbeat;
+    age = has ? 0 : age < since ? age : since; /* contact begins with a heartbeat */
     pair->has_contact = has;
     pair->last_heartbeat = cs_world_now(w) - age;
     for (int n = 0; n < CS_PAIR_NODES; n++) {
@@ -105,6 +107,9 @@ static bool decide_in_step(struct cs_world *w, int n)
                other->state == CS_PAIR_SECOND) {
         return false;
     } else if (other->was_alone) {
+        if (cs_leads(node)) { /* it was frozen meanwhile */
+            cs_replication_yield(w, n);
+        }
         cs_pair_leave(w, n, CS_EXIT_SUSPEND);
         return true;
     }

@@ -24,6 +24,7 @@ struct cs_pair_node_run {
     bool is_forced;   /* by a person: it leads as soon as it has started */
     bool is_held;     /* a person has stopped it */
     bool is_broken;   /* a service fails to start */
+    bool cannot_send; /* its replication process has ended */
     bool needs_all;   /* the next resynchronization copies whole files (M23) */
     bool lost_cache;  /* it went down as SECOND (M19) */
     bool is_serving;  /* other computers, without replication, as last looked at */
@@ -42,7 +43,6 @@ struct cs_pair_run {
     bool has_contact; /* heartbeats pass, as last looked at */
     bool is_split;    /* SplitPair */
     bool is_in_step;  /* PRIM and SECOND with contact, as last looked at */
-    bool cannot_replicate; /* FailReplication */
     cs_time in_step_until, looked_at, last_heartbeat, heartbeat_phase, poll_phase;
     struct cs_stream reaction;
 };

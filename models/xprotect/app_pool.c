@@ -25,6 +25,7 @@ void cs_copy_crash(struct cs_world *w, int copy)
                   w->copies[copy].resource == CS_NONE;
     bool stays = run->stopped; /* somebody has stopped it in this instant */
     (void)cs_copy_stop(w, copy, "killed");
+    run->hung = false; /* at once: monitoring may look in this instant */
     if (!hosted) {
         return;
     }
