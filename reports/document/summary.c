@@ -473,7 +473,8 @@ static void say_causes(const struct cs_summary *summary, struct cs_text *out)
     for (size_t i = 0; i < summary->events.count; i++) {
         const struct cs_key_event *event = &summary->events.list[i];
         bool is_deed = event->kind <= CS_EVENT_NO_EFFECT;
-        bool is_trigger = is_deed && has_record(event, summary->trigger);
+        bool of_pair = cs_is_part(event->subject, CS_PT_PAIR_NODE); /* it can stop by itself */
+        bool is_trigger = (is_deed || of_pair) && has_record(event, summary->trigger);
         bool is_noticed = event->kind == CS_EVENT_NO_EFFECT && has_notice(summary, event);
         if (outage == NULL ? !is_deed || is_noticed : !has_interrupted(summary, event)) {
             continue;

@@ -5,6 +5,7 @@
 #include "reports/language/language.h"
 #include "reports/story/infrastructure.h"
 #include "reports/story/lookup.h"
+#include "reports/story/pair.h"
 #include "reports/story/story.h"
 
 const char *cs_story_target(const struct cs_record *record)
@@ -149,6 +150,8 @@ void cs_story_deed(const struct cs_story *story, const struct cs_record *record,
     const char *consequence = cs_consequence_text(story, record, NULL);
     if (consequence != NULL) {
         cs_text_puts(out, consequence);
+    } else if (cs_pair_step_of(story, record).turn != CS_TURN_NONE) {
+        cs_text_puts(out, cs_pair_step_text(story, record));
     } else if (sentence == NULL) {
         cs_story_brief(story, record, out);
     } else {
