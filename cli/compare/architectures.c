@@ -61,10 +61,21 @@ static int check_design(const struct cs_args *args, const struct cs_plan_of_year
         !cs_require_campaign_targets(args, scenario)) {
         return CS_EXIT_USAGE;
     }
+    bool can_fail = false;
+    for (int i = 0; i < scenario->design->n_hazards; i++) {
+        can_fail = can_fail || !scenario->design->hazards[i].never;
+    }
+    if (!can_fail) {
+        return cs_usage_error(args, "--architectures: no failure of the design has a rate. Give "
+                                    "one in \"Failures\", or keep the defaults");
+    }
     const struct cs_campaign *campaign = cs_campaign_new(args->arena, scenario,
                                                          &(struct cs_campaign_options){0});
-    if (plan->options.about != NULL &&
-        cs_campaign_find(campaign, plan->options.about) >= campaign->measures->n_clients) {
+    int service = plan->options.about == NULL ? CS_NONE
+                                              : cs_campaign_find(campaign, plan->options.about);
+    if (service != CS_NONE &&
+        (service >= campaign->measures->n_clients ||
+         cs_client_of(campaign->measures->subjects[service]) == CS_CLIENT_EXTERNAL_LOG_IN)) {
         return cs_usage_error(args,
                               "--service \"%s\": not every architecture has it. Name a service for "
                               "users, such as \"Log in\"",

@@ -55,6 +55,11 @@ void cs_assessment_outline_architecture(const struct cs_assessment_layout *layou
     const struct cs_other_architecture *other = layout->summary->assessment->architecture;
     const char *file = layout->summary->report->saved_architecture;
     if (other == NULL) {
+        size_t tried = layout->summary->assessment->n_architectures;
+        cs_tell_optional(document, CS_INK_PLAIN,
+                         tried == 0 ? NULL
+                                    : CS_SAID(document, CS_T_WAYS_OTHER_NONE,
+                                              {"count", cs_doc_number(document, tried)}));
         return;
     }
     const char *text = say_sentence(document, other);

@@ -26,9 +26,10 @@ void cs_assessment_gap(const struct cs_assessment_layout *layout);
 enum { CS_SUBJECT_COLUMNS = 3 };
 size_t cs_assessment_columns(const struct cs_assessment_layout *layout, size_t first);
 
-/* ---- architecture.c: nothing is added unless another architecture is better ---- */
+/* ---- architecture.c ---- */
 
-/* Its verdict; what it takes; its section. */
+/* Of a better architecture, if any: its verdict; what it takes, or that none was found; its
+ * section. */
 void cs_assessment_name_architecture(const struct cs_assessment_layout *layout);
 void cs_assessment_outline_architecture(const struct cs_assessment_layout *layout);
 void cs_assessment_add_architecture(const struct cs_assessment_layout *layout);

@@ -87,6 +87,12 @@ static const char *lost_target(const struct cs_sketch *sketch)
     for (int i = 0; i < sketch->from->n_targets; i++) {
         const char *subject = sketch->from->targets[i].subject;
         const char *name = strchr(subject, '/') + 1;
+        if (cs_client_of(subject) == CS_CLIENT_EXTERNAL_LOG_IN &&
+            cs_json_member(cs_json_member(sketch->root, "XProtect"), "ExternalProvider") == NULL &&
+            sketch->way != sketch->present) {
+            return CS_FILLED(sketch->arena, cs_advice_language(), CS_T_WAYS_CLUSTER_TARGET,
+                             {"name", name});
+        }
         if (cs_is_part(subject, CS_PT_GROUP) && sketch->way != sketch->present &&
             cs_sketch_named(sketch->root, "Groups", name) == NULL) {
             return CS_FILLED(sketch->arena, cs_advice_language(), CS_T_WAYS_ROLE_TARGET,

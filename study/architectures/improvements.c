@@ -71,8 +71,7 @@ bool cs_way_improve(struct cs_arena *arena, struct cs_built_way *built,
             continue;
         }
         double after = -1.0;
-        if (!quoted.list[i].is_correction && it->remedy != CS_R_BACKUPS &&
-            it->remedy != CS_R_BACKUPS_APART) {
+        if (!it->is_flaw && it->remedy != CS_R_BACKUPS && it->remedy != CS_R_BACKUPS_APART) {
             before = before < 0.0 ? downtime_with(built->source, CS_NO_CHANGES, plan) : before;
             after = downtime_with(built->source, it->changes, plan);
             if (before < 0.0 || after < 0.0) {

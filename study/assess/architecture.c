@@ -127,11 +127,13 @@ static bool is_in_answer(const struct searching *all, const char *id)
     return is;
 }
 
-/* What the answer has, the corrections, and all redundancy that stays within the architecture. */
+/* What the answer has, the corrections, and all redundancy that stays within the architecture.
+ * Hypervisor HA would bring a shared datastore. */
 static bool may_help(const struct searching *all, const struct cs_upgrade *upgrade)
 {
     enum cs_remedy_id remedy = cs_remedy_find(upgrade->id);
     if (upgrade->excluded != NULL || remedy == CS_REMEDIES || remedy == CS_R_VIRTUAL_MACHINE ||
+        remedy == CS_R_HYPERVISOR_HA ||
         (all->present->request->upgrades.has_budget && upgrade->price.unpriced > 0)) {
         return false;
     }
@@ -330,6 +332,7 @@ bool cs_architecture_find(const struct cs_evaluator *evaluator, struct cs_assess
             !equip(&all, it)) {
             continue;
         }
+        assessment->n_architectures += all.open > 0;
         it->gain = gain_with(&all, it, it->set);
         trim(&all, best, it);
         const struct cs_confirmation *confirmed = confirm(&all, best, it);

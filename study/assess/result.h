@@ -211,6 +211,7 @@ struct cs_assessment {
     const struct cs_combination *const *instead;
     /* study/architectures/result.h; NULL: none is cheaper or meets more targets. */
     const struct cs_other_architecture *architecture;
+    size_t n_architectures; /* others that were simulated for a target that the steps leave open */
 };
 
 #endif

@@ -291,9 +291,7 @@ bool cs_upgrades_quote(const struct cs_source *source, const struct cs_design *d
         const struct cs_candidate *it = &candidates->list[i];
         recipes->of[recipes->count] = *it;
         recipes->list[recipes->count++] = (struct cs_upgrade){
-            .id = it->id,
-            .title = cs_advice_of(arena, design, it).title,
-            .is_correction = is_correction(it)};
+            .id = it->id, .title = cs_advice_of(arena, design, it).title};
     }
     *upgrades = (struct cs_upgrades){
         .source = source, .list = recipes->list, .count = recipes->count, .recipes = recipes};

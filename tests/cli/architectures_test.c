@@ -4,7 +4,7 @@
 #include "tests/cli/test/suite_support.h"
 
 #define SERVER   "@ init design d.json --template xprotect --nodes S >o; "
-#define CLUSTER  "@ init design d.json --template xprotect >o; "
+#define CLUSTER  "@ init design d.json --template xprotect --hosts 2 >o; "
 #define COMPARE  "@ compare d.json --architectures --years 100 --jobs 1 "
 #define ASSESS   "@ assess d.json --years 100 --jobs 1 "
 #define CHOICE   "--json | jq -c '.architectures | [.choice, .reason, .closeCalls[0].measure]'"
@@ -56,6 +56,7 @@ Test(architectures, invalid_input_is_refused)
     expect(CLUSTER COMPARE "d.json", 2, "expected one design, found 2");
     expect(COMPARE "--with Title=x", 2, "--with cannot be used with --architectures");
     expect(COMPARE "--forbid architecture:clustre", 2, "architecture:cluster");
+    expect(COMPARE "--set Failures.Defaults=false", 2, "no failure of the design has a rate");
     expect(COMPARE "--service cluster", 2, "not every architecture has it");
     expect(COMPARE "--price 'architecture:cluster=EUR 1' --price 'failover-licence=USD 1'", 2,
            "the same currency");

@@ -37,7 +37,6 @@ static void tell_notes(struct cs_document *document, const struct cs_sizing_comp
     }
     cs_tell_missed(document, &comparison->missed, comparison->designs[0]->years,
                    CS_T_SIZE_MISSED_CHANGES);
-    (void)cs_tell_nothing_fails(document, comparison->designs, comparison->n_designs);
 }
 
 void cs_tell_way_choice(struct cs_document *document, const struct cs_architectures *all)
@@ -92,7 +91,7 @@ void cs_tell_way_diagram(struct cs_document *document, const struct cs_way *way)
     struct cs_report *calm = CS_NEW(document->arena, struct cs_report);
     *calm = (struct cs_report){.story = way->calm, .cover = document->cover};
     document->report = calm;
-    cs_doc_picture(document, CS_PICTURE_DESIGN, cs_doc_fixed(document, CS_T_WAYS_DIAGRAM));
+    cs_doc_picture(document, CS_PICTURE_DESIGN, cs_doc_fixed(document, CS_T_WEAK_DESIGN_SHOWS));
     document->report = NULL;
 }
 

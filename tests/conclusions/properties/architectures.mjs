@@ -59,7 +59,8 @@ function downtimeOfWays(sample, expect) {
         const own = /** @type {Json[]} */ (campaign.services).filter(({ id }) => subjectOf(id) === 'Log in');
         const mean = own.reduce((sum, service) => sum + service.downtimeYear_us.value, 0) / own.length;
         expect(Math.abs(mean - way.downtimeYear_us) <= mean / 1000,
-            `${way.id} has ${time(way.downtimeYear_us)}, its campaign ${time(mean)}`, compared(sample), campaign);
+            `${way.id} has ${time(way.downtimeYear_us)}, its campaign ${time(mean)}`,
+            compared(sample), campaign);
     }
 }
 
@@ -70,7 +71,8 @@ function outagesOfWays(sample, expect) {
             const run = repeated(sample, outage.command);
             const longest = Math.max(...logIns(run).map(service => service.total_us));
             expect(outage.lasts ? logIns(run).some(lasts) : longest === outage.outage_us, `${way.id} has ` +
-                `${time(outage.outage_us)} after ${outage.fault}, the run ${time(longest)}`, compared(sample), run);
+                `${time(outage.outage_us)} after ${outage.fault}, the run ${time(longest)}`,
+            compared(sample), run);
         }
     }
 }
@@ -88,10 +90,12 @@ function singlePointsOfWays(sample, expect) {
 /** A machine that is only off loses nothing yet: the run warns of its destruction. @type {Check} */
 function dataAtRiskOfWays(sample, expect) {
     /** @param {Json} run */
-    const loses = run => /** @type {string[]} */ (run.warnings ?? []).some(text => text.includes('is destroyed')) ||
-        /** @type {Json[]} */ (run.targets).some(({ kind, verdict }) => kind === 'dataLoss' && verdict === 'fail');
+    const loses = run =>
+        /** @type {string[]} */ (run.warnings ?? []).some(text => text.includes('is destroyed')) ||
+        /** @type {Json[]} */ (run.targets).some(it => it.kind === 'dataLoss' && it.verdict === 'fail');
     for (const { id, dataAtRisk: { command, loss_us: loss }, serverFailure } of waysOf(sample)) {
-        const run = repeated(sample, command ?? `${serverFailure.command} --target "Configuration=data loss 0s"`);
+        const run = repeated(sample,
+            command ?? `${serverFailure.command} --target "Configuration=data loss 0s"`);
         expect(loses(run) === (loss !== 0), `${id} has ${time(loss)} at risk`, compared(sample), run);
         if (loss > 0) {
             const allowed = repeated(sample, command.replace('loss 0s', `loss ${Math.ceil(loss / 1e6)}s`));
@@ -118,7 +122,8 @@ function confirmTargets(way, design, result, expect) {
         } else if (target.kind === 'outage') {
             const weakPoints = design.weakPoints();
             const missed = outagesOf(weakPoints, subjectOf(target.service)).some(outage => outage.missed);
-            expect(missed === (target.result === 'missed'), `${name} is not ${target.result}`, result, weakPoints);
+            expect(missed === (target.result === 'missed'), `${name} is not ${target.result}`,
+                result, weakPoints);
         }
     }
 }

@@ -57,7 +57,7 @@ function noOptionMeetsIt(sample, expect) {
     const assessment = assessed(sample);
     const targets = /** @type {Json[]} */ (assessment.givenTargets)
         .map((target, i) => ({ ...target, ...assessment.after.givenTargets[i] }))
-        .map((target, i) => ({ ...target, result: assessment.architecture?.targets[i].result ?? target.result }))
+        .map((it, i) => ({ ...it, result: assessment.architecture?.targets[i].result ?? it.result }))
         .filter(target => target.kind !== 'data loss'); // init has no option for it
     const excused = [...sample.forbidden, ...notTried(assessment)];
     let options = sample.options;
