@@ -262,7 +262,7 @@ static size_t list_options(const struct searching *all, struct option *options)
     return count;
 }
 
-static const struct cs_other_architecture *describe(struct option *it,
+static const struct cs_other_architecture *describe(const struct searching *all, struct option *it,
                                                     const struct cs_confirmation *confirmed)
 {
     struct cs_arena *arena = it->evaluator->arena;
@@ -272,6 +272,7 @@ static const struct cs_other_architecture *describe(struct option *it,
         changes[i] = *design->upgrades[i];
     }
     const char *like = design->price.text != NULL ? design->price.text : it->built.way.price.text;
+    like = like != NULL && all->answer->price.text != NULL ? all->answer->price.text : like;
     struct cs_change_cost currency = {0};
     if (like != NULL && cs_amount_read(arena, like, &currency)) {
         it->price.text = cs_price_text(arena, &currency, it->price.cents);
@@ -338,7 +339,7 @@ bool cs_architecture_find(const struct cs_evaluator *evaluator, struct cs_assess
         const struct cs_confirmation *confirmed = confirm(&all, best, it);
         if (confirmed != NULL) {
             best = it;
-            assessment->architecture = describe(it, confirmed);
+            assessment->architecture = describe(&all, it, confirmed);
         }
     }
     return !all.interrupted;

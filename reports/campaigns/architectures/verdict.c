@@ -81,6 +81,9 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
                                {"count", cs_doc_number(words, all->n_equals)},
                                {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
     text = cs_join(words, text, " ", say_downtime(words, all));
+    if (choice->loss.repair != NULL) {
+        text = cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_SPLIT));
+    }
     return choice->type->is_documented
                ? text
                : cs_join(words, text, " ", cs_doc_fixed(words, choice->type->source));
