@@ -627,6 +627,9 @@ static bool mends_another(const struct cs_record *fault, const struct cs_record 
         {"HangInstance", "RepairInstance"}, {"FailReplicaDisk", "RepairReplicaDisk"},
         {"SplitPair", "MendPair"},        {"BreakPairStart", "RepairPairStart"},
     };
+    if (cs_same_text(repair->what, "Thaw")) {
+        return outlasts_a_restart(fault);
+    }
     for (size_t i = 0; i < CS_LEN(pairs); i++) {
         if (cs_same_text(repair->what, pairs[i][1])) {
             for (size_t k = 0; k < CS_LEN(pairs); k++) {

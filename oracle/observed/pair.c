@@ -202,7 +202,9 @@ static void follow_state(struct cs_observed *world, int node)
         it->alone_since = world->now;
     } else if (to == CS_OWS_STOP) {
         it->has_crashed |= host != CS_OWS_RUNNING && host != CS_OWS_SHUTTING_DOWN;
-        pair->not_replicating = pair->not_replicating == node ? -1 : pair->not_replicating;
+    }
+    if (pair->not_replicating == node && (to == CS_OWS_STOP || to == CS_OWS_SECOND)) {
+        pair->not_replicating = -1;
     }
 }
 

@@ -135,13 +135,24 @@ static void settle_cameras(struct cs_case *of)
 /* ---- GUIDE-P7-REACH ---- */
 
 struct reach {
-    struct cs_cells told; /* int64_t by client: recording servers out of reach */
-    uint64_t seq;         /* of the last change; 0: it was looked at */
+    struct cs_cells told;    /* int64_t by client: recording servers out of reach */
+    struct cs_cells standby; /* int by recording server: 1 + the component that replaces it */
+    uint64_t seq;            /* of the last change; 0: it was looked at */
 };
 
 static void see_reach(struct cs_case *of, const struct cs_record *record)
 {
     struct reach *reach = of->memory;
+    if (record->kind == CS_KIND_LINK) {
+        struct cs_ow_ref by = of->world->subject, recorder = of->world->object;
+        bool replaces = cs_same_text(record->what, "replaces");
+        if (by.type == CS_OW_COMPONENT && recorder.type == CS_OW_COMPONENT &&
+            (replaces || cs_same_text(record->what, "releases"))) {
+            *(int *)cs_case_cell(of, &reach->standby, recorder.index,
+                                 sizeof(int)) = replaces ? by.index + 1 : 0;
+        }
+        return;
+    }
     if (record->kind == CS_KIND_NOTE) {
         if (of->world->subject.type != CS_OW_CLIENT ||
             !cs_same_text(record->what, "recording servers out of reach")) {
@@ -153,16 +164,22 @@ static void see_reach(struct cs_case *of, const struct cs_record *record)
     reach->seq = record->seq;
 }
 
-/* The running recording servers that cut links keep from a part, and that nothing else hinders. */
-static int beyond_cuts(const struct cs_observed *world, int from)
+/* The running recording servers that cut links keep from a part, and that nothing else hinders.
+ * One that is replaced counts only if its standby is cut off too. */
+static int beyond_cuts(struct cs_case *of, int from)
 {
+    const struct cs_observed *world = of->world;
+    struct reach *reach = of->memory;
     int count = 0;
     for (int i = 0; from >= 0 && i < world->counts[CS_OW_CLIENT]; i++) {
         int recorder = cs_recorder_of(world, i);
         if (recorder >= 0 && world->things[CS_OW_CLIENT][i].state == CS_OWS_WORKING &&
             runs_somewhere(world, recorder)) {
             int part = cs_part_of_component(world, recorder);
-            count += part >= 0 && cs_told_parts_cut(world, from, part);
+            int standby = *(int *)cs_case_cell(of, &reach->standby, recorder, sizeof(int)) - 1;
+            count += part >= 0 && cs_told_parts_cut(world, from, part) &&
+                     (standby < 0 ||
+                      cs_told_parts_cut(world, from, cs_part_of_component(world, standby)));
         }
     }
     return count;
@@ -179,7 +196,7 @@ static void settle_reach(struct cs_case *of)
             it->in.type != CS_OW_COMPONENT) {
             continue;
         }
-        int least = beyond_cuts(world, cs_part_of_component(world, it->in.index));
+        int least = beyond_cuts(of, cs_part_of_component(world, it->in.index));
         if (*(const int64_t *)cs_case_cell(of, &reach->told, i, sizeof(int64_t)) < least) {
             cs_case_broken(of, reach->seq, world->now,
                            "%s has video at %s from recording servers beyond a cut link (%d)",
@@ -217,7 +234,7 @@ const struct cs_rule_code cs_rules_guide_recording[] = {
       "GUIDE p.7; xprotect-facts X17, X41 (I); infrastructure F5",
       "an operator has video, and a cut link separates the Smart Client from recording servers",
       "at least these are recorded as out of reach", "fewer are"},
-     .kinds = CS_SEES(NOTE) | CS_SEES(FAULT) | CS_SEES(REPAIR),
+     .kinds = CS_SEES(NOTE) | CS_SEES(FAULT) | CS_SEES(REPAIR) | CS_SEES(LINK),
      .memory = sizeof(struct reach),
      .see = see_reach,
      .settle = settle_reach},

@@ -185,7 +185,8 @@ static void see_split(struct cs_case *of, const struct cs_record *record)
     int node = cs_pair_subject(of, record, CS_KIND_DETECT, CS_OW_PAIR_NODE);
     if (cs_pair_promoted(of, record) >= 0) {
         *is_plain = world->from == CS_OWS_SECOND;
-    } else if (node >= 0 && *is_plain && cs_told_pair_leaders(world) == 2 &&
+    } else if (node >= 0 && *is_plain && world->pair->nodes[0].state == CS_OWS_ALONE &&
+               world->pair->nodes[1].state == CS_OWS_ALONE &&
                cs_same_text(record->what, "split brain")) {
         cs_pair_check(of, node,
                       world->pair->nodes[node].role == CS_OWS_SECOND ||
@@ -355,9 +356,9 @@ const struct cs_rule_code cs_rules_pair_data[] = {
      .is_advisory = true,
      .needs_pair = true},
     {{"PAIR-M29-REPLICATION", "Without the replication process, the partner waits",
-      CS_OF_SAFEKIT("M29"),
+      CS_OF_SAFEKIT("M29, M48"),
       "the replication process has ended on the PRIM node, which reaches its partner",
-      "it is not PRIM, nor its partner SECOND, until it has been stopped",
+      "it is not PRIM, nor its partner SECOND, until it has been stopped or SECOND itself",
       "they count as synchronized"},
      .settle = settle_replication,
      .is_advisory = true,

@@ -580,6 +580,14 @@ static void excuse_hung_redo(struct cs_case *of)
     const struct cs_observed *world = of->world;
     int hung = about_server(world) >= 0 ? cs_told_instance_of(world, world->subject.index) : -1;
     hung = world->subject.type == CS_OW_INSTANCE ? world->subject.index : hung;
+    int node = cs_told_pair_node(world, world->subject);
+    bool leads = node >= 0 && cs_ow_leads(world->pair->nodes[node].state);
+    for (int i = 0; world->subject.type == CS_OW_COMPUTER && i < world->counts[CS_OW_INSTANCE];
+         i++) { /* it hangs with its frozen computer */
+        bool is_there = world->instances[i].computer == world->subject.index ||
+                        (leads && cs_told_pair_mirrors(world, i));
+        hung = is_there ? i : hung;
+    }
     for (int i = of->duty_count - 1; hung >= 0 && i >= 0; i--) {
         if (world->databases[of->duties[i].who].instance == hung) {
             cs_duty_drop(of, &of->duties[i]);
@@ -590,7 +598,8 @@ static void excuse_hung_redo(struct cs_case *of)
 static void see_redo(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
-    if (record->kind == CS_KIND_FAULT && cs_same_text(record->what, "HangService")) {
+    if (record->kind == CS_KIND_FAULT &&
+        (cs_same_text(record->what, "HangService") || cs_same_text(record->what, "Freeze"))) {
         excuse_hung_redo(of);
     }
     if (world->subject.type != CS_OW_DATABASE || record->kind == CS_KIND_FAULT) {
