@@ -150,6 +150,7 @@ static const struct wrong {
     {"pair-primary-lost", "e1", SET(PAIR ".HeartbeatTimeout=60s")},
     {"pair-replication-ends", "e1", SET("actions[fault].do=Switch-Pair")},
     {"pair-restarts", "e1", SET(PAIR ".StartAtBoot=0")},
+    {"pair-return-interrupted", "e1", SET(PAIR ".ReplicatedMB=100")},
     {"pair-second-network", "e1", SET(PAIR ".SecondHeartbeatNetwork=0")},
     {"pair-secondary-lost", "e1", SET(PAIR ".HeartbeatTimeout=60s")},
     {"pair-short-silence", "e1", SET(PAIR ".HeartbeatTimeout=10s")},
