@@ -82,7 +82,7 @@ bool cs_replication_advance(struct cs_world *w, int n);
 void cs_replication_force(struct cs_world *w, int n);
 void cs_replication_yield(struct cs_world *w, int n);
 
-/* ---- acts.c ---- */
+/* ---- pair_acts.c ---- */
 
 /* Among random failures, calls an operator if the pair waits for one. */
 void cs_pair_call_operator(struct cs_world *w);

@@ -1,7 +1,7 @@
 /* models/pair/pair.h: XProtect Management Server Failover in a run, as the other models see it.
  * roles.c decides which node leads, services.c starts, watches and stops what that node runs,
- * replication.c keeps track of the data, and acts.c performs the verbs. Unless it says otherwise, a
- * function needs a design with a pair. */
+ * replication.c keeps track of the data, and pair_acts.c performs the verbs. Unless it says
+ * otherwise, a function needs a design with a pair. */
 #ifndef CS_PAIR_H
 #define CS_PAIR_H
 

@@ -5,6 +5,7 @@
 
 #include "models/actions/hazards.h"
 #include "models/actions/imitations.h"
+#include "models/sql/data_places.h"
 #include "models/sql/database.h"
 #include "study/faults/left_out.h"
 #include "study/faults/names.h"
@@ -287,6 +288,14 @@ static void cover(const struct maker *m, const struct cs_failure *own)
     }
 }
 
+/* Whether it is the failure of a local volume, ruled out for a virtual machine that has none. */
+static bool is_of_no_volume(const struct cs_design *design, const struct cs_hazard *hazard)
+{
+    return hazard->never && cs_imitation_of(hazard->name, hazard->steps) == CS_IMITATES_VOLUME &&
+           cs_machine_place(design, design->n_nodes + hazard->steps->computer).type !=
+               CS_PLACE_MACHINE;
+}
+
 static void add_own(const struct maker *m, const struct cs_hazard *hazard)
 {
     struct cs_failure *same = *slot_of(m, spelling(m, hazard->steps));
@@ -301,7 +310,7 @@ static void add_own(const struct maker *m, const struct cs_hazard *hazard)
     struct cs_failure failure = failure_of(m, hazard, name,
                                            cs_arena_printf(m->arena, "Undo %s", name));
     failure.hazard = hazard->never ? NULL : hazard;
-    failure.planned = is_planned(hazard);
+    failure.planned = is_planned(hazard) || is_of_no_volume(m->design, hazard);
     if (cs_hazard_kind_title(hazard) == hazard->name) { /* the design's words stay as they are */
         failure.kind = hazard->name;
     }

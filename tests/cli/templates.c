@@ -7,7 +7,8 @@
 #include "scenarios/reader/load.h"
 #include "tests/cli/support.h"
 
-const char *const template_names[TEMPLATES] = {"generic", "sql", "xprotect", "guide"};
+const char *const template_names[TEMPLATES] = {"generic", "sql", "xprotect", "guide",
+                                               "failover-pair"};
 
 struct template_design template_design(struct cs_arena *arena, const char *name,
                                        const char *options)

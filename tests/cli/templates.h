@@ -4,7 +4,7 @@
 
 #include "study/faults/faults.h"
 
-enum { TEMPLATES = 4 };
+enum { TEMPLATES = 5 };
 extern const char *const template_names[TEMPLATES];
 
 struct template_design {
