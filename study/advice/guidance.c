@@ -451,7 +451,7 @@ static bool lost_sql_beside_pair(struct incident *it)
 static bool pair_start_was_broken(struct incident *it)
 {
     it->words.name = "XProtect";
-    return it->needs_help && !is_recording(it) && earlier(it, CS_V_BREAK_PAIR_START) != NULL;
+    return it->needs_help && !is_recording(it) && obstacle(it, CS_OBSTACLE_BROKEN_START) != NULL;
 }
 
 /* It had both nodes, their only datastore, or all switches of their network. */

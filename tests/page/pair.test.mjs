@@ -1,8 +1,9 @@
 // Management Server Failover in the form and the diagram, and all architectures side by side.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { idle } from './commands.mjs';
-import { choose, click, component, enter, fail, opening, saved, stateOf, tab, told } from './page.mjs';
+import { choose, click, component, enter, fail, open, opening, saved, stateOf, tab, told } from './page.mjs';
 
 async function select(page, group, name) {
     await page.getByRole('group', { name: group, exact: true }).getByLabel(name, { exact: true }).click();
@@ -29,14 +30,16 @@ test('the form edits a pair, and its second node takes over', () => opening(asyn
     assert.equal(await page.locator('.diagram .node').count(), 2);
     await fail(page, 'MS1', 'Power loss');
     assert.match(await component(page, 'MS1').textContent(), /No power/);
+    assert.match(await component(page, 'EAST').textContent(), /ALONE/);
 }, { fragment: '#design' }));
 
+const design = JSON.parse(readFileSync('scenarios/designs/xprotect.json', 'utf8'));
 const withFewYears = args => args.map((arg, at) => (args[at - 1] === '--years' ? '20' : arg));
 
 test('architectures are compared as on the command line, saved, and opened', () => opening(async page => {
     await click(page, 'Compare architectures');
     const { architectures: { table, ways } } =
-        await told('compare', JSON.parse(await saved(page, 'Save')).design, '--architectures', '--years', '20');
+        await told('compare', design, '--architectures', '--years', '20');
     const cells = await page.getByRole('group', { name: 'All architectures' }).locator('tbody td').allTextContents();
     const plain = text => text.replaceAll('\xa0', ' ');
     assert.deepEqual(cells.map(plain), table.rows.flatMap(row => row.cells.map(plain)));
@@ -45,6 +48,18 @@ test('architectures are compared as on the command line, saved, and opened', () 
     assert.ok((await saved(page, 'Save as HTML')).includes(pair.title));
     await page.keyboard.press('Escape');
     await click(page, `Use this design: ${pair.title}`);
-    assert.deepEqual((await stateOf(page)).design, pair.design);
+    const unnamed = { Title: '', Description: '' };
+    assert.deepEqual({ ...(await stateOf(page)).design, ...unnamed }, { ...pair.design, ...unnamed });
     await page.getByLabel('Mirrored on the pair').waitFor({ state: 'attached' });
 }, { fragment: '#availability', held: /^campaign/, edited: withFewYears }));
+
+test('the assessment offers another architecture, which keeps the name of the design', () => opening(async page => {
+    const single = JSON.parse(readFileSync('scenarios/designs/xprotect-standalone.json', 'utf8'));
+    const Targets = { 'Log in': { OutageAfter: { Node: '5m' } } };
+    await open(page, { 'museum.json': JSON.stringify({ ...single, Title: 'Museum', Targets }) });
+    await tab(page, 'Assessment');
+    await page.getByRole('button', { name: /^Use this design/ }).click();
+    await click(page, 'Replace');
+    await page.getByRole('group', { name: 'Heartbeat network' }).waitFor();
+    assert.equal((await stateOf(page)).design.Title, 'Museum');
+}));

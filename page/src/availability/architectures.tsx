@@ -62,7 +62,7 @@ function Result(view: View) {
                     <Unbroken text={result?.sentence ?? ''} />
                 </p>
             </div>
-            <Progress estimate={estimate} basis={screen?.basis?.join(' ')} />
+            <Progress estimate={estimate} basis={undefined} />
             {result && (
                 <>
                     <Table {...view} result={result} />
@@ -104,7 +104,7 @@ function Table({ result, ...view }: View & { readonly result: ArchitecturesResul
             <table>
                 <thead>
                     <tr>
-                        <td />
+                        <th scope="col">Architecture</th>
                         {table.columns.map((title, at) => (
                             <th key={title} scope="col" class={classAt(at)}>
                                 {title}

@@ -134,6 +134,6 @@ export interface ArchitecturesResult {
     readonly notCompared: readonly { readonly title: string; readonly reason: string }[];
 }
 
-export interface ArchitecturesScreen extends ComparisonScreen {
+export interface ArchitecturesScreen {
     readonly architectures?: ArchitecturesResult;
 }

@@ -75,6 +75,10 @@ function withHidden(cluster: Cluster, statuses: Statuses): Statuses {
     const all = new Map(statuses);
     const ownerOf = (component: Component): Component | undefined => {
         const parent = cluster.components.find(({ id }) => id === component.parent);
+        if (parent && statuses.get(parent.id)?.text.endsWith('(SECOND)')) {
+            // The services of a pair are listed with its primary, wherever they run.
+            return ofType(cluster, 'node').find((one) => one !== parent);
+        }
         return parent && !isShown(parent) ? ownerOf(parent) : parent;
     };
     for (const component of cluster.components.filter((one) => !isShown(one))) {

@@ -1,4 +1,5 @@
 import { useState } from 'preact/hooks';
+import { wishesOf } from '../design/edits/lab';
 import { adopt, ignoreCancelled } from '../design/plan';
 import type { Design } from '../state/scenario';
 import type { View } from '../view';
@@ -12,14 +13,15 @@ interface Props extends View {
 
 const KEPT = 'Events that do not fit the other design are removed.';
 
-/** A button that puts a design of the program's in the place of the user's, and shows it. */
+/** A button that puts a design of the program's in the place of the user's, under its name. */
 export function OpenDesign({ program, scenario, change, title, design }: Props) {
     const [error, setError] = useState<string>();
     const open = async () => {
         if (!(await mayReplace(scenario.design, `“${title}”`, KEPT))) {
             return;
         }
-        const answer = await adopt(program, scenario, design);
+        const { Title = title } = wishesOf(scenario.design);
+        const answer = await adopt(program, scenario, { ...design, Title });
         if ('error' in answer) {
             setError(answer.error);
         } else {
