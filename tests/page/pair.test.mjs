@@ -55,11 +55,11 @@ test('architectures are compared as on the command line, saved, and opened', () 
 
 test('the assessment offers another architecture, which keeps the name of the design', () => opening(async page => {
     const single = JSON.parse(readFileSync('scenarios/designs/xprotect-standalone.json', 'utf8'));
-    const Targets = { 'Log in': { OutageAfter: { Node: '5m' } } };
+    const Targets = { 'Log in': { Node: '4m' } };
     await open(page, { 'museum.json': JSON.stringify({ ...single, Title: 'Museum', Targets }) });
     await tab(page, 'Assessment');
     await page.getByRole('button', { name: /^Use this design/ }).click();
     await click(page, 'Replace');
     await page.getByRole('group', { name: 'Heartbeat network' }).waitFor();
     assert.equal((await stateOf(page)).design.Title, 'Museum');
-}));
+}, { edited: args => (args.includes('--test-plan') ? [...args, '--years', '20'] : args) }));
