@@ -33,7 +33,7 @@ struct cs_random_result {
     size_t n_rows;
 };
 
-/* A run of at least CS_PROBED_FROM scenarios must reach every probe. */
+/* A run of at least CS_PROBED_FROM scenarios must reach every probe; one of pairs alone, theirs. */
 size_t cs_random_unreached(const struct cs_random_result *result);
 
 /* How many scenarios may violate an excepted rule before the run fails. */

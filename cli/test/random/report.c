@@ -6,9 +6,22 @@
 #include "cli/paths.h"
 #include "cli/test/random/random.h"
 #include "models/run.h"
+#include "scenarios/random/generate.h"
 #include "sim/base/json_writer.h"
 
 enum { NAMED = 20 }; /* transitions that are listed; the others are counted */
+
+/* Scenarios that all have a pair can't reach the situations of a cluster. */
+static size_t count_missed(const struct cs_random_result *result)
+{
+    bool only_pairs = result->first_seed / CS_RANDOM_PAIR_SEEDS == 1 &&
+                      result->first_seed + result->tried <= 2 * CS_RANDOM_PAIR_SEEDS;
+    size_t count = 0;
+    for (size_t i = 0; i < CS_PROBES; i++) {
+        count += result->probes[i] == 0 && (!only_pairs || strcmp(cs_probes[i].area, "pair") == 0);
+    }
+    return count;
+}
 
 size_t cs_random_unreached(const struct cs_random_result *result)
 {
@@ -54,7 +67,7 @@ int cs_random_status(const struct cs_random_result *result)
     if (result->interrupted) {
         return CS_EXIT_INTERRUPTED;
     }
-    bool failed = result->failed > 0 || (must && cs_random_unreached(result) > 0) ||
+    bool failed = result->failed > 0 || (must && count_missed(result) > 0) ||
                   cs_random_too_many_cut(result);
     for (size_t i = 0; i < result->n_kinds; i++) {
         failed = failed || cs_random_is_exceeded(result, &result->kinds[i]);
@@ -133,7 +146,7 @@ static void row_name(struct cs_text *out, size_t index)
 static void put_reason(struct cs_text *out, const struct cs_random_result *result)
 {
     size_t exceeded = 0;
-    size_t unreached = result->tried >= CS_PROBED_FROM ? cs_random_unreached(result) : 0;
+    size_t unreached = result->tried >= CS_PROBED_FROM ? count_missed(result) : 0;
     for (size_t i = 0; i < result->n_kinds; i++) {
         exceeded += cs_random_is_exceeded(result, &result->kinds[i]);
     }
