@@ -343,12 +343,41 @@ static bool has_failure(const struct cs_sizing *sizing, const struct cs_sizing_p
     return false;
 }
 
+static bool is_rated_anywhere(const struct cs_sizing_comparison *comparison, const char *kind)
+{
+    bool is = false;
+    for (size_t i = 0; i < comparison->n_designs; i++) {
+        for (size_t p = 0; p < comparison->designs[i]->n_processes; p++) {
+            const struct cs_sizing_process *it = &comparison->designs[i]->processes[p];
+            is = is || (cs_same_text(it->kind_title, kind) && strcmp(it->every, "never") != 0);
+        }
+    }
+    return is;
+}
+
+/* The first design, without the failures that only others have a rate for. */
+static const struct cs_sizing *first_alone(struct cs_arena *arena,
+                                           const struct cs_sizing_comparison *comparison)
+{
+    const struct cs_sizing *first = comparison->designs[0];
+    struct cs_sizing *own = CS_COPY_ARRAY(arena, first, 1);
+    own->processes = CS_NEW_ARRAY(arena, struct cs_sizing_process, first->n_processes + 1);
+    own->n_processes = 0;
+    for (size_t p = 0; p < first->n_processes; p++) {
+        const struct cs_sizing_process *it = &first->processes[p];
+        if (strcmp(it->every, "never") != 0 || !is_rated_anywhere(comparison, it->kind_title)) {
+            own->processes[own->n_processes++] = *it;
+        }
+    }
+    return own;
+}
+
 /* The failures of the first design, and what each other has that the ones before it have not. */
 static void tell_failures(struct cs_document *document,
                           const struct cs_sizing_comparison *comparison,
                           const struct cs_sizing_wish *wish)
 {
-    cs_tell_processes(document, comparison->designs[0], wish);
+    cs_tell_processes(document, first_alone(document->arena, comparison), wish);
     for (size_t i = 1; i < comparison->n_designs; i++) {
         struct cs_sizing own = {0};
         own.processes = CS_NEW_ARRAY(document->arena, struct cs_sizing_process,

@@ -99,6 +99,19 @@ static bool is_left_out(const struct cs_sizing *const *sizings, size_t count, co
     return false;
 }
 
+/* Whether a design says it more exactly: "freezes of computers outside the cluster". */
+static bool is_narrowed(const struct cs_sizing *const *sizings, size_t count, const char *text)
+{
+    bool is = false;
+    for (size_t i = 0; i < count; i++) {
+        for (size_t k = 0; k < sizings[i]->n_left_out; k++) {
+            const char *other = sizings[i]->left_out[k];
+            is = is || (strncmp(other, text, strlen(text)) == 0 && other[strlen(text)] != '\0');
+        }
+    }
+    return is;
+}
+
 void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *const *sizings,
                       size_t count)
 {
@@ -108,7 +121,9 @@ void cs_tell_left_out(struct cs_document *document, const struct cs_sizing *cons
         unrated += sizings[i]->n_unrated;
         for (size_t k = 0; k < sizings[i]->n_left_out; k++) {
             const char *text = sizings[i]->left_out[k];
-            list = cs_join(document, list, "; ", is_left_out(sizings, i, text) ? NULL : text);
+            list = cs_join(
+                document, list, "; ",
+                is_left_out(sizings, i, text) || is_narrowed(sizings, count, text) ? NULL : text);
         }
     }
     if (unrated > 0 || list != NULL) {

@@ -255,9 +255,19 @@ bool cs_propose_hypervisor_ha(const struct cs_evidence *e, int place, struct cs_
     cs_candidate_set(e->arena, c, "true", "Hypervisor.HighAvailability");
     if (!infrastructure_of(e)->hypervisor.shared_datastore) {
         if (e->scenario->design->storage == NULL) {
+            const struct cs_domain *host = infrastructure_of(e)->domains;
+            while (host->type != CS_DOMAIN_HOST) {
+                host++;
+            }
+            struct cs_text storage = {0};
+            cs_member_add(&storage, "Name", "Datastore");
+            cs_member_add(
+                &storage, "FaultDomain",
+                host->parent == CS_NONE ? NULL : infrastructure_of(e)->domains[host->parent].name);
             /* With one controller, it would cause as much downtime as a host. */
-            cs_candidate_set(e->arena, c, "{\"Name\":\"Datastore\",\"Controllers\":[\"A\",\"B\"]}",
-                             "Storage");
+            cs_text_puts(&storage, ",\"Controllers\":[\"A\",\"B\"]");
+            cs_candidate_set(e->arena, c, cs_object_end(e->arena, &storage), "Storage");
+            c->includes = cs_remedies[CS_R_SHARED_STORAGE].id;
             c->purchases = 1;
         }
         c->words.where = cs_advice_language()->texts[c->purchases > 0 ? CS_T_ADVICE_NEW_DATASTORE

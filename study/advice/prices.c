@@ -67,6 +67,15 @@ static int64_t cents_of(const struct cs_change_cost *cost, const struct cs_candi
     return (cost->cents < most ? cost->cents : most) * (is_each ? candidate->purchases : 1);
 }
 
+/* The `given` costs come before the design's. */
+static const struct cs_change_cost *cost_by_id(const struct cs_design *design,
+                                               const struct cs_change_cost *given, size_t count,
+                                               const char *id)
+{
+    const struct cs_change_cost *cost = find_cost(given, count, id);
+    return cost != NULL ? cost : find_cost(design->costs, (size_t)design->n_costs, id);
+}
+
 struct cs_quote cs_quote_of(const struct cs_design *design, const struct cs_change_cost *given,
                             size_t count, const struct cs_candidate *candidate)
 {
@@ -80,12 +89,19 @@ struct cs_quote cs_quote_of(const struct cs_design *design, const struct cs_chan
     struct cs_candidate part = *candidate;
     if (candidate->includes != NULL) {
         part.purchases = 1;
-        quote.included = find_cost(given, count, candidate->includes);
-        if (quote.included == NULL) {
-            quote.included = find_cost(design->costs, n_stored, candidate->includes);
-        }
+        quote.included = cost_by_id(design, given, count, candidate->includes);
     }
     quote.cents = cents_of(quote.own, &part) + cents_of(quote.included, &part);
+    if (quote.own == NULL && candidate->remedy == CS_R_VIRTUAL_MACHINE) { /* as an architecture */
+        const struct cs_change_cost *host = cost_by_id(design, given, count,
+                                                       cs_remedies[CS_R_NODE].id);
+        const struct cs_change_cost *storage = cost_by_id(design, given, count,
+                                                          cs_remedies[CS_R_SHARED_STORAGE].id);
+        if (host != NULL && storage != NULL) {
+            quote.own = host;
+            quote.cents += cents_of(host, &part) + cents_of(storage, &part);
+        }
+    }
     return quote;
 }
 

@@ -5,6 +5,7 @@
 
 #include <string.h>
 
+#include "models/actions/hazards.h"
 #include "study/advice/finders.h"
 #include "study/architectures/purchases.h"
 #include "study/assess/causes.h"
@@ -226,9 +227,14 @@ static struct doubt reversal(const struct cs_goals *goals, struct doubts doubts,
 static const char *say_measure(struct cs_arena *arena, struct doubt doubt)
 {
     const struct cs_language *language = cs_advice_language();
-    return doubt.type == OF_TAKEOVER ? language->texts[doubt.of->way->type->measure]
+    return doubt.type == OF_TAKEOVER
+               ? CS_FILLED(arena, language,
+                           doubt.factor > 1.0 ? CS_T_WAYS_IF_LONGER : CS_T_WAYS_IF_SHORTER,
+                           {"what", language->texts[doubt.of->way->type->measure]})
            : doubt.type == OF_RATE
-               ? CS_FILLED(arena, language, CS_T_WAYS_MEASURE_RATE, {"name", doubt.failure})
+               ? CS_FILLED(arena, language,
+                           doubt.factor > 1.0 ? CS_T_WAYS_IF_HIGHER : CS_T_WAYS_IF_LOWER,
+                           {"what", doubt.failure})
                : NULL;
 }
 
@@ -259,7 +265,7 @@ static void list_causes(struct cs_arena *arena, const struct cs_contender *it)
     for (size_t i = 0; i < service->n_causes; i++) {
         const struct cs_hazard *hazard = hazard_of(it->design, &service->causes[i]);
         struct cs_way_cause sum = {hazard == NULL ? service->causes[i].title
-                                                  : cs_common_failure_title(hazard),
+                                                  : cs_hazard_kind_title(hazard),
                                    (double)service->causes[i].downtime_us};
         size_t at = 0;
         while (at < count && strcmp(list[at].title, sum.title) != 0) {

@@ -17,6 +17,7 @@ static double downtime_with(const struct cs_source *source, struct cs_changes ch
                                     .is_method_given = true};
     plan.options.replication = YEARS_EACH * CS_YEAR;
     plan.options.warm_up = CS_DAY;
+    plan.options.seed = 1; /* the same designs with every seed */
     plan.options.method = CS_METHOD_PLAIN;
     struct cs_years years;
     cs_years_begin(&years, arena, cs_source_campaign(arena, source, changes, NULL), &plan);

@@ -36,7 +36,8 @@ static int by_length(const void *a, const void *b)
     return (left->replication > right->replication) - (left->replication < right->replication);
 }
 
-static struct cs_way_outage median_after(struct cs_simulator *simulator,
+/* The 90th percentile. */
+static struct cs_way_outage outage_after(struct cs_simulator *simulator,
                                          const struct cs_failure *failure,
                                          const struct cs_subject *subject)
 {
@@ -59,7 +60,7 @@ static struct cs_way_outage median_after(struct cs_simulator *simulator,
         }
     }
     qsort(runs, RUNS, sizeof *runs, by_length);
-    return runs[(RUNS - 1) / 2];
+    return runs[RUNS * 9 / 10 - 1];
 }
 
 /* Whether it does that to a central machine. The hardware of a virtual one is its host. */
@@ -87,7 +88,7 @@ static struct cs_way_outage worst_server(const struct cs_weak_search *search,
     for (size_t i = 0; i < search->catalogue->count; i++) {
         const struct cs_failure *failure = &search->catalogue->list[i];
         if (strikes_centre(search->scenario->design, failure, verb)) {
-            const struct cs_way_outage own = median_after(simulator, failure, subject);
+            const struct cs_way_outage own = outage_after(simulator, failure, subject);
             worst = worst.fault == NULL || own.length > worst.length ? own : worst;
         }
     }

@@ -19,6 +19,15 @@ static const struct {
                   [PAIR_LICENCE] = {CS_R_FAILOVER_LICENCE, CS_T_BUY_FAILOVER_LICENCE},
                   [SQL] = {CS_R_SQL_LICENCE, CS_T_BUY_SQL_STANDARD}};
 
+bool cs_ways_may_buy(enum cs_remedy_id remedy)
+{
+    bool may = remedy == CS_R_ARCHITECTURE;
+    for (size_t i = 0; i < ITEMS; i++) {
+        may = may || items[i].remedy == remedy;
+    }
+    return may;
+}
+
 struct equipment {
     int of[ITEMS]; /* numbers; of SQL the enum cs_edition that it needs */
 };
@@ -95,7 +104,9 @@ bool cs_way_quote(struct cs_built_way *built, const struct cs_design *original, 
     const struct equipment present = equipment_of(original, original);
     const struct equipment needed = equipment_of(built->design, original);
     struct equipment owned = is_owned ? present : (struct equipment){{[SERVERS] = 1}};
-    owned.of[SQL] = is_owned ? (int)original->sql.edition : owned.of[SQL];
+    /* The edition in a plan is not bought yet. */
+    owned.of[SQL] = is_owned && original->imported != NULL ? (int)original->sql.edition
+                                                           : owned.of[SQL];
     struct cs_candidate list[2 * ITEMS + 1];
     size_t count = list_purchases(arena, needed, owned, list);
     list[count] = cs_candidate_of(CS_R_ARCHITECTURE);

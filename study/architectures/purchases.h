@@ -2,6 +2,7 @@
 #ifndef CS_STUDY_ARCHITECTURES_PURCHASES_H
 #define CS_STUDY_ARCHITECTURES_PURCHASES_H
 
+#include "scenarios/check/remedies.h"
 #include "study/architectures/build.h"
 #include "study/assess/upgrades.h"
 #include "study/years/years.h"
@@ -13,6 +14,9 @@
 CS_MUST_USE bool cs_way_quote(struct cs_built_way *built, const struct cs_design *original,
                               bool is_owned, const struct cs_upgrade_wishes *wishes,
                               struct cs_diags *diags);
+
+/* Whether the price of the remedy can be a part of that of a way. */
+bool cs_ways_may_buy(enum cs_remedy_id remedy);
 
 /* Negative if `a` is cheaper. As in an assessment, a purchase without a price ranks above any sum.
  */

@@ -61,11 +61,11 @@ struct cs_way {
     size_t index; /* among its designs */
     const struct cs_sizing_service *service;
     const struct cs_way_cause {
-        const char *title; /* the same in all ways: "server hardware failure" */
+        const char *title; /* of a kind: "server hardware failure" */
         double us;         /* a year */
     } * causes;            /* of the service's downtime, the largest first */
     size_t n_causes;
-    struct cs_way_outage server_failure, patching; /* the median run of the worst server */
+    struct cs_way_outage server_failure, patching; /* 90th percentile, of the worst server */
     struct cs_way_loss loss;
     const struct cs_way_outage *single_points; /* hardware whose failure lasts, by type */
     size_t n_single_points;

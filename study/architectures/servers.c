@@ -233,6 +233,9 @@ void cs_sketch_replace_servers(struct cs_sketch *sketch)
     if (sketch->slots[1].machine >= design->n_nodes) {
         retire(sketch, sketch->slots[1].machine - design->n_nodes);
     }
+    if (design->witness_host > design->n_nodes) {
+        retire(sketch, design->witness_host - design->n_nodes - 1);
+    }
     cJSON *server = add_computer(sketch, &sketch->slots[0]);
     if (sketch->way == CS_WAY_VIRTUAL) {
         cs_sketch_add_hosts(sketch, server);

@@ -146,6 +146,24 @@ static struct cs_server_slot slot_beside(struct cs_sketch *sketch, int machine, 
     return slot;
 }
 
+/* An address that moves needs one subnet, which may span two sites (M17). Redundant switches get
+ * another at the far end. */
+static void stretch_subnet(struct cs_sketch *sketch)
+{
+    struct cs_server_slot *slots = sketch->slots;
+    const char *name = sketch->from->networks[slots[0].network].name;
+    int switches = cs_network_switches(sketch->from, slots[0].network, NULL);
+    slots[1].network = slots[0].network;
+    slots[1].address = cs_sketch_address(sketch, &slots[0]);
+    if (switches > 1 && switches < CS_SWITCHES_MAX) {
+        (void)cs_sketch_append(sketch, cs_sketch_named(sketch->root, "Networks", name), "Switches",
+                               cs_sketch_value(sketch, "{'Name':$,'FaultDomain':$}",
+                                               cs_sketch_name(sketch, "SW", switches + 1),
+                                               cs_sketch_place(sketch, slots[1].place)));
+    }
+    cs_sketch_note(sketch, CS_T_WAYS_ONE_SUBNET, name);
+}
+
 void cs_sketch_find_slots(struct cs_sketch *sketch)
 {
     const struct cs_design *design = sketch->from;
@@ -165,11 +183,7 @@ void cs_sketch_find_slots(struct cs_sketch *sketch)
     }
     if (slots[1].network != slots[0].network && sketch->way != sketch->present &&
         (sketch->way == CS_WAY_PAIR || sketch->way == CS_WAY_VIRTUAL)) {
-        slots[1] = slot_beside(sketch, first, slots[1].name);
-        slots[1].machine = second;
-        cs_sketch_note(sketch, CS_T_WAYS_ONE_SUBNET,
-                       slots[0].place != CS_NONE ? cs_sketch_place(sketch, slots[0].place)
-                                                 : design->networks[slots[0].network].name);
+        stretch_subnet(sketch);
     }
     /* Two servers that share a host or a datastore would fail together. */
     bool stay_virtual = slots[0].host != CS_NONE && slots[1].host != CS_NONE &&

@@ -101,7 +101,8 @@ static struct cs_price least_price(const struct searching *all, const struct cs_
 }
 
 /* Whether a design with this gain and price beats the answer, and the `best` so far if there is
- * one. While a target stays missed, a lower price is no reason: it may miss it by more. */
+ * one. While a target stays missed, a lower price is no reason: it may miss it by more. Nor is a
+ * higher sum, beside a purchase without a price. */
 static bool wins(const struct searching *all, const struct option *best, int gain,
                  struct cs_price price)
 {
@@ -112,8 +113,8 @@ static bool wins(const struct searching *all, const struct option *best, int gai
     if (best != NULL) {
         return gain != best->gain ? gain > best->gain : cs_prices_compare(&price, &best->price) < 0;
     }
-    return gain > 0 ||
-           (gain == 0 && all->open == 0 && cs_prices_compare(&price, &all->answer->price) < 0);
+    return gain > 0 || (gain == 0 && all->open == 0 && price.cents <= all->answer->price.cents &&
+                        cs_prices_compare(&price, &all->answer->price) < 0);
 }
 
 /* ---- One way ---- */

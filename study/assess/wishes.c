@@ -5,6 +5,7 @@
 #include "scenarios/reader/override.h"
 #include "sim/base/spelling.h"
 #include "study/advice/prices.h"
+#include "study/architectures/purchases.h"
 #include "study/assess/recipes.h"
 
 /* `at` is where the text was given: an option, or a place in the design. */
@@ -178,8 +179,9 @@ static bool check_id(const struct cs_upgrade_recipes *recipes, const char *optio
             return true;
         }
     }
-    return refuse(diags, option, name, "the id of a change, as --list shows them",
-                  cs_nearest(name, names, count));
+    const char *way = cs_arena_printf(diags->arena, "architecture:%s", name);
+    return refuse(diags, option, name, "the id of a change, as assess --list shows them",
+                  cs_is_one_of(way, ways, CS_LEN(ways)) ? way : cs_nearest(name, names, count));
 }
 
 /* ---- Prices ---- */
@@ -307,8 +309,7 @@ static const char *unused_prices(struct cs_arena *arena, const struct cs_design 
         const struct cs_change_cost *cost = i < n_given ? &given[i] : &design->costs[i - n_given];
         const struct cs_candidate same = {.id = cost->change, .remedy = CS_REMEDIES};
         bool is_used = cs_cost_among(given, i < n_given ? i : n_given, &same) != NULL ||
-                       (design->xprotect.present &&
-                        cs_is_for_architecture(cs_remedy_find(cost->change)));
+                       (design->xprotect.present && cs_ways_may_buy(cs_remedy_find(cost->change)));
         for (size_t j = 0; !is_used && j < recipes->count; j++) {
             const char *part = recipes->of[j].includes;
             is_used = cs_cost_among(cost, 1, &recipes->of[j]) != NULL ||

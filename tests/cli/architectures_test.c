@@ -57,6 +57,7 @@ Test(architectures, invalid_input_is_refused)
     expect(COMPARE "--with Title=x", 2, "--with cannot be used with --architectures");
     expect(COMPARE "--forbid architecture:clustre", 2, "architecture:cluster");
     expect(COMPARE "--set Failures.Defaults=false", 2, "no failure of the design has a rate");
+    expect(COMPARE "--forbid failover-pair", 2, "architecture:failover-pair");
     expect(COMPARE "--service cluster", 2, "not every architecture has it");
     expect(COMPARE "--price 'architecture:cluster=EUR 1' --price 'failover-licence=USD 1'", 2,
            "the same currency");
@@ -73,6 +74,9 @@ Test(architectures, assess_changes_it_if_nothing_else_meets_a_target)
            "[\"out of reach\",\"failover-pair\",\"meets more\",null]");
     expect("@ assess other.json --years 100 --quiet", 0, "meets");
     expect(ASSESS FAST "--forbid architecture:failover-pair " OTHER, 0, "\"cluster\"");
+    expect(ASSESS FAST "--forbid failover-licence --forbid shared-storage --json | jq -r "
+                       "'.architecture.purchases[].id'",
+           0, "sql-licence:Enterprise");
     expect(ASSESS FAST "--forbid architecture --save-architecture none.json --width 200", 1,
            "none.json was not written");
 }
@@ -87,4 +91,17 @@ Test(architectures, assess_changes_it_if_that_is_cheaper)
            "[\"reachable\",\"failover-pair\",\"cheaper\",\"EUR 6,000\"]");
     expect(ASSESS MIRROR_ONLY "--price failover-licence=20000 " OTHER, 0,
            "[\"reachable\",null,null,null]");
+}
+
+#define PRICES "--price node=9000 --price shared-storage=20000 --price hypervisor-ha=5000 "
+
+Test(architectures, remedies_cost_what_the_same_parts_of_a_way_do)
+{
+    expect(SERVER ASSESS PRICES "--list --json | jq -r '.changes[] | .id + \" \" + .price'", 0,
+           "virtual-machine 34,000");
+    expect(ASSESS PRICES "--list --width 300 | grep -c 'not used'", 1, "0\n");
+    expect("@ init design v.json --template failover-pair --rooms 2 --hosts 2 >o; @ assess "
+           "v.json " PRICES "--list --json | jq -c '.changes[] | select(.id == \"hypervisor-ha\") "
+                            "| [.price, any(.set[]; test(\"Room A\"))]'",
+           0, "[\"25,000\",true]");
 }

@@ -267,12 +267,11 @@ Test(assess, a_choice_that_other_rates_reverse_is_too_close_to_call)
 
 Test(assess, remedies_that_were_not_tried_are_named)
 {
-    expect(DESIGN ASSESS "--forbid architecture "
-                         "--forbid switch --forbid node --target App=99.9999% --width 1000 | "
+    expect(DESIGN ASSESS "--forbid switch --forbid node --target App=99.9999% --width 1000 | "
                          "grep -c 'Excluded on request: .*second switch'",
            0, "1\n");
     expect("@ init design s.json --template xprotect --nodes SERVER >o; @ assess s.json --years 10 "
-           "--jobs 1 "
+           "--jobs 1 --forbid architecture "
            "--target 'Log in=node 1m' --json | jq -r '.summary.notTried' | "
            "grep -o -e 'Add a second node' -e 'transaction logs' | xargs echo named:",
            0, "named: Add a second node\n");

@@ -163,15 +163,12 @@ void cs_tell_ways(struct cs_document *document, const struct cs_sizing_compariso
     const struct cs_architectures *all = comparison->architectures;
     const char *certainty = cs_say_way_certainty(document, all);
     cs_doc_headline(document, CS_INK_BOLD, cs_say_way_headline(document, all),
-                    cs_say_way_reason(document, all));
+                    cs_join(document, cs_say_way_reason(document, all), " ", certainty));
     cs_doc_conclusion(document);
     cs_doc_section(document, "architectures", CS_T_WAYS_TABLE);
     tell_table(document, all);
     tell_notes(document, comparison);
-    if (certainty != NULL) {
-        cs_doc_section(document, "certainty", CS_T_WAYS_CERTAINTY);
-        cs_doc_text(document, CS_INK_PLAIN, certainty);
-    }
+
     if (all->n_goals > 0) {
         tell_targets(document, all);
     }
