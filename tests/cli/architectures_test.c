@@ -102,6 +102,6 @@ Test(architectures, remedies_cost_what_the_same_parts_of_a_way_do)
     expect(ASSESS PRICES "--list --width 300 | grep -c 'not used'", 1, "0\n");
     expect("@ init design v.json --template failover-pair --rooms 2 --hosts 2 >o; @ assess "
            "v.json " PRICES "--list --json | jq -c '.changes[] | select(.id == \"hypervisor-ha\") "
-                            "| [.price, any(.set[]; test(\"Room A\"))]'",
+           "| [.price, any(.set[]; test(\"Room A\"))]'",
            0, "[\"25,000\",true]");
 }

@@ -262,13 +262,13 @@ Test(upgrades, say_which_prices_are_not_used_and_which_remedies_are_not_tried)
 {
     static const char *const prices[] = {"link=EUR 9,000", "mirror=EUR 5"};
     const struct cs_upgrades all = find(
-        "virtual-server", "Costs={node:EUR 9,link:EUR 1}",
+        "virtual-server", "Costs={storage-path:EUR 9,link:EUR 1}",
         (struct cs_upgrade_wishes){.prices = prices, .n_prices = 2, .budget = "0"});
-    cr_expect_not_null(strstr(all.unused_prices, "are not used: link, node."), "%s",
+    cr_expect_not_null(strstr(all.unused_prices, "are not used: link, storage-path."), "%s",
                        all.unused_prices);
     cr_assert_eq(all.n_not_tried, 1);
     cr_expect_str_eq(all.not_tried[0].id, "cluster");
-    cr_expect_not_null(strstr(all.not_tried[0].reason, "clustersim init design"));
+    cr_expect_not_null(strstr(all.not_tried[0].reason, "compare --architectures"));
     cr_expect(all.has_budget);
     cr_expect_str_eq(all.budget.text, "EUR 0");
     cr_expect_eq(
