@@ -533,6 +533,9 @@ static struct cs_outcome set_instance(struct cs_world *w, const struct cs_action
     if (now == CS_PROC_NONE || (now == CS_PROC_KILLED && process != CS_PROC_WELL)) {
         return cs_refused(no_process, 0);
     }
+    if (now == process && now == CS_PROC_WELL && cs_pair_has_sql(w->design)) {
+        return cs_needless("the pair has already started the service");
+    }
     if (now == process) {
         return cs_refused(now == CS_PROC_HUNG ? "the process hangs" : "the process runs", 0);
     }

@@ -100,6 +100,9 @@ PERSON(start_service)
     if (copy == CS_NONE) {
         return cs_refused(several_copies, 0);
     }
+    if (w->copies[copy].is_mirrored && cs_copy_is_up(w, copy)) {
+        return cs_needless("the pair has already started the service");
+    }
     return cs_copy_start(w, copy)
                ? cs_done()
                : cs_refused("the service runs, or there is nothing that could start it", 0);

@@ -19,14 +19,14 @@ Test(library, every_scenario_holds)
 }
 
 /* A title is the headline of a report: short, and no two scenarios have the same. */
-enum { TITLE_MAX = 64 };
+enum { TITLE_MAX = 64, TITLES = 1024 };
 
 Test(library, every_title_is_short_and_unique)
 {
     struct outcome *outcome = shell("cd " CS_SOURCE_DIR "/scenarios && "
                                     "jq -r .title [!d]*/*.json regressions/*/*.json");
     cr_assert_eq(outcome->status, 0, "%s", outcome->err);
-    const char *titles[512];
+    const char *titles[TITLES];
     int count = 0;
     char *rest = NULL;
     for (char *title = strtok_r(outcome->out, "\n", &rest); title != NULL;
@@ -35,7 +35,7 @@ Test(library, every_title_is_short_and_unique)
         for (int i = 0; i < count; i++) {
             cr_expect_str_neq(title, titles[i], "two scenarios have this title");
         }
-        cr_assert_lt(count, 512);
+        cr_assert_lt(count, TITLES);
         titles[count++] = title;
     }
     cr_expect_geq(count, 239);

@@ -35,8 +35,6 @@ static void end(void)
     cs_arena_free(arena);
 }
 
-TestSuite(pair, .init = begin, .fini = end);
-
 /* Each action ends with a comma. */
 static const struct cs_scenario *scenario_with(const char *changes, const char *actions)
 {
@@ -58,7 +56,7 @@ static struct cs_world *after_an_hour(const char *changes, const char *actions)
     return w;
 }
 
-Test(pair, its_processes_take_as_long_as_in_a_cluster)
+Test(pair, its_processes_take_as_long_as_in_a_cluster, .init = begin, .fini = end)
 {
     static const int rows[][3] = {
         {CS_T_MIRRORED_SQL_START, CS_TYPE_SQL_SERVER, CS_T_ONLINE_TIME},
@@ -74,7 +72,7 @@ Test(pair, its_processes_take_as_long_as_in_a_cluster)
     }
 }
 
-Test(pair, both_nodes_have_sql_server_unless_it_is_external)
+Test(pair, both_nodes_have_sql_server_unless_it_is_external, .init = begin, .fini = end)
 {
     for (int is_external = 0; is_external <= 1; is_external++) {
         const struct cs_world *w = after_an_hour(is_external ? EXTERNAL : "", "");
@@ -86,7 +84,7 @@ Test(pair, both_nodes_have_sql_server_unless_it_is_external)
     }
 }
 
-Test(pair, the_virtual_name_and_address_follow_a_takeover)
+Test(pair, the_virtual_name_and_address_follow_a_takeover, .init = begin, .fini = end)
 {
     const struct cs_world *w = after_an_hour("", ON("1m", "Crash", "MS1"));
     static const struct {
@@ -104,7 +102,7 @@ Test(pair, the_virtual_name_and_address_follow_a_takeover)
     cr_expect_eq(cs_pair_machine_meant(w, MS1), 1 + MS2);
 }
 
-Test(pair, only_the_loss_of_all_packets_on_its_network_cuts_a_node_off)
+Test(pair, only_the_loss_of_all_packets_on_its_network_cuts_a_node_off, .init = begin, .fini = end)
 {
     struct cs_world *w = after_an_hour("\"Networks[+]\": {\"Name\": \"Other\", \"Role\": 3}", "");
     w->networks[0].loss_ppm = 999999;
@@ -114,7 +112,7 @@ Test(pair, only_the_loss_of_all_packets_on_its_network_cuts_a_node_off)
     cr_expect_not(cs_machine_is_on(w, 1 + MS1, 0));
 }
 
-Test(pair, sql_server_has_a_process_only_while_a_node_leads)
+Test(pair, sql_server_has_a_process_only_while_a_node_leads, .init = begin, .fini = end)
 {
     cr_expect_eq(cs_standalone_process(after_an_hour("", ON("1m", "PowerLoss", "MS1")), 0),
                  CS_PROC_WELL);
@@ -127,7 +125,7 @@ Test(pair, sql_server_has_a_process_only_while_a_node_leads)
                  CS_PROC_HUNG, "a boot of the other node doesn't end a hang");
 }
 
-Test(pair, in_a_split_brain_each_node_has_its_own_databases)
+Test(pair, in_a_split_brain_each_node_has_its_own_databases, .init = begin, .fini = end)
 {
     struct cs_world *w = after_an_hour("", DO("1m", "SplitPair") ON("30m", "HangService", "MS1"));
     cr_expect_not(cs_database_usable(w, 0, 1 + MS1));
@@ -138,7 +136,7 @@ Test(pair, in_a_split_brain_each_node_has_its_own_databases)
     cr_expect_eq(cs_pair_doomed_work(after_an_hour("", ON("1m", "PowerLoss", "MS1"))), 0);
 }
 
-Test(pair, the_operator_gives_up_no_newer_data)
+Test(pair, the_operator_gives_up_no_newer_data, .init = begin, .fini = end)
 {
     static const struct {
         const char *changes, *actions;
@@ -165,7 +163,7 @@ static const struct cs_trace *among_failures(const char *changes, const char *ac
                        NULL);
 }
 
-Test(pair, among_random_failures_an_operator_starts_a_stopped_node)
+Test(pair, among_random_failures_an_operator_starts_a_stopped_node, .init = begin, .fini = end)
 {
     const struct cs_trace *trace = among_failures(SETTING("StartAtBoot", "0"),
                                                   ON("1m", "Crash", "MS1"));
@@ -173,7 +171,7 @@ Test(pair, among_random_failures_an_operator_starts_a_stopped_node)
     cr_expect_str_eq(cs_test_at(trace, "pair-node/MS1", CS_HOUR), "SECOND");
 }
 
-Test(pair, a_faulty_update_stops_both_nodes_until_it_is_rolled_back)
+Test(pair, a_faulty_update_stops_both_nodes_until_it_is_rolled_back, .init = begin, .fini = end)
 {
     const struct cs_trace *trace = among_failures(
         "\"Failures\": {\"BadUpdate of Management Server\": {\"Every\": \"30h\", \"Repair\": "
@@ -184,7 +182,7 @@ Test(pair, a_faulty_update_stops_both_nodes_until_it_is_rolled_back)
     cr_expect_str_eq(cs_test_at(trace, "client/Log in", 32 * CS_HOUR + 6 * CS_MINUTE), "working");
 }
 
-Test(pair, updates_that_are_due_together_take_one_node_at_a_time)
+Test(pair, updates_that_are_due_together_take_one_node_at_a_time, .init = begin, .fini = end)
 {
     const struct cs_trace *trace = among_failures(
         "\"Failures\": {\"ComputerUpdates\": {\"Every\": \"30h\"}}", "");
@@ -192,7 +190,7 @@ Test(pair, updates_that_are_due_together_take_one_node_at_a_time)
     cr_expect_str_eq(cs_test_last_state(trace, "pair-node/MS1"), "PRIM");
 }
 
-Test(pair, the_node_that_fails_less_often_leads_longer)
+Test(pair, the_node_that_fails_less_often_leads_longer, .init = begin, .fini = end)
 {
     cr_expect_eq(cs_pair_swapped_share(scenario_with("", "")->design), CS_PAIR_SHARES / 2);
     cr_expect_gt(

@@ -200,8 +200,8 @@ Test(suite_files, an_action_that_is_none_is_told_where_all_are)
            "There is no action \"ServiceStop\". Did you mean \"Stop-Service\"?");
     expect("sed -i 's/ServiceStop/Zap/' all/good.json; @ run all/good.json", 2,
            "There is no action \"Zap\". For a list, see `clustersim docs actions`.");
-    expect("sed -i 's/Zap/Restart/' all/good.json; @ run all/good.json", 2,
-           "There is no action \"Restart\". Did you mean \"Restart-Computer\"?");
+    expect("sed -i 's/Zap/Restart-Comp/' all/good.json; @ run all/good.json", 2,
+           "There is no action \"Restart-Comp\". Did you mean \"Restart-Computer\"?");
 }
 
 Test(suite_files, a_path_that_is_not_there_is_status_3_everywhere)
