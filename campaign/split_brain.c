@@ -87,3 +87,14 @@ struct cs_split_loss cs_split_loss_after(const struct cs_design *design,
     }
     return loss;
 }
+
+bool cs_limits_split_loss(const struct cs_design *design)
+{
+    const cs_time most = longest_of(&cs_hazard_kinds[CS_HZ_LINK_FAILURE].takes);
+    bool limits = false;
+    for (int i = 0; i < design->n_targets; i++) {
+        const struct cs_service_target *it = &design->targets[i];
+        limits |= it->n_databases > 0 && it->data_loss > 0 && it->data_loss < most;
+    }
+    return limits;
+}

@@ -18,4 +18,8 @@ struct cs_split_loss cs_split_loss_after(const struct cs_design *design,
                                          const struct cs_action_spec *steps, size_t count,
                                          const struct cs_hazard *hazard);
 
+/* Whether a target allows the databases to lose less than a split brain during a cut link can. The
+ * design needs no pair. */
+bool cs_limits_split_loss(const struct cs_design *design);
+
 #endif

@@ -8,6 +8,7 @@
 #include "reports/story/control_room.h"
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
+#include "reports/story/pair.h"
 #include "reports/story/until.h"
 #include "vocabulary/failure_types.h"
 
@@ -260,8 +261,9 @@ struct cs_final cs_summary_ending(const struct cs_report *report,
         }
     }
     if (helped != NULL) {
-        final.text = final.help != NULL
-                         ? helped_text(report, &final, helped, last)
+        final.text = final.help != NULL ? helped_text(report, &final, helped, last)
+                     : cs_pair_is_split(report->story, report->story->end->t_us)
+                         ? fixed(report, CS_T_SUMMARY_BACK_TWICE)
                          : fixed(report, planned ? CS_T_FINAL_PLANNED : CS_T_SUMMARY_BACK);
     }
     return final;

@@ -1,4 +1,5 @@
 /* Candidates for Management Server Failover. */
+#include "campaign/split_brain.h"
 #include "models/sql/hosting.h"
 #include "scenarios/check/peers.h"
 #include "study/advice/finders.h"
@@ -38,12 +39,31 @@ bool cs_propose_pair_heartbeat(const struct cs_evidence *e, int place, struct cs
            set_member(e, cs_props[CS_P_SECOND_HEARTBEAT].name, "1", c);
 }
 
-/* It must outlast either node, and be no workstation, which people switch off. */
+/* The room or site of the computer that has only one of the nodes; CS_NONE. */
+static int side_of(const struct cs_design *design, int computer)
+{
+    int place = cs_machine_domain(design, design->n_nodes + computer);
+    int room = cs_domain_around(design, place, CS_DOMAIN_ROOM);
+    return cs_splitting_domain(
+        design, room != CS_NONE ? room : cs_domain_around(design, place, CS_DOMAIN_SITE));
+}
+
+bool cs_checker_takes_side(const struct cs_design *design)
+{
+    return cs_pair_has_sql(design) && cs_limits_split_loss(design) &&
+           side_of(design, design->pair.computers[CS_PRIMARY]) != CS_NONE;
+}
+
+/* It must outlast either node unless it is to take a side, and be no workstation, which people
+ * switch off. */
 static bool suits_checker(const struct cs_design *design, int computer)
 {
     bool suits = cs_pair_node_on(design, computer) == CS_NONE &&
-                 cs_splitting_domain(
-                     design, cs_machine_domain(design, design->n_nodes + computer)) == CS_NONE;
+                 (cs_checker_takes_side(design)
+                      ? side_of(design, computer) != CS_NONE
+                      : cs_splitting_domain(
+                            design, cs_machine_domain(design, design->n_nodes + computer)) ==
+                            CS_NONE);
     for (int i = 0; suits && i < design->n_components; i++) {
         const struct cs_component *it = &design->components[i];
         suits = it->computer != computer ||
@@ -72,7 +92,7 @@ bool cs_propose_checker(const struct cs_evidence *e, int place, struct cs_candid
 
 bool cs_propose_other_checker(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
-    return place == 0 && choose_checker(e, c);
+    return place == 0 && !cs_checker_takes_side(e->scenario->design) && choose_checker(e, c);
 }
 
 /* ---- SQL Server ---- */

@@ -1,6 +1,7 @@
 /* Tells the architecture of a design, and takes it through the steps of sketch.h. */
 #include <string.h>
 
+#include "campaign/split_brain.h"
 #include "models/sql/hosting.h"
 #include "reports/story/folders.h"
 #include "scenarios/reader/save.h"
@@ -81,6 +82,26 @@ static void convert(struct cs_sketch *sketch)
     cs_sketch_remove_unused(sketch);
 }
 
+/* The other ways take SQL Server from a computer of its own, so the present one must too. */
+static bool moves_sql(const struct cs_sketch *sketch)
+{
+    const struct cs_design *design = sketch->from;
+    int computer = cs_sql_computer(design);
+    return computer != CS_NONE && computer != cs_management_computer(design) &&
+           !cs_pair_has_sql(design) && (sketch->keeps_cluster || !cs_is_clustered(sketch->way));
+}
+
+static void move_sql(struct cs_sketch *sketch)
+{
+    cs_sketch_release_sql(sketch);
+    if (cs_is_clustered(sketch->way)) {
+        cs_sketch_cluster_sql(sketch);
+    } else {
+        cs_sketch_text(sketch, cs_json_member(sketch->root, "SqlServer"), "Computer",
+                       sketch->from->computers[cs_management_computer(sketch->from)].name);
+    }
+}
+
 /* Why the sketch can't have a target of the original; NULL: it can have all. */
 static const char *lost_target(const struct cs_sketch *sketch)
 {
@@ -118,8 +139,8 @@ static const char *list_servers(struct cs_arena *arena, const struct cs_design *
     return cs_text_keep(arena, &text);
 }
 
-struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source *source,
-                                 enum cs_way_id id)
+static struct cs_built_way build(struct cs_arena *arena, const struct cs_source *source,
+                                 enum cs_way_id id, bool may_move_sql)
 {
     const struct cs_json_saved *tree = cs_source_tree(arena, source, CS_NO_CHANGES);
     struct cs_sketch sketch = {.arena = arena, .json = cs_json_new(arena), .way = id};
@@ -133,6 +154,14 @@ struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source 
     cs_sketch_find_slots(&sketch);
     if (id != sketch.present) {
         convert(&sketch);
+    } else if (may_move_sql && moves_sql(&sketch)) {
+        move_sql(&sketch);
+    } else {
+        sketch.keeps_parts = true;
+    }
+    if (id == CS_WAY_PAIR && cs_limits_split_loss(sketch.from)) {
+        cs_sketch_put(&sketch, cs_json_member(sketch.root, CS_PAIR_MEMBER),
+                      cs_props[CS_P_SECOND_HEARTBEAT].name, cs_sketch_value(&sketch, "1"));
     }
     cs_sketch_carry_durations(&sketch);
     cs_sketch_carry_failures(&sketch);
@@ -144,6 +173,14 @@ struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source 
     cs_text_free(&sketch.taken);
     cs_json_free(sketch.json);
     return built;
+}
+
+struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source *source,
+                                 enum cs_way_id id)
+{
+    const struct cs_built_way built = build(arena, source, id, true);
+    return built.way.is_present && built.way.misfit != NULL ? build(arena, source, id, false)
+                                                            : built;
 }
 
 void cs_way_change(struct cs_arena *arena, struct cs_built_way *built, struct cs_changes changes)

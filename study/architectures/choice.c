@@ -143,7 +143,7 @@ static bool is_better(struct rank a, struct rank b)
 {
     int order = compare_targets(a, b);
     if (order == 0 && a.is_settled) {
-        order = cs_prices_compare(&a.way->price, &b.way->price);
+        order = cs_prices_compare(&a.way->estimate, &b.way->estimate);
         order = order != 0 ? order : b.way->type->is_documented - a.way->type->is_documented;
     }
     return order != 0 ? order < 0 : a.downtime < b.downtime;
@@ -281,12 +281,29 @@ static void list_causes(struct cs_arena *arena, const struct cs_contender *it)
     it->way->n_causes = count;
 }
 
+static void estimate_prices(const struct cs_contender *all, size_t count)
+{
+    int64_t cents = 0, priced = 0;
+    for (size_t i = 0; i < count; i++) {
+        const struct cs_way *way = all[i].way;
+        cents += way->price.cents;
+        priced += way->price.purchases - way->price.unpriced;
+    }
+    for (size_t i = 0; i < count; i++) {
+        struct cs_price *it = &all[i].way->estimate;
+        *it = all[i].way->price;
+        it->cents += priced == 0 ? 0 : it->unpriced * (cents / priced);
+        it->unpriced = 0;
+    }
+}
+
 void cs_ways_choose(struct cs_arena *arena, const struct cs_goals *goals,
                     const struct cs_contender *contenders, size_t count,
                     struct cs_architectures *result)
 {
     CS_ASSERT(count > 0 && count <= CS_WAYS);
     const struct doubts doubts = list_doubts(arena, contenders, count);
+    estimate_prices(contenders, count);
     struct rank ranks[CS_WAYS];
     size_t leader = 0;
     for (size_t i = 0; i < count; i++) {
@@ -307,7 +324,7 @@ void cs_ways_choose(struct cs_arena *arena, const struct cs_goals *goals,
         enum doubt_type doubt =
             reversal(goals, doubts, &contenders[leader], &contenders[i], NULL, 0).type;
         if (doubt == OF_TAKEOVER &&
-            cs_prices_compare(&ranks[i].way->price, &ranks[chosen].way->price) < 0) {
+            cs_prices_compare(&ranks[i].way->estimate, &ranks[chosen].way->estimate) < 0) {
             chosen = i;
         }
     }

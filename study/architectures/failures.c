@@ -438,7 +438,7 @@ static void keep_kinds(struct cs_sketch *sketch)
 
 void cs_sketch_carry_failures(struct cs_sketch *sketch)
 {
-    if (sketch->way == sketch->present) {
+    if (sketch->keeps_parts) {
         if (!lacks_defaults(sketch)) {
             add_missing(sketch, sketch->from);
             mirror_volumes(sketch, sketch->from);

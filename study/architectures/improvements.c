@@ -1,5 +1,6 @@
 /* Gives an architecture the remedies of the catalogue that cost nothing and help. */
 #include "study/advice/candidates.h"
+#include "study/advice/finders.h"
 #include "study/architectures/purchases.h"
 #include "study/assess/evaluation.h"
 
@@ -48,6 +49,20 @@ static bool is_eligible(const struct cs_evidence *evidence, const struct cs_buil
     return is;
 }
 
+/* Whether it serves a data-loss target. A checker beside one node does, but an outage then lasts as
+ * long as the failure of its room, which another target may limit. */
+static bool protects_data(const struct cs_design *design, const struct cs_candidate *it)
+{
+    bool does = it->remedy == CS_R_PAIR_CHECKER && cs_checker_takes_side(design);
+    for (int i = 0; i < design->n_targets; i++) {
+        const struct cs_service_target *target = &design->targets[i];
+        does = does && (cs_client_of(target->subject) == CS_CLIENT_RECORDING ||
+                        (cs_outage_limit(target, CS_AFTER_ROOM) == 0 &&
+                         cs_outage_limit(target, CS_AFTER_SITE) == 0));
+    }
+    return does || it->remedy == CS_R_BACKUPS || it->remedy == CS_R_BACKUPS_APART;
+}
+
 bool cs_way_improve(struct cs_arena *arena, struct cs_built_way *built,
                     const struct cs_upgrade_wishes *wishes, const struct cs_plan_of_years *plan)
 {
@@ -72,7 +87,7 @@ bool cs_way_improve(struct cs_arena *arena, struct cs_built_way *built,
             continue;
         }
         double after = -1.0;
-        if (!it->is_flaw && it->remedy != CS_R_BACKUPS && it->remedy != CS_R_BACKUPS_APART) {
+        if (!it->is_flaw && !protects_data(built->design, it)) {
             before = before < 0.0 ? downtime_with(built->source, CS_NO_CHANGES, plan) : before;
             after = downtime_with(built->source, it->changes, plan);
             if (before < 0.0 || after < 0.0) {

@@ -58,7 +58,8 @@ struct cs_way {
     const char *error; /* the first of them */
 
     /* The rest is only set in a comparison. */
-    size_t index; /* among its designs */
+    size_t index;             /* among its designs */
+    struct cs_price estimate; /* for ranking: a missing price is the average of those given */
     const struct cs_sizing_service *service;
     const struct cs_way_cause {
         const char *title; /* of a kind: "server hardware failure" */

@@ -89,7 +89,8 @@ void cs_sketch_release_sql(struct cs_sketch *sketch)
         }
     }
     int computer = cs_sql_computer(design);
-    if (computer != CS_NONE && computer != cs_management_computer(design)) {
+    if (computer != CS_NONE && computer != cs_management_computer(design) &&
+        !cs_pair_has_sql(design)) {
         cs_sketch_note(sketch, CS_T_WAYS_SQL_MOVED, design->computers[computer].name);
         retire(sketch, computer);
     }

@@ -24,6 +24,7 @@ struct cs_sketch {
     const cJSON *given;           /* its tree */
     cJSON *root;
     enum cs_way_id present, way;
+    bool keeps_parts;   /* all that the original has is where it was */
     bool keeps_cluster; /* both are clusters, and only SQL Server changes */
     struct cs_server_slot slots[2];
     const char *domain;   /* of Active Directory; NULL: none is given */

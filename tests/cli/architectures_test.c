@@ -105,3 +105,29 @@ Test(architectures, remedies_cost_what_the_same_parts_of_a_way_do)
            "| [.price, any(.set[]; test(\"Room A\"))]'",
            0, "[\"25,000\",true]");
 }
+
+#define PAIR "@ init design d.json --template failover-pair "
+
+Test(architectures, a_pair_in_two_rooms_is_protected_for_a_data_loss_target)
+{
+    expect(PAIR "--rooms 2 --target 'Configuration=data loss 15m' >o; " COMPARE
+                "--forbid architecture --width 900",
+           0, "1 of 1");
+    expect(ASSESS "--forbid architecture --width 900", 1, "split-brain checker ping");
+}
+
+Test(architectures, the_present_way_loses_its_external_sql_server_too)
+{
+    expect(PAIR "--sql outside --target 'Log in=server 5m' >o; " COMPARE "--width 900", 0,
+           "Stay with a failover pair");
+}
+
+Test(architectures, a_missing_price_does_not_favour_the_dearest_way)
+{
+    expect(PAIR "--target 'Log in=server 5m' >o; " COMPARE
+                "--price node=9000 --price sql-licence:Enterprise=30000 --price witness=500 "
+                "--price heartbeat-network=500 --width 900 >s; "
+                "grep -c -e '^Stay with a failover pair' -e 'Get these prices first: .*failover "
+                "licence' -e 'Virtual server: the worst case' s",
+           0, "3\n");
+}

@@ -45,10 +45,10 @@ static enum cs_fixed_text ground_of(const struct cs_architectures *all)
         return CS_T_WAYS_ALONE;
     }
     if (all->reason == CS_CHOICE_PRICE) {
-        return all->n_equals == 1                ? CS_T_WAYS_ONLY
-               : all->has_all_prices             ? CS_T_WAYS_CHEAPEST
-               : all->choice->price.text == NULL ? CS_T_WAYS_FEWEST
-                                                 : CS_T_WAYS_FEWEST_UNPRICED;
+        return all->n_equals == 1                 ? CS_T_WAYS_ONLY
+               : all->has_all_prices              ? CS_T_WAYS_CHEAPEST
+               : all->choice->estimate.cents == 0 ? CS_T_WAYS_FEWEST
+                                                  : CS_T_WAYS_FEWEST_UNPRICED;
     }
     if (!all->has_deciding_goal) {
         return is_tie ? CS_T_WAYS_ABOUT_LEAST : CS_T_WAYS_LEAST;
@@ -71,6 +71,22 @@ static const char *say_downtime(const struct cs_document *words, const struct cs
                    {"other", cs_service_downtime(words, present->service)});
 }
 
+/* The purchases without a price, each once. */
+static const char *list_unpriced(const struct cs_document *words,
+                                 const struct cs_architectures *all)
+{
+    const char *list = NULL;
+    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
+        for (size_t i = 0; way->price.unpriced > 0 && i < way->n_purchases; i++) {
+            const struct cs_upgrade *it = &way->purchases[i];
+            if (it->price.unpriced > 0 && (list == NULL || strstr(list, it->title) == NULL)) {
+                list = cs_join(words, list, ", ", it->title);
+            }
+        }
+    }
+    return list == NULL ? "" : list;
+}
+
 const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all)
 {
     const struct cs_way *choice = all->choice;
@@ -79,6 +95,7 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
                      : all->n_goals;
     const char *text = CS_SAID(words, ground_of(all),
                                {"count", cs_doc_number(words, all->n_equals)},
+                               {"list", list_unpriced(words, all)},
                                {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
     text = cs_join(words, text, " ", say_downtime(words, all));
     if (choice->loss.repair != NULL) {
@@ -128,6 +145,34 @@ const char *cs_say_way_certainty(const struct cs_document *words,
 }
 
 /* ---- Notes ---- */
+
+/* Limits that another way misses for a reason that the table doesn't show: by a rare run, or after
+ * a failure that has no row. */
+static const char *say_hidden_misses(const struct cs_document *words,
+                                     const struct cs_architectures *all)
+{
+    const char *text = NULL;
+    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
+        for (size_t g = 0; g < all->n_goals; g++) {
+            const struct cs_goal *goal = &all->goals[g];
+            const struct cs_single_standing *it = &way->standings[g].all;
+            cs_time shown = goal->kind == CS_GOAL_OUTAGE ? way->server_failure.length
+                                                         : way->loss.most;
+            if (goal->kind != CS_GOAL_AVAILABILITY && it->result == CS_TARGET_MISSED &&
+                it->worst != NULL && shown <= goal->allowed &&
+                all->choice->standings[g].result != CS_TARGET_MISSED) {
+                text = cs_join(
+                    words, text, " ",
+                    CS_SAID(words, CS_T_WAYS_MISSES,
+                            {"name", cs_doc_fixed(words, way->type->title)},
+                            {"goal", cs_say_way_goal(words, all->subjects, goal)},
+                            {"value", cs_say_way_standing(words, goal, &way->standings[g])},
+                            {"failure", it->worst}));
+            }
+        }
+    }
+    return text;
+}
 
 /* What the choice still misses or lacks, and the ways that were left out. */
 static const char *say_cautions(const struct cs_document *words, const struct cs_architectures *all)
@@ -218,7 +263,7 @@ void cs_say_way_notes(const struct cs_document *words,
                            say_improvement(words, all, i, all->ways[i].improvements[k].title));
         }
     }
-    notes[0] = say_cautions(words, all);
+    notes[0] = cs_join(words, say_cautions(words, all), " ", say_hidden_misses(words, all));
     notes[1] = say_conversions(words, all);
     notes[2] = list == NULL ? NULL : CS_SAID(words, CS_T_WAYS_FREE, {"list", list});
     notes[3] = cs_arena_printf(
