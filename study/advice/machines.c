@@ -269,6 +269,7 @@ bool cs_propose_virtual_machine(const struct cs_evidence *e, int place, struct c
                      "Hypervisor");
     c->includes = cs_remedies[CS_R_HYPERVISOR_HA].id;
     c->words.name = design->computers[server].name;
+    c->purchases = 3; /* a host, the datastore and high availability, as in a comparison */
     c->words.where = cs_where(e, around);
     cs_candidate_set(e->arena, c, hosts[0], "Computers[%s].FaultDomain", c->words.name);
     return true;

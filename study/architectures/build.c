@@ -163,6 +163,10 @@ static struct cs_built_way build(struct cs_arena *arena, const struct cs_source 
         cs_sketch_put(&sketch, cs_json_member(sketch.root, CS_PAIR_MEMBER),
                       cs_props[CS_P_SECOND_HEARTBEAT].name, cs_sketch_value(&sketch, "1"));
     }
+    if (cs_is_clustered(id) && sketch.from->n_nodes > 2 &&
+        (id == sketch.present || sketch.keeps_cluster)) {
+        cs_sketch_note(&sketch, CS_T_WAYS_FURTHER_NODES, "");
+    }
     cs_sketch_carry_durations(&sketch);
     cs_sketch_carry_failures(&sketch);
     struct cs_built_way built = cs_sketch_load(&sketch);
@@ -191,6 +195,22 @@ void cs_way_change(struct cs_arena *arena, struct cs_built_way *built, struct cs
     CS_ASSERT(built->design != NULL);
 }
 
+/* The first warning of a kind that the original lacks; NULL. */
+static const char *new_warning(const struct cs_review *original, const struct cs_review *own)
+{
+    for (size_t i = 0; i < own->of[CS_SEVERITY_WARNING]; i++) {
+        const struct cs_finding *it = own->sorted[own->of[CS_SEVERITY_ERROR] + i];
+        bool is_new = true;
+        for (size_t k = 0; k < original->of[CS_SEVERITY_WARNING]; k++) {
+            is_new &= original->sorted[original->of[CS_SEVERITY_ERROR] + k]->check != it->check;
+        }
+        if (is_new) {
+            return it->found;
+        }
+    }
+    return NULL;
+}
+
 void cs_way_review(struct cs_arena *arena, struct cs_built_way *built,
                    const struct cs_review *original)
 {
@@ -198,6 +218,7 @@ void cs_way_review(struct cs_arena *arena, struct cs_built_way *built,
     const struct cs_finding *error = cs_new_error(original, own);
     built->way.n_errors = own->of[CS_SEVERITY_ERROR];
     built->way.error = built->way.n_errors == 0 ? NULL : own->sorted[0]->found;
+    built->way.warning = new_warning(original, own);
     if (error != NULL && !built->way.is_present) {
         built->way.misfit = CS_FILLED(arena, cs_advice_language(), CS_T_WAYS_REQUIRES,
                                       {"name", cs_checks[error->check].id},

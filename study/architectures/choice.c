@@ -114,7 +114,7 @@ static struct rank rank_of(const struct cs_goals *goals, const struct cs_contend
         if (goal->kind == CS_GOAL_AVAILABILITY) {
             const struct cs_estimate down = downtime_under(
                 it->design, cs_sizing_most_down(it->sizing, goals->subjects[goal->subject].id),
-                decides ? doubt : none);
+                decides || doubt.type == OF_RATE ? doubt : none); /* a server may also record */
             fault = (down.low > (double)goal->allowed) +
                     (down.high > (double)goal->allowed || !down.known);
         } else {

@@ -49,6 +49,22 @@ static bool is_eligible(const struct cs_evidence *evidence, const struct cs_buil
     return is;
 }
 
+/* Those of every command, and the setting that lets vSphere restart what has lost its datastore. */
+static struct cs_candidates candidates_of(const struct cs_evidence *e)
+{
+    const struct cs_hypervisor *hypervisor = &e->scenario->design->infrastructure.hypervisor;
+    const struct cs_candidates found = cs_candidates_find(e, CS_UPGRADES_MAX - 1);
+    struct cs_candidate *list = CS_NEW_ARRAY(e->arena, struct cs_candidate, found.count + 1);
+    for (size_t i = 0; i < found.count; i++) {
+        list[i] = found.list[i];
+    }
+    list[found.count] = cs_candidate_of(CS_R_COMPONENT_PROTECTION);
+    cs_candidate_set(e->arena, &list[found.count], "true", "Hypervisor.ComponentProtection");
+    bool applies = hypervisor->restarts && hypervisor->shared_datastore &&
+                   hypervisor->product == CS_HYPERVISOR_VSPHERE;
+    return (struct cs_candidates){list, found.count + applies};
+}
+
 /* Whether it serves a data-loss target. A checker beside one node does, but an outage then lasts as
  * long as the failure of its room, which another target may limit. */
 static bool protects_data(const struct cs_design *design, const struct cs_candidate *it)
@@ -71,7 +87,7 @@ bool cs_way_improve(struct cs_arena *arena, struct cs_built_way *built,
         .scenario = cs_source_campaign(arena, built->source, CS_NO_CHANGES, NULL),
         .source = built->source,
         .review = cs_source_review(arena, built->source, CS_NO_CHANGES, NULL)};
-    const struct cs_candidates found = cs_candidates_find(&evidence, CS_UPGRADES_MAX);
+    const struct cs_candidates found = candidates_of(&evidence);
     struct cs_upgrades quoted;
     struct cs_diags diags;
     cs_diags_init(&diags, arena);

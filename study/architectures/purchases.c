@@ -32,12 +32,13 @@ struct equipment {
     int of[ITEMS]; /* numbers; of SQL the enum cs_edition that it needs */
 };
 
-/* The servers of the architecture, and those of the `original` that stay for other duties. */
+/* The servers of the architecture, and those of the `original` that stay for other duties. No
+ * architecture needs more than two nodes, so further ones count against none. */
 static int count_servers(const struct cs_design *design, const struct cs_design *original)
 {
     int count = cs_way_of(design) == CS_WAY_VIRTUAL; /* the spare host */
     for (int i = 0; i < design->n_nodes + design->n_computers; i++) {
-        bool counts = cs_is_central_machine(design, i);
+        bool counts = cs_is_central_machine(design, i) && (i < 2 || i >= design->n_nodes);
         for (int k = 0; i >= design->n_nodes && k < original->n_computers; k++) {
             counts = counts || (cs_is_central_machine(original, original->n_nodes + k) &&
                                 cs_same_name(original->computers[k].name,
@@ -56,7 +57,9 @@ static struct equipment equipment_of(const struct cs_design *design,
     it.of[STORAGE] = design->storage != NULL;
     it.of[MIRROR] = design->infrastructure.mirror.present;
     it.of[WITNESS] = design->quorum_type == CS_QUORUM_FILE_SHARE ||
-                     design->quorum_type == CS_QUORUM_CLOUD;
+                     design->quorum_type == CS_QUORUM_CLOUD ||
+                     (design->n_nodes > 2 &&
+                      design->witness == CS_NONE); /* in place of a third node */
     it.of[HEARTBEAT] = design->pair.present && design->pair.props[CS_P_SECOND_HEARTBEAT].value != 0;
     for (int i = 0; !design->lacks_cluster && i < design->n_networks; i++) {
         it.of[HEARTBEAT] |= design->networks[i].props[CS_P_ROLE].value == 1;

@@ -54,8 +54,9 @@ struct cs_way {
     struct cs_price price;                    /* of both */
     const struct cs_goal_standing *standings; /* by goal */
     const struct cs_story *calm;              /* of a run without failures, for its diagram */
-    size_t n_errors;   /* of its review, all of kinds that the original has, too */
-    const char *error; /* the first of them */
+    size_t n_errors;     /* of its review, all of kinds that the original has, too */
+    const char *error;   /* the first of them */
+    const char *warning; /* the first that the original doesn't have; NULL: none */
 
     /* The rest is only set in a comparison. */
     size_t index;             /* among its designs */

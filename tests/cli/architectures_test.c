@@ -131,3 +131,10 @@ Test(architectures, a_missing_price_does_not_favour_the_dearest_way)
                 "licence' -e 'Virtual server: the worst case' s",
            0, "3\n");
 }
+
+Test(architectures, a_third_node_counts_against_no_way)
+{
+    expect("@ init design d.json --template xprotect --nodes A,B,C >o; " COMPARE
+           "--forbid architecture --price node=1000 --width 900",
+           0, "over 1,000");
+}

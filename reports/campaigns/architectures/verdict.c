@@ -34,8 +34,11 @@ const char *cs_say_so_many_targets(const struct cs_document *words, size_t count
 
 const char *cs_say_way_headline(const struct cs_document *words, const struct cs_architectures *all)
 {
-    return CS_SAID(words, all->choice->is_present ? CS_T_WAYS_KEEP : CS_T_WAYS_CHOOSE,
-                   {"name", cs_say_way(words, all->choice)});
+    const char *text = CS_SAID(words, all->choice->is_present ? CS_T_WAYS_KEEP : CS_T_WAYS_CHOOSE,
+                               {"name", cs_say_way(words, all->choice)});
+    return all->n_close_calls == 0
+               ? text
+               : cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_IS_CLOSE));
 }
 
 static enum cs_fixed_text ground_of(const struct cs_architectures *all)
@@ -100,6 +103,10 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
     text = cs_join(words, text, " ", say_downtime(words, all));
     if (choice->loss.repair != NULL) {
         text = cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_SPLIT));
+    }
+    if (choice->warning != NULL) {
+        text = cs_join(words, text, " ",
+                       CS_SAID(words, CS_T_WAYS_WARNING, {"text", choice->warning}));
     }
     return choice->type->is_documented
                ? text
@@ -264,7 +271,8 @@ void cs_say_way_notes(const struct cs_document *words,
         }
     }
     notes[0] = cs_join(words, say_cautions(words, all), " ", say_hidden_misses(words, all));
-    notes[1] = say_conversions(words, all);
+    notes[1] = cs_join(words, say_conversions(words, all), " ",
+                       comparison->designs[all->choice->index]->operators);
     notes[2] = list == NULL ? NULL : CS_SAID(words, CS_T_WAYS_FREE, {"list", list});
     notes[3] = cs_arena_printf(
         words->arena, "%s %s %s", CS_SAID(words, CS_T_WAYS_LEGEND, {"name", all->service_name}),

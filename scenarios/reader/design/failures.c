@@ -429,7 +429,9 @@ static bool read_supplied(struct failures *f, const cJSON *item)
         }
         return true;
     }
-    return false;
+    /* After an error nothing is supplied, and this one is named after no kind. */
+    return f->steps.design == NULL &&
+           strncmp(item->string, "Volume of ", strlen("Volume of ")) == 0;
 }
 
 /* Kinds are read before single processes, whatever their order in the file. */
