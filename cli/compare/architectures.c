@@ -84,6 +84,23 @@ static int check_design(const struct cs_args *args, const struct cs_plan_of_year
     return CS_EXIT_HELD;
 }
 
+static int check_forbidden(const struct cs_args *args, const struct cs_design *design)
+{
+    const char *own = cs_arena_printf(args->arena, "architecture:%s",
+                                      cs_way_types[cs_way_of(design)].id);
+    size_t count = 0;
+    const char *const *ids = cs_args_values(args, "forbid", &count);
+    for (size_t i = 0; i < count; i++) {
+        if (cs_same_name(ids[i], own)) {
+            return cs_usage_error(args,
+                                  "--forbid %s: this is the present architecture, and only changes "
+                                  "can be forbidden. To rule it out, give a target that it misses",
+                                  own);
+        }
+    }
+    return CS_EXIT_HELD;
+}
+
 static const char *campaign_options(struct cs_arena *arena, const struct cs_plan_of_years *plan,
                                     const struct cs_sizing *sizing)
 {
@@ -111,6 +128,8 @@ int cs_compare_architectures(const struct cs_args *args, struct cs_plan_of_years
                                                    CS_SOURCE_EITHER);
     const struct cs_scenario *scenario = cs_load_for_years(arena, source, &status);
     status = scenario == NULL ? status : check_design(args, plan, scenario);
+    status = scenario == NULL || status != CS_EXIT_HELD ? status
+                                                        : check_forbidden(args, scenario->design);
     if (status != CS_EXIT_HELD) {
         return status;
     }

@@ -54,6 +54,9 @@ static const char *say_choice(const struct cs_assessment_summary *summary)
     if (assessment->verdict == CS_ASSESS_REACHABLE) {
         why = assessment->by_price ? say_by_price(summary)
                                    : cs_doc_fixed(words, CS_T_ASSESS_BY_COUNT);
+        why = assessment->architecture == NULL
+                  ? why
+                  : CS_SAID(words, CS_T_WAYS_OTHER_APART, {"text", why});
     }
     if (assessment->verdict == CS_ASSESS_OUT_OF_REACH &&
         assessment->unlimited.combination == NULL) {

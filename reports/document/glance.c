@@ -173,7 +173,10 @@ void cs_doc_glance(struct cs_document *document)
     const struct cs_story *story = document->report->story;
     cs_doc_section(document, "glance", CS_T_LEAD_GLANCE);
     cs_doc_facts(document);
-    add(document, cs_doc_fixed(document, CS_T_LEAD_CLUSTER), nodes_text(document));
+    add(document,
+        cs_doc_fixed(document,
+                     document->report->story->pair != NULL ? CS_T_WAY_PAIR : CS_T_LEAD_CLUSTER),
+        nodes_text(document));
     add(document, cs_doc_fixed(document, CS_T_QUORUM), cs_doc_quorum(document));
     add(document, cs_doc_fixed(document, CS_T_SQL_SERVER),
         cs_doc_pair_sql(document, database_text(document)));

@@ -147,6 +147,7 @@ static void check_twice(struct cs_checking *c)
     for (const cJSON *item = cs_first(c->root, "Computers"); item != NULL; item = item->next) {
         use(c, &all, cs_json_member(item, "Address"), cs_text_of(item, "Name"));
     }
+    use(c, &all, cs_json_member(c->pair, "VirtualAddress"), "the failover pair");
     /* The cluster's address may be that of the core group's resource, and of nothing else. */
     const cJSON *own = c->cluster == NULL ? NULL : cs_json_member(c->cluster, "Address");
     for (int i = 0; i < c->design->n_resources; i++) {

@@ -22,6 +22,9 @@ const struct cs_change_cost *cs_cost_among(const struct cs_change_cost *costs, s
                                            const struct cs_candidate *candidate)
 {
     const struct cs_change_cost *cost = find_cost(costs, count, candidate->id);
+    if (cost == NULL && candidate->remedy == CS_R_PAIR_HEARTBEAT) {
+        return find_cost(costs, count, cs_remedies[CS_R_HEARTBEAT_NETWORK].id);
+    }
     return cost == NULL && candidate->remedy == CS_R_HOT_STANDBY && candidate->purchases > 0
                ? find_cost(costs, count, cs_remedies[CS_R_STANDBY].id)
                : cost;

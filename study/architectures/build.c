@@ -170,6 +170,7 @@ static struct cs_built_way build(struct cs_arena *arena, const struct cs_source 
     cs_sketch_carry_durations(&sketch);
     cs_sketch_carry_failures(&sketch);
     struct cs_built_way built = cs_sketch_load(&sketch);
+    built.way.has_moved_sql = id == sketch.present && !sketch.keeps_parts;
     const char *lost = lost_target(&sketch);
     built.way.misfit = lost != NULL ? lost : built.way.misfit;
     built.way.servers = built.design == NULL ? NULL : list_servers(arena, built.design);
@@ -185,6 +186,12 @@ struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source 
     const struct cs_built_way built = build(arena, source, id, true);
     return built.way.is_present && built.way.misfit != NULL ? build(arena, source, id, false)
                                                             : built;
+}
+
+struct cs_built_way cs_way_as_designed(struct cs_arena *arena, const struct cs_source *source,
+                                       enum cs_way_id id)
+{
+    return build(arena, source, id, false);
 }
 
 void cs_way_change(struct cs_arena *arena, struct cs_built_way *built, struct cs_changes changes)

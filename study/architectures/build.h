@@ -23,10 +23,14 @@ struct cs_built_way {
 };
 
 /* The source's design, which has a way, in the architecture `id`: without purchases, improvements
- * and figures. The present one only gets the failures and durations that make it comparable. All
- * is the arena's. */
+ * and figures. The present one only gets the failures and durations that make it comparable, and
+ * takes SQL Server from a computer of its own. All is the arena's. */
 struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source *source,
                                  enum cs_way_id id);
+
+/* The same for the present way, with SQL Server where the design has it. */
+struct cs_built_way cs_way_as_designed(struct cs_arena *arena, const struct cs_source *source,
+                                       enum cs_way_id id);
 
 /* Makes changes, which must load, part of the way's design. */
 void cs_way_change(struct cs_arena *arena, struct cs_built_way *built, struct cs_changes changes);

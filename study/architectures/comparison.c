@@ -24,6 +24,20 @@ struct comparing {
     struct cs_architectures *result;
 };
 
+static bool forbids_sql_move(struct cs_arena *arena, const struct cs_built_way *present,
+                             const struct cs_upgrade_wishes *wishes)
+{
+    struct cs_candidate move = cs_candidate_of(present->design->pair.present ? CS_R_PAIR_SQL
+                                                                             : CS_R_SQL_CLUSTER);
+    struct cs_upgrades quoted;
+    struct cs_diags ignored; /* the quote of the way has the same errors */
+    move.title = CS_T_BUY_MIGRATION;
+    cs_diags_init(&ignored, arena);
+    return cs_upgrades_quote(present->source, present->design, wishes,
+                             &(struct cs_candidates){&move, 1}, &quoted, &ignored) &&
+           quoted.list->excluded != NULL;
+}
+
 /* False after an error in `diags`, and when the user interrupted it. */
 static bool build_all(struct comparing *all, const struct cs_source *source,
                       const struct cs_upgrade_wishes *wishes, struct cs_diags *diags)
@@ -37,6 +51,9 @@ static bool build_all(struct comparing *all, const struct cs_source *source,
     all->result->is_installed = original->imported != NULL;
     for (enum cs_way_id id = 0; id < CS_WAYS; id++) {
         struct cs_built_way it = cs_way_build(arena, source, id);
+        if (it.way.has_moved_sql && forbids_sql_move(arena, &it, wishes)) {
+            it = cs_way_as_designed(arena, source, id);
+        }
         if (it.way.misfit == NULL &&
             !cs_way_quote(&it, original, all->result->is_installed, wishes, diags)) {
             return false;

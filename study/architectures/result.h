@@ -45,6 +45,7 @@ struct cs_way_loss {
 struct cs_way {
     const struct cs_way_type *type;
     bool is_present;
+    bool has_moved_sql;  /* of the present one: from a computer of its own, as in all others */
     const char *misfit;  /* why it is left out, a clause after "because"; NULL: it isn't */
     const char *design;  /* the text of its file, with the improvements */
     const char *servers; /* "N1 in Room A, N2 in Room B" */

@@ -119,7 +119,9 @@ Test(architectures, a_pair_in_two_rooms_is_protected_for_a_data_loss_target)
 Test(architectures, the_present_way_loses_its_external_sql_server_too)
 {
     expect(PAIR "--sql outside --target 'Log in=server 5m' >o; " COMPARE "--width 900", 0,
-           "Stay with a failover pair");
+           "but move SQL Server onto it");
+    expect(COMPARE "--forbid pair-sql", 0, "Choose a cluster");
+    expect(COMPARE "--forbid architecture:failover-pair", 2, "present architecture");
 }
 
 Test(architectures, a_missing_price_does_not_favour_the_dearest_way)

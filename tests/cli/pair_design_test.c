@@ -53,7 +53,7 @@ Test(pair_design, check_speaks_of_the_pair)
         {ON("--rooms 2 --hosts 2 --hypervisor-ha", "check --details"), "CHK-PAIR-LINK",
          "the cluster"},
         {ON("--hosts 1", "check"), "Remedy: node-place", NULL},
-        {ON("--sql outside", "check"), "Remedy: pair-sql", NULL},
+        {ON("--sql outside", "check"), "Run SQL Server on the pair", NULL},
         {ON("--nodes A,B --name X", "check --set XProtect.ServiceAddress=http://A/"),
          "Remedy: pair-address", NULL},
     };

@@ -199,3 +199,19 @@ Test(pair, the_node_that_fails_less_often_leads_longer, .init = begin, .fini = e
                 ->design),
         CS_PAIR_SHARES * 9 / 10);
 }
+
+Test(pair, a_node_that_has_stopped_keeps_no_timer, .init = begin, .fini = end)
+{
+    static const struct {
+        const char *actions;
+        uint32_t node;
+    } rows[] = {{ON("1m", "Stop-PairNode", "MS1"), CS_PRIMARY},
+                {ON("1m", "Stop-PairNode", "MS2"), CS_SECONDARY},
+                {BLACKOUT ON("2m", "PowerOn", "MS1") ON("20m", "Stop-PairNode", "MS1"), CS_PRIMARY},
+                {BLACKOUT ON("2m", "PowerOn", "MS1") ON("20m", "PowerLoss", "MS1"), CS_PRIMARY}};
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        const struct cs_world *w = after_an_hour(SETTING("Licensed", "0"), rows[i].actions);
+        cr_expect_eq(cs_due(&w->kernel, CS_CAST_PAIR, rows[i].node, CS_PAIR_TIMER_LICENCE),
+                     CS_NEVER, "row %zu", i);
+    }
+}

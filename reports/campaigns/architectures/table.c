@@ -163,7 +163,10 @@ struct cs_way_table cs_way_table_of(const struct cs_document *words,
     for (size_t i = 0; i < all->n_ways; i++) {
         const char *title = cs_doc_fixed(words, all->ways[i].type->title);
         table.columns[i] = all->ways[i].is_present
-                               ? CS_SAID(words, CS_T_WAYS_PRESENT, {"name", title})
+                               ? CS_SAID(words,
+                                         all->ways[i].has_moved_sql ? CS_T_WAYS_PRESENT_MOVED
+                                                                    : CS_T_WAYS_PRESENT,
+                                         {"name", title})
                                : title;
     }
     for (size_t r = 0; r < CS_LEN(rows); r++) {

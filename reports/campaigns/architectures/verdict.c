@@ -34,7 +34,10 @@ const char *cs_say_so_many_targets(const struct cs_document *words, size_t count
 
 const char *cs_say_way_headline(const struct cs_document *words, const struct cs_architectures *all)
 {
-    const char *text = CS_SAID(words, all->choice->is_present ? CS_T_WAYS_KEEP : CS_T_WAYS_CHOOSE,
+    const char *text = CS_SAID(words,
+                               all->choice->has_moved_sql ? CS_T_WAYS_KEEP_BUT_MOVE
+                               : all->choice->is_present  ? CS_T_WAYS_KEEP
+                                                          : CS_T_WAYS_CHOOSE,
                                {"name", cs_say_way(words, all->choice)});
     return all->n_close_calls == 0
                ? text
@@ -68,7 +71,9 @@ static const char *say_downtime(const struct cs_document *words, const struct cs
     while (!present->is_present) {
         present++;
     }
-    return CS_SAID(words, present == all->choice ? CS_T_WAYS_DOWNTIME : CS_T_WAYS_DOWNTIME_AGAINST,
+    return CS_SAID(words,
+                   present == all->choice || present->has_moved_sql ? CS_T_WAYS_DOWNTIME
+                                                                    : CS_T_WAYS_DOWNTIME_AGAINST,
                    {"name", all->service_name},
                    {"span", cs_service_downtime(words, all->choice->service)},
                    {"other", cs_service_downtime(words, present->service)});
@@ -188,8 +193,12 @@ static const char *say_cautions(const struct cs_document *words, const struct cs
     const char *text = NULL;
     for (size_t g = 0; g < all->n_goals; g++) {
         if (choice->standings[g].result == CS_TARGET_MISSED) {
+            const char *goal = cs_say_way_goal(words, all->subjects, &all->goals[g]);
+            const char *worst = choice->standings[g].all.worst;
             text = cs_join(words, text, "; ",
-                           cs_say_way_goal(words, all->subjects, &all->goals[g]));
+                           worst == NULL ? goal
+                                         : CS_SAID(words, CS_T_WAYS_MISSED_BY, {"goal", goal},
+                                                   {"failure", worst}));
         }
     }
     text = text == NULL ? NULL : CS_SAID(words, CS_T_WAYS_STILL_MISSED, {"targets", text});
@@ -212,24 +221,43 @@ static const char *say_cautions(const struct cs_document *words, const struct cs
     return text;
 }
 
-/* Ways with the same notes share them. */
+/* The ways whose notes have the sentence. */
+static const char *say_who_notes(const struct cs_document *words,
+                                 const struct cs_architectures *all, const char *sentence)
+{
+    const char *names = NULL;
+    size_t count = 0;
+    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
+        if (way->notes != NULL && strstr(way->notes, sentence) != NULL) {
+            names = cs_join(words, names, ", ", cs_doc_fixed(words, way->type->title));
+            count++;
+        }
+    }
+    return count > 1 && count == all->n_ways ? cs_doc_fixed(words, CS_T_WAYS_IN_ALL) : names;
+}
+
+/* Each sentence of the ways' notes once, after the ways that it is about. */
 static const char *say_conversions(const struct cs_document *words,
                                    const struct cs_architectures *all)
 {
-    const char *text = NULL;
-    bool is_told[CS_WAYS] = {false};
+    const char *text = NULL, *before = NULL;
     for (size_t i = 0; i < all->n_ways; i++) {
-        const char *notes = all->ways[i].notes;
-        const char *names = NULL;
-        for (size_t k = i; notes != NULL && k < all->n_ways; k++) {
-            if (!is_told[k] && cs_same_text(all->ways[k].notes, notes)) {
-                is_told[k] = true;
-                names = cs_join(words, names, ", ", cs_doc_fixed(words, all->ways[k].type->title));
+        for (const char *at = all->ways[i].notes; at != NULL;) {
+            const char *end = strstr(at, ". ");
+            const char *sentence = end == NULL
+                                       ? at
+                                       : cs_arena_text(words->arena, at, (size_t)(end + 1 - at));
+            at = end == NULL ? NULL : end + 2;
+            if (text != NULL && strstr(text, sentence) != NULL) {
+                continue;
             }
-        }
-        if (names != NULL) {
-            text = cs_join(words, text, " ",
-                           CS_SAID(words, CS_T_WAYS_TITLED, {"name", names}, {"value", notes}));
+            const char *names = say_who_notes(words, all, sentence);
+            text = cs_join(
+                words, text, " ",
+                cs_same_text(names, before)
+                    ? sentence
+                    : CS_SAID(words, CS_T_WAYS_TITLED, {"name", names}, {"value", sentence}));
+            before = names;
         }
     }
     return text;
@@ -271,10 +299,10 @@ void cs_say_way_notes(const struct cs_document *words,
         }
     }
     notes[0] = cs_join(words, say_cautions(words, all), " ", say_hidden_misses(words, all));
-    notes[1] = cs_join(words, say_conversions(words, all), " ",
-                       comparison->designs[all->choice->index]->operators);
-    notes[2] = list == NULL ? NULL : CS_SAID(words, CS_T_WAYS_FREE, {"list", list});
-    notes[3] = cs_arena_printf(
+    notes[1] = say_conversions(words, all);
+    notes[2] = comparison->designs[all->choice->index]->operators;
+    notes[3] = list == NULL ? NULL : CS_SAID(words, CS_T_WAYS_FREE, {"list", list});
+    notes[4] = cs_arena_printf(
         words->arena, "%s %s %s", CS_SAID(words, CS_T_WAYS_LEGEND, {"name", all->service_name}),
         cs_doc_fixed(words, all->is_installed ? CS_T_WAYS_BEYOND_PRESENT : CS_T_WAYS_BEYOND_SERVER),
         CS_SAID(words, CS_T_WAYS_BASIS,

@@ -63,7 +63,7 @@ const char *cs_say_way_certainty(const struct cs_document *words,
                                  const struct cs_architectures *all);
 
 /* The paragraphs below the table; those that don't apply are NULL. */
-enum { CS_WAY_NOTES = 4 };
+enum { CS_WAY_NOTES = 5 };
 void cs_say_way_notes(const struct cs_document *words,
                       const struct cs_sizing_comparison *comparison,
                       const char *notes[CS_WAY_NOTES]);
