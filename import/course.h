@@ -8,6 +8,12 @@
 
 enum { CS_COURSE_MOST_STEPS = 64, CS_COURSE_MOST_MILESTONES = 400 };
 
+/* The subject of the witness's milestones: not all of its records have its name. */
+#define CS_THE_WITNESS "witness"
+/* Assumed: failures of the witness that follow each other within this time are one attempt, with
+ * its restarts on each node. WitnessRestartInterval is at least 5 min. */
+#define CS_WITNESS_ATTEMPT (3 * CS_MINUTE)
+
 /* What both a log and a run can show. Names never change: JSON has them. */
 enum cs_milestone_type {
 #define MILESTONE(symbol, name) CS_MILESTONE_##symbol,
@@ -87,11 +93,12 @@ struct cs_course_node {
 
 struct cs_course {
     const struct cs_incident *incident;
+    const char *refusal; /* why it can't be replayed, to follow a colon; NULL: it can */
     const struct cs_course_node *nodes;
     size_t n_nodes;
     const struct cs_course_owner *owners; /* before it, as far as the logs show them */
     size_t n_owners;
-    const struct cs_course_step *steps; /* by time; none: the logs don't show what happened */
+    const struct cs_course_step *steps; /* by time; none with a refusal */
     size_t n_steps;
     const struct cs_milestone *const *milestones; /* by time */
     size_t n_milestones;
@@ -100,8 +107,9 @@ struct cs_course {
     /* Times count from here: from the first fault if missed heartbeats date it, and else from the
      * first step's effect. */
     cs_instant zero;
-    cs_time silence;  /* of a dated fault: from the last heartbeat until its loss; else 0 */
-    bool has_witness; /* the logs show one */
+    cs_time silence;   /* of a dated fault: from the last heartbeat until its loss; else 0 */
+    int64_t threshold; /* with a silence: the heartbeats that were missed until a route was down */
+    bool has_witness;  /* the logs show one */
     const struct cs_log_line *witness_failure; /* an earlier one that lasts; NULL: none */
     size_t n_earlier_failures;        /* of resources of its roles, in the 15 minutes before it */
     size_t n_earlier_failovers;       /* of its roles, in the six hours before it */

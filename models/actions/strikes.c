@@ -3,8 +3,10 @@
 
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
+#include "models/actions/verbs.h"
 #include "models/cluster/group.h"
 #include "models/infrastructure/mirror.h"
+#include "models/pair/pair.h"
 #include "models/sql/replica_acts.h"
 #include "models/xprotect/identity.h"
 
@@ -239,6 +241,13 @@ static bool has_backups(const struct cs_world *w, int database)
     return design->props[CS_P_BACKUP_INTERVAL].value > 0 || w->databases[database].backed_up >= 0;
 }
 
+static bool is_frozen(const struct cs_world *w, int machine)
+{
+    int computer = machine - w->design->n_nodes;
+    return computer < 0 ? w->nodes[machine].host == CS_HOST_FROZEN
+                        : w->computers[computer].state == CS_CPU_FROZEN;
+}
+
 void cs_hazard_refused(struct cs_world *w, uint32_t action)
 {
     enum { AGAIN = 10 }; /* minutes */
@@ -246,8 +255,9 @@ void cs_hazard_refused(struct cs_world *w, uint32_t action)
     bool paused = step->verb == CS_V_RESUME_CLUSTER_NODE && w->nodes[step->node].paused;
     bool damaged = step->verb == CS_V_RESTORE_SQLDATABASE && w->databases[step->database].damaged &&
                    has_backups(w, step->database);
+    bool frozen = step->verb == CS_V_START_SERVICE && is_frozen(w, cs_machine_of(w, step));
     cs_time at = cs_world_now(w) + AGAIN * CS_MINUTE;
-    if ((paused || damaged) && at <= CS_TIME_MAX) {
+    if ((paused || damaged || frozen) && at <= CS_TIME_MAX) {
         cs_post_at(&w->kernel, CS_CAST_ACTION, action, CS_ACTION_ON_DUE, at, CS_BAND_FAULT);
     }
 }
@@ -279,6 +289,24 @@ static uint64_t last_failure(const struct cs_world *w, uint32_t h)
 }
 
 /* ---- Operators ---- */
+
+void cs_call_operator(struct cs_world *w, enum cs_verb_id verb, struct cs_stream *reaction)
+{
+    const struct cs_scenario *scenario = w->scenario;
+    for (int i = scenario->first_restart; cs_world_hazards(w) > 0 && i < scenario->n_actions; i++) {
+        if (scenario->actions[i].verb != verb ||
+            cs_due(&w->kernel, CS_CAST_ACTION, (uint32_t)i, CS_ACTION_ON_DUE) != CS_NEVER) {
+            continue;
+        }
+        cs_time takes = w->design->no_reaction
+                            ? 0
+                            : cs_dist_sample(&w->design->reaction.dist, reaction);
+        if (takes <= CS_TIME_MAX - cs_world_now(w)) {
+            cs_post_at(&w->kernel, CS_CAST_ACTION, (uint32_t)i, CS_ACTION_ON_DUE,
+                       cs_world_now(w) + takes, CS_BAND_FAULT);
+        }
+    }
+}
 
 /* Somebody sees, some time after a failure or its repair, whether all roles run again. */
 static void will_notice(struct cs_world *w, uint32_t h)
@@ -467,6 +495,10 @@ static void strike(struct cs_world *w, uint32_t h)
     const struct cs_hazard *hazard = &w->design->hazards[h];
     if (hazard->kind == CS_HZ_UPDATES) {
         update_node(w, h);
+        return;
+    }
+    if (hazard->kind == CS_HZ_COMPUTER_UPDATES && cs_pair_defers_work(w, hazard->steps->computer)) {
+        post(w, h, CS_HAZARD_ON_STRIKE, cs_world_now(w) + CS_UPDATE_TURN);
         return;
     }
     struct cs_hazard_run *run = &w->hazards[h];

@@ -4,6 +4,7 @@
 #include "oracle/observed/declare.h"
 #include "oracle/observed/faults.h"
 
+#include "oracle/observed/pair.h"
 #include "oracle/observed/replicas.h"
 #include "sim/base/text.h"
 
@@ -441,6 +442,18 @@ bool cs_told_machine_runs(const struct cs_observed *world, struct cs_ow_ref mach
            world->things[CS_OW_COMPUTER][machine.index].state == CS_OWS_RUNNING;
 }
 
+/* A mirrored instance has no state of its own: its databases show whether it runs. */
+static bool has_open_database(const struct cs_observed *world, int instance)
+{
+    for (int i = 0; i < world->counts[CS_OW_DATABASE]; i++) {
+        const struct cs_ow_database *it = &world->databases[i];
+        if (it->instance == instance && it->state != CS_OWS_DB_OFFLINE) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool instance_works(const struct cs_observed *world, int instance)
 {
     if (instance < 0) {
@@ -452,6 +465,10 @@ static bool instance_works(const struct cs_observed *world, int instance)
     }
     if (it->node >= 0) {
         return cs_told_engine_works(world, it->node);
+    }
+    if (cs_told_pair_mirrors(world, instance)) {
+        struct cs_faults own = {.thing = {CS_OW_INSTANCE, instance}};
+        return has_open_database(world, instance) && cs_told_fault(world, own) == NULL;
     }
     return it->computer < 0 ||
            (cs_told_machine_runs(world, (struct cs_ow_ref){CS_OW_COMPUTER, it->computer}) &&
@@ -641,6 +658,14 @@ static int names_role(const struct cs_observed *world, const char *host)
     return -1;
 }
 
+/* Whether it is the virtual name or address of a mirrored pair. */
+static bool names_pair(const struct cs_observed *world, const char *host)
+{
+    const struct cs_ow_pair *pair = cs_told_pair(world);
+    return pair != NULL &&
+           (hosts(host, pair->name) || (pair->address != NULL && hosts(host, pair->address)));
+}
+
 /* What the last addresses name: hundreds of components share a few, and equal texts of a trace
  * are stored once. */
 struct cs_ow_addresses {
@@ -686,6 +711,9 @@ bool cs_told_names_role(const struct cs_observed *world, const char *address)
         return true;
     }
     const struct named named = named_by(world, address);
+    if (cs_told_pair(world) != NULL) {
+        return names_pair(world, host_of(address));
+    }
     return named.role >= 0 || named.server >= 0;
 }
 
@@ -707,6 +735,10 @@ static bool leads_to(const struct cs_observed *world, const char *address,
                      struct cs_ow_ref *machine)
 {
     *machine = CS_OW_NOBODY;
+    if (cs_told_pair(world) != NULL && cs_told_names_role(world, address)) {
+        *machine = (struct cs_ow_ref){CS_OW_COMPUTER, cs_told_pair_server(world)};
+        return machine->index >= 0;
+    }
     if (address == NULL) {
         return true;
     }
@@ -824,6 +856,11 @@ static bool software_can_run(const struct cs_observed *world)
 {
     cs_time since = 0;
     struct cs_faults apart = {.types = CS_OF(HOST) | CS_OF(SERVICE) | CS_OF(DISK)};
+    for (int i = 0; i < 2 && cs_told_pair(world) != NULL; i++) {
+        if (cs_told_pair_host(world, i) == CS_OWS_OFF) { /* like a cluster's node */
+            apart.thing = (struct cs_ow_ref){CS_OW_COMPUTER, world->pair->nodes[i].computer};
+        }
+    }
     return cs_told_nothing_but(world, apart) && !cs_told_old_addresses(world) &&
            cs_told_domain_up(world, &since) && cs_told_one_version(world) &&
            cs_told_account_ok(world);

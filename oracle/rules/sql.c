@@ -1,6 +1,7 @@
 /* oracle/rules/sql.c: SQL Server as a failover cluster instance: what is noticed and acted on at
  * which FailureConditionLevel, how databases come back, and who uses them. */
 #include "oracle/observed/causes.h"
+#include "oracle/observed/pair.h"
 #include "oracle/rules/guide_common.h"
 #include "oracle/rules/rule.h"
 #include "oracle/observed/faults.h"
@@ -481,13 +482,14 @@ static bool has_databases(const struct cs_observed *world, const struct cs_ow_co
 static void settle_away(struct cs_case *of)
 {
     const struct cs_observed *world = of->world;
+    bool has_two_copies = cs_told_pair_leaders(world) == 2 && world->pair->instance >= 0;
     for (int i = 0; i < world->counts[CS_OW_COPY]; i++) {
         if (!uses(world, i)) {
             continue;
         }
         const struct cs_ow_copy *it = &world->copies[i];
         struct cs_duty *duty = cs_duty_find(of, i, 0);
-        bool lacks = it->state == CS_OWS_RUNNING &&
+        bool lacks = it->state == CS_OWS_RUNNING && !has_two_copies &&
                      !has_databases(world, it) &&
                      cs_told_machine_runs(world, it->machine);
         if (lacks && duty == NULL) {
@@ -578,6 +580,14 @@ static void excuse_hung_redo(struct cs_case *of)
     const struct cs_observed *world = of->world;
     int hung = about_server(world) >= 0 ? cs_told_instance_of(world, world->subject.index) : -1;
     hung = world->subject.type == CS_OW_INSTANCE ? world->subject.index : hung;
+    int node = cs_told_pair_node(world, world->subject);
+    bool leads = node >= 0 && cs_ow_leads(world->pair->nodes[node].state);
+    for (int i = 0; world->subject.type == CS_OW_COMPUTER && i < world->counts[CS_OW_INSTANCE];
+         i++) { /* it hangs with its frozen computer */
+        bool is_there = world->instances[i].computer == world->subject.index ||
+                        (leads && cs_told_pair_mirrors(world, i));
+        hung = is_there ? i : hung;
+    }
     for (int i = of->duty_count - 1; hung >= 0 && i >= 0; i--) {
         if (world->databases[of->duties[i].who].instance == hung) {
             cs_duty_drop(of, &of->duties[i]);
@@ -588,7 +598,8 @@ static void excuse_hung_redo(struct cs_case *of)
 static void see_redo(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
-    if (record->kind == CS_KIND_FAULT && cs_same_text(record->what, "HangService")) {
+    if (record->kind == CS_KIND_FAULT &&
+        (cs_same_text(record->what, "HangService") || cs_same_text(record->what, "Freeze"))) {
         excuse_hung_redo(of);
     }
     if (world->subject.type != CS_OW_DATABASE || record->kind == CS_KIND_FAULT) {
@@ -707,6 +718,11 @@ static void see_planned(struct cs_case *of, const struct cs_record *record)
 
 /* ---- SQL-7.3-UNDO: when a database can be used ---- */
 
+struct undo {
+    uint64_t recovery; /* 1 + the record of the database's state */
+    cs_time began;
+};
+
 static void see_undo(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_observed *world = of->world;
@@ -734,7 +750,12 @@ static void see_undo(struct cs_case *of, const struct cs_record *record)
         cs_duty_open(of, (struct cs_duty){.who = who, .whom = 1, .since = record->t_us,
             .seq = record->seq, .due = record->t_us});
     } else if (cs_ow_has(edition, "Standard")) {
-        cs_time least = record->t_us + it->undo_least;
+        /* An undo that a hang interrupted goes on, and has a second record. */
+        struct undo *undo = cs_case_cell(of, of->memory, who, sizeof *undo);
+        if (undo->recovery != it->seq + 1) {
+            *undo = (struct undo){it->seq + 1, record->t_us};
+        }
+        cs_time least = undo->began + it->undo_least;
         cs_time most = it->undo_most > 0 ? record->t_us + it->undo_most : CS_TIME_MAX;
         cs_time end = record->value < least ? least : record->value > most ? most : record->value;
         cs_duty_open(of, (struct cs_duty){.who = who, .since = record->t_us, .seq = record->seq,
@@ -843,7 +864,8 @@ const struct cs_rule_code cs_rules_sql[] = {
     {{"SQL-O77-AWAY", "Components detect that their database is unavailable",
       "facts O77, 7.4.a, SQL client pages (the connection is broken); xprotect-facts X82; the "
       "limit of 1 min (call timeouts) is assumed",
-      "a database is not ONLINE, or its instance does not respond",
+      "a database is not ONLINE, or its instance does not respond. Not if both nodes of a pair "
+      "have it: the trace shows only one copy",
       "after 1 min no copy of a component that uses it is Running", "one of them is Running"},
      .settle = settle_away,
      .due = due_away},
@@ -873,6 +895,7 @@ const struct cs_rule_code cs_rules_sql[] = {
       "the reverse"},
      .kinds = CS_SEES(STATE) | CS_SEES(WAIT),
      .wakes = CS_NO_STATE,
+     .memory = sizeof(struct cs_cells),
      .see = see_undo,
      .due = due_undo},
     {{"SQL-7.3.a", "A database needs no redo after its instance was stopped normally",

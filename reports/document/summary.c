@@ -8,6 +8,7 @@
 #include "reports/story/control_room.h"
 #include "reports/story/index.h"
 #include "reports/story/infrastructure.h"
+#include "reports/story/pair.h"
 #include "reports/story/until.h"
 #include "vocabulary/failure_types.h"
 
@@ -260,8 +261,9 @@ struct cs_final cs_summary_ending(const struct cs_report *report,
         }
     }
     if (helped != NULL) {
-        final.text = final.help != NULL
-                         ? helped_text(report, &final, helped, last)
+        final.text = final.help != NULL ? helped_text(report, &final, helped, last)
+                     : cs_pair_is_split(report->story, report->story->end->t_us)
+                         ? fixed(report, CS_T_SUMMARY_BACK_TWICE)
                          : fixed(report, planned ? CS_T_FINAL_PLANNED : CS_T_SUMMARY_BACK);
     }
     return final;
@@ -473,7 +475,8 @@ static void say_causes(const struct cs_summary *summary, struct cs_text *out)
     for (size_t i = 0; i < summary->events.count; i++) {
         const struct cs_key_event *event = &summary->events.list[i];
         bool is_deed = event->kind <= CS_EVENT_NO_EFFECT;
-        bool is_trigger = is_deed && has_record(event, summary->trigger);
+        bool of_pair = cs_is_part(event->subject, CS_PT_PAIR_NODE); /* it can stop by itself */
+        bool is_trigger = (is_deed || of_pair) && has_record(event, summary->trigger);
         bool is_noticed = event->kind == CS_EVENT_NO_EFFECT && has_notice(summary, event);
         if (outage == NULL ? !is_deed || is_noticed : !has_interrupted(summary, event)) {
             continue;
@@ -725,6 +728,14 @@ static void find_statements(struct cs_summary *summary)
         cs_is_part(summary->trigger->subject, CS_PT_DOMAIN)) {
         const struct cs_served *log_in = summary->services.list[place].served;
         add_delays(summary, log_in, outage_to_explain(log_in));
+    }
+    /* A takeover can leave a lesser service behind, which no key event explains. */
+    for (size_t i = 0; report->story->pair != NULL && i < summary->services.interrupted; i++) {
+        const struct cs_served *served = summary->services.list[i].served;
+        if (cs_doc_is_still_out(served)) {
+            add_delays(summary, served, outage_to_explain(served));
+            break;
+        }
     }
 }
 

@@ -92,6 +92,10 @@ const char *cs_where(const struct cs_evidence *e, int domain);
 cs_design_finder cs_propose_group_members, cs_propose_logins, cs_propose_data_movement,
     cs_propose_automatic_failover, cs_propose_listeners;
 
+/* pair.c. The first switches on again what the candidate's remedy is about. */
+cs_design_finder cs_propose_pair_default, cs_propose_pair_heartbeat, cs_propose_checker,
+    cs_propose_other_checker, cs_propose_pair_sql;
+
 /* sql_cluster.c */
 cs_design_finder cs_propose_sql_cluster;
 
@@ -186,5 +190,9 @@ void cs_member_add(struct cs_text *object, const char *name, const char *value);
 
 /* Ends that object, and moves it to the arena. */
 const char *cs_object_end(struct cs_arena *arena, struct cs_text *object);
+
+/* Whether a data-loss target needs the pair's checker beside one node: when the link between their
+ * rooms is cut, both would still reach a third place, and lead. */
+bool cs_checker_takes_side(const struct cs_design *design);
 
 #endif

@@ -271,7 +271,7 @@ Test(assess, remedies_that_were_not_tried_are_named)
                          "grep -c 'Excluded on request: .*second switch'",
            0, "1\n");
     expect("@ init design s.json --template xprotect --nodes SERVER >o; @ assess s.json --years 10 "
-           "--jobs 1 "
+           "--jobs 1 --forbid architecture "
            "--target 'Log in=node 1m' --json | jq -r '.summary.notTried' | "
            "grep -o -e 'Add a second node' -e 'transaction logs' | xargs echo named:",
            0, "named: Add a second node\n");

@@ -45,7 +45,6 @@ Test(import_replay, a_witness_that_failed_earlier_is_still_gone)
                 "Group' failed.\" >>EAST_cluster.log && " REPLAY("EAST_cluster.log --incident 2",
                                                                  "[.outcome, .stepsText]"),
                 0, "[\"reproduced\",\"Replayed: the witness fails; WEST loses power.\"]");
-    expect_says("@ import EAST_cluster.log --incident 1 --replay", 2, "only the witness failed");
 }
 
 Test(import_replay, it_begins_with_the_owners_before_the_incident, .timeout = 300)
@@ -144,4 +143,127 @@ Test(import_replay, a_design_gets_a_copy_with_measured_durations_and_stays_as_it
                 0, "[\"30000ms\",\"120000ms\",\"measured\"]");
     expect_says("@ import export --design plan.json -o plan.json --force", 2, "plan.json");
     expect_says("cmp plan.json before", 0, "");
+}
+
+#define SHUT_DOWN                                                                                  \
+    "echo '{\"Id\":13,\"Provider\":\"Microsoft-Windows-Kernel-General\",\"Time\":"                 \
+    "\"2026-05-04T08:00:30.000Z\",\"Computer\":\"NODE1\"}' >more.jsonl && " LOG_OF(                \
+        "NODE1", "'08:00:00.000 INFO  The Cluster service was successfully stopped.'")
+
+Test(import_replay, an_imported_design_and_a_copy_both_get_a_shutdown_without_a_boot)
+{
+    expect_says(EXPORT SHUT_DOWN
+                "@ import export/configuration.json -o plan.json --quiet && "
+                "@ import *.log more.jsonl --design plan.json -o a.json --quiet && "
+                "@ import *.log more.jsonl export/configuration.json -o b.json --quiet && "
+                "jq -sc 'map(.Nodes[0].Shutdown.value)' a.json b.json",
+                0, "[\"30000ms\",\"30000ms\"]");
+}
+
+Test(import_replay, a_refusal_names_its_own_reason)
+{
+    expect_says(
+        LOG_OF("EAST",
+               "\"08:00:00.000 ERR   Node 'EAST' failed to form a cluster.\"") "@ import *.log "
+                                                                               "--replay",
+        2, "failed to form or join");
+}
+
+#define WITNESS(time, change)                                                                      \
+    "'" time ".000 INFO  [RCM] TransitionToState(File Share Witness) " change ".' "
+#define WITNESS_FAILS      WITNESS("08:00:00", "Online-->ProcessingFailure")
+#define WITNESS_BACK(time) WITNESS(time, "OnlinePending-->Online")
+#define VERDICTS           "[.outcome, .milestones[].verdict]"
+
+Test(import_replay, a_witness_failure_alone_is_replayed_with_its_return)
+{
+    expect_says(LOG_OF("EAST", WITNESS_FAILS) REPLAY("*.log", "[.outcome, .outagesText]"), 0,
+                "[\"not-compared\",\"In the simulation, no role is interrupted.\"]");
+    expect_says(LOG_OF("EAST", WITNESS_FAILS WITNESS_BACK("08:05:00")) REPLAY("*.log", VERDICTS), 0,
+                "[\"other-times\",\"zero\",\"earlier\"]");
+    expect_says(LOG_OF("EAST", WITNESS_FAILS WITNESS_BACK("08:15:06"))
+                    REPLAY("*.log --save s.json", VERDICTS),
+                0, "[\"reproduced\",\"zero\",\"inside\"]");
+    expect_says("@ run s.json --runs 1", 0, "");
+    expect_says(LOG_OF("EAST", WITNESS_FAILS WITNESS_BACK("08:00:20"))
+                    REPLAY("*.log", ".milestones[1].most_us < 60e6"),
+                0, "true");
+    expect_says("@ import *.log --replay --design " CS_SOURCE_DIR
+                "/scenarios/designs/quorum-2.json",
+                2, "the design has none");
+}
+
+#define MISSED(time, count, host)                                                                  \
+    "'" time ".000 INFO  [IM] got event: LocalEndpoint 10.0.0.1:~3343~ has missed " count          \
+    " consecutive heartbeats from 10.0.0." host ":~3343~' "
+#define ROUTE_DOWN                                                                                 \
+    "'08:00:20.000 INFO  [IM] Marking Route from 10.0.0.1:~3343~ to 10.0.0.2:~3343~ as down' "
+#define REMOVED                                                                                    \
+    "\"08:00:20.600 ERR   Cluster node 'WEST' was removed from the active failover cluster "       \
+    "membership.\" "
+#define DATING(options) REPLAY("*.log " options, "[.zero[11:23], .milestones[0].verdict]")
+
+Test(import_replay, each_warning_of_missed_heartbeats_dates_the_fault)
+{
+    const char *dated = "[\"08:00:00.000\",\"inside\"]";
+    expect_says(LOG_OF("EAST", MISSED("08:00:08", "two-fifth", "2") REMOVED) DATING(""), 0, dated);
+    expect_says(LOG_OF("EAST", MISSED("08:00:02", "two", "2") REMOVED) DATING("--save s.json"), 0,
+                dated);
+    expect_says(
+        "jq .design s.json >d.json && " DATING("--design d.json --set Cluster.SameSubnetDelay=500"),
+        0, "[\"08:00:01.000\",\"later\"]");
+}
+
+Test(import_replay, a_warning_about_another_route_dates_nothing)
+{
+    expect_says(LOG_OF("EAST", MISSED("08:00:12", "two", "3") ROUTE_DOWN REMOVED) DATING(""), 0,
+                "[\"08:00:20.600\",\"zero\"]");
+}
+
+#define FILES(time, from, to)                                                                      \
+    "\"" time " INFO  Group 'Files' has transitioned from state '" from "' to state '" to "'.\" "
+#define FAILS(time)                                                                                \
+    FILES(time ".000", "Online", "Pending")                                                        \
+    "\"" time ".010 ERR   Cluster resource 'D' of type 'Generic Service' in clustered role "       \
+    "'Files' failed.\" "
+#define BACK(time) FILES(time ".000", "Pending", "Online")
+#define COUNT      "@ import *.log --json | jq .incidentCount"
+
+Test(import_replay, a_failure_repeats_although_its_role_is_logged_first)
+{
+    expect_says(LOG_OF("EAST", FAILS("08:00:00") BACK("08:00:05")
+                                   FILES("08:05:00.000", "Online", "Pending")) COUNT,
+                0, "2");
+    expect_says(LOG_OF("EAST", FAILS("08:00:00") BACK("08:00:05") FAILS("08:05:00"))
+                    LOG_OF("WEST", FILES("08:05:01.000", "Offline", "Pending") BACK("08:05:06"))
+                        COUNT,
+                0, "1");
+    expect_says(REPLAY("*.log", "[.stepsText, .readings[0].runsAlike]"), 0,
+                "resource D fails; resource D fails.\",100]");
+}
+
+#define WORST                                                                                      \
+    "@ import *.log --json | jq -j .mostSevere && @ import *.log --replay --json | jq "            \
+    ".incident.number"
+
+Test(import_replay, an_outage_is_more_severe_than_the_loss_of_an_empty_node)
+{
+    expect_says(LOG_OF("EAST", FAILS("07:00:00") BACK("07:00:05") REMOVED) WORST, 0, "11");
+    expect_says(LOG_OF("EAST", FAILS("07:00:00") BACK("07:00:05") REMOVED BACK("08:00:30")) WORST,
+                0, "22");
+    /* Without the states of roles, nothing shows that it was empty. */
+    expect_says("sed -i /transitioned/d EAST_cluster.log && " WORST, 0, "22");
+}
+
+#define TAKEN_OVER                                                                                 \
+    LOG_OF("WEST", BACK("07:59:50") IDLE("08:00"))                                                 \
+    LOG_OF("EAST", MISSED("08:00:02", "two", "2") REMOVED BACK("08:00:30"))
+
+Test(import_replay, a_lower_threshold_has_a_simulated_figure)
+{
+    expect_says(
+        TAKEN_OVER REPLAY("*.log", ".lowerThreshold | [.from, .to, .before_us - .after_us]"), 0,
+        "[20,10,10000000]");
+    expect_says(REPLAY("*.log", ".remediesText"), 0, "from 20 to 10 gives");
+    expect_says(REPLAY("*.log --set Cluster.SameSubnetThreshold=5", ".lowerThreshold"), 0, "null");
 }

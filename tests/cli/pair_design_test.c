@@ -1,0 +1,76 @@
+/* Management Server Failover in `init`, `check` and recommendations. */
+#include <criterion/criterion.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "tests/cli/support.h"
+
+#define INIT "@ init design --template failover-pair "
+#define ON(options, command)                                                                       \
+    "f=$(mktemp) && " INIT options " >$f && @ " command " $f --width 1000; rm $f"
+#define PAIR(change) " --set ManagementServerFailover." change
+#define RUN(fault)   "run --runs 2 --fault '" fault "'"
+
+struct row {
+    const char *command, *has, *lacks;
+};
+
+static void expect(const struct row *rows, size_t count, int status)
+{
+    for (const struct row *row = rows; row < rows + count; row++) {
+        struct outcome *outcome = shell(row->command);
+        const char *text = status == 0 ? outcome->out : outcome->err;
+        cr_expect_eq(outcome->status, status, "%s: %s", row->command, outcome->err);
+        cr_expect_not_null(strstr(text, row->has), "%s: %s%s", row->command, text, outcome->err);
+        cr_expect(row->lacks == NULL || strstr(text, row->lacks) == NULL, "%s: %s", row->command,
+                  text);
+        free(outcome);
+    }
+}
+
+#define EXPECT(rows, status) expect(rows, sizeof(rows) / sizeof *(rows), status)
+
+Test(pair_design, init_refuses_what_only_a_cluster_has)
+{
+    static const struct row rows[] = {
+        {INIT "--nodes A,B,C", "exactly two nodes", NULL},
+        {INIT "--nodes VMS,B", "name of the pair", NULL},
+        {INIT "--sites 2", "one subnet", NULL},
+        {INIT "--witness disk", "no witness", NULL},
+        {INIT "--sql availability-group", "--sql outside", NULL},
+        {INIT "--mirror", "--hypervisor-ha", "witness"},
+        {"@ init scenario --template failover-pair --fault disk", "has a failover pair", NULL},
+    };
+    EXPECT(rows, 2);
+}
+
+Test(pair_design, check_speaks_of_the_pair)
+{
+    static const struct row rows[] = {
+        {ON("", "check --details"), "CHK-PAIR-HEARTBEAT", "CHK-SERVER-SINGLE"},
+        {ON("--heartbeat separate --rooms 2 --routes 2", "check --details"), "CHK-ASSUMED",
+         "CHK-PAIR"},
+        {ON("--rooms 2 --hosts 2 --hypervisor-ha", "check --details"), "CHK-PAIR-LINK",
+         "the cluster"},
+        {ON("--hosts 1", "check"), "Remedy: node-place", NULL},
+        {ON("--sql outside", "check"), "Run SQL Server on the pair", NULL},
+        {ON("--nodes A,B --name X", "check --set XProtect.ServiceAddress=http://A/"),
+         "Remedy: pair-address", NULL},
+    };
+    EXPECT(rows, 0);
+}
+
+Test(pair_design, recommendations_fit_the_pair)
+{
+    static const struct row rows[] = {
+        {ON("", RUN("PowerLoss N1") PAIR("AutomaticFailover=0")), "Switch on automatic failover",
+         "second node"},
+        {ON("", RUN("BadUpdate of SQL Server")), "Test each update of SQL Server", NULL},
+        {ON("", RUN("PowerLoss N2") " --fault 'PowerLoss N1 at 1h'"), "not PRIM and SECOND", NULL},
+        {ON("--sql outside", RUN("PowerLoss SQL1")), "on both nodes of the pair",
+         "cluster instance"},
+        {ON("--hosts 1", RUN("FailDomain HOST1")), "Move node N2 out of HOST1", NULL},
+        {ON("", "assess --list"), "pair-heartbeat", "virtual-machine"},
+    };
+    EXPECT(rows, 0);
+}
