@@ -2,6 +2,9 @@
  * lost. */
 #include "models/pair/pair.h"
 
+/* Losses are counted in whole numbers, so the time must be long. It cancels out of the share. */
+#define COUNTED_TIME (3650000 * CS_DAY)
+
 static bool takes_node(const struct cs_design *design, const struct cs_hazard *hazard, int n)
 {
     const int computer = design->pair.computers[n];
@@ -18,14 +21,13 @@ static bool takes_node(const struct cs_design *design, const struct cs_hazard *h
 
 uint32_t cs_pair_swapped_share(const struct cs_design *design)
 {
-    const cs_time ages = 3650000 * CS_DAY;
     uint64_t lost[CS_PAIR_NODES] = {0};
     for (int h = 0; design->pair.present && h < design->n_hazards; h++) {
         const struct cs_hazard *hazard = &design->hazards[h];
         const bool takes_primary = takes_node(design, hazard, CS_PRIMARY);
         if (!hazard->never && takes_primary != takes_node(design, hazard, CS_SECONDARY)) {
             const cs_time every = cs_dist_mean(&hazard->every.dist) + CS_SECOND;
-            lost[takes_primary ? CS_PRIMARY : CS_SECONDARY] += (uint64_t)(ages / every);
+            lost[takes_primary ? CS_PRIMARY : CS_SECONDARY] += (uint64_t)(COUNTED_TIME / every);
         }
     }
     const uint64_t all = lost[CS_PRIMARY] + lost[CS_SECONDARY];
