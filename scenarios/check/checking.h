@@ -53,6 +53,9 @@ const cJSON *cs_first(const cJSON *object, const char *key);
 /* The element of "Nodes" or "Computers" of a peer (peers.h). */
 const cJSON *cs_peer_item(const struct cs_checking *c, int peer);
 
+/* Finds the peers whose member `key` differs from that of the first one that has it. */
+void cs_check_same(struct cs_checking *c, const char *key, enum cs_check_id check);
+
 cs_nodes cs_every_node(const struct cs_design *design);
 
 /* The nodes that may own all resources of the group. */

@@ -62,6 +62,8 @@ void cs_check_pair(struct cs_checking *c)
     check_settings(c);
     check_checker(c);
     check_recorders(c);
+    cs_check_same(c, "WindowsServer", CS_K_PAIR_ALIKE);
+    cs_check_same(c, "Domain", CS_K_PAIR_ALIKE);
     if (cs_sql_computer(design) != CS_NONE) {
         CS_FIND_IF(!cs_pair_has_sql(design), c, CS_K_PAIR_SQL, cs_place_of(c->sql, "Computer"),
                    "Both nodes depend on SQL Server on %s, which the pair does not protect",

@@ -2,15 +2,15 @@
 #include <string.h>
 
 #include "scenarios/check/checking.h"
+#include "scenarios/check/peers.h"
 #include "scenarios/reader/windows_names.h"
 
-/* The version that a node has of its own, which may be written as a number; NULL. */
-static const char *own_version(struct cs_checking *c, int node)
+/* The version that a machine has of its own, which may be written as a number; NULL. */
+static const char *own_version(struct cs_checking *c, const cJSON *machine)
 {
-    const cJSON *item = c->nodes[node] == NULL ? NULL
-                                               : cs_json_member(c->nodes[node], "WindowsServer");
+    const cJSON *item = machine == NULL ? NULL : cs_json_member(machine, "WindowsServer");
     const char *text = cJSON_IsNumber(item) ? cs_arena_printf(c->arena, "%.0f", item->valuedouble)
-                                            : cs_text_of(c->nodes[node], "WindowsServer");
+                                            : cs_text_of(machine, "WindowsServer");
     enum cs_windows version = text == NULL ? CS_WINDOWS : cs_windows_named(text);
     return version == CS_WINDOWS ? text : cs_windows_name(version);
 }
@@ -25,7 +25,7 @@ static void check_windows(struct cs_checking *c)
     CS_FIND_IF(windows == CS_WIN_2016, c, CS_K_SERVER_BASIS, version,
                "The cluster runs Windows Server %s", cluster);
     for (int n = 0; n < c->design->n_nodes; n++) {
-        const char *own = own_version(c, n);
+        const char *own = own_version(c, c->nodes[n]);
         CS_FIND_IF(own != NULL && strcmp(own, cluster) != 0, c, CS_K_SERVER_VERSIONS,
                    cs_place_of(c->nodes[n], "WindowsServer"),
                    "Node %s runs Windows Server %s; the cluster runs %s", c->design->nodes[n].name,
@@ -33,23 +33,21 @@ static void check_windows(struct cs_checking *c)
     }
 }
 
-/* What must be the same on every node; the first one that says it is the measure. */
-static void check_same(struct cs_checking *c, const char *key, enum cs_check_id check)
+void cs_check_same(struct cs_checking *c, const char *key, enum cs_check_id check)
 {
-    int first = CS_NONE;
-    for (int n = 0; n < c->design->n_nodes; n++) {
-        const char *own = cs_text_of(c->nodes[n], key);
-        if (own == NULL) {
-            continue;
+    const char *first = NULL, *expected = NULL;
+    for (int n = 0; n < cs_count_peers(c->design); n++) {
+        const cJSON *peer = cs_peer_item(c, n);
+        const char *name = cs_peer_name(c->design, n);
+        const char *own = strcmp(key, "WindowsServer") == 0 ? own_version(c, peer)
+                                                            : cs_text_of(peer, key);
+        if (expected == NULL) {
+            first = name;
+            expected = own;
+        } else if (own != NULL) {
+            CS_FIND_IF(!cs_same_name(own, expected), c, check, cs_place_of(peer, key),
+                       "Nodes %s and %s differ in %s: %s and %s", first, name, key, expected, own);
         }
-        if (first == CS_NONE) {
-            first = n;
-            continue;
-        }
-        const char *other = cs_text_of(c->nodes[first], key);
-        CS_FIND_IF(!cs_same_name(own, other), c, check, cs_place_of(c->nodes[n], key),
-                   "Nodes %s and %s differ in %s: %s and %s", c->design->nodes[first].name,
-                   c->design->nodes[n].name, key, other, own);
     }
 }
 
@@ -107,8 +105,8 @@ static void check_domains(struct cs_checking *c)
                        "The full name of node %s is %s instead of %s", name, full, right);
         }
     }
-    if (domain == NULL) {
-        check_same(c, "Domain", CS_K_DOMAIN_SAME);
+    if (domain == NULL && !c->design->lacks_cluster) {
+        cs_check_same(c, "Domain", CS_K_DOMAIN_SAME);
     }
 }
 
@@ -158,10 +156,12 @@ void cs_check_servers(struct cs_checking *c)
     check_monitored(c);
     check_windows(c);
     check_edition(c);
-    check_same(c, "Edition", CS_K_SERVER_EDITIONS);
-    check_same(c, "Hardware", CS_K_SERVER_HARDWARE);
-    check_same(c, "CPU", CS_K_SERVER_HARDWARE);
-    check_same(c, "RAM", CS_K_SERVER_HARDWARE);
+    if (!c->design->lacks_cluster) {
+        cs_check_same(c, "Edition", CS_K_SERVER_EDITIONS);
+        cs_check_same(c, "Hardware", CS_K_SERVER_HARDWARE);
+        cs_check_same(c, "CPU", CS_K_SERVER_HARDWARE);
+        cs_check_same(c, "RAM", CS_K_SERVER_HARDWARE);
+    }
     check_flags(c);
     check_domains(c);
     check_controllers(c);

@@ -52,6 +52,11 @@ Test(pair_design, check_speaks_of_the_pair)
          "CHK-PAIR"},
         {ON("--rooms 2 --hosts 2 --hypervisor-ha", "check --details"), "CHK-PAIR-LINK",
          "the cluster"},
+        {ON("", "check --details --set Computers[N2].Domain=other.org"), "N2 differ in Domain",
+         "CHK-DOMAIN"},
+        {ON("", "check --details --set Computers[N1].Edition=Standard --set "
+                "Computers[N2].Edition=Datacenter"),
+         "CHK-PAIR-HEARTBEAT", "CHK-SERVER"},
         {ON("--hosts 1", "check"), "Remedy: node-place", NULL},
         {ON("--sql outside", "check"), "Run SQL Server on the pair", NULL},
         {ON("--nodes A,B --name X", "check --set XProtect.ServiceAddress=http://A/"),
