@@ -4,7 +4,8 @@
 #include "reports/document/document.h"
 
 enum { INDENT = 2, GAP = 2, COLUMNS = 8, NARROWEST = 12 };
-enum { MANY = 6, NARROWEST_OF_MANY = 11 }; /* so they still fit into a line of 80 */
+enum { MANY = 6, NARROWEST_OF_MANY = 10 }; /* so they still fit into a line of 80 */
+enum { LONGEST_WORD = 16 }; /* longer ones are paths and the like, and would crowd out the rest */
 
 static unsigned max(unsigned a, unsigned b)
 {
@@ -77,8 +78,8 @@ static void measure(const struct cs_block *table, unsigned *widths)
 }
 
 /* Takes what is too much for `room` from the columns that have a weight, the widest first; false
- * when they would become too narrow. */
-static bool squeeze(const struct cs_block *table, unsigned room, unsigned *widths)
+ * when they would become too narrow, or narrower than a word of theirs if it `keeps_words`. */
+static bool squeeze(const struct cs_block *table, unsigned room, bool keeps_words, unsigned *widths)
 {
     unsigned narrowest[COLUMNS];
     size_t giving = 0;
@@ -89,6 +90,12 @@ static bool squeeze(const struct cs_block *table, unsigned room, unsigned *width
         narrowest[i] = max(giving < MANY ? NARROWEST : NARROWEST_OF_MANY,
                            widest_piece(table->columns[i].title));
     }
+    for (size_t i = 0; keeps_words && i < table->n_words; i++) {
+        unsigned word = widest_word(table->words[i].text);
+        unsigned *least = &narrowest[i % table->n_columns];
+        *least = max(*least, word <= LONGEST_WORD ? word : 0);
+    }
+    measure(table, widths);
     for (;;) {
         unsigned taken = 0;
         size_t widest = table->n_columns;
@@ -231,8 +238,8 @@ static void print_table(struct cs_paper *paper, const struct cs_document *docume
         }
         cs_paper_text(paper, INDENT, CS_INK_PLAIN, table->caption);
     }
-    measure(table, widths);
-    if (gaps >= paper->width || !squeeze(table, paper->width - gaps, widths)) {
+    if (gaps >= paper->width || !(squeeze(table, paper->width - gaps, true, widths) ||
+                                  squeeze(table, paper->width - gaps, false, widths))) {
         print_stacked(paper, document, table);
         return;
     }
