@@ -8,7 +8,7 @@
 
 enum {
     FIRST_YEARS = 1000,
-    MORE = 4, /* so many times as many, while a goal is close to its limit */
+    MORE = 2, /* so many times as many, while a goal is close to its limit */
     YEARS_MOST = 64000,
     EVENTS_FEW = 2000000,  /* so many are also spent on a figure that decides nothing */
     EVENTS_MOST = 60000000 /* of one campaign: a limit that is the same on every machine */
@@ -21,7 +21,8 @@ static uint64_t first_years(const struct cs_evaluator *evaluator)
 
 /* `campaign` chooses its method for one subject. Splitting makes the figures of the others much
  * less exact, and gives each design other failures. So unless it `may_split`, the method is that
- * which `campaign` begins with. NULL: the user interrupted it. */
+ * which `campaign` begins with. `years` is zeroed, or a shorter campaign to extend. NULL: the user
+ * interrupted it. */
 static const struct cs_sizing *run_years(struct cs_arena *arena,
                                          const struct cs_evaluator *evaluator,
                                          struct cs_changes changes, uint64_t count, bool may_split,
@@ -34,7 +35,11 @@ static const struct cs_sizing *run_years(struct cs_arena *arena,
     plan->options.method = may_split ? plan->options.method : cs_first_method(plan);
     plan->is_method_given = !may_split;
     cs_plan_of_years_fit(plan, scenario);
+    const struct cs_years shorter = *years;
     cs_years_begin(years, arena, scenario, plan);
+    if (shorter.tally != NULL) {
+        cs_years_extend(years, &shorter);
+    }
     cs_years_run(years);
     return years->interrupted ? NULL
                               : cs_campaign_size(arena, years->campaign, years->tally, false);
@@ -241,7 +246,7 @@ const struct cs_causes *cs_first_years(const struct cs_evaluator *evaluator, cs_
         }
     }
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
-    struct cs_years years;
+    struct cs_years years = {0};
     const struct cs_sizing *sizing = run_years(scratch, evaluator,
                                                cs_changes_of_set(scratch, evaluator, set),
                                                first_years(evaluator), false, &years);

@@ -288,6 +288,18 @@ void cs_years_choose(struct cs_years *years)
     years->part.done = years->tally->replications;
 }
 
+void cs_years_extend(struct cs_years *years, const struct cs_years *shorter)
+{
+    CS_ASSERT(years->part.shards == 1 && years->followed.room == 0);
+    CS_ASSERT(shorter->tally->replications <= years->part.replications);
+    cs_years_choose(years);
+    if (years->part.method == shorter->part.method) {
+        cs_tally_clear(years->tally);
+        cs_tally_merge(years->tally, shorter->tally);
+        years->part.done = years->tally->replications;
+    }
+}
+
 void cs_years_run(struct cs_years *years)
 {
     uint64_t first = 0, end = 0;

@@ -60,7 +60,11 @@ void cs_years_begin(struct cs_years *years, struct cs_arena *arena,
  * the same; the first shard keeps their counts. */
 void cs_years_choose(struct cs_years *years);
 
-/* Does that, and runs what is left to do. */
+/* Does that, and takes the counts of a complete campaign that differs only in having fewer years,
+ * if it had the same method. Neither is a shard, or follows its replications. */
+void cs_years_extend(struct cs_years *years, const struct cs_years *shorter);
+
+/* Chooses the method, and runs what is left to do. */
 void cs_years_run(struct cs_years *years);
 
 /* Runs `count` replications from `first` on, whatever the plan says: one process's share. */
