@@ -181,12 +181,17 @@ static const char *say_operators(const struct cs_assessment_summary *summary)
 
 static const char *say_lost_operators(const struct cs_assessment_summary *summary)
 {
-    const struct cs_lost_operators *it = &summary->assessment->lost_operators;
-    return it->goal == NULL
-               ? NULL
-               : CS_SAID(summary->words, CS_T_ASSESS_OPERATORS_LOST, {"domain", it->domain},
-                         {"name", summary->subjects[it->goal->subject].in_text},
-                         {"target", cs_say_goal(summary->words, it->goal)});
+    const struct cs_assessment *assessment = summary->assessment;
+    for (size_t g = 0; g < assessment->n_goals; g++) {
+        const struct cs_goal *goal = &assessment->goals[g];
+        const char *place = assessment->after.combination->standings[g].operators_lost;
+        if (place != NULL) {
+            return CS_SAID(summary->words, CS_T_ASSESS_OPERATORS_LOST, {"domain", place},
+                           {"name", summary->subjects[goal->subject].in_text},
+                           {"target", cs_say_goal(summary->words, goal)});
+        }
+    }
+    return NULL;
 }
 
 void cs_select_cautions(struct cs_assessment_summary *summary)

@@ -192,6 +192,16 @@ static const char *say_answer(const struct cs_assessment_summary *summary,
     return say(summary, is_one ? CS_T_ASSESS_REACHES_ONE : text, lead, 0);
 }
 
+/* NULL: no other one is recommended. */
+static const char *say_architecture(const struct cs_assessment_summary *summary)
+{
+    const struct cs_other_architecture *other = summary->assessment->architecture;
+    return other == NULL
+               ? NULL
+               : cs_doc_fixed(summary->words, other->meets_more ? CS_T_WAYS_OTHER_IS_BETTER
+                                                                : CS_T_WAYS_OTHER_IS_CHEAPER);
+}
+
 static const char *say_figure(const struct cs_assessment_summary *summary,
                               const struct cs_goal_row *lead)
 {
@@ -284,7 +294,7 @@ void cs_select_verdict(struct cs_assessment_summary *summary)
     } else {
         const struct cs_goal_row *lead = lead_of(&summary->goals);
         summary->state = say_state(summary, lead);
-        summary->answer = say_answer(summary, lead);
+        summary->answer = cs_join(words, say_answer(summary, lead), " ", say_architecture(summary));
         summary->sentence = cs_join(words, say_figure(summary, lead), " ",
                                     say_outlook(summary, lead));
         summary->sentence = cs_join(words, summary->sentence, " ", say_alternatives(summary));

@@ -191,8 +191,4 @@ void cs_member_add(struct cs_text *object, const char *name, const char *value);
 /* Ends that object, and moves it to the arena. */
 const char *cs_object_end(struct cs_arena *arena, struct cs_text *object);
 
-/* Whether a data-loss target needs the pair's checker beside one node: when the link between their
- * rooms is cut, both would still reach a third place, and lead. */
-bool cs_checker_takes_side(const struct cs_design *design);
-
 #endif

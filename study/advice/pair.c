@@ -48,22 +48,18 @@ static int side_of(const struct cs_design *design, int computer)
         design, room != CS_NONE ? room : cs_domain_around(design, place, CS_DOMAIN_SITE));
 }
 
-bool cs_checker_takes_side(const struct cs_design *design)
+/* Whether a data-loss target needs the pair's checker beside one node: when the link between their
+ * rooms is cut, both would still reach a third place, and lead. */
+static bool checker_takes_side(const struct cs_design *design)
 {
     return cs_pair_has_sql(design) && cs_limits_split_loss(design) &&
            side_of(design, design->pair.computers[CS_PRIMARY]) != CS_NONE;
 }
 
-/* It must outlast either node unless it is to take a side, and be no workstation, which people
- * switch off. */
+/* It must be no node, and no workstation, which people switch off. */
 static bool suits_checker(const struct cs_design *design, int computer)
 {
-    bool suits = cs_pair_node_on(design, computer) == CS_NONE &&
-                 (cs_checker_takes_side(design)
-                      ? side_of(design, computer) != CS_NONE
-                      : cs_splitting_domain(
-                            design, cs_machine_domain(design, design->n_nodes + computer)) ==
-                            CS_NONE);
+    bool suits = cs_pair_node_on(design, computer) == CS_NONE;
     for (int i = 0; suits && i < design->n_components; i++) {
         const struct cs_component *it = &design->components[i];
         suits = it->computer != computer ||
@@ -72,16 +68,57 @@ static bool suits_checker(const struct cs_design *design, int computer)
     return suits;
 }
 
+/* Whether all Smart Clients are on the computer's side. */
+static bool is_with_operators(const struct cs_design *design, int computer)
+{
+    const int side = side_of(design, computer);
+    bool is = side != CS_NONE && cs_first_component(design, CS_C_SMART_CLIENT) != CS_NONE;
+    for (int i = 0; is && i < design->n_components; i++) {
+        const struct cs_component *it = &design->components[i];
+        is = it->type != CS_C_SMART_CLIENT ||
+             (it->computer != CS_NONE && side_of(design, it->computer) == side);
+    }
+    return is;
+}
+
+enum fit { UNFIT, MAKESHIFT, GOOD, BEST };
+
+/* The node on a checker's side goes on after a cut link, so the operators' side is best. Any other
+ * checker should outlast either node; one in a node's rack still protects the data. */
+static enum fit fit_as_checker(const struct cs_design *design, int computer)
+{
+    if (!suits_checker(design, computer)) {
+        return UNFIT;
+    }
+    if (checker_takes_side(design)) {
+        return is_with_operators(design, computer)    ? BEST
+               : side_of(design, computer) != CS_NONE ? GOOD
+                                                      : UNFIT;
+    }
+    if (cs_splitting_domain(design, cs_machine_domain(design, design->n_nodes + computer)) ==
+        CS_NONE) {
+        return GOOD;
+    }
+    return design->pair.checker == CS_NONE && cs_limits_split_loss(design) ? MAKESHIFT : UNFIT;
+}
+
 static bool choose_checker(const struct cs_evidence *e, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
+    int checker = CS_NONE;
+    enum fit best = UNFIT;
     for (int i = 0; i < design->n_computers; i++) {
-        if (suits_checker(design, i)) {
-            c->words.name = design->computers[i].name;
-            return set_member(e, "SplitBrainChecker", cs_as_json(e->arena, c->words.name), c);
+        enum fit fit = fit_as_checker(design, i);
+        if (fit > best) {
+            best = fit;
+            checker = i;
         }
     }
-    return false;
+    if (checker == CS_NONE) {
+        return false;
+    }
+    c->words.name = design->computers[checker].name;
+    return set_member(e, "SplitBrainChecker", cs_as_json(e->arena, c->words.name), c);
 }
 
 bool cs_propose_checker(const struct cs_evidence *e, int place, struct cs_candidate *c)
@@ -92,7 +129,7 @@ bool cs_propose_checker(const struct cs_evidence *e, int place, struct cs_candid
 
 bool cs_propose_other_checker(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
-    return place == 0 && !cs_checker_takes_side(e->scenario->design) && choose_checker(e, c);
+    return place == 0 && !checker_takes_side(e->scenario->design) && choose_checker(e, c);
 }
 
 /* ---- SQL Server ---- */

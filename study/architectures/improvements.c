@@ -1,8 +1,10 @@
 /* Gives an architecture the remedies of the catalogue that cost nothing and help. */
+#include "campaign/split_brain.h"
 #include "study/advice/candidates.h"
 #include "study/advice/finders.h"
 #include "study/architectures/purchases.h"
 #include "study/assess/evaluation.h"
+#include "study/assess/standings.h"
 
 /* Enough for a failure that happens once in ten years. Both designs meet the same ones. */
 enum { REPLICATIONS = 10, YEARS_EACH = 10 };
@@ -65,18 +67,34 @@ static struct cs_candidates candidates_of(const struct cs_evidence *e)
     return (struct cs_candidates){list, found.count + applies};
 }
 
-/* Whether it serves a data-loss target. A checker beside one node does, but an outage then lasts as
- * long as the failure of its room, which another target may limit. */
-static bool protects_data(const struct cs_design *design, const struct cs_candidate *it)
+/* The limits for outages and data loss that a single failure misses; negative when the user
+ * interrupted it. */
+static int misses_with(const struct cs_source *source, struct cs_changes changes,
+                       const struct cs_workers *workers)
 {
-    bool does = it->remedy == CS_R_PAIR_CHECKER && cs_checker_takes_side(design);
-    for (int i = 0; i < design->n_targets; i++) {
-        const struct cs_service_target *target = &design->targets[i];
-        does = does && (cs_client_of(target->subject) == CS_CLIENT_RECORDING ||
-                        (cs_outage_limit(target, CS_AFTER_ROOM) == 0 &&
-                         cs_outage_limit(target, CS_AFTER_SITE) == 0));
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_goals goals = cs_goals_of(arena,
+                                              cs_source_campaign(arena, source, changes, NULL));
+    const struct cs_single_trial trial = {cs_source_scenario(arena, source, changes, NULL), NULL,
+                                          true, workers};
+    const struct cs_judged judged = cs_judged_new(arena, &goals);
+    int count = cs_stand_in_failures(arena, &goals, trial, judged) ? 0 : -1;
+    for (size_t g = 0; count >= 0 && g < goals.count; g++) {
+        count += judged.standings[g].result == CS_TARGET_MISSED;
     }
-    return does || it->remedy == CS_R_BACKUPS || it->remedy == CS_R_BACKUPS_APART;
+    cs_arena_free(arena);
+    return count;
+}
+
+/* A split-brain checker protects data at the price of outages, so it must meet more limits than it
+ * loses. */
+static bool meets_more_limits(const struct cs_source *source, struct cs_changes changes,
+                              const struct cs_workers *workers, bool *interrupted)
+{
+    int before = misses_with(source, CS_NO_CHANGES, workers);
+    int after = before <= 0 ? before : misses_with(source, changes, workers);
+    *interrupted = after < 0;
+    return after < before;
 }
 
 bool cs_way_improve(struct cs_arena *arena, struct cs_built_way *built,
@@ -96,14 +114,19 @@ bool cs_way_improve(struct cs_arena *arena, struct cs_built_way *built,
     }
     struct cs_upgrade *made = CS_NEW_ARRAY(arena, struct cs_upgrade, found.count + 1);
     built->way.improvements = made;
-    double before = -1.0; /* not simulated yet */
+    double before = -1.0;         /* not simulated yet */
+    size_t checker = found.count; /* it comes last, because its target may need backups too */
     for (size_t i = 0; i < found.count; i++) {
         const struct cs_candidate *it = &found.list[i];
         if (!is_eligible(&evidence, built, it, &quoted.list[i])) {
             continue;
         }
+        if (it->remedy == CS_R_PAIR_CHECKER && cs_limits_split_loss(built->design)) {
+            checker = i;
+            continue;
+        }
         double after = -1.0;
-        if (!it->is_flaw && !protects_data(built->design, it)) {
+        if (!it->is_flaw && it->remedy != CS_R_BACKUPS && it->remedy != CS_R_BACKUPS_APART) {
             before = before < 0.0 ? downtime_with(built->source, CS_NO_CHANGES, plan) : before;
             after = downtime_with(built->source, it->changes, plan);
             if (before < 0.0 || after < 0.0) {
@@ -117,5 +140,11 @@ bool cs_way_improve(struct cs_arena *arena, struct cs_built_way *built,
         cs_way_change(arena, built, it->changes);
         made[built->way.n_improvements++] = quoted.list[i];
     }
-    return true;
+    bool interrupted = false;
+    if (checker < found.count && meets_more_limits(built->source, found.list[checker].changes,
+                                                   &plan->workers, &interrupted)) {
+        cs_way_change(arena, built, found.list[checker].changes);
+        made[built->way.n_improvements++] = quoted.list[checker];
+    }
+    return !interrupted;
 }

@@ -584,6 +584,5 @@ const struct cs_assessment *cs_assess(struct cs_arena *arena,
         return NULL;
     }
     add_search(&it, assessment);
-    assessment->lost_operators = cs_operators_lost(it.evaluator->scenario->design, assessment);
     return cs_architecture_find(it.evaluator, assessment) ? assessment : NULL;
 }

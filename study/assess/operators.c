@@ -7,6 +7,7 @@
 #include "reports/story/story.h"
 #include "study/assess/progress.h"
 #include "study/control_room.h"
+#include "study/weak_points/search.h"
 
 /* Keeps the first target that is lost; failing that, the first that is missed by notably more. */
 static void weigh(const struct cs_evaluator *evaluator, const struct cs_space *space,
@@ -61,7 +62,7 @@ static bool is_observed_in(const struct cs_design *design, const struct cs_weak_
                            const char *name)
 {
     const struct cs_infrastructure *all = &design->infrastructure;
-    const char *server = cs_service_server(service->id);
+    const char *workstation = cs_service_workstation(service->id);
     int inside = 0;
     int outside = 0;
     int domain = 0;
@@ -77,7 +78,7 @@ static bool is_observed_in(const struct cs_design *design, const struct cs_weak_
         if (design->components[i].type == CS_C_SMART_CLIENT && computer != CS_NONE) {
             bool is_inside = cs_domain_within(
                 design, cs_machine_domain(design, design->n_nodes + computer), domain);
-            if (cs_same_text(server, design->computers[computer].name)) {
+            if (cs_same_text(workstation, design->computers[computer].name)) {
                 return is_inside;
             }
             inside += is_inside;
@@ -87,27 +88,22 @@ static bool is_observed_in(const struct cs_design *design, const struct cs_weak_
     return inside > 0 && outside == 0;
 }
 
-struct cs_lost_operators cs_operators_lost(const struct cs_design *design,
-                                           const struct cs_assessment *assessment)
+const char *cs_operators_lost(const struct cs_weak_search *search, const struct cs_subject *subject,
+                              const struct cs_goal *goal)
 {
-    const struct cs_weak_points *points = assessment->after.points;
-    for (size_t g = 0; g < assessment->n_goals; g++) {
-        const struct cs_goal *goal = &assessment->goals[g];
-        const struct cs_subject *subject = &assessment->subjects[goal->subject];
-        for (size_t i = 0; goal->kind == CS_GOAL_OUTAGE && i < points->n_failures; i++) {
-            const struct cs_weak_failure *failure = &points->failures[i];
-            bool is_covered = (goal->types >> failure->after & 1) != 0 && failure->part != NULL &&
-                              (failure->after == CS_AFTER_SITE || failure->after == CS_AFTER_ROOM ||
-                               failure->after == CS_AFTER_RACK || failure->after == CS_AFTER_HOST);
-            for (size_t k = 0; is_covered && k < failure->n_outages; k++) {
-                const struct cs_weak_service *service = failure->outages[k].service;
-                if (failure->outages[k].missed &&
-                    cs_is_one_of(service->id, subject->services, subject->n_services) &&
-                    is_observed_in(design, service, failure->part)) {
-                    return (struct cs_lost_operators){failure->part, goal};
-                }
+    for (size_t i = 0; goal->kind == CS_GOAL_OUTAGE && i < search->count; i++) {
+        const struct cs_weak_failure *failure = &search->failures[i];
+        bool is_covered = (goal->types >> failure->after & 1) != 0 && failure->part != NULL &&
+                          (failure->after == CS_AFTER_SITE || failure->after == CS_AFTER_ROOM ||
+                           failure->after == CS_AFTER_RACK || failure->after == CS_AFTER_HOST);
+        for (size_t k = 0; is_covered && k < failure->n_outages; k++) {
+            const struct cs_weak_service *service = failure->outages[k].service;
+            if (failure->outages[k].missed &&
+                cs_is_one_of(service->id, subject->services, subject->n_services) &&
+                is_observed_in(search->scenario->design, service, failure->part)) {
+                return failure->part;
             }
         }
     }
-    return (struct cs_lost_operators){0};
+    return NULL;
 }

@@ -96,6 +96,7 @@ struct cs_goal_standing {
     struct cs_single_standing all, after[CS_AFTER_TYPES];
     const char *const *missed_by; /* titles of the failures that were simulated, the worst first */
     size_t n_missed_by;
+    const char *operators_lost; /* "Site B": they fail with it, so no server can help; NULL */
 };
 
 /* The design with some upgrades. */
@@ -150,12 +151,6 @@ struct cs_operator_case {
     bool is_lost;               /* it is no longer met; else it is missed by notably more */
 };
 
-/* A limit for outages that no change can meet, because the operators fail with their place. */
-struct cs_lost_operators {
-    const char *domain;         /* "Site B" */
-    const struct cs_goal *goal; /* the first such one; NULL: there is none */
-};
-
 /* A design for more money than the budget, compared with the recommended one. */
 struct cs_offer {
     const struct cs_combination *combination; /* NULL: there is none */
@@ -202,8 +197,7 @@ struct cs_assessment {
     const struct cs_doubt_case *doubts;
     size_t n_doubts;
     const struct cs_operator_case *operators; /* NULL: their place is known, or decides nothing */
-    struct cs_lost_operators lost_operators;
-    const struct cs_price *budget; /* NULL: there is none */
+    const struct cs_price *budget;            /* NULL: there is none */
     /* If the budget limits the answer: what the next money buys, and the answer without a limit. */
     struct cs_offer next, unlimited;
     /* By goal that the steps miss: the cheapest design found within the budget that doesn't, with

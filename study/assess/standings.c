@@ -5,6 +5,7 @@
 
 #include "campaign/data_loss.h"
 #include "campaign/measure.h"
+#include "study/assess/operators.h"
 #include "study/faults/losses.h"
 #include "study/margin.h"
 #include "study/weak_points/search.h"
@@ -205,6 +206,8 @@ static void stand_in_outages(struct cs_arena *arena, const struct cs_goals *goal
         if (goals->tests[g] == test) {
             size_t count = mark_outages(search, &goals->subjects[goal->subject], goal, marks);
             judge(arena, goals, g, marks, count, judged);
+            judged.standings[g].operators_lost = cs_operators_lost(
+                search, &goals->subjects[goal->subject], goal);
         }
     }
 }
@@ -300,6 +303,9 @@ struct cs_goal_standing *cs_standings_copy(struct cs_arena *arena,
         }
         copy[g] = standings[g];
         copy[g].missed_by = titles;
+        if (copy[g].operators_lost != NULL) {
+            copy[g].operators_lost = cs_arena_printf(arena, "%s", copy[g].operators_lost);
+        }
         for (int type = 0; type <= CS_AFTER_TYPES; type++) {
             const char **worst = type < CS_AFTER_TYPES ? &copy[g].after[type].worst
                                                        : &copy[g].all.worst;

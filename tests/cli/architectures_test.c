@@ -89,6 +89,8 @@ Test(architectures, assess_changes_it_if_that_is_cheaper)
 {
     expect(CLUSTER ASSESS MIRROR_ONLY "--price failover-licence=6000 " OTHER, 0,
            "[\"reachable\",\"failover-pair\",\"cheaper\",\"EUR 6,000\"]");
+    expect(ASSESS MIRROR_ONLY "--price failover-licence=6000 --json | jq .summary.headline", 0,
+           "But another architecture costs less.");
     expect(ASSESS MIRROR_ONLY "--price failover-licence=20000 " OTHER, 0,
            "[\"reachable\",null,null,null]");
 }
@@ -139,4 +141,48 @@ Test(architectures, a_third_node_counts_against_no_way)
     expect("@ init design d.json --template xprotect --nodes A,B,C >o; " COMPARE
            "--forbid architecture --price node=1000 --width 900",
            0, "over 1,000");
+}
+
+Test(architectures, no_way_helps_operators_who_fail_with_their_room)
+{
+    expect(
+        PAIR
+        "--rooms 2 --control-room B --target 'Log in=room 10m' >o; " COMPARE TWO_WAYS
+        "--width 900 | grep -o -e 'Still missed' -e 'operators work in Room B' | xargs echo said:",
+        0, "said: operators work in Room B\n");
+}
+
+Test(architectures, a_pair_gets_its_checker_in_the_room_of_the_operators)
+{
+    expect(PAIR "--rooms 2 --control-room B --target 'Log in=room 10m' --target "
+                "'Configuration=data loss 1h' >o; " COMPARE
+                "--forbid architecture --save-designs w",
+           0, "1 of 2");
+    expect("jq -r '.ManagementServerFailover.SplitBrainChecker as $c | .Computers[] | select(.Name "
+           "== $c) | .FaultDomain' w/failover-pair.json",
+           0, "Room B\n");
+}
+
+Test(architectures, the_table_of_targets_breaks_no_word)
+{
+    expect(SERVER COMPARE
+           "--target 'Log in=99.9%' --target 'Configuration=data loss 1h' --details --width 80",
+           0, "\n  Configuration  ");
+}
+
+Test(architectures, each_of_two_control_rooms_fails_with_its_room)
+{
+    expect(PAIR "--rooms 2 --control-room A,B --target 'Log in=room 10m' >o; " COMPARE
+                "--forbid architecture --width 900",
+           0, "lose their workstations");
+}
+
+#define LOSS     "--target 'Configuration=data loss 1h' "
+#define CHECKERS "--forbid architecture --width 900 | grep -c 'included: .*split-brain checker'"
+
+Test(architectures, a_pair_gets_a_checker_only_if_it_then_misses_fewer_limits)
+{
+    expect(PAIR "--racks 2 " LOSS ">o; " COMPARE CHECKERS, 0, "1\n");
+    expect("rm d.json; " PAIR "--rooms 2 --target 'Log in=room 10m' " LOSS ">o; " COMPARE CHECKERS,
+           1, "0\n");
 }

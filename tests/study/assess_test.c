@@ -125,6 +125,41 @@ static struct cs_estimate campaign_of(const struct cs_assess_request *request,
     return cs_campaign_downtime(years.campaign, years.tally, years.headline);
 }
 
+Test(assessing, an_extended_campaign_has_the_counts_of_a_whole_one)
+{
+    const struct cs_scenario *scenario = cs_source_campaign(
+        arena, request_of((struct task){"xprotect", .years = 1})->source, CS_NO_CHANGES, NULL);
+    const struct cs_plan_of_years plan = {
+        .options = {1, CS_YEAR, 30 * CS_DAY, CS_METHOD_PLAIN, 950000, NULL},
+        .replications = 150,
+        .workers = cs_serial_workers};
+    struct cs_years whole;
+    cs_years_begin(&whole, arena, scenario, &plan);
+    cs_years_run(&whole);
+    static const struct {
+        uint64_t years, kept;
+    } rows[] = {{125, 125}, {20, 100}}; /* so few have another method, and only the pilot counts */
+    for (size_t i = 0; i < CS_LEN(rows); i++) {
+        struct cs_plan_of_years brief = plan;
+        struct cs_years shorter, extended;
+        brief.replications = rows[i].years;
+        cs_years_begin(&shorter, arena, scenario, &brief);
+        cs_years_run(&shorter);
+        cs_years_begin(&extended, arena, scenario, &plan);
+        cs_years_extend(&extended, &shorter);
+        cr_expect_eq(extended.tally->replications, rows[i].kept);
+        cs_years_run(&extended);
+        struct cs_text own = {0}, expected = {0};
+        cs_tally_write(extended.tally, &own);
+        cs_tally_write(whole.tally, &expected);
+        cr_expect(own.length == expected.length &&
+                      memcmp(own.bytes, expected.bytes, own.length) == 0,
+                  "row %zu", i);
+        cs_text_free(&own);
+        cs_text_free(&expected);
+    }
+}
+
 Test(assessing, campaigns_confirm_the_figures_of_the_steps)
 {
     const struct cs_assess_request *request = request_of(
@@ -207,9 +242,9 @@ Test(assessing, names_the_place_that_fails_with_the_operators)
     struct cs_assess_request *request = request_of(
         (struct task){"hospital", "Log in=10m", "Computers[OPS1].FaultDomain=HOST2", .years = 1});
     request->wants_pairs = false;
-    const struct cs_lost_operators lost = cs_assess(arena, request)->lost_operators;
-    cr_assert_not_null(lost.goal);
-    cr_expect_str_eq(lost.domain, "HOST2");
+    const char *place = cs_assess(arena, request)->after.combination->standings->operators_lost;
+    cr_assert_not_null(place);
+    cr_expect_str_eq(place, "HOST2");
 }
 
 Test(assessing, backups_meet_a_target_for_data_loss)

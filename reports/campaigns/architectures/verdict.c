@@ -186,22 +186,38 @@ static const char *say_hidden_misses(const struct cs_document *words,
     return text;
 }
 
+/* The targets that the choice misses: those that changes may meet, then those that none can. */
+static const char *say_misses(const struct cs_document *words, const struct cs_architectures *all)
+{
+    const char *open = NULL, *lost = NULL;
+    for (size_t g = 0; g < all->n_goals; g++) {
+        const struct cs_goal_standing *it = &all->choice->standings[g];
+        const char *goal = cs_say_way_goal(words, all->subjects, &all->goals[g]);
+        bool is_lost = true;
+        for (size_t i = 0; i < all->n_ways; i++) {
+            is_lost = is_lost && all->ways[i].standings[g].operators_lost != NULL;
+        }
+        if (is_lost) {
+            lost = cs_join(words, lost, " ",
+                           CS_SAID(words, CS_T_WAYS_OPERATORS_LOST, {"goal", goal},
+                                   {"domain", it->operators_lost}));
+        } else if (it->result == CS_TARGET_MISSED) {
+            open = cs_join(words, open, "; ",
+                           it->all.worst == NULL
+                               ? goal
+                               : CS_SAID(words, CS_T_WAYS_MISSED_BY, {"goal", goal},
+                                         {"failure", it->all.worst}));
+        }
+    }
+    open = open == NULL ? NULL : CS_SAID(words, CS_T_WAYS_STILL_MISSED, {"targets", open});
+    return cs_join(words, open, " ", lost);
+}
+
 /* What the choice still misses or lacks, and the ways that were left out. */
 static const char *say_cautions(const struct cs_document *words, const struct cs_architectures *all)
 {
     const struct cs_way *choice = all->choice;
-    const char *text = NULL;
-    for (size_t g = 0; g < all->n_goals; g++) {
-        if (choice->standings[g].result == CS_TARGET_MISSED) {
-            const char *goal = cs_say_way_goal(words, all->subjects, &all->goals[g]);
-            const char *worst = choice->standings[g].all.worst;
-            text = cs_join(words, text, "; ",
-                           worst == NULL ? goal
-                                         : CS_SAID(words, CS_T_WAYS_MISSED_BY, {"goal", goal},
-                                                   {"failure", worst}));
-        }
-    }
-    text = text == NULL ? NULL : CS_SAID(words, CS_T_WAYS_STILL_MISSED, {"targets", text});
+    const char *text = say_misses(words, all);
     for (const struct cs_way *it = all->ways; it < all->ways + all->n_ways; it++) {
         if (it->n_errors > 0 && (it == choice || it->is_present)) {
             const char *errors = CS_SAID(words, CS_T_WAYS_ERRORS, {"text", it->error},
