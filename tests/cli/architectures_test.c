@@ -186,3 +186,8 @@ Test(architectures, a_pair_gets_a_checker_only_if_it_then_misses_fewer_limits)
     expect("rm d.json; " PAIR "--rooms 2 --target 'Log in=room 10m' " LOSS ">o; " COMPARE CHECKERS,
            1, "0\n");
 }
+
+Test(architectures, advice_to_stay_says_that_its_figure_needs_the_improvements)
+{
+    expect(SERVER COMPARE "--forbid architecture --width 900", 0, "a year. That includes the free");
+}

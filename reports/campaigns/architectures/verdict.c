@@ -106,6 +106,9 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
                                {"list", list_unpriced(words, all)},
                                {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
     text = cs_join(words, text, " ", say_downtime(words, all));
+    if (choice->is_present && choice->n_improvements > 0) {
+        text = cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_IF_IMPROVED));
+    }
     if (choice->loss.repair != NULL) {
         text = cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_SPLIT));
     }
