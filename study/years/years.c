@@ -260,6 +260,19 @@ static void fit_length(struct cs_years *years)
     }
 }
 
+/* False when the user interrupted it. */
+static bool count_pilot(struct cs_years *years)
+{
+    if (years->pilot != NULL && years->part.method == CS_METHOD_CONTROLLED) {
+        cs_tally_merge(years->tally, years->pilot);
+        return true;
+    }
+    struct cs_years_batch pilot = replications_of(years, 0, PILOT, "pilot");
+    pilot.goes_on = pilot_goes_on;
+    pilot.context = years;
+    return cs_replications_run(&years->plan->workers, &pilot);
+}
+
 void cs_years_choose(struct cs_years *years)
 {
     if (years->is_chosen) {
@@ -269,10 +282,7 @@ void cs_years_choose(struct cs_years *years)
     if (years->plan->is_method_given || years->plan->replications < PILOT) {
         return;
     }
-    struct cs_years_batch pilot = replications_of(years, 0, PILOT, "pilot");
-    pilot.goes_on = pilot_goes_on;
-    pilot.context = years;
-    years->interrupted = !cs_replications_run(&years->plan->workers, &pilot);
+    years->interrupted = !count_pilot(years);
     years->is_chosen = !years->interrupted;
     years->part.seen = cs_tally_seen(years->tally, years->subject);
     if (cs_pilot_is_rare(years->plan, years->campaign, years->tally)) {
@@ -292,6 +302,8 @@ void cs_years_extend(struct cs_years *years, const struct cs_years *shorter)
 {
     CS_ASSERT(years->part.shards == 1 && years->followed.room == 0);
     CS_ASSERT(shorter->tally->replications <= years->part.replications);
+    bool is_pilot = shorter->part.method == CS_METHOD_CONTROLLED && shorter->part.done == PILOT;
+    years->pilot = is_pilot ? shorter->tally : shorter->pilot;
     cs_years_choose(years);
     if (years->part.method == shorter->part.method) {
         cs_tally_clear(years->tally);

@@ -41,10 +41,11 @@ struct cs_years {
     bool is_chosen;                     /* the method is final */
     struct cs_campaign_part part;       /* how far it is; its counts are in the tally */
     struct cs_tally *tally;
-    struct cs_followed followed; /* the headline in each replication, as far as the plan says */
-    bool interrupted;            /* by the user */
-    const char *version;         /* of this program, from cs_years_identify on */
-    bool is_foreign;             /* another version has counted it: this one adds nothing */
+    const struct cs_tally *pilot; /* counted by a shorter campaign with control variates; NULL */
+    struct cs_followed followed;  /* the headline in each replication, as far as the plan says */
+    bool interrupted;             /* by the user */
+    const char *version;          /* of this program, from cs_years_identify on */
+    bool is_foreign;              /* another version has counted it: this one adds nothing */
     /* Called on the caller's thread whenever the counts have grown, for a checkpoint; NULL. */
     void (*on_progress)(void *context, const struct cs_years *years);
     void *context;
@@ -61,7 +62,8 @@ void cs_years_begin(struct cs_years *years, struct cs_arena *arena,
 void cs_years_choose(struct cs_years *years);
 
 /* Does that, and takes the counts of a complete campaign that differs only in having fewer years,
- * if it had the same method. Neither is a shard, or follows its replications. */
+ * if it had the same method. Neither is a shard, or follows its replications. The counts of
+ * `shorter` must live as long as `years` and its own extensions. */
 void cs_years_extend(struct cs_years *years, const struct cs_years *shorter);
 
 /* Chooses the method, and runs what is left to do. */

@@ -9,6 +9,7 @@
 #include "study/assess/evaluation.h"
 #include "study/assess/stages.h"
 #include "study/assess/standings.h"
+#include "study/years/replications.h"
 
 #define LIST(...) ((const char *const[]){__VA_ARGS__, NULL})
 
@@ -138,7 +139,7 @@ Test(assessing, an_extended_campaign_has_the_counts_of_a_whole_one)
     cs_years_run(&whole);
     static const struct {
         uint64_t years, kept;
-    } rows[] = {{125, 125}, {20, 100}}; /* so few have another method, and only the pilot counts */
+    } rows[] = {{125, 125}, {100, 100}, {20, 100}}; /* 20 years have another method */
     for (size_t i = 0; i < CS_LEN(rows); i++) {
         struct cs_plan_of_years brief = plan;
         struct cs_years shorter, extended;
@@ -157,6 +158,36 @@ Test(assessing, an_extended_campaign_has_the_counts_of_a_whole_one)
                   "row %zu", i);
         cs_text_free(&own);
         cs_text_free(&expected);
+    }
+}
+
+static size_t n_batches;
+
+static bool count_batches(const struct cs_workers *workers, const struct cs_jobs *jobs)
+{
+    n_batches += jobs->count;
+    return cs_serial_workers.run(workers, jobs);
+}
+
+Test(assessing, extending_a_campaign_simulates_no_year_twice)
+{
+    const struct cs_scenario *scenario = cs_source_campaign(
+        arena, request_of((struct task){"xprotect", .years = 1})->source, CS_NO_CHANGES, NULL);
+    struct cs_plan_of_years plans[3];
+    struct cs_years years[CS_LEN(plans)];
+    for (size_t i = 0; i < CS_LEN(plans); i++) {
+        plans[i] = (struct cs_plan_of_years){
+            .options = {1, CS_YEAR, 30 * CS_DAY, CS_METHOD_PLAIN, 950000, NULL},
+            .replications = 100 * (i + 1),
+            .workers = cs_serial_workers};
+        plans[i].workers.run = count_batches;
+        cs_years_begin(&years[i], arena, scenario, &plans[i]);
+        if (i > 0) {
+            cs_years_extend(&years[i], &years[i - 1]);
+        }
+        cs_years_run(&years[i]);
+        cr_expect_eq(n_batches * CS_REPLICATIONS_PER_BATCH, plans[i].replications, "step %zu", i);
+        cr_expect_eq(years[i].part.seen, years[0].part.seen);
     }
 }
 
