@@ -5,11 +5,11 @@
 #include "scenarios/check/check.h"
 #include "study/assess/standings.h"
 
-/* Of the design as it is. Without a role there is no cluster that a review could fail. */
+/* Of the design as it is. */
 static int status_of(const struct cs_assess_order *order, const struct cs_assessment *assessment)
 {
     const struct cs_examined *before = &assessment->before;
-    bool has_errors = order->design->n_resources > 0 && before->review != NULL &&
+    bool has_errors = !cs_is_bare_cluster(order->design) && before->review != NULL &&
                       before->review->of[CS_SEVERITY_ERROR] > 0;
     enum cs_target_result worst = cs_worst_result(before->combination->standings,
                                                   assessment->n_goals);

@@ -130,12 +130,12 @@ static const char *say_check(struct cs_arena *arena, const char *path,
     return cs_text_keep(arena, &command);
 }
 
-/* Notes what `clustersim check` calls an error in the design. Without a role there is no cluster to
- * be reviewed, and no command can show the review of what came from a pipe. */
+/* Notes what `clustersim check` calls an error in the design. No command can show the review of
+ * what came from a pipe. */
 static void note_errors(struct cs_arena *arena, const struct cs_source *source,
                         struct cs_scenario *scenario)
 {
-    if (scenario->design->n_resources == 0 || !cs_source_is_regular(source)) {
+    if (cs_is_bare_cluster(scenario->design) || !cs_source_is_regular(source)) {
         return;
     }
     const struct cs_review *found = cs_source_review(arena, source, CS_NO_CHANGES, NULL);

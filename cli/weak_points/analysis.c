@@ -11,12 +11,11 @@
 #include "scenarios/check/check.h"
 #include "scenarios/reader/scenario.h"
 
-/* The failures of a design that can't be built as it is say little about the real cluster. Without
- * a role there is no cluster to be reviewed. */
+/* The failures of a design that can't be built as it is say little about the real system. */
 static void warn_of_errors(struct cs_analysis *analysis)
 {
     const struct cs_args *asked = analysis->asked;
-    if (analysis->scenario->design->n_resources == 0) {
+    if (cs_is_bare_cluster(analysis->scenario->design)) {
         return;
     }
     const struct cs_review *review = cs_source_review(asked->arena, analysis->source, CS_NO_CHANGES,

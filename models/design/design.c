@@ -517,3 +517,8 @@ void cs_design_complete(struct cs_design *design, struct cs_arena *arena)
         design->reaction = cs_default_reaction();
     }
 }
+
+bool cs_is_bare_cluster(const struct cs_design *design)
+{
+    return design->n_resources == 0 && !design->lacks_cluster;
+}

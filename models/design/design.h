@@ -544,6 +544,10 @@ struct cs_duration *cs_default_timings(struct cs_arena *arena, enum cs_scope sco
  * reading and before anything else. */
 void cs_design_complete(struct cs_design *design, struct cs_arena *arena);
 
+/* Whether it is a cluster without resources, as in a study of quorum. Nobody builds one, so the
+ * errors of its review don't count in other results. */
+bool cs_is_bare_cluster(const struct cs_design *design);
+
 /* A component's durations: StartTime and ReconnectTime of its line in components.def. */
 struct cs_duration *cs_component_timings(struct cs_arena *arena, enum cs_component_id type);
 

@@ -164,9 +164,11 @@ static const cJSON *said(const struct cs_sketch *sketch, const struct cs_hazard 
 {
     const cJSON *all = cs_json_member(sketch->given, "Failures");
     const cJSON *own = cs_json_member(cs_json_member(all, hazard->name), key);
-    return own != NULL || hazard->kind == CS_NONE
-               ? own
-               : cs_json_member(cs_json_member(all, cs_hazard_kinds[hazard->kind].name), key);
+    const int kinds[] = {hazard->kind, cs_inherited_kind(sketch->given, sketch->from, hazard)};
+    for (size_t i = 0; own == NULL && i < CS_LEN(kinds) && kinds[i] != CS_NONE; i++) {
+        own = cs_json_member(cs_json_member(all, cs_hazard_kinds[kinds[i]].name), key);
+    }
+    return own;
 }
 
 static bool is_same_time(const struct cs_duration *one, const struct cs_duration *other)

@@ -127,6 +127,15 @@ Test(ways, a_pair_is_patched_one_server_after_the_other)
                  3 * CS_HOUR);
 }
 
+Test(ways, rates_that_a_pair_inherits_are_carried_over)
+{
+    const struct cs_source *source = library(
+        "failover-pair", "Failures.ServerHardware={Every:exponential(70d),Doubt:5}");
+    cr_expect_eq(days_between(source, CS_WAY_CLUSTER, "ServerHardware of MS2"), 70);
+    cr_expect_eq(days_between(source, CS_WAY_VIRTUAL, "HostFailure of HOST1"), 70);
+    cr_expect_eq(failure(source, CS_WAY_VIRTUAL, "HostFailure of HOST1")->doubt, 5);
+}
+
 Test(ways, own_failures_are_translated_or_named)
 {
     const struct cs_source *source = library(

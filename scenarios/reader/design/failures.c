@@ -19,6 +19,7 @@ static const char *const weekdays[DAYS] = {"Monday", "Tuesday",  "Wednesday", "T
 struct failures {
     struct cs_scenario_reader steps; /* its design is NULL when that has mistakes */
     struct cs_reader *reader;
+    const cJSON *root;
     struct cs_name_index crews;
     struct cs_hazard *hazards; /* the default ones, then the design's own */
     int n_defaults, n_hazards;
@@ -194,6 +195,37 @@ static void change(const cJSON *item, const struct cs_hazard *said, struct cs_ha
     }
     if (cs_json_member(item, "At") != NULL) {
         hazard->time_of_day = said->time_of_day;
+    }
+}
+
+int cs_inherited_kind(const cJSON *root, const struct cs_design *design,
+                      const struct cs_hazard *hazard)
+{
+    int kind = hazard->kind == CS_HZ_COMPUTER_HARDWARE  ? CS_HZ_SERVER_HARDWARE
+               : hazard->kind == CS_HZ_COMPUTER_UPDATES ? CS_HZ_UPDATES
+                                                        : CS_NONE;
+    if (kind == CS_NONE || !cs_omits_cluster(root)) {
+        return CS_NONE;
+    }
+    int computer = hazard->steps->computer;
+    bool is_node = computer == cs_management_computer(design) ||
+                   cs_pair_node_on(design, computer) != CS_NONE;
+    return is_node ? kind : CS_NONE;
+}
+
+/* A process's own kind takes precedence over the inherited one, member by member. */
+static void inherit_kinds(struct failures *f, const cJSON *all)
+{
+    for (int i = 0; i < f->n_defaults; i++) {
+        struct cs_hazard *it = &f->hazards[i];
+        int kind = cs_inherited_kind(f->root, f->steps.design, it);
+        const cJSON *item = kind == CS_NONE ? NULL
+                                            : cs_json_member(all, cs_hazard_kinds[kind].name);
+        if (item != NULL) {
+            change(item, &f->of_kind[kind], it);
+            change(cs_json_member(all, cs_hazard_kinds[it->kind].name), &f->of_kind[it->kind], it);
+            f->named[i] = true;
+        }
     }
 }
 
@@ -443,6 +475,7 @@ static void read_processes(struct failures *f, const cJSON *all)
             read_default(f, item, kind, false);
         }
     }
+    inherit_kinds(f, all);
     for (const cJSON *item = all->child; item != NULL; item = item->next) {
         bool known = kind_named(item->string) != CS_NONE || strcmp(item->string, "Defaults") == 0 ||
                      strcmp(item->string, "Description") == 0;
@@ -561,7 +594,8 @@ static cJSON *supplied_failures(const struct cs_design *design, const cJSON *own
 
 void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct cs_design *design)
 {
-    struct failures f = {.reader = reader, .steps = {.reader = reader, .design = design}};
+    struct failures f = {
+        .reader = reader, .root = root, .steps = {.reader = reader, .design = design}};
     const cJSON *all = cs_json_member(root, "Failures");
     read_crews(&f, root, design);
     read_reaction(reader, cs_json_member(root, "OperatorReaction"), design);

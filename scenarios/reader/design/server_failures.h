@@ -1,10 +1,11 @@
 /* scenarios/reader/design/server_failures.h: failures of software on a server outside the cluster,
  * as members of a design's "Failures". They are as frequent as the same failures in a cluster, so
  * that both can be compared. `init` writes them, and the reader supplies them to a design without
- * a cluster. Each function appends to a JSON object that is open. */
+ * a cluster. Each cs_put_ function appends to a JSON object that is open. */
 #ifndef CS_SERVER_FAILURES_H
 #define CS_SERVER_FAILURES_H
 
+#include "models/design/design.h"
 #include "sim/base/text.h"
 #include "vocabulary/software.h"
 
@@ -33,5 +34,10 @@ bool cs_defines_failure(const struct cJSON *own, const struct cJSON *failure);
 /* Whether the source of a time, which may be NULL, is ours for a time taken from that kind of
  * hazards.def. */
 bool cs_is_time_of_kind(const char *source, const char *kind);
+
+/* In a design whose `root` omits the cluster, the machines of the Management Server stand for its
+ * nodes. Returns the kind of node failure whose settings the process then inherits, or CS_NONE. */
+int cs_inherited_kind(const struct cJSON *root, const struct cs_design *design,
+                      const struct cs_hazard *hazard);
 
 #endif
