@@ -207,3 +207,11 @@ Test(design, a_role_without_an_owner_starts_on_the_first_fit_node_of_its_site)
         end();
     }
 }
+
+Test(design, only_a_cluster_without_resources_is_bare)
+{
+    const struct cs_design bare = {0}, used = {.n_resources = 1}, none = {.lacks_cluster = true};
+    cr_expect(cs_is_bare_cluster(&bare));
+    cr_expect_not(cs_is_bare_cluster(&used));
+    cr_expect_not(cs_is_bare_cluster(&none));
+}
