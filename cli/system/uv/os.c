@@ -34,7 +34,8 @@ static struct {
     uv_loop_t loop; /* of the thread */
     uv_signal_t signals[3];
     uv_thread_t thread;
-    uv_async_t tell; /* open while `taken`: on the default loop, tells him of it */
+    uv_sem_t started; /* posted by the thread once it runs */
+    uv_async_t tell;  /* open while `taken`: on the default loop, tells him of it */
     cs_os_interrupted *interrupted;
     void *argument;
     bool postponed; /* a Ctrl-C is left for the next taker */
@@ -133,6 +134,7 @@ static void on_signal(uv_signal_t *handle, int number)
 
 static void wait_for_signals(void *argument)
 {
+    uv_sem_post(&guard.started);
     (void)uv_run(argument, UV_RUN_DEFAULT);
 }
 
@@ -159,7 +161,13 @@ static void start_guard(void)
         good = uv_signal_init(&guard.loop, &guard.signals[i]) == 0 &&
                (!heed || uv_signal_start(&guard.signals[i], on_signal, numbers[i]) == 0);
     }
+    good = good && uv_sem_init(&guard.started, 0) == 0;
     good = good && uv_thread_create_ex(&guard.thread, &options, wait_for_signals, &guard.loop) == 0;
+    if (good) {
+        /* A short command could otherwise exit while the thread is being set up, which makes Wine
+         * print an error. */
+        uv_sem_wait(&guard.started);
+    }
     for (size_t i = 0; !good && i < CS_LEN(numbers); i++) {
         (void)uv_signal_stop(&guard.signals[i]);
     }
