@@ -10,6 +10,14 @@ export WINEPREFIX=$folder/wine WINEDEBUG=-all DISPLAY='' XDG_RUNTIME_DIR=$folder
 unset CLUSTERSIM_COMMAND
 bad=0
 
+# With randomised addresses, one start of Wine in a few thousand finds a fixed address of Windows taken
+# ("failed to map the shared user data"). Some containers don't allow setarch -R.
+if setarch -R true 2>/dev/null; then
+    wine() {
+        setarch -R wine "$@"
+    }
+fi
+
 fail() {
     echo "$1"
     bad=1
