@@ -6,6 +6,7 @@
 
 #include "models/blockers/walk.h"
 #include "models/sql/instance.h"
+#include "vocabulary/faults.h"
 
 /* CS_NONE: its instance is in no role. */
 static int role_of(const struct cs_world *w, int database)
@@ -83,24 +84,38 @@ static void select_distinct(const struct cs_walk *walk, struct cs_blockers *now)
     }
 }
 
-/* The cause of a new blocker that has no standing fault: a fault of this instant, such as a crash.
- * Otherwise it continues the blockers that have just ended or, if none has, those that go on. */
+/* A repair may leave out what its fault names, and then ends all such faults. */
+static bool repairs(const struct cs_action_spec *action, const struct cs_action_spec *fault)
+{
+    bool does = cs_repair_verb(fault->verb) == (int)action->verb;
+    for (int i = 0; does && i < CS_REFERENCES; i++) {
+        does = action->references[i] == CS_NONE || action->references[i] == fault->references[i];
+    }
+    return does;
+}
+
+/* The cause of a new blocker that has no standing fault: the fault that has just been repaired, or
+ * a fault of this instant, such as a crash. Otherwise it continues the blockers that have just
+ * ended or, if none has, those that go on. */
 static uint64_t inherited_cause(const struct cs_world *w, const struct cs_blockers *before,
                                 const struct cs_blockers *now)
 {
-    int last = w->g->last_action - 1;
-    if (before->count > 0 && last != CS_NONE && w->actions[last].at == cs_world_now(w) &&
-        cs_verbs[w->scenario->actions[last].verb].class == CS_VERB_FAULT) {
-        return w->actions[last].record;
-    }
-    uint64_t latest[2] = {0, 0}; /* of those that go on, and of those that have ended */
-    bool has_any_ended = false;
+    const struct cs_action_spec *actions = w->scenario->actions;
+    const int last = w->g->last_action - 1;
+    const bool has_acted = last != CS_NONE && w->actions[last].at == cs_world_now(w);
+    enum { GOES_ON, ENDED, REPAIRED, FATES };
+    uint64_t latest[FATES] = {0};
+    int best = GOES_ON;
     for (const struct cs_blocker *it = before->list; it < before->list + before->count; it++) {
-        bool has_ended = find(now, it) == NULL;
-        latest[has_ended] = it->cause > latest[has_ended] ? it->cause : latest[has_ended];
-        has_any_ended = has_any_ended || has_ended;
+        bool is_repaired = has_acted && it->fault != CS_NONE &&
+                           repairs(&actions[last], &actions[it->fault]);
+        int fate = find(now, it) != NULL ? GOES_ON : is_repaired ? REPAIRED : ENDED;
+        latest[fate] = it->cause > latest[fate] ? it->cause : latest[fate];
+        best = fate > best ? fate : best;
     }
-    return latest[has_any_ended];
+    bool is_struck = has_acted && cs_verbs[actions[last].verb].class == CS_VERB_FAULT;
+    return is_struck && before->count > 0 && best != REPAIRED ? w->actions[last].record
+                                                              : latest[best];
 }
 
 bool cs_blockers_update(const struct cs_world *w, struct cs_blocked service,

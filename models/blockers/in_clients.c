@@ -122,8 +122,9 @@ static void video(struct cs_walk *walk, int component)
 {
     const struct cs_world *w = walk->w;
     const int own = w->first_copy[component], from = w->copies[own].machine;
-    if (session_blocks(walk, component) || cs_process_blocks(walk, component, from) ||
-        camera_network_blocks(walk)) {
+    const bool is_away = session_blocks(walk, component) ||
+                         cs_process_blocks(walk, component, from);
+    if (camera_network_blocks(walk) || is_away) {
         return;
     }
     for (int i = w->recordings_from; i < w->recordings_to && walk->count < CS_BLOCKERS_MAX; i++) {

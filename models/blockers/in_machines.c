@@ -104,6 +104,9 @@ bool cs_machine_blocks(struct cs_walk *walk, int machine)
         supply_blocks(walk, machine);
         is_off = place->supply.lacks && place->supply.own_fault;
         is_frozen = is_frozen && place->stall.own_fault;
+    } else if (is_off && place != NULL && place->domain != CS_NONE &&
+               w->design->infrastructure.domains[place->domain].type == CS_DOMAIN_HOST) {
+        (void)cs_datastore_blocks(walk, place->domain); /* it could not start without */
     }
     (void)cs_blame(walk, is_off, name,
                    CS_ON(computer < 0 ? CS_M_NODE : CS_M_COMPUTER,

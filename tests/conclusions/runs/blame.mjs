@@ -6,6 +6,8 @@ import { simulate } from './scenario.mjs';
 /** @import { Fault, Run, Sample } from './scenario.mjs' */
 
 const US = 1e6;
+const LOG_IN = 'client/Log in';
+const SETTLED_S = 300; // a fault has been noticed after half of this
 const RECOVERY_S = 3 * 3600; // includes a retry of the cluster
 
 /**
@@ -89,6 +91,59 @@ function tryRepairs(sample, expect, outage) {
     }
 }
 
+/**
+ * The spans in which a fault is blamed for the outages of a service.
+ * @param {Sample} sample
+ * @param {Run} run
+ * @param {string} id of the service
+ * @param {Fault} fault
+ * @returns {Json[]}
+ */
+const blameOn = ({ faults }, run, id, fault) => outagesOf(run).filter(outage => outage.id === id)
+    .flatMap(blockersOf).filter(blocker => faultOf(faults, run, blocker) === fault);
+
+/**
+ * What blocks a service alone, wherever it runs, also does so while other faults stand.
+ * @param {Sample} sample
+ * @param {Expect} expect
+ * @param {Fault} fault
+ */
+function tryAlone(sample, expect, fault) {
+    const { program, scenario, run, faults } = sample;
+    const own = [fault.action, ...fault.repairedAt ? [{ at: `${fault.repairedAt}s`, ...fault.repair }] : []];
+    const alone = simulate(program, `alone-${faults.indexOf(fault)}`,
+        { ...scenario, actions: own.map(action => ({ ...action, mayHaveNoEffect: true })) });
+    for (const { from_us, to_us } of blameOn(sample, alone, LOG_IN, fault).filter(it => it.stands)) {
+        const middle = (from_us + to_us) / 2;
+        const covers = (/** @type {Json} */ it) => it.from_us <= middle && middle <= it.to_us;
+        expect(to_us - from_us < SETTLED_S * US || blameOn(sample, run, LOG_IN, fault).some(covers),
+            `${fault.action.do} blocks log-in alone, but not beside other faults at ${middle / US} s`,
+            run.result, alone.result);
+    }
+}
+
+/**
+ * If one repair ends an outage, the recovery counts for its fault, not for one that still stands.
+ * @param {Sample} sample
+ * @param {Expect} expect
+ * @param {Json} outage that has ended
+ */
+function checkRecovery({ faults, run }, expect, outage) {
+    const [repaired, ...others] = faults
+        .filter(({ repairedAt = 0 }) => outage.from_us < repairedAt * US && repairedAt * US < outage.to_us);
+    const at = Number(repaired?.repairedAt) * US;
+    const blockers = blockersOf(outage);
+    const rest = blockers.filter(it => it.from_us === at);
+    const goesOn = rest.some(it => it.stands) ||
+        blockers.some(it => it.to_us === at && !it.stands && faultOf(faults, run, it) !== repaired);
+    if (others.length === 0 && !goesOn &&
+        blockers.some(it => it.to_us === at && faultOf(faults, run, it) === repaired)) {
+        expect(rest.some(it => faultOf(faults, run, it) === repaired),
+            `${outage.id} returns after the repair of ${repaired?.action.do}, which gets none of the recovery`,
+            run.result);
+    }
+}
+
 /** @type {import('./properties.mjs').Property} */
 export function blameIsCurrent(sample, expect) {
     const { faults, run, random } = sample;
@@ -107,6 +162,11 @@ export function blameIsCurrent(sample, expect) {
         expect(lastBlockers(outage)
             .some(it => it.reason !== 'recovering' || it.to_us - it.from_us < 3600 * US),
             `${outage.id} is said to recover for over an hour`, run.result);
+    }
+    if (faults.length > 1) {
+        faults.filter(({ action }) => ['FailNetwork', 'FailStorage'].includes(action.do))
+            .forEach(fault => tryAlone(sample, expect, fault));
+        outages.filter(({ lasts }) => !lasts).forEach(outage => checkRecovery(sample, expect, outage));
     }
     const lasting = outages.filter(({ lasts }) => lasts);
     if (lasting.length > 0) {

@@ -54,6 +54,8 @@ const FEATURES = [
 ];
 
 const LIMITS = ['1m', '5m', '1h', 'server 5m', 'network 5m', 'software 10m'];
+// Some scenarios lose only these parts, which then block the same services at once.
+const CENTRAL_PART = /^((node|computer) (N\d|SERVER)|network Public|storage .*)$/;
 const FIRST_FAULT_S = 600;
 const GAPS_S = [5, 60, 200]; // between faults
 const REPAIRS_S = [undefined, undefined, 420, 1200, 2400]; // after its fault, and after all others
@@ -64,15 +66,17 @@ const REPAIRS_S = [undefined, undefined, 420, 1200, 2400]; // after its fault, a
  * @param {Json[]} components as faults --json lists them
  */
 function chooseFaults(random, components) {
-    const parts = components.filter(part => part.faults.length > 0);
+    const isCentral = random.share('central') < 0.3;
+    const parts = components
+        .filter(({ type, name, faults }) => faults.length > 0 && (!isCentral || CENTRAL_PART.test(`${type} ${name}`)));
     const types = [...new Set(parts.map(part => part.type))];
     /** @type {Map<Json, Fault>} */
     const faults = new Map();
     let at = FIRST_FAULT_S;
-    for (let i = random.pick('faults', [1, 2, 2, 3]); i > 0; i--) {
+    for (let i = isCentral ? 3 : random.pick('faults', [1, 2, 2, 3]); i > 0; i--) {
         const type = random.pick(`type ${i}`, types);
         const part = random.pick(`part ${i}`, parts.filter(other => other.type === type));
-        const fault = /** @type {Json} */ (random.pick(`fault ${i}`, part.faults));
+        const fault = /** @type {Json} */ (isCentral ? part.faults[0] : random.pick(`fault ${i}`, part.faults));
         const delay = fault.repair ? random.pick(`repair ${i}`, REPAIRS_S) : undefined;
         const action = { at: `${at}s`, ...fault.action };
         faults.set(fault, { action, repair: fault.repair, repairedAt: delay && at + delay });
