@@ -1,11 +1,13 @@
 /* The start of the program on Windows: arguments in UTF-8, and a console that understands it. */
 #include <stdio.h>
 #include <stdlib.h>
-#include <uv.h>
 
 #include "cli/cli.h"
 #include "cli/system/os.h"
 #include "cli/system/windows/typed.h"
+
+/* Last, because windows.h has macros with the names that our tables use, such as TEXT. */
+#include <uv.h>
 
 /* MinGW would expand patterns in the values of options too; cli/patterns.c expands operands. */
 int _dowildcard = 0;
