@@ -175,10 +175,11 @@ export const figureOf = ({ target, longest, thisRun }) =>
     (target === null || longest === thisRun ? thisRun : `${longest} (total: ${thisRun})`);
 
 // The services of a result as the page lists them: without targets, there are no columns for them.
-export function tableOf({ table }) {
+export function tableOf({ table, summary }) {
+    const harms = summary.rows.filter(({ harm }) => harm !== undefined);
     const hasTarget = table.some(({ target }) => target !== null);
     const hasRange = table.some(({ range }) => range !== null && range !== undefined);
-    return table.map(row => ({
+    return [...harms, ...table].map(row => ({
         Service: row.name,
         ...(hasTarget && { Target: row.target ?? '–' }),
         'This run': figureOf(row),
