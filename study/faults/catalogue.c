@@ -344,6 +344,28 @@ static void link_processes(const struct maker *m)
     }
 }
 
+/* A repair time needs no rate. Space on a full disk is freed as quickly as in a full log. */
+static void link_repairs(const struct maker *m)
+{
+    const struct cs_hazard *frees_space = NULL;
+    for (int h = 0; h < m->design->n_hazards; h++) {
+        const struct cs_hazard *hazard = &m->design->hazards[h];
+        if (hazard->kind != CS_NONE && hazard->never) {
+            struct cs_failure *failure = *slot_of(m, name_of(m, hazard));
+            if (failure != NULL) {
+                failure->repaired_as = hazard;
+            }
+        }
+        frees_space = frees_space == NULL && hazard->kind == CS_HZ_LOG_FULL ? hazard : frees_space;
+    }
+    for (size_t i = 0; i < m->catalogue->count; i++) {
+        struct cs_failure *it = &m->catalogue->list[i];
+        it->repaired_as = it->hazard != NULL                        ? it->hazard
+                          : it->fault.steps->verb == CS_V_FILL_DISK ? frees_space
+                                                                    : it->repaired_as;
+    }
+}
+
 /* A virtual machine loses power with its host, and an only switch fails as its network. */
 static void cover_by_others(const struct maker *m)
 {
@@ -412,6 +434,7 @@ const struct cs_catalogue *cs_catalogue_of(struct cs_arena *arena, const struct 
     }
     add_common_causes(&m, defaults, n_defaults);
     link_processes(&m);
+    link_repairs(&m);
     cover_by_others(&m);
     add_remedies(&m);
     for (size_t i = 0; i < catalogue->count; i++) {

@@ -18,6 +18,8 @@ struct cs_failure {
      * planned work may be of doing it by mistake. The steps of `fault` are all of the process's,
      * also those that have only a "chance". */
     const struct cs_hazard *hazard;
+    /* The process that gives its repair time: `hazard`, or one without a rate. NULL: unknown. */
+    const struct cs_hazard *repaired_as;
     /* Campaigns have it even without `hazard`: on a date of the design, as a process of the
      * design's own that is named after it ("SystemCrash of SQL1"), or as the failure of its host or
      * network. */

@@ -277,12 +277,12 @@ void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,
 
 bool cs_waits_for_repair(const struct cs_failure *failure)
 {
-    return failure->hazard->n_repairs > 0 && !cs_hazard_is_pause(failure->hazard);
+    return failure->repaired_as->n_repairs > 0 && !cs_hazard_is_pause(failure->repaired_as);
 }
 
 cs_time cs_mean_repair(const struct cs_design *design, const struct cs_failure *failure)
 {
-    return failure->hazard->n_repairs > 0 ? cs_hazard_repair(design, failure->hazard)
-           : design->no_reaction          ? CS_PAIR_WATCH
-                                          : cs_dist_mean(&design->reaction.dist);
+    return failure->repaired_as->n_repairs > 0 ? cs_hazard_repair(design, failure->repaired_as)
+           : design->no_reaction               ? CS_PAIR_WATCH
+                                               : cs_dist_mean(&design->reaction.dist);
 }

@@ -65,9 +65,9 @@ const struct cs_repair_draws *cs_repair_draws_of(struct cs_arena *arena,
         find_quantiles(&design->reaction.dist, CS_YEAR, draws->reactions);
     }
     if (cs_waits_for_repair(failure)) {
-        find_quantiles(&failure->hazard->repair.dist, LONGEST, draws->repairs);
+        find_quantiles(&failure->repaired_as->repair.dist, LONGEST, draws->repairs);
         for (size_t i = 0; i < DRAWS; i++) {
-            draws->repairs[i] += wait_at(design, failure->hazard, i * WAIT_STRIDE % DRAWS);
+            draws->repairs[i] += wait_at(design, failure->repaired_as, i * WAIT_STRIDE % DRAWS);
         }
     }
     for (size_t i = 0; i < DRAWS; i++) {

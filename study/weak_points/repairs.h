@@ -13,7 +13,7 @@ struct cs_repair_draws {
     cs_time repairs[CS_REPAIR_DRAWS], reactions[CS_REPAIR_DRAWS]; /* those of the list, rising */
 };
 
-/* For a failure that has a failure process; the arena's. They depend on no seed. */
+/* For a failure that has a repair time; the arena's. They depend on no seed. */
 const struct cs_repair_draws *cs_repair_draws_of(struct cs_arena *arena,
                                                  const struct cs_design *design,
                                                  const struct cs_failure *failure);

@@ -159,11 +159,11 @@ void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,
                         const struct cs_failure *failure, uint32_t replication,
                         struct cs_response response);
 
-/* Whether a failure that has a failure process lasts until somebody repairs it. */
+/* Whether a failure that has a repair time lasts until somebody repairs it. */
 bool cs_waits_for_repair(const struct cs_failure *failure);
 
 /* The mean time until somebody has dealt with the failure: its repair, else an operator's
- * reaction. It has a failure process. */
+ * reaction. It has a repair time. */
 cs_time cs_mean_repair(const struct cs_design *design, const struct cs_failure *failure);
 
 /* ---- replay.c ---- */

@@ -310,7 +310,11 @@ static void find_costs(const struct trying *t, struct trial *trial)
 {
     const struct cs_failure *failure = t->single->failure;
     const size_t lead = gravest(t, trial), services = t->search->n_services;
-    if (lead == SIZE_MAX || t->failure->per_year <= 0.0 || t->failure->planned) {
+    bool matters = t->failure->per_year > 0.0;
+    for (size_t s = 0; failure->repaired_as != NULL && s < services; s++) {
+        matters = matters || (trial->tallies[s].lasting > 0 && t->outages[s].limit > 0);
+    }
+    if (lead == SIZE_MAX || !matters || t->failure->planned) {
         return;
     }
     const uint32_t replication = trial->tallies[lead].replication;
@@ -324,7 +328,7 @@ static void find_costs(const struct trying *t, struct trial *trial)
     cs_time times[REPAIR_TIMES] = {0};
     size_t count = cs_waits_for_repair(failure) && alone[lead].lasts ? REPAIR_TIMES : 1;
     if (cs_waits_for_repair(failure)) {
-        cs_repair_times(t->search->scenario->design, failure->hazard, times, count);
+        cs_repair_times(t->search->scenario->design, failure->repaired_as, times, count);
     }
     for (size_t k = 0; k < count; k++) {
         cs_run_with_repair(t->arena, t->simulator, failure, replication,

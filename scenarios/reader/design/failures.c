@@ -255,7 +255,8 @@ static void read_default(struct failures *f, const cJSON *item, int kind, bool o
             any = true;
         }
     }
-    if (any && !strikes && cs_json_member(item, "Every") == NULL) {
+    if (any && !strikes && cs_json_member(item, "Every") == NULL &&
+        cs_json_member(item, "Repair") == NULL) {
         cs_missing(f->reader, item, "Every",
                    "the mean time between failures: by default, %s never occurs",
                    cs_hazard_kinds[kind].name);

@@ -60,6 +60,15 @@ Test(weak_repairs, a_limit_that_is_met_states_the_longest_outage_and_its_target)
            0, "2\n");
 }
 
+Test(weak_repairs, a_failure_without_a_rate_is_judged_by_its_repair_time)
+{
+    expect(WITH("1h", QUICK_DISKS " | .Failures.LogFull.Repair = \"20h\"") "verdict storage 21h "
+                                                                           ".verdict\n"
+                                                                           "verdict storage 19h "
+                                                                           ".verdict",
+           0, "met\nmissed");
+}
+
 Test(weak_repairs, the_worst_outage_is_the_one_that_ends_worst_not_the_most_frequent)
 {
     /* Frequent hangs wait for an operator, a rare faulty update for its repair. */
