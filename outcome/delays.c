@@ -108,6 +108,34 @@ static void add_recorded(struct tally *tally, const struct cs_served *served)
     }
 }
 
+static bool counts_for(const struct cs_blocked_interval *interval, const struct cs_record *cause)
+{
+    bool does = false;
+    for (size_t i = 0; i < interval->count; i++) {
+        does = does || interval->list[i].cause == cause;
+    }
+    return does;
+}
+
+/* Of an outage that lasts: the last interval or, if that is only the aftermath of one fault, all in
+ * which this fault has led there. */
+static size_t first_to_explain(struct cs_blocked_intervals all)
+{
+    if (all.count == 0) {
+        return 0;
+    }
+    size_t first = all.count - 1;
+    const struct cs_blocked_interval *last = &all.list[first];
+    bool is_aftermath = true;
+    for (size_t i = 0; i < last->count; i++) {
+        is_aftermath &= !last->list[i].stands && last->list[i].cause == last->list->cause;
+    }
+    while (is_aftermath && first > 0 && counts_for(&all.list[first - 1], last->list->cause)) {
+        first--;
+    }
+    return first;
+}
+
 /* Whether the delay adds to those that were selected before it. */
 static bool is_news(const struct tally *tally, const struct cs_delays *found,
                     const struct cs_delay *delay)
@@ -142,7 +170,7 @@ const struct cs_delays *cs_delays_find(const struct cs_story *story, const struc
 {
     struct tally tally = {.story = story, .outage = outage};
     const struct cs_blocked_intervals all = cs_blocked_intervals_find(story, served, outage);
-    for (size_t i = outage->lasts && all.count > 0 ? all.count - 1 : 0; i < all.count; i++) {
+    for (size_t i = outage->lasts ? first_to_explain(all) : 0; i < all.count; i++) {
         add_interval(&tally, &all.list[i]);
     }
     if (all.count == 0 && cs_story_has_cluster(story) &&

@@ -19,8 +19,9 @@ struct cs_delays {
     const struct cs_record *blamed;
 };
 
-/* Of an outage that lasts, only what blocks at the end. For a trace without blockers, the lost
- * quorum, refused failover and awaited retry that it records during the outage. */
+/* Of an outage that lasts, only what blocks at the end, or has led to that. For a trace without
+ * blockers, the lost quorum, refused failover and awaited retry that it records during the outage.
+ */
 const struct cs_delays *cs_delays_find(const struct cs_story *story, const struct cs_served *served,
                                        const struct cs_outage *outage);
 

@@ -652,7 +652,9 @@ static size_t count_told(struct cs_arena *arena, const char *action,
     const char *text = cs_arena_printf(
         arena,
         "{\"title\": \"T\", \"design\": \"designs/two-node.json\", \"until\": \"20m\",\n"
-        "\"changes\": {" ONE_DATABASE "}, \"actions\": [{\"at\": \"10m\", %s}], \"expect\": []}",
+        "\"changes\": {\"FaultDomains\": [{\"Name\": \"Room\", \"Type\": \"Room\"}], "
+        "\"Storage.FaultDomain\": \"Room\", " ONE_DATABASE
+        "}, \"actions\": [{\"at\": \"10m\", %s}], \"expect\": []}",
         "Enterprise", "", action);
     struct cs_scenario scenario = *cs_test_scenario(arena, text);
     scenario.expectations = expectations;
@@ -697,9 +699,12 @@ Test(sql, the_age_of_the_last_backup_is_told_where_data_may_be_lost)
         cr_expect_eq(count_told(arena, cases[i].action, &target, 1), cases[i].told, "%s",
                      cases[i].action);
     }
-    cr_expect_eq(count_told(arena, DISK_FAILS, last, 3), 1);
-    cr_expect_eq(count_told(arena, DISK_FAILS, others, 2), 1);
     cr_expect_eq(count_told(arena, DISK_FAILS, NULL, 0), 1);
+    /* A machine that is only off matters for a target alone. */
+    static const char off[] = "\"do\": \"FailDomain\", \"domain\": \"Room\"";
+    cr_expect_eq(count_told(arena, off, last, 3), 1);
+    cr_expect_eq(count_told(arena, off, others, 2), 0);
+    cr_expect_eq(count_told(arena, off, NULL, 0), 0);
     cs_arena_free(arena);
 }
 
