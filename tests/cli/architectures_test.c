@@ -62,7 +62,7 @@ Test(architectures, a_report_does_not_take_the_place_of_a_saved_design)
 
 Test(architectures, the_exit_status_follows_the_table)
 {
-    expect(SERVER GATE "--target 'Log in=software 20h'", 1, "No architecture meets");
+    expect(SERVER GATE "--target 'Log in=software 470m'", 1, "No architecture meets");
     expect(GATE "--target 'Log in=99%' --target 'Log in=room 5m'", 4, "is not tested");
     expect(GATE "--target 'Log in=99%'", 0, "1 of 1");
 }
