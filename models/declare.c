@@ -309,9 +309,16 @@ static void link_group(struct cs_world *w, int g)
     }
 }
 
+/* A datastore without disks and controllers has the links itself. */
 static void link_controllers(struct cs_world *w)
 {
     const struct cs_design *design = w->design;
+    for (int net = 0; design->n_controllers + design->n_disks == 0 && net < design->n_networks;
+         net++) {
+        if ((design->storage_networks >> net & 1U) != 0) {
+            cs_link(w, w->names.target, "reached-by", w->names.network[net]);
+        }
+    }
     for (int c = 0; c < design->n_controllers; c++) {
         for (int net = 0; net < design->n_networks; net++) {
             if ((design->controllers[c].networks >> net & 1U) != 0) {

@@ -107,8 +107,7 @@ static void paths_block(struct cs_walk *walk, int node, int domain)
     uint32_t used = 0;
     for (int c = 0; c < (is_single ? 1 : design->n_controllers); c++) {
         uint32_t networks = design->n_controllers > 0 ? design->controllers[c].networks
-                            : design->n_disks > 0     ? design->disks[0].networks
-                                                      : 0;
+                                                      : design->storage_networks;
         bool has_failed = cs_blame(
             walk, is_first_array && (w->g->controllers_failed >> c & 1U) != 0,
             w->names.controller[c], CS_ON(CS_M_CONTROLLER, c, CS_V_FAIL_CONTROLLER));

@@ -17,7 +17,7 @@ static int count_paths(const struct cs_design *d)
 
 static uint32_t networks_to(const struct cs_design *d, int controller)
 {
-    return d->n_controllers > 0 ? d->controllers[controller].networks : d->disks[0].networks;
+    return d->n_controllers > 0 ? d->controllers[controller].networks : d->storage_networks;
 }
 
 static bool has_path(const struct cs_design *d, int node, int path)
@@ -69,7 +69,7 @@ bool cs_domain_has_path(const struct cs_world *w, int domain)
     for (int path = 0; path < count_paths(d); path++) {
         int controller = path / PER_CONTROLLER;
         int network = path % PER_CONTROLLER;
-        uint32_t networks = d->n_controllers + d->n_disks == 0 ? 0 : networks_to(d, controller);
+        uint32_t networks = networks_to(d, controller);
         bool leads = networks == 0 ||
                      ((networks >> network & 1U) != 0 && !w->networks[network].failed &&
                       cs_domain_reaches_network(w, domain, network));

@@ -490,6 +490,7 @@ struct cs_design {
     struct cs_resource *resources;
     int n_nodes, n_networks, n_disks, n_groups, n_resources;
     const char *storage; /* name of the storage target; NULL when there is none */
+    uint32_t storage_networks; /* mask of networks that lead to it; 0: none needed (direct) */
     struct cs_controller *controllers;
     int n_controllers; /* 0: not described */
     enum cs_multipath multipath;
@@ -522,6 +523,9 @@ const char *cs_part_name(const struct cs_design *design, enum cs_part_id kind, i
 
 /* The computer that runs the Management Server; CS_NONE if there is none, or it is in a role. */
 int cs_management_computer(const struct cs_design *design);
+
+/* Whether the component is one of the four services that a cluster would run as resources. */
+bool cs_is_central_service(enum cs_component_id type);
 
 /* Whether resources of the type have a property of the scope RESOURCE. */
 bool cs_prop_fits(int property, enum cs_type_id type);
@@ -665,6 +669,7 @@ struct cs_hazard {
     const char *target; /* what it strikes, "Cluster1"; NULL: its kind has only one process, or the
                            design defines it */
     const char *stream; /* what its random streams are named after; NULL: its name */
+    const char *entry;  /* the member of "Failures" that names it, and not just its kind; NULL */
     int kind;           /* enum cs_hazard_id; CS_NONE: the design's own */
     bool never;
     struct cs_duration every;  /* from the start, or from the end of the repair, to the next */

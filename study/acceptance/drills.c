@@ -285,18 +285,6 @@ static void find_witness(struct cs_planner *planner, enum cs_drill_kind kind)
 
 /* ---- Networks and storage ---- */
 
-uint32_t cs_storage_networks(const struct cs_design *design)
-{
-    uint32_t networks = 0;
-    for (int i = 0; i < design->n_disks; i++) {
-        networks |= design->disks[i].networks;
-    }
-    for (int i = 0; i < design->n_controllers; i++) {
-        networks |= design->controllers[i].networks;
-    }
-    return networks;
-}
-
 /* A recommended second network comes with MPIO, also in a design that doesn't mention it. */
 static bool has_mpio(const struct cs_planner *planner)
 {
@@ -326,7 +314,7 @@ static void add_cable(struct cs_planner *planner, enum cs_drill_kind kind, int64
         return;
     }
     const char *name = design->networks[network].name;
-    if (heartbeats < 2 || cs_storage_networks(design) >> network & 1) {
+    if (heartbeats < 2 || design->storage_networks >> network & 1) {
         leave_out(planner, heartbeats < 2 ? CS_T_PLAN_OUT_ONE_NETWORK : CS_T_PLAN_OUT_MIXED_NETWORK,
                   name);
         return;
@@ -355,7 +343,7 @@ static void find_storage_path(struct cs_planner *planner, enum cs_drill_kind kin
     int network = CS_NONE;
     int paths = 0;
     for (int i = design->n_networks - 1; node != CS_NONE && i >= 0; i--) {
-        if (cs_storage_networks(design) >> i & 1 && is_on(design, node, i)) {
+        if (design->storage_networks >> i & 1 && is_on(design, node, i)) {
             network = i;
             paths++;
         }
@@ -384,7 +372,7 @@ static bool is_single(uint32_t networks)
 static bool has_single_storage_path(const struct cs_planner *planner)
 {
     const struct cs_design *design = planner->design;
-    const uint32_t all = cs_storage_networks(design);
+    const uint32_t all = design->storage_networks;
     bool has = is_single(all) || (all != 0 && !has_mpio(planner));
     for (int node = 0; node < design->n_nodes; node++) {
         uint32_t own = 0;

@@ -240,9 +240,6 @@ int *cs_movable_only(const struct cs_planner *planner, const int *places);
 
 /* ---- drills.c ---- */
 
-/* The mask of the networks that lead to the storage. */
-uint32_t cs_storage_networks(const struct cs_design *design);
-
 enum { CS_MOST_ROOMS = 3, CS_MOST_MOVES = 6 }; /* rooms and roles that get a test of their own */
 
 /* A new drill in the planner's list, which begins with the roles at home. */

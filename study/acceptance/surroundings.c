@@ -99,7 +99,7 @@ static void check_switch(const struct cs_planner *planner, const struct cs_drill
 {
     const struct cs_design *design = planner->design;
     const bool has_datastore = design->infrastructure.hypervisor.shared_datastore;
-    if (cs_storage_networks(design) == 0) {
+    if (design->storage_networks == 0) {
         cs_instruct(planner, to, cs_drill_say(planner, drill, CS_T_PLAN_SWITCH_NO_STORAGE),
                     iscsi_connections);
         return;

@@ -83,6 +83,7 @@ static const struct wrong {
     {"datastore-component-protection", "e2", SET("Hypervisor.ComponentProtection=false")},
     {"datastore-cut-off", "e1", SET("Hypervisor.ComponentProtection=true")},
     {"datastore-hyper-v", "e2", SET("Hypervisor.AutomaticCriticalErrorActionTimeout=10")},
+    {"datastore-network-lost", "e1", SET("Storage.Networks[+]=iSCSI 2")},
     {"datastore-of-recorder", "e1",
      SET("Hypervisor.Datastore=Local") SET("Storage.Disks=[{Name:Data}]")},
     {"datastore-lost", "e2", SET("actions[back].at=630s")},

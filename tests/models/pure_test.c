@@ -381,14 +381,14 @@ Test(pure, a_disk_is_reached_over_any_of_its_networks, .init = three_nodes, .fin
 {
     int disk = w->design->resources[w->design->witness].disk;
     /* the design is a variable; only the models are not to change it */
-    struct cs_disk *design = (struct cs_disk *)(size_t)&w->design->disks[disk];
+    struct cs_design *design = (struct cs_design *)(size_t)w->design;
     cr_assert_gt(w->design->n_networks, 1);
     for (int network = 0; network < w->design->n_networks; network++) {
-        design->networks = 1U << network;
+        design->storage_networks = 1U << network;
         cr_expect(cs_path_up(w, 0, disk), "network %d", network);
         w->interfaces[network].pulled = true;
         cr_expect_not(cs_path_up(w, 0, disk), "network %d", network);
-        design->networks = (1U << w->design->n_networks) - 1;
+        design->storage_networks = (1U << w->design->n_networks) - 1;
         cr_expect(cs_path_up(w, 0, disk), "there are others than %d", network);
         w->interfaces[network].pulled = false;
     }

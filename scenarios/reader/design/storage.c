@@ -207,4 +207,5 @@ void cs_design_read_storage(struct cs_design_reader *d, const cJSON *root)
         design->n_controllers = 0;
         design->multipath = CS_MULTIPATH_ANY;
     }
+    design->storage_networks = design->storage == NULL ? 0 : (uint32_t)networks;
 }
