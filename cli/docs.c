@@ -358,7 +358,9 @@ static void document_failures(struct cs_text *out)
         "with your own. Only abstracts or excerpts of the cited studies were read. The studies "
         "confirm the magnitude; the values are not taken from them.\n\n"
         "Text for people names a failure with its component, for example \"server hardware failure "
-        "(Cluster1)\". Designs, JSON and CSV use the identifier.\n\n"
+        "(Cluster1)\". Designs, JSON and CSV use the identifier. "
+        "[scenarios.md](../scenarios.md#failure-rates) says which servers and services are "
+        "central.\n\n"
         "| identifier | failure | applies to | what happens | time between failures | time to "
         "repair "
         "| repaired by | reason for the values |\n|---|---|---|---|---|---|---|---|\n");

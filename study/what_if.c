@@ -155,11 +155,15 @@ static bool is_short_for(struct cs_arena *arena, const char *name, const char *f
            cs_same_name(cs_arena_text(arena, full, length), name);
 }
 
-/* Marks the places that the name is short for, or whose words in the list of faults it is. */
+/* Marks the places that the name is short for, whose words in the list of faults it is, or whose
+ * failure process it names. */
 static bool *places_that_fit(struct cs_arena *arena, const struct cs_catalogue *catalogue,
                              const char *name)
 {
+    static const char undo[] = "Undo ";
     const struct cs_part_list *parts = catalogue->parts;
+    const bool is_undo = strncmp(name, undo, strlen(undo)) == 0;
+    const struct cs_hazard_name process = cs_hazard_name_read(name + (is_undo ? strlen(undo) : 0));
     bool *fits = CS_NEW_ARRAY(arena, bool, 2 * catalogue->count + 1);
     for (size_t i = 0; i < 2 * catalogue->count; i++) {
         const struct cs_operation *operation = operation_at(catalogue, i);
@@ -173,6 +177,11 @@ static bool *places_that_fit(struct cs_arena *arena, const struct cs_catalogue *
             (it->part != NULL &&
              cs_same_name(cs_arena_printf(arena, "%s %s", it->label, it->part->name), name))) {
             fits[place_of(catalogue, it->fault.name)] = true;
+        }
+        const struct cs_operation *meant = is_undo ? &it->repair : &it->fault;
+        if (it->repaired_as != NULL && meant->n_steps > 0 &&
+            cs_hazard_match(parts->design, it->repaired_as, process) == CS_MATCH_NAME) {
+            fits[place_of(catalogue, meant->name)] = true;
         }
     }
     for (const struct cs_design_part *part = parts->parts; part < parts->parts + parts->count;

@@ -496,8 +496,10 @@ static const char *take_failure(struct cs_arena *arena, struct cs_first *first, 
     const struct cs_catalogue *catalogue = cs_catalogue_of(arena, design);
     const char **names = CS_NEW_ARRAY(arena, const char *, catalogue->count + 1);
     for (size_t i = 0; i < catalogue->count; i++) {
+        const struct cs_hazard *process = catalogue->list[i].repaired_as;
         names[i] = catalogue->list[i].fault.name;
-        if (cs_same_name(names[i], answer)) {
+        if (cs_same_name(names[i], answer) ||
+            (process != NULL && process->target != NULL && cs_same_name(process->name, answer))) {
             first->failure = &catalogue->list[i];
             first->failure_design = design;
             return NULL;

@@ -4,7 +4,6 @@
 
 #include "cli/init/infrastructure.h"
 #include "models/design/protection.h"
-#include "scenarios/reader/design/server_failures.h"
 #include "scenarios/reader/reader.h"
 #include "sim/base/json_writer.h"
 
@@ -873,18 +872,6 @@ void cs_first_put_design(const struct cs_first *first, struct cs_text *out)
         cs_json_begin(out, "XProtect", "null");
     }
     cs_first_put_monitoring(first, out);
-    /* The reader supplies the failures of a pair. */
-    if (first->roles != CS_FIRST_GENERIC && first->database == CS_FIRST_OUTSIDE && !first->pair) {
-        cs_json_begin(out, "Failures", "{");
-        const char *names[CS_COMPONENT_TYPES] = {0};
-        for (size_t i = 0; single && i < CS_COMPONENT_TYPES; i++) {
-            names[i] = cs_component_types[i].name;
-        }
-        cs_put_machine_failures(out, sql_computer(first));
-        cs_put_sql_server_failures(out, sql_computer(first));
-        cs_put_service_failures(out, sql_computer(first), names);
-        cs_text_puts(out, "}");
-    }
     if (first->targets != NULL) {
         cs_json_begin(out, "Targets", first->targets);
     }

@@ -2,7 +2,6 @@
 #include "models/actions/hazards.h"
 
 #include "models/actions/hazards_maker.h"
-#include "models/actions/imitations.h"
 #include "models/pair/pair.h"
 #include "models/sql/hosting.h"
 #include "models/sql/replica_acts.h"
@@ -20,12 +19,14 @@
 #define NEVER_EXPONENTIAL false
 #define NEVER_CONSTANT    false
 #define NEVER_NEVER       true
+#define CS_HZ_NONE        CS_NONE
 
 const struct cs_hazard_kind cs_hazard_kinds[CS_HAZARD_KINDS] = {
-#define FAILURE(id, name, title, of, applies_to, strike, e_family, e_a, e_b, e_c, r_family, r_a,   \
-                r_b, r_c, source, meaning)                                                         \
+#define FAILURE(id, name, title, general, of, applies_to, strike, e_family, e_a, e_b, e_c,         \
+                r_family, r_a, r_b, r_c, source, meaning)                                          \
     {name,                                                                                         \
      title,                                                                                        \
+     CS_HZ_##general == CS_NONE ? CS_HZ_##id : CS_HZ_##general,                                    \
      CS_PT_##of,                                                                                   \
      applies_to,                                                                                   \
      CS_V_##strike,                                                                                \
@@ -202,6 +203,120 @@ static void add_paths(struct cs_hazard_maker *m, int kind)
     }
 }
 
+/* ---- Central servers and services outside the cluster ---- */
+
+bool cs_is_central_machine(const struct cs_design *design, int machine)
+{
+    int computer = machine - design->n_nodes;
+    if (computer < 0) {
+        return machine != CS_NONE && !design->lacks_cluster;
+    }
+    return computer == cs_management_computer(design) || cs_sql_runs_on(design, computer) ||
+           cs_pair_node_on(design, computer) != CS_NONE;
+}
+
+bool cs_hazard_is_outside(const struct cs_hazard *hazard)
+{
+    if (hazard->kind == CS_NONE) {
+        return false;
+    }
+    enum cs_part_id of = cs_hazard_kinds[hazard->kind].of;
+    return of != CS_PT_COMPUTER && of != CS_PT_COMPONENT && of != CS_PT_DOMAIN &&
+           (hazard->steps->computer != CS_NONE || hazard->steps->component != CS_NONE);
+}
+
+static void add_central_servers(struct cs_hazard_maker *m, int kind)
+{
+    const struct cs_design *d = m->design;
+    struct cs_action_spec what = cs_no_action();
+    for (what.computer = 0; what.computer < d->n_computers; what.computer++) {
+        const struct cs_computer *it = &d->computers[what.computer];
+        if (!cs_is_central_machine(d, d->n_nodes + what.computer)) {
+            continue;
+        }
+        if (kind != CS_HZ_INTERFACE_FAILURE) {
+            cs_hazard_add(m, kind, it->name, what);
+        } else if (it->network != CS_NONE) {
+            what.network = it->network;
+            cs_hazard_add(m, kind, cs_hazard_pair(m, it->name, d->networks[it->network].name),
+                          what);
+        }
+    }
+}
+
+/* A component that no cluster runs, or else SQL Server on a computer. A faulty update ends it, and
+ * keeps a pair from starting it again (M39). */
+static void add_service_outside(struct cs_hazard_maker *m, int kind, const char *name,
+                                struct cs_action_spec what)
+{
+    const bool is_sql = what.component == CS_NONE;
+    const bool hangs = kind == CS_HZ_SERVICE_HANG;
+    struct cs_hazard *hazard = begin(m, kind, name, 5);
+    if (hazard == NULL) {
+        return;
+    }
+    int strike = is_sql ? (hangs ? CS_V_HANG_SERVICE : CS_V_KILL_SERVICE)
+                        : (hangs ? CS_V_HANG_COMPONENT : CS_V_KILL_COMPONENT);
+    add_step(m, false, strike, what, 0);
+    if (kind == CS_HZ_BAD_UPDATE &&
+        (is_sql ? cs_pair_has_sql(m->design) : cs_pair_runs(m->design, what.component))) {
+        add_step(m, false, CS_V_BREAK_PAIR_START, cs_no_action(), 0);
+        add_step(m, true, CS_V_REPAIR_PAIR_START, cs_no_action(), 0);
+        add_step(m, true, CS_V_START_PAIR_NODE, cs_no_action(), 0);
+    }
+    add_step(m, true, is_sql ? CS_V_REPAIR_SERVICE : cs_repair_verb((enum cs_verb_id)strike), what,
+             0);
+    if (kind == CS_HZ_SERVICE_CRASH) {
+        hazard->repair.dist = cs_hazard_kinds[CS_HZ_COMPONENT_CRASH].takes;
+    } else if (kind == CS_HZ_COMPONENT_CRASH && cs_component_can_hang(m->design, what.component)) {
+        hazard->every.dist = cs_hazard_kinds[CS_HZ_SERVICE_CRASH].every;
+    }
+}
+
+/* Each of them crashes. Only the central ones also hang and get faulty updates. */
+static void add_components(struct cs_hazard_maker *m, int kind)
+{
+    const struct cs_design *d = m->design;
+    for (int i = 0; i < d->n_components; i++) {
+        const struct cs_component *c = &d->components[i];
+        const char *service = cs_component_types[c->type].service_name;
+        if (c->resource != CS_NONE || service[0] == '\0') {
+            continue; /* the cluster's, or a part of another process */
+        }
+        if (kind != CS_HZ_COMPONENT_CRASH && !cs_component_can_hang(d, i)) {
+            continue;
+        }
+        struct cs_action_spec what = cs_no_action();
+        what.component = i;
+        what.computer = c->computer;
+        if (c->computer != CS_NONE) {
+            add_service_outside(m, kind, c->name, what);
+        }
+        CS_EACH_NODE(n, c->nodes)
+        {
+            what.node = n;
+            const char *name = m->hazards == NULL ? ""
+                                                  : cs_arena_printf(m->arena, "%s on %s", c->name,
+                                                                    d->nodes[n].name);
+            add_service_outside(m, kind, name, what);
+        }
+    }
+}
+
+static void add_central_services(struct cs_hazard_maker *m, int kind)
+{
+    struct cs_action_spec what = cs_no_action();
+    what.computer = cs_sql_computer(m->design);
+    if (what.computer != CS_NONE) {
+        add_service_outside(m, kind, "SQL Server", what);
+    }
+    if (kind != CS_HZ_SERVICE_CRASH) { /* theirs is a ComponentCrash */
+        add_components(m, kind);
+    }
+}
+
+/* ---- The other parts ---- */
+
 /* Those that the cluster runs. A bad update ends one, too, and a person starts it again. */
 static void add_services(struct cs_hazard_maker *m, int kind)
 {
@@ -284,32 +399,6 @@ static void add_updates(struct cs_hazard_maker *m, int kind)
     }
 }
 
-static void add_components(struct cs_hazard_maker *m, int kind)
-{
-    const struct cs_design *d = m->design;
-    for (int i = 0; i < d->n_components; i++) {
-        const struct cs_component *c = &d->components[i];
-        const char *service = cs_component_types[c->type].service_name;
-        if (c->resource != CS_NONE || service[0] == '\0') {
-            continue; /* the cluster's, or a part of another process */
-        }
-        struct cs_action_spec what = cs_no_action();
-        what.component = i;
-        what.computer = c->computer;
-        if (c->computer != CS_NONE) {
-            cs_hazard_add(m, kind, c->name, what);
-        }
-        CS_EACH_NODE(n, c->nodes)
-        {
-            what.node = n;
-            const char *name = m->hazards == NULL ? ""
-                                                  : cs_arena_printf(m->arena, "%s on %s", c->name,
-                                                                    d->nodes[n].name);
-            cs_hazard_add(m, kind, name, what);
-        }
-    }
-}
-
 bool cs_is_workstation(const struct cs_design *d, int computer)
 {
     bool people = false;
@@ -384,8 +473,10 @@ static void add_each(struct cs_hazard_maker *m, int kind)
  * matter then. */
 static bool is_unused(const struct cs_design *d, enum cs_part_id of)
 {
-    return d->n_resources == 0 && d->n_components > 0 &&
-           (of == CS_PT_NODE || of == CS_PT_INTERFACE || of == CS_PT_ADAPTER || of == CS_PT_ROUTE);
+    bool is_of_nodes = of == CS_PT_NODE || of == CS_PT_INTERFACE || of == CS_PT_ADAPTER ||
+                       of == CS_PT_ROUTE;
+    return d->n_resources == 0 && (d->lacks_cluster ? is_of_nodes || of == CS_PT_CLUSTER
+                                                    : is_of_nodes && d->n_components > 0);
 }
 
 static void add_storage(struct cs_hazard_maker *m, int kind)
@@ -445,6 +536,7 @@ static void add_kind(struct cs_hazard_maker *m, int kind)
         [CS_PT_ADAPTER] = cs_hazards_add_adapters,
         [CS_PT_MIRROR_WITNESS] = add_mirror_witness,
         [CS_PT_ENGINE] = add_engines,
+        [CS_PT_MACHINE] = add_central_servers,
     };
     enum cs_part_id of = cs_hazard_kinds[kind].of;
     (adders[of] != NULL ? adders[of] : add_each)(m, kind);
@@ -455,6 +547,12 @@ static void add_kinds(struct cs_hazard_maker *m)
     for (int kind = 0; kind < CS_HAZARD_KINDS; kind++) {
         if (!is_unused(m->design, cs_hazard_kinds[kind].of)) {
             add_kind(m, kind);
+        }
+        if (kind == CS_HZ_SYSTEM_CRASH || kind == CS_HZ_MISTAKEN_RESTART ||
+            kind == CS_HZ_INTERFACE_FAILURE) {
+            add_central_servers(m, kind);
+        } else if (cs_hazard_kinds[kind].of == CS_PT_RESOURCE) {
+            add_central_services(m, kind);
         }
     }
 }
@@ -544,49 +642,6 @@ const struct cs_scenario *cs_scenario_with_hazards(struct cs_arena *arena,
     with->n_actions = total;
     with->hazard_steps = first;
     return with;
-}
-
-/* The kind of a failure, also of one that a design has of its own and calls as ours are called,
- * "ServiceHang of SQL Server"; CS_NONE. */
-static int kind_of(const struct cs_hazard *hazard, const char **target)
-{
-    static const char of[] = " of ";
-    *target = hazard->target;
-    int kind = hazard->kind;
-    if (kind == CS_NONE && strcmp(hazard->name, "SQL Server hangs") == 0) { /* as `init` has it */
-        *target = "SQL Server";
-        return CS_HZ_SERVICE_HANG;
-    }
-    if (kind == CS_NONE && hazard->steps != NULL &&
-        cs_imitation_of(hazard->name, hazard->steps) == CS_IMITATES_VOLUME) {
-        *target = strstr(hazard->name, of) + strlen(of);
-        return CS_HZ_DISK_FAILURE;
-    }
-    for (int i = 0; kind == CS_NONE && i < CS_HAZARD_KINDS; i++) {
-        size_t length = strlen(cs_hazard_kinds[i].name);
-        if (strncmp(hazard->name, cs_hazard_kinds[i].name, length) == 0 &&
-            strncmp(hazard->name + length, of, strlen(of)) == 0) {
-            *target = hazard->name + length + strlen(of);
-            kind = i;
-        }
-    }
-    return kind;
-}
-
-const char *cs_hazard_title(struct cs_arena *arena, const struct cs_hazard *hazard)
-{
-    const char *target = NULL;
-    int kind = kind_of(hazard, &target);
-    return kind == CS_NONE || target == NULL
-               ? cs_hazard_kind_title(hazard)
-               : cs_arena_printf(arena, "%s (%s)", cs_hazard_kinds[kind].title, target);
-}
-
-const char *cs_hazard_kind_title(const struct cs_hazard *hazard)
-{
-    const char *target = NULL;
-    int kind = kind_of(hazard, &target);
-    return kind == CS_NONE ? hazard->name : cs_hazard_kinds[kind].title;
 }
 
 int cs_hazard_of_node(const struct cs_hazard *hazard)

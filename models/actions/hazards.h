@@ -14,6 +14,7 @@
 struct cs_hazard_kind {
     const char *name;  /* the identifier, "ServerHardware" */
     const char *title; /* for people, "server hardware failure" */
+    int general;       /* the kind whose counterpart it is; its own if there is none */
     enum cs_part_id of;
     const char *applies_to; /* for people, "each node" */
     enum cs_verb_id strike; /* cs_repair_verb has its repair */
@@ -49,6 +50,13 @@ struct cs_hazard *cs_default_hazards(struct cs_arena *arena, const struct cs_des
  * of campaigns and weak points. */
 bool cs_is_workstation(const struct cs_design *design, int computer);
 
+/* Whether the machine (nodes, then computers) can run the Management Server or SQL Server. */
+bool cs_is_central_machine(const struct cs_design *design, int machine);
+
+/* Whether a default process is a failure of nodes or clustered services that strikes a server or
+ * service outside the cluster. */
+bool cs_hazard_is_outside(const struct cs_hazard *hazard);
+
 /* How soon an operator starts roles that have failed, unless a design says otherwise. */
 struct cs_duration cs_default_reaction(void);
 
@@ -61,6 +69,43 @@ enum { CS_OPERATOR_RECOVERS_DATABASES, CS_OPERATOR_SWITCHES_MIRROR };
 const struct cs_scenario *cs_scenario_with_hazards(struct cs_arena *arena,
                                                    const struct cs_scenario *scenario);
 
+/* The one node that the failure strikes, or something of; CS_NONE. */
+int cs_hazard_of_node(const struct cs_hazard *hazard);
+
+/* Whether it takes that node away, with all that it runs. */
+bool cs_hazard_takes_node(const struct cs_hazard *hazard);
+
+/* Whether it is a MachinePause or NetworkPause, which ends without a repair. */
+bool cs_hazard_is_pause(const struct cs_hazard *hazard);
+
+/* ---- hazards_names.c ---- */
+
+/* A member of "Failures", or the name of a process: "ServiceHang", "ServiceHang of SQL Server". */
+struct cs_hazard_name {
+    int kind;         /* CS_NONE: it isn't named after one */
+    const char *part; /* in the text or constant; NULL: the whole kind */
+};
+struct cs_hazard_name cs_hazard_name_read(const char *text);
+
+/* How a name applies to a process. The later, the more specific: that name wins. */
+enum cs_hazard_match {
+    CS_MATCH_NONE,
+    CS_MATCH_GENERAL_KIND,
+    CS_MATCH_KIND,
+    CS_MATCH_PART, /* its part or service, under any counterpart of its kind */
+    CS_MATCH_NAME
+};
+enum cs_hazard_match cs_hazard_match(const struct cs_design *design, const struct cs_hazard *hazard,
+                                     struct cs_hazard_name name);
+
+/* The central service that a default process strikes, wherever it runs: the name of its component,
+ * or "SQL Server". NULL: none. The central services are SQL Server, the Management Server, Event
+ * Server, Log Server and Data Collector. */
+const char *cs_hazard_service(const struct cs_design *design, const struct cs_hazard *hazard);
+
+/* Its kind, or the one that a failure of the design's own is named after; CS_NONE. */
+int cs_hazard_kind(const struct cs_hazard *hazard);
+
 /* The failure's name in text for people: its kind's title and, in brackets, what it strikes,
  * "server hardware failure (Cluster1)". A failure of the design's own keeps the name that the
  * design gives it, unless that is as ours are: "ServiceHang of SQL Server". The text is the arena's
@@ -70,14 +115,9 @@ const char *cs_hazard_title(struct cs_arena *arena, const struct cs_hazard *haza
 /* The same without what it strikes, "server hardware failure". */
 const char *cs_hazard_kind_title(const struct cs_hazard *hazard);
 
-/* The one node that the failure strikes, or something of; CS_NONE. */
-int cs_hazard_of_node(const struct cs_hazard *hazard);
-
-/* Whether it takes that node away, with all that it runs. */
-bool cs_hazard_takes_node(const struct cs_hazard *hazard);
-
-/* Whether it is a MachinePause or NetworkPause, which ends without a repair. */
-bool cs_hazard_is_pause(const struct cs_hazard *hazard);
+/* The same in every architecture: the failure of a host, a node and the only server are all "server
+ * hardware failure". */
+const char *cs_common_failure_title(const struct cs_hazard *hazard);
 
 /* ---- hazards_infrastructure.c ---- */
 

@@ -1,6 +1,7 @@
 /* The failure processes of fault domains, teamed networks and mirrored storage. */
 #include "models/actions/hazards_maker.h"
 #include "models/cluster/nodes.h"
+#include "models/sql/data_places.h"
 
 /* ---- Fault domains ---- */
 
@@ -133,6 +134,14 @@ static const char *name_without_team(const struct cs_hazard_maker *m,
         is_switch ? name : cs_hazard_pair(m, d->nodes[step->node].name, name));
 }
 
+/* Whether it is the failure of a shared disk, or of a volume on a shared datastore. */
+static bool is_on_storage(const struct cs_design *d, const struct cs_hazard *hazard)
+{
+    return hazard->kind == CS_HZ_DISK_FAILURE ||
+           (hazard->kind == CS_HZ_VOLUME &&
+            cs_machine_place(d, d->n_nodes + hazard->steps->computer).type == CS_PLACE_STORAGE);
+}
+
 void cs_hazards_apply_redundancy(const struct cs_hazard_maker *m)
 {
     const bool is_mirrored = m->design->infrastructure.mirror.present;
@@ -149,7 +158,7 @@ void cs_hazards_apply_redundancy(const struct cs_hazard_maker *m)
             hazard->stream = name_without_team(m, step);
         } else if (kind == CS_HZ_ARRAY_FAILURE && step->array == 0) {
             hazard->stream = cs_hazard_kinds[CS_HZ_STORAGE_FAILURE].name;
-        } else if (kind == CS_HZ_DISK_FAILURE && is_mirrored) {
+        } else if (is_mirrored && is_on_storage(m->design, hazard)) {
             hazard->never = true;
             hazard->every.source = "the other array has a copy of a volume whose drives fail";
         }

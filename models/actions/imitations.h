@@ -1,5 +1,5 @@
-/* models/actions/imitations.h: failures outside a cluster that have no action of their own. A
- * design imitates them with another action, and only the name of the failure says what they are. */
+/* models/actions/imitations.h: failures outside a cluster that have no action of their own. Their
+ * steps are other actions, so only the name of the failure says what they are. */
 #ifndef CS_IMITATIONS_H
 #define CS_IMITATIONS_H
 

@@ -16,6 +16,7 @@ static const struct {
              {CS_HZ_SERVER_HARDWARE, CS_HZ_HOST_FAILURE},
              {CS_HZ_COMPUTER_HARDWARE, CS_HZ_HOST_FAILURE},
              {CS_HZ_DISK_FAILURE, CS_NONE},
+             {CS_HZ_VOLUME, CS_NONE},
              {CS_HZ_WITNESS_FAILURE, CS_NONE}};
 
 bool cs_is_whole_or_part(int kind)

@@ -89,12 +89,16 @@ int cs_link_routes(const struct cs_design *design, int a, int b)
     return a != CS_NONE && b != CS_NONE && domains[a].two_routes && domains[b].two_routes ? 2 : 1;
 }
 
+bool cs_is_central_service(enum cs_component_id type)
+{
+    return type == CS_C_MANAGEMENT_SERVER || type == CS_C_EVENT_SERVER || type == CS_C_LOG_SERVER ||
+           type == CS_C_DATA_COLLECTOR;
+}
+
 bool cs_component_can_hang(const struct cs_design *design, int component)
 {
     const struct cs_component *it = &design->components[component];
-    return it->resource == CS_NONE &&
-           (it->type == CS_C_MANAGEMENT_SERVER || it->type == CS_C_EVENT_SERVER ||
-            it->type == CS_C_LOG_SERVER || it->type == CS_C_DATA_COLLECTOR);
+    return it->resource == CS_NONE && cs_is_central_service(it->type);
 }
 
 int cs_network_switches(const struct cs_design *design, int network, int *first)

@@ -16,9 +16,8 @@ bool cs_pair_runs(const struct cs_design *design, int component)
 {
     const struct cs_component *it = &design->components[component];
     return cs_pair_node_on(design, it->computer) != CS_NONE &&
-           (it->type == CS_C_MANAGEMENT_SERVER || it->type == CS_C_EVENT_SERVER ||
-            it->type == CS_C_LOG_SERVER || it->type == CS_C_DATA_COLLECTOR ||
-            it->type == CS_C_IIS || (cs_component_types[it->type].needs & CS_NEEDS_IIS) != 0);
+           (cs_is_central_service(it->type) || it->type == CS_C_IIS ||
+            (cs_component_types[it->type].needs & CS_NEEDS_IIS) != 0);
 }
 
 bool cs_pair_has_sql(const struct cs_design *design)

@@ -69,8 +69,6 @@ static struct kind *find_kinds(struct cs_arena *arena, const struct cs_sizing *s
             kinds[at].parts[kinds[at].n_parts++] = process->name + length + strlen(OF);
             cs_text_printf(&kinds[at].of, "%s%s", kinds[at].of.length == 0 ? "" : ", ",
                            process->name + length + strlen(OF));
-        } else if (strcmp(process->name, "SQL Server hangs") == 0) { /* as `init` has it */
-            kinds[at].parts[kinds[at].n_parts++] = "SQL Server";
         }
     }
     return kinds;

@@ -68,18 +68,33 @@ static const cJSON *entry(const cJSON *failures, const char *name)
     return cJSON_IsObject(item) && cs_json_member(item, "Do") == NULL ? item : NULL;
 }
 
+/* The entries that can apply to a process, the most specific first. */
+enum { ENTRIES = 3 };
+static const cJSON *entry_for(const cJSON *failures, const struct cs_hazard *hazard, int place)
+{
+    const struct cs_hazard_kind *kind = &cs_hazard_kinds[hazard->kind];
+    const char *const names[ENTRIES] = {
+        hazard->name, kind->name,
+        kind->of == CS_PT_COMPUTER ? kind->name : cs_hazard_kinds[kind->general].name};
+    return entry(failures, names[place]);
+}
+
 static bool is_mentioned(const cJSON *failures, const struct cs_hazard *hazard)
 {
-    return entry(failures, hazard->name) != NULL ||
-           entry(failures, cs_hazard_kinds[hazard->kind].name) != NULL;
+    bool is = false;
+    for (int i = 0; i < ENTRIES; i++) {
+        is = is || entry_for(failures, hazard, i) != NULL;
+    }
+    return is;
 }
 
 static const cJSON *said(const cJSON *failures, const struct cs_hazard *hazard, int member)
 {
-    const cJSON *own = cs_json_member(entry(failures, hazard->name), members[member]);
-    return own != NULL ? own
-                       : cs_json_member(entry(failures, cs_hazard_kinds[hazard->kind].name),
-                                        members[member]);
+    const cJSON *value = NULL;
+    for (int i = 0; value == NULL && i < ENTRIES; i++) {
+        value = cs_json_member(entry_for(failures, hazard, i), members[member]);
+    }
+    return value;
 }
 
 /* What the entry of a kind speaks of, if that is the undivided thing: a network with one switch. */

@@ -119,14 +119,16 @@ static const char *add_disk(const struct cs_evidence *e, const char *role, struc
     return add_resource(e, role, "Data Disk", CS_TYPE_PHYSICAL_DISK, "Disk", disk, c);
 }
 
-/* The design's own failures of SQL Server stood for those that a clustered instance has anyway.
+/* What the design says of SQL Server's failures on its computer doesn't fit a clustered instance.
  * The computer stays, as it may have other uses. */
 static void drop_failures(const struct cs_evidence *e, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
     for (int i = 0; i < design->n_hazards; i++) {
         const struct cs_hazard *hazard = &design->hazards[i];
-        bool is_about_sql = false;
+        bool is_about_sql = hazard->entry != NULL && cs_hazard_is_outside(hazard) &&
+                            hazard->steps->component == CS_NONE &&
+                            cs_sql_runs_on(design, hazard->steps->computer);
         for (int j = 0; hazard->kind == CS_NONE && j < hazard->n_strikes; j++) {
             const struct cs_action_spec *step = &hazard->steps[j];
             is_about_sql = is_about_sql ||
@@ -134,7 +136,7 @@ static void drop_failures(const struct cs_evidence *e, struct cs_candidate *c)
                             (cs_is_about_sql_outside(step) || strstr(hazard->name, "SQL Server")));
         }
         if (is_about_sql) {
-            cs_candidate_set(e->arena, c, "null", "Failures[%s]", hazard->name);
+            cs_candidate_set(e->arena, c, "null", "Failures[%s]", hazard->entry);
         }
     }
 }

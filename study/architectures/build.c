@@ -39,16 +39,6 @@ enum cs_way_id cs_way_of(const struct cs_design *design)
     return design->pair.present ? CS_WAY_PAIR : is_restarted ? CS_WAY_VIRTUAL : CS_WAY_SINGLE;
 }
 
-bool cs_is_central_machine(const struct cs_design *design, int machine)
-{
-    int computer = machine - design->n_nodes;
-    if (computer < 0) {
-        return machine != CS_NONE && !design->lacks_cluster;
-    }
-    return computer == cs_management_computer(design) || cs_sql_runs_on(design, computer) ||
-           cs_pair_node_on(design, computer) != CS_NONE;
-}
-
 /* Between two clusters only SQL Server changes, unless it shares its role with XProtect. */
 static bool keeps_cluster(const struct cs_sketch *sketch)
 {
@@ -167,8 +157,10 @@ static struct cs_built_way build(struct cs_arena *arena, const struct cs_source 
         (id == sketch.present || sketch.keeps_cluster)) {
         cs_sketch_note(&sketch, CS_T_WAYS_FURTHER_NODES, "");
     }
-    cs_sketch_carry_durations(&sketch);
-    cs_sketch_carry_failures(&sketch);
+    if (!sketch.keeps_parts) {
+        cs_sketch_carry_durations(&sketch);
+        cs_sketch_keep_failures(&sketch);
+    }
     struct cs_built_way built = cs_sketch_load(&sketch);
     built.way.has_moved_sql = id == sketch.present && !sketch.keeps_parts;
     const char *lost = lost_target(&sketch);

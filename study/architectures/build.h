@@ -3,6 +3,7 @@
 #ifndef CS_STUDY_ARCHITECTURES_BUILD_H
 #define CS_STUDY_ARCHITECTURES_BUILD_H
 
+#include "models/actions/hazards.h"
 #include "scenarios/reader/source.h"
 #include "study/architectures/result.h"
 
@@ -10,10 +11,6 @@ extern const struct cs_way_type cs_way_types[CS_WAYS];
 
 /* CS_WAYS: the design has no Management Server, or no SQL Server. */
 enum cs_way_id cs_way_of(const struct cs_design *design);
-
-/* Whether the machine (nodes, then computers) is one that the architecture consists of: it can run
- * the Management Server or SQL Server. */
-bool cs_is_central_machine(const struct cs_design *design, int machine);
 
 /* A way with what simulations need. Of a misfit, only `way.type` and `way.misfit` may be read. */
 struct cs_built_way {
@@ -23,8 +20,8 @@ struct cs_built_way {
 };
 
 /* The source's design, which has a way, in the architecture `id`: without purchases, improvements
- * and figures. The present one only gets the failures and durations that make it comparable, and
- * takes SQL Server from a computer of its own. All is the arena's. */
+ * and figures. The present one only takes SQL Server from a computer of its own. All is the
+ * arena's. */
 struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source *source,
                                  enum cs_way_id id);
 
@@ -38,9 +35,5 @@ void cs_way_change(struct cs_arena *arena, struct cs_built_way *built, struct cs
 /* Makes the way a misfit if its review has a kind of error that `original` lacks. */
 void cs_way_review(struct cs_arena *arena, struct cs_built_way *built,
                    const struct cs_review *original);
-
-/* The kind of a failure for people, the same in every architecture: the failure of a host, a node
- * and the only server are all "server hardware failure". It lives as long as the design. */
-const char *cs_common_failure_title(const struct cs_hazard *hazard);
 
 #endif

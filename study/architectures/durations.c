@@ -5,10 +5,6 @@
 #include "study/advice/finders.h"
 #include "study/architectures/sketch.h"
 
-/* The source of a Boot that includes the start of processes begins so, and goes on with the time
- * that was added. So a saved design can be converted again. */
-#define WITH_START "includes the start of processes, as in a cluster: "
-
 /* The same duration of a process in a cluster and in a pair. */
 static const struct process_time {
     bool is_sql;
@@ -60,49 +56,7 @@ static void carry_process(struct cs_sketch *sketch, const struct process_time *t
     }
 }
 
-/* A family that can't be shifted becomes its mean. */
-static struct cs_dist shifted(struct cs_dist dist, cs_time by)
-{
-    if ((dist.family != CS_DIST_TRIANGULAR && dist.family != CS_DIST_UNIFORM) || dist.a + by < 0) {
-        cs_time mean = cs_dist_mean(&dist) + by;
-        return (struct cs_dist){.family = CS_DIST_CONSTANT, .a = mean > 0 ? mean : 0};
-    }
-    dist.a += by;
-    dist.b += by;
-    dist.c += dist.family == CS_DIST_TRIANGULAR ? by : 0;
-    return dist;
-}
-
-static struct cs_duration without_start(struct cs_duration boot)
-{
-    cs_time added = 0;
-    if (strncmp(boot.source, WITH_START, strlen(WITH_START)) == 0 &&
-        cs_duration_read(boot.source + strlen(WITH_START), &added)) {
-        boot.dist = shifted(boot.dist, -added);
-        boot.source = "the original design";
-    }
-    return boot;
-}
-
-/* On a computer, processes run as soon as Windows does. In a cluster they take time, and the
- * Management Server waits for the slower of its own and that of SQL Server. */
-static struct cs_duration with_start(const struct cs_sketch *sketch, struct cs_duration boot)
-{
-    cs_time most = 0;
-    for (size_t i = 0; i < CS_LEN(process_times); i++) {
-        const struct process_time *time = &process_times[i];
-        const struct cs_duration *given = original(sketch, time);
-        cs_time mean = cs_dist_mean(given != NULL ? &given->dist
-                                                  : &cs_timings[time->of_pair].fallback);
-        most = time->of_resource == CS_T_ONLINE_TIME && mean > most ? mean : most;
-    }
-    most -= most % CS_SECOND;
-    return (struct cs_duration){
-        shifted(boot.dist, most), CS_PROV_ASSUMED,
-        cs_arena_printf(sketch->arena, WITH_START "%llds", (long long)(most / CS_SECOND))};
-}
-
-static void carry_server(struct cs_sketch *sketch, const struct cs_server_slot *slot, bool is_alone)
+static void carry_server(struct cs_sketch *sketch, const struct cs_server_slot *slot)
 {
     const struct cs_design *design = sketch->from;
     int machine = slot->machine != CS_NONE ? slot->machine : sketch->slots[0].machine;
@@ -112,20 +66,36 @@ static void carry_server(struct cs_sketch *sketch, const struct cs_server_slot *
                                           : design->computers[machine - design->n_nodes].timings;
     cJSON *server = cs_sketch_named(
         sketch->root, cs_is_clustered(sketch->way) ? "Nodes" : "Computers", slot->name);
-    struct cs_duration boot = without_start(given[was_node ? CS_T_BOOT : CS_T_COMPUTER_BOOT]);
-    boot = is_alone ? with_start(sketch, boot) : boot;
-    put(sketch, server, CS_T_BOOT, &boot, &cs_timings[CS_T_BOOT].fallback);
+    put(sketch, server, CS_T_BOOT, &given[was_node ? CS_T_BOOT : CS_T_COMPUTER_BOOT],
+        &cs_timings[CS_T_BOOT].fallback);
     put(sketch, server, CS_T_SHUTDOWN, &given[was_node ? CS_T_SHUTDOWN : CS_T_COMPUTER_DOWN],
         &cs_timings[CS_T_SHUTDOWN].fallback);
 }
 
+/* Only a cluster's resources can fail to start, and a new role has none of the former settings. */
+static void note_failed_starts(struct cs_sketch *sketch)
+{
+    const struct cs_design *design = sketch->from;
+    for (const struct cs_resource *it = design->resources;
+         it < design->resources + design->n_resources; it++) {
+        const cJSON *role = cs_sketch_named(sketch->root, "Groups", design->groups[it->group].name);
+        if (it->props[CS_P_START_FAILS].value > 0 &&
+            cs_json_member(cs_sketch_named(role, "Resources", it->name),
+                           cs_props[CS_P_START_FAILS].name) == NULL) {
+            cs_sketch_note(sketch, CS_T_WAYS_START_FAILS, it->name);
+        }
+    }
+}
+
 void cs_sketch_carry_durations(struct cs_sketch *sketch)
 {
-    if (sketch->way == CS_WAY_SINGLE || sketch->way == CS_WAY_VIRTUAL) {
-        carry_server(sketch, &sketch->slots[0], true);
-    } else if (sketch->way != sketch->present && !sketch->keeps_cluster) {
-        carry_server(sketch, &sketch->slots[0], false);
-        carry_server(sketch, &sketch->slots[1], false);
+    note_failed_starts(sketch);
+    if (sketch->way == sketch->present || sketch->keeps_cluster) {
+        return;
+    }
+    carry_server(sketch, &sketch->slots[0]);
+    if (sketch->way != CS_WAY_SINGLE && sketch->way != CS_WAY_VIRTUAL) {
+        carry_server(sketch, &sketch->slots[1]);
         for (size_t i = 0; i < CS_LEN(process_times); i++) {
             carry_process(sketch, &process_times[i]);
         }

@@ -115,8 +115,10 @@ cJSON *cs_sketch_storage(struct cs_sketch *sketch);
 void cs_sketch_add_hosts(struct cs_sketch *sketch, cJSON *server);
 void cs_sketch_remove_unused(struct cs_sketch *sketch);
 
-/* durations.c, failures.c: gives equal parts what the original says of theirs. */
+/* durations.c: gives servers and processes the durations that the original has for theirs. */
 void cs_sketch_carry_durations(struct cs_sketch *sketch);
-void cs_sketch_carry_failures(struct cs_sketch *sketch);
+
+/* entries.c: leaves those entries in "Failures" whose parts the sketch has. */
+void cs_sketch_keep_failures(struct cs_sketch *sketch);
 
 #endif

@@ -119,10 +119,20 @@ static bool is_of_all_machines(const struct cs_hazard *hazard)
     return hazard->kind == CS_HZ_SITE_POWER && hazard->target == NULL;
 }
 
+/* Whether it is a lost volume or a faulty update outside the cluster, which no part lists. */
+static bool has_no_fault(const struct cs_hazard *hazard)
+{
+    return (hazard->kind == CS_HZ_VOLUME || hazard->kind == CS_HZ_BAD_UPDATE) &&
+           cs_hazard_is_outside(hazard);
+}
+
 /* What --fault calls a default process. */
 static const char *name_of(const struct maker *m, const struct cs_hazard *hazard)
 {
     const char *kind = cs_hazard_kinds[hazard->kind].name;
+    if (has_no_fault(hazard)) {
+        return hazard->name;
+    }
     if (hazard->kind == CS_HZ_BAD_UPDATE || hazard->kind == CS_HZ_MACHINE_PAUSE) {
         return cs_arena_printf(m->arena, "%s %s", kind, hazard->target);
     }
@@ -134,6 +144,9 @@ static const char *name_of(const struct maker *m, const struct cs_hazard *hazard
 
 static const char *repair_name_of(const struct maker *m, const struct cs_hazard *hazard)
 {
+    if (has_no_fault(hazard)) {
+        return cs_arena_printf(m->arena, "Undo %s", hazard->name);
+    }
     if (hazard->kind == CS_HZ_BAD_UPDATE) {
         return cs_arena_printf(m->arena, "RollBackUpdate %s", hazard->target);
     }
@@ -171,6 +184,14 @@ static void end_by_itself(const struct maker *m, const struct cs_hazard *hazard,
     failure->part = hazard->target == NULL ? NULL : failure->part;
 }
 
+/* Whether it is the failure of a local volume, ruled out for a virtual machine that has none. */
+static bool is_of_no_volume(const struct cs_design *design, const struct cs_hazard *hazard)
+{
+    return hazard->never && hazard->kind == CS_HZ_VOLUME &&
+           cs_machine_place(design, design->n_nodes + hazard->steps->computer).type !=
+               CS_PLACE_MACHINE;
+}
+
 /* The failure of a default process. It is added if no part has it. */
 static struct cs_failure *failure_for(const struct maker *m, const struct cs_hazard *hazard)
 {
@@ -178,7 +199,8 @@ static struct cs_failure *failure_for(const struct maker *m, const struct cs_haz
     struct cs_failure **slot = slot_of(m, name);
     if (*slot == NULL) {
         struct cs_failure failure = failure_of(m, hazard, name, repair_name_of(m, hazard));
-        failure.planned = cs_verbs[hazard->steps[0].verb].class == CS_VERB_OPERATOR;
+        failure.planned = cs_verbs[hazard->steps[0].verb].class == CS_VERB_OPERATOR ||
+                          is_of_no_volume(m->design, hazard);
         if (hazard->kind == CS_HZ_UPDATES) {
             failure.fault.steps = one_after_the_other(m, hazard);
         } else if (is_of_all_machines(hazard)) {
@@ -196,7 +218,8 @@ static void add_common_causes(const struct maker *m, const struct cs_hazard *def
 {
     for (const struct cs_hazard *hazard = defaults; hazard < defaults + count; hazard++) {
         if (hazard->kind == CS_HZ_SITE_POWER ||
-            (hazard->kind == CS_HZ_BAD_UPDATE && part_of(m, hazard) != NULL)) {
+            (hazard->kind == CS_HZ_BAD_UPDATE && !has_no_fault(hazard) &&
+             part_of(m, hazard) != NULL)) {
             (void)failure_for(m, hazard);
         }
     }
@@ -276,24 +299,16 @@ static bool is_planned(const struct cs_hazard *hazard)
 static void cover(const struct maker *m, const struct cs_failure *own)
 {
     const char *kind = cs_hazard_kind_title(own->hazard);
-    enum cs_verb_id verb = CS_VERBS;
-    for (int k = 0; k < CS_HAZARD_KINDS; k++) {
-        verb = cs_hazard_kinds[k].title == kind ? cs_hazard_kinds[k].strike : verb;
-    }
+    int named_after = cs_hazard_kind(own->hazard);
+    enum cs_verb_id verb = named_after == CS_NONE || named_after == CS_HZ_VOLUME
+                               ? CS_VERBS
+                               : cs_hazard_kinds[named_after].strike;
     for (size_t i = 0; own->part != NULL && i < own->part->n_faults; i++) {
         const struct cs_fault *fault = &own->part->faults[i];
         if (fault->action.verb == verb || cs_same_name(fault->type->title, kind)) {
             (*slot_of(m, spelling(m, &fault->action)))->covered = true;
         }
     }
-}
-
-/* Whether it is the failure of a local volume, ruled out for a virtual machine that has none. */
-static bool is_of_no_volume(const struct cs_design *design, const struct cs_hazard *hazard)
-{
-    return hazard->never && cs_imitation_of(hazard->name, hazard->steps) == CS_IMITATES_VOLUME &&
-           cs_machine_place(design, design->n_nodes + hazard->steps->computer).type !=
-               CS_PLACE_MACHINE;
 }
 
 static void add_own(const struct maker *m, const struct cs_hazard *hazard)
@@ -310,7 +325,7 @@ static void add_own(const struct maker *m, const struct cs_hazard *hazard)
     struct cs_failure failure = failure_of(m, hazard, name,
                                            cs_arena_printf(m->arena, "Undo %s", name));
     failure.hazard = hazard->never ? NULL : hazard;
-    failure.planned = is_planned(hazard) || is_of_no_volume(m->design, hazard);
+    failure.planned = is_planned(hazard);
     if (cs_hazard_kind_title(hazard) == hazard->name) { /* the design's words stay as they are */
         failure.kind = hazard->name;
     }
@@ -336,7 +351,7 @@ static void link_processes(const struct maker *m)
         const struct cs_hazard *hazard = &m->design->hazards[h];
         if (hazard->kind == CS_NONE) {
             add_own(m, hazard);
-        } else if (!hazard->never || is_dated(m->design, hazard)) {
+        } else if (!hazard->never || is_dated(m->design, hazard) || has_no_fault(hazard)) {
             struct cs_failure *failure = failure_for(m, hazard);
             failure->hazard = hazard->never ? NULL : hazard;
             failure->covered = is_dated(m->design, hazard);
@@ -408,7 +423,8 @@ static enum cs_failure_type type_of(struct cs_arena *arena, const struct cs_desi
     const struct cs_hazard *own = failure->hazard != NULL && failure->hazard->kind == CS_NONE
                                       ? failure->hazard
                                       : NULL;
-    const char *action = own == NULL ? NULL : cs_arena_printf(arena, "action/%s", own->name);
+    const char *action = cs_arena_printf(arena, "action/%s",
+                                         own == NULL ? failure->fault.name : own->name);
     return cs_takes_all_machines(failure) ? CS_AFTER_SITE
                                           : cs_failure_type_of(cs_verbs[step->verb].name, action);
 }

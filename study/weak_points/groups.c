@@ -137,9 +137,8 @@ static const char *likeness_of(const struct grouping *g, size_t place)
     if (kind != NULL && kind == failure->hazard->name) {
         return kind;
     }
-    for (int k = 0; k < CS_HAZARD_KINDS; k++) {
-        verb = cs_hazard_kinds[k].title == kind ? cs_hazard_kinds[k].strike : verb;
-    }
+    int id = kind == NULL ? CS_NONE : cs_hazard_kind(failure->hazard);
+    verb = id == CS_NONE ? verb : id == CS_HZ_VOLUME ? CS_V_FAIL_DISK : cs_hazard_kinds[id].strike;
     bool is_recorder = single->member != NULL; /* and its computer has no other job */
     for (size_t i = 0; i < named->n_outages; i++) {
         is_recorder = is_recorder && cs_service_server(named->outages[i].service->id) != NULL;

@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "campaign/controls.h"
@@ -10,6 +11,7 @@
 #include "campaign/opinion.h"
 #include "campaign/pooling.h"
 #include "campaign/states.h"
+#include "models/actions/hazards.h"
 #include "reports/language/outcome/story.h"
 #include "study/control_room.h"
 #include "study/faults/unrated.h"
@@ -116,6 +118,17 @@ bool cs_years_take(struct cs_years *years, const struct cs_campaign_part *part)
     return good;
 }
 
+/* Up to version 1.2, the failures of servers outside a cluster were counted in another order. */
+static bool has_other_order(const struct cs_years *years, const char *version)
+{
+    const struct cs_design *design = years->scenario->design;
+    bool has = false;
+    for (int i = 0; i < design->n_hazards; i++) {
+        has = has || cs_hazard_is_outside(&design->hazards[i]);
+    }
+    return has && strncmp(version, "1.", 2) == 0 && strtol(version + 2, NULL, 10) <= 2;
+}
+
 bool cs_years_take_foreign(struct cs_years *years, const struct cs_campaign_part *part)
 {
     struct cs_campaign_part *own = &years->part;
@@ -125,7 +138,7 @@ bool cs_years_take_foreign(struct cs_years *years, const struct cs_campaign_part
     }
     bool is_same = part->replications == own->replications &&
                    (part->design == own->design || part->design == 0);
-    if (!is_same || !cs_years_take(years, part)) {
+    if (!is_same || has_other_order(years, part->version) || !cs_years_take(years, part)) {
         return false;
     }
     own->version = part->version;

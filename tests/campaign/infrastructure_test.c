@@ -51,6 +51,7 @@ static void expect_minutes(double found, double lasting, double most_of_short_ou
 #define BAD_UPDATE (630.0 / 3 / 10)
 #define SITE_POWER (555.0 / 3 / 20)
 #define NETWORK    (550.0 / 3 / 10)
+#define CABLE      (1590.0 / 3 / 20)
 #define DISK       (2040.0 / 3 / 50)
 #define STORAGE    (1740.0 / 3 / 30) /* with two controllers */
 #define DATABASE   (570.0 / 3 / 100)
@@ -61,8 +62,8 @@ Test(infrastructure_years, a_failed_host_costs_only_a_failover_or_a_restart)
     const double both = HANG + 2 * BAD_UPDATE + SITE_POWER + NETWORK + DISK + STORAGE +
                         2 * DATABASE;
     expect_minutes(downtime(cs_test_years(arena, "hospital", NULL, 0), false), both + DISK, 18);
-    expect_minutes(downtime(cs_test_years(arena, "virtual-server", NULL, 0), false), both + HANG,
-                   18);
+    expect_minutes(downtime(cs_test_years(arena, "virtual-server", NULL, 0), false),
+                   both + HANG + CABLE, 18);
 }
 
 Test(infrastructure_years, a_mirror_leaves_only_the_common_cause)

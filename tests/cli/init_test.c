@@ -344,14 +344,14 @@ Test(init, takes_the_names_of_the_catalogue)
     expect("@ init scenario --fault 'Freze N1' 2>&1 | grep -q 'such as \"Freeze N1\"'", 0);
 }
 
+#define SERVER_1_1 CS_SOURCE_DIR "/tests/formats/releases/1.1.0/campaigns/server/design.json"
+
 /* old.json imitates the update with a power loss, as `init` did until version 1.1. */
 Test(init, the_faults_of_a_single_server_have_their_own_reasons_and_remedies)
 {
     expect(
         "@ init design d.json --nodes SRV && "
-        "jq -e '.Failures[\"BadUpdate of SQL Server\"].Do[0].do == \"KillService\"' d.json && "
-        "jq '.Failures[\"BadUpdate of SQL Server\"] |= (.Do[0].do = \"PowerLoss\" | "
-        ".Undo[0].do = \"PowerOn\")' d.json >old.json && for d in d.json old.json; do "
+        "sed s/SERVER/SRV/g " SERVER_1_1 " >old.json && for d in d.json old.json; do "
         "@ weak-points $d --single-only --details >w; "
         "grep -A16 '[0-9]\\. Faulty update (SQL' w | grep -q 'Test each update of SQL' && "
         "grep -A5 '[0-9]\\. Faulty update (Man' w | grep -q 'Log in: until repair' && "

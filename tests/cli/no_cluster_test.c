@@ -16,8 +16,9 @@ static void expect(const char *command, const char *out)
 
 Test(no_cluster, init_writes_none)
 {
-    expect(INIT "jq -c '[.Cluster, .Nodes, .Quorum, .Computers[0].WindowsServer]' d.json",
-           "[null,null,null,\"2022\"]\n");
+    expect(INIT
+           "jq -c '[.Cluster, .Nodes, .Quorum, .Failures, .Computers[0].WindowsServer]' d.json",
+           "[null,null,null,null,\"2022\"]\n");
 }
 
 /* Writes the results of all commands into out/, and prints each status that is an error. */
@@ -95,24 +96,29 @@ Test(no_cluster, a_golden_file_with_the_placeholder_passes)
            "0\n1\n");
 }
 
-#define DOWNTIME(file) "@ campaign " file " --years 20 | head -n 1; "
+#define SERVER_1_1 CS_SOURCE_DIR "/tests/formats/releases/1.1.0/campaigns/server/design.json"
+#define SERVER_1_2 CS_SOURCE_DIR "/tests/formats/releases/1.2.0/campaigns/server/design.json"
 
-Test(no_cluster, a_written_server_fails_as_often_as_that_of_init)
+/* `count OPTION…` prints how many different results old.json has with and without "Failures". */
+#define COUNT                                                                                      \
+    "count() { IFS=; jq 'del(.Failures)' old.json >own.json; for d in old own; do "                \
+    "@ campaign $d.json --years 20 --json $* | jq -c '[.services[].downtimeYear_us.value]'; "      \
+    "done | uniq | wc -l; }; "
+
+Test(no_cluster, failures_that_init_has_written_count_once_and_follow_their_kinds)
 {
-    expect(INIT "jq 'del(.Failures)' d.json >own.json; { " DOWNTIME("d.json") DOWNTIME("own.json")
-               DOWNTIME("own.json --set 'Failures.SQL Server hangs.Every=never'")
-                   DOWNTIME("d.json --set 'Failures.SQL Server hangs.Every=never'") "} | uniq -c | "
-                                                                                    "cut -c7",
-           "2\n2\n");
+    expect(COUNT "cp " SERVER_1_2 " old.json; count; "
+                 "count --set 'Failures.SQL Server hangs.Every=never'; "
+                 "count --set Failures.ServiceHang.Every=30d --set Failures.ServiceCrash.Every=9d; "
+                 "jq '.Failures |= del(.ComponentCrash)' " SERVER_1_1 " >old.json; count",
+           "1\n1\n1\n1\n");
 }
 
-Test(no_cluster, failures_of_the_server_stay_and_follow_their_kinds)
+Test(no_cluster, a_process_can_be_named_as_a_fault)
 {
-    expect(INIT "jq '.Failures |= {\"SQL Server hangs\"}' d.json >own.json; { " DOWNTIME("d.json")
-               DOWNTIME("own.json") DOWNTIME("d.json --set Failures.ServiceHang.Every=never")
-                   DOWNTIME("own.json --set Failures.ServiceHang.Every=never") "} | uniq -c | "
-                                                                               "cut -c7",
-           "2\n2\n");
+    expect(PAIR "for f in 'MistakenRestart of N2' 'SQL Server hangs' 'BadUpdate of Log Server'; do "
+                "@ run d.json --runs 1 --fault \"$f\" | head -n 1; done",
+           "Restart (N2)\nService hang (SQL Server)\nFaulty update (Log Server)\n");
 }
 
 Test(no_cluster, live_video_is_lost_only_while_a_server_without_storage_is_down)
@@ -128,9 +134,10 @@ Test(no_cluster, live_video_is_lost_only_while_a_server_without_storage_is_down)
 
 Test(no_cluster, a_hang_under_another_name_is_not_supplied_again)
 {
-    expect(INIT "jq '.Failures |= {Stuck: .\"SQL Server hangs\"}' d.json >own.json; "
-                "@ campaign own.json --years 20 --json | grep -oE '\"(Stuck|SQL Server hangs)\"' | "
-                "sort -u",
+    expect("jq '.Failures |= {Stuck: .\"SQL Server hangs\"}' " SERVER_1_2 " >own.json; "
+           "@ campaign own.json --years 20 --json | grep -oE '\"(Stuck|ServiceHang of "
+           "SQL Server)\"' | "
+           "sort -u",
            "\"Stuck\"\n");
 }
 

@@ -86,6 +86,22 @@ Test(ways, servers_and_hosts_share_a_given_rate)
     cr_expect_eq(days_between(source, CS_WAY_PAIR, "ComputerHardware of REC1"), 3650);
 }
 
+Test(ways, a_kind_reaches_its_counterparts_unless_a_name_is_more_specific)
+{
+    const struct cs_source *source = library(
+        "xprotect", "Failures={InstanceHang:{Every:7d},ServiceHang:{Every:30d},Defaults:false,"
+                    "ServiceCrash:{Every:50d},ServiceCrash of Log Server:{Every:9d},"
+                    "DiskFailure:{Every:80d}}");
+    cr_expect_eq(days_between(source, CS_WAY_GROUP, "InstanceHang of Cluster1"), 7);
+    cr_expect_eq(days_between(source, CS_WAY_GROUP, "InstanceCrash of Cluster1"), 50);
+    cr_expect_eq(days_between(source, CS_WAY_GROUP, "ReplicaDiskFailure of Cluster1"), 80);
+    cr_expect_eq(days_between(source, CS_WAY_PAIR, "ServiceHang of SQL Server"), 30);
+    cr_expect_eq(days_between(source, CS_WAY_PAIR, "ComponentCrash of Event Server"), 50);
+    cr_expect_eq(days_between(source, CS_WAY_PAIR, "ComponentCrash of Log Server"), 9);
+    cr_expect_eq(days_between(source, CS_WAY_PAIR, "Volume of Cluster2"), 80);
+    cr_expect_eq(built(source, CS_WAY_PAIR).design->n_hazards, 12, "none of a recording server");
+}
+
 Test(ways, a_service_keeps_its_rate_under_each_name)
 {
     const struct cs_source *source = library(
@@ -115,16 +131,52 @@ Test(ways, without_defaults_no_failure_is_added)
     const struct cs_source *source = library(
         "xprotect", "Failures={Defaults:false,SystemCrash:{Every:exponential(70d)}}");
     cr_expect_eq(days_between(source, CS_WAY_PAIR, "SystemCrash of Cluster2"), 70);
-    cr_expect_eq(days_between(source, CS_WAY_PAIR, "ComputerHardware of Cluster2"), 0);
+    cr_expect_eq(built(source, CS_WAY_PAIR).design->n_hazards, 2);
 }
 
-Test(ways, a_pair_is_patched_one_server_after_the_other)
+Test(ways, the_present_one_has_the_failures_and_durations_of_the_file)
+{
+    const struct cs_source *source = library("xprotect-standalone", NULL);
+    const struct cs_design *own = cs_source_design(arena, source, CS_NO_CHANGES, NULL);
+    const struct cs_design *way = built(source, CS_WAY_SINGLE).design;
+    cr_expect_eq(way->n_hazards, own->n_hazards);
+    cr_expect_eq(way->computers->timings[CS_T_COMPUTER_BOOT].dist.a,
+                 own->computers->timings[CS_T_COMPUTER_BOOT].dist.a);
+}
+
+Test(ways, what_is_given_for_the_own_kind_of_server_reaches_the_others)
+{
+    const struct cs_source *source = library("virtual-server", "Failures.HostFailure.Every=90d");
+    cr_expect_eq(days_between(source, CS_WAY_CLUSTER, "ServerHardware of SERVER"), 90);
+    cr_expect_eq(days_between(source, CS_WAY_CLUSTER, "ComputerHardware of REC1"), 3650);
+    source = library("xprotect", "Failures.ComputerHardware.Every=90d");
+    cr_expect_eq(days_between(source, CS_WAY_GROUP, "ServerHardware of Cluster1"), 3650);
+}
+
+Test(ways, a_service_is_found_under_the_name_of_its_resource)
 {
     const struct cs_source *source = library(
-        "xprotect", "Failures.Updates={\"Every\":\"28d\",\"At\":\"01:00\"}");
-    cr_expect_eq(failure(source, CS_WAY_PAIR, "ComputerUpdates of Cluster1")->time_of_day, CS_HOUR);
-    cr_expect_eq(failure(source, CS_WAY_PAIR, "ComputerUpdates of Cluster2")->time_of_day,
-                 3 * CS_HOUR);
+        "xprotect", "Failures[ServiceHang of Milestone XProtect Event Server].Every=90d");
+    cr_expect_eq(days_between(source, CS_WAY_PAIR, "ServiceHang of Event Server"), 90);
+    cr_expect_null(built(source, CS_WAY_PAIR).way.notes);
+}
+
+Test(ways, failures_that_init_has_written_are_no_failures_of_the_user)
+{
+    const struct cs_source *source = library(
+        "../../tests/formats/releases/1.2.0/campaigns/server/design", NULL);
+    const struct cs_built_way cluster = built(source, CS_WAY_CLUSTER);
+    cr_expect_null(cluster.way.notes, "%s", cluster.way.notes);
+    cr_expect_null(strstr(cluster.way.design, "Failures"));
+}
+
+Test(ways, what_an_architecture_cannot_have_is_named)
+{
+    const struct cs_source *source = library("xprotect", "Groups[2].Resources[2].StartFails=9");
+    cr_expect_not_null(strstr(built(source, CS_WAY_PAIR).way.notes, "(StartFails) are left out"));
+    cr_expect_null(built(source, CS_WAY_GROUP).way.notes);
+    source = library("xprotect", "Failures[DiskFailure of Data].Every=90d");
+    cr_expect_not_null(strstr(built(source, CS_WAY_PAIR).way.notes, "of Data\" is left out"));
 }
 
 Test(ways, rates_that_a_pair_inherits_are_carried_over)
@@ -136,7 +188,7 @@ Test(ways, rates_that_a_pair_inherits_are_carried_over)
     cr_expect_eq(failure(source, CS_WAY_VIRTUAL, "HostFailure of HOST1")->doubt, 5);
 }
 
-Test(ways, own_failures_are_translated_or_named)
+Test(ways, own_failures_follow_their_servers_or_are_named)
 {
     const struct cs_source *source = library(
         "xprotect",
@@ -147,16 +199,7 @@ Test(ways, own_failures_are_translated_or_named)
     cr_expect_not_null(strstr(built(source, CS_WAY_PAIR).way.notes, "\"Agent\" is left out"));
 }
 
-Test(ways, a_service_that_an_own_failure_ends_is_started_again)
-{
-    const struct cs_source *source = library("xprotect",
-                                             "Failures={Leak:{Every:90d,Do:[{do:KillService,"
-                                             "resource:Milestone XProtect Event Server}]}}");
-    cr_expect_eq(failure(source, CS_WAY_SINGLE, "Leak")->n_repairs, 1);
-    cr_expect_eq(failure(source, CS_WAY_GROUP, "Leak")->n_repairs, 0);
-}
-
-Test(ways, measured_start_times_reach_every_way_once)
+Test(ways, measured_start_times_reach_the_pair)
 {
     const struct cs_source *source = library(
         "hospital", "Groups[SQL Server].Resources[SQL "
@@ -165,12 +208,6 @@ Test(ways, measured_start_times_reach_every_way_once)
         &built(source, CS_WAY_PAIR).design->pair.timings[CS_T_MIRRORED_SQL_START];
     cr_expect_eq(start->dist.a, 100 * CS_SECOND);
     cr_expect_eq(start->provenance, CS_PROV_MEASURED);
-    const struct cs_built_way single = built(source, CS_WAY_SINGLE);
-    const struct cs_computer *server =
-        &single.design->computers[cs_management_computer(single.design)];
-    cr_expect_eq(server->timings[CS_T_COMPUTER_BOOT].dist.a, 160 * CS_SECOND);
-    cr_expect_eq(built(single.source, CS_WAY_CLUSTER).design->nodes[1].timings[CS_T_BOOT].dist.a,
-                 60 * CS_SECOND);
 }
 
 Test(ways, a_second_server_stands_in_the_other_room)

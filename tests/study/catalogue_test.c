@@ -140,11 +140,10 @@ Test(catalogue, has_the_failures_of_computers)
     cr_expect_eq(named(all, "Crash Server")->repair.n_steps, 0);
     cr_expect_str_eq(named(catalogue_of(GUIDE, NULL), "PullCable REC1 Public")->repair.name,
                      "PlugCable REC1 Public");
-    /* The design has processes of its own for the first two. */
     cr_expect_not(cs_failure_is_unrated(named(all, "HangService SQL Server")));
     cr_expect_not(cs_failure_is_unrated(named(all, "Crash Server")));
-    cr_expect(cs_failure_is_unrated(named(all, "KillService SQL Server")));
-    cr_expect_not(named(all, "SystemCrash of Server")->planned);
+    cr_expect_not(cs_failure_is_unrated(named(all, "KillService SQL Server")));
+    cr_expect_str_eq(named(all, "Volume of Server")->repair.name, "Undo Volume of Server");
 }
 
 Test(catalogue, an_own_process_is_the_rate_of_an_equal_fault_or_else_a_failure)

@@ -2,7 +2,61 @@
 import { mainOf } from '../design/domains';
 import { withPlaces } from '../design/edits/places';
 import { put } from '../design/edits/values';
-import { type Design, listOf, objectOf, textOf } from '../state/scenario';
+import { type Design, type Json, listOf, objectOf, textOf } from '../state/scenario';
+
+const SERVICES = ['Management Server', 'Event Server', 'Log Server', 'Data Collector'];
+const TIMES = {
+    SystemCrash: [730, ''],
+    DiskFailure: [18250, 'triangular(2h, 8h, 1d)'],
+    BadUpdate: [3650, 'triangular(30m, 2h, 8h)'],
+    ServiceHang: [1095, 'triangular(10m, 30m, 4h)'],
+    ServiceCrash: [365, ''],
+} as const;
+
+/** The failures of SQL Server's computer, and those of `services` on it. */
+function failuresOfVersion12(computer: string, services: readonly string[]): Design {
+    const entry = (kind: keyof typeof TIMES, verbs = '', component = '', remark = ''): Json => {
+        const [days, repair] = TIMES[kind];
+        const [Do, Undo] = verbs
+            .split(' ')
+            .filter(Boolean)
+            .map((verb) => [{ do: verb, ...(component && { component }), computer }]);
+        const time = (value: string, end = '') => ({
+            value,
+            provenance: 'assumed',
+            source: `our estimate: as ${kind}${end}`,
+        });
+        const Every = time(`exponential(${days}d)`, remark);
+        return put(undefined, { Do, Undo, Repair: repair ? time(repair) : undefined, Every });
+    };
+    const each = (name: string, names: readonly string[], kind: keyof typeof TIMES, verbs = '') =>
+        Object.fromEntries(names.map((one) => [`${name} of ${one}`, entry(kind, verbs, one)]));
+    const noticed = '; a person has to notice it';
+    return {
+        [`SystemCrash of ${computer}`]: entry('SystemCrash', 'Crash'),
+        [`Volume of ${computer}`]: entry('DiskFailure', 'PowerLoss PowerOn'),
+        'BadUpdate of SQL Server': entry('BadUpdate', 'KillService RepairService'),
+        'SQL Server hangs': entry('ServiceHang', 'HangService RepairService', '', noticed),
+        ...each('ComponentCrash', services, 'ServiceCrash'),
+        ...each('ServiceHang', services, 'ServiceHang', 'HangComponent RepairComponent'),
+        ...each('BadUpdate', services.slice(0, 1), 'BadUpdate', 'KillComponent Start-Service'),
+    };
+}
+
+/**
+ * Up to version 1.2, a design with SQL Server on a computer listed its failures. Their place among
+ * the members depended on the order of the form's edits, so there is a design for each place.
+ */
+export function withListedFailures(design: Design): readonly Design[] {
+    const computer = textOf(objectOf(design.SqlServer).Computer);
+    const Failures = failuresOfVersion12(computer, design.Cluster ? [] : SERVICES);
+    const members = computer ? Object.entries(design) : [];
+    return members.map((_, at) => ({
+        ...Object.fromEntries(members.slice(0, at + 1)),
+        Failures,
+        ...Object.fromEntries(members.slice(at + 1)),
+    }));
+}
 
 const AS_A_CRASH: Readonly<Record<string, string>> = {
     HangComponent: 'KillComponent',

@@ -9,7 +9,13 @@ import type { Program } from '../program/program';
 import { withChangesMade } from '../state/changes';
 import { FIRST, type Json, type Scenario, fileOf } from '../state/scenario';
 import { apply, type Difference, difference } from './difference';
-import { asOfVersion10, asOfVersion11, withPlaceholder, withSubnetsOnly } from './earlier';
+import {
+    asOfVersion10,
+    asOfVersion11,
+    withListedFailures,
+    withPlaceholder,
+    withSubnetsOnly,
+} from './earlier';
 import { pack, unpack } from './packed';
 
 /** Chat programs cut longer texts. */
@@ -52,11 +58,13 @@ async function templateOf(program: Program, options: Options, base: Base) {
 /** The template, and what it was in earlier versions. */
 function formsOf(template: Json): readonly Json[] {
     const scenario = template as unknown as Scenario;
-    const earlier = withPlaceholder(scenario.design);
-    const ofVersion11 = asOfVersion11(earlier);
-    return [scenario.design, earlier, ofVersion11, asOfVersion10(ofVersion11)].map(
-        (design) => ({ ...scenario, design }) as unknown as Json,
-    );
+    return [scenario.design, ...withListedFailures(scenario.design)]
+        .flatMap((design) => {
+            const earlier = withPlaceholder(design);
+            const ofVersion11 = asOfVersion11(earlier);
+            return [design, earlier, ofVersion11, asOfVersion10(ofVersion11)];
+        })
+        .map((design) => ({ ...scenario, design }) as unknown as Json);
 }
 
 async function encodeOn(program: Program, scenario: Scenario, base: Base): Promise<string> {

@@ -2,30 +2,36 @@
 #include <string.h>
 
 #include "models/actions/hazards.h"
-#include "models/actions/imitations.h"
-#include "models/sql/hosting.h"
 #include "scenarios/reader/dates.h"
-#include "scenarios/reader/design/server_failures.h"
 #include "scenarios/reader/scenario.h"
 #include "scenarios/reader/settings.h"
-#include "sim/base/json_writer.h"
 
 enum { CREWS_MAX = 64, CREW_SIZE_MAX = 1000, DAYS = 7, DOUBT_MAX = 100 };
 
 static const char *const weekdays[DAYS] = {"Monday", "Tuesday",  "Wednesday", "Thursday",
                                            "Friday", "Saturday", "Sunday"};
 
+/* The members of an entry in "Failures". Kinds that recover by themselves lack the last two. */
+enum member { EVERY, ON, AT, DOUBT, REPAIR, CREW, MEMBERS };
+static const char *const members[MEMBERS] = {"Every", "On", "At", "Doubt", "Repair", "Crew"};
+
+/* What "Failures" says of a default process. */
+struct given {
+    bool is_named;
+    bool has_steps;                        /* an entry with "Do" stands for it */
+    bool is_replaced;                      /* by a process of the design's own */
+    enum cs_hazard_match matches[MEMBERS]; /* of the entries whose values it has */
+};
+
 /* The failure processes while they are read. */
 struct failures {
     struct cs_scenario_reader steps; /* its design is NULL when that has mistakes */
     struct cs_reader *reader;
-    const cJSON *root;
     struct cs_name_index crews;
-    struct cs_hazard *hazards; /* the default ones, then the design's own */
+    const struct cs_hazard *defaults; /* as the table has them */
+    struct given *given;              /* by default process */
+    struct cs_hazard *hazards;        /* the default ones, then the design's own */
     int n_defaults, n_hazards;
-    int n_supplied;            /* by supplied_failures; they follow the default ones */
-    struct cs_hazard *of_kind; /* by kind: what "Failures" says of it */
-    bool *named;               /* by default process: "Failures" says something of it */
 };
 
 /* ---- Crews ---- */
@@ -172,160 +178,101 @@ static void read_times(struct failures *f, const cJSON *item, struct cs_hazard *
     }
 }
 
-/* Changes in `hazard` what `item` says and was read into `said`. */
-static void change(const cJSON *item, const struct cs_hazard *said, struct cs_hazard *hazard)
+static void take(enum member member, const struct cs_hazard *said, struct cs_hazard *hazard)
 {
-    if (cs_json_member(item, "Every") != NULL) {
+    if (member == EVERY) {
         hazard->every = said->every;
         hazard->every_between = said->every_between;
         hazard->never = said->never;
-    }
-    if (cs_json_member(item, "Repair") != NULL) {
+    } else if (member == REPAIR) {
         hazard->repair = said->repair;
         hazard->repair_between = said->repair_between;
     }
-    if (cs_json_member(item, "Crew") != NULL) {
-        hazard->crew = said->crew;
-    }
-    if (cs_json_member(item, "Doubt") != NULL) {
-        hazard->doubt = said->doubt;
-    }
-    if (cs_json_member(item, "On") != NULL) {
-        hazard->weekday = said->weekday;
-    }
-    if (cs_json_member(item, "At") != NULL) {
-        hazard->time_of_day = said->time_of_day;
-    }
+    hazard->weekday = member == ON ? said->weekday : hazard->weekday;
+    hazard->time_of_day = member == AT ? said->time_of_day : hazard->time_of_day;
+    hazard->doubt = member == DOUBT ? said->doubt : hazard->doubt;
+    hazard->crew = member == CREW ? said->crew : hazard->crew;
 }
 
-int cs_inherited_kind(const cJSON *root, const struct cs_design *design,
-                      const struct cs_hazard *hazard)
+/* Up to version 1.2, `init` wrote default times into the design. Nobody has given those. */
+static bool repeats_default(enum member member, const struct cs_hazard *said,
+                            const struct cs_hazard *usual)
 {
-    int kind = hazard->kind == CS_HZ_COMPUTER_HARDWARE  ? CS_HZ_SERVER_HARDWARE
-               : hazard->kind == CS_HZ_COMPUTER_UPDATES ? CS_HZ_UPDATES
-                                                        : CS_NONE;
-    if (kind == CS_NONE || !cs_omits_cluster(root)) {
-        return CS_NONE;
-    }
-    int computer = hazard->steps->computer;
-    bool is_node = computer == cs_management_computer(design) ||
-                   cs_pair_node_on(design, computer) != CS_NONE;
-    return is_node ? kind : CS_NONE;
+    static const char ours[] = "our estimate: ";
+    const struct cs_duration *time = member == EVERY ? &said->every : &said->repair;
+    const struct cs_dist *dist = member == EVERY ? &usual->every.dist : &usual->repair.dist;
+    const struct cs_between *range = member == EVERY ? &said->every_between : &said->repair_between;
+    return (member == EVERY || member == REPAIR) && time->provenance == CS_PROV_ASSUMED &&
+           range->to == 0 && strncmp(time->source, ours, strlen(ours)) == 0 &&
+           time->dist.family == dist->family && time->dist.a == dist->a &&
+           time->dist.b == dist->b && time->dist.c == dist->c;
 }
 
-/* A process's own kind takes precedence over the inherited one, member by member. */
-static void inherit_kinds(struct failures *f, const cJSON *all)
+/* Gives a default process the values of an entry, unless it has those of a more specific one. */
+static void apply(struct failures *f, const cJSON *item, const struct cs_hazard *said, int place,
+                  enum cs_hazard_match match)
 {
-    for (int i = 0; i < f->n_defaults; i++) {
-        struct cs_hazard *it = &f->hazards[i];
-        int kind = cs_inherited_kind(f->root, f->steps.design, it);
-        const cJSON *item = kind == CS_NONE ? NULL
-                                            : cs_json_member(all, cs_hazard_kinds[kind].name);
-        if (item != NULL) {
-            change(item, &f->of_kind[kind], it);
-            change(cs_json_member(all, cs_hazard_kinds[it->kind].name), &f->of_kind[it->kind], it);
-            f->named[i] = true;
+    struct given *given = &f->given[place];
+    struct cs_hazard *hazard = &f->hazards[place];
+    given->is_named = true;
+    if (match == CS_MATCH_NAME || (match == CS_MATCH_PART && hazard->entry == NULL)) {
+        hazard->entry = cs_keep(f->reader, item->string);
+    }
+    for (enum member i = 0; i < (hazard->n_repairs > 0 ? MEMBERS : REPAIR); i++) {
+        if (cs_json_member(item, members[i]) != NULL && match >= given->matches[i] &&
+            !repeats_default(i, said, &f->defaults[place])) {
+            given->matches[i] = match;
+            take(i, said, hazard);
         }
     }
 }
 
-/* What the program has a process for already: all of a kind (`one` false), or one by its name. */
-static void read_default(struct failures *f, const cJSON *item, int kind, bool one)
+/* Whether the kind or a counterpart of it needs a repair. */
+static bool is_repaired(int kind)
 {
-    static const char *const allowed[] = {"Every", "On", "At", "Doubt", "Repair", "Crew"};
-    bool mended = cs_repair_verb(cs_hazard_kinds[kind].strike) != CS_NONE; /* else by itself */
+    bool is = false;
+    for (const struct cs_hazard_kind *it = cs_hazard_kinds; it < cs_hazard_kinds + CS_HAZARD_KINDS;
+         it++) {
+        is = is || (it->general == cs_hazard_kinds[kind].general &&
+                    cs_repair_verb(it->strike) != CS_NONE);
+    }
+    return is;
+}
+
+/* An entry about default processes: all of a kind, or those of one part. */
+static void read_default(struct failures *f, const cJSON *item, struct cs_hazard_name name)
+{
     if (!cs_is_object(f->reader, item, "a failure")) {
         return;
     }
     struct cs_hazard said = {.crew = CS_NONE, .weekday = CS_NONE, .time_of_day = -1};
-    cs_check_members(f->reader, item, cs_hazard_kinds[kind].name, allowed, mended ? 6 : 4);
+    cs_check_members(f->reader, item, cs_hazard_kinds[name.kind].name, members,
+                     is_repaired(name.kind) ? MEMBERS : REPAIR);
     read_times(f, item, &said);
-    if (!one) {
-        f->of_kind[kind] = said;
-    }
     /* what has a date in the design strikes then */
-    bool strikes = kind == CS_HZ_PASSWORD_EXPIRY || kind == CS_HZ_CERTIFICATE_EXPIRY;
+    bool strikes = name.kind == CS_HZ_PASSWORD_EXPIRY || name.kind == CS_HZ_CERTIFICATE_EXPIRY;
     bool any = false;
     for (int i = 0; i < f->n_defaults; i++) {
-        struct cs_hazard *hazard = &f->hazards[i];
-        if (hazard->kind == kind && (!one || strcmp(hazard->name, item->string) == 0)) {
-            change(item, &said, hazard);
-            f->named[i] = true;
-            strikes = strikes || !hazard->never;
-            any = true;
+        enum cs_hazard_match match = cs_hazard_match(f->steps.design, &f->defaults[i], name);
+        if (match != CS_MATCH_NONE) {
+            apply(f, item, &said, i, match);
+            strikes = strikes || !f->hazards[i].never || !f->defaults[i].never;
+            any = any || f->defaults[i].kind == name.kind || cs_hazard_kinds[name.kind].never;
         }
     }
     if (any && !strikes && cs_json_member(item, "Every") == NULL &&
         cs_json_member(item, "Repair") == NULL) {
         cs_missing(f->reader, item, "Every",
                    "the mean time between failures: by default, %s never occurs",
-                   cs_hazard_kinds[kind].name);
+                   cs_hazard_kinds[name.kind].name);
     }
 }
+
+/* ---- Entries with steps ---- */
 
 static int steps_in(const cJSON *list)
 {
     return cJSON_IsArray(list) ? cJSON_GetArraySize(list) : 0;
-}
-
-/* Until version 1.1, `init` wrote the hang of a service on a single server as a crash that a
- * person repairs. Monitoring would never end it. */
-static void restore_hang(const struct cs_design *design, const struct cs_hazard *hazard,
-                         struct cs_action_spec *steps)
-{
-    if (design != NULL && hazard->name != NULL && hazard->n_strikes == 1 &&
-        hazard->n_repairs == 1 && steps[0].verb == CS_V_KILL_COMPONENT &&
-        steps[1].verb == CS_V_START_SERVICE && steps[0].component != CS_NONE &&
-        steps[0].component == steps[1].component &&
-        cs_component_can_hang(design, steps[0].component) &&
-        cs_hazard_kind_title(hazard) == cs_hazard_kinds[CS_HZ_SERVICE_HANG].title) {
-        steps[0].verb = CS_V_HANG_COMPONENT;
-        steps[1].verb = CS_V_REPAIR_COMPONENT;
-    }
-}
-
-/* Until version 1.1, `init` wrote a faulty update of SQL Server outside the cluster as a power loss
- * of its computer, and examples its hang. That is a server failure, which other remedies end. */
-static void restore_sql_fault(const struct cs_design *design, const struct cs_hazard *hazard,
-                              struct cs_action_spec *steps)
-{
-    static const char *const hangs[] = {"SQL Server hangs", "ServiceHang of SQL Server"};
-    if (design == NULL || hazard->name == NULL || hazard->n_strikes != 1 ||
-        hazard->n_repairs != 1 || steps[0].verb != CS_V_POWER_LOSS ||
-        steps[1].verb != CS_V_POWER_ON || !cs_sql_runs_on(design, steps[0].computer) ||
-        steps[1].computer != steps[0].computer) {
-        return;
-    }
-    bool is_hang = cs_is_one_of(hazard->name, hangs, CS_LEN(hangs));
-    if (is_hang || strcmp(hazard->name, "BadUpdate of SQL Server") == 0) {
-        steps[0].verb = is_hang ? CS_V_HANG_SERVICE : CS_V_KILL_SERVICE;
-        steps[1].verb = CS_V_REPAIR_SERVICE;
-    }
-}
-
-enum { PAIR_UPDATE_STEPS = 3 };
-
-/* A faulty update is written as the end of a process, which a pair would simply restart. There it
- * also keeps the services from starting (M39), until a person rolls it back and starts the nodes.
- */
-static void extend_pair_update(const struct cs_design *design, struct cs_hazard *hazard,
-                               struct cs_action_spec *steps)
-{
-    if (design == NULL || hazard->n_strikes != 1 || hazard->n_repairs != 1 ||
-        cs_imitation_of(hazard->name, steps) != CS_IMITATES_UPDATE ||
-        !(steps->component == CS_NONE ? cs_pair_has_sql(design)
-                                      : cs_pair_runs(design, steps->component))) {
-        return;
-    }
-    static const enum cs_verb_id verbs[PAIR_UPDATE_STEPS] = {
-        CS_V_BREAK_PAIR_START, CS_V_REPAIR_PAIR_START, CS_V_START_PAIR_NODE};
-    steps[1 + PAIR_UPDATE_STEPS] = steps[1];
-    for (int i = 0; i < PAIR_UPDATE_STEPS; i++) {
-        steps[1 + i] = cs_no_action();
-        steps[1 + i].verb = verbs[i];
-    }
-    hazard->n_strikes = 2;
-    hazard->n_repairs = PAIR_UPDATE_STEPS;
 }
 
 /* "Do" and "Undo" of a process of the design's own. */
@@ -333,7 +280,7 @@ static void read_steps(struct failures *f, const cJSON *item, struct cs_hazard *
 {
     const cJSON *strikes = cs_json_member(item, "Do");
     const cJSON *repairs = cs_json_member(item, "Undo");
-    size_t room = (size_t)steps_in(strikes) + (size_t)steps_in(repairs) + PAIR_UPDATE_STEPS;
+    size_t room = (size_t)steps_in(strikes) + (size_t)steps_in(repairs) + 1;
     struct cs_action_spec *steps = CS_NEW_ARRAY(f->reader->arena, struct cs_action_spec, room);
     hazard->steps = steps;
     if (cs_is_list(f->reader, strikes, "actions")) {
@@ -346,9 +293,52 @@ static void read_steps(struct failures *f, const cJSON *item, struct cs_hazard *
     if (cJSON_IsArray(strikes) && hazard->n_strikes == 0) {
         cs_error(f->reader, strikes, "\"Do\" is empty. Add at least one action.");
     }
-    restore_hang(f->steps.design, hazard, steps);
-    restore_sql_fault(f->steps.design, hazard, steps);
-    extend_pair_update(f->steps.design, hazard, steps);
+}
+
+/* Whether one plain fault and its repair are all that `own` does, and that fault is the one of
+ * `usual`. With `or_earlier`: or the one that `init` wrote for it up to version 1.1. */
+static bool does_the_same(const struct cs_hazard *own, const struct cs_hazard *usual,
+                          bool or_earlier)
+{
+    static const enum cs_verb_id earlier[][2] = {{CS_V_CRASH, CS_V_RESTART_COMPUTER},
+                                                 {CS_V_HANG_COMPONENT, CS_V_KILL_COMPONENT},
+                                                 {CS_V_HANG_SERVICE, CS_V_POWER_LOSS},
+                                                 {CS_V_KILL_SERVICE, CS_V_POWER_LOSS}};
+    const struct cs_action_spec *a = own->steps, *b = usual->steps;
+    if (own->n_strikes != 1 || own->n_repairs != (usual->n_repairs > 0) || a->delay != 0 ||
+        a[own->n_repairs].delay != 0 || a->chance_ppm != b->chance_ppm) {
+        return false;
+    }
+    bool same = a->verb == b->verb;
+    for (size_t i = 0; or_earlier && i < CS_LEN(earlier); i++) {
+        same = same || (b->verb == earlier[i][0] && a->verb == earlier[i][1]);
+    }
+    return same && a->component == b->component && a->node == b->node && a->network == b->network &&
+           (a->component != CS_NONE || a->computer == b->computer);
+}
+
+/* Earlier versions had no default failures for a server outside the cluster, so designs define
+ * them. None counts twice: such an entry only gives its values to the default process, or else it
+ * replaces that. Returns whether `own` remains a process. */
+static bool meet_default(struct failures *f, const cJSON *item, const struct cs_hazard *own)
+{
+    const struct cs_hazard_name name = cs_hazard_name_read(own->name);
+    for (int i = 0; i < f->n_defaults; i++) {
+        const struct cs_hazard *usual = &f->defaults[i];
+        if (!cs_hazard_is_outside(usual) || f->given[i].has_steps) {
+            continue;
+        }
+        bool is_named = cs_hazard_match(f->steps.design, usual, name) == CS_MATCH_NAME;
+        if (cs_hazard_kind(own) == usual->kind && does_the_same(own, usual, true)) {
+            f->given[i].has_steps = true;
+            f->hazards[i].name = is_named ? usual->name : own->name;
+            apply(f, item, own, i, CS_MATCH_NAME);
+            return false;
+        }
+        f->given[i].is_replaced |= is_named || (usual->kind == CS_HZ_SERVICE_HANG &&
+                                                does_the_same(own, usual, false));
+    }
+    return true;
 }
 
 static void read_own(struct failures *f, const cJSON *item)
@@ -359,9 +349,8 @@ static void read_own(struct failures *f, const cJSON *item)
     *hazard = (struct cs_hazard){
         .kind = CS_NONE, .crew = CS_NONE, .weekday = CS_NONE, .time_of_day = -1};
     bool mended = cs_json_member(item, "Undo") != NULL;
-    if (cs_read_key(f->reader, item, &hazard->name)) {
-        f->n_hazards++;
-    }
+    bool has_name = cs_read_key(f->reader, item, &hazard->name);
+    hazard->entry = hazard->name;
     cs_check_members(f->reader, item, "a failure", allowed, CS_LEN(allowed));
     read_times(f, item, hazard);
     read_steps(f, item, hazard);
@@ -383,40 +372,10 @@ static void read_own(struct failures *f, const cJSON *item)
                             of_repairs[i]);
         }
     }
+    f->n_hazards += has_name && meet_default(f, item, hazard);
 }
 
 /* ---- All of them ---- */
-
-static int kind_named(const char *name)
-{
-    for (int kind = 0; kind < CS_HAZARD_KINDS; kind++) {
-        if (strcmp(cs_hazard_kinds[kind].name, name) == 0) {
-            return kind;
-        }
-    }
-    return CS_NONE;
-}
-
-/* The kind of the default process of this name; CS_NONE. Without a design its kind alone counts,
- * unless it has steps: then it may be the design's own. */
-static int kind_of_process(const struct failures *f, const cJSON *item)
-{
-    const char *name = item->string;
-    bool guesses = f->steps.design == NULL && cs_json_member(item, "Do") == NULL;
-    for (int i = 0; i < f->n_defaults; i++) {
-        if (strcmp(f->hazards[i].name, name) == 0) {
-            return f->hazards[i].kind;
-        }
-    }
-    for (int kind = 0; kind < CS_HAZARD_KINDS && guesses; kind++) {
-        size_t length = strlen(cs_hazard_kinds[kind].name);
-        if (strncmp(cs_hazard_kinds[kind].name, name, length) == 0 &&
-            strncmp(name + length, " of ", 4) == 0) {
-            return kind;
-        }
-    }
-    return CS_NONE;
-}
 
 static void unknown_process(struct failures *f, const cJSON *item)
 {
@@ -427,7 +386,7 @@ static void unknown_process(struct failures *f, const cJSON *item)
         names[count++] = cs_hazard_kinds[kind].name;
     }
     for (int i = 0; i < f->n_defaults; i++) {
-        if (kind_named(f->hazards[i].name) == CS_NONE) {
+        if (f->defaults[i].target != NULL) {
             names[count++] = f->hazards[i].name;
         }
     }
@@ -445,195 +404,81 @@ static void unknown_process(struct failures *f, const cJSON *item)
         count > CS_HAZARD_KINDS ? names[CS_HAZARD_KINDS] : "ServerHardware of N1");
 }
 
-/* Reads `item` as a change of the supplied process of its name. False if there is none. */
-static bool read_supplied(struct failures *f, const cJSON *item)
+/* Whether the entry is about default processes. Without a design, its name alone tells. */
+static bool is_about_defaults(const struct failures *f, const cJSON *item,
+                              struct cs_hazard_name name)
 {
-    static const char *const allowed[] = {"Every", "On", "At", "Doubt", "Repair", "Crew"};
-    for (int i = f->n_defaults; i < f->n_defaults + f->n_supplied; i++) {
-        struct cs_hazard *hazard = &f->hazards[i];
-        struct cs_hazard said = {.crew = CS_NONE, .weekday = CS_NONE, .time_of_day = -1};
-        if (strcmp(hazard->name, item->string) != 0) {
-            continue;
-        }
-        if (cs_is_object(f->reader, item, "a failure")) {
-            cs_check_members(f->reader, item, "a failure", allowed, hazard->n_repairs > 0 ? 6 : 4);
-            read_times(f, item, &said);
-            change(item, &said, hazard);
-        }
-        return true;
+    bool has_steps = cs_json_member(item, "Do") != NULL;
+    if (name.kind == CS_NONE || name.part == NULL) {
+        /* A design of version 1.2 may have called a failure of its own "Volume". */
+        return name.kind != CS_NONE && !(has_steps && name.kind == CS_HZ_VOLUME);
     }
-    /* After an error nothing is supplied, and this one is named after no kind. */
-    return f->steps.design == NULL &&
-           strncmp(item->string, "Volume of ", strlen("Volume of ")) == 0;
+    bool is = f->steps.design == NULL && !has_steps;
+    for (const struct cs_hazard *it = f->defaults; !is && it < f->defaults + f->n_defaults; it++) {
+        enum cs_hazard_match match = cs_hazard_match(f->steps.design, it, name);
+        is = has_steps ? strcmp(it->name, item->string) == 0 && !cs_hazard_is_outside(it)
+                       : match != CS_MATCH_NONE;
+    }
+    return is;
 }
 
 /* Kinds are read before single processes, whatever their order in the file. */
-static void read_processes(struct failures *f, const cJSON *all)
+static void read_entries(struct failures *f, const cJSON *all, bool of_kinds)
 {
     for (const cJSON *item = all->child; item != NULL; item = item->next) {
-        int kind = kind_named(item->string);
-        if (kind != CS_NONE) {
-            read_default(f, item, kind, false);
+        const struct cs_hazard_name name = cs_hazard_name_read(item->string);
+        if ((name.kind != CS_NONE && name.part == NULL) != of_kinds ||
+            strcmp(item->string, "Defaults") == 0 || strcmp(item->string, "Description") == 0) {
+            continue;
         }
-    }
-    inherit_kinds(f, all);
-    for (const cJSON *item = all->child; item != NULL; item = item->next) {
-        bool known = kind_named(item->string) != CS_NONE || strcmp(item->string, "Defaults") == 0 ||
-                     strcmp(item->string, "Description") == 0;
-        int kind = known ? CS_NONE : kind_of_process(f, item);
-        if (kind != CS_NONE) {
-            read_default(f, item, kind, true);
-        } else if (!known && cs_json_member(item, "Do") != NULL) {
+        if (is_about_defaults(f, item, name)) {
+            read_default(f, item, name);
+        } else if (cs_json_member(item, "Do") != NULL) {
             read_own(f, item);
-        } else if (!known && !read_supplied(f, item)) {
+        } else {
             unknown_process(f, item);
         }
     }
 }
 
-/* A time that is "as ServiceHang" changes with that kind; that of a crash with its own, too. */
-static void follow_kinds(struct failures *f, const cJSON *all)
-{
-    for (const cJSON *item = all->child; item != NULL; item = item->next) {
-        int kind = kind_named(item->string);
-        for (int i = 0; kind != CS_NONE && i < f->n_hazards; i++) {
-            struct cs_hazard *it = &f->hazards[i];
-            const struct cs_hazard *said = &f->of_kind[kind];
-            if (cs_json_member(item, "Every") != NULL &&
-                (cs_is_time_of_kind(it->every.source, item->string) ||
-                 (it->kind == kind && cs_is_time_of_kind(it->every.source, "ServiceCrash")))) {
-                it->every = said->every;
-                it->every_between = said->every_between;
-                it->never = said->never;
-            }
-            if (cs_json_member(item, "Repair") != NULL &&
-                cs_is_time_of_kind(it->repair.source, item->string)) {
-                it->repair = said->repair;
-                it->repair_between = said->repair_between;
-            }
-        }
-    }
-}
-
 /* "Defaults": false leaves only those that are named. */
-static void leave_out_defaults(struct failures *f)
+static void leave_out(struct failures *f, bool keeps_defaults)
 {
     int kept = 0;
     for (int i = 0; i < f->n_hazards; i++) {
-        if (i >= f->n_defaults || f->named[i]) {
+        if (i >= f->n_defaults ||
+            (!f->given[i].is_replaced && (keeps_defaults || f->given[i].is_named))) {
             f->hazards[kept++] = f->hazards[i];
         }
     }
     f->n_hazards = kept;
 }
 
-bool cs_defines_failure(const cJSON *own, const cJSON *failure)
-{
-    const cJSON *does = cs_json_member(failure, "Do");
-    const char *verb = cs_text_at(cs_json_member(cJSON_GetArrayItem(does, 0), "do"));
-    bool is_hang = cs_is_verb(verb, CS_V_HANG_SERVICE) || cs_is_verb(verb, CS_V_HANG_COMPONENT);
-    size_t kind = is_hang ? 0 : strcspn(failure->string, " ");
-    for (const cJSON *item = own == NULL ? NULL : own->child; item != NULL; item = item->next) {
-        const cJSON *steps = cs_json_member(item, "Do");
-        if (steps != NULL && (strcmp(item->string, failure->string) == 0 ||
-                              (strncmp(item->string, failure->string, kind) == 0 &&
-                               cJSON_Compare(steps, does, true)))) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* The network of the computer; NULL if it has none, or one with several switches. */
-static const char *single_link_of(const struct cs_design *design, int computer)
-{
-    int network = design->computers[computer].network;
-    int first = 0;
-    return network == CS_NONE || cs_network_switches(design, network, &first) > 1
-               ? NULL
-               : design->networks[network].name;
-}
-
-/* What `init` would write for the servers of a design without a cluster, but for the failures that
- * `own` defines. The caller deletes it. */
-static cJSON *supplied_failures(const struct cs_design *design, const cJSON *own)
-{
-    struct cs_text text = {0};
-    cs_text_puts(&text, "{");
-    for (int k = 0; k < design->n_computers; k++) {
-        const char *computer = design->computers[k].name;
-        const char *names[CS_COMPONENT_TYPES] = {0};
-        for (int i = 0; i < design->n_components; i++) {
-            if (design->components[i].computer == k) {
-                names[design->components[i].type] = design->components[i].name;
-            }
-        }
-        bool has_sql = cs_sql_computer(design) == k;
-        if (has_sql || names[CS_C_MANAGEMENT_SERVER] != NULL ||
-            cs_pair_node_on(design, k) != CS_NONE) {
-            cs_put_machine_failures(&text, computer);
-            if (design->pair.present) {
-                cs_put_further_failures(&text, computer, single_link_of(design, k), has_sql, names);
-            }
-        }
-        if (has_sql) {
-            cs_put_sql_server_failures(&text, computer);
-        }
-        cs_put_service_failures(&text, computer, names);
-    }
-    cs_text_puts(&text, "}");
-    cJSON *all = cJSON_Parse(text.bytes);
-    cs_text_free(&text);
-    for (cJSON *item = all == NULL ? NULL : all->child, *next; item != NULL; item = next) {
-        next = item->next;
-        if (cs_defines_failure(own, item)) {
-            cJSON_Delete(cJSON_DetachItemViaPointer(all, item));
-        }
-    }
-    return all;
-}
-
 void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct cs_design *design)
 {
-    struct failures f = {
-        .reader = reader, .root = root, .steps = {.reader = reader, .design = design}};
+    struct failures f = {.reader = reader, .steps = {.reader = reader, .design = design}};
     const cJSON *all = cs_json_member(root, "Failures");
     read_crews(&f, root, design);
     read_reaction(reader, cs_json_member(root, "OperatorReaction"), design);
-    if (all != NULL && !cs_is_object(reader, all, "\"Failures\"")) {
+    if (all == NULL || !cs_is_object(reader, all, "\"Failures\"")) {
         return;
     }
-    bool supplies = design != NULL && cs_omits_cluster(root) &&
-                    !cJSON_IsFalse(cs_json_member(all, "Defaults"));
-    cJSON *supplied = supplies ? supplied_failures(design, all) : NULL;
-    if (all == NULL && supplied == NULL) {
-        return;
-    }
-    int room = cJSON_GetArraySize(all) + cJSON_GetArraySize(supplied);
     if (design != NULL) {
         cs_design_names_init(&f.steps.names, reader->arena, design);
         f.n_defaults = f.n_hazards = design->n_hazards;
     }
-    f.of_kind = CS_NEW_ARRAY(reader->arena, struct cs_hazard, CS_HAZARD_KINDS);
-    f.named = CS_NEW_ARRAY(reader->arena, bool, (size_t)f.n_defaults + 1);
-    f.hazards = CS_NEW_ARRAY(reader->arena, struct cs_hazard, (size_t)(f.n_defaults + room) + 1);
+    size_t room = (size_t)f.n_defaults + (size_t)cJSON_GetArraySize(all) + 1;
+    f.given = CS_NEW_ARRAY(reader->arena, struct given, (size_t)f.n_defaults + 1);
+    f.defaults = f.hazards = CS_NEW_ARRAY(reader->arena, struct cs_hazard, room);
     if (f.n_defaults > 0) {
-        memcpy(f.hazards, design->hazards, (size_t)f.n_defaults * sizeof *f.hazards);
+        f.defaults = design->hazards;
+        memcpy(f.hazards, f.defaults, (size_t)f.n_defaults * sizeof *f.hazards);
     }
-    if (supplied != NULL) {
-        read_processes(&f, supplied);
-        f.n_supplied = f.n_hazards - f.n_defaults;
-        cJSON_Delete(supplied);
-    }
-    if (all != NULL) {
-        read_processes(&f, all);
-        follow_kinds(&f, all);
-    }
+    read_entries(&f, all, true);
+    read_entries(&f, all, false);
     const cJSON *defaults = cs_json_member(all, "Defaults");
     bool wanted = true;
-    if (defaults != NULL && cs_read_bool(reader, defaults, &wanted) && !wanted) {
-        leave_out_defaults(&f);
-    }
+    leave_out(&f, defaults == NULL || !cs_read_bool(reader, defaults, &wanted) || wanted);
     if (design != NULL) {
         design->hazards = f.hazards;
         design->n_hazards = f.n_hazards;

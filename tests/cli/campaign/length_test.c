@@ -19,10 +19,10 @@ Test(length, a_precise_answer_takes_fewer_years_than_a_close_verdict)
     expect(INIT "@ campaign d.json --target 'Log in=99%'" YEARS
                 "close=$(@ campaign d.json --json | jq '.services[] | select(.id == "
                 "\"client/Log in\") | .availability.value * 1e6 | round / 1e4'); "
-                "@ campaign d.json --target \"Log in=$close%\"" YEARS
+                "@ campaign d.json --target \"Log in=$close%\" --json | jq '.years > 4000'; "
                 "@ campaign d.json --target 'Log in=2d'" YEARS
                 "@ campaign d.json --years 2000" YEARS ":",
-           "1000\n10000\n10000\n2000\n");
+           "1000\ntrue\n10000\n2000\n");
 }
 
 Test(length, parts_and_checkpoints_have_the_years_of_one_process)

@@ -27,17 +27,13 @@ export function sqlRole(design: Design): JsonObject | undefined {
     return sqlRoles(design)[0];
 }
 
-/** `model` says how the computer fails, if it has one. */
-function withSqlOutside(design: Design, model: Design): Design {
+function withSqlOutside(design: Design): Design {
     const roles = sqlRoles(design);
     const disks = roles
         .flatMap(({ Resources }) => listOf(Resources))
         .flatMap(({ Disk }) => (Disk === undefined ? [] : [Disk]));
     const sql = objectOf(design.SqlServer);
     const name = unused(design, (number) => `SQL${number}`);
-    const rates = objectOf(model.SqlServer).Computer ? model.Failures : undefined;
-    const failures = JSON.stringify(rates ?? {}).replaceAll('SQL1', name);
-    const all = { ...(JSON.parse(failures) as JsonObject), ...objectOf(design.Failures) };
     const services = listOf(design.ClusterServices).filter(
         ({ Application }) => Application !== 'SQL Server',
     );
@@ -51,7 +47,6 @@ function withSqlOutside(design: Design, model: Design): Design {
             Databases: listOf(sql.Databases).map((one) => put(one, { Disk: undefined })),
         }),
         ClusterServices: services.length ? services : undefined,
-        Failures: Object.keys(all).length ? all : undefined,
     });
     return disks.length ? withoutDisks(next, disks) : next;
 }
@@ -97,7 +92,7 @@ function withAvailabilityGroup(design: Design, model: Design): Design {
 
 /** `model` is a design of `init` that has SQL Server in that place. */
 export function withSql(design: Design, place: string, model: Design): Design {
-    const outside = objectOf(design.SqlServer).Computer ? design : withSqlOutside(design, model);
+    const outside = objectOf(design.SqlServer).Computer ? design : withSqlOutside(design);
     if (place === 'outside') {
         return outside;
     }

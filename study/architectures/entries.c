@@ -1,0 +1,139 @@
+/* A converted design keeps the user's "Failures", but for entries that name a part which it lacks.
+ */
+#include <string.h>
+
+#include "study/architectures/sketch.h"
+
+/* ---- Names that hold in every architecture ---- */
+
+/* Copies the members of an entry, which may be NULL, into the one of this name. */
+static void merge(struct cs_sketch *sketch, cJSON *all, const char *name, const cJSON *entry,
+                  bool overwrites)
+{
+    if (entry != NULL && cs_json_member(all, name) == NULL) {
+        cs_sketch_put(sketch, all, name, cs_sketch_value(sketch, "{}"));
+    }
+    for (const cJSON *it = entry == NULL ? NULL : entry->child; it != NULL; it = it->next) {
+        if (overwrites || cs_json_member(cs_json_member(all, name), it->string) == NULL) {
+            cs_sketch_copy(sketch, cs_json_member(all, name), it->string, it);
+        }
+    }
+}
+
+static bool strikes_first_server(const struct cs_sketch *sketch, const struct cs_action_spec *step)
+{
+    int first = sketch->slots[0].machine;
+    return step->domain != CS_NONE
+               ? step->domain == cs_machine_domain(sketch->from, first)
+               : first == (step->computer == CS_NONE ? step->node
+                                                     : sketch->from->n_nodes + step->computer);
+}
+
+/* Removes a time that the process didn't take from its entry. */
+static void remove_default(cJSON *entry, const char *key, const struct cs_duration *time)
+{
+    const cJSON *source = cs_json_member(cs_json_member(entry, key), "source");
+    if (source != NULL && strcmp(cs_text_at(source), time->source) != 0) {
+        cs_sketch_remove(entry, key);
+    }
+}
+
+/* What is given for the original's own server or service also applies to its counterparts: the
+ * HostFailure of a virtual server is the ServerHardware of two nodes. */
+static void generalize(struct cs_sketch *sketch, cJSON *all, const struct cs_hazard *hazard)
+{
+    const struct cs_hazard_kind *kind = &cs_hazard_kinds[hazard->kind];
+    const char *general = cs_hazard_kinds[kind->general].name;
+    const char *service = cs_hazard_service(sketch->from, hazard);
+    const char *name = service == NULL
+                           ? general
+                           : cs_arena_printf(sketch->arena, "%s of %s", general, service);
+    if (kind->general != hazard->kind &&
+        (service != NULL ||
+         (hazard->steps->component == CS_NONE && strikes_first_server(sketch, hazard->steps)))) {
+        merge(sketch, all, name, cs_json_member(all, kind->name), service == NULL);
+    }
+    cJSON *entry = hazard->entry == NULL ? NULL : cs_json_member(all, hazard->entry);
+    if (entry == NULL || kind->of == CS_PT_ENGINE) {
+        return;
+    }
+    cs_sketch_remove(entry, "Do Undo");
+    remove_default(entry, "Every", &hazard->every);
+    remove_default(entry, "Repair", &hazard->repair);
+    if (service != NULL && strcmp(name, hazard->entry) != 0) {
+        merge(sketch, all, name, entry, true);
+        cs_sketch_put(sketch, all, hazard->entry, NULL);
+    }
+}
+
+/* ---- Entries that stay ---- */
+
+/* The steps name a server as the node or computer that it is now. Those on a server that the
+ * architecture doesn't have are dropped. */
+static void follow_servers(struct cs_sketch *sketch, cJSON *steps, const struct cs_action_spec *was)
+{
+    for (cJSON *step = steps == NULL ? NULL : steps->child, *next; step != NULL;
+         step = next, was++) {
+        int machine = was->computer != CS_NONE ? sketch->from->n_nodes + was->computer : was->node;
+        next = step->next;
+        if (sketch->keeps_cluster || !cs_is_central_machine(sketch->from, machine)) {
+            continue;
+        }
+        int slot = machine == sketch->slots[1].machine;
+        if (machine != sketch->slots[slot].machine || (slot == 1 && sketch->way < CS_WAY_PAIR)) {
+            cJSON_Delete(cJSON_DetachItemViaPointer(steps, step));
+            continue;
+        }
+        cs_sketch_remove(step, "computer node");
+        cs_sketch_text(sketch, step, cs_is_clustered(sketch->way) ? "node" : "computer",
+                       sketch->slots[slot].name);
+    }
+}
+
+static bool fits(const struct cs_design *design, const char *entry)
+{
+    const struct cs_hazard_name name = cs_hazard_name_read(entry);
+    bool does = name.part == NULL;
+    for (int i = 0; !does && i < design->n_hazards; i++) {
+        does = cs_hazard_match(design, &design->hazards[i], name) != CS_MATCH_NONE;
+    }
+    return does;
+}
+
+void cs_sketch_keep_failures(struct cs_sketch *sketch)
+{
+    const struct cs_design *from = sketch->from;
+    if (cs_json_member(sketch->root, "Failures") == NULL) {
+        return;
+    }
+    cJSON *all = cs_json_copy(sketch->json, cs_json_member(sketch->root, "Failures"));
+    cs_sketch_remove(sketch->root, "Failures");
+    const struct cs_design *plain = cs_sketch_load(sketch).design;
+    if (plain == NULL) {
+        return;
+    }
+    for (const struct cs_hazard *it = from->hazards; it < from->hazards + from->n_hazards; it++) {
+        if (it->kind != CS_NONE) {
+            generalize(sketch, all, it);
+        } else {
+            cJSON *own = cs_json_member(all, it->entry);
+            follow_servers(sketch, cs_json_member(own, "Do"), it->steps);
+            follow_servers(sketch, cs_json_member(own, "Undo"), it->steps + it->n_strikes);
+        }
+    }
+    const bool only_named = cJSON_IsFalse(cs_json_member(all, "Defaults"));
+    cJSON *kept = cs_sketch_value(sketch, "{}");
+    cs_sketch_put(sketch, sketch->root, "Failures", kept);
+    for (const cJSON *it = all->child; it != NULL; it = it->next) {
+        if (cJSON_IsObject(it) && it->child == NULL && !only_named) {
+            continue;
+        }
+        cs_sketch_copy(sketch, kept, it->string, it);
+        if (cs_json_member(it, "Do") != NULL ? cs_sketch_load(sketch).design == NULL
+                                             : !fits(plain, it->string)) {
+            cs_sketch_put(sketch, kept, it->string, NULL);
+            cs_sketch_note(sketch, CS_T_WAYS_FAILURE_LEFT, it->string);
+        }
+    }
+    cs_sketch_remove(sketch->root, kept->child == NULL ? "Failures" : "");
+}
