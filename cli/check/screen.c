@@ -137,9 +137,10 @@ static void print_review(struct cs_paper *paper, const struct screen *screen)
         cs_paper_text(paper, 0, CS_INK_DOUBT, summary->unknown);
     }
     cs_paper_text(paper, 0, CS_INK_PLAIN,
-                  cs_arena_printf(screen->arena,
-                                  "Checks: %zu passed, %zu not applicable. Assumed values: %zu",
-                                  review->passed, review->not_applicable, review->n_assumed));
+                  cs_arena_printf(
+                      screen->arena,
+                      "Checks: %zu passed. Load and retention are not checked. Assumed values: %zu",
+                      review->passed, review->n_assumed));
 }
 
 /* Prints the counts of the `most` worst files. */
