@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "cli/library.h"
+#include "study/architectures/build.h"
 
 enum { ON_SCREEN = 2 }; /* warnings on a first screen */
 
@@ -61,6 +62,28 @@ void cs_warnings_note(const struct cs_diags *diags)
     const struct cs_warnings warnings = cs_warnings_of(diags->arena, diags);
     for (size_t i = 0; i < warnings.count; i++) {
         cs_warnings_add(warnings.list[i]);
+    }
+}
+
+void cs_warnings_forget_used(struct cs_arena *arena, const struct cs_source *source)
+{
+    struct cs_diags diags;
+    cs_diags_init(&diags, arena);
+    if (noted.count == 0 || cs_source_design(arena, source, CS_NO_CHANGES, &diags) == NULL) {
+        return;
+    }
+    const struct cs_warnings all = cs_warnings_of(arena, &diags);
+    for (size_t i = 0; i < diags.n_warnings && i < CS_DIAGS_KEPT; i++) {
+        const char *name = diags.warnings[i].unused;
+        if (name == NULL || !cs_any_way_uses(arena, source, name)) {
+            continue;
+        }
+        size_t kept = 0;
+        for (size_t k = 0; k < noted.count; k++) {
+            noted.list[kept] = noted.list[k];
+            kept += strcmp(noted.list[k], all.list[i]) != 0;
+        }
+        noted.count = kept;
     }
 }
 

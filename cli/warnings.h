@@ -7,6 +7,7 @@
 #define CS_CLI_WARNINGS_H
 
 #include "cli/cli.h"
+#include "scenarios/reader/source.h"
 
 /* Lines such as "FILE:LINE:COLUMN: PATH: MESSAGE". */
 struct cs_warnings {
@@ -25,6 +26,10 @@ size_t cs_warnings_count(void);
 
 /* Notes the warnings of a load. */
 void cs_warnings_note(const struct cs_diags *diags);
+
+/* Forgets the warnings about values that have no effect in the source's design, but have one in
+ * another architecture. The design must have an architecture. */
+void cs_warnings_forget_used(struct cs_arena *arena, const struct cs_source *source);
 
 /* The warning about the scenario's expectation with this place, as a line in `arena`; else NULL. A
  * target that was not tested has one if the scenario's own file sets it. */

@@ -9,6 +9,7 @@
 #include "cli/paths.h"
 #include "cli/require_targets.h"
 #include "cli/system/os.h"
+#include "cli/warnings.h"
 #include "reports/campaigns/architectures/words.h"
 #include "study/architectures/comparison.h"
 
@@ -136,6 +137,7 @@ int cs_compare_architectures(const struct cs_args *args, struct cs_plan_of_years
     if (status != CS_EXIT_HELD) {
         return status;
     }
+    cs_warnings_forget_used(arena, source);
     plan->is_fitted = !cs_args_has(args, "years") && !plan->is_open_ended;
     struct cs_upgrade_wishes wishes = {0};
     wishes.forbidden = cs_args_values(args, "forbid", &wishes.n_forbidden);

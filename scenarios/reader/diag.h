@@ -19,6 +19,7 @@ struct cs_diag {
     const char *message;   /* whole sentences: what is wrong, then what to do */
     const char *mistake;   /* errors with the same text here are one mistake; NULL: an own one */
     bool is_slip;          /* says what was meant: shown instead of others of the mistake */
+    const char *unused;    /* of a warning that a value has no effect: the name of that; NULL */
     unsigned repeated;     /* how often it occurred again */
 };
 

@@ -287,6 +287,14 @@ static void carry_member(struct carrying *c, const struct cs_hazard *hazards, in
     }
 }
 
+/* Whether no part of its kind is left, so that the entry of the kind would get a warning. */
+static bool has_gone_into_whole(const struct carrying *c, const struct cs_hazard *part)
+{
+    struct cs_whole wholes[CS_WHOLES_MOST];
+    return cs_wholes_of(c->quiet.arena, c->before, part, wholes) > 0 &&
+           first_of(c->after, part->kind) == NULL;
+}
+
 static void carry(struct carrying *c)
 {
     const struct cs_hazard *end = c->after->hazards + c->after->n_hazards;
@@ -313,6 +321,9 @@ static void carry(struct carrying *c)
         if (it->target != NULL && cs_is_whole_or_part(it->kind) &&
             entry(c->given, it->name) != NULL && named(c->after, it->name) == NULL) {
             cJSON_DeleteItemFromObjectCaseSensitive(c->failures, it->name);
+        }
+        if (has_gone_into_whole(c, it)) {
+            cJSON_DeleteItemFromObjectCaseSensitive(c->failures, cs_hazard_kinds[it->kind].name);
         }
     }
 }

@@ -155,18 +155,35 @@ void cs_error_at_key(struct cs_reader *reader, const cJSON *item, const char *me
     va_end(values);
 }
 
-void cs_warn(struct cs_reader *reader, const cJSON *item, const char *message, ...)
+static void warn(struct cs_reader *reader, const cJSON *item, const char *message,
+                 const char *unused)
 {
     struct cs_place place = cs_json_place(reader->json, item);
-    va_list values;
-    va_start(values, message);
     const struct cs_diag warning = {.file = place.file,
                                     .line = place.line,
                                     .column = place.column,
                                     .path = cs_json_path(reader->json, reader->arena, item),
-                                    .message = filled(reader, message, values)};
-    va_end(values);
+                                    .message = message,
+                                    .unused = unused};
     cs_diags_warn(reader->diags, &warning);
+}
+
+void cs_warn(struct cs_reader *reader, const cJSON *item, const char *message, ...)
+{
+    va_list values;
+    va_start(values, message);
+    warn(reader, item, filled(reader, message, values), NULL);
+    va_end(values);
+}
+
+void cs_warn_unused(struct cs_reader *reader, const cJSON *item, const char *name,
+                    const char *because, const char *instead)
+{
+    warn(reader, item,
+         cs_arena_printf(reader->arena, "%s has no effect: %s. %s%s.",
+                         cs_quoted(reader, item->string), because,
+                         instead == NULL ? "Remove it" : "Use ", instead == NULL ? "" : instead),
+         cs_keep(reader, name));
 }
 
 void cs_missing(struct cs_reader *reader, const cJSON *object, const char *key, const char *what,

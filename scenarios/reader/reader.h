@@ -29,6 +29,11 @@ void cs_error_at_key(struct cs_reader *reader, const cJSON *item, const char *me
 /* Warns of valid input at `item` that may not mean what was intended; the load goes on. */
 void cs_warn(struct cs_reader *reader, const cJSON *item, const char *message, ...) CS_PRINTF(3, 4);
 
+/* Warns that the member `item` has no effect, `because` of this clause. `name` is that of the
+ * property, duration or failure. `instead` is what to use; NULL: nothing would do. */
+void cs_warn_unused(struct cs_reader *reader, const cJSON *item, const char *name,
+                    const char *because, const char *instead);
+
 /* Reports that `object` lacks the member `key`: '"Name" is missing. Add ….' */
 void cs_missing(struct cs_reader *reader, const cJSON *object, const char *key, const char *what,
                 ...) CS_PRINTF(4, 5);

@@ -186,6 +186,23 @@ struct cs_built_way cs_way_as_designed(struct cs_arena *arena, const struct cs_s
     return build(arena, source, id, false);
 }
 
+bool cs_any_way_uses(struct cs_arena *arena, const struct cs_source *source, const char *name)
+{
+    bool uses = false;
+    for (enum cs_way_id id = 0; !uses && id < CS_WAYS; id++) {
+        const struct cs_built_way built = cs_way_build(arena, source, id);
+        struct cs_diags diags;
+        cs_diags_init(&diags, arena);
+        uses = built.way.misfit == NULL &&
+               strstr(built.way.design, cs_arena_printf(arena, "\"%s\":", name)) != NULL &&
+               cs_source_design(arena, built.source, CS_NO_CHANGES, &diags) != NULL;
+        for (size_t i = 0; i < diags.n_warnings && i < CS_DIAGS_KEPT; i++) {
+            uses = uses && !cs_same_text(diags.warnings[i].unused, name);
+        }
+    }
+    return uses;
+}
+
 void cs_way_change(struct cs_arena *arena, struct cs_built_way *built, struct cs_changes changes)
 {
     struct cs_text text = {0};

@@ -29,6 +29,10 @@ struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source 
 struct cs_built_way cs_way_as_designed(struct cs_arena *arena, const struct cs_source *source,
                                        enum cs_way_id id);
 
+/* Whether any architecture of the source's design has the property, duration or failure of this
+ * name, and uses it. */
+bool cs_any_way_uses(struct cs_arena *arena, const struct cs_source *source, const char *name);
+
 /* Makes changes, which must load, part of the way's design. */
 void cs_way_change(struct cs_arena *arena, struct cs_built_way *built, struct cs_changes changes);
 

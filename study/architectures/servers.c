@@ -70,9 +70,8 @@ void cs_sketch_release_sql(struct cs_sketch *sketch)
 {
     const struct cs_design *design = sketch->from;
     cJSON *sql = cs_json_member(sketch->root, "SqlServer");
-    cs_sketch_remove(sql,
-                     "Description Resource Computer Directories AvailabilityGroups StartupTime "
-                     "RevertTime");
+    cs_sketch_remove(sql, "Description Resource Computer Directories AvailabilityGroups");
+    cs_sketch_remove(sql, sketch->way == CS_WAY_GROUP ? "" : "StartupTime RevertTime");
     cs_sketch_remove(sketch->root, "ClusterServices");
     for (cJSON *it = cs_sketch_first(sql, "Databases"); it != NULL; it = it->next) {
         cs_sketch_remove(it, "Description Disk LocalTo FileShareOn");

@@ -70,7 +70,7 @@ const CHANGES = [
     ['Storage paths', 'Direct', /^(Networks.iSCSI|Storage.Networks)$/],
     ['Storage paths', '2 iSCSI (MPIO)', /Networks.iSCSI 2$/],
     ['Storage controllers', '2', /^Storage.Controllers$/],
-    ['SQL Server', 'Outside', /SQL|^SqlServer|Disks.Data$|^Failures$|^ClusterServices$/],
+    ['SQL Server', 'Outside', /SQL|^SqlServer|Disks.Data$|^ClusterServices$/],
     ['SQL Server', 'Availability group', /SQL|^SqlServer|Disks.Data$|^ClusterServices$/],
     ['Standbys in a pool', '1', /FOREC2$/],
     ['Places', '2 rooms', /FaultDomains?$/],

@@ -112,6 +112,10 @@ enum cs_type_id cs_read_resource_type(struct cs_reader *reader, const cJSON *res
  * when that has mistakes: then what they name is not looked for. */
 void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct cs_design *design);
 
+/* Warns of each rate and duration that doesn't apply to the completed design, but for "Failures".
+ */
+void cs_design_warn_of_unused(struct cs_design_reader *d);
+
 /* Reads "Targets" of a complete design. */
 void cs_design_read_targets(struct cs_reader *reader, const cJSON *root, struct cs_design *design);
 void cs_design_read_costs(struct cs_reader *reader, const cJSON *root, struct cs_design *design);

@@ -20,7 +20,8 @@ struct given {
     bool is_named;
     bool has_steps;                        /* an entry with "Do" stands for it */
     bool is_replaced;                      /* by a process of the design's own */
-    enum cs_hazard_match matches[MEMBERS]; /* of the entries whose values it has */
+    const cJSON *entries[MEMBERS];         /* whose values it has; NULL: its default */
+    enum cs_hazard_match matches[MEMBERS]; /* of those entries */
 };
 
 /* The failure processes while they are read. */
@@ -221,6 +222,7 @@ static void apply(struct failures *f, const cJSON *item, const struct cs_hazard 
     for (enum member i = 0; i < (hazard->n_repairs > 0 ? MEMBERS : REPAIR); i++) {
         if (cs_json_member(item, members[i]) != NULL && match >= given->matches[i] &&
             !repeats_default(i, said, &f->defaults[place])) {
+            given->entries[i] = item;
             given->matches[i] = match;
             take(i, said, hazard);
         }
@@ -441,6 +443,99 @@ static void read_entries(struct failures *f, const cJSON *all, bool of_kinds)
     }
 }
 
+/* ---- Entries without an effect ---- */
+
+/* The first value of the entry but "never", which loses nothing where there is no failure; NULL. */
+static const cJSON *first_value(const cJSON *item)
+{
+    for (enum member i = 0; i < MEMBERS; i++) {
+        const cJSON *value = cs_json_member(item, members[i]);
+        const cJSON *text = cJSON_IsObject(value) ? cs_json_member(value, "value") : value;
+        if (value != NULL && strcmp(cs_text_at(text), "never") != 0) {
+            return value;
+        }
+    }
+    return NULL;
+}
+
+static bool reaches_any(const struct failures *f, struct cs_hazard_name name)
+{
+    bool does = false;
+    for (int i = 0; !does && i < f->n_defaults; i++) {
+        does = cs_hazard_match(f->steps.design, &f->defaults[i], name) != CS_MATCH_NONE;
+    }
+    return does;
+}
+
+static void warn_of_kind(struct failures *f, const cJSON *item, const cJSON *value, int kind)
+{
+    static const int others[][2] = {
+#define FAILURE(...)
+#define INSTEAD(id, other) {CS_HZ_##id, CS_HZ_##other},
+#include "models/actions/hazards.def"
+    };
+    struct cs_hazard_name other = {kind, NULL};
+    while (other.kind != CS_NONE && !reaches_any(f, other)) {
+        int next = cs_hazard_kinds[other.kind].general;
+        for (size_t i = 0; i < CS_LEN(others); i++) {
+            next = others[i][0] == other.kind ? others[i][1] : next;
+        }
+        other.kind = next == other.kind ? CS_NONE : next;
+    }
+    cs_warn_unused(f->reader, value, item->string,
+                   cs_arena_printf(f->reader->arena, "%s applies to %s, and the design has none",
+                                   item->string, cs_hazard_kinds[kind].applies_to),
+                   other.kind == CS_NONE ? NULL
+                                         : cs_quoted(f->reader, cs_hazard_kinds[other.kind].name));
+}
+
+/* Warns of a value that all processes of the entry have from another one, or have no use for. */
+static void check_member(struct failures *f, const cJSON *item, struct cs_hazard_name name,
+                         enum member member)
+{
+    const cJSON *value = cs_json_member(item, members[member]);
+    const char *winner = NULL;
+    for (int i = 0; value != NULL && i < f->n_defaults; i++) {
+        const struct given *given = &f->given[i];
+        enum cs_hazard_match match = cs_hazard_match(f->steps.design, &f->defaults[i], name);
+        if (match == CS_MATCH_NONE || (member >= REPAIR && f->defaults[i].n_repairs == 0)) {
+            continue;
+        }
+        if (given->is_replaced) {
+            winner = f->defaults[i].name;
+        } else if (given->matches[member] <= match ||
+                   cJSON_Compare(value, cs_json_member(given->entries[member], members[member]),
+                                 true)) {
+            return;
+        } else {
+            winner = given->entries[member]->string;
+        }
+    }
+    if (value != NULL) {
+        cs_warn_unused(f->reader, value, item->string,
+                       winner == NULL ? "here, this failure needs no repair"
+                                      : "a more specific name takes precedence",
+                       winner == NULL ? NULL : cs_quoted(f->reader, winner));
+    }
+}
+
+static void warn_of_unused(struct failures *f, const cJSON *all)
+{
+    for (const cJSON *item = all->child; item != NULL; item = item->next) {
+        const struct cs_hazard_name name = cs_hazard_name_read(item->string);
+        if (name.kind == CS_NONE || cs_json_member(item, "Do") != NULL) {
+            continue;
+        }
+        if (reaches_any(f, name)) {
+            for (enum member i = 0; i < MEMBERS; i++) {
+                check_member(f, item, name, i);
+            }
+        } else if (name.part == NULL && first_value(item) != NULL) {
+            warn_of_kind(f, item, first_value(item), name.kind);
+        }
+    }
+}
+
 /* "Defaults": false leaves only those that are named. */
 static void leave_out(struct failures *f, bool keeps_defaults)
 {
@@ -476,6 +571,9 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
     }
     read_entries(&f, all, true);
     read_entries(&f, all, false);
+    if (design != NULL) {
+        warn_of_unused(&f, all);
+    }
     const cJSON *defaults = cs_json_member(all, "Defaults");
     bool wanted = true;
     leave_out(&f, defaults == NULL || !cs_read_bool(reader, defaults, &wanted) || wanted);
