@@ -153,6 +153,8 @@ check(conclusions/replicas conclusions+ci COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 14 --designs 1)
 check(conclusions/pair conclusions+ci COST 20
       RUN node tests/conclusions/main.mjs --program "${PROGRAM}" --seed 17 --designs 1)
+check(conclusions/inputs conclusions+ci COST 10
+      RUN node tests/conclusions/inputs/main.mjs --program "${PROGRAM}" --every 37)
 check(conclusions/runs conclusions+ci COST 20
       RUN node tests/conclusions/runs/main.mjs --program "${PROGRAM}" --seed 1 --scenarios 14)
 

@@ -139,7 +139,8 @@ function checkRecovery({ faults, run }, expect, outage) {
     if (others.length === 0 && !goesOn &&
         blockers.some(it => it.to_us === at && faultOf(faults, run, it) === repaired)) {
         expect(rest.some(it => faultOf(faults, run, it) === repaired),
-            `${outage.id} returns after the repair of ${repaired?.action.do}, which gets none of the recovery`,
+            `${outage.id} returns after the repair of ${repaired?.action.do}, ` +
+            `which gets none of the recovery`,
             run.result);
     }
 }

@@ -68,7 +68,8 @@ const REPAIRS_S = [undefined, undefined, 420, 1200, 2400]; // after its fault, a
 function chooseFaults(random, components) {
     const isCentral = random.share('central') < 0.3;
     const parts = components
-        .filter(({ type, name, faults }) => faults.length > 0 && (!isCentral || CENTRAL_PART.test(`${type} ${name}`)));
+        .filter(({ type, name, faults }) => faults.length > 0 &&
+            (!isCentral || CENTRAL_PART.test(`${type} ${name}`)));
     const types = [...new Set(parts.map(part => part.type))];
     /** @type {Map<Json, Fault>} */
     const faults = new Map();
@@ -76,7 +77,8 @@ function chooseFaults(random, components) {
     for (let i = isCentral ? 3 : random.pick('faults', [1, 2, 2, 3]); i > 0; i--) {
         const type = random.pick(`type ${i}`, types);
         const part = random.pick(`part ${i}`, parts.filter(other => other.type === type));
-        const fault = /** @type {Json} */ (isCentral ? part.faults[0] : random.pick(`fault ${i}`, part.faults));
+        const fault = /** @type {Json} */ (isCentral ? part.faults[0]
+            : random.pick(`fault ${i}`, part.faults));
         const delay = fault.repair ? random.pick(`repair ${i}`, REPAIRS_S) : undefined;
         const action = { at: `${at}s`, ...fault.action };
         faults.set(fault, { action, repair: fault.repair, repairedAt: delay && at + delay });
