@@ -47,7 +47,7 @@ set(INCIDENT import/evidence.h import/incident.h import/durations.h import/cours
 # What has reports: years, design reviews, test suites, weak points, test plans and incidents.
 # None sees another.
 set(SEES_reports/campaigns ${SEES_reports/formats} reports/formats campaign/sizing.h
-                           study/architectures/result.h)
+                           study/evaluation/result.h study/architectures/result.h)
 set(SEES_reports/review   ${SEES_reports/formats} reports/formats)
 set(SEES_reports/suite    ${SEES_reports/formats} reports/formats)
 set(SEES_reports/weak_points ${SEES_reports/formats} reports/formats study/weak_points/result.h
@@ -59,7 +59,7 @@ set(SEES_reports/incident ${SEES_reports/formats} reports/formats import/message
 set(SEES_reports/assessment ${SEES_reports/formats} reports/formats reports/campaigns reports/review
                             reports/weak_points reports/acceptance campaign/sizing.h
                             study/weak_points/result.h study/acceptance/result.h study/assess/result.h
-                            study/architectures/result.h)
+                            study/evaluation/result.h study/architectures/result.h)
 # Many variants of one design: takes values and returns values.
 set(SEES_study       sim/base vocabulary sim/trace sim/kernel models scenarios campaign oracle
                      outcome reports/language ${INCIDENT})

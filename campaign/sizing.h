@@ -363,7 +363,7 @@ struct cs_sizing_comparison {
         const char *subject;
         struct cs_estimate *less_us; /* n_designs of them; [0] is 0 */
         uint64_t *better, *worse;    /* replications in which it mattered (CS_SIZING_HARDLY) */
-        uint64_t *differ;            /* those in which there was any difference at all */
+        uint64_t *differ;            /* those with any difference; all three NULL: not counted */
     } * differences;
     size_t n_differences;
     struct cs_sizing_missed missed; /* of the differences that the verdicts are about */
@@ -371,6 +371,12 @@ struct cs_sizing_comparison {
     /* study/architectures/result.h; NULL: the designs are the user's own. */
     const struct cs_architectures *architectures;
 };
+
+/* Whether the design is known to equal the first one in every replication. */
+static inline bool cs_is_identical(const struct cs_sizing_difference *difference, size_t design)
+{
+    return difference->differ != NULL && difference->differ[design] == 0;
+}
 
 /* What the difference of the design to the first one means. */
 enum cs_sizing_means cs_sizing_means_of(const struct cs_sizing_comparison *comparison,

@@ -3,7 +3,7 @@
 #include "cli/options.h"
 #include "cli/workers.h"
 #include "scenarios/check/check.h"
-#include "study/assess/standings.h"
+#include "study/evaluation/standings.h"
 
 /* Of the design as it is. */
 static int status_of(const struct cs_assess_order *order, const struct cs_assessment *assessment,

@@ -312,7 +312,9 @@ static const struct cs_option options[] = {
     CS_HEADING("Architectures"),
     {"architectures", NULL, "compare the design in each architecture of XProtect"},
     {"price", "ID=AMOUNT", "a price, such as \"node=EUR 9,000\"; may be repeated"},
+    {"budget", "AMOUNT", "the most to spend on the design as it is, such as \"EUR 15,000\""},
     {"forbid", "ID", "rule out an architecture, purchase or setting; may be repeated"},
+    {"try", "CHANGE", "also try this change in the present architecture, as in assess"},
     {"save-designs", "FOLDER", "write the design of each architecture"},
     CS_YEARS_RESULT_OPTIONS("show only the conclusions",
                             "also show the difference for every service"),
@@ -340,21 +342,20 @@ const struct cs_command cs_command_compare = {
     .name = "compare",
     .operands = "SCENARIO|DESIGN...",
     .summary = "compare the downtime of designs under the same failures",
-    .text =
-        "Runs a campaign for each design. Components that designs have in common fail at the "
-        "same times. The result is the difference in downtime per year to the first design, "
-        "its confidence interval, and the failure that contributes most. Compare files, or use "
-        "--with to compare the first file with a changed copy.\n"
-        "--architectures builds one XProtect design as single-server, virtual-server, "
-        "failover-pair, cluster and availability-group, and chooses among them by its targets "
-        "and prices. The default is then 200 to 1000 years. For --price and --forbid, the id of an "
-        "architecture has the form architecture:cluster.\n"
-        "--precision applies to the difference: the command stops when it is known to within P "
-        "percent, or known to be below 1 % of the downtime. \"No significant difference\" is a "
-        "result, too, and has exit status 0.\n"
-        "Exit status 1: as for campaign, for at least one design. Exit status 4: --precision "
-        "was not reached, or nothing in a design can fail. A missed target changes the exit "
-        "status only with --require-targets, which applies to all designs.\n",
+    .text = "Runs a campaign for each design. Components that designs have in common fail at the "
+            "same times. The result is the difference in downtime per year to the first design, "
+            "its confidence interval, and the failure that contributes most. Compare files, or use "
+            "--with to compare the first file with a changed copy.\n"
+            "--architectures runs the search of assess in single-server, virtual-server, "
+            "failover-pair, cluster and availability-group, and chooses among the best designs by "
+            "targets and prices. For --price and --forbid, the id of an architecture has the form "
+            "architecture:cluster.\n"
+            "--precision applies to the difference: the command stops when it is known to within P "
+            "percent, or known to be below 1 % of the downtime. \"No significant difference\" is a "
+            "result, too, and has exit status 0.\n"
+            "Exit status 1: as for campaign, for at least one design. Exit status 4: --precision "
+            "was not reached, or nothing in a design can fail. A missed target changes the exit "
+            "status only with --require-targets, which applies to all designs.\n",
     .examples = examples,
     .options = options,
     .least = 1,

@@ -8,9 +8,9 @@
 
 #include "models/sql/hosting.h"
 #include "reports/language/language.h"
+#include "study/evaluation/failures/classes.h"
+#include "study/evaluation/failures/table.h"
 #include "study/simulator.h"
-#include "study/weak_points/classes.h"
-#include "study/weak_points/search.h"
 
 enum {
     REPLICATIONS = 5, /* in all but one of which a failure must be worse */

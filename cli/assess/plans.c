@@ -11,8 +11,8 @@ struct cs_changes cs_assess_changes(const struct cs_assess_order *order,
 {
     const struct cs_upgrades *upgrades = &order->request.upgrades;
     struct cs_changes changes = CS_NO_CHANGES;
-    bool loads = cs_upgrades_changes(order->args->arena, upgrades,
-                                     cs_upgrades_of(upgrades, examined->combination), &changes);
+    bool loads = cs_upgrades_changes(upgrades, cs_upgrades_of(upgrades, examined->combination),
+                                     &changes);
     CS_ASSERT(loads);
     return changes;
 }
@@ -59,12 +59,12 @@ static const struct cs_acceptance_plan *plan_of(const struct cs_assess_order *or
     const struct cs_assess_request *request = &order->request;
     if (!has_changes) {
         *source = design_with(arena, request->source, CS_NO_CHANGES);
-        return cs_acceptance_plan_make(arena, *source, CS_NO_CHANGES, request->seed,
-                                       &request->workers);
+        return cs_acceptance_plan_make(arena, *source, CS_NO_CHANGES, request->plan.options.seed,
+                                       &request->plan.workers);
     }
     *source = design_with(arena, request->source, cs_assess_changes(order, &assessment->after));
     return cs_acceptance_plan_after(arena, *source, recommendation_of(order, assessment),
-                                    request->seed, &request->workers);
+                                    request->plan.options.seed, &request->plan.workers);
 }
 
 bool cs_assess_plans_make(struct cs_assess_plans *plans, const struct cs_assess_order *order,

@@ -49,12 +49,12 @@ static int check_combinations(const struct cs_args *args)
 
 static bool read_numbers(const struct cs_args *args, struct cs_assess_request *request)
 {
-    uint64_t threads = 0;
-    request->seed = 1;
-    bool is_valid = cs_args_number(args, "years", 1, CS_YEARS_MOST, &request->years) &&
-                    cs_args_number(args, "seed", 0, CS_YEARS_SEED_MOST, &request->seed) &&
+    uint64_t years = CS_FIRST_YEARS, seed = 1, threads = 0;
+    bool is_valid = cs_args_number(args, "years", 1, CS_YEARS_MOST, &years) &&
+                    cs_args_number(args, "seed", 0, CS_YEARS_SEED_MOST, &seed) &&
                     cs_args_number(args, "jobs", 1, CS_POOL_THREADS_MAX, &threads);
-    request->workers = cs_pool_workers((unsigned)threads);
+    request->plan = cs_plan_for_years(years, seed, cs_pool_workers((unsigned)threads));
+    request->may_add_years = !cs_args_has(args, "years");
     return is_valid;
 }
 
@@ -77,7 +77,8 @@ static int read_outputs(struct cs_assess_order *order)
         return cs_usage_error(args, "--test-plan-for \"%s\": expected present or recommended",
                               design);
     }
-    order->request.wants_pairs = order->reports.n_files > 0 || cs_detail_of(args) >= CS_DETAIL_FULL;
+    order->request.wants_weak_points = order->reports.n_files > 0 ||
+                                       cs_detail_of(args) >= CS_DETAIL_FULL;
     order->save = cs_args_value(args, "save");
     return CS_EXIT_HELD;
 }
@@ -100,6 +101,23 @@ static const struct cs_source *without_actions(struct cs_arena *arena,
     return cs_source_with_options(arena, source, &options);
 }
 
+int cs_assess_changes_read(const struct cs_args *args, const struct cs_source *source,
+                           struct cs_assess_request *request)
+{
+    struct cs_upgrade_wishes wishes = {.budget = cs_args_value(args, "budget")};
+    wishes.tried = cs_args_values(args, "try", &wishes.n_tried);
+    wishes.forbidden = cs_args_values(args, "forbid", &wishes.n_forbidden);
+    wishes.prices = cs_args_values(args, "price", &wishes.n_prices);
+    request->source = cs_source_kind(source) == CS_FILE_SCENARIO
+                          ? without_actions(args->arena, source)
+                          : source;
+    struct cs_diags diags;
+    cs_diags_init(&diags, args->arena);
+    return cs_upgrades_find(args->arena, request->source, &wishes, &request->upgrades, &diags)
+               ? CS_EXIT_HELD
+               : cs_say_diags(&diags);
+}
+
 static int read_design(struct cs_assess_order *order)
 {
     const struct cs_args *args = order->args;
@@ -109,21 +127,8 @@ static int read_design(struct cs_assess_order *order)
     if (scenario == NULL) {
         return status;
     }
-    if (cs_source_kind(source) == CS_FILE_SCENARIO) {
-        source = without_actions(args->arena, source);
-    }
-    order->request.source = source;
     order->design = scenario->design;
-    struct cs_upgrade_wishes wishes = {0};
-    wishes.tried = cs_args_values(args, "try", &wishes.n_tried);
-    wishes.forbidden = cs_args_values(args, "forbid", &wishes.n_forbidden);
-    wishes.prices = cs_args_values(args, "price", &wishes.n_prices);
-    wishes.budget = cs_args_value(args, "budget");
-    struct cs_diags diags;
-    cs_diags_init(&diags, args->arena);
-    return cs_upgrades_find(args->arena, source, &wishes, &order->request.upgrades, &diags)
-               ? CS_EXIT_HELD
-               : cs_say_diags(&diags);
+    return cs_assess_changes_read(args, source, &order->request);
 }
 
 /* ---- Scenarios ---- */

@@ -24,4 +24,9 @@ struct cs_assess_order {
  */
 CS_MUST_USE int cs_assess_order_read(struct cs_assess_order *order, const struct cs_args *args);
 
+/* Sets the source and the upgrades, from --try, --forbid, --price and --budget. Returns an exit
+ * status, after messages. */
+int cs_assess_changes_read(const struct cs_args *args, const struct cs_source *source,
+                           struct cs_assess_request *request);
+
 #endif

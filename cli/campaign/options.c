@@ -10,6 +10,7 @@
 #include "cli/workers.h"
 #include "scenarios/check/check.h"
 #include "sim/base/spelling.h"
+#include "study/evaluation/evaluation.h"
 
 static const char spans[] = "30d or 8760h";
 
@@ -26,9 +27,6 @@ static bool read_share(const struct cs_args *args, const char *text, uint32_t *p
     *ppm = share > 0 && share < MILLION ? (uint32_t)share : 0;
     return end != NULL && *end == '\0' && *ppm > 0;
 }
-
-const char *const cs_method_names[CS_METHODS + 1] = {"plain", "biased", "splitting",
-                                                     "control-variates", "auto"};
 
 static bool read_method(const struct cs_args *args, struct cs_plan_of_years *plan)
 {
@@ -50,7 +48,8 @@ static bool read_method(const struct cs_args *args, struct cs_plan_of_years *pla
 
 bool cs_plan_of_years_read(const struct cs_args *args, struct cs_plan_of_years *plan)
 {
-    uint64_t years = CS_YEARS_USUAL, seed = 1, threads = 0;
+    uint64_t years = cs_args_has(args, "architectures") ? CS_FIRST_YEARS : CS_YEARS_USUAL;
+    uint64_t seed = 1, threads = 0;
     const char *precision = cs_args_value(args, "precision");
     *plan = (struct cs_plan_of_years){.options = {.warm_up = 30 * CS_DAY, .level_ppm = 950000}};
     if (!cs_args_number(args, "years", 1, CS_YEARS_MOST, &years) ||

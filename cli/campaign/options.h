@@ -26,9 +26,6 @@ enum { CS_YEARS_MOST = 1000000000, CS_REPLICATIONS_LEAST = 100 };
         "warm-up", "DURATION", "warm-up time, not counted (default: 30d or more)"                  \
     }
 
-/* As --method takes them, by enum cs_method; the last is "auto". */
-extern const char *const cs_method_names[CS_METHODS + 1];
-
 /* Reads them. False after messages. */
 CS_MUST_USE bool cs_plan_of_years_read(const struct cs_args *args, struct cs_plan_of_years *plan);
 

@@ -1,9 +1,8 @@
 /* Reads the design and the wishes of `compare --architectures`, and saves the ways. */
 #include "cli/compare/architectures.h"
 
-#include <math.h>
-
 #include "campaign/measure.h"
+#include "cli/assess/request.h"
 #include "cli/campaign/options.h"
 #include "cli/outputs.h"
 #include "cli/paths.h"
@@ -11,17 +10,17 @@
 #include "cli/system/os.h"
 #include "cli/warnings.h"
 #include "reports/campaigns/architectures/words.h"
+#include "study/architectures/build.h"
 #include "study/architectures/comparison.h"
 
 bool cs_architecture_options_fit(const struct cs_args *args)
 {
-    static const char *const own[] = {"price", "forbid", "save-designs"};
-    static const char *const others[CS_LEN(own)] = {"with", "and", "as"};
+    static const char *const own[] = {"price", "forbid", "budget", "try", "save-designs", NULL};
+    static const char *const others[] = {"with", "and", "as", NULL};
     bool is_asked = cs_args_has(args, "architectures");
-    for (size_t i = 0; i < CS_LEN(own); i++) {
-        const char *name = is_asked ? others[i] : own[i];
-        if (cs_args_has(args, name)) {
-            (void)cs_usage_error(args, "--%s %s --architectures", name,
+    for (const char *const *name = is_asked ? others : own; *name != NULL; name++) {
+        if (cs_args_has(args, *name)) {
+            (void)cs_usage_error(args, "--%s %s --architectures", *name,
                                  is_asked ? "cannot be used with" : "requires");
             return false;
         }
@@ -105,17 +104,15 @@ static int check_forbidden(const struct cs_args *args, const struct cs_design *d
     return CS_EXIT_HELD;
 }
 
-static const char *campaign_options(struct cs_arena *arena, const struct cs_plan_of_years *plan,
-                                    const struct cs_sizing *sizing)
+/* The user's design, as a command takes it. */
+static const char *own_file(struct cs_arena *arena, const struct cs_source *source)
 {
-    char span[32];
+    const struct cs_load_options *options = cs_source_options(source);
     struct cs_text text = {0};
-    cs_add_option(&text, "service", plan->options.about);
-    cs_text_printf(&text, " --years %.0f", ceil(sizing->years));
-    cs_add_option(&text, "replication",
-                  cs_duration_text(plan->options.replication, span, sizeof span));
-    cs_add_option(&text, "warm-up", cs_duration_text(plan->options.warm_up, span, sizeof span));
-    cs_add_option(&text, "method", cs_method_names[plan->options.method]);
+    cs_add_path(&text, cs_source_path(source));
+    for (size_t i = 0; i < options->n_sets; i++) {
+        cs_add_option(&text, "set", options->sets[i]);
+    }
     return cs_text_keep(arena, &text);
 }
 
@@ -138,19 +135,20 @@ int cs_compare_architectures(const struct cs_args *args, struct cs_plan_of_years
         return status;
     }
     cs_warnings_forget_used(arena, source);
-    plan->is_fitted = !cs_args_has(args, "years") && !plan->is_open_ended;
-    struct cs_upgrade_wishes wishes = {0};
-    wishes.forbidden = cs_args_values(args, "forbid", &wishes.n_forbidden);
-    wishes.prices = cs_args_values(args, "price", &wishes.n_prices);
-    struct cs_diags diags;
-    cs_diags_init(&diags, arena);
-    const struct cs_compared_ways ways = cs_ways_compare(source, &wishes, plan, &diags);
+    struct cs_assess_request request = {
+        .plan = *plan, .may_add_years = !cs_args_has(args, "years") && plan->precision_ppm == 0};
+    status = cs_assess_changes_read(args, source, &request);
+    if (status != CS_EXIT_HELD) {
+        return status;
+    }
+    const struct cs_compared_ways ways = cs_ways_compare(arena, &request);
     *compared = ways.years;
     if (ways.architectures == NULL) {
-        return diags.count > 0 ? cs_say_diags(&diags) : CS_EXIT_HELD;
+        return CS_EXIT_HELD;
     }
     struct cs_architectures *all = ways.architectures;
-    all->campaign_options = campaign_options(arena, plan, compared->designs[0]);
+    all->own_file = own_file(arena, source);
+    all->service_option = plan->options.about;
     all->folder = folder == NULL ? NULL : cs_path_settle(arena, folder);
     for (size_t i = 0; folder != NULL && i < all->n_ways; i++) {
         struct cs_text bytes = {0};

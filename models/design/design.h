@@ -399,6 +399,7 @@ struct cs_stored_wishes {
     struct cs_given_text *tried, *forbidden;
     int n_tried, n_forbidden;
     struct cs_given_text budget;
+    bool is_owned; /* the design's parts are paid for: by default, if it was imported */
 };
 
 /* "NotSimulated": something that is on the real cluster, and not in the design. */
@@ -489,7 +490,7 @@ struct cs_design {
     struct cs_group *groups;
     struct cs_resource *resources;
     int n_nodes, n_networks, n_disks, n_groups, n_resources;
-    const char *storage; /* name of the storage target; NULL when there is none */
+    const char *storage;       /* name of the storage target; NULL when there is none */
     uint32_t storage_networks; /* mask of networks that lead to it; 0: none needed (direct) */
     struct cs_controller *controllers;
     int n_controllers; /* 0: not described */

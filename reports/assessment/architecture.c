@@ -3,6 +3,21 @@
 #include "reports/campaigns/architectures/layout.h"
 #include "sim/base/json_writer.h"
 
+static const struct {
+    const char *id;
+    enum cs_fixed_text verdict, headline;
+} reasons[CS_OTHER_REASONS] = {
+    [CS_OTHER_MEETS_MORE] = {"meets more", CS_T_WAYS_OTHER_IS_BETTER, CS_T_WAYS_OTHER_BETTER},
+    [CS_OTHER_CHEAPER] = {"cheaper", CS_T_WAYS_OTHER_IS_CHEAPER, CS_T_WAYS_OTHER_CHEAPER},
+    [CS_OTHER_CLOSER] = {"closer", CS_T_WAYS_OTHER_IS_BETTER, CS_T_WAYS_OTHER_CLOSER},
+    [CS_OTHER_UNPRICED] = {"unpriced", CS_T_WAYS_OTHER_IS_UNPRICED, CS_T_WAYS_OTHER_UNPRICED}};
+
+const char *cs_say_other_architecture(const struct cs_assessment_summary *summary)
+{
+    const struct cs_other_architecture *other = summary->assessment->architecture;
+    return other == NULL ? NULL : cs_doc_fixed(summary->words, reasons[other->reason].verdict);
+}
+
 static const char *say_total(const struct cs_document *words, const struct cs_price *price)
 {
     return price->text == NULL && price->purchases == 0 ? cs_doc_fixed(words, CS_T_BUY_NOTHING)
@@ -14,11 +29,11 @@ static const char *say_headline(const struct cs_document *words,
 {
     const struct cs_other_architecture *other = assessment->architecture;
     size_t met = cs_count_standings(other->way.standings, assessment->n_goals, CS_TARGET_MET);
-    return CS_SAID(words, other->meets_more ? CS_T_WAYS_OTHER_BETTER : CS_T_WAYS_OTHER_CHEAPER,
+    return CS_SAID(words, reasons[other->reason].headline,
                    {"name", cs_doc_sentence(words, cs_say_way(words, &other->way))},
                    {"targets", cs_say_so_many_targets(words, met, cs_count_targets(assessment))},
                    {"price", say_total(words, &other->way.price)},
-                   {"other", say_total(words, &assessment->after.combination->price)});
+                   {"other", say_total(words, &other->present_price)});
 }
 
 /* What it takes, and what to know. */
@@ -95,7 +110,7 @@ void cs_assessment_add_architecture(const struct cs_assessment_layout *layout)
         cs_tell_way_standing(document, goal, &way->standings[g]);
     }
     cs_tell_cell(document, cs_doc_fixed(document, CS_T_ASSESS_COST));
-    cs_tell_cell(document, say_total(document, &present->price));
+    cs_tell_cell(document, say_total(document, &assessment->architecture->present_price));
     cs_tell_cell(document, say_total(document, &way->price));
     cs_tell_way_diagram(document, way);
 }
@@ -108,7 +123,7 @@ void cs_assessment_architecture_json(struct cs_text *out,
     cs_json_begin(out, "architecture", other == NULL ? "null" : "{");
     if (other != NULL) {
         cs_way_json(out, &other->way, assessment->subjects, assessment->goals, assessment->n_goals);
-        cs_json_text(out, "reason", other->meets_more ? "meets more" : "cheaper");
+        cs_json_text(out, "reason", reasons[other->reason].id);
         cs_json_text(out, "headline", say_headline(summary->words, assessment));
         cs_json_text(out, "sentence", say_sentence(summary->words, other));
         cs_json_text(out, "measure", other->measure);

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "reports/assessment/summary.h"
+#include "reports/campaigns/summary/page.h"
 #include "reports/document/review.h"
 
 enum {
@@ -122,16 +123,6 @@ static void tell_few_years(struct cs_document *draft, const struct cs_assessment
     }
 }
 
-static void tell_backup_premise(struct cs_document *draft, const struct cs_weak_points *points)
-{
-    for (size_t i = 0; i < points->n_losses; i++) {
-        if (points->losses[i].premise != NULL) {
-            cs_doc_text(draft, CS_INK_DOUBT, points->losses[i].premise);
-            return;
-        }
-    }
-}
-
 static void select_warnings(struct cs_assessment_summary *summary)
 {
     const struct cs_design_review *review = summary->report->review;
@@ -162,7 +153,7 @@ static void select_warnings(struct cs_assessment_summary *summary)
     tell_near_miss(&draft, summary);
     tell_narrow(&draft, &summary->goals);
     tell_video_scope(&draft, summary->assessment);
-    tell_backup_premise(&draft, summary->assessment->after.points);
+    cs_tell_optional(&draft, CS_INK_DOUBT, summary->assessment->backup_premise);
     summary->warnings = cs_paragraphs_of(&draft);
 }
 

@@ -377,7 +377,7 @@ static void put_design(struct cs_text *out, const struct cs_assessment_summary *
     cs_json_text(out, "seed",
                  cs_arena_printf(summary->words->arena, "%" PRIu64, design->sizing->seed));
     cs_json_text(out, "campaign", design->sizing->command);
-    cs_json_count(out, "singleFailuresMissed", design->points->n_missed);
+    cs_json_count(out, "singleFailuresMissed", design->n_missed);
     cs_json_count(out, "errors", review == NULL ? 0 : review->of[CS_PRIORITY_ERROR]);
     cs_text_puts(out, "}");
 }

@@ -171,13 +171,6 @@ static const char *say_target(const struct cs_assessment_summary *summary, size_
                    {"detail", cs_say_goal(summary->words, goal)});
 }
 
-/* Whether the downtime is within the limit, but its confidence interval is not. */
-static bool is_barely_within(const struct cs_goal *goal, const struct cs_goal_standing *standing)
-{
-    return goal->kind == CS_GOAL_AVAILABILITY && standing->result == CS_TARGET_UNDECIDED &&
-           standing->value.value <= (double)goal->allowed;
-}
-
 const char *cs_say_now_met(const struct cs_assessment_summary *summary,
                            const struct cs_combination *from, const struct cs_combination *to)
 {
@@ -185,18 +178,13 @@ const char *cs_say_now_met(const struct cs_assessment_summary *summary,
     const char *text = NULL;
     for (size_t i = 0; i < summary->assessment->n_goals; i++) {
         const struct cs_goal *goal = &summary->assessment->goals[i];
-        bool was_within = is_barely_within(goal, &from->standings[i]);
-        bool is_met = to->standings[i].result == CS_TARGET_MET;
-        if (from->standings[i].result == CS_TARGET_MET ||
-            (!is_met && (was_within || !is_barely_within(goal, &to->standings[i])))) {
-            continue;
+        if (from->standings[i].result != CS_TARGET_MET &&
+            to->standings[i].result == CS_TARGET_MET) {
+            text = cs_join(words, text, " ",
+                           CS_SAID(words, CS_T_ASSESS_NOW_MET,
+                                   {"name", summary->subjects[goal->subject].in_text},
+                                   {"target", cs_say_goal(words, goal)}));
         }
-        enum cs_fixed_text sentence = !is_met      ? CS_T_ASSESS_NOW_WITHIN
-                                      : was_within ? CS_T_ASSESS_NOW_CERTAIN
-                                                   : CS_T_ASSESS_NOW_MET;
-        text = cs_join(words, text, " ",
-                       CS_SAID(words, sentence, {"name", summary->subjects[goal->subject].in_text},
-                               {"target", cs_say_goal(words, goal)}));
     }
     return text;
 }
@@ -222,11 +210,9 @@ bool cs_step_serves(const struct cs_assessment *assessment, size_t place, size_t
 static const char *say_progress(const struct cs_assessment_summary *summary, size_t place)
 {
     const struct cs_assessment *assessment = summary->assessment;
-    const struct cs_combination *from = cs_step_reached(assessment, place);
     struct cs_short_list names = {0};
     for (size_t g = 0; g < assessment->n_goals; g++) {
-        const struct cs_goal *goal = &assessment->goals[g];
-        if (!cs_step_serves(assessment, place, g) || is_barely_within(goal, &from->standings[g])) {
+        if (!cs_step_serves(assessment, place, g)) {
             continue;
         }
         if (assessment->after.combination->standings[g].result != CS_TARGET_MISSED) {

@@ -218,4 +218,7 @@ void cs_select_cautions(struct cs_assessment_summary *summary); /* cautions.c */
 void cs_select_verdict(struct cs_assessment_summary *summary);  /* verdict.c */
 void cs_select_doubts(struct cs_assessment_summary *summary);   /* doubts.c */
 
+/* architecture.c: that another one is worth a look; NULL: none is. */
+const char *cs_say_other_architecture(const struct cs_assessment_summary *summary);
+
 #endif

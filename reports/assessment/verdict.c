@@ -12,7 +12,8 @@ static const char *say(const struct cs_assessment_summary *summary, enum cs_fixe
     const char *exception = cs_say_exception(words, row, CS_AFTER);
     const char *beyond = assessment->unlimited.combination == NULL
                              ? cs_doc_fixed(words, assessment->architecture != NULL &&
-                                                           assessment->architecture->meets_more
+                                                           assessment->architecture->reason ==
+                                                               CS_OTHER_MEETS_MORE
                                                        ? CS_T_WAYS_OUT_OF_REACH
                                                        : CS_T_ASSESS_OUT_OF_REACH)
                              : CS_SAID(words, CS_T_ASSESS_OUT_OF_BUDGET,
@@ -195,16 +196,6 @@ static const char *say_answer(const struct cs_assessment_summary *summary,
     return say(summary, is_one ? CS_T_ASSESS_REACHES_ONE : text, lead, 0);
 }
 
-/* NULL: no other one is recommended. */
-static const char *say_architecture(const struct cs_assessment_summary *summary)
-{
-    const struct cs_other_architecture *other = summary->assessment->architecture;
-    return other == NULL
-               ? NULL
-               : cs_doc_fixed(summary->words, other->meets_more ? CS_T_WAYS_OTHER_IS_BETTER
-                                                                : CS_T_WAYS_OTHER_IS_CHEAPER);
-}
-
 static const char *say_figure(const struct cs_assessment_summary *summary,
                               const struct cs_goal_row *lead)
 {
@@ -298,7 +289,8 @@ void cs_select_verdict(struct cs_assessment_summary *summary)
     } else {
         const struct cs_goal_row *lead = lead_of(&summary->goals);
         summary->state = say_state(summary, lead);
-        summary->answer = cs_join(words, say_answer(summary, lead), " ", say_architecture(summary));
+        summary->answer = cs_join(words, say_answer(summary, lead), " ",
+                                  cs_say_other_architecture(summary));
         summary->sentence = cs_join(words, say_figure(summary, lead), " ",
                                     say_outlook(summary, lead));
         summary->sentence = cs_join(words, summary->sentence, " ", say_alternatives(summary));

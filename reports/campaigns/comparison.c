@@ -144,6 +144,7 @@ static void tell_difference(struct cs_document *document,
                             const struct cs_sizing_comparison *comparison,
                             const struct cs_sizing_difference *difference, bool is_plain)
 {
+    is_plain = is_plain || difference->better == NULL;
     const struct cs_column columns[] = {
         {cs_doc_fixed(document, CS_T_SIZE_A_DESIGN), CS_ALIGN_START, 2},
         {cs_doc_fixed(document, CS_T_SIZE_AVAILABLE), CS_ALIGN_END, 0},

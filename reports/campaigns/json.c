@@ -471,8 +471,13 @@ static void put_difference(struct cs_text *out, const struct cs_sizing_compariso
         estimate(out, "downtimeYearChange_us", &difference->less_us[i], true);
         string(out, "means",
                i == 0 ? NULL : words_of_means[cs_sizing_means_of(comparison, difference, i)]);
-        cs_json_count(out, "better", difference->better[i]);
-        cs_json_count(out, "worse", difference->worse[i]);
+        if (difference->better == NULL) {
+            cs_json_text(out, "better", NULL);
+            cs_json_text(out, "worse", NULL);
+        } else {
+            cs_json_count(out, "better", difference->better[i]);
+            cs_json_count(out, "worse", difference->worse[i]);
+        }
         cs_text_puts(out, "}");
     }
     cs_text_puts(out, "]}");

@@ -280,7 +280,7 @@ static enum cs_fixed_text text_of(const struct verdicts *v, size_t design)
     if (means == CS_MEANS_LESS || means == CS_MEANS_MORE) {
         return CS_T_SIZE_VERDICT_DIFFERS;
     }
-    return v->difference->differ[design] == 0      ? CS_T_SIZE_VERDICT_SAME
+    return cs_is_identical(v->difference, design)  ? CS_T_SIZE_VERDICT_SAME
            : means == CS_MEANS_UNCLEAR             ? CS_T_SIZE_VERDICT_UNCLEAR
            : change->low <= 0 && change->high >= 0 ? CS_T_SIZE_VERDICT_AT_MOST
                                                    : CS_T_SIZE_VERDICT_HARDLY;

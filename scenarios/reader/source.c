@@ -31,6 +31,16 @@ const char *cs_change_text(struct cs_arena *arena, struct cs_change change)
     return cs_arena_printf(arena, "%s=%s", change.path, change.value);
 }
 
+struct cs_changes cs_changes_joined(struct cs_arena *arena, struct cs_changes first,
+                                    struct cs_changes more)
+{
+    struct cs_change *list = CS_NEW_ARRAY(arena, struct cs_change, first.count + more.count + 1);
+    for (size_t i = 0; i < first.count + more.count; i++) {
+        list[i] = i < first.count ? first.list[i] : more.list[i - first.count];
+    }
+    return (struct cs_changes){list, first.count + more.count};
+}
+
 /* A file with a syntax error gets no tree: each load parses it again, for the messages. */
 static enum cs_file_kind parse(struct cs_arena *arena, struct cs_input *input)
 {

@@ -25,6 +25,10 @@ struct cs_changes {
 struct cs_change cs_change_of(struct cs_arena *arena, const char *text);
 const char *cs_change_text(struct cs_arena *arena, struct cs_change change);
 
+/* The first changes, then the others; the list is the arena's. */
+struct cs_changes cs_changes_joined(struct cs_arena *arena, struct cs_changes first,
+                                    struct cs_changes more);
+
 /* What the file has to be; anything else is an error of every load. */
 enum cs_source_type {
     CS_SOURCE_SCENARIO,

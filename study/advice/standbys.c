@@ -382,10 +382,10 @@ static bool is_below(const struct cs_service_target *target, enum cs_failure_typ
 }
 
 /* After the loss of a fault domain, a cold takeover may wait for a failover of the Management
- * Server. */
+ * Server, or even for its repair. A search finds out. */
 bool cs_needs_fast_takeover(const struct cs_evidence *e, int component)
 {
-    const cs_time with_failover = 5 * CS_MINUTE; /* assumed */
+    const cs_time with_failover = e->is_search ? CS_LONG_REPAIR : 5 * CS_MINUTE; /* assumed */
     const cs_time cold = cs_dist_most(&cs_timings[CS_T_TAKEOVER_TIME].fallback);
     const struct cs_design *design = e->scenario->design;
     if (!is_recorder(design, component) ||

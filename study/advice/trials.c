@@ -82,6 +82,20 @@ static size_t count_objections(const struct cs_review *review)
     return review == NULL ? SIZE_MAX : count;
 }
 
+const struct cs_finding *cs_new_error(const struct cs_review *own, const struct cs_review *changed)
+{
+    for (size_t i = 0; i < changed->of[CS_SEVERITY_ERROR]; i++) { /* the first of all findings */
+        bool is_new = true;
+        for (size_t k = 0; k < own->of[CS_SEVERITY_ERROR]; k++) {
+            is_new = is_new && own->sorted[k]->check != changed->sorted[i]->check;
+        }
+        if (is_new) {
+            return changed->sorted[i];
+        }
+    }
+    return NULL;
+}
+
 struct cs_review_change cs_reviews_compare(struct cs_arena *arena, const struct cs_review *own,
                                            const struct cs_review *changed)
 {

@@ -53,6 +53,10 @@ const char *cs_with_condition(struct cs_arena *arena, const struct cs_design *de
 
 /* ---- The design review ---- */
 
+/* The first error of a kind that `own` lacks; NULL. By kind, because a new node repeats the errors
+ * of the others. */
+const struct cs_finding *cs_new_error(const struct cs_review *own, const struct cs_review *changed);
+
 /* Compares the review of a changed design, which may be NULL, with `own`. It is the arena's. */
 struct cs_review_change cs_reviews_compare(struct cs_arena *arena, const struct cs_review *own,
                                            const struct cs_review *changed);

@@ -5,8 +5,8 @@
 #include "study/advice/advice.h"
 #include "study/advice/guidance.h"
 #include "study/advice/trials.h"
+#include "study/evaluation/failures/table.h"
 #include "study/side_effects.h"
-#include "study/weak_points/search.h"
 
 enum {
     CANDIDATES = 24,

@@ -10,6 +10,7 @@
 #include "study/advice/finders.h"
 #include "study/advice/prices.h"
 #include "study/advice/trials.h"
+#include "study/years/comparison.h"
 
 enum {
     SAMPLE = 10, /* a change is first tried in so many times fewer years … */
@@ -211,17 +212,6 @@ static struct cs_estimate paired_difference(const struct cs_years *own,
     return cs_contest_between(&pair[0], &pair[1]);
 }
 
-/* As if the campaigns were independent, which makes the interval wider than it need be. */
-static struct cs_estimate unpaired_difference(struct cs_estimate before, struct cs_estimate after)
-{
-    double more = after.value - before.value;
-    double below[2] = {after.value - after.low, before.high - before.value};
-    double above[2] = {after.high - after.value, before.value - before.low};
-    return (struct cs_estimate){more, more - sqrt(below[0] * below[0] + below[1] * below[1]),
-                                more + sqrt(above[0] * above[0] + above[1] * above[1]),
-                                before.known && after.known};
-}
-
 /* Simulates a part of the years: of the option, or with NULL of the design as it is. A sample only
  * chooses what is simulated in full, so its gains need not be significant. */
 static bool sample(struct advisor *advisor, struct option *option)
@@ -291,8 +281,8 @@ static cs_time confirmed_gain(const struct advisor *advisor, const struct aim *a
                               const struct cs_years *years, const struct cs_sizing_service *after)
 {
     const struct cs_years *own = advisor->years;
-    const struct cs_estimate worst = unpaired_difference(aim->figures->downtime_us,
-                                                         after->downtime_us);
+    const struct cs_estimate worst = cs_unpaired_difference(aim->figures->downtime_us,
+                                                            after->downtime_us);
     if (years->campaign->options.method != own->campaign->options.method ||
         !is_paired(aim, years)) {
         return gain_from(worst, aim);

@@ -6,8 +6,8 @@
 #include "reports/language/folders.h"
 #include "scenarios/reader/save.h"
 #include "study/advice/finders.h"
+#include "study/advice/trials.h"
 #include "study/architectures/sketch.h"
-#include "study/assess/evaluation.h"
 
 const struct cs_way_type cs_way_types[CS_WAYS] = {
 #define WAY(name, id, documented)                                                                  \
@@ -162,7 +162,6 @@ static struct cs_built_way build(struct cs_arena *arena, const struct cs_source 
         cs_sketch_keep_failures(&sketch);
     }
     struct cs_built_way built = cs_sketch_load(&sketch);
-    built.way.has_moved_sql = id == sketch.present && !sketch.keeps_parts;
     const char *lost = lost_target(&sketch);
     built.way.misfit = lost != NULL ? lost : built.way.misfit;
     built.way.servers = built.design == NULL ? NULL : list_servers(arena, built.design);

@@ -8,7 +8,7 @@
 #include "models/actions/hazards.h"
 #include "study/advice/finders.h"
 #include "study/architectures/purchases.h"
-#include "study/assess/causes.h"
+#include "study/evaluation/causes.h"
 
 /* By how much assumed values may be wrong: rates as in campaigns; takeovers by less, because all
  * ways share their longest part, the start of the Management Server. */
@@ -31,10 +31,33 @@ struct doubts {
     size_t count;
 };
 
-bool cs_goal_decides(const struct cs_goals *goals, size_t goal)
+static bool is_deciding(const struct cs_goals *goals, size_t goal)
 {
     const struct cs_subject *subject = &goals->subjects[goals->list[goal].subject];
     return cs_service_class_of(subject->services[0]) != CS_SERVICE_RECORDING;
+}
+
+bool cs_has_deciding_goal(const struct cs_goals *goals)
+{
+    bool has = false;
+    for (size_t g = 0; g < goals->count; g++) {
+        has = has || is_deciding(goals, g);
+    }
+    return has;
+}
+
+struct cs_way_score cs_score_of(const struct cs_goals *goals,
+                                const struct cs_goal_standing *standings)
+{
+    struct cs_way_score score = {0, cs_has_deciding_goal(goals)};
+    for (size_t g = 0; g < goals->count; g++) {
+        const int fault = standings[g].result == CS_TARGET_MISSED      ? CS_FAULT_MISSED
+                          : standings[g].result == CS_TARGET_UNDECIDED ? CS_FAULT_UNDECIDED
+                                                                       : 0;
+        score.faults += fault;
+        score.is_settled = score.is_settled && (fault == 0 || !is_deciding(goals, g));
+    }
+    return score;
 }
 
 /* ---- One way under one doubt ---- */
@@ -87,10 +110,8 @@ static int types_missed(const struct cs_goal *goal, const struct cs_goal_standin
     return count;
 }
 
-enum { UNDECIDED = 1, MISSED = 2 };
-
 struct rank {
-    int faults;      /* the sum of UNDECIDED and MISSED over all goals */
+    int faults;      /* as in struct cs_way_score */
     bool is_settled; /* there are deciding goals, and it meets them all */
     int types;       /* of failure that miss a limit */
     double downtime;
@@ -102,14 +123,13 @@ static struct rank rank_of(const struct cs_goals *goals, const struct cs_contend
 {
     const struct doubt none = {NO_DOUBT, NULL, NULL, 1.0};
     doubt = doubt.of == NULL || doubt.of == it ? doubt : none;
-    struct rank rank = {
-        .downtime = downtime_under(it->design, cs_sizing_compared(it->sizing), doubt).value,
-        .way = it->way};
+    struct rank rank = {.downtime = downtime_under(it->design, it->way->service, doubt).value,
+                        .way = it->way};
     int deciding = 0, met = 0;
     for (size_t g = 0; g < goals->count; g++) {
         const struct cs_goal *goal = &goals->list[g];
         const struct cs_goal_standing *standing = &it->way->standings[g];
-        bool decides = cs_goal_decides(goals, g) && standing->result != CS_TARGET_NONE;
+        bool decides = is_deciding(goals, g) && standing->result != CS_TARGET_NONE;
         int fault = 0;
         if (goal->kind == CS_GOAL_AVAILABILITY) {
             const struct cs_estimate down = downtime_under(
@@ -120,11 +140,11 @@ static struct rank rank_of(const struct cs_goals *goals, const struct cs_contend
         } else {
             int types = types_missed(goal, standing, decides ? doubt : none);
             rank.types += types;
-            fault = types > 0 ? MISSED : standing->result == CS_TARGET_UNDECIDED;
+            fault = types > 0 ? CS_FAULT_MISSED : standing->result == CS_TARGET_UNDECIDED;
         }
         rank.faults += fault;
-        deciding += cs_goal_decides(goals, g);
-        met += cs_goal_decides(goals, g) && fault == 0;
+        deciding += is_deciding(goals, g);
+        met += is_deciding(goals, g) && fault == 0;
     }
     rank.is_settled = deciding > 0 && met == deciding;
     return rank;
@@ -257,57 +277,15 @@ const char *cs_way_weakest_assumption(struct cs_arena *arena, const struct cs_go
 
 /* ---- The choice ---- */
 
-static void list_causes(struct cs_arena *arena, const struct cs_contender *it)
-{
-    const struct cs_sizing_service *service = cs_sizing_compared(it->sizing);
-    struct cs_way_cause *list = CS_NEW_ARRAY(arena, struct cs_way_cause, service->n_causes + 1);
-    size_t count = 0;
-    for (size_t i = 0; i < service->n_causes; i++) {
-        const struct cs_hazard *hazard = hazard_of(it->design, &service->causes[i]);
-        struct cs_way_cause sum = {hazard == NULL ? service->causes[i].title
-                                                  : cs_hazard_kind_title(hazard),
-                                   (double)service->causes[i].downtime_us};
-        size_t at = 0;
-        while (at < count && strcmp(list[at].title, sum.title) != 0) {
-            at++;
-        }
-        count += at == count;
-        for (sum.us += list[at].us; at > 0 && list[at - 1].us < sum.us; at--) {
-            list[at] = list[at - 1];
-        }
-        list[at] = sum;
-    }
-    it->way->causes = list;
-    it->way->n_causes = count;
-}
-
-static void estimate_prices(const struct cs_contender *all, size_t count)
-{
-    int64_t cents = 0, priced = 0;
-    for (size_t i = 0; i < count; i++) {
-        const struct cs_way *way = all[i].way;
-        cents += way->price.cents;
-        priced += way->price.purchases - way->price.unpriced;
-    }
-    for (size_t i = 0; i < count; i++) {
-        struct cs_price *it = &all[i].way->estimate;
-        *it = all[i].way->price;
-        it->cents += priced == 0 ? 0 : it->unpriced * (cents / priced);
-        it->unpriced = 0;
-    }
-}
-
 void cs_ways_choose(struct cs_arena *arena, const struct cs_goals *goals,
                     const struct cs_contender *contenders, size_t count,
                     struct cs_architectures *result)
 {
     CS_ASSERT(count > 0 && count <= CS_WAYS);
     const struct doubts doubts = list_doubts(arena, contenders, count);
-    estimate_prices(contenders, count);
     struct rank ranks[CS_WAYS];
     size_t leader = 0;
     for (size_t i = 0; i < count; i++) {
-        list_causes(arena, &contenders[i]);
         ranks[i] = rank_of(goals, &contenders[i], (struct doubt){NO_DOUBT, NULL, NULL, 1.0});
         leader = is_better(ranks[i], ranks[leader]) ? i : leader;
     }

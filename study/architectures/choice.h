@@ -4,7 +4,7 @@
 #define CS_STUDY_ARCHITECTURES_CHOICE_H
 
 #include "study/architectures/result.h"
-#include "study/assess/goals.h"
+#include "study/evaluation/goals.h"
 
 /* A way with its price and standings, and what these come from. */
 struct cs_contender {
@@ -13,11 +13,22 @@ struct cs_contender {
     const struct cs_sizing *sizing;
 };
 
-/* Whether the goal depends mainly on the architecture, and not on the recording servers. */
-bool cs_goal_decides(const struct cs_goals *goals, size_t goal);
+/* Whether any goal depends mainly on the architecture, and not on the recording servers. */
+bool cs_has_deciding_goal(const struct cs_goals *goals);
 
-/* Sets the choice, its reason and the close calls of `result`, and the causes of each way. There is
- * at least one contender. Texts are the arena's. */
+enum { CS_FAULT_UNDECIDED = 1, CS_FAULT_MISSED = 2 };
+
+/* How well a design does for the targets. */
+struct cs_way_score {
+    int faults;      /* the sum over all goals */
+    bool is_settled; /* there are deciding goals, and it meets them all */
+};
+
+struct cs_way_score cs_score_of(const struct cs_goals *goals,
+                                const struct cs_goal_standing *standings);
+
+/* Sets the choice, its reason and the close calls of `result`. There is at least one contender.
+ * Texts are the arena's. */
 void cs_ways_choose(struct cs_arena *arena, const struct cs_goals *goals,
                     const struct cs_contender *contenders, size_t count,
                     struct cs_architectures *result);

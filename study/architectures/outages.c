@@ -6,8 +6,8 @@
 
 #include "models/sql/data_places.h"
 #include "study/architectures/build.h"
+#include "study/evaluation/failures/table.h"
 #include "study/faults/losses.h"
-#include "study/weak_points/search.h"
 
 enum { RUNS = 100 };        /* as `run` makes */
 #define UNTIL (3 * CS_HOUR) /* well after the longest update */

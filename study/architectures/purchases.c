@@ -2,16 +2,30 @@
 #include "study/architectures/purchases.h"
 
 #include "models/sql/hosting.h"
-#include "study/advice/candidates.h"
+#include "scenarios/reader/design/costs.h"
+#include "study/advice/prices.h"
+#include "study/advice/trials.h"
 #include "study/assess/space.h"
 
-enum item { SERVERS, STORAGE, MIRROR, WITNESS, HEARTBEAT, HYPERVISOR, PAIR_LICENCE, SQL, ITEMS };
+enum item {
+    SERVERS,
+    STORAGE,
+    CONTROLLER,
+    MIRROR,
+    WITNESS,
+    HEARTBEAT,
+    HYPERVISOR,
+    PAIR_LICENCE,
+    SQL,
+    ITEMS
+};
 
 static const struct {
     enum cs_remedy_id remedy;
     enum cs_fixed_text title;
 } items[ITEMS] = {[SERVERS] = {CS_R_NODE, CS_T_BUY_SERVER},
                   [STORAGE] = {CS_R_SHARED_STORAGE, CS_T_BUY_STORAGE},
+                  [CONTROLLER] = {CS_R_CONTROLLER, CS_T_BUY_CONTROLLER},
                   [MIRROR] = {CS_R_MIRROR, CS_T_BUY_MIRROR},
                   [WITNESS] = {CS_R_WITNESS, CS_T_BUY_WITNESS},
                   [HEARTBEAT] = {CS_R_HEARTBEAT_NETWORK, CS_T_BUY_HEARTBEAT},
@@ -32,13 +46,12 @@ struct equipment {
     int of[ITEMS]; /* numbers; of SQL the enum cs_edition that it needs */
 };
 
-/* The servers of the architecture, and those of the `original` that stay for other duties. No
- * architecture needs more than two nodes, so further ones count against none. */
+/* The servers of the architecture, and those of the `original` that stay for other duties. */
 static int count_servers(const struct cs_design *design, const struct cs_design *original)
 {
     int count = cs_way_of(design) == CS_WAY_VIRTUAL; /* the spare host */
     for (int i = 0; i < design->n_nodes + design->n_computers; i++) {
-        bool counts = cs_is_central_machine(design, i) && (i < 2 || i >= design->n_nodes);
+        bool counts = cs_is_central_machine(design, i);
         for (int k = 0; i >= design->n_nodes && k < original->n_computers; k++) {
             counts = counts || (cs_is_central_machine(original, original->n_nodes + k) &&
                                 cs_same_name(original->computers[k].name,
@@ -49,27 +62,67 @@ static int count_servers(const struct cs_design *design, const struct cs_design 
     return count;
 }
 
+/* The edition that must be bought. Developer is not for production. */
+static int licence_of(const struct cs_design *design)
+{
+    const enum cs_edition edition = design->sql.edition;
+    return edition == CS_EDITION_EXPRESS || edition == CS_EDITION_STANDARD ? (int)edition
+                                                                           : CS_EDITION_ENTERPRISE;
+}
+
+/* Milestone advises Standard or Enterprise above 300 cameras (Advanced VMS 2014 administrator's
+ * manual, page 17). A recording server whose cameras aren't counted is assumed to have 60. */
+static bool is_large(const struct cs_design *design)
+{
+    enum { EXPRESS_CAMERAS = 300, CAMERAS_EACH = 60 };
+    int cameras = 0;
+    for (int i = 0; i < design->n_components; i++) {
+        cameras += design->components[i].type == CS_C_RECORDING_SERVER ? CAMERAS_EACH : 0;
+    }
+    return (design->xprotect.counts_cameras ? design->xprotect.cameras : cameras) > EXPRESS_CAMERAS;
+}
+
+struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_source *source,
+                                   struct cs_changes changes, const struct cs_design *original)
+{
+    static const enum cs_edition editions[] = {CS_EDITION_EXPRESS, CS_EDITION_STANDARD};
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_review *own = cs_source_review(scratch, source, changes, NULL);
+    const int licence = licence_of(cs_source_design(scratch, source, changes, NULL));
+    struct cs_changes found = CS_NO_CHANGES;
+    for (size_t i = is_large(original); !original->wishes.is_owned && i < CS_LEN(editions); i++) {
+        const struct cs_change change = {"SqlServer.Edition", cs_edition_name(editions[i])};
+        const struct cs_changes all = cs_changes_joined(scratch, changes,
+                                                        (struct cs_changes){&change, 1});
+        const struct cs_review *review = cs_source_review(scratch, source, all, NULL);
+        if (review != NULL && cs_new_error(own, review) == NULL &&
+            cs_source_design(scratch, source, all, NULL) != NULL) {
+            found = (struct cs_changes){CS_COPY_ARRAY(arena, &change, 1),
+                                        licence != (int)editions[i]};
+            break;
+        }
+    }
+    cs_arena_free(scratch);
+    return found;
+}
+
 static struct equipment equipment_of(const struct cs_design *design,
                                      const struct cs_design *original)
 {
     struct equipment it = {{0}};
     it.of[SERVERS] = count_servers(design, original);
     it.of[STORAGE] = design->storage != NULL;
+    it.of[CONTROLLER] = design->n_controllers > 1;
     it.of[MIRROR] = design->infrastructure.mirror.present;
     it.of[WITNESS] = design->quorum_type == CS_QUORUM_FILE_SHARE ||
-                     design->quorum_type == CS_QUORUM_CLOUD ||
-                     (design->n_nodes > 2 &&
-                      design->witness == CS_NONE); /* in place of a third node */
+                     design->quorum_type == CS_QUORUM_CLOUD;
     it.of[HEARTBEAT] = design->pair.present && design->pair.props[CS_P_SECOND_HEARTBEAT].value != 0;
     for (int i = 0; !design->lacks_cluster && i < design->n_networks; i++) {
         it.of[HEARTBEAT] |= design->networks[i].props[CS_P_ROLE].value == 1;
     }
     it.of[HYPERVISOR] = design->infrastructure.hypervisor.restarts;
     it.of[PAIR_LICENCE] = design->pair.present;
-    it.of[SQL] = design->sql.n_groups > 0 && design->sql.edition != CS_EDITION_STANDARD
-                     ? CS_EDITION_ENTERPRISE
-                 : cs_sql_computer(design) == CS_NONE ? CS_EDITION_STANDARD
-                                                      : CS_EDITION_EXPRESS;
+    it.of[SQL] = licence_of(design);
     return it;
 }
 
@@ -99,31 +152,27 @@ static size_t list_purchases(struct cs_arena *arena, struct equipment needed,
     return count;
 }
 
-bool cs_way_quote(struct cs_built_way *built, const struct cs_design *original, bool is_owned,
-                  const struct cs_upgrade_wishes *wishes, struct cs_diags *diags)
+void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const struct cs_design *base,
+                  const struct cs_design *original, const struct cs_upgrade_wishes *wishes)
 {
-    struct cs_arena *arena = diags->arena;
     struct cs_way *way = &built->way;
+    const bool is_owned = original->wishes.is_owned;
     const struct equipment present = equipment_of(original, original);
-    const struct equipment needed = equipment_of(built->design, original);
-    struct equipment owned = is_owned ? present : (struct equipment){{[SERVERS] = 1}};
-    /* The edition in a plan is not bought yet. */
-    owned.of[SQL] = is_owned && original->imported != NULL ? (int)original->sql.edition
-                                                           : owned.of[SQL];
-    struct cs_candidate list[2 * ITEMS + 1];
+    const struct equipment owned = is_owned ? present : (struct equipment){{[SERVERS] = 1}};
+    struct equipment needed = equipment_of(base, original);
+    needed.of[SQL] = licence_of(built->design);
+    way->edition = cs_edition_name(built->design->sql.edition);
+    struct cs_candidate list[ITEMS + 1];
     size_t count = list_purchases(arena, needed, owned, list);
     list[count] = cs_candidate_of(CS_R_ARCHITECTURE);
     list[count].id = cs_arena_printf(arena, "%s:%s", list[count].id, way->type->id);
     list[count].title = CS_T_BUY_MIGRATION;
-    for (size_t i = 0; i < ITEMS; i++) { /* so that all ways have one currency */
-        list[count + 1 + i] = cs_candidate_of(items[i].remedy);
-        list[count + 1 + i].title = items[i].title;
-    }
     struct cs_upgrades quoted;
-    if (!cs_upgrades_quote(built->source, original, wishes,
-                           &(struct cs_candidates){list, count + 1 + ITEMS}, &quoted, diags)) {
-        return false;
-    }
+    struct cs_diags diags;
+    cs_diags_init(&diags, arena);
+    const bool is_valid = cs_upgrades_quote(
+        built->source, original, wishes, &(struct cs_candidates){list, count + 1}, &quoted, &diags);
+    CS_ASSERT(is_valid);
     for (size_t i = 0; !way->is_present && i <= count; i++) {
         bool is_new = i == count; /* a prohibition is about what the original lacks */
         for (int k = 0; k < ITEMS; k++) {
@@ -135,12 +184,22 @@ bool cs_way_quote(struct cs_built_way *built, const struct cs_design *original, 
         }
     }
     /* Rebuilding a real installation is work, even if it needs no new part. */
-    way->n_purchases = count + (original->imported != NULL && !way->is_present);
+    way->n_purchases = count + (is_owned && !way->is_present);
     way->purchases = quoted.list;
     bool has_own_price = quoted.list[count].price.unpriced == 0 && !(is_owned && way->is_present);
     way->price = cs_upgrades_price(arena, &quoted,
                                    has_own_price ? cs_only(count) : cs_only(way->n_purchases) - 1);
-    return true;
+}
+
+struct cs_price cs_prices_add(struct cs_arena *arena, struct cs_price a, struct cs_price b)
+{
+    struct cs_price sum = {a.purchases + b.purchases, a.unpriced + b.unpriced, a.cents + b.cents,
+                           a.text != NULL ? a.text : b.text};
+    struct cs_change_cost currency = {0};
+    if (a.text != NULL && b.text != NULL && cs_amount_read(arena, a.text, &currency)) {
+        sum.text = cs_price_text(arena, &currency, sum.cents);
+    }
+    return sum;
 }
 
 int cs_prices_compare(const struct cs_price *a, const struct cs_price *b)

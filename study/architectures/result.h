@@ -45,29 +45,32 @@ struct cs_way_loss {
 struct cs_way {
     const struct cs_way_type *type;
     bool is_present;
-    bool has_moved_sql;  /* of the present one: from a computer of its own, as in all others */
     const char *misfit;  /* why it is left out, a clause after "because"; NULL: it isn't */
     const char *design;  /* the text of its file, with the improvements */
     const char *servers; /* "N1 in Room A, N2 in Room B" */
     const char *notes;   /* sentences about what it couldn't keep; NULL: none */
-    const struct cs_upgrade *purchases, *improvements;
+    const char *edition; /* of SQL Server, as it is priced and simulated */
+    const struct cs_upgrade *purchases, *improvements; /* for the architecture; from the search */
     size_t n_purchases, n_improvements;
-    struct cs_price price;                    /* of both */
+    struct cs_price price;    /* of both */
+    struct cs_price estimate; /* for ranking: a missing price is the median of those given */
+    enum {
+        CS_BUDGET_KEPT,
+        CS_BUDGET_UNKNOWN,
+        CS_BUDGET_EXCEEDED
+    } budget;                                 /* only the first is chosen */
     const struct cs_goal_standing *standings; /* by goal */
+    const struct cs_sizing_service *service;  /* by which the ways are compared */
     const struct cs_story *calm;              /* of a run without failures, for its diagram */
     size_t n_errors;     /* of its review, all of kinds that the original has, too */
     const char *error;   /* the first of them */
     const char *warning; /* the first that the original doesn't have; NULL: none */
 
     /* The rest is only set in a comparison. */
-    size_t index;             /* among its designs */
-    struct cs_price estimate; /* for ranking: a missing price is the average of those given */
-    const struct cs_sizing_service *service;
-    const struct cs_way_cause {
-        const char *title; /* of a kind: "server hardware failure" */
-        double us;         /* a year */
-    } * causes;            /* of the service's downtime, the largest first */
-    size_t n_causes;
+    size_t index; /* among its designs */
+    const struct cs_sizing *sizing;
+    const char *method;      /* that --method needs to repeat `sizing`; NULL: the default */
+    struct cs_causes causes; /* of the service's downtime */
     struct cs_way_outage server_failure, patching; /* 90th percentile, of the worst server */
     struct cs_way_loss loss;
     const struct cs_way_outage *single_points; /* hardware whose failure lasts, by type */
@@ -91,6 +94,8 @@ struct cs_architectures {
     const char *service_name;            /* "Log in" */
     const struct cs_way *ways, *misfits; /* in the order of enum cs_way_id */
     size_t n_ways, n_misfits;
+    const struct cs_way *as_designed; /* the user's file; NULL: the present way is that */
+    const struct cs_price *budget;    /* NULL: there is none */
     const struct cs_subject *subjects;
     const struct cs_goal *goals;
     size_t n_goals;
@@ -102,14 +107,22 @@ struct cs_architectures {
     bool has_all_prices; /* of those */
     struct cs_way_rival close_calls[CS_WAYS];
     size_t n_close_calls;
-    const char *folder; /* that has the designs, each as <id>.json; NULL: they aren't saved */
-    const char *campaign_options; /* that repeat a way's campaign: " --years 1000 …" */
+    const char *folder;   /* that has the designs, each as <id>.json; NULL: they aren't saved */
+    const char *own_file; /* the user's, with its options, for a command */
+    const char *service_option; /* the value of --service; NULL */
 };
 
 /* What an assessment recommends beside the best changes within the present architecture. */
 struct cs_other_architecture {
-    struct cs_way way;   /* its `improvements` are all its further changes */
-    bool meets_more;     /* else it meets the same targets for less */
+    struct cs_way way;
+    enum cs_other_reason {
+        CS_OTHER_MEETS_MORE,
+        CS_OTHER_CHEAPER,  /* it meets as many targets for less */
+        CS_OTHER_CLOSER,   /* it meets as many, and has less downtime */
+        CS_OTHER_UNPRICED, /* it is not the choice, but may be once its price is known */
+        CS_OTHER_REASONS
+    } reason;
+    struct cs_price present_price; /* of the present way with its changes, counted alike */
     const char *measure; /* an assumed value by which it could miss a target; NULL: none */
 };
 

@@ -1,30 +1,27 @@
-/* study/assess/assess.h: searches combinations of changes for the cheapest one that meets a
- * design's targets, and confirms it. docs/specification/method.md has the method.
+/* study/assess/assess.h: whether a design meets its targets, and the cheapest changes with which it
+ * does. docs/specification/method.md has the method.
  *
- * goals.h turns targets into goals, and standings.h judges a design by them. evaluation.h simulates
- * one combination. space.h remembers such results; progress.h, choice.h and steps.h search in it,
- * and know nothing of clusters. confirmation.h examines the winner, and stages.h the steps to it.
- * doubts.h varies the failure rates, and operators.h the place of the control room. architecture.h
- * tries the other architectures.
- */
+ * upgrades.h lists the changes, and search.h finds the best of their combinations. space.h,
+ * progress.h, choice.h and steps.h do that for it, and know nothing of clusters. stages.h has the
+ * figures of the steps. doubts.h varies the failure rates, and operators.h the place of the control
+ * room. study/architectures/ repeats the search in the other architectures. */
 #ifndef CS_STUDY_ASSESS_H
 #define CS_STUDY_ASSESS_H
 
-#include "study/assess/result.h"
-#include "study/assess/upgrades.h"
-#include "study/batch.h"
+#include "study/assess/search.h"
 
 struct cs_assess_request {
     const struct cs_source *source; /* of the design, with the user's --set and --target */
     struct cs_upgrades upgrades;
-    uint64_t seed; /* of the confirmation; the search derives another from it */
-    /* Of the confirming campaigns; 0: as many as the verdict needs, within limits. */
-    uint64_t years;
-    bool wants_pairs; /* of failures, among the weak points of the design as it is */
-    struct cs_workers workers;
+    struct cs_plan_of_years plan; /* of the confirmations, with the seed and the workers */
+    bool may_add_years;           /* as in struct cs_evaluator */
+    bool wants_weak_points;       /* for documents: all single failures, and pairs as designed */
 };
 
-/* The result is the arena's. NULL when the user interrupted it. */
+/* The search in the request's design, which is confirmed as it is. Both are the arena's; NULL when
+ * the user interrupted it. */
+struct cs_search *cs_search_as_designed(struct cs_arena *arena,
+                                        const struct cs_assess_request *request);
 const struct cs_assessment *cs_assess(struct cs_arena *arena,
                                       const struct cs_assess_request *request);
 

@@ -157,7 +157,19 @@ struct cs_chosen cs_best_affordable(struct cs_space *space, int64_t cents, size_
                               made > most || it.visits >= VISITS_MOST};
 }
 
-/* INT64_MAX: no evaluated set for more than `cents` is notably better than the point. */
+static bool keeps_targets(const struct cs_space *space, const struct cs_point *point,
+                          const struct cs_point *other)
+{
+    bool keeps = true;
+    for (size_t g = 0; keeps && g < space->problem.n_goals; g++) {
+        keeps = cs_meets_target_of(space, other->values, g) ||
+                !cs_meets_target_of(space, point->values, g);
+    }
+    return keeps;
+}
+
+/* INT64_MAX: no evaluated set for more than `cents` is notably better than the point, and meets
+ * all that it meets. */
 static int64_t least_better(const struct cs_space *space, const struct cs_point *point,
                             int64_t cents)
 {
@@ -167,6 +179,7 @@ static int64_t least_better(const struct cs_space *space, const struct cs_point 
         const struct cs_point *other = space->points[k];
         int64_t price = cs_space_cents(space, other->set);
         if (price > cents && price < least && cs_has_advantage(space, other, point, false) &&
+            keeps_targets(space, point, other) &&
             cs_is_further(cs_progress_of(space, other->values), reached, MARGIN)) {
             least = price;
         }

@@ -160,12 +160,16 @@ static double expected(const struct hunt *hunt, cs_upgrade_set set, size_t goal)
     return value;
 }
 
+/* Not if it has all of a point that meets the goal, but for upgrades whose gains that can spare. */
 static bool is_expected_to_miss(const struct hunt *hunt, cs_upgrade_set set, size_t goal)
 {
     for (size_t k = 0; k < hunt->space->count; k++) {
         const struct cs_point *point = hunt->space->points[k];
-        if ((point->set & ~set) == 0 &&
-            (point->set == set || point->values[goal] <= hunt->limits[goal])) {
+        double value = point->values[goal];
+        for (cs_upgrade_set less = point->set & ~set; less != 0; less &= less - 1) {
+            value += hunt->space->effects[goal].of[cs_first_upgrade(less)].gain;
+        }
+        if (point->set == set || value <= hunt->limits[goal]) {
             return false;
         }
     }

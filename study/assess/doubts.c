@@ -14,10 +14,9 @@ enum {
 };
 
 struct doubt {
-    struct cs_evaluator *evaluator;
-    struct cs_space *space;
-    const struct cs_confirmation *const *designs;
-    const char *title; /* NULL: all */
+    struct cs_search *search;
+    const struct cs_confirmed *designs[2]; /* without and with the steps */
+    const char *title;                     /* NULL: all */
     double factor;
     double
         *squares[2]; /* by design and subject: the downtime that grows with the factor's square */
@@ -67,19 +66,19 @@ static const struct cs_scenario *with_other_rates(struct cs_arena *arena, const 
 
 /* Simulates a design with the higher rates. Where that has significantly more downtime than its
  * causes explain, coincidences are the rest. NULL when the user interrupted it. */
-static double *find_squares(const struct doubt *doubt, const struct cs_confirmation *design)
+static double *find_squares(const struct doubt *doubt, const struct cs_confirmed *design)
 {
-    const struct cs_evaluator *evaluator = doubt->evaluator;
+    const struct cs_evaluator *evaluator = doubt->search->evaluator;
     const struct cs_goals *goals = &evaluator->goals;
-    double *squares = CS_NEW_ARRAY(evaluator->arena, double, goals->n_subjects + 1);
+    double *squares = CS_NEW_ARRAY(doubt->search->arena, double, goals->n_subjects + 1);
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
-    const struct cs_sizing *sizing = cs_short_campaign(
-        arena, evaluator, with_other_rates(arena, doubt, design->years.scenario),
-        &evaluator->request->workers);
+    const struct cs_sizing *sizing = cs_few_years(
+        arena, evaluator, with_other_rates(arena, doubt, design->evaluation->years.scenario),
+        &evaluator->plan.workers);
     for (size_t s = 0; sizing != NULL && s < goals->n_subjects; s++) {
         const struct cs_estimate then =
             cs_sizing_subject(sizing, goals->subjects[s].id)->downtime_us;
-        double explained = by_cause(doubt, &design->causes[s]);
+        double explained = by_cause(doubt, &design->evaluation->causes[s]);
         if (then.known && then.low > explained) {
             squares[s] = (then.value - explained) / (FACTOR * FACTOR - FACTOR);
         }
@@ -93,7 +92,7 @@ static bool add_squares(struct doubt *doubt, const struct doubt *all)
 {
     for (size_t side = 0; side < 2; side++) {
         bool matter = doubt == all;
-        for (size_t s = 0; !matter && s < doubt->evaluator->goals.n_subjects; s++) {
+        for (size_t s = 0; !matter && s < doubt->search->evaluator->goals.n_subjects; s++) {
             matter = all->squares[side][s] > 0.0;
         }
         doubt->squares[side] = !matter ? all->squares[side]
@@ -110,10 +109,10 @@ static bool add_squares(struct doubt *doubt, const struct doubt *all)
 /* By subject. */
 static const double *downtimes_of(const struct doubt *doubt, size_t side)
 {
-    size_t count = doubt->evaluator->goals.n_subjects;
-    double *values = CS_NEW_ARRAY(doubt->evaluator->arena, double, count + 1);
+    size_t count = doubt->search->evaluator->goals.n_subjects;
+    double *values = CS_NEW_ARRAY(doubt->search->arena, double, count + 1);
     for (size_t s = 0; s < count; s++) {
-        double linear = by_cause(doubt, &doubt->designs[side]->causes[s]);
+        double linear = by_cause(doubt, &doubt->designs[side]->evaluation->causes[s]);
         double least = doubt->factor < 1.0 ? linear * doubt->factor : linear;
         values[s] = linear + doubt->squares[side][s] * doubt->factor * (doubt->factor - 1.0);
         values[s] = values[s] > least ? values[s] : least;
@@ -125,29 +124,28 @@ static const double *downtimes_of(const struct doubt *doubt, size_t side)
 
 static bool allows(void *context, cs_upgrade_set set)
 {
-    return cs_space_allows(((const struct doubt *)context)->space, set);
+    return cs_space_allows(((const struct doubt *)context)->search->space, set);
 }
 
 static double value_of(const struct doubt *doubt, cs_upgrade_set set, size_t v)
 {
-    const struct cs_evaluator *evaluator = doubt->evaluator;
-    const struct cs_evaluation *evaluation = cs_evaluation_of(evaluator, set);
-    return v < evaluator->problem.n_goals && evaluator->criteria[v].is_downtime
-               ? by_cause(doubt, &evaluation->causes[evaluator->criteria[v].subject]) *
-                     doubt->calibration[v]
-               : evaluation->values[v];
+    const struct cs_search *search = doubt->search;
+    const struct cs_screened *it = cs_screened_of(search, set);
+    return v < search->problem.n_goals && search->criteria[v].is_downtime
+               ? by_cause(doubt, &it->causes[search->criteria[v].subject]) * doubt->calibration[v]
+               : it->values[v];
 }
 
 static bool evaluate(void *context, const cs_upgrade_set *sets, size_t count, double *const *values)
 {
     const struct doubt *doubt = context;
-    cs_space_evaluate(doubt->space, sets, count);
-    for (size_t k = 0; k < count && !doubt->space->interrupted; k++) {
-        for (size_t v = 0; v <= doubt->space->problem.n_goals; v++) {
+    cs_space_evaluate(doubt->search->space, sets, count);
+    for (size_t k = 0; k < count && !doubt->search->space->interrupted; k++) {
+        for (size_t v = 0; v <= doubt->search->space->problem.n_goals; v++) {
             values[k][v] = value_of(doubt, sets[k], v);
         }
     }
-    return !doubt->space->interrupted;
+    return !doubt->search->space->interrupted;
 }
 
 /* Availability must be met. Limits for single failures, which no rate changes, must be about as
@@ -155,18 +153,20 @@ static bool evaluate(void *context, const cs_upgrade_set *sets, size_t count, do
 static struct cs_search_problem problem_of(struct cs_arena *arena, struct doubt *doubt,
                                            cs_upgrade_set chosen, const double *after)
 {
-    struct cs_search_problem problem = doubt->evaluator->problem;
+    struct cs_search_problem problem = doubt->search->problem;
     double *limits = CS_COPY_ARRAY(arena, problem.limits, problem.n_goals);
-    const double *values = cs_evaluation_of(doubt->evaluator, chosen)->values;
+    const double *values = cs_screened_of(doubt->search, chosen)->values;
     doubt->calibration = CS_NEW_ARRAY(arena, double, problem.n_goals);
     for (size_t v = 0; v < problem.n_goals; v++) {
-        const struct cs_criterion *criterion = &doubt->evaluator->criteria[v];
+        const struct cs_criterion *criterion = &doubt->search->criteria[v];
         doubt->calibration[v] = 1.0;
         double scaled = value_of(doubt, chosen, v);
         if (criterion->is_downtime && scaled > 0.0) {
+            limits[v] = (double)criterion->goal->allowed;
             doubt->calibration[v] = after[criterion->subject] / scaled;
-        } else if (!criterion->is_downtime && !cs_meets_target_of(doubt->space, values, v)) {
-            limits[v] = scaled + cs_negligible_gain(doubt->space, v, scaled, true);
+        } else if (!criterion->is_downtime &&
+                   !cs_meets_target_of(doubt->search->space, values, v)) {
+            limits[v] = scaled + cs_negligible_gain(doubt->search->space, v, scaled, true);
         }
     }
     problem.limits = limits;
@@ -179,9 +179,9 @@ static struct cs_search_problem problem_of(struct cs_arena *arena, struct doubt 
 /* Searches again, from all that is known. Settings of the chosen set stay: they cost nothing. */
 static const struct cs_combination *other_choice(struct doubt *doubt, const double *after)
 {
-    const struct cs_upgrades *upgrades = &doubt->evaluator->request->upgrades;
+    const struct cs_upgrades *upgrades = doubt->search->upgrades;
     const cs_upgrade_set chosen = cs_upgrades_of(upgrades, doubt->designs[1]->combination);
-    struct cs_space *known = doubt->space;
+    struct cs_space *known = doubt->search->space;
     cs_choice_screen(known); /* which a design that meets its targets has not had */
     if (known->interrupted) {
         return NULL;
@@ -202,14 +202,14 @@ static const struct cs_combination *other_choice(struct doubt *doubt, const doub
         const cs_upgrade_set one = cs_only(cs_first_upgrade(left));
         set |= cs_space_cents(known, one) == 0 && cs_space_allows(known, set | one) ? one : 0;
     }
-    return set == chosen ? NULL : cs_combination_new(doubt->evaluator->arena, upgrades, set);
+    return set == chosen ? NULL : cs_combination_new(doubt->search->arena, upgrades, set);
 }
 
 /* ---- The cases ---- */
 
 static struct cs_doubt_case weigh(struct doubt *doubt)
 {
-    const struct cs_goals *goals = &doubt->evaluator->goals;
+    const struct cs_goals *goals = &doubt->search->evaluator->goals;
     const struct cs_combination *chosen = doubt->designs[1]->combination;
     bool has_availability = cs_goals_have(goals, CS_TEST_YEARS);
     struct cs_doubt_case found = {.title = doubt->title,
@@ -254,28 +254,29 @@ static size_t add_dearest(const struct cs_causes *causes, const char **titles, s
 
 /* The dearest kind with the steps decides a verdict, most of all that of the subject that is
  * nearest to its limit or beyond it. The dearest without them decides whether they are needed. */
-static size_t find_kinds(const struct cs_goals *goals,
-                         const struct cs_confirmation *const designs[2], const char **titles)
+static size_t find_kinds(const struct cs_goals *goals, const struct cs_ends *ends,
+                         const char **titles)
 {
-    size_t tightest = cs_tightest_subject(goals, designs[1]->combination->downtimes);
-    size_t count = add_dearest(&designs[1]->causes[tightest], titles, 1);
+    size_t tightest = cs_tightest_subject(goals, ends->after->combination->downtimes);
+    size_t count = add_dearest(&ends->after->evaluation->causes[tightest], titles, 1);
     for (size_t s = 0; s < goals->n_subjects; s++) {
-        count = add_dearest(&designs[0]->causes[s], titles, count);
+        count = add_dearest(&ends->before->evaluation->causes[s], titles, count);
     }
     return count;
 }
 
-bool cs_doubts_find(struct cs_evaluator *evaluator, struct cs_space *space,
-                    const struct cs_confirmation *const designs[2],
-                    struct cs_assessment *assessment)
+bool cs_doubts_find(const struct cs_ends *ends, struct cs_assessment *assessment)
 {
     const char *titles[KINDS + 1] = {NULL};
     struct doubt doubts[KINDS + 1];
-    size_t count = find_kinds(&evaluator->goals, designs, titles);
-    struct cs_doubt_case *cases = CS_NEW_ARRAY(evaluator->arena, struct cs_doubt_case, 2 * count);
+    struct cs_search *search = ends->search;
+    const struct cs_space *space = search->space;
+    size_t count = find_kinds(&search->evaluator->goals, ends, titles);
+    struct cs_doubt_case *cases = CS_NEW_ARRAY(search->arena, struct cs_doubt_case, 2 * count);
     assessment->doubts = cases;
     for (size_t i = 0; count > 1 && i < count && !space->interrupted; i++) {
-        doubts[i] = (struct doubt){evaluator, space, designs, titles[i], FACTOR, {NULL}, NULL};
+        doubts[i] = (struct doubt){search, {ends->before, ends->after}, titles[i], FACTOR, {NULL},
+                                   NULL};
         if (!add_squares(&doubts[i], doubts)) {
             return false;
         }

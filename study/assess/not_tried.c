@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "study/assess/recipes.h"
-#include "study/weak_points/result.h"
 
 struct lacking {
     struct cs_arena *arena;
@@ -53,29 +52,4 @@ void cs_list_not_tried(const struct cs_evidence *e, struct cs_upgrades *upgrades
     }
     upgrades->not_tried = lacking.list;
     upgrades->n_not_tried = lacking.count;
-}
-
-const struct cs_not_tried *cs_upgrades_not_tried(struct cs_arena *arena,
-                                                 const struct cs_upgrades *upgrades,
-                                                 const struct cs_weak_points *points, size_t *count)
-{
-    const char *const *texts = cs_advice_language()->texts;
-    struct lacking lacking = {.arena = arena,
-                              .upgrades = upgrades,
-                              .list = CS_NEW_ARRAY(arena, struct cs_not_tried, CS_REMEDIES)};
-    for (size_t i = 0; i < upgrades->n_not_tried; i++) {
-        const struct cs_not_tried *it = &upgrades->not_tried[i];
-        add(&lacking, cs_remedy_find(it->id), it->title, it->reason);
-    }
-    for (size_t i = 0; i < points->n_findings; i++) {
-        const struct cs_advice_list *advice = points->findings[i].advice;
-        for (size_t j = 0; advice != NULL && j < advice->count; j++) {
-            const struct cs_advice *it = &advice->list[j];
-            add(&lacking, cs_remedy_find(it->id), it->title,
-                texts[it->kind == CS_ADVICE_CHANGE ? CS_T_ADVICE_FOR_ONE_FAILURE
-                                                   : CS_T_ADVICE_NO_MODEL]);
-        }
-    }
-    *count = lacking.count;
-    return lacking.list;
 }

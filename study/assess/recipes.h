@@ -5,6 +5,13 @@
 #include "study/advice/finders.h"
 #include "study/assess/upgrades.h"
 
+/* The changes of the sets that were made, as a tree: each is its parent's with a later upgrade. */
+struct cs_made_changes {
+    struct cs_arena *arena;
+    const struct cs_changes *changes; /* NULL: the set is not possible */
+    struct cs_made_changes *with[CS_UPGRADES_MAX];
+};
+
 /* The finder of a candidate is asked again for the design with the upgrades before it, so that
  * names stay unique and a new node gets all that the others have. Without one, the changes are
  * always the same. The `remedy` of a user's change is CS_REMEDIES. */
@@ -13,6 +20,7 @@ struct cs_upgrade_recipes {
     struct cs_upgrade list[CS_UPGRADES_MAX];
     cs_upgrade_set needs[CS_UPGRADES_MAX]; /* earlier ones, one of which must be made; 0: none */
     size_t count;
+    struct cs_made_changes *made;
     const struct cs_change_cost *prices; /* of --price */
     size_t n_prices;
     struct cs_change_cost currency; /* one of the prices; its `text` is NULL if there is none */

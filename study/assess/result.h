@@ -4,9 +4,7 @@
 #ifndef CS_STUDY_ASSESS_RESULT_H
 #define CS_STUDY_ASSESS_RESULT_H
 
-#include "campaign/sizing.h"
-#include "campaign/subjects.h"
-#include "study/weak_points/result.h"
+#include "study/evaluation/result.h"
 
 /* What changes cost. Prices are the user's, and never assumed. */
 struct cs_price {
@@ -42,63 +40,6 @@ struct cs_not_tried {
     const char *reason; /* a clause after "because": "another design is needed" */
 };
 
-enum cs_goal_kind {
-    CS_GOAL_AVAILABILITY, /* downtime a year, from random failures */
-    CS_GOAL_OUTAGE,       /* the longest outage after each single failure */
-    CS_GOAL_DATA_LOSS,    /* data lost after each single failure */
-    CS_GOAL_KINDS
-};
-
-/* One limit of one subject, as it was given. */
-struct cs_goal {
-    enum cs_goal_kind kind;
-    size_t subject;             /* its place among the assessment's */
-    const char *text;           /* "99.98 %", "5 min after a node failure" */
-    cs_time allowed;            /* downtime a year, length of an outage, or lost time */
-    const char *unstored;       /* "footage", which an outage keeps from being stored; else NULL */
-    enum cs_failure_type given; /* for which the limit was given; CS_AFTER_OTHER: for all */
-    unsigned types;             /* 1 << t for each type of failure whose outages it limits */
-};
-
-/* A goal for one of the services of its subject, such as the recording of one server. */
-struct cs_service_goal {
-    size_t goal; /* its place among the assessment's */
-    const char *service;
-};
-
-/* How a design stands with a goal after the single failures of one type, or after all. */
-struct cs_single_standing {
-    enum cs_target_result result; /* NONE: the design has no such failure */
-    const char *worst;            /* the title of the worst failure; NULL: none has an effect */
-    cs_time value;                /* its longest outage, or its loss of data */
-    bool lasts;                   /* that outage lasts until somebody acts; all data is lost */
-    enum cs_recovery recovery;    /* of that outage */
-    cs_time at_most;    /* of one that meets the limit: the longest, with its repair if it lasts */
-    bool is_narrow;     /* the limit for outages is met, but a rare run may miss it */
-    size_t n_missed_by; /* failures that miss the limit */
-    double misses;      /* a year, after those of them that have a rate */
-};
-
-/* Whether a limit that `from` misses is missed by less in `to`, or less often. */
-static inline bool cs_is_nearer(const struct cs_single_standing *from,
-                                const struct cs_single_standing *to)
-{
-    return from->result == CS_TARGET_MISSED &&
-           (to->n_missed_by < from->n_missed_by || to->misses < from->misses ||
-            (from->lasts ? !to->lasts : to->value < from->value));
-}
-
-/* How a design stands with a goal. */
-struct cs_goal_standing {
-    enum cs_target_result result; /* MET, MISSED or UNDECIDED; NONE: nothing tests it */
-    struct cs_estimate value;     /* in the unit of `allowed`; of single failures the worst */
-    /* The rest is not for availability. `after` is for the goal's `types`. */
-    struct cs_single_standing all, after[CS_AFTER_TYPES];
-    const char *const *missed_by; /* titles of the failures that were simulated, the worst first */
-    size_t n_missed_by;
-    const char *operators_lost; /* "Site B": they fail with it, so no server can help; NULL */
-};
-
 /* The design with some upgrades. */
 struct cs_combination {
     const struct cs_upgrade *const *upgrades;
@@ -125,7 +66,8 @@ struct cs_upgrade_step {
 struct cs_examined {
     const struct cs_combination *combination;  /* with the figures of `sizing` */
     const struct cs_sizing *sizing;            /* from fresh seeds, as `campaign --years --seed` */
-    const struct cs_weak_points *points;       /* as it is: with pairs, if they were asked for */
+    const struct cs_weak_points *points;       /* NULL unless asked for; as it is: with pairs */
+    size_t n_missed;                           /* single failures that miss a limit for outages */
     const struct cs_goal_standing *by_service; /* in the order of `service_goals` */
     const struct cs_review *review;
     const char *method; /* that --method needs to repeat `sizing`; NULL: the default */
@@ -195,17 +137,18 @@ struct cs_assessment {
     const struct cs_combination *const *tried;
     size_t n_tried;
     double combinations; /* that are possible, at most */
-    double search_years; /* simulated for each that was tried */
+    double search_years; /* simulated for each that was tried; 0: the table sufficed */
     const struct cs_doubt_case *doubts;
     size_t n_doubts;
     const struct cs_operator_case *operators; /* NULL: their place is known, or decides nothing */
-    const struct cs_price *budget;            /* NULL: there is none */
+    const char *backup_premise;    /* a sentence: what a met target assumes about backups; NULL */
+    const struct cs_price *budget; /* NULL: there is none */
     /* If the budget limits the answer: what the next money buys, and the answer without a limit. */
     struct cs_offer next, unlimited;
     /* By goal that the steps miss: the cheapest design found within the budget that doesn't, with
      * confirmed figures. NULL: there is none, or the steps don't miss it. The list may be NULL. */
     const struct cs_combination *const *instead;
-    /* study/architectures/result.h; NULL: none is cheaper or meets more targets. */
+    /* study/architectures/result.h; NULL: the present one is the choice. */
     const struct cs_other_architecture *architecture;
     size_t n_architectures; /* others that were simulated for a target that the steps leave open */
 };

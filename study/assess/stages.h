@@ -1,26 +1,28 @@
-/* study/assess/stages.h: the figures of the designs between, and beside, those that are confirmed.
- * All face the failures of the first years. Results are the evaluator's arena's. */
+/* study/assess/stages.h: the figures of the designs between, and beside, the two that are
+ * confirmed. Their downtime is the screened one, moved as far as the confirmations moved those two.
+ * Results are the search's arena's. */
 #ifndef CS_STUDY_ASSESS_STAGES_H
 #define CS_STUDY_ASSESS_STAGES_H
 
-#include "study/assess/confirmation.h"
-#include "study/assess/steps.h"
+#include "study/assess/search.h"
 
-/* The steps from one confirmed design to another. A subject's downtime moves only in steps that
- * change it, and ends at the confirmed one. NULL when the user interrupted it. */
-const struct cs_upgrade_step *cs_stages_between(const struct cs_evaluator *evaluator,
-                                                const struct cs_confirmation *before,
-                                                const struct cs_confirmation *after,
-                                                const struct cs_steps *steps);
+/* The design as it is, and the recommended one. */
+struct cs_ends {
+    struct cs_search *search;
+    const struct cs_confirmed *before, *after;
+};
 
-/* Compares a confirmed design with the recommended one. False when the user interrupted it. */
-CS_MUST_USE bool cs_offer_make(const struct cs_evaluator *evaluator,
-                               const struct cs_confirmation *recommended,
-                               const struct cs_confirmation *other, struct cs_offer *offer);
+/* Sets the steps from one to the other. A subject's downtime moves only in steps that change it,
+ * and ends at the confirmed one. False when the user interrupted it. */
+CS_MUST_USE bool cs_steps_add(const struct cs_ends *ends, struct cs_assessment *assessment);
 
-/* Whether the second design is better for a goal that the first doesn't meet or, without goals, for
- * a subject. `is_same` is as in a step. */
-bool cs_has_gain(const struct cs_evaluator *evaluator, const struct cs_combination *from,
-                 const struct cs_combination *to, const bool *is_same);
+/* Another screened set, compared with the recommended one. Its limits are judged in all runs. False
+ * when the user interrupted it. */
+CS_MUST_USE bool cs_offer_make(const struct cs_ends *ends, cs_upgrade_set set,
+                               struct cs_offer *offer);
+
+/* For the chart: without further runs. */
+const struct cs_combination *cs_sketch_of(const struct cs_ends *ends,
+                                          const struct cs_screened *screened);
 
 #endif

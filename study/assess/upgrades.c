@@ -31,16 +31,6 @@ static struct cs_evidence evidence_of(struct cs_arena *arena, const struct cs_so
                                 .n_prices = recipes->n_prices};
 }
 
-static struct cs_changes joined(struct cs_arena *arena, struct cs_changes first,
-                                struct cs_changes more)
-{
-    struct cs_change *list = CS_NEW_ARRAY(arena, struct cs_change, first.count + more.count + 1);
-    for (size_t i = 0; i < first.count + more.count; i++) {
-        list[i] = i < first.count ? first.list[i] : more.list[i - first.count];
-    }
-    return (struct cs_changes){list, first.count + more.count};
-}
-
 /* The gravest error or warning of a design review that the changed one lacks; NULL. */
 static const char *flaw_removed(const struct cs_review *own, const struct cs_review *changed)
 {
@@ -68,7 +58,7 @@ static bool add_remedy(const struct listing *listing, const struct cs_candidate 
 {
     const struct cs_evidence *e = &listing->evidence;
     struct cs_upgrade_recipes *recipes = listing->recipes;
-    const struct cs_changes changes = joined(e->arena, listing->made, it->changes);
+    const struct cs_changes changes = cs_changes_joined(e->arena, listing->made, it->changes);
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_review *changed = cs_source_review(scratch, listing->source, changes, NULL);
     const struct cs_review_change review = cs_reviews_compare(e->arena, e->review, changed);
@@ -161,7 +151,7 @@ static bool add_sequels(struct cs_arena *arena, const struct listing *original, 
     for (size_t i = upgrade; recipes->needs[i] != 0; set |= cs_only(i)) {
         i = cs_first_upgrade(recipes->needs[i]);
     }
-    if (!cs_upgrades_changes(arena, &so_far, set, &listing.made)) {
+    if (!cs_upgrades_changes(&so_far, set, &listing.made)) {
         return true;
     }
     listing.evidence = evidence_of(arena, listing.source, recipes, listing.made, NULL);
@@ -251,6 +241,8 @@ bool cs_upgrades_find(struct cs_arena *arena, const struct cs_source *source,
                       struct cs_diags *diags)
 {
     struct cs_upgrade_recipes *recipes = CS_NEW(arena, struct cs_upgrade_recipes);
+    recipes->made = CS_NEW(arena, struct cs_made_changes);
+    recipes->made->arena = arena;
     cs_peek_prices(arena, wishes, recipes);
     struct listing listing = {source, evidence_of(arena, source, recipes, CS_NO_CHANGES, diags),
                               recipes, CS_NO_CHANGES};
@@ -332,35 +324,58 @@ static bool keeps_price(const struct cs_candidate *recipe, int purchases)
     return is_exact ? purchases == recipe->purchases : purchases <= recipe->purchases;
 }
 
-bool cs_upgrades_changes(struct cs_arena *arena, const struct cs_upgrades *upgrades,
-                         cs_upgrade_set set, struct cs_changes *changes)
+/* The changes with one more upgrade, in the memory's arena. NULL: it has no place after them. */
+static const struct cs_changes *extended(const struct cs_upgrades *upgrades, struct cs_changes made,
+                                         const struct cs_candidate *recipe)
+{
+    struct cs_arena *arena = upgrades->recipes->made->arena;
+    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_candidate candidate = *recipe;
+    bool fits = true;
+    if (recipe->finder != NULL && made.count > 0) {
+        const struct cs_evidence evidence = evidence_of(scratch, upgrades->source,
+                                                        upgrades->recipes, made, NULL);
+        candidate = cs_candidate_of(recipe->remedy); /* as in its first call */
+        fits = evidence.scenario != NULL && recipe->finder(&evidence, recipe->place, &candidate) &&
+               keeps_price(recipe, candidate.purchases);
+    }
+    struct cs_changes own = recipe->changes;
+    if (fits && !cs_same_changes(own, candidate.changes)) {
+        struct cs_change *list = CS_NEW_ARRAY(arena, struct cs_change, candidate.changes.count + 1);
+        for (size_t i = 0; i < candidate.changes.count; i++) {
+            list[i] = cs_change_of(arena, cs_change_text(scratch, candidate.changes.list[i]));
+        }
+        own = (struct cs_changes){list, candidate.changes.count};
+    }
+    cs_arena_free(scratch);
+    const struct cs_changes all = cs_changes_joined(arena, made, own);
+    return fits ? CS_COPY_ARRAY(arena, &all, 1) : NULL;
+}
+
+bool cs_upgrades_changes(const struct cs_upgrades *upgrades, cs_upgrade_set set,
+                         struct cs_changes *changes)
 {
     const struct cs_upgrade_recipes *recipes = upgrades->recipes;
+    struct cs_made_changes *made = recipes->made;
     *changes = CS_NO_CHANGES;
     if (!is_allowed(recipes, set)) {
         return false;
     }
-    for (size_t i = 0; i < recipes->count; i++) {
-        const struct cs_candidate *recipe = &recipes->of[i];
-        struct cs_candidate candidate = *recipe;
-        if (cs_has_upgrade(set, i) && recipe->finder != NULL && changes->count > 0) {
-            const struct cs_evidence evidence = evidence_of(arena, upgrades->source, recipes,
-                                                            *changes, NULL);
-            candidate = cs_candidate_of(recipe->remedy); /* as in its first call */
-            if (evidence.scenario == NULL ||
-                !recipe->finder(&evidence, recipe->place, &candidate) ||
-                !keeps_price(recipe, candidate.purchases)) {
-                return false;
-            }
+    for (; set != 0; set &= set - 1) {
+        const size_t next = cs_first_upgrade(set);
+        if (made->with[next] == NULL) {
+            const struct cs_changes *more = extended(upgrades, *changes, &recipes->of[next]);
+            made->with[next] = CS_NEW(made->arena, struct cs_made_changes);
+            made->with[next]->arena = made->arena;
+            made->with[next]->changes = more;
         }
-        if (cs_has_upgrade(set, i)) {
-            *changes = joined(arena, *changes, candidate.changes);
+        made = made->with[next];
+        if (made->changes == NULL) {
+            return false;
         }
+        *changes = *made->changes;
     }
-    struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
-    bool loads = cs_source_design(scratch, upgrades->source, *changes, NULL) != NULL;
-    cs_arena_free(scratch);
-    return loads;
+    return true;
 }
 
 struct cs_price cs_upgrades_price(struct cs_arena *arena, const struct cs_upgrades *upgrades,

@@ -5,8 +5,6 @@
 #include "scenarios/reader/source.h"
 #include "study/assess/result.h"
 
-struct cs_weak_points;
-
 enum { CS_UPGRADES_MAX = 64 };
 
 /* A set of upgrades: a bit for each place in the list. */
@@ -21,8 +19,10 @@ struct cs_upgrade_wishes {
     size_t n_forbidden;
     const char *const *prices; /* of --price: "ID=AMOUNT" */
     size_t n_prices;
-    const char *budget;   /* of --budget: an amount, which may be 0; NULL: not given */
-    bool has_checked_ids; /* with another design, which has changes that this one may lack */
+    const char *budget; /* of --budget: an amount, which may be 0; NULL: not given */
+    /* The list of another design for which all this was valid; NULL. Nothing is refused then: an id
+     * may be unknown, and a price in another currency counts as none. */
+    const struct cs_upgrades *checked;
 };
 
 struct cs_upgrades {
@@ -35,6 +35,7 @@ struct cs_upgrades {
     const struct cs_not_tried *not_tried;
     size_t n_not_tried;
     const char *unused_prices; /* a sentence about those that no upgrade has; NULL: none */
+    int64_t typical_cents;     /* the median of all prices; 0: none is given */
     bool has_budget;
     struct cs_price budget; /* `cents` and `text` */
 };
@@ -54,16 +55,11 @@ CS_MUST_USE bool cs_upgrades_quote(const struct cs_source *source, const struct 
                                    const struct cs_candidates *candidates,
                                    struct cs_upgrades *upgrades, struct cs_diags *diags);
 
-/* `not_tried`, and the remedies for these weak points that the list lacks. The arena's. */
-const struct cs_not_tried *cs_upgrades_not_tried(struct cs_arena *arena,
-                                                 const struct cs_upgrades *upgrades,
-                                                 const struct cs_weak_points *points,
-                                                 size_t *count);
-
-/* The changes that make all of the set, in an order that works. False if they exclude one another,
- * one lacks another that it needs, or the result doesn't load. Any thread may call it. */
-CS_MUST_USE bool cs_upgrades_changes(struct cs_arena *arena, const struct cs_upgrades *upgrades,
-                                     cs_upgrade_set set, struct cs_changes *changes);
+/* The changes that make all of the set, in an order that works; they may still fail to load. False
+ * if they exclude one another, or one lacks another that it needs. They are remembered in the
+ * list's arena, so only its thread may call this. */
+CS_MUST_USE bool cs_upgrades_changes(const struct cs_upgrades *upgrades, cs_upgrade_set set,
+                                     struct cs_changes *changes);
 
 /* The sum of their prices. */
 struct cs_price cs_upgrades_price(struct cs_arena *arena, const struct cs_upgrades *upgrades,

@@ -1,4 +1,5 @@
 /* What the user says about upgrades: own changes, what is forbidden, prices and the budget. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "scenarios/reader/design/costs.h"
@@ -257,7 +258,7 @@ static const struct cs_change_cost *read_prices(struct cs_arena *arena,
                          "an id and an amount, such as \"mirror=EUR 18,000\"", NULL);
             return NULL;
         }
-        if (!wishes->has_checked_ids && !check_id(recipes, "--price", costs[i].change, diags)) {
+        if (wishes->checked == NULL && !check_id(recipes, "--price", costs[i].change, diags)) {
             return NULL;
         }
     }
@@ -265,16 +266,19 @@ static const struct cs_change_cost *read_prices(struct cs_arena *arena,
 }
 
 static bool set_prices(struct cs_arena *arena, const struct cs_design *design,
-                       const struct cs_change_cost *given, size_t n_given,
+                       const struct cs_change_cost *given, const struct cs_upgrade_wishes *wishes,
                        struct cs_upgrade_recipes *recipes, struct cs_diags *diags)
 {
     for (size_t i = 0; i < recipes->count; i++) {
         const struct cs_candidate *it = &recipes->of[i];
-        const struct cs_quote quote = cs_quote_of(design, given, n_given, it);
+        struct cs_quote quote = cs_quote_of(design, given, wishes->n_prices, it);
         const struct cs_given_text at = {.file = "prices"};
         if ((quote.own != NULL && !check_amount(arena, recipes, at, quote.own, diags)) ||
             (quote.included != NULL && !check_amount(arena, recipes, at, quote.included, diags))) {
-            return false;
+            if (wishes->checked == NULL) {
+                return false;
+            }
+            quote = (struct cs_quote){0};
         }
         bool is_free = quote.own != NULL && quote.cents == 0;
         recipes->list[i].price = (struct cs_price){.purchases = is_free ? 0 : it->purchases,
@@ -292,7 +296,7 @@ static bool check_other_prices(struct cs_arena *arena, const struct cs_change_co
 {
     bool fit = true;
     for (size_t i = 0; fit && i < count; i++) {
-        fit = !cs_is_for_architecture(cs_remedy_find(costs[i].change)) ||
+        fit = !cs_ways_may_buy(cs_remedy_find(costs[i].change)) ||
               check_amount(arena, recipes, (struct cs_given_text){.file = "prices"}, &costs[i],
                            diags);
     }
@@ -325,6 +329,29 @@ static const char *unused_prices(struct cs_arena *arena, const struct cs_design 
                                         &(struct cs_advice_words){.value = ids});
 }
 
+static int by_amount(const void *a, const void *b)
+{
+    return (*(const int64_t *)a > *(const int64_t *)b) -
+           (*(const int64_t *)a < *(const int64_t *)b);
+}
+
+/* The median of all prices above 0. */
+static int64_t typical_price(struct cs_arena *arena, const struct cs_design *design,
+                             const struct cs_change_cost *given, size_t n_given)
+{
+    const int64_t most = INT64_MAX / CS_UPGRADES_MAX / CS_COMPUTERS_MAX; /* so that sums fit */
+    const size_t all = n_given + (size_t)design->n_costs;
+    int64_t *cents = CS_NEW_ARRAY(arena, int64_t, all + 1);
+    size_t count = 0;
+    for (size_t i = 0; i < all; i++) {
+        const int64_t own = (i < n_given ? given[i] : design->costs[i - n_given]).cents;
+        cents[count] = own < most ? own : most;
+        count += own > 0;
+    }
+    qsort(cents, count, sizeof *cents, by_amount);
+    return count == 0 ? 0 : cents[count / 2];
+}
+
 /* ---- The budget ---- */
 
 /* With 0, only what is free is chosen. */
@@ -347,7 +374,7 @@ static bool forbid(const struct cs_design *design, const struct cs_upgrade_wishe
                    struct cs_upgrade_recipes *recipes, struct cs_diags *diags)
 {
     for (size_t i = 0; i < wishes->n_forbidden; i++) {
-        if (!wishes->has_checked_ids &&
+        if (wishes->checked == NULL &&
             !check_id(recipes, "--forbid", wishes->forbidden[i], diags)) {
             return false;
         }
@@ -371,10 +398,13 @@ bool cs_apply_wishes(struct cs_arena *arena, const struct cs_design *design,
                                             ? design->wishes.budget
                                             : (struct cs_given_text){wishes->budget, "--budget", 0,
                                                                      0};
+    if (wishes->checked != NULL) {
+        recipes->currency = wishes->checked->recipes->currency;
+    }
     const struct cs_change_cost *given = forbid(design, wishes, recipes, diags)
                                              ? read_prices(arena, wishes, recipes, diags)
                                              : NULL;
-    if (given == NULL || !set_prices(arena, design, given, wishes->n_prices, recipes, diags) ||
+    if (given == NULL || !set_prices(arena, design, given, wishes, recipes, diags) ||
         !check_other_prices(arena, given, wishes->n_prices, recipes, diags) ||
         !check_other_prices(arena, design->costs, (size_t)design->n_costs, recipes, diags) ||
         (budget.text != NULL && !read_budget(arena, budget, recipes, upgrades, diags))) {
@@ -392,6 +422,7 @@ bool cs_apply_wishes(struct cs_arena *arena, const struct cs_design *design,
         upgrades->budget.text = cs_price_text(arena, &recipes->currency, upgrades->budget.cents);
     }
     upgrades->wishes = *wishes;
+    upgrades->typical_cents = typical_price(arena, design, given, wishes->n_prices);
     upgrades->unused_prices = unused_prices(arena, design, given, wishes->n_prices, recipes);
     return true;
 }

@@ -167,8 +167,8 @@ static void count_work(const struct cs_weak_search *search, struct cs_weak_point
         points->simulated.placed += cs_can_be_second(failure) &&
                                     search->singles[i].placements->count > 1;
         points->simulated.skips_nodes |= search->singles[i].earlier_kin >= CS_NODES_TRIED;
-        points->n_missed += failure->missed ? failure->stands_for : 0;
     }
+    points->n_missed = cs_count_missed(search);
     uint64_t seconds = points->simulated.failures;
     for (size_t i = 0; i < search->count; i++) {
         points->simulated.all_pairs += search->failures[i].stands_for > 0 ? seconds : 0;

@@ -4,11 +4,6 @@
 
 #include "study/weak_points/search.h"
 
-bool cs_can_be_second(const struct cs_weak_failure *failure)
-{
-    return failure->stands_for > 0 && !failure->planned;
-}
-
 /* Two failovers take twice as long as one, and random durations differ: that is no finding. */
 bool cs_is_worse_together(struct cs_downtime pair, struct cs_downtime first,
                           struct cs_downtime second)

@@ -9,13 +9,6 @@ static int compare(cs_time a, cs_time b)
     return (a > b) - (a < b);
 }
 
-int cs_outage_gravity(const struct cs_weak_outage *a, const struct cs_weak_outage *b)
-{
-    int order = cs_weak_is_main(a->service) - cs_weak_is_main(b->service);
-    order = order != 0 ? order : a->lasts - b->lasts;
-    return order != 0 ? order : compare(a->downtime, b->downtime);
-}
-
 /* The usual repair doesn't end it, so it has no downtime a year even where it has a rate. */
 static bool outlasts_repair(const struct cs_weak_finding *finding)
 {

@@ -1,39 +1,10 @@
-/* study/weak_points/search.h: the state of a search, for the files of this folder.
- *
- * search.c lists services and failures, singles.c simulates each failure alone (worst.c in all
- * runs and placements), pairs.c two at a time.
- * findings.c merges and ranks the outcomes; replay.c gives each row its figures and words. */
+/* study/weak_points/search.h: for the files of this folder. pairs.c simulates the failures of a
+ * table two at a time, findings.c merges and ranks the outcomes, and replay.c gives each row its
+ * figures and words. */
 #ifndef CS_STUDY_WEAK_POINTS_SEARCH_H
 #define CS_STUDY_WEAK_POINTS_SEARCH_H
 
-#include "campaign/subjects.h"
-#include "study/weak_points/classes.h"
-#include "study/weak_points/node_classes.h"
-#include "study/weak_points/phases.h"
-#include "study/weak_points/placements.h"
-#include "study/weak_points/weak_points.h"
-
-/* Observation time of a pair, from its first failure. */
-#define CS_PAIR_WATCH (3 * CS_HOUR)
-
-/* One failure, alone. Arrays are by service of the search. */
-struct cs_single {
-    const struct cs_failure *failure;
-    const char *words;                    /* its title within a sentence */
-    const struct cs_class_member *member; /* NULL: it is not a computer's */
-    struct cs_failure_phases phases;
-    const struct cs_placement_choice *placements;
-    /* As designed, within CS_PAIR_WATCH; `lasts` also if the service is lost for good only later.
-     */
-    struct cs_downtime *watched;
-    bool moves_roles; /* from where the design has them */
-    cs_nodes owners;  /* of the roles after that run */
-    /* The one node that it strikes, or CS_NONE; the first failure that does the same to an
-     * identical node, or itself; and how many do so before it. */
-    int node;
-    size_t kin, earlier_kin;
-    bool defeats_domains; /* as in struct cs_weak_finding */
-};
+#include "study/evaluation/failures/table.h"
 
 /* What a simulation shows of a pair's cause without a trace. */
 enum { CS_SIGN_QUORUM_LOST = 1, CS_SIGN_FAILOVER_REFUSED = 2, CS_SIGNS = 4 };
@@ -48,123 +19,16 @@ struct cs_worse_pair {
     unsigned signs;
 };
 
-/* The pairs that begin with one failure, by second failure and phase. */
-struct cs_pair_list {
-    bool done;
-    struct cs_worse_pair *list;
-    size_t count;
-};
-
-struct cs_weak_search {
-    struct cs_arena *arena;
-    const struct cs_scenario *scenario; /* without actions */
-    const struct cs_catalogue *catalogue;
-    struct cs_weak_service *services;
-    int *measured; /* by service: its place in the simulator's measures */
-    size_t n_services;
-    struct cs_weak_subject *subjects; /* the first are those of `asked` */
-    size_t n_subjects;
-    struct cs_subject_list asked;
-    int cluster; /* the cluster's place there; CS_NONE: it has none */
-    const char **left_out;
-    size_t n_left_out;
-    /* All three by failure. Those that another stands for are not simulated. */
-    struct cs_weak_failure *failures;
-    struct cs_single *singles;
-    struct cs_pair_list *pairs;
-    size_t count;
-    uint32_t runs; /* of each failure in each placement, at most */
-};
-
-/* ---- search.c ---- */
-
-/* A search with its services and failures, of which none is simulated yet; the arena's. */
-struct cs_weak_search *cs_weak_search_begin(struct cs_arena *arena,
-                                            const struct cs_scenario *scenario, uint32_t runs);
-
-/* A simulator with room for two failures and for what ends them. */
-struct cs_simulator *cs_weak_simulator(struct cs_arena *arena, const struct cs_weak_search *search);
-
-/* How often a year the failure happens; 0: no rate is known. */
-double cs_failure_rate(const struct cs_design *design, const struct cs_failure *failure);
-
-/* Whether the service is important enough to be ranked before the others. */
-bool cs_weak_is_main(const struct cs_weak_service *service);
-
-/* Orders outages: the most important first. */
-void cs_weak_outages_sort(struct cs_weak_outage *outages, size_t count);
-
-/* The outages of the simulator's run so far, in that order; the arena's. */
-struct cs_weak_outage *cs_weak_outages(struct cs_arena *arena, const struct cs_weak_search *search,
-                                       const struct cs_simulator *simulator, size_t *count);
-
-/* ---- subjects.c ---- */
-
-/* Gives each service of the search its subject. It has all services of `asked`. */
-void cs_subjects_list(struct cs_weak_search *search, struct cs_subject_list asked);
-
-/* Whether `a` is clearly the worse of two outages after single failures. */
-bool cs_is_worse_alone(const struct cs_weak_outage *a, const struct cs_weak_outage *b);
-
-/* How many of the failures that this one stands for interrupt the service as it does. */
-size_t cs_times_for(const struct cs_weak_failure *failure, const struct cs_weak_service *service);
-
-/* Sets the effects and the downtime a year of a row of single failures, from its `failures`. */
-void cs_effects_find(const struct cs_weak_search *search, struct cs_weak_finding *finding);
-
 /* ---- verdicts.c ---- */
 
 /* Sets the subjects of the result with their verdicts, and what it says about targets. */
 void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points *points);
-
-/* ---- singles.c ---- */
-
-/* False when the user interrupted it. */
-bool cs_singles_simulate(struct cs_weak_search *search, const struct cs_workers *workers);
 
 /* ---- pairs.c ---- */
 
 /* Whether a service suffers more from a pair than from its failures alone. */
 bool cs_is_worse_together(struct cs_downtime pair, struct cs_downtime first,
                           struct cs_downtime second);
-
-/* Whether the failure is tried as the second of a pair. */
-bool cs_can_be_second(const struct cs_weak_failure *failure);
-
-/* ---- recovery.c ---- */
-
-/* Makes a new run with the failure alone, up to `until`. */
-void cs_run_alone(struct cs_simulator *simulator, const struct cs_failure *failure,
-                  uint32_t replication, cs_time until);
-
-/* By service of the search: how its outage ends, in the simulator's run with these failures. The
- * run goes on for that. The list is the arena's. */
-const enum cs_recovery *cs_recoveries_of(struct cs_arena *arena,
-                                         const struct cs_weak_search *search,
-                                         struct cs_simulator *simulator,
-                                         const struct cs_failure *const *failures, size_t count);
-
-/* How soon people deal with a failure. */
-struct cs_response {
-    cs_time repair;   /* from the failure until it is repaired, with the wait for a crew */
-    cs_time reaction; /* of an operator, if the design has any */
-};
-
-/* That repair time, with the mean reaction. */
-struct cs_response cs_usual_response(const struct cs_design *design, cs_time repair);
-
-/* Makes a new run in which the failure is repaired, and an operator then starts the roles that have
- * failed, as in a campaign. */
-void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,
-                        const struct cs_failure *failure, uint32_t replication,
-                        struct cs_response response);
-
-/* Whether a failure that has a repair time lasts until somebody repairs it. */
-bool cs_waits_for_repair(const struct cs_failure *failure);
-
-/* The mean time until somebody has dealt with the failure: its repair, else an operator's
- * reaction. It has a repair time. */
-cs_time cs_mean_repair(const struct cs_design *design, const struct cs_failure *failure);
 
 /* ---- replay.c ---- */
 
@@ -177,8 +41,5 @@ void cs_finding_replay(struct cs_arena *arena, const struct cs_weak_search *sear
 
 /* Orders the findings of one list, the gravest first. */
 void cs_findings_rank(struct cs_arena *arena, struct cs_weak_finding *findings, size_t count);
-
-/* Above 0 when the outage `a` is graver than `b`, below when it is milder. */
-int cs_outage_gravity(const struct cs_weak_outage *a, const struct cs_weak_outage *b);
 
 #endif

@@ -1,9 +1,9 @@
 /* Judges services against the single failures of one type. */
 #include "models/design/protection.h"
 #include "reports/language/language.h"
+#include "study/evaluation/failures/unstored.h"
 #include "study/faults/losses.h"
 #include "study/weak_points/search.h"
-#include "study/weak_points/unstored.h"
 
 bool cs_is_worse_case(const struct cs_weak_outage *a, const struct cs_weak_outage *b)
 {

@@ -17,12 +17,10 @@ struct cs_weak_search *cs_weak_search_new(struct cs_arena *arena,
                                           const struct cs_workers *workers);
 
 /* The same for the failures whose type t has the bit 1 << t in `types`; only their outages may be
- * read. A glance has 4 runs of each failure and placement instead of 100: enough to rank variants
- * of a design. */
+ * read. */
 struct cs_weak_search *cs_weak_search_some(struct cs_arena *arena,
                                            const struct cs_scenario *scenario,
-                                           const struct cs_workers *workers, unsigned types,
-                                           bool is_glance);
+                                           const struct cs_workers *workers, unsigned types);
 
 /* Whether a verdict names `a` rather than `b`, of two outages after single failures. */
 bool cs_is_worse_case(const struct cs_weak_outage *a, const struct cs_weak_outage *b);

@@ -1,6 +1,9 @@
 /* Runs the campaigns of several designs side by side, and compares their downtime in pairs. */
 #include "study/years/comparison.h"
 
+#include <math.h>
+#include <string.h>
+
 #include "campaign/pooling.h"
 #include "study/faults/unrated.h"
 #include "study/years/replications.h"
@@ -108,6 +111,56 @@ struct cs_compared cs_years_compare(struct cs_arena *arena, const struct cs_plan
         add_results(arena, &all, &result);
     }
     return result;
+}
+
+struct cs_estimate cs_unpaired_difference(struct cs_estimate before, struct cs_estimate after)
+{
+    double more = after.value - before.value;
+    double below[2] = {after.value - after.low, before.high - before.value};
+    double above[2] = {after.high - after.value, before.value - before.low};
+    return (struct cs_estimate){more, more - sqrt(below[0] * below[0] + below[1] * below[1]),
+                                more + sqrt(above[0] * above[0] + above[1] * above[1]),
+                                before.known && after.known};
+}
+
+static const struct cs_sizing_service *service_in(const struct cs_sizing *sizing, const char *id)
+{
+    for (size_t s = 0; s < sizing->n_services + sizing->n_pools; s++) {
+        if (strcmp(sizing->services[s].subject, id) == 0) {
+            return &sizing->services[s];
+        }
+    }
+    return NULL;
+}
+
+struct cs_compared cs_sizings_compare(struct cs_arena *arena, struct cs_sizing **designs,
+                                      size_t count)
+{
+    const struct cs_sizing *first = designs[0];
+    struct cs_sizing_comparison *all = CS_NEW(arena, struct cs_sizing_comparison);
+    all->designs = CS_NEW_ARRAY(arena, const struct cs_sizing *, count);
+    all->differences = CS_NEW_ARRAY(arena, struct cs_sizing_difference,
+                                    first->n_services + first->n_pools + 1);
+    for (; all->n_designs < count; all->n_designs++) {
+        const struct cs_sizing *it = all->designs[all->n_designs] = designs[all->n_designs];
+        all->missed = it->missed.ppm != 0 ? it->missed : all->missed;
+    }
+    for (size_t s = 0; s < first->n_services + first->n_pools; s++) {
+        const struct cs_sizing_service *own = &first->services[s];
+        struct cs_estimate *less = CS_NEW_ARRAY(arena, struct cs_estimate, count);
+        bool is_common = service_in(first, own->subject) == own;
+        less[0].known = true;
+        for (size_t i = 1; is_common && i < count; i++) {
+            const struct cs_sizing_service *other = service_in(designs[i], own->subject);
+            is_common = other != NULL;
+            less[i] = is_common ? cs_unpaired_difference(own->downtime_us, other->downtime_us)
+                                : less[i];
+        }
+        all->differences[all->n_differences] = (struct cs_sizing_difference){
+            .subject = own->subject, .less_us = less};
+        all->n_differences += is_common;
+    }
+    return (struct cs_compared){all, designs, false, true};
 }
 
 void cs_sweep_compare(const struct cs_years *years, struct cs_sizing_sweep *sweep)

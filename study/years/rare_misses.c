@@ -2,8 +2,8 @@
 #include "study/years/rare_misses.h"
 
 #include "campaign/measure.h"
-#include "study/weak_points/classes.h"
-#include "study/weak_points/search.h"
+#include "study/evaluation/failures/classes.h"
+#include "study/evaluation/failures/table.h"
 
 /* Assumed: overlapping failures hit a service less often than once in 50 years. */
 #define RARE_PER_YEAR 0.02
@@ -87,7 +87,7 @@ bool cs_rare_misses_explain(const struct cs_source *source, const struct cs_year
     struct cs_scenario scenario = *loaded;
     scenario.seed = years->scenario->seed;
     const struct cs_weak_search *search = cs_weak_search_some(arena, &scenario,
-                                                              &years->plan->workers, types, false);
+                                                              &years->plan->workers, types);
     const struct cs_class_member *classes = cs_classes_of(arena, scenario.design);
     for (size_t i = 0; search != NULL && i < count; i++) {
         struct cs_sizing_service *service = &sizing->services[i];

@@ -26,6 +26,9 @@ enum {
     CONTROLLED_YEARS = 100
 };
 
+const char *const cs_method_names[CS_METHODS + 1] = {"plain", "biased", "splitting",
+                                                     "control-variates", "auto"};
+
 /* The campaign by a method. The services and causes are those of any other. */
 static void set_method(struct cs_years *years, enum cs_method method)
 {

@@ -10,6 +10,9 @@
 /* Years of a campaign at most, unless its user says how many; and if it has a precision instead. */
 enum { CS_YEARS_USUAL = 10000, CS_YEARS_FOR_PRECISION = 1000000 };
 
+/* As --method takes them; the last is "auto". */
+extern const char *const cs_method_names[CS_METHODS + 1];
+
 /* How many years are simulated, and how. */
 struct cs_plan_of_years {
     struct cs_campaign_options options;

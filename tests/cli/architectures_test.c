@@ -24,12 +24,39 @@ Test(architectures, a_lead_that_rests_on_assumed_times_is_too_close_to_call)
     expect(SERVER COMPARE CHOICE, 0, "[\"failover-pair\",\"tie\",\"the takeover time of ");
 }
 
-Test(architectures, the_first_screen_has_one_table_and_the_free_improvements)
+Test(architectures, the_first_screen_has_the_design_as_it_is_and_the_changes_of_each_way)
 {
-    expect(SERVER COMPARE "--width 80 >s; grep -c -e '^Choose a' -e '^  Patching .* s .* s$' -e "
-                          "'^Free improvements included: Monitor' s",
-           0, "3\n");
-    expect(COMPARE TWO_WAYS "--price monitoring=4000 | grep -c Monitor", 1, "0\n");
+    expect(SERVER COMPARE "--width 900 >s; grep -c -e '^Choose a' -e '^  As designed .* hardware "
+                          "failure' -e '^  Failover pair .*Express' -e 'Change .: Monitor' s",
+           0, "4\n");
+}
+
+#define MONITORED                                                                                  \
+    "--target 'Log in=99.975%' --price node=9000 --price monitoring=500 --price "                  \
+    "failover-licence=6000 --price shared-storage=20000 --price sql-licence=8000 "
+
+Test(architectures, both_commands_choose_the_same_way_for_the_same_price)
+{
+    expect(SERVER COMPARE MONITORED "--json | jq -c '.architectures | .choice as $c | .ways[] | "
+                                    "select(.id == $c) | [.id, .price]'",
+           0, "[\"failover-pair\",\"15,500\"]");
+    expect(ASSESS MONITORED "--json | jq -c '.architecture | [.id, .price]'", 0,
+           "[\"failover-pair\",\"15,500\"]");
+}
+
+Test(architectures, a_budget_rules_out_a_way_and_a_missing_price_does_not_hide_one)
+{
+    expect(SERVER COMPARE MONITORED TWO_WAYS "--budget 14000 --width 200", 0,
+           "15,000 (over budget)");
+    expect(COMPARE TWO_WAYS "--target 'Log in=99.975%' --budget 15000 --width 900", 0,
+           "A failover pair may be the better choice, but lacks prices: node, failover-licence.");
+}
+
+Test(architectures, a_large_system_gets_no_express_edition)
+{
+    expect("@ init design d.json --template xprotect --cameras 2000 >o; " COMPARE TWO_WAYS
+           "--json | jq -c '[.architectures.ways[].edition] | unique'",
+           0, "[\"Standard\"]");
 }
 
 Test(architectures, a_way_that_does_not_fit_has_a_reason)
@@ -99,7 +126,7 @@ Test(architectures, assess_changes_it_if_nothing_else_meets_a_target)
     expect(SERVER ASSESS FAST "--save-architecture other.json " OTHER, 0,
            "[\"out of reach\",\"failover-pair\",\"meets more\",null]");
     expect("@ assess other.json --years 100 --quiet", 0, "meets");
-    expect(ASSESS FAST "--forbid architecture:failover-pair " OTHER, 0, "\"cluster\"");
+    expect(ASSESS FAST "--forbid architecture:failover-pair " OTHER, 0, "\"meets more\"");
     expect(ASSESS FAST "--forbid failover-licence --forbid shared-storage --json | jq -r "
                        "'.architecture.purchases[].id'",
            0, "sql-licence:Enterprise");
@@ -109,16 +136,17 @@ Test(architectures, assess_changes_it_if_nothing_else_meets_a_target)
 
 #define MIRROR_ONLY                                                                                \
     "--target 'Log in=99.975%' --forbid controller --forbid node --forbid switch --price "         \
-    "'mirror=EUR 18,000' "
+    "'mirror=EUR 18,000' --set Assessment.Owned=true "
 
 Test(architectures, assess_changes_it_if_that_is_cheaper)
 {
-    expect(CLUSTER ASSESS MIRROR_ONLY "--price failover-licence=6000 " OTHER, 0,
+    expect(CLUSTER ASSESS MIRROR_ONLY "--price architecture:failover-pair=6000 " OTHER, 0,
            "[\"reachable\",\"failover-pair\",\"cheaper\",\"EUR 6,000\"]");
-    expect(ASSESS MIRROR_ONLY "--price failover-licence=6000 --json | jq .summary.headline", 0,
-           "But another architecture costs less.");
-    expect(ASSESS MIRROR_ONLY "--price failover-licence=20000 " OTHER, 0,
-           "[\"reachable\",null,null,null]");
+    expect(ASSESS MIRROR_ONLY
+           "--price architecture:failover-pair=6000 --json | jq .summary.headline",
+           0, "But another architecture costs less.");
+    expect(ASSESS MIRROR_ONLY "--price architecture:failover-pair=20000 " OTHER, 0,
+           "[\"reachable\",\"availability-group\",\"unpriced\",null]");
 }
 
 #define PRICES "--price node=9000 --price shared-storage=20000 --price hypervisor-ha=5000 "
@@ -147,7 +175,7 @@ Test(architectures, a_pair_in_two_rooms_is_protected_for_a_data_loss_target)
 Test(architectures, the_present_way_loses_its_external_sql_server_too)
 {
     expect(PAIR "--sql outside --target 'Log in=server 5m' >o; " COMPARE "--width 900", 0,
-           "but move SQL Server onto it");
+           "Run SQL Server on both nodes of the pair");
     expect(COMPARE "--forbid pair-sql", 0, "Choose a cluster");
     expect(COMPARE "--forbid architecture:failover-pair", 2, "present architecture");
 }
@@ -157,16 +185,16 @@ Test(architectures, a_missing_price_does_not_favour_the_dearest_way)
     expect(PAIR "--target 'Log in=server 5m' >o; " COMPARE
                 "--price node=9000 --price sql-licence:Enterprise=30000 --price witness=500 "
                 "--price heartbeat-network=500 --width 900 >s; "
-                "grep -c -e '^Stay with a failover pair' -e 'Get these prices first: .*failover "
+                "grep -c -e '^Stay with a failover pair' -e 'Get these prices first: .*failover-"
                 "licence' -e 'Virtual server: the worst case' s",
            0, "3\n");
 }
 
-Test(architectures, a_third_node_counts_against_no_way)
+Test(architectures, a_third_node_has_its_price)
 {
     expect("@ init design d.json --template xprotect --nodes A,B,C >o; " COMPARE
            "--forbid architecture --price node=1000 --width 900",
-           0, "over 1,000");
+           0, "over 2,000");
 }
 
 Test(architectures, no_way_helps_operators_who_fail_with_their_room)
@@ -191,9 +219,9 @@ Test(architectures, a_pair_gets_its_checker_in_the_room_of_the_operators)
 
 Test(architectures, the_table_of_targets_breaks_no_word)
 {
-    expect(SERVER COMPARE
+    expect(SERVER COMPARE TWO_WAYS
            "--target 'Log in=99.9%' --target 'Configuration=data loss 1h' --details --width 80",
-           0, "\n  Configuration  ");
+           0, "\n  Configuration (");
 }
 
 Test(architectures, each_of_two_control_rooms_fails_with_its_room)
@@ -204,16 +232,11 @@ Test(architectures, each_of_two_control_rooms_fails_with_its_room)
 }
 
 #define LOSS     "--target 'Configuration=data loss 1h' "
-#define CHECKERS "--forbid architecture --width 900 | grep -c 'included: .*split-brain checker'"
+#define CHECKERS "--forbid architecture --width 900 | grep -c 'Change .*split-brain checker'"
 
 Test(architectures, a_pair_gets_a_checker_only_if_it_then_misses_fewer_limits)
 {
     expect(PAIR "--racks 2 " LOSS ">o; " COMPARE CHECKERS, 0, "1\n");
     expect("rm d.json; " PAIR "--rooms 2 --target 'Log in=room 10m' " LOSS ">o; " COMPARE CHECKERS,
            1, "0\n");
-}
-
-Test(architectures, advice_to_stay_says_that_its_figure_needs_the_improvements)
-{
-    expect(SERVER COMPARE "--forbid architecture --width 900", 0, "a year. That includes the free");
 }

@@ -108,7 +108,7 @@ Test(assess, each_step_has_a_figure_for_each_target_as_given)
     expect(
         XPROTECT
         "@ assess d.json --years 300 --jobs 1 " ONLY_STANDBY "--target 'Log in=99.9%' "
-        "--target Recording=99.99% --report r.md --json >a; "
+        "--forbid architecture --target Recording=99.99% --report r.md --json >a; "
         "jq -r '(.givenTargets | length, .[1].service), (.summary | .headline, .subjects[].name, "
         "(.steps[] | .figures[0], .reason))' a",
         0,
@@ -204,12 +204,11 @@ Test(assess, a_step_that_only_an_outage_limit_needs_says_so)
            0, "[true,false]\n None. Only the outage limits then need change 1 \n");
 }
 
-Test(assess, a_step_after_a_figure_within_the_limit_only_makes_it_certain)
+Test(assess, the_uncertainty_of_few_years_adds_no_step)
 {
-    expect(DESIGN ASSESS FEW
-           "--target App=99.99% --report r.md >o; grep -o -e 'then meets its target ([^)]*)\\.' "
-           "-e 'Role App is then within' -e 'for certain' r.md",
-           0, "Role App is then within\nfor certain\n");
+    expect(DESIGN "for y in 20 100 1000; do @ assess d.json --years $y --forbid node --target "
+                  "App=99.99% --json | jq -c '[.steps[].changes[]]'; done | uniq",
+           0, "[\"monitoring\"]\n");
 }
 
 Test(assess, the_document_has_the_proposed_design_and_every_option_and_omits_nothing)
@@ -339,10 +338,9 @@ Test(assess, a_prohibition_of_standbys_covers_new_hot_ones)
 Test(assess, rare_long_outages_get_more_years)
 {
     expect("for o in '--sites 2' ''; do @ init design d.json --force --template sql $o >o; "
-           "@ assess d.json --jobs 1 " ONLY(
-               "none") "--target 'SQL Server=99%' --json | "
-                       "jq -c '[.searchYears > 100, .before.years > 1000]'; done",
-           0, "[true,true]\n[false,false]\n");
+           "@ assess d.json --jobs 1 " ONLY("none") "--target 'SQL Server=99%' --json | "
+                                                    "jq '.before.years > 1000'; done",
+           0, "true\nfalse\n");
 }
 
 Test(assess, a_prohibition_of_move_covers_the_restart_with_a_failover)

@@ -92,8 +92,9 @@ export const DOCTORS = {
     namedByCheck: ofEach(/ check /, 'findings', finding => { finding.number *= -1; }),
     namedByWeakPoints: of(/ weak-points /, result => { result.text = ''; }),
     remedyRemovesIt: of(/ --list/, result => { result.changes = []; }),
-    noOptionMeetsIt: of(/ assess /, ({ after }) => {
-        after?.givenTargets.forEach((/** @type {Json} */ target) => { target.result = 'missed'; });
+    noOptionMeetsIt: of(/ assess /, result => {
+        result.architecture = null;
+        result.after?.givenTargets.forEach((/** @type {Json} */ target) => { target.result = 'missed'; });
     }),
     remediesAreSearched: of(/ assess /, result => { result.changes = []; }),
     namesAndOrder: moreDowntime(/ campaign renamed/),
@@ -131,6 +132,7 @@ export const DOCTORS = {
     targetsOfChoice: ofWays(({ targets }) => {
         targets.forEach((/** @type {Json} */ target) => { target.value_us *= 2; });
     }),
+    assessHasTheSameAnswer: of(/ assess /, result => { result.after?.changes.push('mirror'); }),
     choiceIsTheBest: of(/ --architectures /, ({ architectures }) => {
         architectures.choice = 'single-server';
     }),

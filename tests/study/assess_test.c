@@ -6,9 +6,7 @@
 
 #include "scenarios/reader/design/targets.h"
 #include "study/assess/choice.h"
-#include "study/assess/evaluation.h"
-#include "study/assess/stages.h"
-#include "study/assess/standings.h"
+#include "study/evaluation/failures/table.h"
 #include "study/years/replications.h"
 
 #define LIST(...) ((const char *const[]){__VA_ARGS__, NULL})
@@ -50,10 +48,8 @@ static struct cs_assess_request *request_of(struct task task)
     const char *path = cs_arena_printf(arena, "%s/scenarios/designs/%s.json", CS_SOURCE_DIR,
                                        task.design);
     request->source = cs_source_open(arena, path, CS_SOURCE_DESIGN, options);
-    request->seed = 1;
-    request->wants_pairs = true;
-    request->years = task.years;
-    request->workers = cs_serial_workers;
+    request->plan = cs_plan_for_years(task.years, 1, cs_serial_workers);
+    request->wants_weak_points = true;
     cr_assert(cs_upgrades_find(arena, request->source, &wishes, &request->upgrades, &diags));
     struct cs_upgrade *list = CS_COPY_ARRAY(arena, request->upgrades.list, request->upgrades.count);
     for (size_t i = 0; i < request->upgrades.count; i++) {
@@ -66,22 +62,40 @@ static struct cs_assess_request *request_of(struct task task)
     return request;
 }
 
+static struct cs_search *search_of(struct task task)
+{
+    const struct cs_assess_request *request = request_of(task);
+    const struct cs_evaluator evaluator = {
+        cs_goals_of(arena, cs_source_campaign(arena, request->source, CS_NO_CHANGES, NULL)),
+        request->plan, false};
+    return cs_search_new(arena, CS_COPY_ARRAY(arena, &evaluator, 1), &request->upgrades, 0);
+}
+
 static const struct cs_goal_standing *standings_of(struct task task, bool with_all)
 {
-    struct cs_evaluator *evaluator = cs_evaluator_new(arena, request_of(task));
-    cs_upgrade_set set = with_all ? evaluator->problem.upgrades : 0;
-    cr_assert_not_null(cs_space_point(cs_space_new(arena, &evaluator->problem), set));
-    return cs_evaluation_of(evaluator, set)->combination->standings;
+    struct cs_search *search = search_of(task);
+    return cs_search_confirm(search, with_all ? search->problem.upgrades : 0)
+        ->combination->standings;
+}
+
+Test(assessing, a_screened_table_has_the_downtime_of_a_campaign)
+{
+    static const char *const designs[] = {"xprotect", "xprotect-standalone", "hospital"};
+    for (size_t i = 0; i < CS_LEN(designs); i++) {
+        struct cs_search *search = search_of((struct task){designs[i], "Log in=99%", .years = 500});
+        const double screened = cs_space_point(cs_space_new(arena, &search->problem), 0)->values[0];
+        const struct cs_estimate own = cs_search_confirm(search, 0)->evaluation->downtimes[0];
+        cr_expect(screened > 0.95 * own.low && screened < 1.05 * own.high, "%s", designs[i]);
+    }
 }
 
 Test(assessing, the_search_finds_the_best_of_256_real_combinations)
 {
-    struct cs_evaluator *evaluator = cs_evaluator_new(
-        arena, request_of((struct task){"xprotect", "Log in=99.98%", .years = 2,
-                                        .only = LIST("witness", "controller", "storage-path",
-                                                     "mirror", "switch:Public", "monitoring",
-                                                     "standby:1", "node")}));
-    struct cs_search_problem problem = evaluator->problem;
+    struct cs_search_problem problem =
+        search_of((struct task){"xprotect", "Log in=99.98%", .years = 2,
+                                .only = LIST("witness", "controller", "storage-path", "mirror",
+                                             "switch:Public", "monitoring", "monitor", "node")})
+            ->problem;
     struct cs_space *all = cs_space_new(arena, &problem);
     for (cs_upgrade_set set = 0; set <= problem.upgrades; set++) {
         (void)cs_space_point(all, set & problem.upgrades);
@@ -116,9 +130,9 @@ static struct cs_estimate campaign_of(const struct cs_assess_request *request,
     struct cs_years years;
     const struct cs_plan_of_years plan = {
         .options = {seed, CS_YEAR, 30 * CS_DAY, CS_METHOD_PLAIN, 950000, NULL},
-        .replications = request->years,
+        .replications = request->plan.replications,
         .workers = cs_serial_workers};
-    cr_assert(cs_upgrades_changes(arena, &request->upgrades,
+    cr_assert(cs_upgrades_changes(&request->upgrades,
                                   cs_upgrades_of(&request->upgrades, assessment->after.combination),
                                   &changes));
     cs_years_begin(&years, arena, cs_source_campaign(arena, request->source, changes, NULL), &plan);
@@ -272,7 +286,7 @@ Test(assessing, names_the_place_that_fails_with_the_operators)
 {
     struct cs_assess_request *request = request_of(
         (struct task){"hospital", "Log in=10m", "Computers[OPS1].FaultDomain=HOST2", .years = 1});
-    request->wants_pairs = false;
+    request->wants_weak_points = false;
     const char *place = cs_assess(arena, request)->after.combination->standings->operators_lost;
     cr_assert_not_null(place);
     cr_expect_str_eq(place, "HOST2");
@@ -290,11 +304,10 @@ Test(assessing, backups_meet_a_target_for_data_loss)
 
 Test(assessing, all_recorders_are_one_goal_whose_misses_are_those_of_each)
 {
-    struct cs_evaluator *evaluator = cs_evaluator_new(
-        arena,
-        request_of((struct task){"airport", NULL, "Targets={Recording:{Node:1s}}", .years = 1}));
-    cr_assert_not_null(cs_space_point(cs_space_new(arena, &evaluator->problem), 0));
-    const struct cs_goal_standing *standing = evaluator->first->combination->standings;
+    struct cs_search *search = search_of(
+        (struct task){"airport", NULL, "Targets={Recording:{Node:1s}}", .years = 1});
+    const struct cs_evaluator *evaluator = search->evaluator;
+    const struct cs_goal_standing *standing = cs_search_confirm(search, 0)->combination->standings;
     cr_assert_eq(evaluator->goals.count, 1);
     cr_expect_eq(evaluator->goals.subjects[0].n_services, 40);
     cr_expect_geq(standing->all.n_missed_by, 40);
@@ -304,10 +317,10 @@ Test(assessing, all_recorders_are_one_goal_whose_misses_are_those_of_each)
 
 static bool is_eligible(const char *set, const char *tried, const char *id)
 {
-    const struct cs_evaluator *evaluator = cs_evaluator_new(
-        arena, request_of((struct task){"xprotect", NULL, set, tried, LIST(id), 1}));
-    cr_assert_neq(evaluator->problem.upgrades, 0);
-    return evaluator->problem.allows(evaluator->problem.context, evaluator->problem.upgrades);
+    const struct cs_search_problem problem =
+        search_of((struct task){"xprotect", NULL, set, tried, LIST(id), 1})->problem;
+    cr_assert_neq(problem.upgrades, 0);
+    return problem.allows(problem.context, problem.upgrades);
 }
 
 Test(assessing, neither_a_new_error_nor_a_failure_without_a_rate_is_eligible)
@@ -329,7 +342,7 @@ Test(assessing, without_targets_it_takes_notable_steps_unless_it_is_interrupted)
     struct cs_assess_request *request = request_of(
         (struct task){"two-node", .only = LIST("controller", "witness"), .years = 5});
     const struct cs_assessment *it = NULL;
-    request->workers.run = run_until_interrupted;
+    request->plan.workers.run = run_until_interrupted;
     for (size_t batches = 0; it == NULL; batches = 3 * batches + 1) {
         batches_left = batches;
         it = cs_assess(arena, request);
@@ -338,24 +351,6 @@ Test(assessing, without_targets_it_takes_notable_steps_unless_it_is_interrupted)
     cr_expect_eq(it->verdict, CS_ASSESS_NO_TARGETS);
     cr_assert_eq(it->n_steps, 1);
     cr_expect_str_eq(it->steps[0].upgrades[0]->id, "controller");
-}
-
-Test(assessing, a_change_gains_only_for_a_goal_that_is_not_met)
-{
-    const struct cs_evaluator *evaluator = cs_evaluator_new(
-        arena, request_of((struct task){"xprotect", "Log in=99.99%", .years = 1}));
-    const struct cs_estimate much = {.value = 2.0 * CS_HOUR};
-    const struct cs_estimate less = {.value = 1.0 * CS_HOUR};
-    const struct cs_goal_standing missed = {.result = CS_TARGET_MISSED};
-    const struct cs_goal_standing met = {.result = CS_TARGET_MET};
-    const struct cs_combination worse = {.downtimes = &much, .standings = &missed};
-    const struct cs_combination better = {.downtimes = &less, .standings = &missed};
-    const struct cs_combination enough = {.downtimes = &much, .standings = &met};
-    cr_expect(cs_has_gain(evaluator, &worse, &better, &(bool){false}));
-    cr_expect_not(cs_has_gain(evaluator, &worse, &better, &(bool){true}));
-    cr_expect_not(cs_has_gain(evaluator, &better, &worse, &(bool){false}));
-    cr_expect_not(cs_has_gain(evaluator, &enough, &better, &(bool){false}));
-    cr_expect(cs_has_gain(evaluator, &worse, &enough, &(bool){true}));
 }
 
 static struct cs_causes causes_of(double storage_s, double seen, double rest_s)
@@ -379,13 +374,4 @@ Test(assessing, a_difference_is_the_same_if_it_is_negligible_or_rests_on_few_out
     cr_expect_not(is_same(causes_of(300, 50, 6000), causes_of(0, 0, 6000)));
     cr_expect_not(is_same(causes_of(0, 0, 6000), causes_of(300, 50, 6000)));
     cr_expect_not(is_same(causes_of(3000, 2, 6000), causes_of(0, 0, 6000)));
-}
-
-Test(assessing, the_search_is_scaled_by_kind_to_the_confirmed_design)
-{
-    const struct cs_causes rough = causes_of(150, 20, 50);
-    const struct cs_causes exact = causes_of(100, 200, 50);
-    const struct cs_causes cured = causes_of(0, 0, 50);
-    cr_expect_float_eq(cs_causes_factor(&rough, &rough, &exact), 0.75, 1e-9);
-    cr_expect_float_eq(cs_causes_factor(&cured, &rough, &exact), 1.0, 1e-9);
 }

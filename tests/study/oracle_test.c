@@ -10,8 +10,8 @@
 #include "oracle/oracle.h"
 #include "scenarios/reader/load.h"
 #include "sim/base/random.h"
+#include "study/evaluation/failures/phases.h"
 #include "study/faults/catalogue.h"
-#include "study/weak_points/phases.h"
 #include "tests/size.h"
 #include "tests/study/support.h"
 

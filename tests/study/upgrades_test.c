@@ -60,7 +60,7 @@ static cs_upgrade_set only(const struct cs_upgrades *upgrades, const char *id)
 static const struct cs_design *design_with(const struct cs_upgrades *upgrades, cs_upgrade_set set)
 {
     struct cs_changes changes;
-    cr_assert(cs_upgrades_changes(arena, upgrades, set, &changes));
+    cr_assert(cs_upgrades_changes(upgrades, set, &changes));
     return cs_source_design(arena, upgrades->source, changes, NULL);
 }
 
@@ -76,7 +76,7 @@ Test(upgrades, each_loads_and_adds_no_error)
             struct cs_changes changes;
             const char *needs = all.list[i].needs;
             cs_upgrade_set set = (cs_upgrade_set)1 << i | (needs == NULL ? 0 : only(&all, needs));
-            cr_assert(cs_upgrades_changes(arena, &all, set, &changes), "%s: %s", designs[d],
+            cr_assert(cs_upgrades_changes(&all, set, &changes), "%s: %s", designs[d],
                       all.list[i].id);
             const struct cs_review *review = cs_source_review(arena, all.source, changes, NULL);
             cr_expect(review->of[CS_SEVERITY_ERROR] == 0 || errors > 0, "%s: %s: %s", designs[d],
@@ -128,8 +128,8 @@ Test(upgrades, a_new_node_gets_what_the_other_upgrades_add)
     }
     cr_expect_eq(design->n_computers, 8);
     struct cs_changes changes;
-    cr_expect_not(cs_upgrades_changes(arena, &all,
-                                      only(&all, "standby:1") | only(&all, "standby:2"), &changes));
+    cr_expect_not(
+        cs_upgrades_changes(&all, only(&all, "standby:1") | only(&all, "standby:2"), &changes));
 }
 
 Test(upgrades, values_of_one_setting_are_alternatives)
@@ -141,7 +141,7 @@ Test(upgrades, values_of_one_setting_are_alternatives)
     }
     struct cs_changes changes;
     cr_assert_neq(both & (both - 1), 0);
-    cr_expect_not(cs_upgrades_changes(arena, &all, both, &changes));
+    cr_expect_not(cs_upgrades_changes(&all, both, &changes));
 }
 
 Test(upgrades, a_restart_has_the_name_that_a_run_gives_it)
@@ -156,7 +156,7 @@ Test(upgrades, the_largest_pool_replaces_a_whole_room)
 {
     const struct cs_upgrades all = find("airport", NULL, (struct cs_upgrade_wishes){0});
     struct cs_changes changes;
-    cr_assert(cs_upgrades_changes(arena, &all, only(&all, "standby:32"), &changes));
+    cr_assert(cs_upgrades_changes(&all, only(&all, "standby:32"), &changes));
     const struct cs_review *review = cs_source_review(arena, all.source, changes, NULL);
     for (size_t i = 0; i < review->n_findings; i++) {
         cr_expect_neq(review->sorted[i]->check, CS_K_XP_POOL, "%s", review->sorted[i]->found);
@@ -191,7 +191,7 @@ Test(upgrades, have_what_another_makes_possible)
     struct cs_changes changes;
     cr_expect_str_eq(mirror->needs, "virtual-machine");
     cr_expect_eq(mirror->price.cents, 500);
-    cr_expect_not(cs_upgrades_changes(arena, &all, only(&all, "mirror"), &changes));
+    cr_expect_not(cs_upgrades_changes(&all, only(&all, "mirror"), &changes));
     cr_expect(design_with(&all, only(&all, "mirror") | only(&all, "virtual-machine"))
                   ->infrastructure.mirror.present);
 }
@@ -221,7 +221,7 @@ Test(upgrades, a_correction_removes_its_finding_beside_the_other_settings)
                                             (struct cs_upgrade_wishes){0});
         struct cs_changes changes;
         cr_assert_gt(all.count, 0, "%s", diags.kept[0].message);
-        cr_assert(cs_upgrades_changes(arena, &all, only(&all, cases[i].id), &changes));
+        cr_assert(cs_upgrades_changes(&all, only(&all, cases[i].id), &changes));
         const struct cs_review *review = cs_source_review(arena, all.source, changes, NULL);
         for (size_t k = 0; k < review->n_findings; k++) {
             cr_expect_neq(review->sorted[k]->check, cases[i].check, "%s", review->sorted[k]->found);
@@ -267,7 +267,7 @@ Test(upgrades, either_array_of_a_mirror_can_be_the_home)
     struct cs_changes changes;
     cr_expect_str_eq(design_with(&all, other)->infrastructure.mirror.arrays[0].name,
                      own->infrastructure.mirror.arrays[1].name);
-    cr_expect_not(cs_upgrades_changes(arena, &all, other | only(&all, "failback"), &changes));
+    cr_expect_not(cs_upgrades_changes(&all, other | only(&all, "failback"), &changes));
 }
 
 Test(upgrades, take_the_users_changes_and_prohibitions)

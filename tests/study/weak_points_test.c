@@ -2,7 +2,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "study/weak_points/classes.h"
+#include "study/evaluation/failures/classes.h"
 #include "study/weak_points/weak_points.h"
 #include "tests/study/support.h"
 

@@ -81,7 +81,7 @@ export interface Summary {
 
 export interface Result {
     readonly summary: Summary;
-    /** Another one that is cheaper, or meets more targets. */
+    /** Another one that does better, or may once it has a price. */
     readonly architecture?: {
         readonly title: string;
         readonly headline: string;

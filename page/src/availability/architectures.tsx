@@ -98,6 +98,7 @@ function remarksOf({ closeCalls, notes, notCompared }: ArchitecturesResult): rea
 
 function Table({ result, ...view }: View & { readonly result: ArchitecturesResult }) {
     const { table, ways, choice } = result;
+    const hasOwn = table.rows.some(({ asDesigned }) => asDesigned !== null);
     const classAt = (at: number) => (ways[at]?.id === choice ? 'chosen' : undefined);
     return (
         <div class="ways-table" role="group" aria-label="All architectures" tabIndex={0}>
@@ -105,6 +106,7 @@ function Table({ result, ...view }: View & { readonly result: ArchitecturesResul
                 <thead>
                     <tr>
                         <th scope="col">Architecture</th>
+                        {hasOwn && <th scope="col">As designed</th>}
                         {table.columns.map((title, at) => (
                             <th key={title} scope="col" class={classAt(at)}>
                                 {title}
@@ -113,9 +115,14 @@ function Table({ result, ...view }: View & { readonly result: ArchitecturesResul
                     </tr>
                 </thead>
                 <tbody>
-                    {table.rows.map(({ title, cells }) => (
+                    {table.rows.map(({ title, asDesigned, cells }) => (
                         <tr key={title}>
                             <th scope="row">{title}</th>
+                            {hasOwn && (
+                                <td>
+                                    <Unbroken text={asDesigned ?? ''} />
+                                </td>
+                            )}
                             {cells.map((text, at) => (
                                 <td key={at} class={classAt(at)}>
                                     <Unbroken text={text} />
@@ -126,7 +133,7 @@ function Table({ result, ...view }: View & { readonly result: ArchitecturesResul
                 </tbody>
                 <tfoot>
                     <tr>
-                        <td />
+                        <td colSpan={hasOwn ? 2 : 1} />
                         {ways.map(({ id, title, design }) => (
                             <td key={id}>
                                 <OpenDesign {...view} {...{ title, design }} />

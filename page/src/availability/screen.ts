@@ -124,7 +124,11 @@ export interface ArchitecturesResult {
     /** Its columns are the `ways`. */
     readonly table: {
         readonly columns: readonly string[];
-        readonly rows: readonly { readonly title: string; readonly cells: readonly string[] }[];
+        readonly rows: readonly {
+            readonly title: string;
+            readonly asDesigned: string | null;
+            readonly cells: readonly string[];
+        }[];
     };
     readonly ways: readonly {
         readonly id: string;

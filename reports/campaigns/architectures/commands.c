@@ -1,5 +1,6 @@
 /* The commands that confirm the figures of an architecture with its saved design. */
 #include <inttypes.h>
+#include <math.h>
 
 #include "reports/campaigns/architectures/words.h"
 #include "reports/language/shell.h"
@@ -14,9 +15,12 @@ static struct cs_text begin(struct cs_arena *arena, const char *name,
                             const struct cs_sizing_comparison *comparison, const struct cs_way *way)
 {
     struct cs_text command = {0};
-    cs_text_printf(&command, "clustersim %s ", name);
-    cs_shell_word(&command, cs_way_file(arena, comparison->architectures->folder, way->type),
-                  CS_SHELL_HERE);
+    const struct cs_architectures *all = comparison->architectures;
+    cs_text_printf(&command, "clustersim %s%s", name,
+                   way == all->as_designed ? all->own_file : " ");
+    if (way != all->as_designed) {
+        cs_shell_word(&command, cs_way_file(arena, all->folder, way->type), CS_SHELL_HERE);
+    }
     if (comparison->designs[0]->seed != 1) {
         cs_text_printf(&command, " --seed %" PRIu64, comparison->designs[0]->seed);
     }
@@ -27,7 +31,18 @@ const char *cs_way_campaign(struct cs_arena *arena, const struct cs_sizing_compa
                             const struct cs_way *way)
 {
     struct cs_text command = begin(arena, "campaign", comparison, way);
-    cs_text_puts(&command, comparison->architectures->campaign_options);
+    char span[32];
+    if (comparison->architectures->service_option != NULL) {
+        cs_shell_option(&command, "service", comparison->architectures->service_option);
+    }
+    cs_text_printf(&command, " --years %.0f", ceil(way->sizing->years));
+    cs_shell_option(&command, "replication",
+                    cs_duration_text(way->sizing->replication_us, span, sizeof span));
+    cs_shell_option(&command, "warm-up",
+                    cs_duration_text(way->sizing->warm_up_us, span, sizeof span));
+    if (way->method != NULL) {
+        cs_shell_option(&command, "method", way->method);
+    }
     return cs_text_keep(arena, &command);
 }
 

@@ -49,6 +49,7 @@ void cs_way_json(struct cs_text *out, const struct cs_way *way, const struct cs_
     cs_json_text(out, "title", cs_languages[0]->texts[way->type->title]);
     cs_json_flag(out, "documented", way->type->is_documented);
     cs_json_text(out, "notes", way->notes);
+    cs_json_text(out, "edition", way->edition);
     put_upgrades(out, "purchases", way->purchases, way->n_purchases);
     put_upgrades(out, "improvements", way->improvements, way->n_improvements);
     cs_json_text(out, "price", way->price.text);
@@ -87,11 +88,15 @@ static void put_way(struct cs_text *out, struct cs_arena *arena,
                     const struct cs_sizing_comparison *comparison, const struct cs_way *way)
 {
     const struct cs_architectures *all = comparison->architectures;
-    cs_json_begin(out, NULL, "{");
+    cs_json_begin(out, way == all->as_designed ? "asDesigned" : NULL, "{");
     cs_way_json(out, way, all->subjects, all->goals, all->n_goals);
     cs_json_flag(out, "present", way->is_present);
-    cs_json_count(out, "index", way->index);
-    cs_json_text(out, "file", cs_way_file(arena, all->folder, way->type));
+    if (way != all->as_designed) {
+        cs_json_count(out, "index", way->index);
+        cs_json_text(out, "file", cs_way_file(arena, all->folder, way->type));
+    }
+    cs_json_flag(out, "overBudget", way->budget == CS_BUDGET_EXCEEDED);
+    cs_json_text(out, "largestCause", way->causes.count == 0 ? NULL : way->causes.kinds[0].title);
     put_time(out, "downtimeYear_us", way->service->downtime_us.value, way->service->seen > 0);
     cs_json_text(out, "campaign", cs_way_campaign(arena, comparison, way));
     put_outage(out, "serverFailure", &way->server_failure,
@@ -128,16 +133,31 @@ static void put_texts(struct cs_text *out, const char *name, const char *const *
 static void put_table(struct cs_text *out, const struct cs_document *words,
                       const struct cs_architectures *all)
 {
-    const struct cs_way_table table = cs_way_table_of(words, all);
     cs_json_begin(out, "table", "{");
-    put_texts(out, "columns", table.columns, all->n_ways);
+    cs_json_begin(out, "columns", "[");
+    for (size_t i = 0; i < all->n_ways; i++) {
+        cs_json_text(out, NULL, cs_say_way_title(words, all, &all->ways[i]));
+    }
+    cs_text_puts(out, "]");
     cs_json_begin(out, "rows", "[");
-    for (size_t r = 0; r < table.n_rows; r++) {
+    for (enum cs_way_aspect aspect = 0; aspect < CS_WAY_ASPECTS; aspect++) {
+        const struct cs_way_cell row = cs_way_cell(words, all, all->choice, aspect);
+        if (row.text == NULL) {
+            continue;
+        }
         cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "id", table.rows[r].id);
-        cs_json_text(out, "title", table.rows[r].title);
-        put_texts(out, "cells", table.rows[r].cells, all->n_ways);
-        cs_text_puts(out, "}");
+        cs_json_text(out, "id", row.id);
+        cs_json_text(out, "title", row.title);
+        cs_json_text(out, "asDesigned",
+                     all->as_designed == NULL
+                         ? NULL
+                         : cs_way_cell(words, all, all->as_designed, aspect).text);
+        cs_json_begin(out, "cells", "[");
+        for (size_t i = 0; i < all->n_ways; i++) {
+            const char *text = cs_way_cell(words, all, &all->ways[i], aspect).text;
+            cs_json_text(out, NULL, text == NULL ? "" : text);
+        }
+        cs_text_puts(out, "]}");
     }
     cs_text_puts(out, "]}");
 }
@@ -177,6 +197,11 @@ void cs_ways_json(struct cs_text *out, const struct cs_sizing_comparison *compar
     cs_text_puts(out, "]");
     put_texts(out, "notes", notes, CS_WAY_NOTES);
     put_table(out, &words, all);
+    if (all->as_designed == NULL) {
+        cs_json_text(out, "asDesigned", NULL);
+    } else {
+        put_way(out, words.arena, comparison, all->as_designed);
+    }
     cs_json_begin(out, "ways", "[");
     for (size_t i = 0; i < all->n_ways; i++) {
         put_way(out, words.arena, comparison, &all->ways[i]);

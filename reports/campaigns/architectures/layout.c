@@ -5,27 +5,40 @@
 
 #include "reports/document/own_words.h"
 
-static void begin_table(struct cs_document *document, const struct cs_architectures *all,
-                        const struct cs_way_table *table)
+/* A row for each way, and a column for each of the aspects that applies. */
+static void tell_table(struct cs_document *document, const struct cs_architectures *all,
+                       const enum cs_way_aspect *aspects, size_t count)
 {
-    struct cs_column columns[CS_WAYS + 1] = {{"", CS_ALIGN_START, 1}};
-    for (size_t i = 0; i < all->n_ways; i++) {
-        columns[i + 1] = (struct cs_column){table->columns[i], CS_ALIGN_START, 1};
+    struct cs_column columns[CS_WAY_ASPECTS + 1] = {{"", CS_ALIGN_START, 1}};
+    size_t n_columns = 1;
+    for (size_t a = 0; a < count; a++) {
+        const struct cs_way_cell cell = cs_way_cell(document, all, all->choice, aspects[a]);
+        columns[n_columns] = (struct cs_column){cell.title, CS_ALIGN_START, 1};
+        n_columns += cell.text != NULL;
     }
-    cs_doc_table(document, NULL, columns, all->n_ways + 1);
-}
-
-static void tell_table(struct cs_document *document, const struct cs_architectures *all)
-{
-    const struct cs_way_table table = cs_way_table_of(document, all);
-    begin_table(document, all, &table);
-    for (size_t r = 0; r < table.n_rows; r++) {
-        cs_tell_cell(document, table.rows[r].title);
-        for (size_t i = 0; i < all->n_ways; i++) {
-            cs_doc_add(document, table.rows[r].cells[i],
-                       &all->ways[i] == all->choice ? CS_INK_BOLD : CS_INK_PLAIN, 0);
+    cs_doc_table(document, NULL, columns, n_columns);
+    const struct cs_way *way = NULL;
+    for (size_t i = 0; (way = cs_way_shown(all, i)) != NULL; i++) {
+        const enum cs_ink ink = way == all->choice ? CS_INK_BOLD : CS_INK_PLAIN;
+        cs_doc_add(document, cs_say_way_title(document, all, way), ink, 0);
+        for (size_t a = 0; a < count; a++) {
+            if (cs_way_cell(document, all, all->choice, aspects[a]).text != NULL) {
+                const char *text = cs_way_cell(document, all, way, aspects[a]).text;
+                cs_doc_add(document, text == NULL ? "" : text, ink, 0);
+            }
         }
     }
+}
+
+static void tell_tables(struct cs_document *document, const struct cs_architectures *all)
+{
+    static const enum cs_way_aspect outages[] = {CS_ASPECT_TARGETS, CS_ASPECT_DOWNTIME,
+                                                 CS_ASPECT_CAUSE, CS_ASPECT_SERVER, CS_ASPECT_DATA};
+    static const enum cs_way_aspect costs[] = {CS_ASPECT_PRICE, CS_ASPECT_EDITION,
+                                               CS_ASPECT_PURCHASES, CS_ASPECT_CHANGES};
+    tell_table(document, all, outages, CS_LEN(outages));
+    cs_doc_gap(document);
+    tell_table(document, all, costs, CS_LEN(costs));
 }
 
 static void tell_notes(struct cs_document *document, const struct cs_sizing_comparison *comparison)
@@ -52,7 +65,7 @@ void cs_tell_ways_briefly(struct cs_document *document,
     const struct cs_architectures *all = comparison->architectures;
     cs_tell_way_choice(document, all);
     cs_doc_gap(document);
-    tell_table(document, all);
+    tell_tables(document, all);
     cs_doc_gap(document);
     tell_notes(document, comparison);
     cs_doc_text(document, CS_INK_PLAIN,
@@ -64,14 +77,19 @@ void cs_tell_ways_briefly(struct cs_document *document,
 
 static void tell_targets(struct cs_document *document, const struct cs_architectures *all)
 {
-    const struct cs_way_table table = cs_way_table_of(document, all);
+    struct cs_column columns[CS_WAYS + 2] = {{"", CS_ALIGN_START, 1}};
+    size_t count = 0;
+    for (const struct cs_way *way; (way = cs_way_shown(all, count)) != NULL;) {
+        columns[++count] = (struct cs_column){cs_say_way_title(document, all, way), CS_ALIGN_START,
+                                              1};
+    }
     cs_summary_section(document, "targets", cs_doc_fixed(document, CS_T_TARGETS),
                        cs_doc_fixed(document, CS_T_WAYS_TARGETS_ARE));
-    begin_table(document, all, &table);
+    cs_doc_table(document, NULL, columns, count + 1);
     for (size_t g = 0; g < all->n_goals; g++) {
         cs_tell_cell(document, cs_say_way_goal(document, all->subjects, &all->goals[g]));
-        for (size_t i = 0; i < all->n_ways; i++) {
-            cs_tell_way_standing(document, &all->goals[g], &all->ways[i].standings[g]);
+        for (size_t i = 0; i < count; i++) {
+            cs_tell_way_standing(document, &all->goals[g], &cs_way_shown(all, i)->standings[g]);
         }
     }
 }
@@ -131,10 +149,11 @@ static void tell_way(struct cs_document *document, const struct cs_way *way, siz
 {
     enum { CAUSES = 3 };
     const char *causes = NULL, *points = NULL, *purchases = NULL;
-    for (size_t i = 0; i < way->n_causes && i < CAUSES; i++) {
+    for (size_t i = 0; i < way->causes.count && i < CAUSES; i++) {
         causes = cs_join(document, causes, "; ",
-                         cs_say_with(document, cs_doc_sentence(document, way->causes[i].title),
-                                     cs_say_roughly(document->arena, way->causes[i].us)));
+                         cs_say_with(document,
+                                     cs_doc_sentence(document, way->causes.kinds[i].title),
+                                     cs_say_roughly(document->arena, way->causes.kinds[i].us)));
     }
     for (size_t i = 0; i < way->n_single_points; i++) {
         points = cs_join(document, points, "; ", way->single_points[i].title);
@@ -161,14 +180,17 @@ void cs_tell_ways(struct cs_document *document, const struct cs_sizing_compariso
                   bool is_terminal)
 {
     const struct cs_architectures *all = comparison->architectures;
+    static const enum cs_way_aspect rest[] = {CS_ASPECT_PATCHING, CS_ASPECT_POINTS,
+                                              CS_ASPECT_VENDOR};
     const char *certainty = cs_say_way_certainty(document, all);
     cs_doc_headline(document, CS_INK_BOLD, cs_say_way_headline(document, all),
                     cs_join(document, cs_say_way_reason(document, all), " ", certainty));
     cs_doc_conclusion(document);
     cs_doc_section(document, "architectures", CS_T_WAYS_TABLE);
-    tell_table(document, all);
+    tell_tables(document, all);
     tell_notes(document, comparison);
-
+    cs_doc_gap(document);
+    tell_table(document, all, rest, CS_LEN(rest));
     if (all->n_goals > 0) {
         tell_targets(document, all);
     }

@@ -1,4 +1,6 @@
 /* The cells of the table of architectures. */
+#include <string.h>
+
 #include "reports/campaigns/architectures/words.h"
 
 const char *cs_say_with(const struct cs_document *words, const char *text, const char *detail)
@@ -14,16 +16,6 @@ const char *cs_say_upgrades(const struct cs_document *words, const struct cs_upg
         text = cs_join(words, text, between, list[i].title);
     }
     return text;
-}
-
-size_t cs_count_standings(const struct cs_goal_standing *standings, size_t count,
-                          enum cs_target_result result)
-{
-    size_t found = 0;
-    for (size_t g = 0; g < count; g++) {
-        found += standings[g].result == result;
-    }
-    return found;
 }
 
 static const char *say_time(const struct cs_document *words, double us)
@@ -44,6 +36,31 @@ const char *cs_say_way_standing(const struct cs_document *words, const struct cs
                             ? cs_doc_fixed(words, CS_T_WAYS_UNKNOWN)
                             : say_time(words, standing->value.value);
     return cs_say_with(words, value, cs_target_words[standing->result]);
+}
+
+static bool has_change(const struct cs_way *way, const struct cs_upgrade *change)
+{
+    bool has = false;
+    for (size_t i = 0; i < way->n_improvements; i++) {
+        has = has || strcmp(way->improvements[i].title, change->title) == 0;
+    }
+    return has;
+}
+
+const struct cs_upgrade *cs_ways_change(const struct cs_architectures *all, size_t index)
+{
+    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
+        for (size_t i = 0; i < way->n_improvements; i++) {
+            const struct cs_way *first = all->ways;
+            while (!has_change(first, &way->improvements[i])) {
+                first++;
+            }
+            if (first == way && index-- == 0) {
+                return &way->improvements[i];
+            }
+        }
+    }
+    return NULL;
 }
 
 /* ---- A cell of each row ---- */
@@ -117,13 +134,39 @@ static const char *price(struct cell it)
     for (size_t i = 0; i < it.all->n_ways; i++) {
         any = any || it.all->ways[i].price.text != NULL;
     }
-    if (own->text == NULL) {
-        return !any
-                   ? NULL
-                   : cs_doc_fixed(it.words, own->unpriced > 0 ? CS_T_WAYS_UNKNOWN : CS_T_WAYS_NONE);
+    const char *text = own->text == NULL
+                           ? cs_doc_fixed(it.words,
+                                          own->unpriced > 0 ? CS_T_WAYS_UNKNOWN : CS_T_WAYS_NONE)
+                       : own->unpriced == 0
+                           ? own->text
+                           : CS_SAID(it.words, CS_T_WAYS_AT_LEAST, {"price", own->text});
+    return it.way->budget == CS_BUDGET_EXCEEDED
+               ? cs_say_with(it.words, text, cs_doc_fixed(it.words, CS_T_WAYS_OVER_BUDGET))
+           : any ? text
+                 : NULL;
+}
+
+static const char *changes(struct cell it)
+{
+    const char *text = NULL;
+    size_t count = 0;
+    for (const struct cs_upgrade *change; (change = cs_ways_change(it.all, count)) != NULL;) {
+        count++;
+        text = cs_join(it.words, text, ", ",
+                       has_change(it.way, change) ? cs_doc_number(it.words, count) : NULL);
     }
-    return own->unpriced == 0 ? own->text
-                              : CS_SAID(it.words, CS_T_WAYS_AT_LEAST, {"price", own->text});
+    return text != NULL || count == 0 ? text : cs_doc_fixed(it.words, CS_T_WAYS_NONE);
+}
+
+static const char *cause(struct cell it)
+{
+    return it.way->causes.count == 0 ? cs_doc_fixed(it.words, CS_T_WAYS_NONE)
+                                     : it.way->causes.kinds[0].title;
+}
+
+static const char *edition(struct cell it)
+{
+    return it.way->edition;
 }
 
 static const char *vendor(struct cell it)
@@ -143,40 +186,43 @@ static const char *targets(struct cell it)
                               {"open", cs_doc_number(it.words, open)});
 }
 
-struct cs_way_table cs_way_table_of(const struct cs_document *words,
-                                    const struct cs_architectures *all)
+struct cs_way_cell cs_way_cell(const struct cs_document *words, const struct cs_architectures *all,
+                               const struct cs_way *way, enum cs_way_aspect aspect)
 {
     static const struct {
         const char *id;
         enum cs_fixed_text title;
-        const char *(*say)(struct cell); /* NULL for all ways: the row is left out */
-    } rows[CS_WAY_ROWS_MOST] = {{"targets", CS_T_WAYS_ROW_TARGETS, targets},
-                                {"downtime", CS_T_WAYS_ROW_DOWNTIME, downtime},
-                                {"serverFailure", CS_T_WAYS_ROW_SERVER, server_failure},
-                                {"patching", CS_T_WAYS_ROW_PATCHING, patching},
-                                {"dataAtRisk", CS_T_WAYS_ROW_DATA, data_at_risk},
-                                {"singlePoints", CS_T_WAYS_ROW_POINTS, single_points},
-                                {"purchases", CS_T_WAYS_ROW_BUY, purchases},
-                                {"price", CS_T_WAYS_ROW_PRICE, price},
-                                {"documented", CS_T_WAYS_ROW_VENDOR, vendor}};
-    struct cs_way_table table = {0};
-    for (size_t i = 0; i < all->n_ways; i++) {
-        const char *title = cs_doc_fixed(words, all->ways[i].type->title);
-        table.columns[i] = all->ways[i].is_present
-                               ? CS_SAID(words,
-                                         all->ways[i].has_moved_sql ? CS_T_WAYS_PRESENT_MOVED
-                                                                    : CS_T_WAYS_PRESENT,
-                                         {"name", title})
-                               : title;
+        const char *(*say)(struct cell);
+    } aspects[CS_WAY_ASPECTS] = {
+        [CS_ASPECT_TARGETS] = {"targets", CS_T_WAYS_ROW_TARGETS, targets},
+        [CS_ASPECT_DOWNTIME] = {"downtime", CS_T_WAYS_ROW_DOWNTIME, downtime},
+        [CS_ASPECT_SERVER] = {"serverFailure", CS_T_WAYS_ROW_SERVER, server_failure},
+        [CS_ASPECT_PATCHING] = {"patching", CS_T_WAYS_ROW_PATCHING, patching},
+        [CS_ASPECT_DATA] = {"dataAtRisk", CS_T_WAYS_ROW_DATA, data_at_risk},
+        [CS_ASPECT_POINTS] = {"singlePoints", CS_T_WAYS_ROW_POINTS, single_points},
+        [CS_ASPECT_CAUSE] = {"largestCause", CS_T_WAYS_ROW_CAUSE, cause},
+        [CS_ASPECT_PRICE] = {"price", CS_T_WAYS_ROW_PRICE, price},
+        [CS_ASPECT_EDITION] = {"edition", CS_T_WAYS_ROW_EDITION, edition},
+        [CS_ASPECT_PURCHASES] = {"purchases", CS_T_WAYS_ROW_BUY, purchases},
+        [CS_ASPECT_CHANGES] = {"changes", CS_T_WAYS_IMPROVEMENTS, changes},
+        [CS_ASPECT_VENDOR] = {"documented", CS_T_WAYS_ROW_VENDOR, vendor}};
+    return (struct cs_way_cell){aspects[aspect].id, cs_doc_fixed(words, aspects[aspect].title),
+                                aspects[aspect].say((struct cell){words, all, way})};
+}
+
+const char *cs_say_way_title(const struct cs_document *words, const struct cs_architectures *all,
+                             const struct cs_way *way)
+{
+    const char *title = cs_doc_fixed(words, way->type->title);
+    return way == all->as_designed ? cs_doc_fixed(words, CS_T_WAYS_AS_DESIGNED)
+           : way->is_present       ? CS_SAID(words, CS_T_WAYS_PRESENT, {"name", title})
+                                   : title;
+}
+
+const struct cs_way *cs_way_shown(const struct cs_architectures *all, size_t index)
+{
+    if (all->as_designed != NULL && index-- == 0) {
+        return all->as_designed;
     }
-    for (size_t r = 0; r < CS_LEN(rows); r++) {
-        struct cs_way_row row = {.id = rows[r].id, .title = cs_doc_fixed(words, rows[r].title)};
-        for (size_t i = 0; i < all->n_ways; i++) {
-            row.cells[i] = rows[r].say((struct cell){words, all, &all->ways[i]});
-        }
-        if (row.cells[0] != NULL) {
-            table.rows[table.n_rows++] = row;
-        }
-    }
-    return table;
+    return index < all->n_ways ? &all->ways[index] : NULL;
 }

@@ -34,10 +34,7 @@ const char *cs_say_so_many_targets(const struct cs_document *words, size_t count
 
 const char *cs_say_way_headline(const struct cs_document *words, const struct cs_architectures *all)
 {
-    const char *text = CS_SAID(words,
-                               all->choice->has_moved_sql ? CS_T_WAYS_KEEP_BUT_MOVE
-                               : all->choice->is_present  ? CS_T_WAYS_KEEP
-                                                          : CS_T_WAYS_CHOOSE,
+    const char *text = CS_SAID(words, all->choice->is_present ? CS_T_WAYS_KEEP : CS_T_WAYS_CHOOSE,
                                {"name", cs_say_way(words, all->choice)});
     return all->n_close_calls == 0
                ? text
@@ -49,6 +46,11 @@ static enum cs_fixed_text ground_of(const struct cs_architectures *all)
     bool is_tie = all->reason == CS_CHOICE_TIE;
     if (all->n_ways == 1) {
         return CS_T_WAYS_ALONE;
+    }
+    for (size_t i = 0; i < all->n_ways; i++) {
+        if (all->ways[i].budget != CS_BUDGET_KEPT) {
+            return CS_T_WAYS_BEST_IN_BUDGET;
+        }
     }
     if (all->reason == CS_CHOICE_PRICE) {
         return all->n_equals == 1                 ? CS_T_WAYS_ONLY
@@ -67,32 +69,47 @@ static enum cs_fixed_text ground_of(const struct cs_architectures *all)
 
 static const char *say_downtime(const struct cs_document *words, const struct cs_architectures *all)
 {
-    const struct cs_way *present = all->ways;
+    const struct cs_way *present = cs_way_shown(all, 0);
     while (!present->is_present) {
         present++;
     }
+    const char *span = cs_service_downtime(words, all->choice->service);
+    const char *other = cs_service_downtime(words, present->service);
     return CS_SAID(words,
-                   present == all->choice || present->has_moved_sql ? CS_T_WAYS_DOWNTIME
-                                                                    : CS_T_WAYS_DOWNTIME_AGAINST,
-                   {"name", all->service_name},
-                   {"span", cs_service_downtime(words, all->choice->service)},
-                   {"other", cs_service_downtime(words, present->service)});
+                   strcmp(span, other) == 0 ? CS_T_WAYS_DOWNTIME : CS_T_WAYS_DOWNTIME_AGAINST,
+                   {"name", all->service_name}, {"span", span}, {"other", other});
 }
 
-/* The purchases without a price, each once. */
-static const char *list_unpriced(const struct cs_document *words,
-                                 const struct cs_architectures *all)
+/* Adds the ids of the way's purchases without a price, each once. */
+static const char *add_unpriced(const struct cs_document *words, const char *list,
+                                const struct cs_way *way)
 {
-    const char *list = NULL;
-    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
-        for (size_t i = 0; way->price.unpriced > 0 && i < way->n_purchases; i++) {
-            const struct cs_upgrade *it = &way->purchases[i];
-            if (it->price.unpriced > 0 && (list == NULL || strstr(list, it->title) == NULL)) {
-                list = cs_join(words, list, ", ", it->title);
-            }
+    for (size_t i = 0; way->price.unpriced > 0 && i < way->n_purchases + way->n_improvements; i++) {
+        const struct cs_upgrade *it = i < way->n_purchases
+                                          ? &way->purchases[i]
+                                          : &way->improvements[i - way->n_purchases];
+        if (it->price.unpriced > 0 && (list == NULL || strstr(list, it->id) == NULL)) {
+            list = cs_join(words, list, ", ", it->id);
         }
     }
-    return list == NULL ? "" : list;
+    return list;
+}
+
+/* The first way that meets as many targets as the choice, and may or may not fit the budget. */
+static const char *say_unpriced_rival(const struct cs_document *words,
+                                      const struct cs_architectures *all)
+{
+    const size_t met = cs_count_standings(all->choice->standings, all->n_goals, CS_TARGET_MET);
+    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
+        if (way->budget == CS_BUDGET_UNKNOWN &&
+            cs_count_standings(way->standings, all->n_goals, CS_TARGET_MET) >=
+                (met > 0 ? met : 1)) {
+            return CS_SAID(words, CS_T_WAYS_LACKS_PRICE,
+                           {"name", cs_doc_sentence(words, cs_doc_fixed(words, way->type->name))},
+                           {"list", add_unpriced(words, NULL, way)});
+        }
+    }
+    return NULL;
 }
 
 const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all)
@@ -101,14 +118,16 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
     size_t met = all->reason == CS_CHOICE_PRICE
                      ? cs_count_standings(choice->standings, all->n_goals, CS_TARGET_MET)
                      : all->n_goals;
+    const char *unpriced = NULL;
+    for (size_t i = 0; i < all->n_ways; i++) {
+        unpriced = add_unpriced(words, unpriced, &all->ways[i]);
+    }
     const char *text = CS_SAID(words, ground_of(all),
                                {"count", cs_doc_number(words, all->n_equals)},
-                               {"list", list_unpriced(words, all)},
+                               {"list", unpriced == NULL ? "" : unpriced},
                                {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
     text = cs_join(words, text, " ", say_downtime(words, all));
-    if (choice->is_present && choice->n_improvements > 0) {
-        text = cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_IF_IMPROVED));
-    }
+    text = cs_join(words, text, " ", say_unpriced_rival(words, all));
     if (choice->loss.repair != NULL) {
         text = cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_SPLIT));
     }
@@ -282,48 +301,26 @@ static const char *say_conversions(const struct cs_document *words,
     return text;
 }
 
-/* The title, with the ways that have this improvement unless all do. NULL if one before `first`
- * has it. */
-static const char *say_improvement(const struct cs_document *words,
-                                   const struct cs_architectures *all, size_t first,
-                                   const char *title)
-{
-    const char *names = NULL;
-    size_t count = 0;
-    for (size_t i = 0; i < all->n_ways; i++) {
-        for (size_t k = 0; k < all->ways[i].n_improvements; k++) {
-            if (strcmp(all->ways[i].improvements[k].title, title) != 0) {
-                continue;
-            }
-            if (i < first) {
-                return NULL;
-            }
-            names = cs_join(words, names, ", ", cs_doc_fixed(words, all->ways[i].type->title));
-            count++;
-        }
-    }
-    return count == all->n_ways ? title : cs_say_with(words, title, names);
-}
-
 void cs_say_way_notes(const struct cs_document *words,
                       const struct cs_sizing_comparison *comparison,
                       const char *notes[CS_WAY_NOTES])
 {
     const struct cs_architectures *all = comparison->architectures;
     const char *list = NULL;
-    for (size_t i = 0; i < all->n_ways; i++) {
-        for (size_t k = 0; k < all->ways[i].n_improvements; k++) {
-            list = cs_join(words, list, "; ",
-                           say_improvement(words, all, i, all->ways[i].improvements[k].title));
-        }
+    const struct cs_upgrade *it = NULL;
+    for (size_t i = 0; (it = cs_ways_change(all, i)) != NULL; i++) {
+        list = cs_join(words, list, " ",
+                       CS_SAID(words, CS_T_WAYS_CHANGE, {"number", cs_doc_number(words, i + 1)},
+                               {"text", it->price.text == NULL
+                                            ? it->title
+                                            : cs_say_with(words, it->title, it->price.text)}));
     }
-    notes[0] = cs_join(words, say_cautions(words, all), " ", say_hidden_misses(words, all));
-    notes[1] = say_conversions(words, all);
-    notes[2] = comparison->designs[all->choice->index]->operators;
-    notes[3] = list == NULL ? NULL : CS_SAID(words, CS_T_WAYS_FREE, {"list", list});
+    notes[0] = list;
+    notes[1] = cs_join(words, say_cautions(words, all), " ", say_hidden_misses(words, all));
+    notes[2] = say_conversions(words, all);
+    notes[3] = comparison->designs[all->choice->index]->operators;
     notes[4] = cs_arena_printf(
         words->arena, "%s %s %s", CS_SAID(words, CS_T_WAYS_LEGEND, {"name", all->service_name}),
         cs_doc_fixed(words, all->is_installed ? CS_T_WAYS_BEYOND_PRESENT : CS_T_WAYS_BEYOND_SERVER),
-        CS_SAID(words, CS_T_WAYS_BASIS,
-                {"years", cs_say_count(words->arena, comparison->designs[0]->years)}));
+        cs_doc_fixed(words, CS_T_WAYS_BASIS));
 }

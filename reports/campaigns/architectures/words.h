@@ -9,20 +9,39 @@
 
 /* ---- table.c ---- */
 
-enum { CS_WAY_ROWS_MOST = 9 };
-
-/* A column for each way that was compared. */
-struct cs_way_table {
-    const char *columns[CS_WAYS];
-    struct cs_way_row {
-        const char *id, *title;
-        const char *cells[CS_WAYS];
-    } rows[CS_WAY_ROWS_MOST];
-    size_t n_rows;
+enum cs_way_aspect {
+    CS_ASPECT_TARGETS,
+    CS_ASPECT_DOWNTIME,
+    CS_ASPECT_SERVER,
+    CS_ASPECT_PATCHING,
+    CS_ASPECT_DATA,
+    CS_ASPECT_POINTS,
+    CS_ASPECT_CAUSE,
+    CS_ASPECT_PRICE,
+    CS_ASPECT_EDITION,
+    CS_ASPECT_PURCHASES,
+    CS_ASPECT_CHANGES,
+    CS_ASPECT_VENDOR,
+    CS_WAY_ASPECTS
 };
 
-struct cs_way_table cs_way_table_of(const struct cs_document *words,
-                                    const struct cs_architectures *all);
+struct cs_way_cell {
+    const char *id, *title; /* of the aspect */
+    const char *text;       /* NULL, for all ways: the aspect doesn't apply */
+};
+
+struct cs_way_cell cs_way_cell(const struct cs_document *words, const struct cs_architectures *all,
+                               const struct cs_way *way, enum cs_way_aspect aspect);
+
+/* The changes of all ways, each once, in the order of their numbers; NULL after the last. */
+const struct cs_upgrade *cs_ways_change(const struct cs_architectures *all, size_t index);
+
+/* "Cluster (present)", "As designed" */
+const char *cs_say_way_title(const struct cs_document *words, const struct cs_architectures *all,
+                             const struct cs_way *way);
+
+/* The design as it is, if that is no way, and then the ways; NULL after the last. */
+const struct cs_way *cs_way_shown(const struct cs_architectures *all, size_t index);
 
 /* "text (detail)" */
 const char *cs_say_with(const struct cs_document *words, const char *text, const char *detail);
@@ -34,9 +53,6 @@ const char *cs_say_upgrades(const struct cs_document *words, const struct cs_upg
 /* "2 h 5 min (missed)" */
 const char *cs_say_way_standing(const struct cs_document *words, const struct cs_goal *goal,
                                 const struct cs_goal_standing *standing);
-
-size_t cs_count_standings(const struct cs_goal_standing *standings, size_t count,
-                          enum cs_target_result result);
 
 /* ---- verdict.c ---- */
 

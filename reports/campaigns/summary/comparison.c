@@ -42,7 +42,8 @@ find_difference(const struct cs_sizing_comparison *comparison,
     }
     for (size_t design = 1; design < comparison->n_designs; design++) {
         enum cs_sizing_means means = cs_sizing_means_of(comparison, asked, design);
-        if (means != CS_MEANS_HARDLY && (means != CS_MEANS_UNCLEAR || asked->differ[design] > 0)) {
+        if (means != CS_MEANS_HARDLY &&
+            (means != CS_MEANS_UNCLEAR || !cs_is_identical(asked, design))) {
             return asked;
         }
     }

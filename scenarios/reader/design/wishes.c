@@ -28,8 +28,9 @@ static struct cs_given_text *read_texts(struct cs_reader *reader, const cJSON *l
 
 void cs_design_read_wishes(struct cs_reader *reader, const cJSON *root, struct cs_design *design)
 {
-    static const char *const members[] = {"Try", "Forbid", "Budget"};
+    static const char *const members[] = {"Try", "Forbid", "Budget", "Owned"};
     const cJSON *object = cs_json_member(root, "Assessment");
+    design->wishes.is_owned = cs_json_member(root, "Imported") != NULL;
     if (object == NULL || !cs_is_object(reader, object, "what an assessment may change")) {
         return;
     }
@@ -39,6 +40,11 @@ void cs_design_read_wishes(struct cs_reader *reader, const cJSON *root, struct c
                                "[\"Operator on site: OperatorReaction=10m\"]", &wishes->n_tried);
     wishes->forbidden = read_texts(reader, cs_json_member(object, "Forbid"), "the id of a change",
                                    "[\"mirror\"]", &wishes->n_forbidden);
+    const cJSON *owned = cs_json_member(object, "Owned");
+    bool is_owned = false;
+    if (owned != NULL && cs_read_bool(reader, owned, &is_owned)) {
+        wishes->is_owned = is_owned;
+    }
     const cJSON *budget = cs_json_member(object, "Budget");
     struct cs_change_cost amount = {0};
     if (budget != NULL && cs_read_cost(reader, budget, &amount)) {

@@ -158,7 +158,32 @@ function choiceIsTheBest(sample, expect) {
     }
 }
 
+/** @type {Check} */
+function assessHasTheSameAnswer(sample, expect) {
+    const present = waysOf(sample).find(way => way.present);
+    if (!present) {
+        return;
+    }
+    const { asDesigned, choice, ways } = compared(sample).architectures;
+    const assessment = sample.design.ask('assess', '--years', `${YEARS}`, '--jobs', '1');
+    /** @type {(what: string, one: unknown, other: unknown) => void} */
+    const same = (what, one, other) => expect(`${one}` === `${other}`,
+        `${what}: compare has ${one}, assess ${other}`, compared(sample), assessment);
+    /** @param {Json[]} list */
+    const verdicts = list => list.map(({ result }) => result);
+    same('as designed', verdicts((asDesigned ?? present).targets), verdicts(assessment.before.givenTargets));
+    same('changes', present.improvements.map((/** @type {Json} */ { id }) => id), assessment.after.changes);
+    const other = assessment.architecture;
+    if (other) {
+        const way = ways.find((/** @type {Json} */ { id }) => id === other.id);
+        same('other design', JSON.stringify(way.design), JSON.stringify(other.design));
+    }
+    if (present.targets.some((/** @type {Json} */ { service }) => subjectOf(service) !== 'Recording')) {
+        same('choice', choice, !other || other.reason === 'unpriced' ? present.id : other.id);
+    }
+}
+
 export default [
     waysPassTheReview, downtimeOfWays, outagesOfWays, singlePointsOfWays, dataAtRiskOfWays, targetsOfChoice,
-    choiceIsTheBest,
+    choiceIsTheBest, assessHasTheSameAnswer,
 ];

@@ -1,0 +1,395 @@
+/* Builds and prices the ways, searches in them from the cheapest on, and has one chosen. */
+#include "study/architectures/ways.h"
+
+#include "reports/language/folders.h"
+#include "study/architectures/choice.h"
+
+struct finding {
+    struct cs_arena *arena;
+    struct cs_ways *ways;
+    const struct cs_goals *goals;
+    const char *service;
+    struct cs_upgrade_wishes wishes; /* for other architectures */
+    bool wants_all;                  /* else only those that can be chosen */
+    size_t n_searched;
+};
+
+/* ---- Prices ---- */
+
+/* A purchase without a price ranks as a typical one. */
+static struct cs_price estimate_of(const struct finding *f, struct cs_price price)
+{
+    price.cents += price.unpriced * f->ways->own->upgrades->typical_cents;
+    price.unpriced = 0;
+    return price;
+}
+
+static bool is_bought(const struct cs_way *way, const struct cs_upgrade *purchase)
+{
+    bool is = false;
+    for (size_t i = 0; i < way->n_purchases; i++) {
+        is = is || (cs_same_name(way->purchases[i].id, purchase->id));
+    }
+    return is;
+}
+
+/* The budget is for what a way costs beyond the present one. Returns what it leaves for changes. */
+static int64_t apply_budget(const struct finding *f, struct cs_found_way *it)
+{
+    const struct cs_found_way *present = f->ways->present;
+    const int64_t left = f->ways->own->upgrades->budget.cents + present->base.cents -
+                         it->base.cents;
+    struct cs_way *way = &it->built.way;
+    for (size_t i = 0; it->base.unpriced > 0 && i < way->n_purchases; i++) {
+        if (way->purchases[i].price.unpriced > 0 &&
+            !is_bought(&present->built.way, &way->purchases[i])) {
+            way->budget = CS_BUDGET_UNKNOWN;
+        }
+    }
+    way->budget = left < 0 ? CS_BUDGET_EXCEEDED : way->budget;
+    return left < 0 ? 0 : left;
+}
+
+/* ---- One way ---- */
+
+static void set_figures(const struct finding *f, struct cs_found_way *it,
+                        const struct cs_combination *changes,
+                        const struct cs_evaluation *evaluation)
+{
+    struct cs_way *way = &it->built.way;
+    struct cs_upgrade *list = CS_NEW_ARRAY(f->arena, struct cs_upgrade, changes->n_upgrades + 1);
+    for (size_t i = 0; i < changes->n_upgrades; i++) {
+        list[i] = *changes->upgrades[i];
+    }
+    way->improvements = list;
+    way->n_improvements = changes->n_upgrades;
+    way->price = cs_prices_add(f->arena, it->base, changes->price);
+    way->estimate = estimate_of(f, way->price);
+    way->standings = evaluation->judged.standings;
+    way->service = f->service != NULL ? cs_sizing_compared(evaluation->sizing)
+                                      : cs_sizing_subject(evaluation->sizing, "client/Log in");
+    way->service = way->service == NULL ? cs_sizing_compared(evaluation->sizing)
+                   : f->service == NULL && way->service->whole != NULL ? way->service->whole
+                                                                       : way->service;
+    it->evaluation = evaluation;
+}
+
+/* The present way is the answer of the user's own design, with the least edition that it needs. A
+ * comparison simulates that edition, too. False when the user interrupted it. */
+static bool finish_present(const struct finding *f, const struct cs_confirmed *answer)
+{
+    const struct cs_search *own = f->ways->own;
+    struct cs_found_way *it = f->ways->present;
+    const struct cs_changes edition = cs_least_edition(f->arena, own->upgrades->source,
+                                                       answer->changes, own->design);
+    const struct cs_changes changes = cs_changes_joined(f->arena, answer->changes, edition);
+    const struct cs_evaluation *evaluation = edition.count == 0 || !f->wants_all
+                                                 ? answer->evaluation
+                                                 : cs_evaluate(
+                                                       f->arena, own->evaluator,
+                                                       own->upgrades->source, changes,
+                                                       (struct cs_effort){CS_BY_YEARS, true, false},
+                                                       &own->evaluator->plan.workers);
+    if (evaluation == NULL) {
+        return false;
+    }
+    cs_way_change(f->arena, &it->built, changes);
+    cs_way_quote(f->arena, &it->built, own->design, own->design, &f->wishes);
+    it->base = it->built.way.price;
+    set_figures(f, it, answer->combination, evaluation);
+    return true;
+}
+
+/* Changes that would make it another way are left out. */
+static struct cs_search *begin_search(const struct finding *f, struct cs_found_way *it)
+{
+    struct cs_upgrades *upgrades = CS_NEW(f->arena, struct cs_upgrades);
+    struct cs_diags diags;
+    cs_diags_init(&diags, f->arena);
+    const bool is_valid = cs_upgrades_find(f->arena, it->built.source, &f->wishes, upgrades,
+                                           &diags);
+    CS_ASSERT(is_valid);
+    upgrades->budget.cents = upgrades->has_budget ? apply_budget(f, it) : 0;
+    cs_upgrade_set left_out = 0;
+    for (size_t i = 0; i < upgrades->count; i++) {
+        const enum cs_remedy_id remedy = cs_remedy_find(upgrades->list[i].id);
+        left_out |= remedy == CS_R_VIRTUAL_MACHINE || remedy == CS_R_HYPERVISOR_HA ? cs_only(i) : 0;
+    }
+    return cs_search_new(f->arena, f->ways->own->evaluator, upgrades, left_out);
+}
+
+/* ---- Ways without a chance ---- */
+
+/* Whether the way may be the choice, but for a price that is missing. */
+static bool hangs_on_price(const struct cs_way *way, struct cs_price price,
+                           const struct cs_way *choice)
+{
+    return price.unpriced > 0 && way->budget != CS_BUDGET_EXCEEDED &&
+           price.cents < choice->price.cents;
+}
+
+/* The fewest faults of a screened design: its downtime is assumed to be at most a tenth too high.
+ */
+static int hoped_faults(const struct cs_goals *goals, const struct cs_combination *hope)
+{
+    int faults = 0;
+    for (size_t g = 0; hope != NULL && g < goals->count; g++) {
+        const struct cs_goal_standing *it = &hope->standings[g];
+        bool misses = goals->tests[g] == CS_TEST_YEARS
+                          ? it->value.value > 1.1 * (double)goals->list[g].allowed
+                          : it->result == CS_TARGET_MISSED;
+        faults += misses ? CS_FAULT_MISSED : 0;
+    }
+    return faults;
+}
+
+/* `hope` is NULL before the search. One way that hangs on a price is enough. */
+static bool has_chance(const struct finding *f, const struct cs_found_way *it,
+                       const struct cs_combination *hope)
+{
+    const struct cs_way *way = &it->built.way;
+    const struct cs_price price = hope == NULL ? it->base
+                                               : cs_prices_add(f->arena, it->base, hope->price);
+    const struct cs_price estimate = estimate_of(f, price);
+    const int faults = hoped_faults(f->goals, hope);
+    bool can_win = way->budget == CS_BUDGET_KEPT;
+    bool can_be_named = true;
+    for (const struct cs_found_way *at = f->ways->found; at < f->ways->found + f->ways->count;
+         at++) {
+        if (at->evaluation == NULL) {
+            continue;
+        }
+        const struct cs_way *other = &at->built.way;
+        const struct cs_way_score score = cs_score_of(f->goals, other->standings);
+        const bool is_no_better = faults > score.faults ||
+                                  (faults == score.faults && score.is_settled);
+        if (other->budget == CS_BUDGET_KEPT) {
+            can_win &= faults <= score.faults &&
+                       (!is_no_better || cs_prices_compare(&estimate, &other->estimate) <= 0);
+        }
+        can_be_named &= at == f->ways->present
+                            ? faults <= score.faults && hangs_on_price(way, price, other)
+                            : !is_no_better;
+    }
+    return f->wants_all || can_win || can_be_named;
+}
+
+/* False when the user interrupted it. */
+static bool search_in(struct finding *f, struct cs_found_way *it)
+{
+    if (f->ways->own->upgrades->has_budget) {
+        (void)apply_budget(f, it);
+    }
+    if (!has_chance(f, it, NULL)) {
+        return true;
+    }
+    struct cs_search *search = begin_search(f, it);
+    f->n_searched++;
+    const struct cs_screened *hope = cs_search_hope(search);
+    if (hope == NULL || !has_chance(f, it, hope->combination)) {
+        return hope != NULL;
+    }
+    const struct cs_confirmed *best = cs_search_best(search);
+    if (best != NULL) {
+        cs_way_change(f->arena, &it->built, best->changes);
+        set_figures(f, it, best->combination, best->evaluation);
+    }
+    return best != NULL;
+}
+
+/* ---- All ways ---- */
+
+static struct cs_built_way build(const struct finding *f, enum cs_way_id id)
+{
+    const struct cs_search *own = f->ways->own;
+    struct cs_built_way it = cs_way_build(f->arena, own->upgrades->source, id);
+    if (it.way.is_present) {
+        it.source = own->upgrades->source;
+        it.design = own->design;
+    } else if (it.way.misfit == NULL) {
+        cs_way_change(f->arena, &it,
+                      cs_least_edition(f->arena, it.source, CS_NO_CHANGES, own->design));
+    }
+    if (it.way.misfit == NULL) {
+        cs_way_quote(f->arena, &it, it.design, own->design, &f->wishes);
+    }
+    if (it.way.misfit == NULL) {
+        cs_way_review(f->arena, &it, own->review);
+    }
+    CS_ASSERT(it.way.misfit == NULL || !it.way.is_present);
+    return it;
+}
+
+static void list_ways(const struct finding *f)
+{
+    struct cs_ways *ways = f->ways;
+    struct cs_way *misfits = CS_NEW_ARRAY(f->arena, struct cs_way, CS_WAYS);
+    ways->result->misfits = misfits;
+    for (enum cs_way_id id = 0; id < CS_WAYS; id++) {
+        const struct cs_built_way it = build(f, id);
+        if (it.way.misfit != NULL) {
+            misfits[ways->result->n_misfits++] = it.way;
+            continue;
+        }
+        ways->found[ways->count] = (struct cs_found_way){.built = it, .base = it.way.price};
+        ways->present = it.way.is_present ? &ways->found[ways->count] : ways->present;
+        ways->count++;
+    }
+    const struct cs_confirmed *original = cs_confirmed_of(ways->own, 0);
+    ways->designed = *ways->present;
+    set_figures(f, &ways->designed, original->combination, original->evaluation);
+}
+
+static struct cs_found_way *cheapest_left(const struct finding *f, const bool *is_done)
+{
+    struct cs_found_way *best = NULL;
+    for (size_t i = 0; i < f->ways->count; i++) {
+        struct cs_found_way *it = &f->ways->found[i];
+        const struct cs_price prices[] = {estimate_of(f, it->base),
+                                          estimate_of(f, (best == NULL ? it : best)->base)};
+        if (!is_done[i] && it != f->ways->present &&
+            (best == NULL || cs_prices_compare(&prices[0], &prices[1]) < 0)) {
+            best = it;
+        }
+    }
+    return best;
+}
+
+static void choose(const struct finding *f)
+{
+    struct cs_contender contenders[CS_WAYS];
+    size_t count = 0;
+    for (struct cs_found_way *it = f->ways->found; it < f->ways->found + f->ways->count; it++) {
+        if (it->evaluation != NULL && it->built.way.budget == CS_BUDGET_KEPT) {
+            contenders[count++] = (struct cs_contender){&it->built.way, it->built.design,
+                                                        it->evaluation->sizing};
+        }
+    }
+    cs_ways_choose(f->arena, f->goals, contenders, count, f->ways->result);
+}
+
+/* False when the user interrupted it. */
+static bool find(struct finding *f, struct cs_search *own, const struct cs_confirmed *answer)
+{
+    const struct cs_design *design = own->design;
+    f->arena = own->arena;
+    f->goals = &own->evaluator->goals;
+    f->wishes = own->upgrades->wishes;
+    f->wishes.n_tried = 0; /* their paths are those of the present architecture */
+    f->wishes.checked = own->upgrades;
+    f->ways = CS_NEW(f->arena, struct cs_ways);
+    f->ways->own = own;
+    f->ways->result = CS_NEW(f->arena, struct cs_architectures);
+    *f->ways->result = (struct cs_architectures){
+        .title = design->title != NULL ? design->title : cs_file_name(design->file),
+        .subjects = f->goals->subjects,
+        .goals = f->goals->list,
+        .n_goals = f->goals->count,
+        .has_deciding_goal = cs_has_deciding_goal(f->goals),
+        .is_installed = design->wishes.is_owned,
+        .budget = own->upgrades->has_budget ? &own->upgrades->budget : NULL};
+    list_ways(f);
+    bool is_whole = finish_present(f, answer);
+    bool is_done[CS_WAYS] = {false};
+    for (struct cs_found_way *it; is_whole && (it = cheapest_left(f, is_done)) != NULL;) {
+        is_done[it - f->ways->found] = true;
+        is_whole = search_in(f, it);
+    }
+    if (is_whole) {
+        choose(f);
+    }
+    return is_whole;
+}
+
+struct cs_ways *cs_ways_find(struct cs_search *own, const struct cs_confirmed *answer,
+                             const char *service)
+{
+    struct finding f = {.service = service, .wants_all = true};
+    return find(&f, own, answer) ? f.ways : NULL;
+}
+
+/* ---- In an assessment ---- */
+
+/* The choice if that is another way; else the best that hangs on a price; NULL. */
+static const struct cs_found_way *worth_naming(const struct finding *f)
+{
+    const struct cs_way *present = &f->ways->present->built.way;
+    const struct cs_found_way *named = NULL;
+    int fewest = cs_score_of(f->goals, present->standings).faults + 1;
+    for (const struct cs_found_way *it = f->ways->found; it < f->ways->found + f->ways->count;
+         it++) {
+        const struct cs_way *way = &it->built.way;
+        if (it->evaluation == NULL || way == present) {
+            continue;
+        }
+        if (way == f->ways->result->choice) {
+            return it;
+        }
+        const int faults = cs_score_of(f->goals, way->standings).faults;
+        if (faults < fewest && hangs_on_price(way, way->price, present)) {
+            named = it;
+            fewest = faults;
+        }
+    }
+    return named;
+}
+
+static const struct cs_other_architecture *describe(const struct finding *f,
+                                                    const struct cs_found_way *it)
+{
+    const struct cs_way *present = &f->ways->present->built.way;
+    struct cs_other_architecture *other = CS_NEW(f->arena, struct cs_other_architecture);
+    other->way = it->built.way;
+    other->way.calm = cs_variant_story(
+        f->arena,
+        &(struct cs_variant){.scenario = it->evaluation->scenario, .until = CS_FIRST_FAULT});
+    other->present_price = present->price;
+    other->reason = &it->built.way != f->ways->result->choice ? CS_OTHER_UNPRICED
+                    : cs_score_of(f->goals, other->way.standings).faults <
+                            cs_score_of(f->goals, present->standings).faults
+                        ? CS_OTHER_MEETS_MORE
+                    : cs_prices_compare(&other->way.estimate, &present->estimate) < 0
+                        ? CS_OTHER_CHEAPER
+                        : CS_OTHER_CLOSER;
+    other->measure = cs_way_weakest_assumption(
+        f->arena, f->goals,
+        &(struct cs_contender){&other->way, it->built.design, it->evaluation->sizing});
+    return other;
+}
+
+/* The remedy "cluster" has been considered after all. */
+static void drop_not_tried(struct cs_arena *arena, struct cs_assessment *assessment)
+{
+    struct cs_not_tried *list = CS_NEW_ARRAY(arena, struct cs_not_tried,
+                                             assessment->n_not_tried + 1);
+    size_t count = 0;
+    for (size_t i = 0; i < assessment->n_not_tried; i++) {
+        list[count] = assessment->not_tried[i];
+        count += cs_remedy_find(list[count].id) != CS_R_SECOND_NODE;
+    }
+    assessment->not_tried = list;
+    assessment->n_not_tried = count;
+}
+
+bool cs_architecture_find(struct cs_search *own, const struct cs_confirmed *answer,
+                          struct cs_assessment *assessment)
+{
+    struct finding f = {0};
+    if (cs_way_of(own->design) == CS_WAYS || !cs_has_deciding_goal(&own->evaluator->goals)) {
+        return true;
+    }
+    if (!find(&f, own, answer)) {
+        return false;
+    }
+    for (size_t i = 0; i < f.ways->count; i++) {
+        if (f.ways->found[i].built.way.type->way == CS_WAY_CLUSTER) {
+            drop_not_tried(f.arena, assessment);
+        }
+    }
+    const struct cs_found_way *other = worth_naming(&f);
+    assessment->architecture = other == NULL ? NULL : describe(&f, other);
+    assessment->n_architectures = cs_score_of(f.goals, answer->combination->standings).is_settled
+                                      ? 0
+                                      : f.n_searched;
+    return true;
+}

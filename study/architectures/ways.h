@@ -1,0 +1,35 @@
+/* study/architectures/ways.h: the search of `assess` in each architecture, and the choice among its
+ * answers. build.h converts the design, purchases.h prices that, and choice.h decides. */
+#ifndef CS_STUDY_ARCHITECTURES_WAYS_H
+#define CS_STUDY_ARCHITECTURES_WAYS_H
+
+#include "study/architectures/purchases.h"
+#include "study/assess/search.h"
+
+struct cs_found_way {
+    struct cs_built_way built;
+    struct cs_price base;                   /* of the way without changes */
+    const struct cs_evaluation *evaluation; /* of its best design; NULL: it had no chance */
+};
+
+struct cs_ways {
+    struct cs_search *own;              /* in the user's design */
+    struct cs_found_way designed;       /* that, unchanged */
+    struct cs_found_way found[CS_WAYS]; /* those that fit, in the order of enum cs_way_id */
+    struct cs_found_way *present;       /* among them */
+    struct cs_architectures *result;    /* with the misfits and the choice, but without ways */
+    size_t count;
+};
+
+/* The best design in every architecture that fits. `answer` is that of `own`, whose design has a
+ * way (cs_way_of). `service` is what designs are compared by. All is the search's arena's. NULL
+ * when the user interrupted it. */
+struct cs_ways *cs_ways_find(struct cs_search *own, const struct cs_confirmed *answer,
+                             const char *service);
+
+/* Makes the same choice, but leaves out the ways that can't be chosen. Sets `architecture` and
+ * `n_architectures`. False when the user interrupted it. */
+CS_MUST_USE bool cs_architecture_find(struct cs_search *own, const struct cs_confirmed *answer,
+                                      struct cs_assessment *assessment);
+
+#endif

@@ -1,0 +1,246 @@
+/* Makes the combinations of a design a problem for choice.h: which are possible, and their values.
+ */
+#include <string.h>
+
+#include "scenarios/check/check.h"
+#include "study/advice/finders.h"
+#include "study/advice/trials.h"
+#include "study/assess/search.h"
+
+struct cs_changes cs_changes_of_set(const struct cs_search *search, cs_upgrade_set set)
+{
+    struct cs_changes changes = CS_NO_CHANGES;
+    bool is_possible = cs_upgrades_changes(search->upgrades, set, &changes);
+    CS_ASSERT(is_possible);
+    return changes;
+}
+
+struct cs_combination *cs_combination_new(struct cs_arena *arena,
+                                          const struct cs_upgrades *upgrades, cs_upgrade_set set)
+{
+    struct cs_combination *combination = CS_NEW(arena, struct cs_combination);
+    const struct cs_upgrade **list = CS_NEW_ARRAY(arena, const struct cs_upgrade *,
+                                                  cs_count_upgrades(set) + 1);
+    for (size_t i = 0; i < upgrades->count; i++) {
+        if (cs_has_upgrade(set, i)) {
+            list[combination->n_upgrades++] = &upgrades->list[i];
+        }
+    }
+    combination->upgrades = list;
+    combination->price = cs_upgrades_price(arena, upgrades, set);
+    return combination;
+}
+
+/* ---- Eligibility ---- */
+
+/* A design that has lost a service has no downtime of it, and is no better for that. */
+static bool has_services(struct cs_arena *arena, const struct cs_search *search,
+                         struct cs_changes changes)
+{
+    const struct cs_goals *goals = &search->evaluator->goals;
+    const struct cs_campaign *campaign = cs_campaign_new(
+        arena, cs_source_campaign(arena, search->upgrades->source, changes, NULL),
+        &(const struct cs_campaign_options){0});
+    bool has = true;
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        for (size_t m = 0; m < goals->subjects[s].n_services; m++) {
+            has = has && cs_campaign_find(campaign, goals->subjects[s].services[m]) != CS_NONE;
+        }
+    }
+    return has;
+}
+
+/* Only a change of the user's own can remove a service. */
+static bool allows(void *context, cs_upgrade_set set)
+{
+    const struct cs_search *search = context;
+    const struct cs_source *source = search->upgrades->source;
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    struct cs_changes changes = CS_NO_CHANGES;
+    bool has_users = false;
+    for (size_t i = 0; i < search->upgrades->count; i++) {
+        has_users = has_users || (cs_has_upgrade(set, i) && search->upgrades->list[i].is_users);
+    }
+    const struct cs_design *design = cs_upgrades_changes(search->upgrades, set, &changes)
+                                         ? cs_source_design(arena, source, changes, NULL)
+                                         : NULL;
+    const struct cs_review *review = design == NULL || cs_spares_witness(search->design, design)
+                                         ? NULL
+                                         : cs_source_review(arena, source, changes, NULL);
+    bool is_eligible = review != NULL && cs_new_error(search->review, review) == NULL &&
+                       (!has_users || has_services(arena, search, changes));
+    cs_arena_free(arena);
+    return is_eligible;
+}
+
+/* ---- Values ---- */
+
+/* A copy of what the search needs of the evaluation. */
+static struct cs_screened *keep(const struct cs_search *search, cs_upgrade_set set,
+                                const struct cs_evaluation *it)
+{
+    struct cs_arena *arena = search->arena;
+    const struct cs_goals *goals = &search->evaluator->goals;
+    const size_t count = search->problem.n_goals;
+    struct cs_combination *combination = cs_combination_new(arena, search->upgrades, set);
+    struct cs_screened *screened = CS_NEW(arena, struct cs_screened);
+    *screened = (struct cs_screened){set, combination, CS_NEW_ARRAY(arena, double, count + 1),
+                                     cs_causes_copy(arena, goals, it->causes), NULL};
+    combination->downtimes = cs_downtimes_of(arena, goals, it->causes);
+    combination->standings = cs_standings_copy(arena, it->judged.standings, goals->count);
+    for (size_t v = 0; v < count; v++) {
+        const struct cs_criterion *criterion = &search->criteria[v];
+        screened->values[v] =
+            criterion->is_downtime
+                ? it->downtimes[criterion->subject].value
+                : it->judged.excess[criterion->goal - goals->list][criterion->type];
+    }
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        screened->values[count] += it->downtimes[s].value;
+    }
+    return screened;
+}
+
+const struct cs_screened *cs_screened_of(const struct cs_search *search, cs_upgrade_set set)
+{
+    const struct cs_screened *it = search->screened;
+    while (it != NULL && it->set != set) {
+        it = it->next;
+    }
+    return it;
+}
+
+const struct cs_screened *cs_search_try(const struct cs_search *search, cs_upgrade_set set,
+                                        struct cs_change change)
+{
+    const struct cs_source *source = search->upgrades->source;
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_changes changes = cs_changes_joined(arena, cs_changes_of_set(search, set),
+                                                        (struct cs_changes){&change, 1});
+    const struct cs_screened *screened = cs_source_design(arena, source, changes, NULL) == NULL
+                                             ? NULL
+                                             : keep(search, set,
+                                                    cs_evaluate(arena, search->evaluator, source,
+                                                                changes, search->effort,
+                                                                &cs_serial_workers));
+    cs_arena_free(arena);
+    return screened;
+}
+
+struct round {
+    struct cs_search *search;
+    const cs_upgrade_set *sets;
+    struct cs_changes *changes;
+    double *const *values;
+};
+
+static const void *run_job(void *context, size_t job, struct cs_arena *arena)
+{
+    const struct round *round = context;
+    const struct cs_search *search = round->search;
+    return cs_evaluate(arena, search->evaluator, search->upgrades->source, round->changes[job],
+                       search->effort, &cs_serial_workers);
+}
+
+static bool take_job(void *context, size_t job, const void *result)
+{
+    const struct round *round = context;
+    struct cs_search *search = round->search;
+    struct cs_screened *screened = keep(search, round->sets[job], result);
+    *search->end = screened;
+    search->end = &screened->next;
+    memcpy(round->values[job], screened->values, (search->problem.n_goals + 1) * sizeof(double));
+    return true;
+}
+
+static bool evaluate(void *context, const cs_upgrade_set *sets, size_t count, double *const *values)
+{
+    struct cs_search *search = context;
+    struct round round = {search, sets, CS_NEW_ARRAY(search->arena, struct cs_changes, count),
+                          values};
+    for (size_t i = 0; i < count; i++) {
+        round.changes[i] = cs_changes_of_set(search, sets[i]);
+    }
+    const struct cs_batch batch = {count, "combinations", run_job, take_job, &round};
+    return !cs_batch_run(&search->evaluator->plan.workers, &batch).interrupted;
+}
+
+/* ---- The problem ---- */
+
+/* Returns their number. */
+static size_t list_criteria(const struct cs_goals *goals, struct cs_criterion *criteria)
+{
+    size_t count = 0;
+    for (size_t s = 0; goals->count == 0 && s < goals->n_subjects; s++) {
+        criteria[count++] = (struct cs_criterion){NULL, s, true, CS_AFTER_OTHER};
+    }
+    for (const struct cs_goal *goal = goals->list; goal < goals->list + goals->count; goal++) {
+        for (int type = 0; type < CS_AFTER_TYPES; type++) {
+            if (goal->types == 0 ? type == CS_AFTER_OTHER : (goal->types >> type & 1) != 0) {
+                criteria[count++] = (struct cs_criterion){goal, goal->subject,
+                                                          goal->kind == CS_GOAL_AVAILABILITY,
+                                                          (enum cs_failure_type)type};
+            }
+        }
+    }
+    return count;
+}
+
+/* While a target stays missed, a purchase must save 20 s a year, as a recommendation must. It must
+ * also remove a hundredth of the design's downtime, or a tenth of what a type of failure exceeds
+ * a limit by. These shares are assumed to be what customers would pay for. */
+static void add_criteria(struct cs_search *search)
+{
+    const double least_gain = 20.0 * CS_SECOND;
+    const double of_downtime = 0.01;
+    const double of_excess = 0.1;
+    const struct cs_goals *goals = &search->evaluator->goals;
+    size_t room = goals->count * CS_AFTER_TYPES + goals->n_subjects + 1;
+    struct cs_criterion *criteria = CS_NEW_ARRAY(search->arena, struct cs_criterion, room);
+    struct cs_goal_terms *terms = CS_NEW_ARRAY(search->arena, struct cs_goal_terms, room);
+    search->problem.n_goals = list_criteria(goals, criteria);
+    for (size_t v = 0; v < search->problem.n_goals; v++) {
+        const struct cs_goal *goal = criteria[v].goal;
+        terms[v] = (struct cs_goal_terms){goal == NULL ? v : (size_t)(goal - goals->list),
+                                          least_gain,
+                                          criteria[v].is_downtime ? of_downtime : of_excess};
+    }
+    search->criteria = criteria;
+    search->problem.terms = terms;
+    search->problem.limits = search->limits = CS_NEW_ARRAY(search->arena, double, room);
+}
+
+/* The protection of recording servers can help only recording and video. */
+static bool is_irrelevant(const struct cs_goals *goals, const struct cs_upgrade *upgrade)
+{
+    static const enum cs_remedy_id of_recorders[] = {CS_R_STANDBY, CS_R_HOT_STANDBY,
+                                                     CS_R_EDGE_STORAGE, CS_R_STORAGE_SHUTDOWN};
+    bool is = false;
+    for (size_t i = 0; !upgrade->is_users && i < CS_LEN(of_recorders); i++) {
+        is = is || cs_remedy_find(upgrade->id) == of_recorders[i];
+    }
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        is = is && cs_service_class_of(goals->subjects[s].services[0]) == CS_SERVICE_LOG_IN;
+    }
+    return is;
+}
+
+void cs_screening_begin(struct cs_search *search, cs_upgrade_set left_out)
+{
+    const struct cs_upgrades *upgrades = search->upgrades;
+    struct cs_price *prices = CS_NEW_ARRAY(search->arena, struct cs_price, upgrades->count + 1);
+    struct cs_search_problem *problem = &search->problem;
+    *problem = (struct cs_search_problem){
+        .prices = prices, .allows = allows, .evaluate = evaluate, .context = search};
+    for (size_t i = 0; i < upgrades->count; i++) {
+        const struct cs_upgrade *upgrade = &upgrades->list[i];
+        bool is_free = upgrade->price.purchases == 0 && upgrade->price.cents == 0;
+        prices[i] = upgrade->price;
+        if (upgrade->excluded == NULL && !cs_has_upgrade(left_out, i) &&
+            !is_irrelevant(&search->evaluator->goals, upgrade)) {
+            problem->upgrades |= cs_only(i);
+            problem->corrections |= upgrade->is_correction && is_free ? cs_only(i) : 0;
+        }
+    }
+    add_criteria(search);
+}

@@ -1,0 +1,235 @@
+/* Chooses by screening, confirms the choice, and corrects the screening by what that shows. */
+#include "study/assess/search.h"
+
+#include <math.h>
+
+#include "study/assess/choice.h"
+#include "study/assess/progress.h"
+
+enum {
+    EVALUATIONS = 60, /* of one choice, after each upgrade was tried */
+    WINNERS = 6       /* that are confirmed, at most */
+};
+
+static void set_limits(struct cs_search *search)
+{
+    for (size_t v = 0; v < search->problem.n_goals; v++) {
+        const struct cs_criterion *it = &search->criteria[v];
+        search->limits[v] = it->goal == NULL ? -1.0
+                            : it->is_downtime
+                                ? (double)it->goal->allowed / search->factors[it->subject]
+                                : 0.0;
+    }
+}
+
+/* Forgets all that was screened. */
+static void restart(struct cs_search *search)
+{
+    search->space = NULL;
+    search->screened = NULL;
+    search->end = &search->screened;
+    for (size_t s = 0; s < search->evaluator->goals.n_subjects; s++) {
+        search->factors[s] = 1.0;
+    }
+    set_limits(search);
+}
+
+struct cs_search *cs_search_new(struct cs_arena *arena, const struct cs_evaluator *evaluator,
+                                const struct cs_upgrades *upgrades, cs_upgrade_set left_out)
+{
+    struct cs_search *search = CS_NEW(arena, struct cs_search);
+    *search = (struct cs_search){
+        .arena = arena,
+        .evaluator = evaluator,
+        .upgrades = upgrades,
+        .design = cs_source_design(arena, upgrades->source, CS_NO_CHANGES, NULL),
+        .review = cs_source_review(arena, upgrades->source, CS_NO_CHANGES, NULL),
+        .factors = CS_NEW_ARRAY(arena, double, evaluator->goals.n_subjects + 1)};
+    CS_ASSERT(search->design != NULL && search->review != NULL);
+    cs_screening_begin(search, left_out);
+    restart(search);
+    return search;
+}
+
+/* ---- Confirmation ---- */
+
+const struct cs_confirmed *cs_confirmed_of(const struct cs_search *search, cs_upgrade_set set)
+{
+    const struct cs_confirmed *it = search->confirmed;
+    while (it != NULL && it->set != set) {
+        it = it->next;
+    }
+    return it;
+}
+
+const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrade_set set)
+{
+    if (cs_confirmed_of(search, set) != NULL) {
+        return cs_confirmed_of(search, set);
+    }
+    const struct cs_effort effort = {CS_BY_YEARS, true, set == 0 && search->is_users};
+    const struct cs_changes changes = cs_changes_of_set(search, set);
+    const struct cs_evaluation *it = cs_evaluate(search->arena, search->evaluator,
+                                                 search->upgrades->source, changes, effort,
+                                                 &search->evaluator->plan.workers);
+    if (it == NULL) {
+        return NULL;
+    }
+    struct cs_combination *combination = cs_combination_new(search->arena, search->upgrades, set);
+    combination->downtimes = it->downtimes;
+    combination->standings = it->judged.standings;
+    combination->meets_all = it->result == CS_TARGET_MET;
+    const struct cs_confirmed confirmed = {set, changes, combination, it, search->confirmed};
+    search->confirmed = CS_COPY_ARRAY(search->arena, &confirmed, 1);
+    return search->confirmed;
+}
+
+/* Raises the effort if the screening has another verdict on a limit, or lacks so much of a downtime
+ * that overlapping failures must matter. A fifth and a minute are assumed to be much. */
+static bool look_closer(struct cs_search *search, const struct cs_screened *screened,
+                        const struct cs_confirmed *confirmed)
+{
+    const double much = 0.2;
+    const struct cs_effort before = search->effort;
+    const struct cs_goals *goals = &search->evaluator->goals;
+    for (size_t g = 0; g < goals->count; g++) {
+        search->effort.has_all_runs |= (confirmed->combination->standings[g].all.n_missed_by > 0) !=
+                                       (screened->combination->standings[g].all.n_missed_by > 0);
+    }
+    for (size_t v = 0; v < search->problem.n_goals; v++) {
+        const struct cs_estimate *it =
+            &confirmed->evaluation->downtimes[search->criteria[v].subject];
+        const double margin = fmax(much * it->value, (double)CS_MINUTE);
+        if (search->criteria[v].is_downtime && it->known &&
+            (screened->values[v] < it->low - margin || screened->values[v] > it->high + margin)) {
+            search->effort.downtime = CS_BY_FEW_YEARS;
+        }
+    }
+    return search->effort.has_all_runs != before.has_all_runs ||
+           search->effort.downtime != before.downtime;
+}
+
+/* Moves each screened downtime into the confirmed interval, and no further: the luck of a campaign
+ * must not add a step. Returns whether a limit has moved. */
+static bool calibrate(struct cs_search *search, const struct cs_screened *screened,
+                      const struct cs_confirmed *confirmed)
+{
+    const double rounding = 1e-9;
+    bool has_moved = false;
+    for (size_t v = 0; v < search->problem.n_goals; v++) {
+        const struct cs_criterion *criterion = &search->criteria[v];
+        const struct cs_estimate *it = &confirmed->evaluation->downtimes[criterion->subject];
+        const double guess = screened->values[v] * search->factors[criterion->subject];
+        if (criterion->goal != NULL && criterion->is_downtime && it->known && guess > 0.0 &&
+            it->high > 0.0 && (guess < it->low || guess > it->high)) {
+            search->factors[criterion->subject] *= guess < it->low
+                                                       ? it->low / guess * (1.0 + rounding)
+                                                       : it->high / guess * (1.0 - rounding);
+            has_moved = true;
+        }
+    }
+    set_limits(search);
+    return has_moved;
+}
+
+/* Returns whether the choice may be another now. */
+static bool learn_from(struct cs_search *search, const struct cs_confirmed *confirmed)
+{
+    const struct cs_screened *screened = cs_screened_of(search, confirmed->set);
+    if (look_closer(search, screened, confirmed)) {
+        restart(search);
+        return true;
+    }
+    return calibrate(search, screened, confirmed);
+}
+
+/* ---- The choice ---- */
+
+/* The space with the design as it is. NULL: the user interrupted it. */
+static struct cs_point *open_space(struct cs_search *search)
+{
+    const struct cs_confirmed *original = cs_confirmed_of(search, 0);
+    while (search->space == NULL) {
+        search->space = cs_space_new(search->arena, &search->problem);
+        if (cs_space_point(search->space, 0) == NULL) {
+            return NULL;
+        }
+        if (original != NULL) {
+            (void)learn_from(search, original);
+        }
+    }
+    return search->space->interrupted ? NULL : search->space->points[0];
+}
+
+/* Shows the gain of upgrades that help only together. */
+static void screen_each_less(struct cs_space *space, cs_upgrade_set set)
+{
+    cs_upgrade_set sets[CS_UPGRADES_MAX];
+    size_t count = 0;
+    for (cs_upgrade_set left = set; left != 0; left &= left - 1) {
+        sets[count++] = set & ~cs_only(cs_first_upgrade(left));
+    }
+    cs_space_evaluate(space, sets, count);
+}
+
+const struct cs_screened *cs_search_hope(struct cs_search *search)
+{
+    const struct cs_upgrades *upgrades = search->upgrades;
+    struct cs_chosen choice = {.point = open_space(search)};
+    search->unlimited = NULL;
+    if (choice.point != NULL && cs_progress_of(search->space, choice.point->values).missed > 0) {
+        cs_choice_screen(search->space);
+        choice = cs_choose(search->space, EVALUATIONS);
+    }
+    if (choice.point != NULL && upgrades->has_budget &&
+        cs_space_cents(search->space, choice.point->set) > upgrades->budget.cents) {
+        search->unlimited = cs_with_corrections(search->space, choice.point);
+        screen_each_less(search->space, choice.point->set);
+        choice = cs_choose_within(search->space, upgrades->budget.cents, EVALUATIONS);
+    }
+    search->is_cut_short = choice.is_cut_short;
+    const struct cs_point *point = choice.point == NULL
+                                       ? NULL
+                                       : cs_with_corrections(search->space, choice.point);
+    return point == NULL ? NULL : cs_screened_of(search, point->set);
+}
+
+/* The later one, unless the earlier has better verdicts, or meets all targets for less. */
+static const struct cs_confirmed *better(const struct cs_search *search,
+                                         const struct cs_confirmed *earlier,
+                                         const struct cs_confirmed *later)
+{
+    static const enum cs_target_result results[] = {CS_TARGET_MISSED, CS_TARGET_UNDECIDED};
+    const size_t goals = search->evaluator->goals.count;
+    for (size_t i = 0; i < CS_LEN(results); i++) {
+        size_t one = cs_count_standings(earlier->combination->standings, goals, results[i]);
+        size_t other = cs_count_standings(later->combination->standings, goals, results[i]);
+        if (one != other) {
+            return one < other ? earlier : later;
+        }
+    }
+    const cs_upgrade_set others = ~search->problem.corrections;
+    return earlier->evaluation->result == CS_TARGET_MET &&
+                   cs_space_compare_costs(search->space, earlier->set & others,
+                                          later->set & others) < 0
+               ? earlier
+               : later;
+}
+
+const struct cs_confirmed *cs_search_best(struct cs_search *search)
+{
+    const struct cs_confirmed *best = cs_confirmed_of(search, 0);
+    for (size_t tried = 1;; tried++) {
+        const struct cs_screened *hope = cs_search_hope(search);
+        const struct cs_confirmed *confirmed = hope == NULL ? NULL
+                                                            : cs_search_confirm(search, hope->set);
+        if (confirmed == NULL) {
+            return NULL;
+        }
+        best = best == NULL ? confirmed : better(search, best, confirmed);
+        if (tried == WINNERS || !learn_from(search, confirmed)) {
+            search->is_cut_short = search->is_cut_short || tried == WINNERS;
+            return cs_space_point(search->space, best->set) == NULL ? NULL : best;
+        }
+    }
+}

@@ -1,0 +1,87 @@
+/* study/assess/search.h: the search for the cheapest changes with which one design meets its
+ * targets. It screens combinations (choice.h), confirms the winner, and goes on if that shows the
+ * screening to be wrong. No combination is evaluated twice. All is the search's arena's. */
+#ifndef CS_STUDY_ASSESS_SEARCH_H
+#define CS_STUDY_ASSESS_SEARCH_H
+
+#include "study/assess/space.h"
+#include "study/evaluation/evaluation.h"
+
+/* What one value of the search measures: a goal, or its part for one type of failure. */
+struct cs_criterion {
+    const struct cs_goal *goal; /* NULL: the design has no targets */
+    size_t subject;
+    bool is_downtime;          /* a year; else the `excess` of single failures */
+    enum cs_failure_type type; /* of those failures */
+};
+
+struct cs_screened {
+    cs_upgrade_set set;
+    struct cs_combination *combination;
+    double *values;                 /* by criterion, then the sum of the subjects' downtimes */
+    const struct cs_causes *causes; /* by subject */
+    struct cs_screened *next;
+};
+
+struct cs_confirmed {
+    cs_upgrade_set set;
+    struct cs_changes changes;
+    const struct cs_combination *combination;
+    const struct cs_evaluation *evaluation;
+    const struct cs_confirmed *next;
+};
+
+struct cs_search {
+    struct cs_arena *arena;
+    const struct cs_evaluator *evaluator;
+    const struct cs_upgrades *upgrades; /* with the source */
+    const struct cs_design *design;     /* without any of them */
+    const struct cs_review *review;     /* of that */
+    bool is_users;                      /* it is the user's file, unchanged */
+    struct cs_effort effort;            /* of the screening */
+    const struct cs_criterion *criteria;
+    struct cs_search_problem problem; /* without goals, no downtime of a subject is enough */
+    double *factors;                  /* by subject: from a screened downtime to the true one */
+    double *limits;                   /* of the problem, for screened values */
+    struct cs_space *space;           /* NULL until the first choice */
+    struct cs_screened *screened, **end;
+    const struct cs_confirmed *confirmed;
+    bool is_cut_short;                /* a cheaper combination may exist */
+    const struct cs_point *unlimited; /* the choice without the budget; NULL: that is no limit */
+};
+
+/* `left_out` are upgrades that take no part, besides those that are excluded. */
+struct cs_search *cs_search_new(struct cs_arena *arena, const struct cs_evaluator *evaluator,
+                                const struct cs_upgrades *upgrades, cs_upgrade_set left_out);
+
+/* The functions below return NULL when the user interrupted them. Sets must be possible. */
+
+/* The choice within the budget as far as screening and earlier confirmations show. */
+const struct cs_screened *cs_search_hope(struct cs_search *search);
+
+/* The answer. */
+const struct cs_confirmed *cs_search_best(struct cs_search *search);
+
+const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrade_set set);
+
+/* Screens the set with a further change, and doesn't remember it. NULL also if the change is not
+ * possible. */
+const struct cs_screened *cs_search_try(const struct cs_search *search, cs_upgrade_set set,
+                                        struct cs_change change);
+
+/* NULL: that was not done with the set. */
+const struct cs_screened *cs_screened_of(const struct cs_search *search, cs_upgrade_set set);
+const struct cs_confirmed *cs_confirmed_of(const struct cs_search *search, cs_upgrade_set set);
+
+struct cs_changes cs_changes_of_set(const struct cs_search *search, cs_upgrade_set set);
+
+/* The upgrades of the set and their price, without figures. */
+struct cs_combination *cs_combination_new(struct cs_arena *arena,
+                                          const struct cs_upgrades *upgrades, cs_upgrade_set set);
+
+/* ---- screening.c, for search.c ---- */
+
+/* Sets the criteria and the problem. */
+void cs_screening_begin(struct cs_search *search, cs_upgrade_set left_out);
+
+#endif

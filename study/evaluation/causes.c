@@ -1,0 +1,186 @@
+/* Sums the causes of downtime by kind, and compares two such sums. */
+#include "study/evaluation/causes.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "models/actions/hazards.h"
+#include "study/evaluation/failures/table.h"
+
+bool cs_is_rate_assumed(const struct cs_hazard *hazard)
+{
+    return !hazard->never && hazard->kind != CS_HZ_UPDATES &&
+           hazard->every.provenance == CS_PROV_ASSUMED;
+}
+
+/* `causes->count` if there is none. */
+static size_t place_of(const struct cs_causes *causes, const char *title)
+{
+    size_t at = 0;
+    while (at < causes->count && strcmp(causes->kinds[at].title, title) != 0) {
+        at++;
+    }
+    return at;
+}
+
+struct cs_cause_kind cs_cause_named(const struct cs_causes *causes, const char *title)
+{
+    size_t at = place_of(causes, title);
+    return at < causes->count ? causes->kinds[at] : (struct cs_cause_kind){.title = title};
+}
+
+/* `hazard` may be NULL. Keeps the kinds in order. */
+static void add_cause(struct cs_arena *arena, const struct cs_hazard *hazard,
+                      struct cs_cause_kind cause, struct cs_causes *causes)
+{
+    const char *title = hazard != NULL ? cs_hazard_kind_title(hazard) : cause.title;
+    size_t at = place_of(causes, title);
+    struct cs_cause_kind sum = causes->kinds[at];
+    if (at == causes->count) {
+        sum.title = cs_arena_text(arena, title, strlen(title));
+        causes->count++;
+    }
+    sum.us += cause.us;
+    sum.assumed_us += hazard != NULL && cs_is_rate_assumed(hazard) ? cause.us : 0.0;
+    sum.seen += cause.seen;
+    for (; at > 0 && causes->kinds[at - 1].us < sum.us; at--) {
+        causes->kinds[at] = causes->kinds[at - 1];
+    }
+    causes->kinds[at] = sum;
+}
+
+struct cs_causes cs_causes_of_service(struct cs_arena *arena, const struct cs_design *design,
+                                      const struct cs_sizing *sizing,
+                                      const struct cs_sizing_service *service)
+{
+    struct cs_causes causes = {service->downtime_us,
+                               CS_NEW_ARRAY(arena, struct cs_cause_kind, service->n_causes + 1), 0};
+    for (const struct cs_sizing_cause *it = service->causes;
+         it < service->causes + service->n_causes; it++) {
+        const struct cs_hazard *hazard = NULL;
+        for (int h = 0; h < design->n_hazards && hazard == NULL; h++) {
+            hazard = strcmp(design->hazards[h].name, it->name) == 0 ? &design->hazards[h] : NULL;
+        }
+        add_cause(arena, hazard,
+                  (struct cs_cause_kind){it->title, (double)it->downtime_us, 0.0,
+                                         it->outages * sizing->years},
+                  &causes);
+    }
+    return causes;
+}
+
+const struct cs_causes *cs_causes_of(struct cs_arena *arena, const struct cs_goals *goals,
+                                     const struct cs_design *design, const struct cs_sizing *sizing)
+{
+    struct cs_causes *all = CS_NEW_ARRAY(arena, struct cs_causes, goals->n_subjects + 1);
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        const struct cs_sizing_service *service = cs_sizing_most_down(sizing,
+                                                                      goals->subjects[s].id);
+        CS_ASSERT(service != NULL);
+        all[s] = cs_causes_of_service(arena, design, sizing, service);
+    }
+    return all;
+}
+
+static double yearly(const struct cs_weak_failure *failure, const struct cs_weak_outage *outage)
+{
+    return outage->downtime_per_year * (double)cs_times_for(failure, outage->service);
+}
+
+/* `sums` are by service of the table. */
+static struct cs_causes causes_in_table(struct cs_arena *arena, const struct cs_subject *subject,
+                                        const struct cs_weak_search *table, const double *sums)
+{
+    size_t worst = table->n_services;
+    for (size_t s = 0; s < table->n_services; s++) {
+        if ((worst == table->n_services || sums[s] > sums[worst]) &&
+            cs_is_one_of(table->services[s].id, subject->services, subject->n_services)) {
+            worst = s;
+        }
+    }
+    struct cs_causes causes = {{sums[worst], sums[worst], sums[worst], true},
+                               CS_NEW_ARRAY(arena, struct cs_cause_kind, table->count + 1),
+                               0};
+    for (size_t i = 0; i < table->count; i++) {
+        const struct cs_weak_failure *failure = &table->failures[i];
+        for (size_t k = 0; k < failure->n_outages; k++) {
+            const struct cs_weak_outage *it = &failure->outages[k];
+            if (it->service == &table->services[worst] && it->downtime_per_year > 0.0) {
+                add_cause(
+                    arena, table->singles[i].failure->hazard,
+                    (struct cs_cause_kind){failure->title, yearly(failure, it), 0.0, HUGE_VAL},
+                    &causes);
+            }
+        }
+    }
+    return causes;
+}
+
+const struct cs_causes *cs_causes_in_table(struct cs_arena *arena, const struct cs_goals *goals,
+                                           const struct cs_weak_search *table)
+{
+    double *sums = CS_NEW_ARRAY(arena, double, table->n_services + 1);
+    for (size_t s = 0; s < table->n_services; s++) {
+        sums[s] = table->services[s].is_always_out ? (double)CS_YEAR : 0.0;
+    }
+    for (const struct cs_weak_failure *it = table->failures; it < table->failures + table->count;
+         it++) {
+        for (size_t k = 0; k < it->n_outages; k++) {
+            sums[it->outages[k].service - table->services] += yearly(it, &it->outages[k]);
+        }
+    }
+    struct cs_causes *all = CS_NEW_ARRAY(arena, struct cs_causes, goals->n_subjects + 1);
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        all[s] = causes_in_table(arena, &goals->subjects[s], table, sums);
+    }
+    return all;
+}
+
+const struct cs_causes *cs_causes_copy(struct cs_arena *arena, const struct cs_goals *goals,
+                                       const struct cs_causes *causes)
+{
+    struct cs_causes *copy = CS_COPY_ARRAY(arena, causes, goals->n_subjects);
+    for (struct cs_causes *it = copy; it < copy + goals->n_subjects; it++) {
+        it->kinds = CS_COPY_ARRAY(arena, it->kinds, it->count);
+        for (size_t k = 0; k < it->count; k++) {
+            it->kinds[k].title = cs_arena_printf(arena, "%s", it->kinds[k].title);
+        }
+    }
+    return copy;
+}
+
+struct cs_estimate *cs_downtimes_of(struct cs_arena *arena, const struct cs_goals *goals,
+                                    const struct cs_causes *causes)
+{
+    struct cs_estimate *downtimes = CS_NEW_ARRAY(arena, struct cs_estimate, goals->n_subjects + 1);
+    for (size_t s = 0; s < goals->n_subjects; s++) {
+        downtimes[s] = causes[s].downtime_us;
+    }
+    return downtimes;
+}
+
+/* Of the difference, from the kinds that cause more in `one`. What n outages of exponential length
+ * add up to has a variance of 2/n of its square. */
+static double variance_of(const struct cs_causes *one, const struct cs_causes *other)
+{
+    double sum = 0.0;
+    for (const struct cs_cause_kind *it = one->kinds; it < one->kinds + one->count; it++) {
+        double more = it->us - cs_cause_named(other, it->title).us;
+        sum += more > 0.0 ? 2.0 * more * more / (it->seen > 1.0 ? it->seen : 1.0) : 0.0;
+    }
+    return sum;
+}
+
+bool cs_is_same_downtime(const struct cs_causes *from, const struct cs_causes *to)
+{
+    const double large = 0.1; /* of the downtime: such a gain is shown however few outages it has */
+    const double deviations = 2.0;
+    double gain = from->downtime_us.value - to->downtime_us.value;
+    double size = gain < 0.0 ? -gain : gain;
+    if (gain > large * from->downtime_us.value) {
+        return false;
+    }
+    return size * CS_SIZING_HARDLY <= from->downtime_us.value ||
+           (size < 20.0 * CS_SECOND && size < large * from->downtime_us.value) ||
+           size * size <= deviations * deviations * (variance_of(from, to) + variance_of(to, from));
+}

@@ -1,0 +1,39 @@
+/* study/evaluation/causes.h: the downtime of each subject, by kind of failure. */
+#ifndef CS_STUDY_EVALUATION_CAUSES_H
+#define CS_STUDY_EVALUATION_CAUSES_H
+
+#include "study/evaluation/goals.h"
+
+/* By subject. The sizing is of this design. The result is the arena's, and refers to neither. */
+const struct cs_causes *cs_causes_of(struct cs_arena *arena, const struct cs_goals *goals,
+                                     const struct cs_design *design,
+                                     const struct cs_sizing *sizing);
+
+/* The same of one of its services. */
+struct cs_causes cs_causes_of_service(struct cs_arena *arena, const struct cs_design *design,
+                                      const struct cs_sizing *sizing,
+                                      const struct cs_sizing_service *service);
+
+/* By subject, from rates and costs: those of its server with the most downtime. */
+struct cs_weak_search;
+const struct cs_causes *cs_causes_in_table(struct cs_arena *arena, const struct cs_goals *goals,
+                                           const struct cs_weak_search *table);
+
+const struct cs_causes *cs_causes_copy(struct cs_arena *arena, const struct cs_goals *goals,
+                                       const struct cs_causes *causes);
+
+/* By subject: their downtimes alone. */
+struct cs_estimate *cs_downtimes_of(struct cs_arena *arena, const struct cs_goals *goals,
+                                    const struct cs_causes *causes);
+
+/* The kind with this title; all 0 if it caused nothing. */
+struct cs_cause_kind cs_cause_named(const struct cs_causes *causes, const char *title);
+
+/* Whether two tables, or campaigns with the same failures, differ negligibly, or by no more than
+ * chance. */
+bool cs_is_same_downtime(const struct cs_causes *from, const struct cs_causes *to);
+
+/* Whether the failure's rate is assumed. Planned work is no failure. */
+bool cs_is_rate_assumed(const struct cs_hazard *hazard);
+
+#endif

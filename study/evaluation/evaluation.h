@@ -1,0 +1,65 @@
+/* study/evaluation/evaluation.h: the one evaluation of a design: the downtime a year of each
+ * subject, and the verdict on each limit of its targets.
+ *
+ * goals.h turns targets into limits. failures/ simulates each failure alone, as a table. causes.h
+ * sums the downtime by kind of failure, from that table or from a campaign. standings.h judges. */
+#ifndef CS_STUDY_EVALUATION_EVALUATION_H
+#define CS_STUDY_EVALUATION_EVALUATION_H
+
+#include "scenarios/reader/source.h"
+#include "study/evaluation/causes.h"
+#include "study/evaluation/standings.h"
+#include "study/years/years.h"
+
+enum {
+    CS_FEW_YEARS = 100,
+    CS_FIRST_YEARS = 1000 /* of a confirmation, unless the user says how many */
+};
+
+/* What all designs of one question are evaluated by. */
+struct cs_evaluator {
+    struct cs_goals goals;
+    struct cs_plan_of_years plan; /* of a confirmation; it has the seed and the workers */
+    bool may_add_years;           /* while chance leaves a verdict open */
+};
+
+/* The plan of `campaign --years --seed`. */
+struct cs_plan_of_years cs_plan_for_years(uint64_t years, uint64_t seed, struct cs_workers workers);
+
+/* How closely a design is examined. Zeroed, both come from a screened table. */
+struct cs_effort {
+    /* Downtime: rates times costs, which leaves out failures that overlap; a short campaign with
+     * other random numbers than the user's; the evaluator's campaign. */
+    enum { CS_BY_TABLE, CS_BY_FEW_YEARS, CS_BY_YEARS } downtime;
+    bool has_all_runs; /* limits are judged as by `weak-points` */
+    bool may_split;    /* the campaign chooses its method as `campaign` does */
+};
+
+struct cs_evaluation {
+    const struct cs_scenario *scenario; /* for single failures, with the seed */
+    const struct cs_causes *causes;     /* by subject */
+    const struct cs_estimate *downtimes;
+    struct cs_judged judged;
+    enum cs_target_result result;       /* the worst of all goals */
+    const struct cs_weak_search *table; /* of the failures that have a limit; NULL: none has */
+    /* Only after CS_BY_YEARS. */
+    struct cs_years years;
+    const struct cs_sizing *sizing; /* without a cross-check */
+};
+
+/* The source's design with the changes, which must load. The result is the arena's; NULL when the
+ * user interrupted it. With cs_serial_workers, any thread may call it. */
+const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
+                                        const struct cs_evaluator *evaluator,
+                                        const struct cs_source *source, struct cs_changes changes,
+                                        struct cs_effort effort, const struct cs_workers *workers);
+
+/* The campaign of CS_BY_FEW_YEARS for any scenario. NULL: the user interrupted it. */
+const struct cs_sizing *cs_few_years(struct cs_arena *arena, const struct cs_evaluator *evaluator,
+                                     const struct cs_scenario *scenario,
+                                     const struct cs_workers *workers);
+
+/* The value of --method with which `campaign` repeats the years; NULL: it needs none. */
+const char *cs_method_option(const struct cs_evaluation *evaluation);
+
+#endif

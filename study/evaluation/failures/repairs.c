@@ -1,0 +1,224 @@
+/* Simulates a grid of repair times and reactions, and interpolates all draws in it. */
+#include "study/evaluation/failures/repairs.h"
+
+#include <stdlib.h>
+
+#include "campaign/sizing.h"
+#include "models/actions/strikes.h"
+
+#define LONGEST (10 * CS_YEAR) /* of a repair; also stands for an outage that doesn't end */
+
+enum { DRAWS = CS_REPAIR_DRAWS, REPAIRS = 4, REACTIONS = 3, FIRST_RUNS = 4 };
+
+/* ---- Draws ---- */
+
+/* The middles of equally likely parts, rising. A random sample of this size would have a branch of
+ * 3 % a quarter too often or too rarely. */
+static void find_quantiles(const struct cs_dist *dist, cs_time most, cs_time *times)
+{
+    enum { PRECISION = 10000 };
+    for (size_t i = 0; i < DRAWS; i++) {
+        const double longer = 1.0 - ((double)i + 0.5) / DRAWS;
+        cs_time low = i > 0 ? times[i - 1] : 0, high = low;
+        for (cs_time step = low / DRAWS + CS_MS;
+             high < most && cs_dist_survival(dist, high) > longer; step *= 2) {
+            low = high;
+            high += step;
+        }
+        while (high - low > high / PRECISION + 1) {
+            const cs_time middle = low + (high - low) / 2;
+            *(cs_dist_survival(dist, middle) > longer ? &low : &high) = middle;
+        }
+        most = cs_dist_most(dist) < most ? cs_dist_most(dist) : most;
+        times[i] = high < most ? high : most;
+    }
+}
+
+/* The wait for the crew after the failure at one of DRAWS moments of a week, or at its own time. */
+static cs_time wait_at(const struct cs_design *design, const struct cs_hazard *hazard, size_t place)
+{
+    enum { DAYS = 7, FIRST_MONDAY = 4 }; /* 5 January 1970 */
+    if (hazard->crew == CS_NONE) {
+        return 0;
+    }
+    const cs_time moment = DAYS * CS_DAY / DRAWS * (cs_time)place;
+    const cs_time day = hazard->weekday != CS_NONE ? hazard->weekday : moment / CS_DAY;
+    const cs_time of_day = hazard->time_of_day >= 0 ? hazard->time_of_day : moment % CS_DAY;
+    return cs_crew_wait(&design->crews[hazard->crew], (FIRST_MONDAY + day) * CS_DAY + of_day);
+}
+
+static int by_time(const void *a, const void *b)
+{
+    return (*(const cs_time *)a > *(const cs_time *)b) -
+           (*(const cs_time *)a < *(const cs_time *)b);
+}
+
+const struct cs_repair_draws *cs_repair_draws_of(struct cs_arena *arena,
+                                                 const struct cs_design *design,
+                                                 const struct cs_failure *failure)
+{
+    /* Odd, so each value is used once, and far from simple fractions of DRAWS, so that long and
+     * short ones meet evenly. */
+    enum { WAIT_STRIDE = 189, REACTION_STRIDE = 149 };
+    struct cs_repair_draws *draws = CS_NEW(arena, struct cs_repair_draws);
+    if (!design->no_reaction) {
+        find_quantiles(&design->reaction.dist, CS_YEAR, draws->reactions);
+    }
+    if (cs_waits_for_repair(failure)) {
+        find_quantiles(&failure->repaired_as->repair.dist, LONGEST, draws->repairs);
+        for (size_t i = 0; i < DRAWS; i++) {
+            draws->repairs[i] += wait_at(design, failure->repaired_as, i * WAIT_STRIDE % DRAWS);
+        }
+    }
+    for (size_t i = 0; i < DRAWS; i++) {
+        draws->list[i] = (struct cs_response){draws->repairs[i],
+                                              draws->reactions[i * REACTION_STRIDE % DRAWS]};
+    }
+    qsort(draws->repairs, DRAWS, sizeof *draws->repairs, by_time); /* equal ones are identical */
+    return draws;
+}
+
+/* ---- Outages ---- */
+
+struct grid {
+    struct cs_arena *arena;
+    const struct cs_weak_search *search;
+    struct cs_simulator *simulator;
+    const struct cs_failure *failure;
+    struct cs_repaired *outages;
+    cs_time repairs[REPAIRS], reactions[REACTIONS];
+    const cs_time *at[REPAIRS][REACTIONS]; /* the longest outage, by service */
+    const cs_time **others;                /* at[1][1] in each of `n_others` replications */
+    uint32_t n_others;
+};
+
+static const cs_time *simulate(const struct grid *grid, size_t repair, size_t reaction,
+                               uint32_t replication)
+{
+    cs_time *longest = CS_NEW_ARRAY(grid->arena, cs_time, grid->search->n_services);
+    cs_run_with_repair(grid->arena, grid->simulator, grid->failure, replication,
+                       (struct cs_response){grid->repairs[repair], grid->reactions[reaction]});
+    for (size_t s = 0; s < grid->search->n_services; s++) {
+        const struct cs_downtime it = cs_simulator_downtime(grid->simulator,
+                                                            grid->search->measured[s]);
+        longest[s] = it.lasts ? LONGEST : it.longest;
+    }
+    return longest;
+}
+
+/* All but the first point. */
+static void fill(struct grid *grid, uint32_t replication)
+{
+    for (size_t i = 0; i < REPAIRS; i++) {
+        for (size_t k = i == 0; k < REACTIONS; k++) {
+            grid->at[i][k] = i > 0 && grid->repairs[i] == grid->repairs[i - 1] ? grid->at[i - 1][k]
+                             : k > 0 && grid->reactions[k] == grid->reactions[k - 1]
+                                 ? grid->at[i][k - 1]
+                                 : simulate(grid, i, k, replication);
+        }
+    }
+}
+
+static bool restores(const struct cs_failure *failure)
+{
+    bool any = false;
+    for (size_t i = 0; i < failure->repair.n_steps; i++) {
+        any = any || failure->repair.steps[i].verb == CS_V_RESTORE_SQLDATABASE;
+    }
+    return any;
+}
+
+/* What a run draws by itself. A few runs suffice, unless it restores a database or changes an
+ * outage by more than two minutes and a hundredth of its limit (both assumed). */
+static void vary(struct grid *grid)
+{
+    enum { NOTABLE_PART = 100 };
+    bool matters = restores(grid->failure);
+    grid->others = CS_NEW_ARRAY(grid->arena, const cs_time *, grid->search->runs);
+    while (grid->n_others < grid->search->runs && (matters || grid->n_others < FIRST_RUNS)) {
+        const cs_time *longest = simulate(grid, 1, 1, grid->n_others);
+        grid->others[grid->n_others++] = longest;
+        for (size_t s = 0; s < grid->search->n_services; s++) {
+            const struct cs_repaired *it = &grid->outages[s];
+            const cs_time change = llabs(longest[s] - grid->at[1][1][s]);
+            matters = matters || (it->limit > 0 && it->always_lasts && change > 2 * CS_MINUTE &&
+                                  change > it->limit / NOTABLE_PART);
+        }
+    }
+}
+
+/* The interval of the rising `times` that has `time`, and how far into it that is, 0 to 1. */
+static size_t locate(const cs_time *times, size_t count, cs_time time, double *part)
+{
+    size_t k = 0;
+    while (k + 2 < count && times[k + 1] < time) {
+        k++;
+    }
+    const cs_time width = times[k + 1] - times[k];
+    *part = width > 0 ? (double)(time - times[k]) / (double)width : 0.0;
+    return k;
+}
+
+static cs_time between(cs_time from, cs_time to, double part)
+{
+    return from + (cs_time)((double)(to - from) * part);
+}
+
+static cs_time outage_with(const struct grid *grid, size_t s, struct cs_response response)
+{
+    double down = 0.0, across = 0.0;
+    const size_t i = locate(grid->repairs, REPAIRS, response.repair, &down);
+    const size_t k = locate(grid->reactions, REACTIONS, response.reaction, &across);
+    return between(between(grid->at[i][k][s], grid->at[i][k + 1][s], across),
+                   between(grid->at[i + 1][k][s], grid->at[i + 1][k + 1][s], across), down);
+}
+
+static void sum_up(const struct grid *grid, size_t s, const struct cs_repair_draws *draws)
+{
+    struct cs_repaired *it = &grid->outages[s];
+    size_t in_time = 0;
+    it->longest = 0;
+    for (size_t i = 0; i < DRAWS; i++) {
+        cs_time outage = outage_with(grid, s, draws->list[i]);
+        outage += it->always_lasts ? grid->others[i % grid->n_others][s] - grid->at[1][1][s] : 0;
+        in_time += outage <= it->limit;
+        it->longest = outage > it->longest ? outage : it->longest;
+    }
+    it->in_time = (double)in_time / DRAWS;
+}
+
+void cs_repaired_find(struct cs_arena *arena, const struct cs_weak_search *search,
+                      struct cs_simulator *simulator, const struct cs_failure *failure,
+                      uint32_t replication, const struct cs_repair_draws *draws,
+                      struct cs_repaired *outages)
+{
+    const cs_time *repairs = draws->repairs, *reactions = draws->reactions;
+    struct grid grid = {
+        .arena = arena,
+        .search = search,
+        .simulator = simulator,
+        .failure = failure,
+        .outages = outages,
+        .repairs = {repairs[0], repairs[DRAWS / 2], repairs[DRAWS - DRAWS / 8], repairs[DRAWS - 1]},
+        .reactions = {reactions[0], reactions[DRAWS / 2], reactions[DRAWS - 1]}};
+    /* Most limits are below even the quickest repair. What the run adds to that may be less in
+     * another. */
+    bool is_open = false;
+    grid.at[0][0] = simulate(&grid, 0, 0, replication);
+    for (size_t s = 0; s < search->n_services; s++) {
+        outages[s].longest = grid.at[0][0][s];
+        outages[s].in_time = 0.0;
+        is_open = is_open || (outages[s].limit > 0 && (outages[s].longest <= outages[s].limit ||
+                                                       repairs[0] <= outages[s].limit));
+    }
+    if (!is_open) {
+        return;
+    }
+    fill(&grid, replication);
+    vary(&grid);
+    for (size_t s = 0; s < search->n_services; s++) {
+        if (outages[s].limit > 0) {
+            sum_up(&grid, s, draws);
+        }
+    }
+}

@@ -1,0 +1,512 @@
+/* Repeats a failure in each placement, then with its repair, and sums up what services suffer. */
+#include "study/evaluation/failures/worst.h"
+
+#include <string.h>
+
+#include "campaign/single_costs.h"
+#include "study/evaluation/failures/repairs.h"
+#include "study/faults/duration.h"
+
+enum {
+    REPAIR_TIMES = 8, /* that are simulated for the mean downtime */
+    FIRST_RUNS = 4,   /* show whether a placement changes anything */
+    STEADY_RUNS = 12, /* show whether durations can matter */
+};
+
+/* What the repetitions in one placement do to one service. */
+struct tally {
+    struct cs_downtime worst;
+    size_t servers;       /* as in struct cs_weak_outage */
+    uint32_t replication; /* of that */
+    /* Numbers of runs: with an outage; with one that lasts; with one beyond the limit; both. */
+    uint32_t out, lasting, too_long, lasting_too_long;
+    double passing;   /* the sum of the downtime in the runs in which it doesn't last */
+    double mean;      /* downtime with the repair; below 0: no repair ends it */
+    cs_time repaired; /* as `longest` of struct cs_repaired; CS_TIME_MAX: unknown */
+    cs_time passed;   /* the longest outage in the runs in which it doesn't last */
+    bool is_late;     /* `repaired` and `in_time` come from the onsets */
+    cs_time *onsets;  /* when the outage begins, in each run in which it lasts; NULL: in none */
+    double in_time;   /* the share of the repairs that end an outage that lasts within the limit */
+};
+
+struct trial {
+    const struct cs_placement *placement;
+    cs_time until;
+    uint32_t runs;
+    uint64_t digest;       /* of the outages in the first runs */
+    bool durations_matter; /* an outage ends by itself, or lasts only in some runs */
+    struct tally *tallies; /* by service */
+};
+
+struct trying {
+    struct cs_arena *arena;
+    const struct cs_weak_search *search;
+    struct cs_simulator *simulator;
+    const struct cs_single *single;
+    const struct cs_weak_failure *failure;
+    struct cs_weak_outage *outages; /* by service */
+    struct servers {
+        size_t interrupted, lost;
+    } * servers;                          /* by subject, in the present run */
+    const struct cs_repair_draws **draws; /* NULL in it: not needed so far */
+};
+
+cs_time cs_end_of_replay(struct cs_arena *arena, const struct cs_weak_search *search,
+                         const struct cs_failure *failure, const struct cs_placement *placement)
+{
+    const struct cs_injection fault = {&failure->fault, CS_FIRST_FAULT};
+    const struct cs_variant variant = {.scenario = search->scenario,
+                                       .faults = &fault,
+                                       .n_faults = 1,
+                                       .until = CS_FIRST_FAULT + CS_HOUR,
+                                       .placement = placement};
+    return cs_what_if_until(arena, cs_variant_scenario(arena, &variant), CS_FIRST_FAULT);
+}
+
+static struct cs_downtime downtime_of(const struct trying *t, size_t service)
+{
+    return t->search->services[service].is_always_out
+               ? (struct cs_downtime){0}
+               : cs_simulator_downtime(t->simulator, t->search->measured[service]);
+}
+
+/* ---- Repetitions ---- */
+
+/* The lengths of outages that last say only when the replay ends. */
+static bool is_worse(struct cs_downtime a, struct cs_downtime b, bool has_more_servers)
+{
+    if (a.lasts || b.lasts) {
+        return a.lasts && (!b.lasts || has_more_servers);
+    }
+    return a.longest > b.longest || (a.longest == b.longest && a.total > b.total);
+}
+
+static struct servers *servers_of(const struct trying *t, size_t service)
+{
+    return &t->servers[t->search->services[service].subject - t->search->subjects];
+}
+
+static void count_servers(const struct trying *t)
+{
+    memset(t->servers, 0, t->search->n_subjects * sizeof *t->servers);
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        const struct cs_downtime downtime = downtime_of(t, s);
+        servers_of(t, s)->interrupted += downtime.total > 0;
+        servers_of(t, s)->lost += downtime.lasts;
+    }
+}
+
+static void note_onset(const struct trying *t, struct tally *tally, cs_time onset)
+{
+    if (tally->onsets == NULL) {
+        tally->onsets = CS_NEW_ARRAY(t->arena, cs_time, t->search->runs);
+    }
+    tally->onsets[tally->lasting] = onset;
+}
+
+/* Whether an outage that lasts begins at times that differ much from run to run, as when a client's
+ * token expires. What the failure costs then depends on whether its repair comes first. */
+static bool begins_late(const struct tally *tally)
+{
+    const cs_time much = 10 * CS_MINUTE;
+    for (uint32_t i = 1; i < tally->lasting; i++) {
+        if (tally->onsets[i] > tally->onsets[0] + much ||
+            tally->onsets[i] < tally->onsets[0] - much) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool any_begins_late(const struct trying *t, const struct trial *trial)
+{
+    bool any = false;
+    for (size_t s = 0; !any && t->failure->per_year > 0.0 && s < t->search->n_services; s++) {
+        any = begins_late(&trial->tallies[s]);
+    }
+    return any;
+}
+
+static void repeat(const struct trying *t, struct trial *trial)
+{
+    static const uint64_t FNV_PRIME = 1099511628211U;
+    cs_run_alone(t->simulator, t->single->failure, trial->runs, trial->until);
+    count_servers(t);
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        const struct cs_downtime downtime = downtime_of(t, s);
+        struct tally *tally = &trial->tallies[s];
+        bool too_long = t->outages[s].limit > 0 && downtime.longest > t->outages[s].limit;
+        size_t servers = downtime.lasts ? servers_of(t, s)->lost : servers_of(t, s)->interrupted;
+        if (is_worse(downtime, tally->worst, servers > tally->servers)) {
+            tally->servers = servers;
+            tally->worst = downtime;
+            tally->replication = trial->runs;
+        }
+        if (downtime.lasts) {
+            note_onset(t, tally, downtime.from);
+        }
+        tally->out += downtime.total > 0;
+        tally->lasting += downtime.lasts;
+        tally->too_long += too_long;
+        tally->lasting_too_long += too_long && downtime.lasts;
+        tally->passing += downtime.lasts ? 0.0 : (double)downtime.total;
+        if (!downtime.lasts && downtime.longest > tally->passed) {
+            tally->passed = downtime.longest;
+        }
+        trial->durations_matter = trial->durations_matter ||
+                                  (tally->worst.total > 0 && tally->lasting <= trial->runs);
+        if (trial->runs < FIRST_RUNS) {
+            trial->digest = (trial->digest ^ (uint64_t)downtime.total) * FNV_PRIME + 1;
+        }
+    }
+    trial->runs++;
+}
+
+/* Whether a failure that has done no harm so far, or always the same, still can do more: what the
+ * cluster notices, and what ends by itself, races with the cluster's timers. */
+static bool is_race(const struct trying *t, const struct trial *trial)
+{
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        if (trial->tallies[s].lasting > 0 && cs_weak_is_main(&t->search->services[s])) {
+            return false;
+        }
+    }
+    const struct cs_operation *fault = &t->single->failure->fault;
+    return t->single->phases.noticed || fault->steps[fault->n_steps - 1].delay > 0 ||
+           fault->steps->verb == CS_V_LOSE_PACKETS;
+}
+
+static void repeat_until(const struct trying *t, struct trial *trial, uint32_t runs)
+{
+    while (trial->runs < runs && trial->runs < t->search->runs) {
+        repeat(t, trial);
+    }
+}
+
+/* ---- With repairs ---- */
+
+/* The first service that has the gravest kind of outage; SIZE_MAX: none has any. */
+static size_t gravest(const struct trying *t, const struct trial *trial)
+{
+    size_t best = SIZE_MAX;
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        const struct tally *tally = &trial->tallies[s];
+        if (tally->worst.total > 0 &&
+            (best == SIZE_MAX || (tally->lasting > 0) > (trial->tallies[best].lasting > 0))) {
+            best = s;
+        }
+    }
+    return best;
+}
+
+/* The repair ends an outage that lasts. To one that passes it may add another, as by a failback.
+ * `alone` and `repaired` are of one run; if the outage lasts only in others, it is as long there
+ * as that of the gravest service. */
+static void set_mean(struct tally *tally, uint32_t runs, struct cs_downtime alone, double repaired,
+                     double gravest)
+{
+    double lasting = (double)tally->lasting / (double)runs;
+    double added = alone.lasts ? 0.0 : repaired - (double)alone.total;
+    tally->mean = tally->passing / (double)runs + lasting * (alone.lasts ? repaired : gravest) +
+                  (added > 0.0 ? added : 0.0);
+}
+
+static const struct cs_repair_draws *draws_of(const struct trying *t)
+{
+    if (*t->draws == NULL) {
+        *t->draws = cs_repair_draws_of(t->arena, t->search->scenario->design, t->single->failure);
+    }
+    return *t->draws;
+}
+
+/* Combines each onset with each draw. `slow` is a run with the response `usual`, and shows how long
+ * after the repair the service returns; `delay` is the part of a later reaction that adds to it. */
+static void set_late_costs(const struct trying *t, const struct trial *trial, size_t service,
+                           struct cs_downtime slow, struct cs_response usual, double delay)
+{
+    const struct cs_repair_draws *draws = draws_of(t);
+    struct tally *tally = &trial->tallies[service];
+    const cs_time limit = t->outages[service].limit;
+    double drawn = 1.0, sum = 0.0, in_time = 0.0, longest = 0.0;
+    for (size_t i = 0; i < CS_REPAIR_DRAWS; i++) {
+        drawn += (double)draws->repairs[i];
+    }
+    /* The draws lack the end of a long tail, which the mean downtime must have. */
+    const double scale = (double)cs_mean_repair(t->search->scenario->design, t->single->failure) *
+                         CS_REPAIR_DRAWS / drawn;
+    for (const struct cs_response *it = draws->list; it < draws->list + CS_REPAIR_DRAWS; it++) {
+        for (uint32_t run = 0; run < tally->lasting; run++) {
+            double rest = (double)(slow.to - usual.repair - tally->onsets[run]);
+            double scaled = rest + (double)it->repair * scale;
+            double outage = rest + (double)it->repair +
+                            delay * (double)(it->reaction - usual.reaction);
+            sum += scaled > 0.0 ? scaled : 0.0;
+            in_time += outage <= (double)limit;
+            longest = outage > longest ? outage : longest;
+        }
+    }
+    double others = (double)(slow.total - (slow.to - slow.from)); /* such as a short one at first */
+    tally->mean = (tally->passing + sum / CS_REPAIR_DRAWS + others * tally->lasting) /
+                  (double)trial->runs;
+    tally->in_time = in_time / CS_REPAIR_DRAWS / (double)tally->lasting;
+    tally->repaired = longest < (double)(10 * CS_YEAR) ? (cs_time)longest : 10 * CS_YEAR;
+    tally->is_late = true;
+}
+
+/* One run has only one onset, so its costs are replaced for outages that begin late and end with
+ * the repair. */
+static void find_late_costs(const struct trying *t, const struct trial *trial, uint32_t replication)
+{
+    const struct cs_failure *failure = t->single->failure;
+    if (!cs_waits_for_repair(failure) || !any_begins_late(t, trial)) {
+        return;
+    }
+    const struct cs_response usual = cs_usual_response(t->search->scenario->design,
+                                                       trial->until - CS_FIRST_FAULT);
+    const struct cs_response later = {usual.repair, draws_of(t)->reactions[CS_REPAIR_DRAWS - 1]};
+    cs_time *ends = CS_NEW_ARRAY(t->arena, cs_time, t->search->n_services);
+    cs_run_with_repair(t->arena, t->simulator, failure, replication, later);
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        ends[s] = downtime_of(t, s).to;
+    }
+    cs_run_with_repair(t->arena, t->simulator, failure, replication, usual);
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        const struct cs_downtime slow = downtime_of(t, s);
+        if (begins_late(&trial->tallies[s]) && !slow.lasts && slow.from < trial->until &&
+            slow.to >= trial->until) {
+            const cs_time more = later.reaction - usual.reaction;
+            set_late_costs(t, trial, s, slow, usual,
+                           more > 0 ? (double)(ends[s] - slow.to) / (double)more : 0.0);
+        }
+    }
+}
+
+/* Compares the other outages that last, and that a repair ends, with their limits. */
+static void judge_repairs(const struct trying *t, const struct trial *trial, uint32_t replication)
+{
+    struct cs_repaired *outages = CS_NEW_ARRAY(t->arena, struct cs_repaired, t->search->n_services);
+    bool any = false;
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        const struct tally *tally = &trial->tallies[s];
+        if (tally->lasting > 0 && tally->repaired < CS_TIME_MAX && !tally->is_late) {
+            outages[s].limit = t->outages[s].limit;
+            outages[s].always_lasts = tally->lasting == trial->runs;
+            any = any || outages[s].limit > 0;
+        }
+    }
+    if (any) {
+        cs_repaired_find(t->arena, t->search, t->simulator, t->single->failure, replication,
+                         draws_of(t), outages);
+    }
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        if (outages[s].limit > 0) {
+            trial->tallies[s].repaired = outages[s].longest;
+            trial->tallies[s].in_time = outages[s].in_time;
+        }
+    }
+}
+
+static void find_costs(const struct trying *t, struct trial *trial)
+{
+    const struct cs_failure *failure = t->single->failure;
+    const size_t lead = gravest(t, trial), services = t->search->n_services;
+    bool matters = t->failure->per_year > 0.0;
+    for (size_t s = 0; failure->repaired_as != NULL && s < services; s++) {
+        matters = matters || (trial->tallies[s].lasting > 0 && t->outages[s].limit > 0);
+    }
+    if (lead == SIZE_MAX || !matters || t->failure->planned) {
+        return;
+    }
+    const uint32_t replication = trial->tallies[lead].replication;
+    struct cs_downtime *alone = CS_NEW_ARRAY(t->arena, struct cs_downtime, services);
+    double *repaired = CS_NEW_ARRAY(t->arena, double, services);
+    cs_run_alone(t->simulator, failure, replication, trial->until);
+    for (size_t s = 0; s < services; s++) {
+        alone[s] = downtime_of(t, s);
+        trial->tallies[s].repaired = 0;
+    }
+    cs_time times[REPAIR_TIMES] = {0};
+    size_t count = cs_waits_for_repair(failure) && alone[lead].lasts ? REPAIR_TIMES : 1;
+    if (cs_waits_for_repair(failure)) {
+        cs_repair_times(t->search->scenario->design, failure->repaired_as, times, count);
+    }
+    for (size_t k = 0; k < count; k++) {
+        cs_run_with_repair(t->arena, t->simulator, failure, replication,
+                           cs_usual_response(t->search->scenario->design, times[k]));
+        for (size_t s = 0; s < services; s++) {
+            const struct cs_downtime downtime = downtime_of(t, s);
+            cs_time longest = downtime.lasts ? CS_TIME_MAX : downtime.longest;
+            repaired[s] += (double)downtime.total / (double)count;
+            if (longest > trial->tallies[s].repaired) {
+                trial->tallies[s].repaired = longest;
+            }
+        }
+    }
+    for (size_t s = 0; s < services; s++) {
+        struct tally *tally = &trial->tallies[s];
+        set_mean(tally, trial->runs, alone[s], repaired[s], repaired[lead]);
+        tally->mean = tally->repaired == CS_TIME_MAX ? -1.0 : tally->mean;
+        tally->repaired = tally->lasting > 0 && !alone[s].lasts ? CS_TIME_MAX : tally->repaired;
+    }
+    find_late_costs(t, trial, replication);
+    judge_repairs(t, trial, replication);
+}
+
+/* ---- Placements ---- */
+
+/* A service that doesn't work there at all is a finding of the failures that move the roles. */
+static bool is_sound(const struct trying *t)
+{
+    cs_simulator_begin(t->simulator, 0);
+    (void)cs_simulator_advance(t->simulator, CS_FIRST_FAULT);
+    bool sound = true;
+    for (size_t s = 0; sound && s < t->search->n_services; s++) {
+        sound = !downtime_of(t, s).lasts;
+    }
+    return sound;
+}
+
+/* `designed` is the trial with the roles as designed, unless this is that one. It is returned if
+ * the placement changes nothing. */
+static const struct trial *try_in(const struct trying *t, const struct cs_placement *placement,
+                                  cs_time until, const struct trial *designed)
+{
+    cs_simulator_place(t->simulator, placement);
+    if (designed != NULL && !is_sound(t)) {
+        return designed;
+    }
+    struct trial *trial = CS_NEW(t->arena, struct trial);
+    *trial = (struct trial){
+        .placement = placement,
+        .until = designed == NULL
+                     ? until
+                     : cs_end_of_replay(t->arena, t->search, t->single->failure, placement),
+        .tallies = CS_NEW_ARRAY(t->arena, struct tally, t->search->n_services + 1)};
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        trial->tallies[s].repaired = CS_TIME_MAX;
+    }
+    repeat_until(t, trial, FIRST_RUNS);
+    if (designed != NULL && designed->digest == trial->digest && trial->durations_matter &&
+        (!t->single->phases.noticed || t->failure->after == CS_AFTER_SOFTWARE)) {
+        return designed;
+    }
+    if (t->single->earlier_kin > CS_NODES_TRIED && gravest(t, trial) == SIZE_MAX) {
+        return trial; /* harmless, and the failures of its equals show any race */
+    }
+    repeat_until(t, trial, STEADY_RUNS);
+    if (trial->durations_matter || is_race(t, trial) || any_begins_late(t, trial)) {
+        repeat_until(t, trial, t->search->runs);
+    }
+    find_costs(t, trial);
+    return trial;
+}
+
+/* An outage that lasts is judged by its known repair times, not by the end of the replay. */
+static bool misses(const struct tally *tally, cs_time limit)
+{
+    return tally->too_long > tally->lasting_too_long ||
+           (limit > 0 && tally->lasting > 0 && tally->repaired > limit);
+}
+
+/* In how many of the runs the limit is exceeded, if the failure is repaired. */
+static double count_misses(const struct tally *tally)
+{
+    return (double)(tally->too_long - tally->lasting_too_long) +
+           (double)tally->lasting * (1.0 - tally->in_time);
+}
+
+static void add_trial(const struct trying *t, const struct trial *trial, double share)
+{
+    for (size_t s = 0; s < t->search->n_services; s++) {
+        const struct tally *tally = &trial->tallies[s];
+        struct cs_weak_outage *outage = &t->outages[s];
+        const struct cs_downtime before = {
+            .total = outage->downtime, .longest = outage->longest, .lasts = outage->lasts};
+        if (is_worse(tally->worst, before, tally->servers > outage->servers)) {
+            outage->servers = tally->servers;
+            outage->needs_placement = trial->placement != NULL &&
+                                      (outage->needs_placement || before.total == 0 ||
+                                       (tally->worst.lasts && !before.lasts));
+            outage->downtime = tally->worst.total;
+            outage->longest = tally->worst.longest;
+            outage->lasts = tally->worst.lasts;
+            outage->placement = trial->placement;
+            outage->replication = tally->replication;
+            outage->until = trial->until;
+        }
+        outage->share += share * (double)tally->out / (double)trial->runs;
+        outage->lasting_share += share * (double)tally->lasting / (double)trial->runs;
+        if (outage->limit > 0) {
+            const cs_time most = tally->lasting > 0 && tally->repaired > tally->passed
+                                     ? tally->repaired
+                                     : tally->passed;
+            outage->at_most = most > outage->at_most ? most : outage->at_most;
+        }
+        if (misses(tally, outage->limit)) {
+            outage->missed = true;
+            outage->missed_share += share * count_misses(tally) / (double)trial->runs;
+        }
+        outage->downtime_per_year = tally->mean < 0.0 || outage->downtime_per_year < 0.0
+                                        ? -1.0
+                                        : outage->downtime_per_year +
+                                              share * t->failure->per_year * tally->mean;
+    }
+}
+
+/* ---- How the outages end ---- */
+
+static void find_recoveries(const struct trying *t)
+{
+    const size_t services = t->search->n_services;
+    bool *done = CS_NEW_ARRAY(t->arena, bool, services + 1);
+    for (size_t first = 0; first < services; first++) {
+        const struct cs_weak_outage *run = &t->outages[first];
+        if (!run->lasts || done[first]) {
+            continue;
+        }
+        cs_simulator_place(t->simulator, run->placement);
+        cs_run_alone(t->simulator, t->single->failure, run->replication, run->until);
+        const enum cs_recovery *ways = cs_recoveries_of(t->arena, t->search, t->simulator,
+                                                        &t->single->failure, 1);
+        for (size_t s = first; s < services; s++) {
+            struct cs_weak_outage *outage = &t->outages[s];
+            if (outage->placement == run->placement && outage->replication == run->replication) {
+                outage->recovery = ways[s];
+                done[s] = true;
+            }
+        }
+    }
+}
+
+struct cs_weak_outage *cs_worst_outages(struct cs_arena *arena, const struct cs_weak_search *search,
+                                        struct cs_simulator *simulator,
+                                        const struct cs_single *single,
+                                        const struct cs_weak_failure *failure, cs_time until)
+{
+    const struct cs_repair_draws *draws = NULL;
+    struct trying t = {arena,
+                       search,
+                       simulator,
+                       single,
+                       failure,
+                       CS_NEW_ARRAY(arena, struct cs_weak_outage, search->n_services + 1),
+                       CS_NEW_ARRAY(arena, struct servers, search->n_subjects + 1),
+                       &draws};
+    const struct cs_placement_choice *choice = t.single->placements;
+    for (size_t s = 0; s < search->n_services; s++) {
+        t.outages[s].service = &search->services[s];
+        t.outages[s].limit = t.failure->planned ? 0 : search->services[s].limits[t.failure->after];
+    }
+    const struct trial *designed = try_in(&t, NULL, until, NULL);
+    add_trial(&t, designed, choice->list[0].share);
+    for (size_t i = 1; i < choice->count; i++) {
+        add_trial(&t, try_in(&t, choice->list[i].placement, until, designed),
+                  choice->list[i].share);
+    }
+    find_recoveries(&t);
+    for (size_t s = 0; s < search->n_services; s++) {
+        double *downtime = &t.outages[s].downtime_per_year;
+        *downtime = *downtime < 0.0 ? 0.0 : *downtime;
+    }
+    return t.outages;
+}

@@ -1,0 +1,91 @@
+/* study/evaluation/result.h: the limits of a design's targets, and the verdict on each, as plain
+ * data for reports. Texts are English. Times are microseconds. */
+#ifndef CS_STUDY_EVALUATION_RESULT_H
+#define CS_STUDY_EVALUATION_RESULT_H
+
+#include "campaign/sizing.h"
+#include "campaign/subjects.h"
+#include "study/weak_points/result.h"
+
+enum cs_goal_kind {
+    CS_GOAL_AVAILABILITY, /* downtime a year, from random failures */
+    CS_GOAL_OUTAGE,       /* the longest outage after each single failure */
+    CS_GOAL_DATA_LOSS,    /* data lost after each single failure */
+    CS_GOAL_KINDS
+};
+
+/* One limit of one subject, as it was given. */
+struct cs_goal {
+    enum cs_goal_kind kind;
+    size_t subject;             /* its place among the subjects */
+    const char *text;           /* "99.98 %", "5 min after a node failure" */
+    cs_time allowed;            /* downtime a year, length of an outage, or lost time */
+    const char *unstored;       /* "footage", which an outage keeps from being stored; else NULL */
+    enum cs_failure_type given; /* for which the limit was given; CS_AFTER_OTHER: for all */
+    unsigned types;             /* 1 << t for each type of failure whose outages it limits */
+};
+
+/* A goal for one of the services of its subject, such as the recording of one server. */
+struct cs_service_goal {
+    size_t goal; /* its place among the goals */
+    const char *service;
+};
+
+/* How a design stands with a goal after the single failures of one type, or after all. */
+struct cs_single_standing {
+    enum cs_target_result result; /* NONE: the design has no such failure */
+    const char *worst;            /* the title of the worst failure; NULL: none has an effect */
+    cs_time value;                /* its longest outage, or its loss of data */
+    bool lasts;                   /* that outage lasts until somebody acts; all data is lost */
+    enum cs_recovery recovery;    /* of that outage */
+    cs_time at_most;    /* of one that meets the limit: the longest, with its repair if it lasts */
+    bool is_narrow;     /* the limit for outages is met, but a rare run may miss it */
+    size_t n_missed_by; /* failures that miss the limit */
+    double misses;      /* a year, after those of them that have a rate */
+};
+
+/* Whether a limit that `from` misses is missed by less in `to`, or less often. */
+static inline bool cs_is_nearer(const struct cs_single_standing *from,
+                                const struct cs_single_standing *to)
+{
+    return from->result == CS_TARGET_MISSED &&
+           (to->n_missed_by < from->n_missed_by || to->misses < from->misses ||
+            (from->lasts ? !to->lasts : to->value < from->value));
+}
+
+/* How a design stands with a goal. */
+struct cs_goal_standing {
+    enum cs_target_result result; /* MET, MISSED or UNDECIDED; NONE: nothing tests it */
+    struct cs_estimate value;     /* in the unit of `allowed`; of single failures the worst */
+    /* The rest is not for availability. `after` is for the goal's `types`. */
+    struct cs_single_standing all, after[CS_AFTER_TYPES];
+    const char *const *missed_by; /* titles of the failures that were simulated, the worst first */
+    size_t n_missed_by;
+    const char *operators_lost; /* "Site B": they fail with it, so no server can help; NULL */
+};
+
+/* Downtime by kind of failure. */
+struct cs_cause_kind {
+    const char *title; /* "storage failure" */
+    double us;         /* a year */
+    double assumed_us; /* of that, after failures whose rate is assumed */
+    double seen;       /* outages in the campaign; of a table, infinity */
+};
+
+struct cs_causes {
+    struct cs_estimate downtime_us; /* a year */
+    struct cs_cause_kind *kinds;    /* the largest first */
+    size_t count;
+};
+
+static inline size_t cs_count_standings(const struct cs_goal_standing *standings, size_t count,
+                                        enum cs_target_result result)
+{
+    size_t found = 0;
+    for (size_t g = 0; g < count; g++) {
+        found += standings[g].result == result;
+    }
+    return found;
+}
+
+#endif

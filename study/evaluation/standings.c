@@ -1,0 +1,401 @@
+/* Judges goals by a campaign, by the single failures of weak-points, and by the age of backups. */
+#include "study/evaluation/standings.h"
+
+#include <string.h>
+
+#include "campaign/data_loss.h"
+#include "campaign/measure.h"
+#include "models/design/workstations.h"
+#include "reports/language/outcome/story.h"
+#include "study/evaluation/failures/screen.h"
+#include "study/evaluation/failures/table.h"
+#include "study/evaluation/failures/unstored.h"
+#include "study/faults/losses.h"
+#include "study/margin.h"
+
+/* For the excess, both assumed: a failure without a rate is rarer than nearly all that have one,
+ * and an outage that lasts is as long as a typical repair. */
+#define UNRATED_PER_YEAR 0.002
+#define LASTING          (12 * CS_HOUR)
+#define ALL_DATA         (2 * CS_YEAR) /* more than the longest BackupInterval */
+
+struct cs_judged cs_judged_new(struct cs_arena *arena, const struct cs_goals *goals)
+{
+    struct cs_judged judged = {CS_NEW_ARRAY(arena, struct cs_goal_standing, goals->count + 1),
+                               NULL};
+    judged.excess = (void *)CS_NEW_ARRAY(arena, double, (goals->count + 1) * CS_AFTER_TYPES);
+    return judged;
+}
+
+void cs_stand_in_years(const struct cs_goals *goals, const struct cs_estimate *downtimes,
+                       struct cs_goal_standing *standings)
+{
+    for (size_t g = 0; g < goals->count; g++) {
+        if (goals->tests[g] != CS_TEST_YEARS) {
+            continue;
+        }
+        const struct cs_estimate value = downtimes[goals->list[g].subject];
+        double allowed = (double)goals->list[g].allowed;
+        standings[g] = (struct cs_goal_standing){.value = value,
+                                                 .result = !value.known ? CS_TARGET_UNDECIDED
+                                                           : value.high <= allowed ? CS_TARGET_MET
+                                                           : value.low > allowed
+                                                               ? CS_TARGET_MISSED
+                                                               : CS_TARGET_UNDECIDED};
+    }
+}
+
+/* ---- The worst of the single failures ---- */
+
+/* What one failure does to a subject. */
+struct mark {
+    const char *title; /* of the failure */
+    enum cs_failure_type type;
+    struct cs_weak_outage outage; /* or the loss of data, as its `longest` */
+    size_t count;                 /* of the failures that it stands for */
+    double per_year;              /* misses by all of them; 0: they have no rate */
+    double of_others; /* the part of `per_year` that spares the subject's worst server */
+};
+
+static void sort(struct mark *marks, size_t count)
+{
+    for (size_t i = 1; i < count; i++) {
+        const struct mark mark = marks[i];
+        size_t at = i;
+        for (; at > 0 && cs_is_worse_case(&mark.outage, &marks[at - 1].outage); at--) {
+            marks[at] = marks[at - 1];
+        }
+        marks[at] = mark;
+    }
+}
+
+/* The worst comes first. */
+static void add_mark(struct cs_single_standing *standing, const struct mark *mark, bool is_close)
+{
+    if (standing->result == CS_TARGET_NONE) {
+        *standing = (struct cs_single_standing){
+            .result = mark->outage.missed ? CS_TARGET_MISSED : CS_TARGET_MET,
+            .worst = mark->outage.longest > 0 ? mark->title : NULL,
+            .value = mark->outage.longest,
+            .lasts = mark->outage.lasts,
+            .recovery = mark->outage.recovery,
+            .at_most = mark->outage.at_most,
+            .is_narrow = !mark->outage.missed && is_close};
+    }
+    standing->n_missed_by += mark->outage.missed ? mark->count : 0;
+    standing->misses += mark->outage.missed ? mark->per_year - mark->of_others : 0.0;
+}
+
+/* Without a mark, nothing tests the goal. */
+static void judge(struct cs_arena *arena, const struct cs_goals *goals, size_t goal,
+                  struct mark *marks, size_t count, struct cs_judged judged)
+{
+    struct cs_goal_standing *standing = &judged.standings[goal];
+    const char **titles = CS_NEW_ARRAY(arena, const char *, count + 1);
+    sort(marks, count);
+    for (const struct mark *mark = marks; mark < marks + count; mark++) {
+        /* The age of a backup is no matter of chance. */
+        bool is_close = goals->tests[goal] != CS_TEST_BACKUPS &&
+                        cs_is_close_to_limit(mark->outage.lasts ? mark->outage.at_most
+                                                                : mark->outage.longest,
+                                             goals->list[goal].allowed);
+        add_mark(&standing->all, mark, is_close);
+        add_mark(&standing->after[mark->type], mark, is_close);
+        if (mark->outage.missed) {
+            double rate = mark->per_year > 0.0 ? mark->per_year
+                                               : UNRATED_PER_YEAR * (double)mark->count;
+            cs_time lasting = goals->tests[goal] == CS_TEST_BACKUPS ? ALL_DATA : LASTING;
+            cs_time over = mark->outage.lasts ? lasting
+                                              : mark->outage.longest - goals->list[goal].allowed;
+            judged.excess[goal][mark->type] += rate * (double)(over > 0 ? over : 1);
+            titles[standing->n_missed_by++] = mark->title;
+        }
+    }
+    double value = (double)standing->all.value;
+    standing->result = standing->all.result;
+    standing->value = (struct cs_estimate){value, value, value, true};
+    standing->missed_by = titles;
+}
+
+/* ---- Outages ---- */
+
+/* Planned work is judged by the outages that end by themselves. */
+static struct mark mark_of(const struct cs_weak_failure *failure, const struct cs_subject *subject,
+                           const struct cs_goal *goal)
+{
+    const struct mark none = {.title = failure->title,
+                              .type = failure->planned ? CS_AFTER_MAINTENANCE : failure->after,
+                              .count = failure->stands_for};
+    struct mark worst = none;
+    double per_year = 0.0;
+    for (size_t place = 0; place < failure->n_outages; place++) {
+        const struct cs_weak_outage *it = &failure->outages[place];
+        if ((failure->planned && it->lasts) ||
+            !cs_is_one_of(it->service->id, subject->services, subject->n_services)) {
+            continue;
+        }
+        struct mark mark = none;
+        mark.outage = *it;
+        mark.outage.missed = failure->planned ? it->longest > goal->allowed : it->missed;
+        if (goal->unstored != NULL) {
+            cs_deduct_edge_storage(&mark.outage, mark.type);
+        }
+        mark.per_year = failure->per_year * (double)failure->stands_for *
+                        (failure->planned ? 0.0 : it->missed_share);
+        per_year = mark.per_year > per_year ? mark.per_year : per_year;
+        worst = cs_is_worse_case(&mark.outage, &worst.outage) ? mark : worst;
+    }
+    worst.per_year = per_year;
+    return worst;
+}
+
+/* Another server stands for this one (cs_goals_by_service) only in failures of its own machine.
+ * When both fail at once, one of them may get the last standby. */
+static bool counts_itself(const struct cs_weak_failure *failure, const struct cs_subject *subject)
+{
+    return subject->n_services == 1 && strcmp(subject->id, subject->services[0]) != 0 &&
+           failure->stands_for == 1;
+}
+
+static size_t mark_outages(const struct cs_weak_search *search, const struct cs_subject *subject,
+                           const struct cs_goal *goal, struct mark *marks)
+{
+    size_t count = 0;
+    bool is_served = false;
+    bool is_always_out = false;
+    for (size_t s = 0; s < search->n_services; s++) {
+        if (cs_is_one_of(search->services[s].id, subject->services, subject->n_services)) {
+            is_served = true;
+            is_always_out = is_always_out || search->services[s].is_always_out;
+        }
+    }
+    const struct cs_weak_service *worst[CS_AFTER_TYPES];
+    for (enum cs_failure_type type = 0; type < CS_AFTER_TYPES; type++) {
+        worst[type] = cs_most_missed(search, subject->services, subject->n_services, type);
+    }
+    for (size_t i = 0; is_served && i < search->count; i++) {
+        const struct cs_weak_failure *failure = &search->failures[i];
+        if (counts_itself(failure, subject)) {
+            const struct cs_subject own = {.services = &subject->id, .n_services = 1};
+            marks[count] = mark_of(failure, &own, goal);
+        } else {
+            marks[count] = mark_of(failure, subject, goal);
+            marks[count].of_others = marks[count].per_year -
+                                     cs_missed_per_year(failure, worst[marks[count].type]);
+        }
+        if (is_always_out) {
+            marks[count] = (struct mark){.title = "No failure",
+                                         .type = marks[count].type,
+                                         .outage = {.longest = CS_PAIR_WATCH,
+                                                    .lasts = true,
+                                                    .missed = true,
+                                                    .recovery = CS_RECOVERY_NONE},
+                                         .count = 1};
+        }
+        count += failure->stands_for > 0 && (goal->types >> marks[count].type & 1) != 0 &&
+                 (failure->planned || failure->after != CS_AFTER_MAINTENANCE);
+    }
+    return count;
+}
+
+/* Whether the service is observed at a workstation in the fault domain of this name. */
+static bool is_observed_in(const struct cs_design *design, const struct cs_weak_service *service,
+                           const char *name)
+{
+    const struct cs_infrastructure *all = &design->infrastructure;
+    const char *workstation = cs_service_workstation(service->id);
+    int inside = 0;
+    int outside = 0;
+    int domain = 0;
+    while (domain < all->n_domains && strcmp(all->domains[domain].name, name) != 0) {
+        domain++;
+    }
+    if (domain == all->n_domains || service->rank == CS_SERVICE_RECORDING ||
+        service->rank == CS_SERVICE_OTHER) {
+        return false;
+    }
+    for (int i = 0; i < design->n_components; i++) {
+        int computer = design->components[i].computer;
+        if (design->components[i].type == CS_C_SMART_CLIENT && computer != CS_NONE) {
+            bool is_inside = cs_domain_within(
+                design, cs_machine_domain(design, design->n_nodes + computer), domain);
+            if (cs_same_text(workstation, design->computers[computer].name)) {
+                return is_inside;
+            }
+            inside += is_inside;
+            outside += !is_inside;
+        }
+    }
+    return inside > 0 && outside == 0;
+}
+
+/* The fault domain whose failure misses the goal and takes the operators with it; NULL. */
+static const char *operators_lost(const struct cs_weak_search *search,
+                                  const struct cs_subject *subject, const struct cs_goal *goal)
+{
+    for (size_t i = 0; goal->kind == CS_GOAL_OUTAGE && i < search->count; i++) {
+        const struct cs_weak_failure *failure = &search->failures[i];
+        bool is_covered = (goal->types >> failure->after & 1) != 0 && failure->part != NULL &&
+                          (failure->after == CS_AFTER_SITE || failure->after == CS_AFTER_ROOM ||
+                           failure->after == CS_AFTER_RACK || failure->after == CS_AFTER_HOST);
+        for (size_t k = 0; is_covered && k < failure->n_outages; k++) {
+            const struct cs_weak_service *service = failure->outages[k].service;
+            if (failure->outages[k].missed &&
+                cs_is_one_of(service->id, subject->services, subject->n_services) &&
+                is_observed_in(search->scenario->design, service, failure->part)) {
+                return failure->part;
+            }
+        }
+    }
+    return NULL;
+}
+
+static void stand_in_outages(struct cs_arena *arena, const struct cs_goals *goals,
+                             const struct cs_weak_search *search, enum cs_goal_test test,
+                             struct cs_judged judged)
+{
+    if (!cs_goals_have(goals, test)) {
+        return;
+    }
+    struct mark *marks = CS_NEW_ARRAY(arena, struct mark, search->count + 1);
+    for (size_t g = 0; g < goals->count; g++) {
+        const struct cs_goal *goal = &goals->list[g];
+        if (goals->tests[g] == test) {
+            size_t count = mark_outages(search, &goals->subjects[goal->subject], goal, marks);
+            judge(arena, goals, g, marks, count, judged);
+            judged.standings[g].operators_lost = operators_lost(
+                search, &goals->subjects[goal->subject], goal);
+        }
+    }
+}
+
+/* ---- Backups ---- */
+
+static void stand_in_backups(struct cs_arena *arena, const struct cs_goals *goals,
+                             const struct cs_scenario *scenario, struct cs_judged judged)
+{
+    const struct cs_design *design = scenario->design;
+    const struct cs_catalogue *catalogue = cs_catalogue_of(arena, design);
+    struct mark *marks = CS_NEW_ARRAY(arena, struct mark, catalogue->count + 1);
+    for (size_t g = 0; g < goals->count; g++) {
+        if (goals->tests[g] != CS_TEST_BACKUPS) {
+            continue;
+        }
+        const struct cs_service_target *target = cs_target_of(
+            design, goals->subjects[goals->list[g].subject].services[0]);
+        CS_ASSERT(target != NULL);
+        const struct cs_failure_losses losses = cs_failure_losses_of(arena, catalogue, target);
+        const struct cs_loss_rate rate = cs_loss_rate_of(design, target);
+        for (size_t i = 0; i < losses.count; i++) {
+            const struct cs_failure_loss *loss = &losses.list[i];
+            marks[i] = (struct mark){.title = loss->failure->title,
+                                     .outage = {.longest = loss->most,
+                                                .lasts = loss->most == CS_TIME_MAX,
+                                                .missed = loss->most > goals->list[g].allowed},
+                                     .count = 1,
+                                     .per_year = loss->per_year};
+        }
+        judge(arena, goals, g, marks, catalogue->count, judged);
+        struct cs_goal_standing *standing = &judged.standings[g];
+        standing->all.misses = rate.restored + rate.destroyed; /* as in a campaign */
+        standing->after[CS_AFTER_OTHER].misses = standing->all.misses;
+        if (losses.is_unknown && standing->result == CS_TARGET_MET) {
+            standing->all.result = standing->after[CS_AFTER_OTHER].result = CS_TARGET_UNDECIDED;
+            standing->result = CS_TARGET_UNDECIDED;
+            standing->value.known = false;
+            judged.excess[g][CS_AFTER_OTHER] = 1.0;
+        }
+    }
+}
+
+/* ---- All of them ---- */
+
+static unsigned types_of(const struct cs_goals *goals, enum cs_goal_test test)
+{
+    unsigned types = 0;
+    for (size_t g = 0; g < goals->count; g++) {
+        types |= goals->tests[g] == test ? goals->list[g].types : 0;
+    }
+    return types;
+}
+
+unsigned cs_types_with_limits(const struct cs_goals *goals)
+{
+    return types_of(goals, CS_TEST_FAILURES) | types_of(goals, CS_TEST_MAINTENANCE);
+}
+
+bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
+                          struct cs_single_trial trial, struct cs_judged judged)
+{
+    stand_in_outages(arena, goals, trial.search, CS_TEST_FAILURES, judged);
+    stand_in_outages(arena, goals, trial.search, CS_TEST_MAINTENANCE, judged);
+    const unsigned types = types_of(goals, CS_TEST_UNSTORED);
+    if (types != 0) {
+        const struct cs_scenario *scenario = cs_with_loss_as_outage(arena, trial.scenario);
+        const struct cs_weak_search *search =
+            trial.is_screened
+                ? cs_table_screen(arena, scenario, (struct cs_screening){false, types})
+                : cs_weak_search_some(arena, scenario, trial.workers, types);
+        if (search == NULL) {
+            return false;
+        }
+        stand_in_outages(arena, goals, search, CS_TEST_UNSTORED, judged);
+    }
+    if (cs_goals_have(goals, CS_TEST_BACKUPS)) {
+        stand_in_backups(arena, goals, trial.scenario, judged);
+    }
+    return true;
+}
+
+const char *cs_backup_premise(const struct cs_goals *goals, const struct cs_design *design,
+                              const struct cs_goal_standing *standings)
+{
+    const char *const *texts = cs_languages[0]->texts;
+    for (size_t g = 0; g < goals->count; g++) {
+        if (goals->tests[g] != CS_TEST_BACKUPS || standings[g].result != CS_TARGET_MET ||
+            standings[g].all.value == 0) {
+            continue;
+        }
+        const char *service = goals->subjects[goals->list[g].subject].services[0];
+        if (cs_has_unplaced_backups(design, cs_target_of(design, service))) {
+            return texts[CS_T_WEAK_LOSS_NO_PLACE];
+        }
+        if (cs_count_domains(design, CS_DOMAIN_SITE) == 0) {
+            return texts[CS_T_WEAK_LOSS_NO_SITE];
+        }
+    }
+    return NULL;
+}
+
+struct cs_goal_standing *cs_standings_copy(struct cs_arena *arena,
+                                           const struct cs_goal_standing *standings, size_t count)
+{
+    struct cs_goal_standing *copy = CS_NEW_ARRAY(arena, struct cs_goal_standing, count + 1);
+    for (size_t g = 0; g < count; g++) {
+        const char **titles = CS_NEW_ARRAY(arena, const char *, standings[g].n_missed_by + 1);
+        for (size_t i = 0; i < standings[g].n_missed_by; i++) {
+            titles[i] = cs_arena_printf(arena, "%s", standings[g].missed_by[i]);
+        }
+        copy[g] = standings[g];
+        copy[g].missed_by = titles;
+        if (copy[g].operators_lost != NULL) {
+            copy[g].operators_lost = cs_arena_printf(arena, "%s", copy[g].operators_lost);
+        }
+        for (int type = 0; type <= CS_AFTER_TYPES; type++) {
+            const char **worst = type < CS_AFTER_TYPES ? &copy[g].after[type].worst
+                                                       : &copy[g].all.worst;
+            *worst = *worst == NULL ? NULL : cs_arena_printf(arena, "%s", *worst);
+        }
+    }
+    return copy;
+}
+
+enum cs_target_result cs_worst_result(const struct cs_goal_standing *standings, size_t count)
+{
+    enum cs_target_result worst = CS_TARGET_NONE;
+    for (size_t g = 0; g < count && worst != CS_TARGET_MISSED; g++) {
+        enum cs_target_result result = standings[g].result;
+        worst = result == CS_TARGET_MISSED || result > worst ? result : worst;
+    }
+    return worst;
+}

@@ -1,0 +1,48 @@
+/* study/evaluation/standings.h: how one design stands with the goals. `standings` is by goal; each
+ * function sets those of its tests, with texts in the arena. */
+#ifndef CS_STUDY_EVALUATION_STANDINGS_H
+#define CS_STUDY_EVALUATION_STANDINGS_H
+
+#include "study/evaluation/goals.h"
+#include "study/weak_points/weak_points.h"
+
+/* Availability, by the confidence interval of each subject's downtime, as `campaign` judges it. */
+void cs_stand_in_years(const struct cs_goals *goals, const struct cs_estimate *downtimes,
+                       struct cs_goal_standing *standings);
+
+/* By goal. */
+struct cs_judged {
+    struct cs_goal_standing *standings;
+    /* By type of failure (CS_AFTER_OTHER for data in a database): about how many microseconds a
+     * year the limit is exceeded by. It only ranks designs, and is 0 exactly if nothing misses. */
+    double (*excess)[CS_AFTER_TYPES];
+};
+
+struct cs_judged cs_judged_new(struct cs_arena *arena, const struct cs_goals *goals);
+
+/* 1 << t for each type of failure whose outages a goal limits. */
+unsigned cs_types_with_limits(const struct cs_goals *goals);
+
+struct cs_single_trial {
+    const struct cs_scenario *scenario;  /* of cs_source_scenario, with the seed */
+    const struct cs_weak_search *search; /* of it, with the failures of cs_types_with_limits */
+    bool is_screened;                    /* a table for unstored data is, too */
+    const struct cs_workers *workers;
+};
+
+/* Outages and data loss after each single failure. False when the user interrupted it. */
+CS_MUST_USE bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
+                                      struct cs_single_trial trial, struct cs_judged judged);
+
+/* A sentence: what the design's met goals for data loss assume about its backups; NULL. */
+const char *cs_backup_premise(const struct cs_goals *goals, const struct cs_design *design,
+                              const struct cs_goal_standing *standings);
+
+/* A copy that refers to nothing else. */
+struct cs_goal_standing *cs_standings_copy(struct cs_arena *arena,
+                                           const struct cs_goal_standing *standings, size_t count);
+
+/* The worst result: MISSED, UNDECIDED, MET, or NONE if nothing tests any goal. */
+enum cs_target_result cs_worst_result(const struct cs_goal_standing *standings, size_t count);
+
+#endif
