@@ -6,11 +6,6 @@
 #include "campaign/measure.h"
 #include "models/actions/hazards.h"
 
-const char *const cs_target_words[CS_TARGET_RESULTS] = {[CS_TARGET_MET] = "met",
-                                                        [CS_TARGET_MISSED] = "missed",
-                                                        [CS_TARGET_UNDECIDED] = "undecided",
-                                                        [CS_TARGET_UNCERTAIN] = "uncertain"};
-
 static enum cs_failure_type type_of(struct cs_arena *arena, const struct cs_design *design,
                                     const struct cs_hazard *hazard)
 {
@@ -143,47 +138,4 @@ const struct cs_scenario *cs_targets_take_over(struct cs_arena *arena,
     *copy = *scenario;
     copy->design = changed;
     return copy;
-}
-
-/* So many more years narrow the interval, which shrinks with their root, until it excludes the
- * target; 0: too many, or nobody can tell. */
-static double years_missing(const struct cs_sizing *sizing, const struct cs_estimate *availability,
-                            double target)
-{
-    const double most = 1e9;
-    double apart = availability->value - target;
-    double width = apart > 0.0 ? availability->value - availability->low
-                               : availability->high - availability->value;
-    double times = width * width / (apart * apart + 1e-300);
-    double years = sizing->years * (times - 1.0);
-    return availability->known && years > 0.0 && years < most ? years : 0.0;
-}
-
-void cs_targets_judge(struct cs_sizing *sizing)
-{
-    for (size_t i = 0; i < sizing->n_services + sizing->n_pools; i++) {
-        const struct cs_estimate *found = &sizing->services[i].availability;
-        struct cs_sizing_target *target = &sizing->services[i].target;
-        if (target->availability <= 0.0) {
-            continue;
-        }
-        if (target->is_quiet && sizing->services[i].seen == 0) {
-            target->result = CS_TARGET_UNDECIDED;
-            continue;
-        }
-        /* the least and the most that it may be with other failure rates */
-        double least = 1.0 - target->doubt_high_us / (double)CS_YEAR;
-        double most = 1.0 - target->doubt_low_us / (double)CS_YEAR;
-        bool in_doubt = target->doubt_high_us > 0.0 && least < target->availability &&
-                        most >= target->availability;
-        bool met = found->low >= target->availability;
-        bool missed = found->high < target->availability;
-        target->result = !found->known || (!met && !missed) ? CS_TARGET_UNDECIDED
-                         : in_doubt                         ? CS_TARGET_UNCERTAIN
-                         : met                              ? CS_TARGET_MET
-                                                            : CS_TARGET_MISSED;
-        target->years = target->result == CS_TARGET_UNDECIDED
-                            ? years_missing(sizing, found, target->availability)
-                            : 0.0;
-    }
 }

@@ -1,6 +1,7 @@
 /* clustersim assess: whether a design meets its targets, and the cheapest way to meet them. */
 #include "cli/assess/output.h"
 #include "cli/options.h"
+#include "cli/require_targets.h"
 #include "cli/workers.h"
 #include "scenarios/check/check.h"
 #include "study/evaluation/standings.h"
@@ -12,17 +13,16 @@ static int status_of(const struct cs_assess_order *order, const struct cs_assess
     const struct cs_examined *before = &assessment->before;
     bool has_errors = !cs_is_bare_cluster(order->design) && before->review != NULL &&
                       before->review->of[CS_SEVERITY_ERROR] > 0;
-    enum cs_target_result worst = cs_worst_result(before->combination->standings,
-                                                  assessment->n_goals);
-    if (has_errors || worst == CS_TARGET_MISSED) {
-        return CS_EXIT_FAILED;
-    }
-    bool is_untested = worst == CS_TARGET_NONE && (requires_all || order->design->n_targets > 0);
-    for (size_t g = 0; requires_all && g < assessment->n_goals; g++) {
-        is_untested = is_untested || assessment->n_untested > 0 ||
-                      before->combination->standings[g].result == CS_TARGET_NONE;
-    }
-    return worst == CS_TARGET_UNDECIDED || is_untested ? CS_EXIT_UNDECIDED : CS_EXIT_HELD;
+    const enum cs_target_result worst = cs_worst_result(before->combination->standings,
+                                                        assessment->n_goals);
+    const size_t untested = assessment->n_untested +
+                            cs_count_standings(before->combination->standings, assessment->n_goals,
+                                               CS_TARGET_NONE);
+    const int status = has_errors ? CS_EXIT_FAILED
+                       : order->design->n_targets == 0 && !requires_all
+                           ? CS_EXIT_HELD
+                           : cs_status_of_target(worst);
+    return cs_worse(status, requires_all && untested > 0 ? CS_EXIT_UNDECIDED : CS_EXIT_HELD);
 }
 
 static int interrupted(void)

@@ -2,8 +2,8 @@
 
 #include <string.h>
 
+#include "campaign/verdicts.h"
 #include "models/sql/data_places.h"
-#include "reports/campaigns/standing.h"
 #include "study/weak_points/weak_points.h"
 
 bool cs_require_run_targets(const struct cs_args *args, const struct cs_scenario *scenario)
@@ -63,6 +63,23 @@ bool cs_require_outage_targets(const struct cs_args *args, const struct cs_scena
     return any;
 }
 
+int cs_status_of_target(enum cs_target_result result)
+{
+    return result == CS_TARGET_MET      ? CS_EXIT_HELD
+           : result == CS_TARGET_MISSED ? CS_EXIT_FAILED
+                                        : CS_EXIT_UNDECIDED;
+}
+
+int cs_require_target(const struct cs_args *args, const char *target, enum cs_target_result result)
+{
+    if (result == CS_TARGET_MET || !cs_args_has(args, "require-targets")) {
+        return CS_EXIT_HELD;
+    }
+    cs_say("--require-targets: the %s is %s", target,
+           result == CS_TARGET_NONE ? "not tested" : cs_target_words[result]);
+    return cs_status_of_target(result);
+}
+
 static const char *say_kind(struct cs_arena *arena, enum cs_sizing_target_kind kind)
 {
     const char *type = cs_failure_types[cs_type_of_kind(kind)].title;
@@ -82,8 +99,9 @@ int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing
     int status = CS_EXIT_HELD;
     bool any = sizing->n_untested > 0;
     for (size_t i = 0; i < sizing->n_untested; i++) {
-        cs_say("--require-targets: the target of %s%s is not tested", sizing->untested[i], in);
-        status = CS_EXIT_UNDECIDED;
+        status = cs_require_target(
+            args, cs_arena_printf(args->arena, "target of %s%s", sizing->untested[i], in),
+            CS_TARGET_NONE);
     }
     sizing = cs_sizing_about(args->arena, sizing, NULL);
     for (size_t i = 0; i < sizing->n_services * CS_SIZING_TARGET_KINDS; i++) {
@@ -92,11 +110,14 @@ int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing
         enum cs_target_result result = cs_result_of_target(service, kind);
         any = any || result != CS_TARGET_NONE;
         if (result != CS_TARGET_NONE && result != CS_TARGET_MET) {
-            cs_say("--require-targets: the %s of %s%s is %s", say_kind(args->arena, kind),
-                   cs_story_name(service->subject), in,
-                   cs_is_untested(service, kind) ? "not tested" : cs_target_words[result]);
-            status = cs_worse(status,
-                              result == CS_TARGET_MISSED ? CS_EXIT_FAILED : CS_EXIT_UNDECIDED);
+            const char *target = cs_arena_printf(args->arena, "%s of %s%s",
+                                                 say_kind(args->arena, kind),
+                                                 cs_story_name(service->subject), in);
+            status = cs_worse(status, cs_require_target(args, target,
+                                                        cs_is_untested(service, kind) &&
+                                                                result != CS_TARGET_MISSED
+                                                            ? CS_TARGET_NONE
+                                                            : result));
         }
     }
     if (!any) {

@@ -22,6 +22,13 @@ CS_MUST_USE bool cs_require_campaign_targets(const struct cs_args *args,
 CS_MUST_USE bool cs_require_outage_targets(const struct cs_args *args,
                                            const struct cs_scenario *scenario);
 
+/* The exit status for a verdict. CS_TARGET_NONE is a target that nothing tests. */
+int cs_status_of_target(enum cs_target_result result);
+
+/* The same if the option is given, after a message unless the `target` ("target of Log in") is met;
+ * else 0. */
+int cs_require_target(const struct cs_args *args, const char *target, enum cs_target_result result);
+
 /* The exit status that the targets of a campaign give: 0 without the option. Names each target that
  * is not met on standard error. `design` is its name in a comparison; else NULL. */
 int cs_require_status(const struct cs_args *args, const struct cs_sizing *sizing,

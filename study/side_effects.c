@@ -8,8 +8,10 @@
 
 #include "models/sql/hosting.h"
 #include "reports/language/language.h"
+#include "reports/language/numbers.h"
+#include "study/evaluation/causes.h"
 #include "study/evaluation/failures/classes.h"
-#include "study/evaluation/failures/table.h"
+#include "study/evaluation/failures/screen.h"
 #include "study/simulator.h"
 
 enum {
@@ -39,6 +41,8 @@ struct test {
 struct cs_side_effect_tests {
     struct cs_arena *arena;
     struct bench baseline;
+    struct cs_goals goals;
+    const struct cs_causes *downtimes; /* of the baseline, by subject; NULL until needed */
     struct test *first;
     size_t count;
 };
@@ -440,6 +444,38 @@ static bool stops_recorders(const struct cs_design *design)
            design->xprotect.props[CS_P_SHUTDOWN_ON_STORAGE_FAILURE].value != 0;
 }
 
+static const struct cs_causes *downtimes_of(struct cs_arena *arena, const struct cs_goals *goals,
+                                            const struct cs_scenario *scenario)
+{
+    return cs_causes_in_table(arena, goals,
+                              cs_table_screen(arena, scenario, (struct cs_screening){true, 0}));
+}
+
+/* A sentence about the first subject that has more downtime a year with the change, by a tenth and
+ * a minute at least; NULL. */
+static const char *say_cost(struct cs_side_effect_tests *tests, const struct changed *changed)
+{
+    const struct cs_language *language = cs_language_find("en");
+    if (tests->downtimes == NULL) {
+        tests->goals = cs_goals_of(tests->arena, &tests->baseline.scenario);
+        tests->downtimes = cs_causes_copy(
+            tests->arena, &tests->goals,
+            downtimes_of(changed->arena, &tests->goals, &tests->baseline.scenario));
+    }
+    const struct cs_causes *after = downtimes_of(changed->arena, &tests->goals,
+                                                 &changed->bench.scenario);
+    for (size_t s = 0; s < tests->goals.n_subjects; s++) {
+        const double before = tests->downtimes[s].downtime_us.value;
+        const double more = after[s].downtime_us.value - before;
+        if (more >= (double)CS_MINUTE && more >= before / SHARE) {
+            return CS_FILLED(tests->arena, language, CS_T_ADVICE_WORSE_COSTS,
+                             {"span", cs_say_roughly(tests->arena, more)},
+                             {"name", tests->goals.subjects[s].short_name});
+        }
+    }
+    return NULL;
+}
+
 static bool compare(void *context, size_t job, const void *result)
 {
     struct cs_side_effect_tests *tests = context;
@@ -465,6 +501,16 @@ static bool compare(void *context, size_t job, const void *result)
     effects->text = effects->count == 0 && stops
                         ? cs_language_find("en")->texts[CS_T_ADVICE_NOTHING_ELSE_WORSE]
                         : summary_of(tests->arena, effects);
+    /* The failures above were only tried with the first array of a mirror serving. */
+    const char *cost = effects->count > 0 ||
+                               changed.bench.scenario.design->infrastructure.mirror.present
+                           ? say_cost(tests, &changed)
+                           : NULL;
+    if (cost != NULL) {
+        effects->text = effects->count == 0
+                            ? cost
+                            : cs_arena_printf(tests->arena, "%s %s", effects->text, cost);
+    }
     return true;
 }
 

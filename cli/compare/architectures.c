@@ -172,15 +172,10 @@ int cs_architectures_status(const struct cs_args *args,
     int status = CS_EXIT_HELD;
     for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
         for (size_t g = 0; g < all->n_goals; g++) {
-            const enum cs_target_result result = way->standings[g].result;
-            if (result != CS_TARGET_MET) {
-                cs_say("--require-targets: the target of %s (%s) in %s is %s",
-                       all->subjects[all->goals[g].subject].name, all->goals[g].text,
-                       comparison->labels[way->index],
-                       result == CS_TARGET_NONE ? "not tested" : cs_target_words[result]);
-                status = cs_worse(status,
-                                  result == CS_TARGET_MISSED ? CS_EXIT_FAILED : CS_EXIT_UNDECIDED);
-            }
+            const char *target = cs_arena_printf(
+                args->arena, "target of %s (%s) in %s", all->subjects[all->goals[g].subject].name,
+                all->goals[g].text, comparison->labels[way->index]);
+            status = cs_worse(status, cs_require_target(args, target, way->standings[g].result));
         }
     }
     return status;

@@ -137,7 +137,7 @@ static int verdict(const struct cs_args *args, const struct cs_weak_points *poin
 {
     bool fails = points->n_missed > 0;
     for (size_t i = 0; i < points->n_losses; i++) {
-        fails = fails || points->losses[i].most > points->losses[i].limit;
+        fails = fails || points->losses[i].is_missed;
     }
     for (size_t i = 0; cs_args_has(args, "fail-on-new") && i < points->n_findings; i++) {
         fails = fails || points->findings[i].is_new || points->findings[i].is_worse;

@@ -9,7 +9,7 @@ static const struct {
 } reasons[CS_OTHER_REASONS] = {
     [CS_OTHER_MEETS_MORE] = {"meets more", CS_T_WAYS_OTHER_IS_BETTER, CS_T_WAYS_OTHER_BETTER},
     [CS_OTHER_CHEAPER] = {"cheaper", CS_T_WAYS_OTHER_IS_CHEAPER, CS_T_WAYS_OTHER_CHEAPER},
-    [CS_OTHER_CLOSER] = {"closer", CS_T_WAYS_OTHER_IS_BETTER, CS_T_WAYS_OTHER_CLOSER},
+    [CS_OTHER_CLOSER] = {"closer", CS_T_WAYS_OTHER_IS_CLOSER, CS_T_WAYS_OTHER_CLOSER},
     [CS_OTHER_UNPRICED] = {"unpriced", CS_T_WAYS_OTHER_IS_UNPRICED, CS_T_WAYS_OTHER_UNPRICED}};
 
 const char *cs_say_other_architecture(const struct cs_assessment_summary *summary)

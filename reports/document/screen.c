@@ -118,6 +118,9 @@ static void say_advice(struct cs_document *document, const struct cs_summary *su
              cs_service_name(document->arena, document->report->story->language, best.service)});
         const char *text = cs_doc_advice_effect(document, &best, missed);
         text = missed > 0 ? text : FILLED(document, CS_T_SENTENCE, {"text", text});
+        text = best.unhelped == NULL
+                   ? text
+                   : cs_arena_printf(document->arena, "%s %s", text, best.unhelped);
         cs_doc_text(document, CS_INK_PLAIN,
                     best.side_effects == NULL
                         ? text

@@ -29,9 +29,9 @@ void cs_weak_add_text(const struct cs_weak_layout *layout, enum cs_ink ink, cons
 
 void cs_weak_add_verdict(const struct cs_weak_layout *layout)
 {
-    static const enum cs_ink inks[] = {[CS_WEAK_NO_TARGETS] = CS_INK_PLAIN,
-                                       [CS_WEAK_TARGETS_MET] = CS_INK_GOOD,
-                                       [CS_WEAK_TARGETS_MISSED] = CS_INK_BAD};
+    static const enum cs_ink inks[] = {[CS_TARGET_NONE] = CS_INK_PLAIN,
+                                       [CS_TARGET_MET] = CS_INK_GOOD,
+                                       [CS_TARGET_MISSED] = CS_INK_BAD};
     cs_weak_add_text(layout, CS_INK_BAD,
                      layout->paper == NULL ? layout->summary->fails_check : NULL);
     cs_weak_add_text(layout, CS_INK_BAD, layout->summary->always_out);

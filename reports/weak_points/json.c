@@ -230,26 +230,25 @@ static void put_changes(struct cs_text *out, const struct cs_weak_summary *summa
     cs_json_text(out, "noChanges", summary->no_changes);
 }
 
-static const char *const verdicts[] = {[CS_WEAK_NO_TARGETS] = "no targets",
-                                       [CS_WEAK_TARGETS_MET] = "met",
-                                       [CS_WEAK_TARGETS_MISSED] = "missed"};
+static const char *const verdicts[] = {
+    [CS_TARGET_NONE] = "no targets", [CS_TARGET_MET] = "met", [CS_TARGET_MISSED] = "missed"};
 
 static void put_verdict(struct cs_text *out, const struct cs_weak_subject *subject,
                         const struct cs_weak_judgement *it)
 {
-    const struct cs_outage_verdict *verdict = it->verdict;
+    const struct cs_single_standing *verdict = it->verdict;
     cs_json_begin(out, NULL, "{");
     cs_json_text(out, "subject", subject->id);
     cs_json_text(out, "name", subject->name);
     cs_json_text(out, "type", type_name(verdict->type));
     cs_json_text(out, "label", cs_failure_types[verdict->type].label);
-    cs_json_text(out, "verdict", verdicts[it->result]);
-    cs_json_flag(out, "narrow", it->is_narrow);
+    cs_json_text(out, "verdict", verdicts[verdict->result]);
+    cs_json_flag(out, "narrow", verdict->is_narrow);
     cs_json_text(out, "text", it->text);
     put_real(out, "limit_us", (double)verdict->limit, verdict->limit > 0);
     cs_json_count(out, "failures", verdict->n_failures);
-    cs_json_count(out, "missedBy", verdict->n_missed);
-    put_real(out, "missedPerYear", verdict->missed_per_year, it->frequency != NULL);
+    cs_json_count(out, "missedBy", verdict->n_missed_by);
+    put_real(out, "missedPerYear", verdict->misses, it->frequency != NULL);
     cs_json_text(out, "frequency", it->frequency);
     cs_json_text(out, "failure", verdict->failure == NULL ? NULL : verdict->failure->name);
     put_real(out, "finding", it->row == NULL ? 0 : (double)it->row->finding->number,
@@ -398,7 +397,8 @@ static void put_losses(struct cs_text *out, const struct cs_weak_points *points)
         const struct cs_weak_loss *loss = &points->losses[i];
         cs_json_begin(out, NULL, "{");
         cs_json_text(out, "name", loss->name);
-        cs_json_flag(out, "missed", loss->most > loss->limit);
+        cs_json_text(out, "unstored", loss->unstored);
+        cs_json_flag(out, "missed", loss->is_missed);
         cs_json_integer(out, "limit_us", loss->limit);
         put_real(out, "lost_us", (double)loss->most, loss->most != CS_TIME_MAX);
         cs_json_text(out, "failure", loss->failure);

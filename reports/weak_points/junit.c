@@ -117,7 +117,7 @@ static void add_losses(struct cs_junit *junit, const struct cs_weak_summary *sum
     for (size_t i = 0; i < points->n_losses; i++) {
         const struct cs_weak_loss *loss = &points->losses[i];
         struct cs_junit_case test = {.classname = points->file, .name = loss->name};
-        if (loss->most > loss->limit) {
+        if (loss->is_missed) {
             test.outcome = CS_JUNIT_FAILURE;
             test.type = "target";
             test.message = cs_weak_say_loss(&summary->words, loss);

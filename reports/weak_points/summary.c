@@ -1,5 +1,6 @@
 /* Selects the summary of weak points: the verdict, the first rows of each list, what to change. */
 #include "reports/weak_points/summary.h"
+#include "sim/base/caseless.h"
 
 #include <string.h>
 
@@ -412,14 +413,17 @@ static void select_headline(struct cs_weak_summary *summary)
     summary->sentence = cs_arena_printf(words->arena, "%s %s", lead, summary->sentence);
 }
 
-static const char *say_footage(const struct cs_weak_words *words, const struct cs_weak_loss *loss)
+static const char *say_unstored(const struct cs_weak_words *words, const struct cs_weak_loss *loss)
 {
     return CS_WEAK_SAY(words,
-                       loss->lasts                ? CS_T_WEAK_FOOTAGE_LASTS
-                       : loss->most > loss->limit ? CS_T_WEAK_FOOTAGE_MISSED
-                       : loss->most > 0           ? CS_T_WEAK_FOOTAGE_MET
-                                                  : CS_T_WEAK_FOOTAGE_NONE,
-                       {"name", loss->most > loss->limit ? loss->worst_server : loss->name},
+                       loss->lasts       ? CS_T_WEAK_UNSTORED_LASTS
+                       : loss->is_missed ? CS_T_WEAK_UNSTORED_MISSED
+                       : loss->most > 0  ? CS_T_WEAK_UNSTORED_MET
+                                         : CS_T_WEAK_UNSTORED_NONE,
+                       {"name", loss->is_missed ? loss->worst_server : loss->name},
+                       {"data", loss->unstored != NULL && !cs_same_name(loss->unstored, loss->name)
+                                    ? loss->unstored
+                                    : words->language->texts[CS_T_WEAK_DATA]},
                        {"failure", loss->failure == NULL ? "" : loss->failure},
                        {"after", loss->after != NULL
                                      ? loss->after
@@ -430,13 +434,13 @@ static const char *say_footage(const struct cs_weak_words *words, const struct c
 
 const char *cs_weak_say_loss(const struct cs_weak_words *words, const struct cs_weak_loss *loss)
 {
-    if (loss->is_footage) {
-        return say_footage(words, loss);
+    if (loss->unstored != NULL || loss->most == 0) {
+        return say_unstored(words, loss);
     }
     return CS_WEAK_SAY(words,
-                       loss->most == CS_TIME_MAX  ? CS_T_WEAK_LOSS_ALL
-                       : loss->most > loss->limit ? CS_T_WEAK_LOSS_MISSED
-                                                  : CS_T_WEAK_LOSS_MET,
+                       loss->most == CS_TIME_MAX ? CS_T_WEAK_LOSS_ALL
+                       : loss->is_missed         ? CS_T_WEAK_LOSS_MISSED
+                                                 : CS_T_WEAK_LOSS_MET,
                        {"name", loss->name}, {"failure", loss->failure},
                        {"span", cs_weak_span(words, loss->most)},
                        {"limit", cs_weak_span(words, loss->limit < CS_MS ? 0 : loss->limit)});
@@ -455,11 +459,11 @@ static void select_loss(struct cs_weak_summary *summary)
     if (worst->premise != NULL) {
         said = cs_arena_printf(summary->words.arena, "%s %s", said, worst->premise);
     }
-    summary->targets = summary->verdict == CS_WEAK_NO_TARGETS
+    summary->targets = summary->verdict == CS_TARGET_NONE
                            ? said
                            : cs_arena_printf(summary->words.arena, "%s %s", summary->targets, said);
-    bool missed = worst->most > worst->limit || summary->verdict == CS_WEAK_TARGETS_MISSED;
-    summary->verdict = missed ? CS_WEAK_TARGETS_MISSED : CS_WEAK_TARGETS_MET;
+    bool missed = worst->is_missed || summary->verdict == CS_TARGET_MISSED;
+    summary->verdict = missed ? CS_TARGET_MISSED : CS_TARGET_MET;
 }
 
 static void select_targets(struct cs_weak_summary *summary)
@@ -477,10 +481,10 @@ static void select_targets(struct cs_weak_summary *summary)
     size_t unchecked = points->n_unchecked;
     enum cs_fixed_text text = unchecked > 0 ? CS_T_WEAK_NO_TARGETS_BUT : CS_T_WEAK_NO_TARGETS;
     if (points->n_missed > 0) {
-        summary->verdict = CS_WEAK_TARGETS_MISSED;
+        summary->verdict = CS_TARGET_MISSED;
         text = CS_T_WEAK_TARGETS_MISSED;
     } else if (points->n_targets > 0) {
-        summary->verdict = CS_WEAK_TARGETS_MET;
+        summary->verdict = CS_TARGET_MET;
         text = unchecked + points->n_losses > 0 ? CS_T_WEAK_TARGETS_MET_BUT : CS_T_WEAK_TARGETS_MET;
     }
     summary->targets = CS_WEAK_SAY(

@@ -80,13 +80,9 @@ struct cs_weak_change {
 
 enum { CS_WEAK_MOST_CHANGES = 3, CS_WEAK_MOST_FLAWS = 4 };
 
-enum cs_weak_verdict { CS_WEAK_NO_TARGETS, CS_WEAK_TARGETS_MET, CS_WEAK_TARGETS_MISSED };
-
 /* The verdict on a target after one type of failure. */
 struct cs_weak_judgement {
-    const struct cs_outage_verdict *verdict;
-    enum cs_weak_verdict result;
-    bool is_narrow;                /* it is met, but a rare run may well miss it */
+    const struct cs_single_standing *verdict;
     const char *outage;            /* "2 min 3 s", "no outage" */
     const char *text;              /* "Met: 2 min 3 s" */
     const char *frequency;         /* of misses; NULL: none has a rate */
@@ -114,7 +110,7 @@ struct cs_weak_summary {
     const char *partial;     /* what is missing; NULL: nothing */
     const char *always_out;  /* services that never work, and are in no list; NULL: none */
     const char *fails_check; /* NULL: the design has no errors */
-    enum cs_weak_verdict verdict;
+    enum cs_target_result verdict;
     const char *targets; /* the same in words, with the targets that were not checked */
     struct cs_weak_judged *judged;
     size_t n_judged;

@@ -1,6 +1,5 @@
 /* The verdicts on outage limits by type of failure: in words, and as tables. */
 #include "reports/weak_points/layout.h"
-#include "study/margin.h"
 
 enum { MOST_COLUMNS = 3 }; /* of subjects in one table */
 
@@ -21,27 +20,24 @@ static const struct cs_weak_row *row_with(const struct cs_weak_summary *summary,
 }
 
 static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summary,
-                                             const struct cs_outage_verdict *verdict)
+                                             const struct cs_single_standing *verdict)
 {
     const struct cs_weak_words *words = &summary->words;
     struct cs_weak_judgement it = {
         .verdict = verdict,
-        .result = verdict->limit == 0 || verdict->is_always_out ? CS_WEAK_NO_TARGETS
-                  : verdict->n_missed > 0                       ? CS_WEAK_TARGETS_MISSED
-                                                                : CS_WEAK_TARGETS_MET,
         .outage = words->language->texts[verdict->is_always_out ? CS_T_WEAK_NEVER_WORKS
                                                                 : CS_T_WEAK_NO_OUTAGE]};
     if (verdict->outage != NULL) {
         it.outage = cs_weak_worst(words, verdict->outage);
-        if (it.result == CS_WEAK_TARGETS_MET && verdict->outage->lasts) {
+        if (verdict->result == CS_TARGET_MET && verdict->lasts) {
             it.outage = CS_WEAK_SAY(words, CS_T_WEAK_AT_MOST, {"outage", it.outage},
                                     {"span", cs_weak_span(words, verdict->outage->at_most)});
         }
         it.row = row_with(summary, verdict->failure);
         it.replay = cs_weak_outage_replay(summary, verdict->failure, verdict->outage);
     }
-    if (verdict->missed_per_year > 0) {
-        it.frequency = cs_weak_frequency(words, verdict->missed_per_year);
+    if (verdict->misses > 0) {
+        it.frequency = cs_weak_frequency(words, verdict->misses);
         const struct cs_weak_service *service = verdict->outage->service;
         if (service->subject->n_services > 1) {
             it.frequency = CS_WEAK_SAY(words,
@@ -50,12 +46,10 @@ static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summa
                                        {"frequency", it.frequency}, {"machine", service->machine});
         }
     }
-    static const enum cs_fixed_text texts[] = {[CS_WEAK_NO_TARGETS] = CS_T_WEAK_IS_NOT_JUDGED,
-                                               [CS_WEAK_TARGETS_MET] = CS_T_WEAK_IS_MET,
-                                               [CS_WEAK_TARGETS_MISSED] = CS_T_WEAK_IS_MISSED};
-    it.is_narrow = it.result == CS_WEAK_TARGETS_MET && verdict->outage != NULL &&
-                   cs_is_close_to_limit(verdict->outage->at_most, verdict->limit);
-    it.text = CS_WEAK_SAY(words, it.is_narrow ? CS_T_WEAK_IS_NARROW : texts[it.result],
+    static const enum cs_fixed_text texts[] = {[CS_TARGET_NONE] = CS_T_WEAK_IS_NOT_JUDGED,
+                                               [CS_TARGET_MET] = CS_T_WEAK_IS_MET,
+                                               [CS_TARGET_MISSED] = CS_T_WEAK_IS_MISSED};
+    it.text = CS_WEAK_SAY(words, verdict->is_narrow ? CS_T_WEAK_IS_NARROW : texts[verdict->result],
                           {"outage", it.outage});
     return it;
 }
@@ -65,14 +59,14 @@ static void judge(const struct cs_weak_summary *summary, struct cs_weak_judged *
     bool is_uniform = true;
     /* "Other" comes last. */
     for (size_t i = 1; i <= CS_AFTER_MAINTENANCE; i++) {
-        const struct cs_outage_verdict *verdict =
+        const struct cs_single_standing *verdict =
             &judged->subject->verdicts[i % CS_AFTER_MAINTENANCE];
         if (verdict->n_failures > 0) {
             judged->types[judged->n_types++] = judgement_of(summary, verdict);
             is_uniform = is_uniform && (verdict->limit == 0 || judged->limit == 0 ||
                                         verdict->limit == judged->limit);
             judged->limit = verdict->limit > 0 ? verdict->limit : judged->limit;
-            judged->missed = judged->missed || verdict->n_missed > 0;
+            judged->missed = judged->missed || verdict->result == CS_TARGET_MISSED;
         }
     }
     judged->limit = is_uniform ? judged->limit : 0;
@@ -96,10 +90,10 @@ void cs_weak_select_verdicts(struct cs_weak_summary *summary)
 
 static enum cs_ink ink_of(const struct cs_weak_judgement *judgement)
 {
-    static const enum cs_ink inks[] = {[CS_WEAK_NO_TARGETS] = CS_INK_FAINT,
-                                       [CS_WEAK_TARGETS_MET] = CS_INK_GOOD,
-                                       [CS_WEAK_TARGETS_MISSED] = CS_INK_BAD};
-    return inks[judgement->result];
+    static const enum cs_ink inks[] = {[CS_TARGET_NONE] = CS_INK_FAINT,
+                                       [CS_TARGET_MET] = CS_INK_GOOD,
+                                       [CS_TARGET_MISSED] = CS_INK_BAD};
+    return inks[judgement->verdict->result];
 }
 
 static const char *with_limit(const struct cs_weak_words *words, const char *text, cs_time limit)
@@ -131,7 +125,7 @@ static bool is_harmless_rest(const struct cs_weak_judged *const *chosen, size_t 
 {
     bool is_harmless = true;
     for (size_t k = 0; k < count; k++) {
-        const struct cs_outage_verdict *verdict = chosen[k]->types[place].verdict;
+        const struct cs_single_standing *verdict = chosen[k]->types[place].verdict;
         is_harmless = is_harmless && verdict->type == CS_AFTER_OTHER && verdict->outage == NULL;
     }
     return is_harmless;
@@ -210,7 +204,8 @@ void cs_weak_add_all_verdicts(const struct cs_weak_layout *layout)
             if (is_harmless_rest(&judged, 1, (size_t)(it - judged->types))) {
                 continue;
             }
-            const char *unrated = it->result == CS_WEAK_TARGETS_MISSED
+            const char *unrated = it->verdict->failure != NULL &&
+                                          it->verdict->result == CS_TARGET_MISSED
                                       ? cs_doc_fixed(document, it->verdict->failure->per_year > 0
                                                                    ? CS_T_WEAK_REPAIRED_IN_TIME
                                                                    : CS_T_WEAK_NO_RATE)

@@ -65,6 +65,7 @@ struct cs_advice {
     size_t fixes;          /* so many missed targets are met */
     const char *effect;    /* "Log in: 3 min 12 s instead of 33 min 9 s" */
     const char *drawback;  /* a sentence */
+    const char *unhelped;  /* a sentence: equals of the service that stay down; NULL: none */
     /* Makes the change when added to the command; quoted for a shell. "": there is nothing to
      * change. */
     const char *option;

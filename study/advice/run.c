@@ -246,6 +246,22 @@ static const char *effect_on(const struct advisor *advisor, struct cs_importance
         cs_advice_downtime(story, is_longest ? after.longest : after.total, after.lasts));
 }
 
+static const char *say_unhelped(const struct advisor *advisor, const struct cs_trial *trial,
+                                size_t place)
+{
+    const struct cs_importance *services = advisor->services.list;
+    size_t count = 0;
+    for (size_t i = 0; i < advisor->services.count; i++) {
+        count += i != place && trial->downtime[i].lasts &&
+                 cs_service_class_of(services[i].served->told->id) == CS_SERVICE_RECORDING &&
+                 cs_is_same_service_family(services[i].served->told->id,
+                                           services[place].served->told->id);
+    }
+    return count == 0 ? NULL
+                      : CS_FILLED(advisor->arena, cs_advice_language(), CS_T_ADVICE_PEERS_STAY_DOWN,
+                                  {"count", cs_arena_printf(advisor->arena, "%zu", count)});
+}
+
 static void recommend(struct advisor *advisor, const struct cs_trial *trial, size_t place,
                       struct cs_side_effect_tests *tests)
 {
@@ -259,6 +275,11 @@ static void recommend(struct advisor *advisor, const struct cs_trial *trial, siz
     advice.after = trial->downtime[place].total;
     advice.saved = trial->saved;
     advice.effect = effect_on(advisor, service, trial->downtime[place]);
+    advice.unhelped = say_unhelped(advisor, trial, place);
+    if (advice.unhelped != NULL) {
+        advice.drawback = cs_arena_printf(advisor->arena, "%s %s", advice.unhelped,
+                                          advice.drawback);
+    }
     cs_advice_announce(advisor->arena, &trial->review, &advice);
     /* The minutes saved of an outage that lasts are only those until the run ends. */
     cs_advice_add_price(

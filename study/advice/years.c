@@ -4,6 +4,7 @@
 
 #include "campaign/measure.h"
 #include "campaign/subjects.h"
+#include "campaign/verdicts.h"
 #include "models/actions/hazards.h"
 #include "reports/language/numbers.h"
 #include "study/advice/advice.h"
@@ -49,21 +50,22 @@ struct advisor {
 
 /* ---- Subjects ---- */
 
-/* On the availability, with the failure rates as they are: never CS_TARGET_UNCERTAIN. */
-static enum cs_target_result verdict_of(const struct cs_sizing_service *subject)
+static bool meets_availability(const struct cs_sizing_service *subject)
 {
-    return subject->target.result != CS_TARGET_UNCERTAIN                ? subject->target.result
-           : subject->availability.value < subject->target.availability ? CS_TARGET_MISSED
-                                                                        : CS_TARGET_MET;
+    const enum cs_sizing_standing standing = cs_target_standing(subject, CS_SIZING_AVAILABILITY);
+    return standing == CS_STANDING_MET || standing == CS_STANDING_MET_UNCERTAIN;
+}
+
+static bool misses_availability(const struct cs_sizing_service *subject)
+{
+    return cs_target_standing(subject, CS_SIZING_AVAILABILITY) == CS_STANDING_MISSED;
 }
 
 /* Whether the subject misses a target with the failure rates as they are, or may do so. */
 static bool is_open(const struct cs_sizing_service *subject)
 {
-    const struct cs_sizing_target *target = &subject->target;
-    return target->result == CS_TARGET_UNDECIDED || verdict_of(subject) == CS_TARGET_MISSED ||
-           (target->limits_outages && target->longer > 0) ||
-           (target->data_us > 0 && target->losses > 0);
+    return subject->target.result == CS_TARGET_UNDECIDED ||
+           cs_worst_standing(subject) == CS_STANDING_MISSED;
 }
 
 /* The service, or the pool of all servers that have it; CS_NONE. */
@@ -267,10 +269,8 @@ static void compare_services(const struct advisor *advisor, struct cs_trial *tri
         const struct cs_sizing_service *before = cs_sizing_subject(own, id);
         const struct cs_sizing_service *after = cs_sizing_subject(trial->sizing, id);
         if (before != NULL && after != NULL) {
-            trial->spoils = verdict_of(before) == CS_TARGET_MET &&
-                            verdict_of(after) == CS_TARGET_MISSED;
-            trial->fixes += verdict_of(before) == CS_TARGET_MISSED &&
-                            verdict_of(after) == CS_TARGET_MET;
+            trial->spoils = meets_availability(before) && misses_availability(after);
+            trial->fixes += misses_availability(before) && meets_availability(after);
         }
     }
 }

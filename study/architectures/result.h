@@ -117,8 +117,8 @@ struct cs_other_architecture {
     struct cs_way way;
     enum cs_other_reason {
         CS_OTHER_MEETS_MORE,
-        CS_OTHER_CHEAPER,  /* it meets as many targets for less */
-        CS_OTHER_CLOSER,   /* it meets as many, and has less downtime */
+        CS_OTHER_CHEAPER, /* it meets as many targets for less */
+        CS_OTHER_CLOSER, /* it does no worse for the targets, and has less downtime or costs less */
         CS_OTHER_UNPRICED, /* it is not the choice, but may be once its price is known */
         CS_OTHER_REASONS
     } reason;

@@ -326,7 +326,9 @@ static const struct cs_found_way *worth_naming(const struct finding *f)
             return it;
         }
         const int faults = cs_score_of(f->goals, way->standings).faults;
-        if (faults < fewest && hangs_on_price(way, way->price, present)) {
+        if (faults < fewest &&
+            cs_count_standings(way->standings, f->goals->count, CS_TARGET_MET) > 0 &&
+            hangs_on_price(way, way->price, present)) {
             named = it;
             fewest = faults;
         }
@@ -344,11 +346,14 @@ static const struct cs_other_architecture *describe(const struct finding *f,
         f->arena,
         &(struct cs_variant){.scenario = it->evaluation->scenario, .until = CS_FIRST_FAULT});
     other->present_price = present->price;
+    const struct cs_way_score score = cs_score_of(f->goals, other->way.standings);
+    const bool meets_any = cs_count_standings(other->way.standings, f->goals->count,
+                                              CS_TARGET_MET) > 0;
     other->reason = &it->built.way != f->ways->result->choice ? CS_OTHER_UNPRICED
-                    : cs_score_of(f->goals, other->way.standings).faults <
-                            cs_score_of(f->goals, present->standings).faults
+                    : meets_any && score.faults < cs_score_of(f->goals, present->standings).faults
                         ? CS_OTHER_MEETS_MORE
-                    : cs_prices_compare(&other->way.estimate, &present->estimate) < 0
+                    : score.is_settled &&
+                            cs_prices_compare(&other->way.estimate, &present->estimate) < 0
                         ? CS_OTHER_CHEAPER
                         : CS_OTHER_CLOSER;
     other->measure = cs_way_weakest_assumption(
@@ -375,7 +380,8 @@ bool cs_architecture_find(struct cs_search *own, const struct cs_confirmed *answ
                           struct cs_assessment *assessment)
 {
     struct finding f = {0};
-    if (cs_way_of(own->design) == CS_WAYS || !cs_has_deciding_goal(&own->evaluator->goals)) {
+    if (cs_way_of(own->design) == CS_WAYS || !cs_sizing_can_fail(answer->evaluation->sizing) ||
+        !cs_has_deciding_goal(&own->evaluator->goals)) {
         return true;
     }
     if (!find(&f, own, answer)) {

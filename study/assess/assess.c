@@ -280,9 +280,11 @@ const struct cs_assessment *cs_assess(struct cs_arena *arena,
         !examine(search, ends.after, request->wants_weak_points, &it->after)) {
         return NULL;
     }
-    it->backup_premise = cs_backup_premise(&search->evaluator->goals,
-                                           ends.after->evaluation->scenario->design,
-                                           ends.after->combination->standings);
+    for (size_t g = 0; g < it->n_goals && it->backup_premise == NULL; g++) {
+        it->backup_premise = cs_backup_premise(&search->evaluator->goals, g,
+                                               ends.after->evaluation->scenario->design,
+                                               &ends.after->combination->standings[g]);
+    }
     begin_stage(request, STAGE_DOUBTS);
     cs_operators_try(search, ends.after->set, it);
     if (!cs_doubts_find(&ends, it)) {

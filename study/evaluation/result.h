@@ -31,19 +31,6 @@ struct cs_service_goal {
     const char *service;
 };
 
-/* How a design stands with a goal after the single failures of one type, or after all. */
-struct cs_single_standing {
-    enum cs_target_result result; /* NONE: the design has no such failure */
-    const char *worst;            /* the title of the worst failure; NULL: none has an effect */
-    cs_time value;                /* its longest outage, or its loss of data */
-    bool lasts;                   /* that outage lasts until somebody acts; all data is lost */
-    enum cs_recovery recovery;    /* of that outage */
-    cs_time at_most;    /* of one that meets the limit: the longest, with its repair if it lasts */
-    bool is_narrow;     /* the limit for outages is met, but a rare run may miss it */
-    size_t n_missed_by; /* failures that miss the limit */
-    double misses;      /* a year, after those of them that have a rate */
-};
-
 /* Whether a limit that `from` misses is missed by less in `to`, or less often. */
 static inline bool cs_is_nearer(const struct cs_single_standing *from,
                                 const struct cs_single_standing *to)

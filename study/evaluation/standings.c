@@ -5,6 +5,7 @@
 
 #include "campaign/data_loss.h"
 #include "campaign/measure.h"
+#include "campaign/verdicts.h"
 #include "models/design/workstations.h"
 #include "reports/language/outcome/story.h"
 #include "study/evaluation/failures/screen.h"
@@ -35,13 +36,8 @@ void cs_stand_in_years(const struct cs_goals *goals, const struct cs_estimate *d
             continue;
         }
         const struct cs_estimate value = downtimes[goals->list[g].subject];
-        double allowed = (double)goals->list[g].allowed;
-        standings[g] = (struct cs_goal_standing){.value = value,
-                                                 .result = !value.known ? CS_TARGET_UNDECIDED
-                                                           : value.high <= allowed ? CS_TARGET_MET
-                                                           : value.low > allowed
-                                                               ? CS_TARGET_MISSED
-                                                               : CS_TARGET_UNDECIDED};
+        standings[g] = (struct cs_goal_standing){
+            .value = value, .result = cs_result_of_downtime(value, (double)goals->list[g].allowed)};
     }
 }
 
@@ -54,15 +50,29 @@ struct mark {
     struct cs_weak_outage outage; /* or the loss of data, as its `longest` */
     size_t count;                 /* of the failures that it stands for */
     double per_year;              /* misses by all of them; 0: they have no rate */
+    bool is_always_out;
+    const struct cs_weak_failure *failure; /* in the table, like `source`; NULL */
+    const struct cs_weak_outage *source;
     double of_others; /* the part of `per_year` that spares the subject's worst server */
 };
+
+/* Whether a verdict names `a` rather than `b`. */
+static bool is_worse_case(const struct cs_weak_outage *a, const struct cs_weak_outage *b)
+{
+    if (!a->missed && !b->missed && a->at_most != b->at_most) {
+        return a->at_most > b->at_most;
+    }
+    return a->missed != b->missed                               ? a->missed
+           : a->lasts && b->lasts && a->recovery != b->recovery ? a->recovery > b->recovery
+                                                                : cs_is_worse_alone(a, b);
+}
 
 static void sort(struct mark *marks, size_t count)
 {
     for (size_t i = 1; i < count; i++) {
         const struct mark mark = marks[i];
         size_t at = i;
-        for (; at > 0 && cs_is_worse_case(&mark.outage, &marks[at - 1].outage); at--) {
+        for (; at > 0 && is_worse_case(&mark.outage, &marks[at - 1].outage); at--) {
             marks[at] = marks[at - 1];
         }
         marks[at] = mark;
@@ -70,11 +80,17 @@ static void sort(struct mark *marks, size_t count)
 }
 
 /* The worst comes first. */
-static void add_mark(struct cs_single_standing *standing, const struct mark *mark, bool is_close)
+static void add_mark(struct cs_single_standing *standing, const struct mark *mark, cs_time limit,
+                     bool is_close)
 {
     if (standing->result == CS_TARGET_NONE) {
         *standing = (struct cs_single_standing){
             .result = mark->outage.missed ? CS_TARGET_MISSED : CS_TARGET_MET,
+            .type = mark->type,
+            .limit = limit,
+            .is_always_out = mark->is_always_out,
+            .failure = mark->failure,
+            .outage = mark->source,
             .worst = mark->outage.longest > 0 ? mark->title : NULL,
             .value = mark->outage.longest,
             .lasts = mark->outage.lasts,
@@ -82,6 +98,7 @@ static void add_mark(struct cs_single_standing *standing, const struct mark *mar
             .at_most = mark->outage.at_most,
             .is_narrow = !mark->outage.missed && is_close};
     }
+    standing->n_failures += mark->count;
     standing->n_missed_by += mark->outage.missed ? mark->count : 0;
     standing->misses += mark->outage.missed ? mark->per_year - mark->of_others : 0.0;
 }
@@ -99,8 +116,8 @@ static void judge(struct cs_arena *arena, const struct cs_goals *goals, size_t g
                         cs_is_close_to_limit(mark->outage.lasts ? mark->outage.at_most
                                                                 : mark->outage.longest,
                                              goals->list[goal].allowed);
-        add_mark(&standing->all, mark, is_close);
-        add_mark(&standing->after[mark->type], mark, is_close);
+        add_mark(&standing->all, mark, goals->list[goal].allowed, is_close);
+        add_mark(&standing->after[mark->type], mark, goals->list[goal].allowed, is_close);
         if (mark->outage.missed) {
             double rate = mark->per_year > 0.0 ? mark->per_year
                                                : UNRATED_PER_YEAR * (double)mark->count;
@@ -119,6 +136,48 @@ static void judge(struct cs_arena *arena, const struct cs_goals *goals, size_t g
 
 /* ---- Outages ---- */
 
+double cs_missed_per_year(const struct cs_weak_failure *failure,
+                          const struct cs_weak_service *service)
+{
+    for (size_t i = 0; !failure->planned && i < failure->n_outages; i++) {
+        if (failure->outages[i].service == service) {
+            return failure->per_year * (double)cs_times_for(failure, service) *
+                   failure->outages[i].missed_share;
+        }
+    }
+    return 0.0;
+}
+
+static double missed_after(const struct cs_weak_search *search,
+                           const struct cs_weak_service *service, enum cs_failure_type type)
+{
+    double sum = 0.0;
+    for (size_t i = 0; i < search->count; i++) {
+        const struct cs_weak_failure *failure = &search->failures[i];
+        sum += failure->after == type ? cs_missed_per_year(failure, service) : 0.0;
+    }
+    return sum;
+}
+
+/* The service whose limit the failures of a type exceed most often: a frequency is that of one
+ * server, like the downtime. NULL: none is known to be exceeded. */
+static const struct cs_weak_service *most_missed(const struct cs_weak_search *search,
+                                                 const char *const *services, size_t count,
+                                                 enum cs_failure_type type)
+{
+    const struct cs_weak_service *worst = NULL;
+    double most = 0.0;
+    for (size_t s = 0; s < search->n_services; s++) {
+        const struct cs_weak_service *service = &search->services[s];
+        double missed = cs_is_one_of(service->id, services, count)
+                            ? missed_after(search, service, type)
+                            : 0.0;
+        worst = missed > most ? service : worst;
+        most = missed > most ? missed : most;
+    }
+    return worst;
+}
+
 /* Planned work is judged by the outages that end by themselves. */
 static struct mark mark_of(const struct cs_weak_failure *failure, const struct cs_subject *subject,
                            const struct cs_goal *goal)
@@ -136,6 +195,8 @@ static struct mark mark_of(const struct cs_weak_failure *failure, const struct c
         }
         struct mark mark = none;
         mark.outage = *it;
+        mark.failure = failure;
+        mark.source = it;
         mark.outage.missed = failure->planned ? it->longest > goal->allowed : it->missed;
         if (goal->unstored != NULL) {
             cs_deduct_edge_storage(&mark.outage, mark.type);
@@ -143,7 +204,7 @@ static struct mark mark_of(const struct cs_weak_failure *failure, const struct c
         mark.per_year = failure->per_year * (double)failure->stands_for *
                         (failure->planned ? 0.0 : it->missed_share);
         per_year = mark.per_year > per_year ? mark.per_year : per_year;
-        worst = cs_is_worse_case(&mark.outage, &worst.outage) ? mark : worst;
+        worst = is_worse_case(&mark.outage, &worst.outage) ? mark : worst;
     }
     worst.per_year = per_year;
     return worst;
@@ -171,7 +232,7 @@ static size_t mark_outages(const struct cs_weak_search *search, const struct cs_
     }
     const struct cs_weak_service *worst[CS_AFTER_TYPES];
     for (enum cs_failure_type type = 0; type < CS_AFTER_TYPES; type++) {
-        worst[type] = cs_most_missed(search, subject->services, subject->n_services, type);
+        worst[type] = most_missed(search, subject->services, subject->n_services, type);
     }
     for (size_t i = 0; is_served && i < search->count; i++) {
         const struct cs_weak_failure *failure = &search->failures[i];
@@ -190,7 +251,8 @@ static size_t mark_outages(const struct cs_weak_search *search, const struct cs_
                                                     .lasts = true,
                                                     .missed = true,
                                                     .recovery = CS_RECOVERY_NONE},
-                                         .count = 1};
+                                         .count = failure->stands_for,
+                                         .is_always_out = true};
         }
         count += failure->stands_for > 0 && (goal->types >> marks[count].type & 1) != 0 &&
                  (failure->planned || failure->after != CS_AFTER_MAINTENANCE);
@@ -254,7 +316,7 @@ static void stand_in_outages(struct cs_arena *arena, const struct cs_goals *goal
                              const struct cs_weak_search *search, enum cs_goal_test test,
                              struct cs_judged judged)
 {
-    if (!cs_goals_have(goals, test)) {
+    if (search == NULL || !cs_goals_have(goals, test)) {
         return;
     }
     struct mark *marks = CS_NEW_ARRAY(arena, struct mark, search->count + 1);
@@ -267,6 +329,22 @@ static void stand_in_outages(struct cs_arena *arena, const struct cs_goals *goal
                 search, &goals->subjects[goal->subject], goal);
         }
     }
+}
+
+struct cs_single_standing cs_stand_after(struct cs_arena *arena, const struct cs_weak_search *table,
+                                         const struct cs_subject *subject,
+                                         enum cs_failure_type type, cs_time limit)
+{
+    struct cs_goal goal = {.kind = CS_GOAL_OUTAGE, .allowed = limit, .types = 1U << type};
+    enum cs_goal_test test = CS_TEST_FAILURES;
+    const struct cs_goals goals = {&goal, &test, 1, subject, 1};
+    const struct cs_judged judged = cs_judged_new(arena, &goals);
+    stand_in_outages(arena, &goals, table, test, judged);
+    struct cs_single_standing it = judged.standings->after[type];
+    it.type = type;
+    it.result = limit > 0 ? it.result : CS_TARGET_NONE;
+    it.is_narrow = it.is_narrow && limit > 0;
+    return it;
 }
 
 /* ---- Backups ---- */
@@ -347,24 +425,20 @@ bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
     return true;
 }
 
-const char *cs_backup_premise(const struct cs_goals *goals, const struct cs_design *design,
-                              const struct cs_goal_standing *standings)
+const char *cs_backup_premise(const struct cs_goals *goals, size_t goal,
+                              const struct cs_design *design,
+                              const struct cs_goal_standing *standing)
 {
     const char *const *texts = cs_languages[0]->texts;
-    for (size_t g = 0; g < goals->count; g++) {
-        if (goals->tests[g] != CS_TEST_BACKUPS || standings[g].result != CS_TARGET_MET ||
-            standings[g].all.value == 0) {
-            continue;
-        }
-        const char *service = goals->subjects[goals->list[g].subject].services[0];
-        if (cs_has_unplaced_backups(design, cs_target_of(design, service))) {
-            return texts[CS_T_WEAK_LOSS_NO_PLACE];
-        }
-        if (cs_count_domains(design, CS_DOMAIN_SITE) == 0) {
-            return texts[CS_T_WEAK_LOSS_NO_SITE];
-        }
+    const char *service = goals->subjects[goals->list[goal].subject].services[0];
+    if (goals->tests[goal] != CS_TEST_BACKUPS || standing->result != CS_TARGET_MET ||
+        standing->all.value == 0) {
+        return NULL;
     }
-    return NULL;
+    return cs_has_unplaced_backups(design, cs_target_of(design, service))
+               ? texts[CS_T_WEAK_LOSS_NO_PLACE]
+           : cs_count_domains(design, CS_DOMAIN_SITE) == 0 ? texts[CS_T_WEAK_LOSS_NO_SITE]
+                                                           : NULL;
 }
 
 struct cs_goal_standing *cs_standings_copy(struct cs_arena *arena,
@@ -382,9 +456,11 @@ struct cs_goal_standing *cs_standings_copy(struct cs_arena *arena,
             copy[g].operators_lost = cs_arena_printf(arena, "%s", copy[g].operators_lost);
         }
         for (int type = 0; type <= CS_AFTER_TYPES; type++) {
-            const char **worst = type < CS_AFTER_TYPES ? &copy[g].after[type].worst
-                                                       : &copy[g].all.worst;
-            *worst = *worst == NULL ? NULL : cs_arena_printf(arena, "%s", *worst);
+            struct cs_single_standing *it = type < CS_AFTER_TYPES ? &copy[g].after[type]
+                                                                  : &copy[g].all;
+            it->worst = it->worst == NULL ? NULL : cs_arena_printf(arena, "%s", it->worst);
+            it->failure = NULL;
+            it->outage = NULL;
         }
     }
     return copy;

@@ -24,9 +24,10 @@ struct cs_judged cs_judged_new(struct cs_arena *arena, const struct cs_goals *go
 unsigned cs_types_with_limits(const struct cs_goals *goals);
 
 struct cs_single_trial {
-    const struct cs_scenario *scenario;  /* of cs_source_scenario, with the seed */
-    const struct cs_weak_search *search; /* of it, with the failures of cs_types_with_limits */
-    bool is_screened;                    /* a table for unstored data is, too */
+    const struct cs_scenario *scenario; /* of cs_source_scenario, with the seed */
+    const struct cs_weak_search
+        *search; /* of it, with the failures of cs_types_with_limits; NULL: outages are left out */
+    bool is_screened; /* a table for unstored data is, too */
     const struct cs_workers *workers;
 };
 
@@ -34,9 +35,20 @@ struct cs_single_trial {
 CS_MUST_USE bool cs_stand_in_failures(struct cs_arena *arena, const struct cs_goals *goals,
                                       struct cs_single_trial trial, struct cs_judged judged);
 
-/* A sentence: what the design's met goals for data loss assume about its backups; NULL. */
-const char *cs_backup_premise(const struct cs_goals *goals, const struct cs_design *design,
-                              const struct cs_goal_standing *standings);
+/* The subject's outages after one type of failure, other than planned work. `limit` is the table's
+ * for that type, or 0. */
+struct cs_single_standing cs_stand_after(struct cs_arena *arena, const struct cs_weak_search *table,
+                                         const struct cs_subject *subject,
+                                         enum cs_failure_type type, cs_time limit);
+
+/* How often a year the failure, with those that it stands for, makes the service miss its limit. */
+double cs_missed_per_year(const struct cs_weak_failure *failure,
+                          const struct cs_weak_service *service);
+
+/* A sentence: what a met goal for data loss assumes about the design's backups; NULL. */
+const char *cs_backup_premise(const struct cs_goals *goals, size_t goal,
+                              const struct cs_design *design,
+                              const struct cs_goal_standing *standing);
 
 /* A copy that refers to nothing else. */
 struct cs_goal_standing *cs_standings_copy(struct cs_arena *arena,

@@ -5,6 +5,7 @@
 
 #include "reports/language/numbers.h"
 #include "study/advice/trials.h"
+#include "study/evaluation/standings.h"
 #include "study/side_effects.h"
 #include "study/weak_points/search.h"
 
@@ -55,19 +56,6 @@ static struct counterparts counterparts_of(const struct cs_weak_search *own,
     return (struct counterparts){changed, has};
 }
 
-/* The recommendation's side effect that is this failure of the changed design; NULL. */
-static const struct cs_side_effect *side_effect_of(const struct cs_advice *advice,
-                                                   const struct cs_weak_failure *failure)
-{
-    const struct cs_side_effects *effects = advice->side_effects;
-    for (size_t i = 0; effects != NULL && i < effects->count; i++) {
-        if (strcmp(effects->list[i].fault, failure->name) == 0) {
-            return &effects->list[i];
-        }
-    }
-    return NULL;
-}
-
 static const void *search_changed(void *context, size_t job, struct cs_arena *arena)
 {
     const struct rerun *r = context;
@@ -81,10 +69,7 @@ static const void *search_changed(void *context, size_t job, struct cs_arena *ar
     for (size_t k = 0; k < changed->count; k++) {
         bool is_needed = false;
         for (size_t i = 0; !is_needed && i < r->count; i++) {
-            is_needed = r->job_of[i] == job &&
-                        (rows[i].has[k] ||
-                         (changed->failures[k].per_year > 0.0 &&
-                          side_effect_of(r->list[i].advice, &changed->failures[k]) != NULL));
+            is_needed = r->job_of[i] == job && rows[i].has[k];
         }
         changed->failures[k].stands_for = is_needed ? changed->failures[k].stands_for : 0;
     }
@@ -147,40 +132,6 @@ static double missed_per_year(struct counterparts row, const struct cs_weak_subj
         most = sum > most ? sum : most;
     }
     return most;
-}
-
-/* What the failure, with those that it stands for, costs the service a year. */
-static double downtime_per_year(const struct cs_weak_failure *failure, const char *service)
-{
-    for (size_t i = 0; i < failure->n_outages; i++) {
-        const struct cs_weak_outage *it = &failure->outages[i];
-        if (strcmp(it->service->id, service) == 0) {
-            return it->downtime_per_year * (double)cs_times_for(failure, it->service);
-        }
-    }
-    return 0.0;
-}
-
-/* What the failures that get worse add to the service's downtime a year. */
-static double added_per_year(const struct cs_weak_search *own, const struct cs_weak_search *changed,
-                             const struct cs_advice *advice, const char *service)
-{
-    double added = 0.0;
-    for (size_t k = 0; k < changed->count; k++) {
-        if (side_effect_of(advice, &changed->failures[k]) == NULL) {
-            continue;
-        }
-        const struct cs_operation *same = cs_same_fault(own->catalogue, changed->scenario->design,
-                                                        &changed->singles[k].failure->fault);
-        double more = downtime_per_year(&changed->failures[k], service);
-        for (size_t i = 0; i < own->count; i++) {
-            more -= &own->singles[i].failure->fault == same
-                        ? downtime_per_year(&own->failures[i], service)
-                        : 0.0;
-        }
-        added += more > 0.0 ? more : 0.0;
-    }
-    return added;
 }
 
 /* ---- Words ---- */
@@ -281,25 +232,6 @@ static const char *say_missed(struct cs_arena *arena, struct counterparts row)
                         : CS_FILLED(arena, language, CS_T_ADVICE_STILL_MISSED, {"list", list});
 }
 
-/* Adds what the side effects cost, so that it can be weighed against the row. */
-static void price_side_effects(const struct rerun *r, struct cs_advice *advice,
-                               const struct cs_weak_search *changed)
-{
-    if (advice->side_effects == NULL || advice->side_effects->count == 0) {
-        return;
-    }
-    const struct cs_weak_service *service = service_with(changed,
-                                                         advice->side_effects->list->service);
-    double added = service == NULL ? 0.0 : added_per_year(r->own, changed, advice, service->id);
-    if (added >= (double)CS_SECOND) {
-        struct cs_side_effects *priced = CS_COPY_ARRAY(r->arena, advice->side_effects, 1);
-        priced->text = CS_FILLED(
-            r->arena, cs_advice_language(), CS_T_ADVICE_WORSE_COSTS, {"effects", priced->text},
-            {"span", cs_say_roughly(r->arena, added)}, {"name", service->name});
-        advice->side_effects = priced;
-    }
-}
-
 static void describe(const struct rerun *r, struct cs_row_advice it, struct counterparts row)
 {
     const struct cs_weak_service *service = service_with(row.changed, it.advice->service);
@@ -325,7 +257,6 @@ static bool describe_rows(void *context, size_t job, const void *result)
     for (size_t i = 0; i < r->count; i++) {
         if (r->job_of[i] == job) {
             describe(r, r->list[i], rows[i]);
-            price_side_effects(r, r->list[i].advice, rows[i].changed);
         }
     }
     return true;

@@ -14,9 +14,8 @@ struct cs_row_advice {
 };
 
 /* Simulates the failures of each row with its change, in all runs and placements. Sets `worst` of
- * each recommendation, rewrites its `effect`, and adds the downtime a year to the text of its side
- * effects, in the arena. The rows are of `search`, for the design of `source`. False when the user
- * interrupted it: only some are then set. */
+ * each recommendation, and rewrites its `effect`, in the arena. The rows are of `search`, for the
+ * design of `source`. False when the user interrupted it: only some are then set. */
 CS_MUST_USE bool cs_worst_effects_find(struct cs_arena *arena, const struct cs_source *source,
                                        const struct cs_weak_search *search,
                                        const struct cs_row_advice *list, size_t count,

@@ -3,6 +3,7 @@
 #ifndef CS_STUDY_WEAK_POINTS_RESULT_H
 #define CS_STUDY_WEAK_POINTS_RESULT_H
 
+#include "campaign/sizing.h"
 #include "reports/language/outcome/story.h"
 #include "vocabulary/failure_types.h"
 
@@ -116,17 +117,23 @@ struct cs_weak_failure {
     bool missed; /* a target */
 };
 
-/* The verdict on a service, or on identical ones, after the single failures of one type. */
-struct cs_outage_verdict {
-    enum cs_failure_type type;
-    size_t n_failures; /* of the type; 0: the design has none, so nothing is tested */
-    /* The worst outage, and its failure; NULL: none interrupts the service. */
-    const struct cs_weak_outage *outage;
+/* How a design stands with a limit after the single failures of one type, or after all. */
+struct cs_single_standing {
+    enum cs_target_result result; /* NONE: the design has no such failure, or no limit for it */
+    enum cs_failure_type type;    /* of the worst failure */
+    cs_time limit;                /* 0: none applies */
+    const char *worst;            /* the title of the worst failure; NULL: none has an effect */
+    cs_time value;                /* its longest outage, or its loss of data */
+    bool lasts;                   /* that outage lasts until somebody acts; all data is lost */
+    enum cs_recovery recovery;    /* of that outage */
+    cs_time at_most;    /* of one that meets the limit: the longest, with its repair if it lasts */
+    bool is_narrow;     /* the limit for outages is met, but a rare run may miss it */
+    bool is_always_out; /* also without a failure */
+    size_t n_failures, n_missed_by;
+    double misses; /* a year, on the worst server, after the failures that have a rate */
+    /* The worst in the table, as long as that exists; NULL: no failure interrupts the service. */
     const struct cs_weak_failure *failure;
-    cs_time limit;          /* 0: none applies */
-    size_t n_missed;        /* failures that miss it */
-    double missed_per_year; /* on the worst server, by the failures that have a rate */
-    bool is_always_out;     /* also without a failure, so the rest says nothing */
+    const struct cs_weak_outage *outage;
 };
 
 /* The cameras of some recording servers; all 0 unless the design counts them. */
@@ -147,7 +154,7 @@ struct cs_weak_subject {
     bool is_asked;  /* a target; without any: recording, log-in, or a role */
     bool has_limit; /* for outages after failures */
     /* Of one that is asked, in a result. That for planned maintenance stays empty. */
-    struct cs_outage_verdict verdicts[CS_AFTER_TYPES];
+    struct cs_single_standing verdicts[CS_AFTER_TYPES];
 };
 
 /* What the single failures of a row do to one subject. */
@@ -226,10 +233,11 @@ struct cs_weak_loss {
     const char *name;         /* of the subject */
     const char *failure;      /* its title */
     cs_time limit, most;      /* microseconds of work; CS_TIME_MAX: all data */
-    const char *worst_server; /* "Recording on REC1", of footage */
+    const char *worst_server; /* "Recording on REC1", of unstored data */
     const char *after;        /* "server failure", if the limit is only for such; else NULL */
-    bool is_footage,
-        lasts;           /* `lasts`: it is lost until somebody acts; `most` is then CS_TIME_MAX */
+    const char *unstored; /* "footage", which an outage keeps from being stored; NULL: a database */
+    bool is_missed;
+    bool lasts;          /* it is lost until somebody acts; `most` is then CS_TIME_MAX */
     const char *premise; /* a sentence: what a met target assumes about the backups; may be NULL */
 };
 
@@ -260,7 +268,7 @@ struct cs_weak_points {
     bool is_partial;            /* interrupted: pairs are missing */
     bool is_single_only;        /* no pair was asked for: not partial, and two lists are empty */
     size_t n_targets, n_missed; /* services with an outage target; single failures that miss one */
-    const struct cs_weak_loss *losses; /* the targets for the data of databases */
+    const struct cs_weak_loss *losses; /* the targets for data loss */
     size_t n_losses;
     const char *const *unchecked; /* the other targets, as noun phrases */
     size_t n_unchecked;

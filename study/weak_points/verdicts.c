@@ -1,211 +1,114 @@
-/* Judges services against the single failures of one type. */
-#include "models/design/protection.h"
+/* Selects the verdicts that single failures decide, and names the limits that they don't. */
+#include <string.h>
+
 #include "reports/language/language.h"
-#include "study/evaluation/failures/unstored.h"
-#include "study/faults/losses.h"
+#include "study/evaluation/standings.h"
 #include "study/weak_points/search.h"
 
-bool cs_is_worse_case(const struct cs_weak_outage *a, const struct cs_weak_outage *b)
+static void judge_outages(const struct cs_weak_search *search, const struct cs_subject *asked,
+                          struct cs_weak_subject *subject)
 {
-    if (!a->missed && !b->missed && a->at_most != b->at_most) {
-        return a->at_most > b->at_most;
+    for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
+        subject->verdicts[type] = cs_stand_after(
+            search->arena, search, asked, type,
+            asked->target == NULL ? 0 : cs_outage_limit(asked->target, type));
     }
-    return a->missed != b->missed                               ? a->missed
-           : a->lasts && b->lasts && a->recovery != b->recovery ? a->recovery > b->recovery
-                                                                : cs_is_worse_alone(a, b);
 }
-
-static void judge(const struct cs_weak_search *search, const struct cs_weak_failure *failure,
-                  const bool *is_judged, struct cs_outage_verdict *verdict)
-{
-    bool missed = false;
-    for (size_t i = 0; i < failure->n_outages; i++) {
-        const struct cs_weak_outage *outage = &failure->outages[i];
-        if (!is_judged[outage->service - search->services]) {
-            continue;
-        }
-        if (verdict->outage == NULL || cs_is_worse_case(outage, verdict->outage)) {
-            verdict->outage = outage;
-            verdict->failure = failure;
-        }
-        missed = missed || outage->missed;
-    }
-    verdict->n_failures += failure->stands_for;
-    verdict->n_missed += missed ? failure->stands_for : 0;
-}
-
-double cs_missed_per_year(const struct cs_weak_failure *failure,
-                          const struct cs_weak_service *service)
-{
-    for (size_t i = 0; !failure->planned && i < failure->n_outages; i++) {
-        if (failure->outages[i].service == service) {
-            return failure->per_year * (double)cs_times_for(failure, service) *
-                   failure->outages[i].missed_share;
-        }
-    }
-    return 0.0;
-}
-
-static double missed_after(const struct cs_weak_search *search,
-                           const struct cs_weak_service *service, enum cs_failure_type type)
-{
-    double sum = 0.0;
-    for (size_t i = 0; i < search->count; i++) {
-        const struct cs_weak_failure *failure = &search->failures[i];
-        sum += failure->after == type ? cs_missed_per_year(failure, service) : 0.0;
-    }
-    return sum;
-}
-
-const struct cs_weak_service *cs_most_missed(const struct cs_weak_search *search,
-                                             const char *const *services, size_t count,
-                                             enum cs_failure_type type)
-{
-    const struct cs_weak_service *worst = NULL;
-    double most = 0.0;
-    for (size_t s = 0; s < search->n_services; s++) {
-        const struct cs_weak_service *service = &search->services[s];
-        double missed = cs_is_one_of(service->id, services, count)
-                            ? missed_after(search, service, type)
-                            : 0.0;
-        worst = missed > most ? service : worst;
-        most = missed > most ? missed : most;
-    }
-    return worst;
-}
-
-struct cs_outage_verdict cs_weak_verdict(const struct cs_weak_search *search,
-                                         const char *const *services, size_t count,
-                                         enum cs_failure_type type)
-{
-    CS_ASSERT(type != CS_AFTER_MAINTENANCE);
-    struct cs_outage_verdict verdict = {.type = type};
-    bool *is_judged = CS_NEW_ARRAY(search->arena, bool, search->n_services + 1);
-    for (size_t s = 0; s < search->n_services; s++) {
-        const struct cs_weak_service *service = &search->services[s];
-        is_judged[s] = cs_is_one_of(service->id, services, count);
-        if (is_judged[s]) {
-            verdict.limit = service->limits[type];
-            verdict.is_always_out = verdict.is_always_out || service->is_always_out;
-        }
-    }
-    for (size_t i = 0; i < search->count; i++) {
-        const struct cs_weak_failure *failure = &search->failures[i];
-        if (failure->after == type && cs_can_be_second(failure)) {
-            judge(search, failure, is_judged, &verdict);
-        }
-    }
-    verdict.missed_per_year = missed_after(search, cs_most_missed(search, services, count, type),
-                                           type);
-    return verdict;
-}
-
-/* ---- Of a result ---- */
 
 /* Whether the limit that was given for `given` applies to any failure of the design. */
-static bool is_tested(const struct cs_weak_subject *subject, const struct cs_service_target *target,
+static bool is_tested(const struct cs_weak_search *search, const struct cs_subject *asked,
                       enum cs_failure_type given)
 {
+    size_t place = 0;
+    while (strcmp(search->asked.list[place].id, asked->id) != 0) {
+        place++;
+    }
     bool any = false;
     for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
-        any = any || (subject->verdicts[type].n_failures > 0 && subject->verdicts[type].limit > 0 &&
-                      cs_outage_limit_type(target, type) == given);
+        any = any || (search->subjects[place].verdicts[type].result != CS_TARGET_NONE &&
+                      cs_outage_limit_type(asked->target, type) == given);
     }
     return any;
 }
 
-static const char *premise_of(const struct cs_design *design,
-                              const struct cs_service_target *target)
+static struct cs_weak_loss loss_of(const struct cs_weak_search *search,
+                                   const struct cs_goals *goals, size_t g,
+                                   const struct cs_goal_standing *standing)
 {
-    const char *const *texts = cs_languages[0]->texts;
-    if (cs_has_unplaced_backups(design, target)) {
-        return texts[CS_T_WEAK_LOSS_NO_PLACE];
-    }
-    return cs_count_domains(design, CS_DOMAIN_SITE) == 0 ? texts[CS_T_WEAK_LOSS_NO_SITE] : NULL;
+    const struct cs_goal *goal = &goals->list[g];
+    const struct cs_subject *subject = &goals->subjects[goal->subject];
+    const struct cs_single_standing *it = &standing->all;
+    const bool is_missed = it->result == CS_TARGET_MISSED;
+    const unsigned types = goal->unstored == NULL ? 0 : subject->target->loss_after;
+    return (struct cs_weak_loss){
+        .name = subject->name,
+        .failure = it->worst,
+        .limit = goal->allowed,
+        .most = !it->lasts  ? it->value
+                : is_missed ? CS_TIME_MAX
+                            : it->at_most,
+        .worst_server = it->outage == NULL ? subject->name : it->outage->service->name,
+        .after = types == 0 ? NULL : cs_failure_types_title(search->arena, types),
+        .unstored = goal->unstored,
+        .is_missed = is_missed,
+        .lasts = it->lasts && is_missed,
+        .premise = cs_backup_premise(goals, g, search->scenario->design, standing)};
 }
 
-/* Fills `loss` with the worst failure, and of equal ones the most frequent. Returns whether that
- * decides the target: unknown backups and outages in which nothing is stored may still miss it. */
-static bool judge_loss(const struct cs_weak_search *search, const struct cs_service_target *target,
-                       struct cs_weak_loss *loss)
+/* The goal as a noun phrase, if no single failure decides it; else NULL. */
+static const char *say_unchecked(const struct cs_weak_search *search, const struct cs_goals *goals,
+                                 size_t g, enum cs_target_result result)
 {
-    const struct cs_design *design = search->scenario->design;
-    const struct cs_failure_losses all = cs_failure_losses_of(search->arena, search->catalogue,
-                                                              target);
-    bool is_open = target->unstored != NULL || all.is_unknown;
-    if (all.count > 0 && all.list->most > 0) {
-        loss->most = all.list->most;
-        loss->failure = all.list->failure->title;
-    }
-    loss->premise = loss->most > loss->limit ? NULL : premise_of(design, target);
-    return loss->most > loss->limit || (loss->most > 0 && !is_open);
-}
-
-/* Adds the subject's limits that no single failure tests; returns whether one tests any. */
-static bool list_unchecked(struct cs_arena *arena, const struct cs_weak_subject *subject,
-                           const struct cs_service_target *target, bool is_loss_judged,
-                           bool is_loss_due, const char **list, struct cs_weak_points *points)
-{
-    size_t *count = &points->n_unchecked;
-    static const enum cs_fixed_text texts[] = {CS_T_FINDING_AVAILABILITY, CS_T_FINDING_DATA_LOSS,
-                                               CS_T_FINDING_MAINTENANCE};
-    const int64_t limits[] = {target->availability, is_loss_judged ? 0 : target->data_loss,
-                              target->after[CS_AFTER_MAINTENANCE]};
-    bool any = is_tested(subject, target, CS_AFTER_OTHER);
-    for (size_t k = 0; k < CS_LEN(limits); k++) {
-        if (limits[k] > 0) {
-            list[(*count)++] = CS_FILLED(arena, cs_languages[0], texts[k], {"name", subject->name});
-            if (texts[k] == CS_T_FINDING_DATA_LOSS && is_loss_due) {
-                points->untested[points->n_untested++] = list[*count - 1];
-            }
-        }
-    }
-    for (enum cs_failure_type type = CS_AFTER_OTHER + 1; type < CS_AFTER_MAINTENANCE; type++) {
-        if (is_tested(subject, target, type)) {
-            any = true;
-        } else if (target->after[type] > 0) {
-            list[(*count)++] = CS_FILLED(arena, cs_languages[0], CS_T_FINDING_NO_SUCH_FAILURE,
-                                         {"name", subject->name},
-                                         {"type", cs_failure_types[type].title});
-            points->untested[points->n_untested++] = list[*count - 1];
-        }
-    }
-    return any;
+    static const enum cs_fixed_text texts[] = {[CS_TEST_YEARS] = CS_T_FINDING_AVAILABILITY,
+                                               [CS_TEST_FAILURES] = CS_T_FINDING_NO_SUCH_FAILURE,
+                                               [CS_TEST_MAINTENANCE] = CS_T_FINDING_MAINTENANCE,
+                                               [CS_TEST_UNSTORED] = CS_T_FINDING_DATA_LOSS,
+                                               [CS_TEST_BACKUPS] = CS_T_FINDING_DATA_LOSS};
+    const struct cs_goal *goal = &goals->list[g];
+    const struct cs_subject *subject = &goals->subjects[goal->subject];
+    const bool is_decided = goals->tests[g] == CS_TEST_FAILURES
+                                ? goal->given == CS_AFTER_OTHER ||
+                                      is_tested(search, subject, goal->given)
+                                : result == CS_TARGET_MET || result == CS_TARGET_MISSED;
+    const char *type = cs_failure_types[goal->given].title;
+    return is_decided ? NULL
+                      : CS_FILLED(search->arena, cs_languages[0], texts[goals->tests[g]],
+                                  {"name", subject->name}, {"type", type == NULL ? "" : type});
 }
 
 void cs_verdicts_find(const struct cs_weak_search *search, struct cs_weak_points *points)
 {
-    enum { OTHER_LIMITS = 2 }; /* availability and data loss */
-    size_t room = (CS_AFTER_TYPES + OTHER_LIMITS) * search->asked.count + search->asked.n_untested;
-    const char **unchecked = CS_NEW_ARRAY(search->arena, const char *, room + 1);
-    points->untested = CS_NEW_ARRAY(search->arena, const char *, room + 1);
-    struct cs_weak_loss *losses = CS_NEW_ARRAY(search->arena, struct cs_weak_loss,
-                                               search->asked.count + 1);
-    const struct cs_weak_search *footage = cs_footage_search(search->arena, search->scenario);
+    struct cs_arena *arena = search->arena;
+    const struct cs_goals goals = cs_goals_of(arena, search->scenario);
+    const struct cs_judged judged = cs_judged_new(arena, &goals);
+    const size_t room = goals.count + search->asked.n_untested + 1;
+    const char **unchecked = CS_NEW_ARRAY(arena, const char *, room);
+    struct cs_weak_loss *losses = CS_NEW_ARRAY(arena, struct cs_weak_loss, room);
+    points->untested = CS_NEW_ARRAY(arena, const char *, room);
     for (size_t i = 0; i < search->asked.count; i++) {
-        const struct cs_subject *asked = &search->asked.list[i];
-        struct cs_weak_subject *subject = &search->subjects[i];
+        judge_outages(search, &search->asked.list[i], &search->subjects[i]);
+        bool any = false;
+        size_t missed = 0; /* more than the table's if the service never works */
         for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
-            subject->verdicts[type] = cs_weak_verdict(search, asked->services, asked->n_services,
-                                                      type);
+            const struct cs_single_standing *it = &search->subjects[i].verdicts[type];
+            any = any || it->result != CS_TARGET_NONE;
+            missed += it->result == CS_TARGET_MISSED ? it->n_missed_by : 0;
         }
-        if (asked->target == NULL) {
-            continue;
-        }
-        struct cs_weak_loss loss = {.name = subject->name, .limit = asked->target->data_loss};
-        bool is_footage = loss.limit > 0 && cs_recorder_of_service(search->scenario->design,
-                                                                   asked->target->subject) != NULL;
-        bool is_loss_judged = is_footage ? cs_judge_footage(footage, asked, &loss)
-                                         : judge_loss(search, asked->target, &loss);
-        if (asked->target->loss_after != 0) {
-            loss.after = cs_failure_types_title(search->arena, asked->target->loss_after);
-        }
-        if (is_loss_judged) {
-            losses[points->n_losses++] = loss;
-        }
-        if (list_unchecked(search->arena, subject, asked->target, is_loss_judged,
-                           is_footage || asked->target->unstored == NULL, unchecked, points)) {
-            points->n_targets += asked->n_services;
+        points->n_missed = missed > points->n_missed ? missed : points->n_missed;
+        points->n_targets += any ? search->asked.list[i].n_services : 0;
+    }
+    const struct cs_single_trial trial = {search->scenario, NULL, false, &cs_serial_workers};
+    const bool is_whole = cs_stand_in_failures(arena, &goals, trial, judged);
+    CS_ASSERT(is_whole);
+    for (size_t g = 0; g < goals.count; g++) {
+        const char *open = say_unchecked(search, &goals, g, judged.standings[g].result);
+        if (open == NULL && goals.list[g].kind == CS_GOAL_DATA_LOSS) {
+            losses[points->n_losses++] = loss_of(search, &goals, g, &judged.standings[g]);
+        } else if (open != NULL) {
+            unchecked[points->n_unchecked++] = open;
+            points->untested[points->n_untested] = open;
+            points->n_untested += goals.tests[g] != CS_TEST_YEARS &&
+                                  goals.tests[g] != CS_TEST_MAINTENANCE;
         }
     }
     for (size_t i = 0; i < search->asked.n_untested; i++) {

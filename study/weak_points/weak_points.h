@@ -22,26 +22,6 @@ struct cs_weak_search *cs_weak_search_some(struct cs_arena *arena,
                                            const struct cs_scenario *scenario,
                                            const struct cs_workers *workers, unsigned types);
 
-/* Whether a verdict names `a` rather than `b`, of two outages after single failures. */
-bool cs_is_worse_case(const struct cs_weak_outage *a, const struct cs_weak_outage *b);
-
-/* The verdict on `count` services, such as "client/Log in" or identical recording servers, after
- * the failures of a type other than planned maintenance. It refers to the search, and uses its
- * arena. */
-struct cs_outage_verdict cs_weak_verdict(const struct cs_weak_search *search,
-                                         const char *const *services, size_t count,
-                                         enum cs_failure_type type);
-
-/* How often a year the failure, with those that it stands for, makes the service miss its limit. */
-double cs_missed_per_year(const struct cs_weak_failure *failure,
-                          const struct cs_weak_service *service);
-
-/* The one of `count` services whose limit the failures of a type exceed most often: a frequency is
- * that of one server, like the downtime. NULL: none is known to be exceeded. */
-const struct cs_weak_service *cs_most_missed(const struct cs_weak_search *search,
-                                             const char *const *services, size_t count,
-                                             enum cs_failure_type type);
-
 /* Simulates the pairs of shard `shard` (from 0) of `shards`. False when the user interrupted it:
  * the search then has those that were complete. */
 bool cs_weak_search_pairs(struct cs_weak_search *search, size_t shard, size_t shards,

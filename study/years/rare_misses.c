@@ -1,23 +1,32 @@
 /* Judges the limits that a campaign rarely exceeds by the single failures of weak-points. */
 #include "study/years/rare_misses.h"
 
+#include <math.h>
+
 #include "campaign/measure.h"
+#include "campaign/verdicts.h"
 #include "study/evaluation/failures/classes.h"
 #include "study/evaluation/failures/table.h"
+#include "study/evaluation/standings.h"
 
 /* Assumed: overlapping failures hit a service less often than once in 50 years. */
 #define RARE_PER_YEAR 0.02
+#define FEW_TIMES     50.0 /* fewer outages don't tell their frequency within a quarter */
+
+static double exceeded(const struct cs_sizing_service *service, int type)
+{
+    return cs_exceeded(service, (enum cs_sizing_target_kind)(CS_SIZING_OUTAGES + type));
+}
 
 /* Bits of the types that the limits were given for. */
-static unsigned rarely_exceeded(const struct cs_sizing_service *service)
+static unsigned rarely_exceeded(const struct cs_sizing *sizing,
+                                const struct cs_sizing_service *service)
 {
-    const struct cs_sizing_target *target = &service->target;
     unsigned limits = 0;
     for (int type = 0; type < CS_AFTER_MAINTENANCE; type++) {
-        double share = target->is_split         ? target->longer_after[type]
-                       : type == CS_AFTER_OTHER ? target->longer
-                                                : 0.0;
-        limits |= share > 0.0 && share * service->outages.value < RARE_PER_YEAR ? 1U << type : 0;
+        const double often = exceeded(service, type);
+        limits |= often > 0.0 && often < fmax(RARE_PER_YEAR, FEW_TIMES / sizing->years) ? 1U << type
+                                                                                        : 0;
     }
     return limits;
 }
@@ -40,10 +49,21 @@ static const char *member_of(const struct cs_sizing *sizing,
                                   : service->subject;
 }
 
-/* Of the limits that are rarely exceeded, those that no single failure exceeds on any server. */
-static unsigned met_alone(const struct cs_weak_search *search,
-                          const struct cs_class_member *classes, const struct cs_sizing *sizing,
-                          const struct cs_sizing_service *service)
+/* Replaces a frequency by that of the single failures, unless chance can't explain the difference:
+ * three standard deviations. */
+static void set_frequency(const struct cs_sizing *sizing, struct cs_sizing_service *service,
+                          int type, double alone)
+{
+    struct cs_sizing_target *target = &service->target;
+    const double more = alone - exceeded(service, type);
+    if (alone > 0.0 && more * more <= 9.0 * alone / sizing->years) {
+        target->longer += more / service->outages.value;
+        target->longer_after[type] += target->is_split ? more / service->outages.value : 0.0;
+    }
+}
+
+static void explain(const struct cs_weak_search *search, const struct cs_class_member *classes,
+                    const struct cs_sizing *sizing, struct cs_sizing_service *service)
 {
     const struct cs_design *design = search->scenario->design;
     const struct cs_service_target *target = cs_target_of(design, member_of(sizing, service, 0));
@@ -53,16 +73,23 @@ static unsigned met_alone(const struct cs_weak_search *search,
         ids[i] = member_of(sizing, service, i);
         ids[count + i] = cs_simulated_service(search->arena, design, classes, ids[i]);
     }
-    unsigned limits = rarely_exceeded(service);
-    unsigned types = types_of(target, limits);
-    for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
-        if ((types >> type & 1) != 0) {
-            const struct cs_outage_verdict verdict = cs_weak_verdict(search, ids, 2 * count, type);
-            bool is_missed = verdict.n_missed > 0 || verdict.is_always_out;
-            limits &= ~((unsigned)is_missed << cs_outage_limit_type(target, type));
+    const struct cs_subject subject = {.id = ids[0], .services = ids, .n_services = 2 * count};
+    const unsigned limits = rarely_exceeded(sizing, service);
+    for (int given = 0; given < CS_AFTER_MAINTENANCE; given++) {
+        const unsigned types = types_of(target, limits & 1U << given);
+        bool is_met = types != 0 && exceeded(service, given) < RARE_PER_YEAR;
+        double misses = 0.0;
+        for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
+            if ((types >> type & 1) != 0) {
+                const struct cs_single_standing it = cs_stand_after(
+                    search->arena, search, &subject, type, cs_outage_limit(target, type));
+                is_met = is_met && it.result != CS_TARGET_MISSED;
+                misses += it.misses;
+            }
         }
+        service->target.met_alone |= (unsigned)is_met << given;
+        set_frequency(sizing, service, given, misses);
     }
-    return limits;
 }
 
 bool cs_rare_misses_explain(const struct cs_source *source, const struct cs_years *years,
@@ -72,7 +99,7 @@ bool cs_rare_misses_explain(const struct cs_source *source, const struct cs_year
     unsigned types = 0;
     for (size_t i = 0; i < count; i++) {
         const struct cs_sizing_service *service = &sizing->services[i];
-        unsigned limits = rarely_exceeded(service);
+        unsigned limits = rarely_exceeded(sizing, service);
         if (limits != 0) {
             types |= types_of(cs_target_of(years->scenario->design, member_of(sizing, service, 0)),
                               limits);
@@ -91,8 +118,8 @@ bool cs_rare_misses_explain(const struct cs_source *source, const struct cs_year
     const struct cs_class_member *classes = cs_classes_of(arena, scenario.design);
     for (size_t i = 0; search != NULL && i < count; i++) {
         struct cs_sizing_service *service = &sizing->services[i];
-        if (rarely_exceeded(service) != 0) {
-            service->target.met_alone = met_alone(search, classes, sizing, service);
+        if (rarely_exceeded(sizing, service) != 0) {
+            explain(search, classes, sizing, service);
         }
     }
     cs_arena_free(arena);

@@ -6,9 +6,9 @@
 #include "scenarios/reader/source.h"
 #include "study/years/years.h"
 
-/* Simulates the single failures for each outage limit that the campaign rarely exceeds, and sets
- * `met_alone` of the targets in `sizing`, the result of `years`. False when the user interrupted
- * it. */
+/* Simulates the single failures for each outage limit that the campaign rarely exceeds. In
+ * `sizing`, the result of `years`, it sets `met_alone`, and the frequency that `weak-points` has.
+ * False when the user interrupted it. */
 CS_MUST_USE bool cs_rare_misses_explain(const struct cs_source *source,
                                         const struct cs_years *years, struct cs_sizing *sizing);
 

@@ -23,6 +23,7 @@ Test(targets, what_is_sure_is_told_from_what_is_not)
     for (size_t i = 0; i < CS_LEN(rows); i++) {
         struct cs_sizing_service service = {
             .availability = {rows[i].value, rows[i].low, rows[i].high, true},
+            .downtime_us = {DOWN(rows[i].value), DOWN(rows[i].high), DOWN(rows[i].low), true},
             .target = {.availability = 0.9990}};
         struct cs_sizing sizing = {.years = 1000, .services = &service, .n_services = 1};
         if (rows[i].most > 0) {
@@ -39,8 +40,10 @@ Test(targets, what_is_sure_is_told_from_what_is_not)
 /* Half as wide an interval takes four times as many years. */
 Test(targets, the_interval_says_how_many_years_are_missing)
 {
-    struct cs_sizing_service service = {.availability = {0.9991, 0.9989, 0.9993, true},
-                                        .target = {.availability = 0.9990}};
+    struct cs_sizing_service service = {
+        .availability = {0.9991, 0.9989, 0.9993, true},
+        .downtime_us = {DOWN(0.9991), DOWN(0.9993), DOWN(0.9989), true},
+        .target = {.availability = 0.9990}};
     struct cs_sizing sizing = {.years = 1000, .services = &service, .n_services = 1};
     cs_targets_judge(&sizing);
     cr_expect_float_eq(service.target.years, 3000, 1, "%g", service.target.years);

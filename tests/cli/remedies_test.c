@@ -314,12 +314,19 @@ Test(remedies, weak_points_simulate_clustered_sql_server_on_the_node_that_runs_i
            "[\"sql-cluster\",true,false,null]\n");
 }
 
-Test(remedies, a_new_datastore_has_two_controllers_and_its_failures_are_priced)
+Test(remedies, a_new_datastore_has_two_controllers)
 {
-    expect(INIT
-           "--nodes SERVER --hosts 2 >o; @ weak-points d.json --single-only --json | "
-           "jq -r '[.findings[].recommendations[]? | select(.id == \"hypervisor-ha\")][0] | "
-           "(.changes[] | select(startswith(\"Storage\"))), "
-           "(.sideEffects.text | test(\"added downtime of log-in is [12]?[0-9] min a year\"))'",
-           "Storage={\"Name\":\"Datastore\",\"Controllers\":[\"A\",\"B\"]}\ntrue\n");
+    expect(INIT "--nodes SERVER --hosts 2 >o; @ weak-points d.json --single-only --json | "
+                "jq -r '[.findings[].recommendations[]? | select(.id == \"hypervisor-ha\")][0] | "
+                ".changes[] | select(startswith(\"Storage\"))'",
+           "Storage={\"Name\":\"Datastore\",\"Controllers\":[\"A\",\"B\"]}\n");
+}
+
+Test(remedies, a_change_says_if_it_adds_downtime_or_helps_only_some_servers)
+{
+    expect(
+        INIT "--rooms 2 --witness-in A --recording-servers 4 --standby-pool 2 >o; @ run d.json "
+             "--runs 3 --fault 'PowerLoss Room A' --target 'Recording=room 10m' --width 900 | "
+             "sed -n 's/about [23]. min/about N min/; s/^Recommendation.*targets. //p'",
+        "One other server stays down. Over a year, it adds about N min of downtime for log-in.\n");
 }

@@ -13,13 +13,4 @@ const struct cs_scenario *cs_with_loss_as_outage(struct cs_arena *arena,
  * the gap. `type` is that of the failure. */
 void cs_deduct_edge_storage(struct cs_weak_outage *outage, enum cs_failure_type type);
 
-/* Simulates the single failures that the scenario's limits for footage apply to. NULL: it has none.
- */
-const struct cs_weak_search *cs_footage_search(struct cs_arena *arena,
-                                               const struct cs_scenario *scenario);
-
-/* Fills `loss` with the worst failure of that search. False: none tests the subject's limit. */
-bool cs_judge_footage(const struct cs_weak_search *search, const struct cs_subject *subject,
-                      struct cs_weak_loss *loss);
-
 #endif

@@ -1,0 +1,188 @@
+/* Judges the targets of a campaign. */
+#include "campaign/verdicts.h"
+
+#include "campaign/campaign.h"
+
+const char *const cs_target_words[CS_TARGET_RESULTS] = {[CS_TARGET_MET] = "met",
+                                                        [CS_TARGET_MISSED] = "missed",
+                                                        [CS_TARGET_UNDECIDED] = "undecided",
+                                                        [CS_TARGET_UNCERTAIN] = "uncertain"};
+
+enum cs_target_result cs_result_of_downtime(struct cs_estimate downtime, double allowed)
+{
+    return !downtime.known            ? CS_TARGET_UNDECIDED
+           : downtime.high <= allowed ? CS_TARGET_MET
+           : downtime.low > allowed   ? CS_TARGET_MISSED
+                                      : CS_TARGET_UNDECIDED;
+}
+
+/* So many more years narrow the interval, which shrinks with their root, until it excludes the
+ * target; 0: too many, or nobody can tell. */
+static double years_missing(const struct cs_sizing *sizing, const struct cs_estimate *availability,
+                            double target)
+{
+    const double most = 1e9;
+    double apart = availability->value - target;
+    double width = apart > 0.0 ? availability->value - availability->low
+                               : availability->high - availability->value;
+    double times = width * width / (apart * apart + 1e-300);
+    double years = sizing->years * (times - 1.0);
+    return availability->known && years > 0.0 && years < most ? years : 0.0;
+}
+
+void cs_targets_judge(struct cs_sizing *sizing)
+{
+    for (size_t i = 0; i < sizing->n_services + sizing->n_pools; i++) {
+        const struct cs_estimate *found = &sizing->services[i].availability;
+        struct cs_sizing_target *target = &sizing->services[i].target;
+        if (target->availability <= 0.0) {
+            continue;
+        }
+        if (target->is_quiet && sizing->services[i].seen == 0) {
+            target->result = CS_TARGET_UNDECIDED;
+            continue;
+        }
+        const double allowed = cs_allowed_downtime(&sizing->services[i]);
+        target->result = cs_result_of_downtime(sizing->services[i].downtime_us, allowed);
+        if (target->result != CS_TARGET_UNDECIDED && target->doubt_high_us > allowed &&
+            target->doubt_low_us <= allowed) {
+            target->result = CS_TARGET_UNCERTAIN;
+        }
+        target->years = target->result == CS_TARGET_UNDECIDED
+                            ? years_missing(sizing, found, target->availability)
+                            : 0.0;
+    }
+}
+
+enum cs_failure_type cs_type_of_kind(enum cs_sizing_target_kind kind)
+{
+    return kind > CS_SIZING_OUTAGES && kind < CS_SIZING_DATA_LOSS
+               ? (enum cs_failure_type)(kind - CS_SIZING_OUTAGES)
+               : CS_AFTER_OTHER;
+}
+
+cs_time cs_limit_of(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
+{
+    const struct cs_sizing_target *target = &service->target;
+    return kind == CS_SIZING_DATA_LOSS ? target->data_us
+           : kind > CS_SIZING_OUTAGES  ? target->after_us[cs_type_of_kind(kind)]
+                                       : target->longest_us;
+}
+
+double cs_longer_share(const struct cs_sizing_service *service)
+{
+    const struct cs_sizing_target *target = &service->target;
+    return target->is_split ? target->longer_after[CS_AFTER_OTHER] : target->longer;
+}
+
+double cs_exceeded(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
+{
+    const struct cs_sizing_target *target = &service->target;
+    return kind == CS_SIZING_DATA_LOSS
+               ? target->losses
+               : service->outages.value * (kind > CS_SIZING_OUTAGES
+                                               ? target->longer_after[cs_type_of_kind(kind)]
+                                               : cs_longer_share(service));
+}
+
+bool cs_is_untested(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
+{
+    const struct cs_sizing_target *target = &service->target;
+    if (kind == CS_SIZING_DATA_LOSS) {
+        return (target->is_loss_untested || target->are_backups_unknown) && !(target->losses > 0);
+    }
+    return (target->is_quiet && service->seen == 0) ||
+           (kind >= CS_SIZING_OUTAGES && (target->untested >> cs_type_of_kind(kind) & 1) != 0);
+}
+
+static double excess_of(const struct cs_sizing_service *service, enum cs_sizing_target_kind kind)
+{
+    return kind == CS_SIZING_AVAILABILITY ? service->downtime_us.value : cs_exceeded(service, kind);
+}
+
+const struct cs_sizing_service *cs_judged(const struct cs_sizing_service *service,
+                                          enum cs_sizing_target_kind kind)
+{
+    const struct cs_sizing_service *worst = service;
+    enum cs_sizing_standing lowest = CS_STANDING_NONE;
+    for (size_t i = 1; service != NULL && i <= service->n_classes; i++) {
+        const struct cs_sizing_service *class = &service->whole[i];
+        enum cs_sizing_standing standing = class->is_singled_out ? CS_STANDING_NONE
+                                                                 : cs_target_standing(class, kind);
+        if (standing > lowest || (standing == lowest && standing != CS_STANDING_NONE &&
+                                  excess_of(class, kind) > excess_of(worst, kind))) {
+            worst = class;
+            lowest = standing;
+        }
+    }
+    return worst;
+}
+
+enum cs_target_result cs_result_of_target(const struct cs_sizing_service *service,
+                                          enum cs_sizing_target_kind kind)
+{
+    const struct cs_sizing_target *target = &service->target;
+    if (kind == CS_SIZING_AVAILABILITY) {
+        return target->result;
+    }
+    enum cs_failure_type type = cs_type_of_kind(kind);
+    bool has = kind == CS_SIZING_DATA_LOSS ? target->data_us > 0
+               : target->is_split          ? (target->limits >> type & 1) != 0
+                                           : kind == CS_SIZING_OUTAGES && target->limits_outages;
+    double exceeded = kind == CS_SIZING_DATA_LOSS ? target->losses
+                      : target->is_split          ? target->longer_after[type]
+                                                  : target->longer;
+    return !has                                                           ? CS_TARGET_NONE
+           : exceeded > 0                                                 ? CS_TARGET_MISSED
+           : service->downtime_us.known && !cs_is_untested(service, kind) ? CS_TARGET_MET
+                                                                          : CS_TARGET_UNDECIDED;
+}
+
+enum cs_target_result cs_result_of_outages(const struct cs_sizing_service *service)
+{
+    const struct cs_sizing_target *target = &service->target;
+    return !target->limits_outages ? CS_TARGET_NONE
+           : target->longer > 0    ? CS_TARGET_MISSED
+           : service->downtime_us.known && target->untested == 0 &&
+                   !cs_is_untested(service, CS_SIZING_OUTAGES)
+               ? CS_TARGET_MET
+               : CS_TARGET_UNDECIDED;
+}
+
+double cs_allowed_downtime(const struct cs_sizing_service *service)
+{
+    return (1 - service->target.availability) * (double)CS_YEAR;
+}
+
+enum cs_sizing_standing cs_target_standing(const struct cs_sizing_service *service,
+                                           enum cs_sizing_target_kind kind)
+{
+    service = cs_judged(service, kind);
+    switch (service == NULL ? CS_TARGET_NONE : cs_result_of_target(service, kind)) {
+    case CS_TARGET_MET:
+        return CS_STANDING_MET;
+    case CS_TARGET_MISSED:
+        return CS_STANDING_MISSED;
+    case CS_TARGET_UNDECIDED:
+        return CS_STANDING_UNDECIDED;
+    case CS_TARGET_UNCERTAIN:
+        return service->downtime_us.value > cs_allowed_downtime(service)
+                   ? CS_STANDING_MISSED
+                   : CS_STANDING_MET_UNCERTAIN;
+    case CS_TARGET_NONE:
+    case CS_TARGET_RESULTS:
+        break;
+    }
+    return CS_STANDING_NONE;
+}
+
+enum cs_sizing_standing cs_worst_standing(const struct cs_sizing_service *service)
+{
+    enum cs_sizing_standing worst = CS_STANDING_NONE;
+    for (int kind = 0; kind < CS_SIZING_TARGET_KINDS; kind++) {
+        enum cs_sizing_standing standing = cs_target_standing(service,
+                                                              (enum cs_sizing_target_kind)kind);
+        worst = standing > worst ? standing : worst;
+    }
+    return worst;
+}
