@@ -444,11 +444,23 @@ static bool stops_recorders(const struct cs_design *design)
            design->xprotect.props[CS_P_SHUTDOWN_ON_STORAGE_FAILURE].value != 0;
 }
 
+/* Its subjects are then the usual ones: log-in and recording, or the roles. */
+static const struct cs_scenario *without_targets(struct cs_arena *arena,
+                                                 const struct cs_scenario *scenario)
+{
+    struct cs_scenario *copy = CS_COPY_ARRAY(arena, scenario, 1);
+    struct cs_design *design = CS_COPY_ARRAY(arena, scenario->design, 1);
+    design->n_targets = 0;
+    copy->design = design;
+    return copy;
+}
+
 static const struct cs_causes *downtimes_of(struct cs_arena *arena, const struct cs_goals *goals,
                                             const struct cs_scenario *scenario)
 {
-    return cs_causes_in_table(arena, goals,
-                              cs_table_screen(arena, scenario, (struct cs_screening){true, 0}));
+    return cs_causes_in_table(
+        arena, goals,
+        cs_table_screen(arena, without_targets(arena, scenario), (struct cs_screening){true, 0}));
 }
 
 /* A sentence about the first subject that has more downtime a year with the change, by a tenth and
@@ -457,7 +469,8 @@ static const char *say_cost(struct cs_side_effect_tests *tests, const struct cha
 {
     const struct cs_language *language = cs_language_find("en");
     if (tests->downtimes == NULL) {
-        tests->goals = cs_goals_of(tests->arena, &tests->baseline.scenario);
+        tests->goals = cs_goals_of(tests->arena,
+                                   without_targets(tests->arena, &tests->baseline.scenario));
         tests->downtimes = cs_causes_copy(
             tests->arena, &tests->goals,
             downtimes_of(changed->arena, &tests->goals, &tests->baseline.scenario));
