@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "models/actions/hazards.h"
 #include "study/advice/candidates.h"
 #include "study/architectures/outages.h"
 #include "study/architectures/ways.h"
@@ -20,6 +21,19 @@ static struct cs_subject compared_subject(struct cs_arena *arena, const struct c
                                .n_services = it->n_members > 0 ? it->n_members : 1};
 }
 
+/* Few arrays have only one controller, so an assumption that causes downtime must show. */
+static void name_controller(struct cs_arena *arena, const struct cs_design *design,
+                            struct cs_causes causes)
+{
+    for (struct cs_cause_kind *it = causes.kinds; it < causes.kinds + causes.count; it++) {
+        if (design->n_controllers < 2 && !design->infrastructure.mirror.present &&
+            strcmp(it->title, cs_hazard_kinds[CS_HZ_STORAGE_FAILURE].title) == 0) {
+            it->title = CS_FILLED(arena, cs_advice_language(), CS_T_WAYS_ONE_CONTROLLER,
+                                  {"text", it->title});
+        }
+    }
+}
+
 /* False when the user interrupted it. */
 static bool complete(struct cs_arena *arena, struct cs_found_way *it,
                      const struct cs_workers *workers)
@@ -29,22 +43,12 @@ static bool complete(struct cs_arena *arena, struct cs_found_way *it,
     const struct cs_subject subject = compared_subject(arena, evaluation->sizing, way->service);
     way->causes = cs_causes_of_service(arena, evaluation->scenario->design, evaluation->sizing,
                                        way->service);
+    name_controller(arena, evaluation->scenario->design, way->causes);
     way->method = cs_method_option(evaluation);
     way->sizing = evaluation->sizing;
     way->calm = cs_variant_story(
         arena, &(struct cs_variant){.scenario = evaluation->scenario, .until = CS_FIRST_FAULT});
     return cs_way_find_outages(arena, evaluation->scenario, &subject, workers, way);
-}
-
-/* The analytic cross-check would take longer than the years, and choice.h varies the rates. */
-static struct cs_sizing *result_of(struct cs_arena *arena, const struct cs_evaluation *evaluation)
-{
-    struct cs_years years = evaluation->years;
-    struct cs_plan_of_years *plan = CS_COPY_ARRAY(arena, years.plan, 1);
-    bool agree = true;
-    plan->skips_check = true;
-    years.plan = plan;
-    return cs_years_result(&years, &agree);
 }
 
 static struct cs_compared compare_years(struct cs_arena *arena, struct cs_ways *ways)
@@ -54,7 +58,7 @@ static struct cs_compared compare_years(struct cs_arena *arena, struct cs_ways *
     size_t others = 0;
     for (struct cs_found_way *it = ways->found; it < ways->found + ways->count; it++) {
         const size_t index = it->built.way.index = it == ways->present ? 0 : ++others;
-        designs[index] = result_of(arena, it->evaluation);
+        designs[index] = cs_full_sizing(it->evaluation, false);
         labels[index] = cs_advice_language()->texts[it->built.way.type->title];
     }
     const struct cs_compared years = cs_sizings_compare(arena, designs, ways->count);

@@ -176,13 +176,13 @@ static const struct cs_weak_points *weak_points_of(const struct cs_search *searc
 
 /* Adds what only reports need. False when the user interrupted it. */
 static bool examine(const struct cs_search *search, const struct cs_confirmed *design,
-                    bool wants_weak_points, struct cs_examined *examined)
+                    bool wants_weak_points, bool is_answer, struct cs_examined *examined)
 {
     const struct cs_evaluation *it = design->evaluation;
-    bool agree = true; /* the result marks the services for which it doesn't */
     *examined = (struct cs_examined){
         .combination = design->combination,
-        .sizing = cs_years_result(&it->years, &agree),
+        .sizing = cs_full_sizing(it, is_answer || wants_weak_points ||
+                                         !search->evaluator->may_add_years),
         .points = wants_weak_points ? weak_points_of(search, design) : NULL,
         .by_service = judge_services(search, it),
         .review = cs_source_review(search->arena, search->upgrades->source, design->changes, NULL),
@@ -272,12 +272,13 @@ const struct cs_assessment *cs_assess(struct cs_arena *arena,
         return NULL;
     }
     begin_stage(request, STAGE_WEAK_POINTS);
-    if (!examine(search, ends.before, request->wants_weak_points, &it->before)) {
+    if (!examine(search, ends.before, request->wants_weak_points, ends.after == ends.before,
+                 &it->before)) {
         return NULL;
     }
     it->after = it->before;
     if (ends.after != ends.before &&
-        !examine(search, ends.after, request->wants_weak_points, &it->after)) {
+        !examine(search, ends.after, request->wants_weak_points, true, &it->after)) {
         return NULL;
     }
     for (size_t g = 0; g < it->n_goals && it->backup_premise == NULL; g++) {

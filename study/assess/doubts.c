@@ -64,6 +64,20 @@ static const struct cs_scenario *with_other_rates(struct cs_arena *arena, const 
     return copy;
 }
 
+/* Not if single failures explain the confirmed downtime, but for a share that is assumed to be too
+ * small to matter when it grows with the square. */
+static bool may_have_coincidences(const struct cs_search *search, const struct cs_confirmed *design)
+{
+    const double share = 0.03;
+    const struct cs_screened *screened = cs_screened_of(search, design->set);
+    bool may = search->effort.downtime != CS_BY_TABLE;
+    for (size_t s = 0; s < search->evaluator->goals.n_subjects; s++) {
+        may = may || design->evaluation->downtimes[s].low >
+                         screened->causes[s].downtime_us.value * (1.0 + share);
+    }
+    return may;
+}
+
 /* Simulates a design with the higher rates. Where that has significantly more downtime than its
  * causes explain, coincidences are the rest. NULL when the user interrupted it. */
 static double *find_squares(const struct doubt *doubt, const struct cs_confirmed *design)
@@ -71,6 +85,9 @@ static double *find_squares(const struct doubt *doubt, const struct cs_confirmed
     const struct cs_evaluator *evaluator = doubt->search->evaluator;
     const struct cs_goals *goals = &evaluator->goals;
     double *squares = CS_NEW_ARRAY(doubt->search->arena, double, goals->n_subjects + 1);
+    if (!may_have_coincidences(doubt->search, design)) {
+        return squares;
+    }
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_sizing *sizing = cs_few_years(
         arena, evaluator, with_other_rates(arena, doubt, design->evaluation->years.scenario),

@@ -109,6 +109,16 @@ static bool confirm_years(struct cs_arena *arena, const struct cs_evaluator *eva
     return true;
 }
 
+struct cs_sizing *cs_full_sizing(const struct cs_evaluation *evaluation, bool has_cross_check)
+{
+    struct cs_years years = evaluation->years;
+    struct cs_plan_of_years *plan = CS_COPY_ARRAY(years.arena, years.plan, 1);
+    bool agree = true; /* the result marks the services for which it doesn't */
+    plan->skips_check = !has_cross_check;
+    years.plan = plan;
+    return cs_years_result(&years, &agree);
+}
+
 const char *cs_method_option(const struct cs_evaluation *evaluation)
 {
     const struct cs_plan_of_years *plan = evaluation->years.plan;

@@ -59,6 +59,10 @@ const struct cs_sizing *cs_few_years(struct cs_arena *arena, const struct cs_eva
                                      const struct cs_scenario *scenario,
                                      const struct cs_workers *workers);
 
+/* The whole result of its years, in their arena. The analytic cross-check, and with it the
+ * sensitivity, takes about half as long as 1,000 years. */
+struct cs_sizing *cs_full_sizing(const struct cs_evaluation *evaluation, bool has_cross_check);
+
 /* The value of --method with which `campaign` repeats the years; NULL: it needs none. */
 const char *cs_method_option(const struct cs_evaluation *evaluation);
 
