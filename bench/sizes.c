@@ -1,5 +1,5 @@
 /* bench/sizes.c: the processor time and memory of the three long commands for designs of real
- * sizes, also beside another build, and that of comparing their architectures. */
+ * sizes, also beside another build. */
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
@@ -26,11 +26,13 @@ static bool print_cost(const char *const *words, double *seconds)
 
 static bool print_design(const char *title, const char *file, bool has_target, const char *other)
 {
-    static const char *const commands[] = {"campaign", "weak-points", "assess"};
+    static const char *const commands[] = {"campaign", "weak-points", "assess", "compare"};
     bool good = true;
     for (size_t i = 0; good && i < CS_LEN(commands); i++) {
         const char *words[WORDS_MOST] = {CS_BINARY, commands[i], file, "--jobs", "2", TARGET};
-        words[5] = has_target && i + 1 == CS_LEN(commands) ? words[5] : NULL;
+        const size_t end = has_target && i >= 2 ? 7 : 5;
+        words[end] = i + 1 == CS_LEN(commands) ? "--architectures" : NULL;
+        words[end + 1] = NULL;
         double own = 0.0, others = 0.0;
         (void)printf("%-8s %-12s", title, commands[i]);
         good = print_cost(words, &own);
@@ -42,35 +44,6 @@ static bool print_design(const char *title, const char *file, bool has_target, c
         (void)printf("\n");
     }
     return good;
-}
-
-/* The processor time of a command, or a negative number. */
-static double seconds_of(const char *command, const char *file, const char *option)
-{
-    const char *const words[] = {CS_BINARY, command, file, "--jobs", "2", option, NULL};
-    struct cs_bench_cost cost;
-    return cs_bench_measure("program", 0, words, &cost, NULL) ? cost.processor_ms / 1000.0 : -1.0;
-}
-
-static bool print_architectures(bool tiny)
-{
-    static const char *const designs[][2] = {{"one server", DESIGNS "xprotect-standalone.json"},
-                                             {"pair", DESIGNS "failover-pair.json"},
-                                             {"guide", DESIGNS "xprotect.json"},
-                                             {"airport", DESIGNS "airport.json"}};
-    (void)printf("\nArchitectures (cpu s)\n%-12s %9s %12s %9s %18s\n", "", "campaign",
-                 "weak-points", "compare", "/ both (below 5)");
-    for (size_t i = 0; i < (tiny ? 1 : CS_LEN(designs)); i++) {
-        double years = seconds_of("campaign", designs[i][1], NULL);
-        double points = seconds_of("weak-points", designs[i][1], NULL);
-        double ways = seconds_of("compare", designs[i][1], "--architectures");
-        if (years < 0.0 || points < 0.0 || ways < 0.0) {
-            return false;
-        }
-        (void)printf("%-12s %9.2f %12.2f %9.2f %18.1f\n", designs[i][0], years, points, ways,
-                     ways / (years + points));
-    }
-    return true;
 }
 
 static bool print_large(const char *other)
@@ -101,10 +74,8 @@ bool cs_bench_sizes(bool tiny, const char *other)
                  "cpu s", "MB");
     (void)printf("%s\n", other == NULL ? "" : "  other: wall, cpu, MB  cpu / other");
     if (tiny) {
-        return print_design("tiny", DESIGNS "quorum-2.json", false, other) &&
-               print_architectures(tiny);
+        return print_design("tiny", DESIGNS "xprotect-standalone.json", false, other);
     }
     return print_design("guide", DESIGNS "xprotect.json", true, other) &&
-           print_design("airport", DESIGNS "airport.json", false, other) && print_large(other) &&
-           print_architectures(tiny);
+           print_design("airport", DESIGNS "airport.json", false, other) && print_large(other);
 }

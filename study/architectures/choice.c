@@ -297,7 +297,9 @@ void cs_ways_choose(struct cs_arena *arena, const struct cs_goals *goals,
             continue;
         }
         result->n_equals++;
-        result->has_all_prices = result->has_all_prices && ranks[i].way->price.unpriced == 0;
+        const struct cs_price *own = &ranks[i].way->price;
+        result->has_all_prices &= own->unpriced == 0 ||
+                                  (i != leader && own->cents > ranks[leader].way->price.cents);
         /* Nobody should pay for a lead that rests on an assumed duration. */
         enum doubt_type doubt =
             reversal(goals, doubts, &contenders[leader], &contenders[i], NULL, 0).type;

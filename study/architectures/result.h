@@ -104,7 +104,7 @@ struct cs_architectures {
     const struct cs_way *choice;
     enum cs_choice_reason reason;
     size_t n_equals;     /* ways that meet as many targets, with the choice */
-    bool has_all_prices; /* of those */
+    bool has_all_prices; /* of those, as far as they could change the choice */
     struct cs_way_rival close_calls[CS_WAYS];
     size_t n_close_calls;
     const char *folder;   /* that has the designs, each as <id>.json; NULL: they aren't saved */

@@ -74,12 +74,34 @@ static void set_figures(const struct finding *f, struct cs_found_way *it,
     it->evaluation = evaluation;
 }
 
+/* The upgrades that would make the design another way. */
+static cs_upgrade_set conversions(const struct cs_upgrades *upgrades)
+{
+    cs_upgrade_set set = 0;
+    for (size_t i = 0; i < upgrades->count; i++) {
+        const enum cs_remedy_id remedy = cs_remedy_find(upgrades->list[i].id);
+        set |= remedy == CS_R_VIRTUAL_MACHINE || remedy == CS_R_HYPERVISOR_HA ? cs_only(i) : 0;
+    }
+    return set;
+}
+
 /* The present way is the answer of the user's own design, with the least edition that it needs. A
- * comparison simulates that edition, too. False when the user interrupted it. */
+ * comparison simulates that edition, too, and shows a converted design only under its own way.
+ * False when the user interrupted it. */
 static bool finish_present(const struct finding *f, const struct cs_confirmed *answer)
 {
     const struct cs_search *own = f->ways->own;
     struct cs_found_way *it = f->ways->present;
+    if (f->wants_all &&
+        cs_way_of(answer->evaluation->scenario->design) != it->built.way.type->way) {
+        struct cs_search *search = cs_search_new(f->arena, own->evaluator, own->upgrades,
+                                                 conversions(own->upgrades));
+        search->confirmed = own->confirmed;
+        answer = cs_search_best(search);
+    }
+    if (answer == NULL) {
+        return false;
+    }
     const struct cs_changes edition = cs_least_edition(f->arena, own->upgrades->source,
                                                        answer->changes, own->design);
     const struct cs_changes changes = cs_changes_joined(f->arena, answer->changes, edition);
@@ -100,7 +122,6 @@ static bool finish_present(const struct finding *f, const struct cs_confirmed *a
     return true;
 }
 
-/* Changes that would make it another way are left out. */
 static struct cs_search *begin_search(const struct finding *f, struct cs_found_way *it)
 {
     struct cs_upgrades *upgrades = CS_NEW(f->arena, struct cs_upgrades);
@@ -110,12 +131,8 @@ static struct cs_search *begin_search(const struct finding *f, struct cs_found_w
                                            &diags);
     CS_ASSERT(is_valid);
     upgrades->budget.cents = upgrades->has_budget ? apply_budget(f, it) : 0;
-    cs_upgrade_set left_out = 0;
-    for (size_t i = 0; i < upgrades->count; i++) {
-        const enum cs_remedy_id remedy = cs_remedy_find(upgrades->list[i].id);
-        left_out |= remedy == CS_R_VIRTUAL_MACHINE || remedy == CS_R_HYPERVISOR_HA ? cs_only(i) : 0;
-    }
-    return cs_search_new(f->arena, f->ways->own->evaluator, upgrades, left_out);
+    return cs_search_new(f->arena, f->ways->own->evaluator, upgrades,
+                         it->built.way.type->way == CS_WAY_SINGLE ? conversions(upgrades) : 0);
 }
 
 /* ---- Ways without a chance ---- */

@@ -44,6 +44,13 @@ Test(architectures, both_commands_choose_the_same_way_for_the_same_price)
            "[\"failover-pair\",\"15,500\"]");
 }
 
+Test(architectures, one_server_is_not_made_virtual_under_its_own_name)
+{
+    expect(SERVER COMPARE "--target 'Log in=99.97%' --forbid witness --json | jq -c "
+                          "'.architectures.ways[0] | [.id, .targets[0].result]'",
+           0, "[\"single-server\",\"missed\"]");
+}
+
 Test(architectures, a_budget_rules_out_a_way_and_a_missing_price_does_not_hide_one)
 {
     expect(SERVER COMPARE MONITORED TWO_WAYS "--budget 14000 --width 200", 0,
