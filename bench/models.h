@@ -44,7 +44,7 @@ bool cs_bench_parallel(bool tiny);
  * servers. False when it failed. */
 bool cs_bench_weak_points(bool tiny);
 
-/* Prints the time and memory of campaign, weak-points and assess for designs of three sizes; also
+/* Prints the time and memory of the long commands for designs of three sizes; also
  * those of the program `other`, unless that is NULL. False when it failed. */
 bool cs_bench_sizes(bool tiny, const char *other);
 

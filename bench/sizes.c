@@ -1,4 +1,4 @@
-/* bench/sizes.c: the processor time and memory of the three long commands for designs of real
+/* bench/sizes.c: the processor time and memory of the long commands for designs of real
  * sizes, also beside another build. */
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,7 +10,7 @@
 #define DESIGNS CS_SOURCE_DIR "/scenarios/designs/"
 #define TARGET  "--target", "Log in=99.98%"
 
-enum { PATH_MOST = 256, WORDS_MOST = 8 };
+enum { PATH_MOST = 256, WORDS_MOST = 9 };
 
 /* `words` begin with the program. */
 static bool print_cost(const char *const *words, double *seconds)

@@ -370,10 +370,6 @@ void cs_doc_clock(cs_time at, struct cs_text *out);
  * did. */
 const char *cs_doc_worked_on(const struct cs_report *report);
 
-/* Of something that was out all that was out at the same times for the same reasons: "Log in,
- * Configuration"; NULL when that names it too, and comes before it. */
-const char *cs_doc_out_alike(const struct cs_report *report, const struct cs_served *served);
-
 /* The table of outages that belongs to the answer. */
 void cs_doc_first_outages(struct cs_document *document);
 

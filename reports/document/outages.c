@@ -404,16 +404,6 @@ void cs_doc_first_outages(struct cs_document *document)
     }
 }
 
-const char *cs_doc_out_alike(const struct cs_report *report, const struct cs_served *served)
-{
-    struct cs_text names = {0};
-    if (is_told_above(report, served)) {
-        return NULL;
-    }
-    add_names(report, served, &names);
-    return cs_text_keep(report->story->arena, &names);
-}
-
 /* Whether a recording server only waited for the Management Server, the one thing that it needs. */
 static bool is_recorder(const struct cs_report *report, const struct cs_served *served)
 {
