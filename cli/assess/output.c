@@ -12,7 +12,7 @@
 #include "reports/language/folders.h"
 #include "scenarios/reader/save.h"
 #include "sim/base/json_writer.h"
-#include "study/architectures/result.h"
+#include "study/architectures/purchases.h"
 #include "study/weak_points/result.h"
 
 /* ---- --list ---- */
@@ -66,6 +66,22 @@ static void put_upgrades(struct cs_arena *arena, struct cs_text *out,
     cs_text_puts(out, "]");
 }
 
+static void put_parts_of_ways(struct cs_arena *arena, struct cs_text *out,
+                              const struct cs_source *source)
+{
+    const struct cs_candidates all = cs_ways_catalogue(arena);
+    const bool has_ways = cs_way_of(cs_source_design(arena, source, CS_NO_CHANGES, NULL)) !=
+                          CS_WAYS;
+    cs_json_begin(out, "architectureParts", "[");
+    for (size_t i = 0; has_ways && i < all.count; i++) {
+        cs_json_begin(out, NULL, "{");
+        cs_json_text(out, "priceKey", all.list[i].id);
+        cs_json_text(out, "title", cs_advice_language()->texts[all.list[i].title]);
+        cs_text_puts(out, "}");
+    }
+    cs_text_puts(out, "]");
+}
+
 int cs_assess_list(const struct cs_assess_order *order)
 {
     const struct cs_upgrades *upgrades = &order->request.upgrades;
@@ -78,6 +94,7 @@ int cs_assess_list(const struct cs_assess_order *order)
         cs_json_begin(&out, NULL, "{");
         put_upgrades(order->args->arena, &out, upgrades, false);
         put_upgrades(order->args->arena, &out, upgrades, true);
+        put_parts_of_ways(order->args->arena, &out, upgrades->source);
         cs_text_puts(&out, "}\n");
     } else {
         cs_assessment_print_upgrades(&paper, upgrades->list, upgrades->count,

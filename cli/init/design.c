@@ -1,118 +1,13 @@
-/* cli/init/design.c: the design that `clustersim init` writes. */
+/* cli/init/design.c: the design that `clustersim init` writes. Shared texts of the page have a
+ * checksum of it, so the order of its members must stay. */
 #include <stdio.h>
 #include <string.h>
 
-#include "cli/init/infrastructure.h"
+#include "cli/init/first.h"
 #include "models/design/protection.h"
-#include "scenarios/reader/reader.h"
+#include "scenarios/edit/parts.h"
+#include "scenarios/reader/save.h"
 #include "sim/base/json_writer.h"
-
-/* ---- The texts: ' stands for ", * for the names of the nodes, ^ for that of the first, # for the
- * witness's network, ~ for the computer of SQL Server outside the cluster, % for the name of the
- * Management Server, and @NAME/LAST; for a client access point with the last number of its
- * addresses ---- */
-
-/* clang-format off */
-#define SERVICE(name, service, more, on) \
-    "{'Name':'" name "','ResourceType':'Generic Service','ServiceName':" \
-    "'" service "'," more "'DependencyExpression':'([" on "])'}"
-#define ACCOUNT(user, purpose) \
-    "{'Account':'EXAMPLE\\\\" user "','Purpose':'" purpose " service account'," \
-    "'PasswordExpires':'never'}"
-#define DISK(name, volume, size, purpose) \
-    "{'Name':'" name "','Volume':'" volume ":\\\\','Size':'" size "'," \
-    "'Purpose':'" purpose "'}"
-#define SQL_ROLE(more, log_disk, on_log_disk) \
-    "{'Name':'SQL Server'," more "'Resources':[@SQL/51;" \
-    "{'Name':'Data Disk','ResourceType':'Physical Disk','Disk':'Data'}," \
-    log_disk \
-    "{'Name':'SQL Server','ResourceType':'SQL Server','ServiceName':" \
-    "'MSSQLSERVER','DependencyExpression':'([SQL] and [Data Disk]" on_log_disk ")'}," \
-    "{'Name':'SQL Server Agent','ResourceType':'SQL Server Agent','ServiceName':" \
-    "'SQLSERVERAGENT','RestartAction':1,'DependencyExpression':'([SQL Server])'}" \
-    "]}"
-#define SQL_ROLE_TWO_DISKS(more) \
-    SQL_ROLE(more, "{'Name':'Log Disk','ResourceType':'Physical Disk','Disk':'Log'},", \
-             " and [Log Disk]")
-
-#define REGISTERED(what, url) \
-    "{'Service':'" what "','Url':'http://%.example.com" url "'}"
-
-static const char generic_role[] =
-    "{'Name':'App','Resources':[@App/52;" SERVICE("App Service", "App", "", "App") "]}";
-static const char sql_role[] = SQL_ROLE_TWO_DISKS("");
-static const char sql_role_first[] = SQL_ROLE_TWO_DISKS("'Priority':3000,") ",";
-static const char guide_sql_role[] = SQL_ROLE("'Priority':3000,", "", "") ",";
-#define GROUP_ROLE(more, settings) \
-    "{'Name':'SQL Server'," more "'Resources':[@SQL/51;" \
-    "{'Name':'AG1','ResourceType':'SQL Server Availability Group'," settings \
-    "'DependencyExpression':'([SQL])'}]}"
-/* Before SQL Server 2016, and since. */
-static const char *const group_roles[] = {GROUP_ROLE("", ""), GROUP_ROLE("", "'DbFailover':1,")};
-static const char *const group_roles_first[] = {
-    GROUP_ROLE("'Priority':3000,", "") ",", GROUP_ROLE("'Priority':3000,", "'DbFailover':1,") ","};
-static const char xprotect_role[] =
-    "{'Name':'Management Server','FailoverThreshold':2,"
-    "'FailoverPeriod':6,'Resources':[@VMS/52;"
-    SERVICE("Milestone XProtect Management Server", "Milestone XProtect Management Server",
-            "", "VMS") ","
-    SERVICE("Milestone XProtect Event Server", "MilestoneEventServerService",
-            "", "Milestone XProtect Management Server") ","
-    SERVICE("Milestone XProtect Log Server", "Milestone XProtect Log Server",
-            "'RestartAction':1,", "VMS") ","
-    SERVICE("Milestone XProtect Data Collector", "Milestone XProtect Data Collector Server",
-            "'RestartAction':1,", "VMS") "]}";
-
-static const char witness_disk[] = DISK("Witness", "Q", "1 GB", "Cluster Witness Disk");
-static const char data_disk[] = DISK("Data", "S", "20 GB", "SQL Server Disk");
-static const char log_disk[] = "," DISK("Log", "T", "10 GB", "SQL Server logs");
-static const char sql_accounts[] =
-    ACCOUNT("sqlservice", "SQL Server") "," ACCOUNT("sqlagent", "SQL Server Agent");
-static const char xprotect_account[] = "," ACCOUNT("xprotect", "XProtect");
-static const char sql_services[] =
-    "'ServiceAccount':'EXAMPLE\\\\sqlservice','AgentAccount':'EXAMPLE\\\\sqlagent'";
-#define DIRECTORIES(log_volume) \
-    ",'Directories':[" \
-    "{'Usage':'User Database Directory','Path':'S:\\\\Data'}," \
-    "{'Usage':'User Database Log Directory','Path':'" log_volume ":\\\\Log'}," \
-    "{'Usage':'Backup Directory','Path':'\\\\\\\\BACKUP1\\\\SQL'}]"
-static const char sql_directories[] = DIRECTORIES("T"), guide_directories[] = DIRECTORIES("S");
-
-static const char registered_report_server[] = "," REGISTERED("Report Server", "/Reporting/");
-static const char external_provider[] =
-    ",'DataProtection':'Certificate','ExternalProvider':{'Name':'Contoso','EnteredOn':'^'}";
-static const char xprotect_services[] =
-    "'RegisteredServices':["
-    REGISTERED("Event Server", ":22331/") ","
-    REGISTERED("Log Server", ":80/LogServer/soapext.dll?logserver") ","
-    REGISTERED("Service Channel", ":80/") ","
-    REGISTERED("API Gateway", ":80/API/");
-/* clang-format on */
-
-static const char *const witnesses[] = {
-    [CS_FIRST_DISK] = "{'QuorumType':'NodeAndDiskMajority','Disk':'Witness'}",
-    [CS_FIRST_FILE_SHARE] = ("{'QuorumType':'NodeAndFileShareMajority','Network':'#',"
-                             "'SharePath':'\\\\\\\\FILES1\\\\Witness'}"),
-    [CS_FIRST_CLOUD] = "{'QuorumType':'NodeAndCloudMajority','Network':'#'}",
-    [CS_FIRST_NO_WITNESS] = "{'QuorumType':'NodeMajority'}",
-};
-
-/* The parts of the Management Server: run by a resource, or on every node. Only the guide has the
- * last one. */
-static const struct {
-    const char *type, *database;
-    bool in_role;
-} parts[] = {
-    {"Management Server", "Surveillance", true},
-    {"Event Server", "Surveillance", true},
-    {"Log Server", "SurveillanceLogServerV2", true},
-    {"Data Collector", NULL, true},
-    {"IIS", NULL, false},
-    {"Identity Provider", "Surveillance_IDP", false},
-    {"API Gateway", NULL, false},
-    {"Service Channel", NULL, false},
-    {"Report Server", "Surveillance", false},
-};
 
 /* A version of SQL Server that runs on the version of Windows Server. */
 static const char *const sql_versions[CS_WINDOWS] = {
@@ -135,19 +30,29 @@ enum {
     PUBLIC_C = 70,
     PUBLIC_D = 80
 };
-enum { NODES = 11, CLUSTER = 50, SQL1, FILES1 = 59, BACKUP1, REC1, OPS1, ADM1, MOB1, MORE_NODES };
+enum {
+    NODES = 11,
+    SQL1 = CS_ADDRESS_SQL,
+    FILES1 = 59,
+    BACKUP1,
+    REC1,
+    OPS1,
+    ADM1,
+    MOB1,
+    MORE_NODES
+};
 enum { OPS2 = 5 }; /* and the next */
 enum { RECORDERS = 100, FAILOVER_RECORDERS = 200, LAST = 254 };
 
-static const char *address(char text[32], int subnet, int last)
+static const char *address(const struct cs_edit *edit, int subnet, int last)
 {
-    (void)snprintf(text, 32, "192.168.%d.%d", subnet + last / 256, last % 256);
-    return text;
+    return cs_arena_printf(edit->arena, "192.168.%d.%d", subnet + last / 256, last % 256);
 }
 
 static int address_of_node(int node)
 {
-    return node < CLUSTER - NODES ? NODES + node : MORE_NODES + node - (CLUSTER - NODES);
+    return node < CS_ADDRESS_CLUSTER - NODES ? NODES + node
+                                             : MORE_NODES + node - (CS_ADDRESS_CLUSTER - NODES);
 }
 
 /* From 1 on. Those that have no room before the failover recording servers come after them. */
@@ -278,10 +183,9 @@ static int list_computers(const struct cs_first *first, struct computer list[COM
     return n + list_workstations(first, list + n);
 }
 
-static const char *sql_computer(const struct cs_first *first)
+static bool has_own_sql(const struct cs_first *first)
 {
-    return cs_first_is_single(first) || first->database == CS_FIRST_ON_PAIR ? first->nodes[0]
-                                                                            : "SQL1";
+    return cs_first_is_single(first) || first->database == CS_FIRST_ON_PAIR;
 }
 
 static const char *manager_name(const struct cs_first *first)
@@ -319,152 +223,144 @@ const char *cs_first_taken(struct cs_arena *arena, const struct cs_first *first,
     return NULL;
 }
 
-/* ---- The parts ---- */
+/* ---- Places and hosts, which take turns among the places ---- */
 
-/* Adds the resources of a client access point: an address in each site, of which it needs one. */
-static void put_access_point(const struct cs_first *first, const char *name, int last,
-                             struct cs_text *out)
+/* NULL for CS_FIRST_NOWHERE, and if the design has no places. */
+static const char *place_name(const struct cs_first *first, struct cs_edit *edit, int place)
 {
-    static const char *const letters[][CS_FIRST_SITES] = {{""}, {" A", " B"}};
-    struct cs_text needs = {0};
-    for (int site = 0; site < first->sites; site++) {
-        const char *letter = letters[first->sites - 1][site];
-        char text[32];
-        cs_text_printf(out,
-                       "{\"Name\":\"%s IP%s\",\"ResourceType\":\"IP Address\",\"Network\":\"%s\","
-                       "\"Address\":\"%s\"},",
-                       name, letter, cs_first_public(first, site),
-                       address(text, subnet_of_site(site), last));
-        cs_text_printf(&needs, "%s[%s IP%s]", site == 0 ? "" : " or ", name, letter);
+    return first->places == 1 || place == CS_FIRST_NOWHERE
+               ? NULL
+               : cs_arena_printf(edit->arena, "%s %c",
+                                 cs_domain_type_name((enum cs_domain_type)first->place_type),
+                                 'A' + place);
+}
+
+/* The first nodes are in A. */
+static int place_of(const struct cs_first *first, int node)
+{
+    return node * first->places / first->n_nodes;
+}
+
+/* From 0 on. The nodes of a place take turns on its hosts. */
+static int host_of(const struct cs_first *first, int node)
+{
+    int place = place_of(first, node);
+    int hosts_there = (first->hosts - place + first->places - 1) / first->places;
+    int rank = 0;
+    for (int other = 0; other < node; other++) {
+        rank += place_of(first, other) == place;
     }
-    cs_text_printf(out,
-                   "{\"Name\":\"%s\",\"ResourceType\":\"Network Name\","
-                   "\"DependencyExpression\":\"(%s)\"%s},",
-                   name, needs.bytes, first->sites > 1 ? ",\"HostRecordTTL\":300" : "");
-    cs_text_free(&needs);
+    return first->places * (rank % hosts_there) + place;
 }
 
-/* Adds the text of a table above. */
-static void put(const struct cs_first *first, const char *text, struct cs_text *out)
+static struct cs_slot slot_in(const struct cs_first *first, struct cs_edit *edit, const char *name,
+                              int place, int last)
 {
-    for (const char *c = text; *c != '\0'; c++) {
-        if (*c == '*') {
-            for (int i = 0; i < first->n_nodes; i++) {
-                cs_json_text(out, NULL, first->nodes[i]);
-            }
-        } else if (*c == '^') {
-            cs_text_puts(out, first->nodes[0]);
-        } else if (*c == '~') {
-            cs_text_puts(out, sql_computer(first));
-        } else if (*c == '%') {
-            cs_text_puts(out, manager_name(first));
-        } else if (*c == '#') {
-            cs_text_puts(out, cs_first_public(first, site_of_witness(first)));
-        } else if (*c == '@') {
-            char name[CS_FIRST_NAME + 1];
-            int last = 0;
-            int end = 0;
-            int found = sscanf(c, "@%15[^/]/%d;%n", name, &last, &end);
-            CS_ASSERT(found == 2 && end > 0);
-            put_access_point(first, name, last, out);
-            c += end - 1;
-        } else {
-            cs_text_add(out, *c == '\'' ? "\"" : c, 1);
-        }
+    const int site = site_for(first, place);
+    return (struct cs_slot){.name = name,
+                            .address = address(edit, subnet_of_site(site), last),
+                            .network = cs_first_public(first, site),
+                            .place = place_name(first, edit, place)};
+}
+
+/* Also sets the slots of the nodes. */
+static void add_places(const struct cs_first *first, struct cs_edit *edit)
+{
+    bool has_witness = first->witness == CS_FIRST_FILE_SHARE || first->mirror;
+    bool has_third = (has_witness && first->witness_in == CS_FIRST_C) ||
+                     cs_first_has_operators(first, CS_FIRST_C);
+    for (int i = 0; first->places > 1 && i < (has_third ? 3 : first->places); i++) {
+        cs_edit_add(edit, edit->root, "FaultDomains", "{'Name':$,'Type':$,'Routes':#}",
+                    place_name(first, edit, i),
+                    cs_domain_type_name((enum cs_domain_type)first->place_type),
+                    first->routes > 1 ? first->routes : CS_NONE);
+    }
+    const char *hosts[CS_FIRST_HOSTS];
+    for (int i = 0; i < first->hosts; i++) {
+        hosts[i] = cs_edit_host(edit, place_name(first, edit, i % first->places));
+    }
+    if (first->hosts > 0) {
+        cs_edit_set(edit, edit->root,
+                    first->hypervisor_ha
+                        ? "'Hypervisor':{'Product':$,'HighAvailability':true,'Datastore':'Shared'}"
+                        : "'Hypervisor':{'Product':$,'HighAvailability':false,'Datastore':'Local'}",
+                    cs_hypervisor_name((enum cs_hypervisor_product)first->hypervisor));
+    }
+    edit->n_slots = first->n_nodes;
+    for (int i = 0; i < first->n_nodes; i++) {
+        edit->slots[i] = slot_in(first, edit, first->nodes[i], place_of(first, i),
+                                 address_of_node(i));
+        edit->slots[i].host = first->hosts > 0 ? hosts[host_of(first, i)] : NULL;
     }
 }
 
-static void put_member(const struct cs_first *first, const char *name, const char *text,
-                       struct cs_text *out)
-{
-    cs_json_begin(out, name, "");
-    put(first, text, out);
-}
+/* ---- Networks and storage ---- */
 
-/* A list in two parts. */
-static void put_list(const struct cs_first *first, const char *name, const char *text,
-                     const char *more, struct cs_text *out)
+/* `site`: of a site's subnet; else CS_FIRST_NOWHERE. The switches of subnets C and D are in no
+ * fault domain, as what uses them may be. */
+static void add_switches(const struct cs_first *first, struct cs_edit *edit, cJSON *network,
+                         const char *name, int site)
 {
-    cs_json_begin(out, name, "[");
-    put(first, text, out);
-    put(first, more, out);
-    cs_text_puts(out, "]");
-}
-
-static int site_of(const struct cs_first *first, int node)
-{
-    return first->sites > 1 ? cs_first_node_place(first, node) : 0;
+    for (int i = 0; i < first->switches; i++) {
+        const int place = site >= CS_FIRST_C         ? CS_FIRST_NOWHERE
+                          : site != CS_FIRST_NOWHERE ? site
+                                                     : i % first->places;
+        cs_edit_add(edit, network, "Switches", "{'Name':$,'FaultDomain':$}",
+                    cs_arena_printf(edit->arena, "%s SW%d", name, i + 1),
+                    place_name(first, edit, place));
+    }
 }
 
 /* Adds a network for the nodes of a site, or of all sites. */
-static void put_network(const struct cs_first *first, const char *name, int role, int subnet,
-                        int site, struct cs_text *out)
+static void add_network(const struct cs_first *first, struct cs_edit *edit, const char *name,
+                        int role, int subnet, int site)
 {
-    char text[32];
     bool public = role == 3;
+    bool is_routed = public && first->sites > 1;
     bool many = cs_first_standbys(first) > LAST - FAILOVER_RECORDERS ||
                 address_of_recorder(first->recorders) > LAST;
-    bool wide = public && site < CS_FIRST_C && many;
-    cs_json_begin(out, NULL, "{");
-    cs_json_text(out, "Name", name);
-    cs_json_integer(out, "Role", role);
-    cs_json_text(out, "Address", address(text, subnet, 0));
-    cs_json_text(out, "AddressMask", wide ? "255.255.254.0" : "255.255.255.0");
-    if (public) {
-        cs_json_text(out, "Gateway", address(text, subnet, 1));
-    }
-    if (public && first->sites > 1) {
-        cs_json_begin(out, "RoutedTo", "[");
-        for (int other = 0; other < count_public(first); other++) {
-            if (other != site) {
-                cs_json_text(out, NULL, cs_first_public(first, other));
-            }
+    cJSON *network = cs_edit_add(
+        edit, edit->root, "Networks", "{'Name':$,'Role':#,'Address':$,'AddressMask':$,'Gateway':$}",
+        name, role, address(edit, subnet, 0),
+        public && site < CS_FIRST_C && many ? "255.255.254.0" : "255.255.255.0",
+        public ? address(edit, subnet, 1) : NULL);
+    for (int other = 0; is_routed && other < count_public(first); other++) {
+        if (other != site) {
+            cs_edit_add(edit, network, "RoutedTo", "$", cs_first_public(first, other));
         }
-        cs_text_puts(out, "]");
     }
     if (subnet != ISCSI && subnet != ISCSI_2) {
-        cs_first_put_switches(first, name, public && first->sites > 1 ? site : CS_FIRST_NOWHERE,
-                              out);
+        add_switches(first, edit, network, name, is_routed ? site : CS_FIRST_NOWHERE);
     }
-    if (!cs_first_is_cluster(first) && subnet != CAMERAS) {
-        cs_text_puts(out, "}");
-        return;
+    if (cs_first_is_cluster(first) || subnet == CAMERAS) {
+        cs_edit_set(edit, network, "'Interfaces':[]");
     }
-    cs_json_begin(out, "Interfaces", "[");
-    for (int i = 0; subnet != CAMERAS && i < first->n_nodes; i++) {
-        if (public && site_of(first, i) != site) {
-            continue;
+    for (int i = 0; cs_first_is_cluster(first) && subnet != CAMERAS && i < first->n_nodes; i++) {
+        if (!is_routed || place_of(first, i) == site) {
+            cs_edit_add(edit, network, "Interfaces", "{'Node':$,'Address':$,'PrimaryDNS':$}",
+                        first->nodes[i], address(edit, subnet, address_of_node(i)),
+                        public ? address(edit, PUBLIC, 2) : NULL);
         }
-        cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "Node", first->nodes[i]);
-        cs_json_text(out, "Address", address(text, subnet, address_of_node(i)));
-        if (public) {
-            cs_json_text(out, "PrimaryDNS", address(text, PUBLIC, 2));
-        }
-        cs_text_puts(out, "}");
     }
-    cs_text_puts(out, "]}");
 }
 
-static void put_networks(const struct cs_first *first, struct cs_text *out)
+static void add_networks(const struct cs_first *first, struct cs_edit *edit)
 {
-    cs_json_begin(out, "Networks", "[");
     for (int site = 0; site < count_public(first); site++) {
-        put_network(first, cs_first_public(first, site), 3, subnet_of_site(site), site, out);
+        add_network(first, edit, cs_first_public(first, site), 3, subnet_of_site(site), site);
     }
     if (first->heartbeat == CS_FIRST_SEPARATE && !first->pair) {
-        put_network(first, "Heartbeat", 1, HEARTBEAT, 0, out);
+        add_network(first, edit, "Heartbeat", 1, HEARTBEAT, 0);
     }
     if (first->storage != CS_FIRST_DIRECT) {
-        put_network(first, "iSCSI", 0, ISCSI, 0, out);
+        add_network(first, edit, "iSCSI", 0, ISCSI, 0);
     }
     if (first->storage == CS_FIRST_MPIO) {
-        put_network(first, "iSCSI 2", 0, ISCSI_2, 0, out);
+        add_network(first, edit, "iSCSI 2", 0, ISCSI_2, 0);
     }
     if (first->cameras) {
-        put_network(first, "Cameras", 0, CAMERAS, 0, out);
+        add_network(first, edit, "Cameras", 0, CAMERAS, 0);
     }
-    cs_text_puts(out, "]");
 }
 
 static bool has_clustered_sql(const struct cs_first *first)
@@ -477,189 +373,156 @@ bool cs_first_has_storage(const struct cs_first *first)
     return has_clustered_sql(first) || first->witness == CS_FIRST_DISK || first->hypervisor_ha;
 }
 
-static void put_storage(const struct cs_first *first, struct cs_text *out)
+static void add_storage(const struct cs_first *first, struct cs_edit *edit)
 {
-    bool witness = first->witness == CS_FIRST_DISK;
-    bool data = has_clustered_sql(first);
-    if (!cs_first_has_storage(first)) {
-        return;
-    }
-    cs_json_begin(out, "Storage", "{");
-    cs_json_text(out, "Name", first->mirror ? "Mirrored storage" : "Array");
+    const char *place = place_name(first, edit, CS_FIRST_A);
+    cJSON *storage = first->mirror
+                         ? cs_edit_mirror(edit, place, place_name(first, edit, CS_FIRST_B),
+                                          place_name(first, edit, first->witness_in))
+                         : cs_edit_array(edit, place);
     if (first->storage != CS_FIRST_DIRECT) {
-        cs_json_text(out, "Type", "iSCSI");
-        put_list(first, "Networks", "'iSCSI'", first->storage == CS_FIRST_MPIO ? ",'iSCSI 2'" : "",
-                 out);
+        cs_edit_set(edit, storage, "'Type':'iSCSI','Networks':['iSCSI',$]",
+                    first->storage == CS_FIRST_MPIO ? "iSCSI 2" : NULL);
     }
     if (first->controllers > 0) {
-        put_list(first, "Controllers", "'A'", first->controllers > 1 ? ",'B'" : "", out);
+        cs_edit_set(edit, storage, "'Controllers':['A',$]", first->controllers > 1 ? "B" : NULL);
     }
     if (first->storage == CS_FIRST_MPIO) {
-        cs_json_flag(out, "MPIO", true);
+        cs_edit_set(edit, storage, "'MPIO':true");
     }
-    cs_first_put_arrays(first, out);
-    if (!witness && !data) { /* only the datastore */
-        cs_text_puts(out, "}");
-        return;
-    }
-    cs_json_begin(out, "Disks", "[");
-    put(first, witness ? witness_disk : "", out);
-    put(first, witness && data ? "," : "", out);
-    put(first, data ? data_disk : "", out);
-    put(first, data && !first->complete ? log_disk : "", out);
-    cs_text_puts(out, "]}");
+    cs_edit_order(storage, "FaultDomain Mirror");
 }
 
-static const char *sql_version_of(const struct cs_first *first)
-{
-    return first->sql_version != NULL ? first->sql_version : sql_versions[first->windows];
-}
+/* ---- Servers ---- */
 
-static void put_roles(const struct cs_first *first, struct cs_text *out)
+static void add_cluster(const struct cs_first *first, struct cs_edit *edit)
 {
-    bool is_recent = strcmp(sql_version_of(first), "2016") >= 0;
-    const char *clustered = first->complete ? guide_sql_role : sql_role_first;
-    bool is_replicated = first->database == CS_FIRST_REPLICATED;
-    const char *database = is_replicated                            ? group_roles_first[is_recent]
-                           : first->database == CS_FIRST_IN_CLUSTER ? clustered
-                                                                    : "";
-    switch (first->roles) {
-    case CS_FIRST_GENERIC:
-        put_list(first, "Groups", generic_role, "", out);
-        break;
-    case CS_FIRST_SQL:
-        put_list(first, "Groups", is_replicated ? group_roles[is_recent] : sql_role, "", out);
-        break;
-    default:
-        put_list(first, "Groups", database, xprotect_role, out);
+    static const enum cs_quorum_type quorums[] = {[CS_FIRST_DISK] = CS_QUORUM_DISK,
+                                                  [CS_FIRST_FILE_SHARE] = CS_QUORUM_FILE_SHARE,
+                                                  [CS_FIRST_CLOUD] = CS_QUORUM_CLOUD,
+                                                  [CS_FIRST_NO_WITNESS] = CS_QUORUM_NODE_MAJORITY};
+    cJSON *cluster = cs_edit_cluster(edit, first->name, (enum cs_windows)first->windows);
+    if (first->sites > 1 && first->windows >= CS_WIN_2016) {
+        cs_edit_set(edit, cluster, "'PreferredSite':$", place_name(first, edit, CS_FIRST_A));
+    }
+    cs_edit_witness(edit, quorums[first->witness], cs_first_public(first, site_of_witness(first)),
+                    "FILES1");
+    if (first->roles == CS_FIRST_GENERIC) {
+        cJSON *role = cs_edit_add(edit, edit->root, "Groups", "{'Name':'App'}");
+        cs_edit_resource(edit, role, "App Service", CS_TYPE_GENERIC_SERVICE, "App",
+                         cs_edit_access_point(edit, role, "App", CS_ADDRESS_ROLE));
     }
 }
 
-/* Leaves the object open for its place. */
-static void begin_computer(const struct cs_first *first, const char *name, const char *purpose,
-                           int site, int last, struct cs_text *out)
+static void add_computers(const struct cs_first *first, struct cs_edit *edit)
 {
-    char text[32];
-    cs_json_begin(out, NULL, "{");
-    cs_json_text(out, "Name", name);
-    cs_json_text(out, "Network", cs_first_public(first, site));
-    cs_json_text(out, "Address", address(text, subnet_of_site(site), last));
-    cs_json_text(out, "Domain", "example.com");
-    cs_json_text(out, "Purpose", purpose);
-}
-
-static void put_computers(const struct cs_first *first, struct cs_text *out)
-{
+    for (int i = 0; !cs_first_is_cluster(first) && i < first->n_nodes; i++) {
+        cJSON *server = cs_edit_computer(edit, &edit->slots[i],
+                                         has_own_sql(first) ? "SQL Server and Management Server"
+                                                            : "Management Server");
+        cs_edit_set(edit, server, "'WindowsServer':$",
+                    cs_windows_name((enum cs_windows)first->windows));
+        cs_edit_order(server, "FaultDomain");
+    }
     struct computer computers[COMPUTERS];
     int n = list_computers(first, computers);
-    cs_json_begin(out, "Computers", "[");
-    for (int i = 0; !cs_first_is_cluster(first) && i < first->n_nodes; i++) {
-        bool has_sql = sql_computer(first) == first->nodes[0];
-        begin_computer(first, first->nodes[i],
-                       has_sql ? "SQL Server and Management Server" : "Management Server", 0,
-                       address_of_node(i), out);
-        cs_json_text(out, "WindowsServer", cs_windows_name((enum cs_windows)first->windows));
-        cs_first_put_node_domain(first, i, out);
-        cs_text_puts(out, "}");
-    }
     for (const struct computer *it = computers; it < computers + n; it++) {
-        int site = site_for(first, it->place);
-        begin_computer(first, it->name, it->purpose, site, it->address, out);
-        cs_first_put_place(first, "FaultDomain", it->place, out);
-        cs_text_puts(out, "}");
+        const struct cs_slot slot = slot_in(first, edit, it->name, it->place, it->address);
+        cs_edit_computer(edit, &slot, it->purpose);
     }
-    cs_text_puts(out, "]");
+    if (first->pair) {
+        cs_edit_set(edit, cs_edit_pair(edit, first->name), "'SecondHeartbeatNetwork':#",
+                    first->heartbeat == CS_FIRST_SEPARATE ? 1 : CS_NONE);
+    }
 }
 
-/* NULL after the last one. */
-static const char *database_name(const struct cs_first *first, size_t place)
-{
-    static const char *const names[] = {"Surveillance", "Surveillance_IDP",
-                                        "SurveillanceLogServerV2", NULL};
-    return first->roles == CS_FIRST_XPROTECT ? names[place]
-           : place == 0                      ? CS_FIRST_DATABASE_NAME
-                                             : NULL;
-}
+/* ---- SQL Server ---- */
 
-/* One group of all databases. Before SQL Server 2016, only two replicas fail over by themselves. */
-static void put_availability_group(const struct cs_first *first, const char *version,
-                                   struct cs_text *out)
+static void add_sql(const struct cs_first *first, struct cs_edit *edit)
 {
-    int automatic = strcmp(version, "2016") < 0 ? 2 : 3;
-    put(first, ",'AvailabilityGroups':[{'Resource':'AG1','Databases':[", out);
-    for (size_t i = 0; database_name(first, i) != NULL; i++) {
-        cs_json_text(out, NULL, database_name(first, i));
+    static const char *const databases[] = {"Surveillance", "Surveillance_IDP",
+                                            "SurveillanceLogServerV2"};
+    static const char backups[] = "\\\\BACKUP1\\SQL";
+    const bool has_xprotect = first->roles == CS_FIRST_XPROTECT;
+    const char *version = first->sql_version != NULL ? first->sql_version
+                                                     : sql_versions[first->windows];
+    cJSON *sql = cs_edit_set(
+        edit, edit->root,
+        "'SqlServer':{'InstanceName':'MSSQLSERVER','Version':$,'Edition':'Enterprise'}", version);
+    for (size_t i = 0; i < (has_xprotect ? CS_LEN(databases) : 1); i++) {
+        cs_edit_add(edit, sql, "Databases",
+                    "{'Name':$,'Disk':$,'BackupInterval':'24h','BackupTarget':$}",
+                    has_xprotect ? databases[i] : CS_FIRST_DATABASE_NAME,
+                    has_clustered_sql(first) ? "Data" : NULL, backups);
     }
-    put(first, "],'Replicas':[", out);
-    for (int i = 0; i < first->n_nodes && i < CS_REPLICAS_MAX; i++) {
-        cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "Node", first->nodes[i]);
-        cs_json_text(out, "AvailabilityMode",
-                     i < automatic ? "SYNCHRONOUS_COMMIT" : "ASYNCHRONOUS_COMMIT");
-        cs_json_text(out, "FailoverMode", i < automatic ? "AUTOMATIC" : "MANUAL");
-        cs_text_puts(out, "}");
-    }
-    cs_text_puts(out, "]}]");
-}
-
-static void put_databases(const struct cs_first *first, struct cs_text *out)
-{
-    cs_json_begin(out, "Databases", "[");
-    for (size_t i = 0; database_name(first, i) != NULL; i++) {
-        cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "Name", database_name(first, i));
-        if (has_clustered_sql(first)) {
-            cs_json_text(out, "Disk", "Data");
-        }
-        cs_json_text(out, "BackupInterval", "24h");
-        cs_json_text(out, "BackupTarget", "\\\\BACKUP1\\SQL");
-        cs_text_puts(out, "}");
-    }
-    cs_text_puts(out, "]");
-}
-
-/* SQL Server, its accounts, and the computers beside the cluster. */
-static void put_software(const struct cs_first *first, struct cs_text *out)
-{
-    bool clustered = has_clustered_sql(first);
-    put_list(first, "ServiceAccounts", sql_accounts,
-             first->roles == CS_FIRST_XPROTECT ? xprotect_account : "", out);
-    cs_json_begin(out, "SqlServer", "{");
-    cs_json_text(out, "InstanceName", "MSSQLSERVER");
-    const char *version = sql_version_of(first);
-    cs_json_text(out, "Version", version);
-    cs_json_text(out, "Edition", "Enterprise");
     if (first->database == CS_FIRST_REPLICATED) {
-        put_availability_group(first, version, out);
+        cs_edit_availability_group(edit, cs_edit_sql_role(edit, has_xprotect), version);
+    } else if (has_clustered_sql(first)) {
+        cs_edit_sql_instance(edit, cs_edit_sql_role(edit, has_xprotect), !first->complete);
+        cs_edit_add(edit, sql, "Directories", "{'Usage':'Backup Directory','Path':$}", backups);
     } else {
-        cs_json_text(out, clustered ? "Resource" : "Computer",
-                     clustered ? "SQL Server" : sql_computer(first));
+        cs_edit_set(edit, sql, "'Computer':$", has_own_sql(first) ? first->nodes[0] : "SQL1");
     }
-    cs_text_puts(out, ",");
-    put(first, sql_services, out);
-    const char *directories = first->complete ? guide_directories : sql_directories;
-    put(first, clustered ? directories : "", out);
-    put_databases(first, out);
-    cs_text_puts(out, "}");
 }
 
-/* Begins a component that runs on a computer outside the cluster. */
-static void begin_component(const char *type, const char *computer, struct cs_text *out)
+/* ---- XProtect ---- */
+
+static const char *manager_url(const struct cs_first *first, struct cs_edit *edit, const char *rest)
 {
-    cs_text_printf(out, ",{\"Component\":\"%s\",\"Name\":\"%s %s\",\"Computer\":\"%s\"", type, type,
-                   computer, computer);
+    return cs_arena_printf(edit->arena, "http://%s%s", manager_name(first), rest);
 }
 
-static void end_component(const struct cs_first *first, struct cs_text *out)
+/* The parts of the Management Server. Only the guide has the last one. */
+static void add_parts(const struct cs_first *first, struct cs_edit *edit, cJSON *xprotect)
 {
-    put(first, ",'ManagementServer':'http://%'}", out);
+    static const struct {
+        enum cs_component_id type;
+        const char *database;
+    } parts[] = {
+        {CS_C_MANAGEMENT_SERVER, "Surveillance"},
+        {CS_C_EVENT_SERVER, "Surveillance"},
+        {CS_C_LOG_SERVER, "SurveillanceLogServerV2"},
+        {CS_C_DATA_COLLECTOR, NULL},
+        {CS_C_IIS, NULL},
+        {CS_C_IDENTITY_PROVIDER, "Surveillance_IDP"},
+        {CS_C_API_GATEWAY, NULL},
+        {CS_C_SERVICE_CHANNEL, NULL},
+        {CS_C_REPORT_SERVER, "Surveillance"},
+    };
+    const char *access_point = cs_first_is_cluster(first) ? cs_edit_manager_role(edit) : NULL;
+    for (size_t i = 0; i < CS_LEN(parts) - !first->complete; i++) {
+        cJSON *it = cs_edit_add(edit, xprotect, "Components", "{'Component':$,'Computer':$}",
+                                cs_component_types[parts[i].type].name,
+                                access_point == NULL ? first->nodes[0] : NULL);
+        if (access_point != NULL) {
+            cs_edit_cluster_component(edit, it, parts[i].type, access_point);
+        }
+        cs_edit_set(edit, it, "'Database':$,'ManagementServer':$", parts[i].database,
+                    manager_url(first, edit, ""));
+    }
 }
 
-static void put_component(const struct cs_first *first, const char *type, const char *computer,
-                          struct cs_text *out)
+/* "Recording Server REC1" */
+static const char *component_name(struct cs_edit *edit, enum cs_component_id type, const char *stem,
+                                  int number)
 {
-    begin_component(type, computer, out);
-    end_component(first, out);
+    return cs_arena_printf(edit->arena, "%s %s%d", cs_component_types[type].name, stem, number);
+}
+
+static const char *standby_name(struct cs_edit *edit, int number)
+{
+    return component_name(edit, CS_C_FAILOVER_RECORDING_SERVER, "FOREC", number);
+}
+
+/* On a computer of its own. */
+static cJSON *add_component(const struct cs_first *first, struct cs_edit *edit,
+                            enum cs_component_id type, const char *stem, int number)
+{
+    return cs_edit_add(edit, cs_json_member(edit->root, "XProtect"), "Components",
+                       "{'Component':$,'Name':$,'Computer':$,'ManagementServer':$}",
+                       cs_component_types[type].name, component_name(edit, type, stem, number),
+                       cs_arena_printf(edit->arena, "%s%d", stem, number),
+                       manager_url(first, edit, ""));
 }
 
 /* The number of the first standby of the pool at a place, from 1 on; beyond all if it has none. */
@@ -673,206 +536,154 @@ static int first_of_pool(const struct cs_first *first, int place)
 }
 
 /* The groups of the places after its own, and that last. */
-static void put_groups_of(const struct cs_first *first, int recorder, struct cs_text *out)
+static void join_groups(const struct cs_first *first, struct cs_edit *edit, cJSON *it, int recorder)
 {
     size_t count = 0;
     for (int i = 0; i < first->places && count < CS_GROUP_CHOICES; i++) {
         int place = (recorder + i) % first->places;
         if (first_of_pool(first, place) <= cs_first_standbys(first)) {
-            cs_text_printf(out, ",\"%s\":\"Group %c\"", cs_group_members[count++], 'A' + place);
+            cs_edit_set(edit, it,
+                        cs_arena_printf(edit->arena, "'%s':'Group %c'", cs_group_members[count++],
+                                        'A' + place));
         }
     }
 }
 
-static void put_recorders(const struct cs_first *first, struct cs_text *out)
+static void add_recorders(const struct cs_first *first, struct cs_edit *edit, cJSON *xprotect)
 {
     const int reserved = first->hot_standbys + first->failover_recorders;
-    char name[CS_FIRST_NAME + 1];
     for (int i = 1; i <= first->recorders; i++) {
-        (void)snprintf(name, sizeof name, "REC%d", i);
-        begin_component("Recording Server", name, out);
-        if (first->camera_count > 0) {
-            cs_json_integer(out, "Cameras",
-                            (first->camera_count + first->recorders - i) / first->recorders);
+        cJSON *it = add_component(first, edit, CS_C_RECORDING_SERVER, "REC", i);
+        cs_edit_set(edit, it, "'Cameras':#,'HotStandby':$",
+                    first->camera_count > 0
+                        ? (first->camera_count + first->recorders - i) / first->recorders
+                        : CS_NONE,
+                    i <= first->hot_standbys ? standby_name(edit, i) : NULL);
+        if (first->failover_groups && i > reserved) {
+            join_groups(first, edit, it, i);
         }
-        if (i <= first->hot_standbys) {
-            cs_text_printf(out, ",\"HotStandby\":\"Failover Recording Server FOREC%d\"", i);
-        } else if (first->failover_groups && i > reserved) {
-            put_groups_of(first, i, out);
-        }
-        end_component(first, out);
+        cs_edit_order(it, "ManagementServer");
     }
     for (int i = 1; i <= cs_first_standbys(first); i++) {
-        (void)snprintf(name, sizeof name, "FOREC%d", i);
-        begin_component("Failover Recording Server", name, out);
+        cJSON *it = add_component(first, edit, CS_C_FAILOVER_RECORDING_SERVER, "FOREC", i);
         if (i > first->hot_standbys && i <= reserved) {
-            cs_text_printf(out, ",\"StandsInFor\":\"Recording Server REC%d\"", i);
+            cs_edit_set(edit, it, "'StandsInFor':$",
+                        component_name(edit, CS_C_RECORDING_SERVER, "REC", i));
         }
-        end_component(first, out);
+        cs_edit_order(it, "ManagementServer");
     }
-}
-
-static void put_failover_groups(const struct cs_first *first, struct cs_text *out)
-{
-    char name[2 * CS_FIRST_NAME + 16];
-    cs_json_begin(out, "FailoverGroups", "[");
-    for (int place = 0; place < first->places; place++) {
-        if (first_of_pool(first, place) > cs_first_standbys(first)) {
-            continue;
-        }
-        (void)snprintf(name, sizeof name, "Group %c", 'A' + place);
-        cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "Name", name);
-        cs_json_begin(out, "Servers", "[");
+    for (int place = 0; first->failover_groups && place < first->places; place++) {
+        cJSON *group = NULL;
         for (int i = first_of_pool(first, place); i <= cs_first_standbys(first);
              i += first->places) {
-            (void)snprintf(name, sizeof name, "Failover Recording Server FOREC%d", i);
-            cs_json_text(out, NULL, name);
+            group = group != NULL
+                        ? group
+                        : cs_edit_add(edit, xprotect, "FailoverGroups", "{'Name':$}",
+                                      cs_arena_printf(edit->arena, "Group %c", 'A' + place));
+            cs_edit_add(edit, group, "Servers", "$", standby_name(edit, i));
         }
-        cs_text_puts(out, "]}");
-    }
-    cs_text_puts(out, "]");
-}
-
-static void put_parts(const struct cs_first *first, struct cs_text *out)
-{
-    for (size_t i = 0; i < CS_LEN(parts) - !first->complete; i++) {
-        cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "Component", parts[i].type);
-        if (!cs_first_is_cluster(first)) {
-            cs_json_text(out, "Computer", first->nodes[0]);
-        } else if (parts[i].in_role) {
-            cs_text_printf(out, ",\"Resource\":\"Milestone XProtect %s\"", parts[i].type);
-        } else {
-            put_member(first, "Nodes", "[*]", out);
-        }
-        if (parts[i].database != NULL) {
-            cs_json_text(out, "Database", parts[i].database);
-        }
-        put(first, ",'ManagementServer':'http://%'}", out);
     }
 }
 
-static void put_certificates(const struct cs_first *first, struct cs_text *out)
+static void add_xprotect(const struct cs_first *first, struct cs_edit *edit, cJSON *xprotect)
 {
-    cs_json_begin(out, "Certificates", "[");
-    for (int i = 0; i < first->n_nodes; i++) {
-        cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "Node", first->nodes[i]);
-        cs_json_text(out, "Expires", "never");
-        cs_text_puts(out, "}");
-    }
-    cs_text_puts(out, "]");
-}
-
-static void put_xprotect(const struct cs_first *first, struct cs_text *out)
-{
-    char name[CS_FIRST_NAME + 1];
-    cs_json_begin(out, "XProtect", "{");
-    put(first,
-        "'Product':'XProtect Corporate','Version':'2022 R1',"
-        "'ServiceAccount':'EXAMPLE\\\\xprotect','Components':[",
-        out);
-    put_parts(first, out);
-    put_recorders(first, out);
+    static const char *const services[][2] = {
+        {"Event Server", ".example.com:22331/"},
+        {"Log Server", ".example.com:80/LogServer/soapext.dll?logserver"},
+        {"Service Channel", ".example.com:80/"},
+        {"API Gateway", ".example.com:80/API/"},
+        {"Report Server", ".example.com/Reporting/"}};
+    add_parts(first, edit, xprotect);
+    add_recorders(first, edit, xprotect);
     if (first->mobile) {
-        put_component(first, "Mobile Server", "MOB1", out);
+        add_component(first, edit, CS_C_MOBILE_SERVER, "MOB", 1);
     }
     for (int i = 0; i <= cs_first_more_workstations(first); i++) {
-        (void)snprintf(name, sizeof name, "OPS%d", i + 1);
-        put_component(first, "Smart Client", name, out);
+        add_component(first, edit, CS_C_SMART_CLIENT, "OPS", i + 1);
     }
-    put_component(first, "Management Client", "ADM1", out);
-    cs_text_puts(out, "]");
-    if (first->failover_groups) {
-        put_failover_groups(first, out);
+    add_component(first, edit, CS_C_MANAGEMENT_CLIENT, "ADM", 1);
+    cs_edit_set(edit, xprotect, "'EdgeStorage':$", first->edge_storage);
+    for (size_t i = 0; i < CS_LEN(services) - !first->complete; i++) {
+        cs_edit_add(edit, xprotect, "RegisteredServices", "{'Service':$,'Url':$}", services[i][0],
+                    manager_url(first, edit, services[i][1]));
     }
-    if (first->edge_storage != NULL) {
-        cs_json_text(out, "EdgeStorage", first->edge_storage);
+    cs_edit_set(edit, xprotect, "'ServiceAddress':$,'CameraNetwork':$",
+                manager_url(first, edit, "/"), first->cameras ? "Cameras" : NULL);
+    for (int i = 0; first->complete && !cs_first_is_single(first) && i < first->n_nodes; i++) {
+        cs_edit_set(edit, xprotect,
+                    "'DataProtection':'Certificate',"
+                    "'ExternalProvider':{'Name':'Contoso','EnteredOn':$}",
+                    first->nodes[0]);
+        cs_edit_add(edit, xprotect, "Certificates", "{'Node':$,'Expires':'never'}",
+                    first->nodes[i]);
     }
-    cs_text_puts(out, ",");
-    put(first, xprotect_services, out);
-    put(first, first->complete ? registered_report_server : "", out);
-    cs_text_puts(out, "]");
-    put_member(first, "ServiceAddress", "'http://%/'", out);
-    if (first->cameras) {
-        cs_json_text(out, "CameraNetwork", "Cameras");
-    }
-    if (first->complete && !cs_first_is_single(first)) {
-        put(first, external_provider, out);
-        put_certificates(first, out);
-    }
-    cs_text_puts(out, "}");
 }
 
-static void put_cluster(const struct cs_first *first, struct cs_text *out)
+/* ---- The whole ---- */
+
+/* A plain cluster has none. */
+static const char *description_of(const struct cs_first *first, struct cs_edit *edit)
 {
-    cs_json_begin(out, "Cluster", "{");
-    cs_json_text(out, "Name", first->name);
-    cs_json_text(out, "Address", "192.168.10.50");
-    cs_json_text(out, "Domain", "example.com");
-    cs_json_text(out, "WindowsServer", cs_windows_name((enum cs_windows)first->windows));
-    if (first->sites > 1 && first->windows >= CS_WIN_2016) {
-        cs_first_put_place(first, "PreferredSite", CS_FIRST_A, out);
+    bool plain = first->places == 1 && first->hosts == 0 && !first->mirror &&
+                 first->switches == 0 && first->pool == 0 && first->hot_standbys == 0 &&
+                 first->camera_count == 0 && first->edge_storage == NULL && !first->cameras &&
+                 first->monitoring == CS_MONITORING_NONE;
+    const char *origin = cs_arena_printf(edit->arena, "Created by: clustersim init design%s",
+                                         first->options);
+    if (cs_first_is_single(first)) {
+        return cs_arena_printf(edit->arena, "%s runs SQL Server and XProtect without a cluster. %s",
+                               first->nodes[0], origin);
     }
-    cs_text_puts(out, "}");
-    cs_first_put_domains(first, out);
-    cs_json_begin(out, "Nodes", "[");
-    for (int i = 0; i < first->n_nodes; i++) {
-        cs_json_begin(out, NULL, "{");
-        cs_json_text(out, "Name", first->nodes[i]);
-        cs_json_text(out, "Domain", "example.com");
-        cs_first_put_node_domain(first, i, out);
-        cs_text_puts(out, "}");
-    }
-    cs_text_puts(out, "]");
+    return plain && cs_first_is_cluster(first) ? NULL : origin;
 }
 
-static void put_pair(const struct cs_first *first, struct cs_text *out)
+static void build(const struct cs_first *first, struct cs_edit *edit)
 {
-    char text[32];
-    cs_json_begin(out, "ManagementServerFailover", "{");
-    cs_json_text(out, "Primary", first->nodes[CS_PRIMARY]);
-    cs_json_text(out, "Secondary", first->nodes[CS_SECONDARY]);
-    cs_json_text(out, "VirtualName", first->name);
-    cs_json_text(out, "VirtualAddress", address(text, PUBLIC, CLUSTER));
-    if (first->heartbeat == CS_FIRST_SEPARATE) {
-        cs_json_integer(out, cs_props[CS_P_SECOND_HEARTBEAT].name, 1);
+    const char *name = cs_first_is_single(first) ? first->nodes[0] : first->name;
+    edit->domain = "example.com";
+    cs_edit_set(edit, edit->root, "'Title':$,'Description':$,'XProtect':null",
+                first->title != NULL ? first->title : name, description_of(first, edit));
+    add_places(first, edit);
+    add_networks(first, edit);
+    if (cs_first_has_storage(first)) {
+        add_storage(first, edit);
     }
-    cs_text_puts(out, "}");
+    if (cs_first_is_cluster(first)) {
+        add_cluster(first, edit);
+    }
+    add_computers(first, edit);
+    if (first->roles != CS_FIRST_GENERIC) {
+        add_sql(first, edit);
+    }
+    if (first->roles == CS_FIRST_XPROTECT) {
+        cs_edit_set(edit, edit->root,
+                    "'XProtect':{'Product':'XProtect Corporate','Version':'2022 R1'}");
+    }
+    cs_edit_accounts(edit);
+    if (first->roles == CS_FIRST_XPROTECT) {
+        add_xprotect(first, edit, cs_json_member(edit->root, "XProtect"));
+    }
+    if (first->monitoring != CS_MONITORING_NONE) {
+        cs_edit_set(edit, edit->root, "'Monitoring':{'Action':$}",
+                    first->monitoring == CS_MONITORING_ALERT ? "Alert" : "Restart");
+    }
+    cs_edit_order(cs_json_member(edit->root, "SqlServer"), "Directories Databases");
+    cs_edit_order(edit->root,
+                  "Cluster FaultDomains Hypervisor Nodes Networks Storage Quorum Groups "
+                  "Computers " CS_PAIR_MEMBER " ServiceAccounts SqlServer XProtect Monitoring");
 }
 
 void cs_first_put_design(const struct cs_first *first, struct cs_text *out)
 {
-    bool single = cs_first_is_single(first);
-    cs_json_text(out, "Title",
-                 first->title != NULL ? first->title
-                 : single             ? first->nodes[0]
-                                      : first->name);
-    cs_first_put_description(first, out);
-    (cs_first_is_cluster(first) ? put_cluster : cs_first_put_domains)(first, out);
-    put_networks(first, out);
-    put_storage(first, out);
-    if (cs_first_is_cluster(first)) {
-        put_member(first, "Quorum", witnesses[first->witness], out);
-        put_roles(first, out);
+    struct cs_edit edit;
+    cs_edit_new(&edit, cs_arena_new(CS_MEMORY_MOST));
+    build(first, &edit);
+    for (const cJSON *it = edit.root->child; it != NULL; it = it->next) {
+        cs_value_save(it, it->string, out);
     }
-    if (first->roles != CS_FIRST_GENERIC || first->witness == CS_FIRST_FILE_SHARE) {
-        put_computers(first, out);
-    }
-    if (first->pair) {
-        put_pair(first, out);
-    }
-    if (first->roles != CS_FIRST_GENERIC) {
-        put_software(first, out);
-    }
-    if (first->roles == CS_FIRST_XPROTECT) {
-        put_xprotect(first, out);
-    } else {
-        cs_json_begin(out, "XProtect", "null");
-    }
-    cs_first_put_monitoring(first, out);
     if (first->targets != NULL) {
         cs_json_begin(out, "Targets", first->targets);
     }
+    cs_edit_close(&edit);
+    cs_arena_free(edit.arena);
 }

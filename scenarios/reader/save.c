@@ -22,7 +22,7 @@ static void put_number(struct cs_text *out, double number)
     cs_text_puts(out, digits);
 }
 
-static void put_value(struct cs_text *out, const char *name, const cJSON *value)
+void cs_value_save(const cJSON *value, const char *name, struct cs_text *out)
 {
     if (cJSON_IsString(value)) {
         cs_json_text(out, name, value->valuestring);
@@ -37,7 +37,7 @@ static void put_value(struct cs_text *out, const char *name, const cJSON *value)
         bool is_object = cJSON_IsObject(value);
         cs_json_begin(out, name, is_object ? "{" : "[");
         for (const cJSON *child = value->child; child != NULL; child = child->next) {
-            put_value(out, is_object ? child->string : NULL, child);
+            cs_value_save(child, is_object ? child->string : NULL, out);
         }
         cs_text_puts(out, is_object ? "}" : "]");
     }
@@ -57,7 +57,7 @@ static void put_design(struct cs_text *out, const char *name, const cJSON *desig
     cs_json_begin(out, name, "{");
     for (const cJSON *member = design->child; member != NULL; member = member->next) {
         if (strcmp(member->string, "$schema") != 0) {
-            put_value(out, member->string, member);
+            cs_value_save(member, member->string, out);
         } else if (schema != NULL) {
             cs_json_text(out, member->string, schema);
         }
@@ -111,7 +111,7 @@ void cs_scenario_save(const struct cs_source *source, const char *members, struc
     CS_ASSERT(cJSON_IsObject(scenario));
     cs_json_begin(&compact, NULL, "{");
     for (const cJSON *member = scenario->child; member != NULL; member = member->next) {
-        put_value(&compact, member->string, member);
+        cs_value_save(member, member->string, &compact);
     }
     put_design(&compact, "design", design_of(arena, json, source, CS_NO_CHANGES), NULL);
     cs_text_puts(&compact, "}");

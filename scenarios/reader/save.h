@@ -14,6 +14,9 @@ const char *cs_design_schema(struct cs_arena *arena, const struct cs_source *sou
 void cs_design_save(const struct cs_source *source, struct cs_changes changes, const char *schema,
                     struct cs_text *out);
 
+/* Adds any value on one line, as cs_json_begin does: with its name, unless that is NULL. */
+void cs_value_save(const cJSON *value, const char *name, struct cs_text *out);
+
 /* Adds the tree of a design, which need not load, without its "$schema". */
 void cs_tree_save(const cJSON *design, struct cs_text *out);
 

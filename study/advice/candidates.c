@@ -214,7 +214,11 @@ bool cs_is_forbidden(const struct cs_design *design, const char *id)
 bool cs_prohibition_covers(const char *name, const struct cs_candidate *candidate)
 {
     bool buys_standbys = candidate->remedy == CS_R_HOT_STANDBY && candidate->purchases > 0;
-    return cs_covers_remedy(name, candidate->id) ||
+    bool buys_it = false;
+    for (int i = 0; i < candidate->n_parts; i++) {
+        buys_it = buys_it || cs_covers_remedy(name, cs_remedies[candidate->parts[i]].id);
+    }
+    return buys_it || cs_covers_remedy(name, candidate->id) ||
            (candidate->includes != NULL && cs_covers_remedy(name, candidate->includes)) ||
            (buys_standbys && cs_covers_remedy(name, cs_remedies[CS_R_STANDBY].id));
 }

@@ -15,6 +15,7 @@ struct cs_evidence {
     struct cs_arena *arena; /* for all that is found */
     const struct cs_scenario *scenario;
     const struct cs_source *source;   /* of its design, before any change */
+    struct cs_changes made;           /* that lead from there to the scenario's design */
     const struct cs_story *story;     /* of its run; NULL: there was none, but a campaign */
     const struct cs_outages *outages; /* of that story */
     const struct cs_review *review;   /* of its design; NULL: it has none */
@@ -41,6 +42,10 @@ struct cs_candidate {
     int purchases;      /* things to buy */
     /* The id of another remedy that it makes, too; NULL. Its price and prohibition count. */
     const char *includes;
+    /* Its price unless it has one of its own: the sum of these purchases. Their prohibitions count.
+     */
+    enum cs_remedy_id parts[3];
+    int n_parts;
     /* What found it in the design, and at which place; NULL: it has another reason. */
     bool (*finder)(const struct cs_evidence *e, int place, struct cs_candidate *c);
     int place;

@@ -74,6 +74,19 @@ const char *cs_unused_name(const struct cs_evidence *e, const char *prefix, int 
     return name;
 }
 
+void cs_begin_edit(const struct cs_evidence *e, int role, struct cs_edit *edit)
+{
+    cs_edit_open(edit, e->arena, e->source, e->made, e->scenario->design);
+    cs_edit_find_slots(edit, role);
+}
+
+bool cs_end_edit(struct cs_edit *edit, struct cs_candidate *c)
+{
+    c->changes = cs_changes_joined(edit->arena, c->changes, cs_edit_changes(edit));
+    cs_edit_close(edit);
+    return c->changes.count > 0;
+}
+
 const char *cs_as_json(struct cs_arena *arena, const char *text)
 {
     struct cs_text json = {0};

@@ -4,6 +4,7 @@
 #ifndef CS_ADVICE_FINDERS_H
 #define CS_ADVICE_FINDERS_H
 
+#include "scenarios/edit/parts.h"
 #include "study/advice/candidates.h"
 
 typedef bool cs_record_finder(const struct cs_evidence *e, const struct cs_record *record,
@@ -81,10 +82,6 @@ void cs_add_computer(const struct cs_evidence *e, const char *name, int domain, 
 /* The network of the machines in or around the fault domain, preferably that of computer `like`. */
 int cs_network_at(const struct cs_design *design, int domain, int like);
 
-/* The next free IPv4 address on the network after `last`; NULL if there is none, or no `last`. */
-const char *cs_next_address(const struct cs_evidence *e, const struct cs_network *network,
-                            const char *last);
-
 /* "in Room B", "on HOST2"; NULL for CS_NONE. */
 const char *cs_where(const struct cs_evidence *e, int domain);
 
@@ -98,16 +95,6 @@ cs_design_finder cs_propose_pair_default, cs_propose_pair_heartbeat, cs_propose_
 
 /* sql_cluster.c */
 cs_design_finder cs_propose_sql_cluster;
-
-/* Adds to the role an address resource on each network on which the role `like` has one, and a
- * network name that depends on them. Returns its name; NULL if there is none. `earlier` counts the
- * names that the candidate has added before, whose addresses are taken. */
-const char *cs_add_network_name(const struct cs_evidence *e, const char *role, const char *wanted,
-                                const struct cs_group *like, int earlier, struct cs_candidate *c);
-
-/* Sets the possible owners of a resource, as --set names it, to the first two nodes. */
-void cs_limit_to_two_nodes(const struct cs_evidence *e, const char *role, const char *resource,
-                           struct cs_candidate *c);
 
 /* standbys.c. The places of cs_propose_standbys are pools of growing size. */
 enum { CS_POOL_SIZES = 4 };
@@ -181,6 +168,12 @@ const char *cs_unused_name(const struct cs_evidence *e, const char *prefix, int 
 
 /* Lets the scenario's actions with this verb have no effect: what they correct may be gone. */
 void cs_allow_no_effect(const struct cs_evidence *e, enum cs_verb_id verb, struct cs_candidate *c);
+
+/* Begins an edit of the evidence's design, with the slots for the role (cs_edit_find_slots). */
+void cs_begin_edit(const struct cs_evidence *e, int role, struct cs_edit *edit);
+
+/* Ends it, and adds its changes to the candidate's. Returns whether that has any. */
+bool cs_end_edit(struct cs_edit *edit, struct cs_candidate *c);
 
 /* The text as a JSON string. */
 const char *cs_as_json(struct cs_arena *arena, const char *text);

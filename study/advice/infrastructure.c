@@ -259,14 +259,10 @@ bool cs_propose_hypervisor_ha(const struct cs_evidence *e, int place, struct cs_
             while (host->type != CS_DOMAIN_HOST) {
                 host++;
             }
-            struct cs_text storage = {0};
-            cs_member_add(&storage, "Name", "Datastore");
-            cs_member_add(
-                &storage, "FaultDomain",
-                host->parent == CS_NONE ? NULL : infrastructure_of(e)->domains[host->parent].name);
-            /* With one controller, it would cause as much downtime as a host. */
-            cs_text_puts(&storage, ",\"Controllers\":[\"A\",\"B\"]");
-            cs_candidate_set(e->arena, c, cs_object_end(e->arena, &storage), "Storage");
+            struct cs_edit edit;
+            cs_edit_open(&edit, e->arena, e->source, e->made, e->scenario->design);
+            cs_edit_array(&edit, host->parent == CS_NONE ? NULL : domain_name(e, host->parent));
+            (void)cs_end_edit(&edit, c);
             c->includes = cs_remedies[CS_R_SHARED_STORAGE].id;
             c->purchases = 1;
         }

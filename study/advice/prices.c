@@ -95,17 +95,15 @@ struct cs_quote cs_quote_of(const struct cs_design *design, const struct cs_chan
         quote.included = cost_by_id(design, given, count, candidate->includes);
     }
     quote.cents = cents_of(quote.own, &part) + cents_of(quote.included, &part);
-    if (quote.own == NULL && candidate->remedy == CS_R_VIRTUAL_MACHINE) { /* as an architecture */
-        const struct cs_change_cost *host = cost_by_id(design, given, count,
-                                                       cs_remedies[CS_R_NODE].id);
-        const struct cs_change_cost *storage = cost_by_id(design, given, count,
-                                                          cs_remedies[CS_R_SHARED_STORAGE].id);
-        if (host != NULL && storage != NULL) {
-            quote.own = host;
-            quote.cents += cents_of(host, &part) + cents_of(storage, &part);
+    struct cs_quote sum = quote;
+    for (int i = 0; quote.own == NULL && i < candidate->n_parts; i++) {
+        sum.own = cost_by_id(design, given, count, cs_remedies[candidate->parts[i]].id);
+        sum.cents += cents_of(sum.own, &part);
+        if (sum.own == NULL) {
+            return quote;
         }
     }
-    return quote;
+    return sum;
 }
 
 const struct cs_change_cost *cs_quote_currency(struct cs_quote quote,

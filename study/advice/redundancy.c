@@ -26,6 +26,11 @@ static const char *add_network(const struct cs_evidence *e, const char *prefix, 
 
 /* ---- Storage ---- */
 
+static bool uses_storage(const struct cs_design *design)
+{
+    return design->n_disks > 0 || design->infrastructure.hypervisor.shared_datastore;
+}
+
 /* A design uses all its paths, unless it has turned MPIO off. */
 static bool include_mpio(const struct cs_evidence *e, struct cs_candidate *c)
 {
@@ -38,8 +43,9 @@ static bool include_mpio(const struct cs_evidence *e, struct cs_candidate *c)
 bool cs_propose_storage_network(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    if (design->n_disks == 0 || place >= design->n_networks ||
-        design->disks[0].networks != UINT32_C(1) << place) {
+    if (!uses_storage(design) || place >= design->n_networks ||
+        (design->n_disks > 0 ? design->disks[0].networks : design->storage_networks) !=
+            UINT32_C(1) << place) {
         return false;
     }
     const char *name = add_network(e, "Storage path ", NOT_USED, c);
@@ -52,12 +58,11 @@ bool cs_propose_storage_network(const struct cs_evidence *e, int place, struct c
 bool cs_propose_controller(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    bool is_used = design->n_disks > 0 || design->infrastructure.hypervisor.shared_datastore;
     bool is_included = e->is_example && design->n_controllers == 0 &&
                        !design->infrastructure.mirror.present &&
                        cs_may_happen(e, CS_V_FAIL_STORAGE);
-    if (design->storage == NULL || !is_used || design->n_controllers > 1 || place > 0 ||
-        !(is_included || cs_may_happen(e, CS_V_FAIL_CONTROLLER))) {
+    if (design->storage == NULL || !uses_storage(design) || design->n_controllers > 1 ||
+        place > 0 || !(is_included || cs_may_happen(e, CS_V_FAIL_CONTROLLER))) {
         return false;
     }
     if (design->n_controllers == 0) {

@@ -66,25 +66,25 @@ bool cs_propose_data_movement(const struct cs_evidence *e, int place, struct cs_
 bool cs_propose_listeners(const struct cs_evidence *e, int place, struct cs_candidate *c)
 {
     const struct cs_design *design = e->scenario->design;
-    int added = 0;
+    struct cs_edit edit = {0};
     for (int g = 0; place == 0 && g < design->sql.n_groups; g++) {
         const struct cs_resource *it = &design->resources[design->sql.groups[g].resource];
         const int shared = design->resources[design->sql.groups[g].listener].group;
-        const char *role = design->groups[it->group].name;
-        const char *name = shared == it->group
-                               ? NULL
-                               : cs_add_network_name(e, role,
-                                                     cs_arena_printf(e->arena, "LISTENER%d", g + 1),
-                                                     &design->groups[shared], added++, c);
-        if (name != NULL) {
-            const char *needs = it->n_providers == 0 ? cs_arena_printf(e->arena, "([%s])", name)
-                                                     : cs_arena_printf(e->arena, "(%s) and [%s]",
-                                                                       it->expression, name);
-            cs_candidate_set(e->arena, c, cs_as_json(e->arena, needs),
-                             "Groups[%s].Resources[%s].DependencyExpression", role, it->name);
+        if (shared == it->group) {
+            continue;
         }
+        if (edit.root == NULL) {
+            cs_begin_edit(e, shared, &edit);
+        }
+        cJSON *role = cs_edit_named(edit.root, "Groups", design->groups[it->group].name);
+        const char *name = cs_edit_access_point(
+            &edit, role, cs_arena_printf(e->arena, "LISTENER%d", g + 1), CS_ADDRESS_SQL);
+        cs_edit_set(&edit, cs_edit_named(role, "Resources", it->name), "'DependencyExpression':$",
+                    it->n_providers == 0
+                        ? cs_arena_printf(e->arena, "([%s])", name)
+                        : cs_arena_printf(e->arena, "(%s) and [%s]", it->expression, name));
     }
-    return c->changes.count > 0;
+    return edit.root != NULL && cs_end_edit(&edit, c);
 }
 
 /* The partner is the first secondary that is synchronous already, else the first one. */

@@ -1,8 +1,6 @@
 /* Tells the architecture of a design, and takes it through the steps of sketch.h. */
 #include <string.h>
 
-#include "campaign/split_brain.h"
-#include "models/sql/hosting.h"
 #include "reports/language/folders.h"
 #include "scenarios/reader/save.h"
 #include "study/advice/finders.h"
@@ -39,12 +37,45 @@ enum cs_way_id cs_way_of(const struct cs_design *design)
     return design->pair.present ? CS_WAY_PAIR : is_restarted ? CS_WAY_VIRTUAL : CS_WAY_SINGLE;
 }
 
-/* Between two clusters only SQL Server changes, unless it shares its role with XProtect. */
-static bool keeps_cluster(const struct cs_sketch *sketch)
+/* ---- The sketch ---- */
+
+void cs_sketch_note(struct cs_sketch *sketch, enum cs_fixed_text text, const char *name)
 {
-    const struct cs_design *design = sketch->from;
-    bool keeps = cs_is_clustered(sketch->present) && cs_is_clustered(sketch->way) &&
-                 design->n_nodes > 1;
+    const char *note = CS_FILLED(sketch->edit->arena, cs_advice_language(), text, {"name", name});
+    if (sketch->notes.length == 0 || strstr(sketch->notes.bytes, note) == NULL) {
+        cs_text_printf(&sketch->notes, "%s%s", sketch->notes.length == 0 ? "" : " ", note);
+    }
+}
+
+/* Frees the text. */
+static void load(struct cs_arena *arena, struct cs_built_way *built, struct cs_text *text)
+{
+    struct cs_way *way = &built->way;
+    struct cs_diags diags;
+    cs_diags_init(&diags, arena);
+    way->design = cs_text_keep(arena, text);
+    built->source = cs_source_of_bytes(arena, cs_arena_printf(arena, "%s.json", way->type->id),
+                                       CS_SOURCE_DESIGN, way->design, strlen(way->design), NULL);
+    built->design = cs_source_design(arena, built->source, CS_NO_CHANGES, &diags);
+    if (built->design == NULL) {
+        way->misfit = CS_FILLED(arena, cs_advice_language(), CS_T_WAYS_INVALID,
+                                {"value", diags.kept[0].message});
+    }
+}
+
+struct cs_built_way cs_sketch_load(const struct cs_sketch *sketch)
+{
+    struct cs_built_way built = {.way.type = &cs_way_types[sketch->way]};
+    struct cs_text text = {0};
+    cs_tree_save(sketch->edit->root, &text);
+    load(sketch->edit->arena, &built, &text);
+    return built;
+}
+
+/* Between two clusters only SQL Server changes, unless it shares its role with XProtect. */
+static bool keeps_cluster(const struct cs_design *design, enum cs_way_id way)
+{
+    bool keeps = cs_is_clustered(cs_way_of(design)) && cs_is_clustered(way) && design->n_nodes > 1;
     for (int i = 0; keeps && i < design->n_components; i++) {
         int resource = design->components[i].resource;
         keeps = resource == CS_NONE ||
@@ -55,58 +86,43 @@ static bool keeps_cluster(const struct cs_sketch *sketch)
 
 static void convert(struct cs_sketch *sketch)
 {
+    struct cs_edit *edit = sketch->edit;
     const struct cs_language *language = cs_advice_language();
-    const char *file = cs_file_name(sketch->from->file);
-    cs_sketch_text(sketch, sketch->root, "Title", language->texts[cs_way_types[sketch->way].title]);
-    cs_sketch_text(sketch, sketch->root, "Description",
-                   CS_FILLED(sketch->arena, language, CS_T_WAYS_DESCRIPTION, {"name", file}));
-    cs_sketch_remove(sketch->root, "Imported");
-    cs_sketch_remove(cs_json_member(sketch->root, "Assessment"), "Try");
+    cs_edit_set(edit, edit->root, "'Title':$,'Description':$",
+                language->texts[cs_way_types[sketch->way].title],
+                CS_FILLED(edit->arena, language, CS_T_WAYS_DESCRIPTION,
+                          {"name", cs_file_name(edit->from->file)}));
+    cs_edit_remove(edit->root, "Imported");
+    cs_edit_remove(cs_json_member(edit->root, "Assessment"), "Try");
+    cs_sketch_place_servers(sketch);
     cs_sketch_release_sql(sketch);
     if (!sketch->keeps_cluster) {
-        cs_sketch_replace_servers(sketch);
+        cs_sketch_release_manager(sketch);
     }
-    if (cs_is_clustered(sketch->way)) {
-        cs_sketch_cluster_sql(sketch);
-    }
+    cs_sketch_add_servers(sketch);
     cs_sketch_remove_unused(sketch);
-}
-
-/* The other ways take SQL Server from a computer of its own, so the present one must too. */
-static bool moves_sql(const struct cs_sketch *sketch)
-{
-    const struct cs_design *design = sketch->from;
-    int computer = cs_sql_computer(design);
-    return computer != CS_NONE && computer != cs_management_computer(design) &&
-           !cs_pair_has_sql(design) && (sketch->keeps_cluster || !cs_is_clustered(sketch->way));
-}
-
-static void move_sql(struct cs_sketch *sketch)
-{
-    cs_sketch_release_sql(sketch);
-    if (cs_is_clustered(sketch->way)) {
-        cs_sketch_cluster_sql(sketch);
-    } else {
-        cs_sketch_text(sketch, cs_json_member(sketch->root, "SqlServer"), "Computer",
-                       sketch->from->computers[cs_management_computer(sketch->from)].name);
+    if (edit->added_place != NULL) {
+        cs_sketch_note(sketch, CS_T_WAYS_THIRD_PLACE, edit->added_place);
     }
+    cs_sketch_carry_durations(sketch);
+    cs_sketch_keep_failures(sketch);
 }
 
 /* Why the sketch can't have a target of the original; NULL: it can have all. */
 static const char *lost_target(const struct cs_sketch *sketch)
 {
-    for (int i = 0; i < sketch->from->n_targets; i++) {
-        const char *subject = sketch->from->targets[i].subject;
+    for (int i = 0; i < sketch->edit->from->n_targets; i++) {
+        const char *subject = sketch->edit->from->targets[i].subject;
         const char *name = strchr(subject, '/') + 1;
         if (cs_client_of(subject) == CS_CLIENT_EXTERNAL_LOG_IN &&
-            cs_json_member(cs_json_member(sketch->root, "XProtect"), "ExternalProvider") == NULL &&
-            sketch->way != sketch->present) {
-            return CS_FILLED(sketch->arena, cs_advice_language(), CS_T_WAYS_CLUSTER_TARGET,
+            cs_json_member(cs_json_member(sketch->edit->root, "XProtect"), "ExternalProvider") ==
+                NULL) {
+            return CS_FILLED(sketch->edit->arena, cs_advice_language(), CS_T_WAYS_CLUSTER_TARGET,
                              {"name", name});
         }
-        if (cs_is_part(subject, CS_PT_GROUP) && sketch->way != sketch->present &&
-            cs_sketch_named(sketch->root, "Groups", name) == NULL) {
-            return CS_FILLED(sketch->arena, cs_advice_language(), CS_T_WAYS_ROLE_TARGET,
+        if (cs_is_part(subject, CS_PT_GROUP) &&
+            cs_edit_named(sketch->edit->root, "Groups", name) == NULL) {
+            return CS_FILLED(sketch->edit->arena, cs_advice_language(), CS_T_WAYS_ROLE_TARGET,
                              {"name", name});
         }
     }
@@ -122,67 +138,37 @@ static const char *list_servers(struct cs_arena *arena, const struct cs_design *
         if (cs_is_central_machine(design, i)) {
             const char *where = cs_where(&evidence, cs_machine_domain(design, i));
             cs_text_printf(&text, "%s%s%s%s", text.length == 0 ? "" : ", ",
-                           cs_sketch_machine_name(design, i), where == NULL ? "" : " ",
+                           cs_slot_of(design, i, CS_NONE).name, where == NULL ? "" : " ",
                            where == NULL ? "" : where);
         }
     }
     return cs_text_keep(arena, &text);
 }
 
-static struct cs_built_way build(struct cs_arena *arena, const struct cs_source *source,
-                                 enum cs_way_id id, bool may_move_sql)
-{
-    const struct cs_json_saved *tree = cs_source_tree(arena, source, CS_NO_CHANGES);
-    struct cs_sketch sketch = {.arena = arena, .json = cs_json_new(arena), .way = id};
-    sketch.from = cs_source_design(arena, source, CS_NO_CHANGES, NULL);
-    CS_ASSERT(tree != NULL && sketch.from != NULL && cs_way_of(sketch.from) != CS_WAYS);
-    sketch.given = cs_json_restore(sketch.json, tree, "");
-    sketch.root = cs_json_restore(sketch.json, tree, "");
-    sketch.present = cs_way_of(sketch.from);
-    sketch.keeps_cluster = keeps_cluster(&sketch);
-    cs_sketch_free_names(&sketch);
-    cs_sketch_find_slots(&sketch);
-    if (id != sketch.present) {
-        convert(&sketch);
-    } else if (may_move_sql && moves_sql(&sketch)) {
-        move_sql(&sketch);
-    } else {
-        sketch.keeps_parts = true;
-    }
-    if (id == CS_WAY_PAIR && cs_limits_split_loss(sketch.from)) {
-        cs_sketch_put(&sketch, cs_json_member(sketch.root, CS_PAIR_MEMBER),
-                      cs_props[CS_P_SECOND_HEARTBEAT].name, cs_sketch_value(&sketch, "1"));
-    }
-    if (cs_is_clustered(id) && sketch.from->n_nodes > 2 &&
-        (id == sketch.present || sketch.keeps_cluster)) {
-        cs_sketch_note(&sketch, CS_T_WAYS_FURTHER_NODES, "");
-    }
-    if (!sketch.keeps_parts) {
-        cs_sketch_carry_durations(&sketch);
-        cs_sketch_keep_failures(&sketch);
-    }
-    struct cs_built_way built = cs_sketch_load(&sketch);
-    const char *lost = lost_target(&sketch);
-    built.way.misfit = lost != NULL ? lost : built.way.misfit;
-    built.way.servers = built.design == NULL ? NULL : list_servers(arena, built.design);
-    built.way.notes = sketch.notes.length == 0 ? NULL : cs_text_keep(arena, &sketch.notes);
-    cs_text_free(&sketch.taken);
-    cs_json_free(sketch.json);
-    return built;
-}
-
 struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source *source,
                                  enum cs_way_id id)
 {
-    const struct cs_built_way built = build(arena, source, id, true);
-    return built.way.is_present && built.way.misfit != NULL ? build(arena, source, id, false)
-                                                            : built;
-}
-
-struct cs_built_way cs_way_as_designed(struct cs_arena *arena, const struct cs_source *source,
-                                       enum cs_way_id id)
-{
-    return build(arena, source, id, false);
+    const struct cs_design *design = cs_source_design(arena, source, CS_NO_CHANGES, NULL);
+    CS_ASSERT(design != NULL && cs_way_of(design) != CS_WAYS);
+    struct cs_built_way built = {
+        .way = {.type = &cs_way_types[id], .is_present = true}, .source = source, .design = design};
+    if (id == cs_way_of(design)) {
+        struct cs_text text = {0};
+        cs_design_save(source, CS_NO_CHANGES, NULL, &text);
+        built.way.design = cs_text_keep(arena, &text);
+    } else {
+        struct cs_edit edit;
+        struct cs_sketch sketch = {&edit, cs_way_of(design), id, keeps_cluster(design, id), {0}};
+        cs_edit_open(&edit, arena, source, CS_NO_CHANGES, design);
+        convert(&sketch);
+        built = cs_sketch_load(&sketch);
+        const char *lost = lost_target(&sketch);
+        built.way.misfit = lost != NULL ? lost : built.way.misfit;
+        built.way.notes = sketch.notes.length == 0 ? NULL : cs_text_keep(arena, &sketch.notes);
+        cs_edit_close(&edit);
+    }
+    built.way.servers = built.design == NULL ? NULL : list_servers(arena, built.design);
+    return built;
 }
 
 bool cs_any_way_uses(struct cs_arena *arena, const struct cs_source *source, const char *name)
@@ -206,7 +192,7 @@ void cs_way_change(struct cs_arena *arena, struct cs_built_way *built, struct cs
 {
     struct cs_text text = {0};
     cs_design_save(built->source, changes, NULL, &text);
-    cs_way_load(arena, built, &text);
+    load(arena, built, &text);
     CS_ASSERT(built->design != NULL);
 }
 

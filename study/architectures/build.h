@@ -20,14 +20,9 @@ struct cs_built_way {
 };
 
 /* The source's design, which has a way, in the architecture `id`: without purchases, improvements
- * and figures. The present one only takes SQL Server from a computer of its own. All is the
- * arena's. */
+ * and figures. The present one is the design itself. All is the arena's. */
 struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source *source,
                                  enum cs_way_id id);
-
-/* The same for the present way, with SQL Server where the design has it. */
-struct cs_built_way cs_way_as_designed(struct cs_arena *arena, const struct cs_source *source,
-                                       enum cs_way_id id);
 
 /* Whether any architecture of the source's design has the property, duration or failure of this
  * name, and uses it. */

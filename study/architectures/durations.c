@@ -18,7 +18,7 @@ static const struct process_time {
 static const struct cs_duration *original(const struct cs_sketch *sketch,
                                           const struct process_time *time)
 {
-    const struct cs_design *design = sketch->from;
+    const struct cs_design *design = sketch->edit->from;
     int manager = cs_first_component(design, CS_C_MANAGEMENT_SERVER);
     int resource = time->is_sql ? cs_sql_resource(design) : design->components[manager].resource;
     return resource != CS_NONE ? &design->resources[resource].timings[time->of_resource]
@@ -32,8 +32,20 @@ static void put(struct cs_sketch *sketch, cJSON *object, enum cs_timing_id timin
 {
     bool is_usual = duration->provenance == CS_PROV_ASSUMED &&
                     cs_dist_mean(&duration->dist) == cs_dist_mean(usual);
-    cs_sketch_put(sketch, object, cs_timings[timing].name,
-                  is_usual ? NULL : cs_sketch_duration(sketch, duration));
+    const char *name = cs_timings[timing].name;
+    if (is_usual) {
+        cs_edit_remove(object, name);
+        return;
+    }
+    struct cs_text text = {0};
+    cs_text_dist(&text, &duration->dist);
+    /* The source of a given value is its line in the original. */
+    cs_edit_set(
+        sketch->edit, object,
+        cs_arena_printf(sketch->edit->arena, "'%s':{'value':$,'provenance':$,'source':$}", name),
+        text.bytes, cs_provenance_name(duration->provenance),
+        duration->provenance == CS_PROV_GIVEN ? "the original design" : duration->source);
+    cs_text_free(&text);
 }
 
 static void carry_process(struct cs_sketch *sketch, const struct process_time *time)
@@ -44,10 +56,12 @@ static void carry_process(struct cs_sketch *sketch, const struct process_time *t
         return;
     }
     if (sketch->way == CS_WAY_PAIR) {
-        put(sketch, cs_json_member(sketch->root, CS_PAIR_MEMBER), time->of_pair, given, usual);
+        put(sketch, cs_json_member(sketch->edit->root, CS_PAIR_MEMBER), time->of_pair, given,
+            usual);
     }
-    for (cJSON *role = cs_sketch_first(sketch->root, "Groups"); role != NULL; role = role->next) {
-        for (cJSON *it = cs_sketch_first(role, "Resources"); it != NULL; it = it->next) {
+    for (cJSON *role = cs_edit_first(sketch->edit->root, "Groups"); role != NULL;
+         role = role->next) {
+        for (cJSON *it = cs_edit_first(role, "Resources"); it != NULL; it = it->next) {
             if (strcmp(cs_text_at(cs_json_member(it, "ResourceType")),
                        time->is_sql ? "SQL Server" : "Generic Service") == 0) {
                 put(sketch, it, time->of_resource, given, usual);
@@ -56,16 +70,16 @@ static void carry_process(struct cs_sketch *sketch, const struct process_time *t
     }
 }
 
-static void carry_server(struct cs_sketch *sketch, const struct cs_server_slot *slot)
+static void carry_server(struct cs_sketch *sketch, const struct cs_slot *slot)
 {
-    const struct cs_design *design = sketch->from;
-    int machine = slot->machine != CS_NONE ? slot->machine : sketch->slots[0].machine;
+    const struct cs_design *design = sketch->edit->from;
+    int machine = slot->machine != CS_NONE ? slot->machine : sketch->edit->slots[0].machine;
     bool was_node = machine < design->n_nodes;
     const struct cs_duration *given = was_node
                                           ? design->nodes[machine].timings
                                           : design->computers[machine - design->n_nodes].timings;
-    cJSON *server = cs_sketch_named(
-        sketch->root, cs_is_clustered(sketch->way) ? "Nodes" : "Computers", slot->name);
+    cJSON *server = cs_edit_named(sketch->edit->root,
+                                  cs_is_clustered(sketch->way) ? "Nodes" : "Computers", slot->name);
     put(sketch, server, CS_T_BOOT, &given[was_node ? CS_T_BOOT : CS_T_COMPUTER_BOOT],
         &cs_timings[CS_T_BOOT].fallback);
     put(sketch, server, CS_T_SHUTDOWN, &given[was_node ? CS_T_SHUTDOWN : CS_T_COMPUTER_DOWN],
@@ -75,12 +89,13 @@ static void carry_server(struct cs_sketch *sketch, const struct cs_server_slot *
 /* Only a cluster's resources can fail to start, and a new role has none of the former settings. */
 static void note_failed_starts(struct cs_sketch *sketch)
 {
-    const struct cs_design *design = sketch->from;
+    const struct cs_design *design = sketch->edit->from;
     for (const struct cs_resource *it = design->resources;
          it < design->resources + design->n_resources; it++) {
-        const cJSON *role = cs_sketch_named(sketch->root, "Groups", design->groups[it->group].name);
+        const cJSON *role = cs_edit_named(sketch->edit->root, "Groups",
+                                          design->groups[it->group].name);
         if (it->props[CS_P_START_FAILS].value > 0 &&
-            cs_json_member(cs_sketch_named(role, "Resources", it->name),
+            cs_json_member(cs_edit_named(role, "Resources", it->name),
                            cs_props[CS_P_START_FAILS].name) == NULL) {
             cs_sketch_note(sketch, CS_T_WAYS_START_FAILS, it->name);
         }
@@ -90,12 +105,12 @@ static void note_failed_starts(struct cs_sketch *sketch)
 void cs_sketch_carry_durations(struct cs_sketch *sketch)
 {
     note_failed_starts(sketch);
-    if (sketch->way == sketch->present || sketch->keeps_cluster) {
+    if (sketch->keeps_cluster) {
         return;
     }
-    carry_server(sketch, &sketch->slots[0]);
+    carry_server(sketch, &sketch->edit->slots[0]);
     if (sketch->way != CS_WAY_SINGLE && sketch->way != CS_WAY_VIRTUAL) {
-        carry_server(sketch, &sketch->slots[1]);
+        carry_server(sketch, &sketch->edit->slots[1]);
         for (size_t i = 0; i < CS_LEN(process_times); i++) {
             carry_process(sketch, &process_times[i]);
         }

@@ -10,23 +10,21 @@
 static void merge(struct cs_sketch *sketch, cJSON *all, const char *name, const cJSON *entry,
                   bool overwrites)
 {
-    if (entry != NULL && cs_json_member(all, name) == NULL) {
-        cs_sketch_put(sketch, all, name, cs_sketch_value(sketch, "{}"));
-    }
+    cJSON *own = entry == NULL ? NULL : cs_edit_object(sketch->edit, all, name);
     for (const cJSON *it = entry == NULL ? NULL : entry->child; it != NULL; it = it->next) {
-        if (overwrites || cs_json_member(cs_json_member(all, name), it->string) == NULL) {
-            cs_sketch_copy(sketch, cs_json_member(all, name), it->string, it);
+        if (overwrites || cs_json_member(own, it->string) == NULL) {
+            cs_edit_copy(sketch->edit, own, it->string, it);
         }
     }
 }
 
 static bool strikes_first_server(const struct cs_sketch *sketch, const struct cs_action_spec *step)
 {
-    int first = sketch->slots[0].machine;
-    return step->domain != CS_NONE
-               ? step->domain == cs_machine_domain(sketch->from, first)
-               : first == (step->computer == CS_NONE ? step->node
-                                                     : sketch->from->n_nodes + step->computer);
+    int first = sketch->edit->slots[0].machine;
+    return step->domain != CS_NONE ? step->domain == cs_machine_domain(sketch->edit->from, first)
+                                   : first == (step->computer == CS_NONE
+                                                   ? step->node
+                                                   : sketch->edit->from->n_nodes + step->computer);
 }
 
 /* Removes a time that the process didn't take from its entry. */
@@ -34,7 +32,7 @@ static void remove_default(cJSON *entry, const char *key, const struct cs_durati
 {
     const cJSON *source = cs_json_member(cs_json_member(entry, key), "source");
     if (source != NULL && strcmp(cs_text_at(source), time->source) != 0) {
-        cs_sketch_remove(entry, key);
+        cs_edit_remove(entry, key);
     }
 }
 
@@ -44,10 +42,10 @@ static void generalize(struct cs_sketch *sketch, cJSON *all, const struct cs_haz
 {
     const struct cs_hazard_kind *kind = &cs_hazard_kinds[hazard->kind];
     const char *general = cs_hazard_kinds[kind->general].name;
-    const char *service = cs_hazard_service(sketch->from, hazard);
+    const char *service = cs_hazard_service(sketch->edit->from, hazard);
     const char *name = service == NULL
                            ? general
-                           : cs_arena_printf(sketch->arena, "%s of %s", general, service);
+                           : cs_arena_printf(sketch->edit->arena, "%s of %s", general, service);
     if (kind->general != hazard->kind &&
         (service != NULL ||
          (hazard->steps->component == CS_NONE && strikes_first_server(sketch, hazard->steps)))) {
@@ -57,12 +55,12 @@ static void generalize(struct cs_sketch *sketch, cJSON *all, const struct cs_haz
     if (entry == NULL || kind->of == CS_PT_ENGINE) {
         return;
     }
-    cs_sketch_remove(entry, "Do Undo");
+    cs_edit_remove(entry, "Do Undo");
     remove_default(entry, "Every", &hazard->every);
     remove_default(entry, "Repair", &hazard->repair);
     if (service != NULL && strcmp(name, hazard->entry) != 0) {
         merge(sketch, all, name, entry, true);
-        cs_sketch_put(sketch, all, hazard->entry, NULL);
+        cs_edit_copy(sketch->edit, all, hazard->entry, NULL);
     }
 }
 
@@ -74,19 +72,21 @@ static void follow_servers(struct cs_sketch *sketch, cJSON *steps, const struct 
 {
     for (cJSON *step = steps == NULL ? NULL : steps->child, *next; step != NULL;
          step = next, was++) {
-        int machine = was->computer != CS_NONE ? sketch->from->n_nodes + was->computer : was->node;
+        int machine = was->computer != CS_NONE ? sketch->edit->from->n_nodes + was->computer
+                                               : was->node;
         next = step->next;
-        if (sketch->keeps_cluster || !cs_is_central_machine(sketch->from, machine)) {
+        if (sketch->keeps_cluster || !cs_is_central_machine(sketch->edit->from, machine)) {
             continue;
         }
-        int slot = machine == sketch->slots[1].machine;
-        if (machine != sketch->slots[slot].machine || (slot == 1 && sketch->way < CS_WAY_PAIR)) {
+        int slot = machine == sketch->edit->slots[1].machine;
+        if (machine != sketch->edit->slots[slot].machine ||
+            (slot == 1 && sketch->way < CS_WAY_PAIR)) {
             cJSON_Delete(cJSON_DetachItemViaPointer(steps, step));
             continue;
         }
-        cs_sketch_remove(step, "computer node");
-        cs_sketch_text(sketch, step, cs_is_clustered(sketch->way) ? "node" : "computer",
-                       sketch->slots[slot].name);
+        cs_edit_remove(step, "computer node");
+        cs_edit_set(sketch->edit, step, cs_is_clustered(sketch->way) ? "'node':$" : "'computer':$",
+                    sketch->edit->slots[slot].name);
     }
 }
 
@@ -102,12 +102,12 @@ static bool fits(const struct cs_design *design, const char *entry)
 
 void cs_sketch_keep_failures(struct cs_sketch *sketch)
 {
-    const struct cs_design *from = sketch->from;
-    if (cs_json_member(sketch->root, "Failures") == NULL) {
+    const struct cs_design *from = sketch->edit->from;
+    if (cs_json_member(sketch->edit->root, "Failures") == NULL) {
         return;
     }
-    cJSON *all = cs_json_copy(sketch->json, cs_json_member(sketch->root, "Failures"));
-    cs_sketch_remove(sketch->root, "Failures");
+    cJSON *all = cs_json_copy(sketch->edit->json, cs_json_member(sketch->edit->root, "Failures"));
+    cs_edit_remove(sketch->edit->root, "Failures");
     const struct cs_design *plain = cs_sketch_load(sketch).design;
     if (plain == NULL) {
         return;
@@ -122,18 +122,17 @@ void cs_sketch_keep_failures(struct cs_sketch *sketch)
         }
     }
     const bool only_named = cJSON_IsFalse(cs_json_member(all, "Defaults"));
-    cJSON *kept = cs_sketch_value(sketch, "{}");
-    cs_sketch_put(sketch, sketch->root, "Failures", kept);
+    cJSON *kept = cs_edit_object(sketch->edit, sketch->edit->root, "Failures");
     for (const cJSON *it = all->child; it != NULL; it = it->next) {
         if (cJSON_IsObject(it) && it->child == NULL && !only_named) {
             continue;
         }
-        cs_sketch_copy(sketch, kept, it->string, it);
+        cs_edit_copy(sketch->edit, kept, it->string, it);
         if (cs_json_member(it, "Do") != NULL ? cs_sketch_load(sketch).design == NULL
                                              : !fits(plain, it->string)) {
-            cs_sketch_put(sketch, kept, it->string, NULL);
+            cs_edit_copy(sketch->edit, kept, it->string, NULL);
             cs_sketch_note(sketch, CS_T_WAYS_FAILURE_LEFT, it->string);
         }
     }
-    cs_sketch_remove(sketch->root, kept->child == NULL ? "Failures" : "");
+    cs_edit_remove(sketch->edit->root, kept->child == NULL ? "Failures" : "");
 }

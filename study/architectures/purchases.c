@@ -2,6 +2,7 @@
 #include "study/architectures/purchases.h"
 
 #include "models/sql/hosting.h"
+#include "scenarios/edit/parts.h"
 #include "scenarios/reader/design/costs.h"
 #include "study/advice/prices.h"
 #include "study/advice/trials.h"
@@ -82,23 +83,40 @@ static bool is_large(const struct cs_design *design)
     return (design->xprotect.counts_cameras ? design->xprotect.cameras : cameras) > EXPRESS_CAMERAS;
 }
 
+/* As in a design with Standard, a node that was added can't own the instance. */
+static struct cs_changes owners_for_standard(struct cs_arena *arena, const struct cs_source *source,
+                                             struct cs_changes changes,
+                                             const struct cs_design *design)
+{
+    struct cs_edit edit;
+    cs_edit_open(&edit, arena, source, changes, design);
+    cs_edit_find_slots(&edit, CS_NONE);
+    cs_edit_limit_owners(&edit);
+    const struct cs_changes found = cs_edit_changes(&edit);
+    cs_edit_close(&edit);
+    return found;
+}
+
 struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_source *source,
                                    struct cs_changes changes, const struct cs_design *original)
 {
     static const enum cs_edition editions[] = {CS_EDITION_EXPRESS, CS_EDITION_STANDARD};
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_review *own = cs_source_review(scratch, source, changes, NULL);
-    const int licence = licence_of(cs_source_design(scratch, source, changes, NULL));
+    const struct cs_design *design = cs_source_design(scratch, source, changes, NULL);
+    const struct cs_changes owners = original->n_nodes == 2 && design->n_nodes > 2
+                                         ? owners_for_standard(arena, source, changes, design)
+                                         : CS_NO_CHANGES;
     struct cs_changes found = CS_NO_CHANGES;
     for (size_t i = is_large(original); !original->wishes.is_owned && i < CS_LEN(editions); i++) {
         const struct cs_change change = {"SqlServer.Edition", cs_edition_name(editions[i])};
-        const struct cs_changes all = cs_changes_joined(scratch, changes,
-                                                        (struct cs_changes){&change, 1});
+        const struct cs_changes tried = cs_changes_joined(arena, owners,
+                                                          (struct cs_changes){&change, 1});
+        const struct cs_changes all = cs_changes_joined(scratch, changes, tried);
         const struct cs_review *review = cs_source_review(scratch, source, all, NULL);
         if (review != NULL && cs_new_error(own, review) == NULL &&
             cs_source_design(scratch, source, all, NULL) != NULL) {
-            found = (struct cs_changes){CS_COPY_ARRAY(arena, &change, 1),
-                                        licence != (int)editions[i]};
+            found = licence_of(design) != (int)editions[i] ? tried : found;
             break;
         }
     }
@@ -150,6 +168,19 @@ static size_t list_purchases(struct cs_arena *arena, struct equipment needed,
         }
     }
     return count;
+}
+
+struct cs_candidates cs_ways_catalogue(struct cs_arena *arena)
+{
+    struct cs_candidate *list = CS_NEW_ARRAY(arena, struct cs_candidate, ITEMS + 1);
+    struct equipment all;
+    for (int i = 0; i < ITEMS; i++) {
+        all.of[i] = i == SQL ? CS_EDITION_STANDARD : 1;
+    }
+    size_t count = list_purchases(arena, all, (struct equipment){{0}}, list);
+    count += list_purchases(arena, (struct equipment){{[SQL] = CS_EDITION_ENTERPRISE}},
+                            (struct equipment){{0}}, list + count);
+    return (struct cs_candidates){list, count};
 }
 
 void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const struct cs_design *base,

@@ -4,11 +4,12 @@
 #define CS_STUDY_ARCHITECTURES_PURCHASES_H
 
 #include "scenarios/check/remedies.h"
+#include "study/advice/candidates.h"
 #include "study/architectures/build.h"
 #include "study/assess/upgrades.h"
 
-/* The change, if any, that gives the source's design with `changes` the cheapest edition of SQL
- * Server that suffices. An edition that the `original` owns stays. It is the arena's. */
+/* The changes, if any, that give the source's design with `changes` the cheapest edition of SQL
+ * Server that suffices. An edition that the `original` owns stays. They are the arena's. */
 struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_source *source,
                                    struct cs_changes changes, const struct cs_design *original);
 
@@ -17,6 +18,9 @@ struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_sourc
  * wishes are valid. */
 void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const struct cs_design *base,
                   const struct cs_design *original, const struct cs_upgrade_wishes *wishes);
+
+/* One of each part that a way may buy, with its id and title. They are the arena's. */
+struct cs_candidates cs_ways_catalogue(struct cs_arena *arena);
 
 /* Whether the price of the remedy can be a part of that of a way. */
 bool cs_ways_may_buy(enum cs_remedy_id remedy);

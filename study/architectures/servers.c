@@ -1,245 +1,258 @@
-/* Removes the servers of the original's architecture, and adds those of one without a cluster. */
+/* Adds the servers of the new architecture, with the parts that `init` gives it. */
 #include <string.h>
 
 #include "models/sql/hosting.h"
 #include "study/architectures/sketch.h"
 
-static bool is_manager_part(enum cs_component_id type)
+void cs_sketch_place_servers(struct cs_sketch *sketch)
 {
-    return type <= CS_C_DATA_COLLECTOR;
-}
-
-bool cs_moves_with_manager(const struct cs_design *design, const struct cs_component *component)
-{
-    return component->computer == CS_NONE ||
-           (component->computer == cs_management_computer(design) &&
-            is_manager_part(component->type));
-}
-
-/* Whether the computer does anything that stays where it is. */
-static bool has_other_duties(const struct cs_sketch *sketch, int computer)
-{
-    const struct cs_design *design = sketch->from;
-    bool has = design->computers[computer].domain_controller ||
-               design->computers[computer].dns_server;
-    for (int i = 0; i < design->n_components; i++) {
-        has = has || (design->components[i].computer == computer &&
-                      !cs_moves_with_manager(sketch->from, &design->components[i]));
+    struct cs_edit *edit = sketch->edit;
+    struct cs_slot *slots = edit->slots;
+    cs_edit_find_slots(edit, CS_NONE);
+    edit->n_slots = sketch->keeps_cluster ? edit->n_slots : 2;
+    if (sketch->way != CS_WAY_SINGLE && slots[1].machine == CS_NONE &&
+        slots[1].place != slots[0].place) {
+        cs_sketch_note(sketch, CS_T_WAYS_SECOND_PLACE, slots[1].place);
     }
-    return has;
-}
-
-static bool has_backups(const struct cs_design *design, int computer)
-{
-    bool has = false;
-    for (int i = 0; i < design->sql.n_databases; i++) {
-        const struct cs_address *backup = &design->sql.databases[i].backup;
-        has = has || (backup->text != NULL && backup->computer == computer);
+    if ((sketch->way == CS_WAY_PAIR || sketch->way == CS_WAY_VIRTUAL) &&
+        cs_edit_join_subnets(edit)) {
+        cs_sketch_note(sketch, CS_T_WAYS_ONE_SUBNET, slots[0].network);
     }
-    return has;
-}
-
-static void retire(struct cs_sketch *sketch, int computer)
-{
-    const struct cs_design *design = sketch->from;
-    bool has_witness = cs_is_clustered(sketch->way) &&
-                       design->witness_host == design->n_nodes + computer + 1;
-    if (!has_other_duties(sketch, computer) && !has_backups(design, computer) && !has_witness) {
-        cs_sketch_remove_named(sketch->root, "Computers", design->computers[computer].name);
-    }
-}
-
-/* ---- SQL Server ---- */
-
-bool cs_is_role_of_sql(const struct cs_design *design, int role)
-{
-    return role == cs_sql_role(design) || cs_availability_group_in(design, role) != CS_NONE;
-}
-
-static bool has_component(const struct cs_design *design, int role)
-{
-    bool has = false;
-    for (int i = 0; i < design->n_components; i++) {
-        int resource = design->components[i].resource;
-        has = has || (resource != CS_NONE && design->resources[resource].group == role);
-    }
-    return has;
-}
-
-void cs_sketch_release_sql(struct cs_sketch *sketch)
-{
-    const struct cs_design *design = sketch->from;
-    cJSON *sql = cs_json_member(sketch->root, "SqlServer");
-    cs_sketch_remove(sql, "Description Resource Computer Directories AvailabilityGroups");
-    cs_sketch_remove(sql, sketch->way == CS_WAY_GROUP ? "" : "StartupTime RevertTime");
-    cs_sketch_remove(sketch->root, "ClusterServices");
-    for (cJSON *it = cs_sketch_first(sql, "Databases"); it != NULL; it = it->next) {
-        cs_sketch_remove(it, "Description Disk LocalTo FileShareOn");
-    }
-    for (int i = 0; i < design->n_resources; i++) {
-        const struct cs_resource *it = &design->resources[i];
-        if (!cs_is_role_of_sql(design, it->group)) {
-            continue;
-        }
-        cs_sketch_remove_named(sketch->root, "Groups", design->groups[it->group].name);
-        if (it->disk != CS_NONE) {
-            cs_sketch_remove_named(cs_json_member(sketch->root, "Storage"), "Disks",
-                                   design->disks[it->disk].name);
-        }
-    }
-    int computer = cs_sql_computer(design);
-    if (computer != CS_NONE && computer != cs_management_computer(design) &&
-        !cs_pair_has_sql(design)) {
-        cs_sketch_note(sketch, CS_T_WAYS_SQL_MOVED, design->computers[computer].name);
-        retire(sketch, computer);
+    /* Two servers that share a host or a datastore would fail together. */
+    bool stay_virtual = slots[0].host != NULL && slots[1].host != NULL &&
+                        slots[0].host != slots[1].host &&
+                        !edit->from->infrastructure.hypervisor.shared_datastore;
+    if (!stay_virtual && sketch->way != CS_WAY_VIRTUAL) {
+        slots[0].host = slots[1].host = NULL;
     }
 }
 
 /* ---- Addresses ---- */
 
 /* Replaces the host of the member's URL. */
-static void redirect(struct cs_sketch *sketch, cJSON *object, const char *key, const char *name)
+static void redirect(struct cs_edit *edit, cJSON *object, const char *key, const char *name)
 {
     const char *url = cs_text_at(cs_json_member(object, key));
     url = url[0] == '\0' ? "http://" : url;
     const char *slashes = strstr(url, "//");
     const char *host = slashes == NULL ? url : slashes + 2;
     bool is_numeric = host[0] >= '0' && host[0] <= '9';
-    cs_sketch_text(sketch, object, key,
-                   cs_arena_printf(sketch->arena, "%.*s%s%s", (int)(host - url), url, name,
-                                   host + strcspn(host, is_numeric ? ":/" : ".:/")));
+    cs_edit_set(edit, object, cs_arena_printf(edit->arena, "'%s':$", key),
+                cs_arena_printf(edit->arena, "%.*s%s%s", (int)(host - url), url, name,
+                                host + strcspn(host, is_numeric ? ":/" : ".:/")));
 }
 
-static bool runs_elsewhere(const struct cs_sketch *sketch, const char *type)
+static bool runs_elsewhere(const struct cs_design *design, const char *type)
 {
     bool does = false;
-    for (int i = 0; i < sketch->from->n_components; i++) {
-        const struct cs_component *it = &sketch->from->components[i];
+    for (int i = 0; i < design->n_components; i++) {
+        const struct cs_component *it = &design->components[i];
         does = does || (cs_same_name(cs_component_types[it->type].name, type) &&
-                        !cs_moves_with_manager(sketch->from, it));
+                        !cs_moves_with_manager(design, it));
     }
     return does;
 }
 
-void cs_sketch_address_manager(struct cs_sketch *sketch, const char *name)
+/* Runs the parts of the Management Server, and makes all addresses lead to its name. */
+static void add_manager(struct cs_sketch *sketch, const char *name)
 {
-    cJSON *xprotect = cs_json_member(sketch->root, "XProtect");
-    for (cJSON *it = cs_sketch_first(xprotect, "Components"); it != NULL; it = it->next) {
-        redirect(sketch, it, "ManagementServer", name);
+    struct cs_edit *edit = sketch->edit;
+    cJSON *xprotect = cs_json_member(edit->root, "XProtect");
+    const struct cs_component *was = edit->from->components;
+    for (cJSON *it = cs_edit_first(xprotect, "Components"); it != NULL; it = it->next, was++) {
+        if (cs_moves_with_manager(edit->from, was) && cs_is_clustered(sketch->way)) {
+            cs_edit_cluster_component(edit, it, was->type, name);
+        } else if (cs_moves_with_manager(edit->from, was)) {
+            cs_edit_set(edit, it, "'Computer':$", edit->slots[0].name);
+        }
+        redirect(edit, it, "ManagementServer", name);
     }
-    for (cJSON *it = cs_sketch_first(xprotect, "RegisteredServices"); it != NULL; it = it->next) {
-        if (!runs_elsewhere(sketch, cs_text_at(cs_json_member(it, "Service")))) {
-            redirect(sketch, it, "Url", name);
+    for (cJSON *it = cs_edit_first(xprotect, "RegisteredServices"); it != NULL; it = it->next) {
+        if (!runs_elsewhere(edit->from, cs_text_at(cs_json_member(it, "Service")))) {
+            redirect(edit, it, "Url", name);
         }
     }
-    redirect(sketch, xprotect, "ServiceAddress", name);
+    redirect(edit, xprotect, "ServiceAddress", name);
 }
 
-/* ---- Servers ---- */
+/* ---- Without a cluster ---- */
 
-static void remove_cluster(struct cs_sketch *sketch)
+static void add_computers(struct cs_sketch *sketch)
 {
-    const struct cs_design *design = sketch->from;
-    for (int i = 0; i < design->n_groups; i++) {
-        if (!design->groups[i].is_core && design->groups[i].n_resources > 0 &&
-            !cs_is_role_of_sql(design, i) && !has_component(design, i)) {
-            cs_sketch_note(sketch, CS_T_WAYS_ROLE_LEFT, design->groups[i].name);
-        }
+    struct cs_edit *edit = sketch->edit;
+    const char *name = edit->slots[0].name;
+    for (int i = 0; i < (sketch->way == CS_WAY_PAIR ? 2 : 1); i++) {
+        cs_edit_set(edit,
+                    cs_edit_computer(edit, &edit->slots[i], "SQL Server and Management Server"),
+                    "'WindowsServer':$", cs_windows_name(edit->from->windows));
     }
-    cs_sketch_remove(sketch->root, "Cluster Nodes Quorum Groups NotSimulated " CS_PAIR_MEMBER);
-    cs_sketch_remove(cs_json_member(sketch->root, "Storage"), "Disks");
-    cs_sketch_remove(cs_json_member(sketch->root, "XProtect"),
-                     "Certificates ExternalProvider DataProtection StartupType StorageAccess");
-    for (cJSON *it = cs_sketch_first(sketch->root, "Networks"); it != NULL; it = it->next) {
-        const char *name = cs_text_at(cs_json_member(it, "Name"));
-        bool has_servers = cs_same_name(name, design->networks[sketch->slots[0].network].name) ||
-                           cs_sketch_mentions(cs_json_member(sketch->root, "Storage"), name);
-        /* Without a list, every node is on it. */
-        cs_sketch_put(sketch, it, "Interfaces", has_servers ? NULL : cs_sketch_value(sketch, "[]"));
-    }
-}
-
-/* A computer with other duties can't become a node: a new server takes its slot. */
-static void vacate(struct cs_sketch *sketch, struct cs_server_slot *slot)
-{
-    if (slot->machine < sketch->from->n_nodes) {
-        return;
-    }
-    if (has_other_duties(sketch, slot->machine - sketch->from->n_nodes)) {
-        slot->name = cs_sketch_name(sketch, "NODE", 1);
-        slot->address = cs_sketch_address(sketch, slot);
-    } else {
-        cs_sketch_remove_named(sketch->root, "Computers", slot->name);
-    }
-}
-
-cJSON *cs_sketch_add_server(struct cs_sketch *sketch, const char *list,
-                            const struct cs_server_slot *slot)
-{
-    cJSON *server = cs_sketch_named(sketch->root, list, slot->name);
-    if (server == NULL) {
-        server = cs_sketch_append(
-            sketch, sketch->root, list,
-            cs_sketch_value(sketch, "{'Name':$,'Domain':$}", slot->name, sketch->domain));
-    }
-    cs_sketch_text(sketch, server, "FaultDomain",
-                   cs_sketch_place(sketch, slot->host != CS_NONE ? slot->host : slot->place));
-    return server;
-}
-
-static cJSON *add_computer(struct cs_sketch *sketch, const struct cs_server_slot *slot)
-{
-    cJSON *computer = cs_sketch_add_server(sketch, "Computers", slot);
-    cs_sketch_text(sketch, computer, "Network", sketch->from->networks[slot->network].name);
-    cs_sketch_text(sketch, computer, "Address", slot->address);
-    cs_sketch_text(sketch, computer, "Purpose", "SQL Server and Management Server");
-    cs_sketch_text(sketch, computer, "WindowsServer", cs_windows_name(sketch->from->windows));
-    return computer;
-}
-
-/* Returns its virtual name. */
-static const char *add_pair(struct cs_sketch *sketch)
-{
-    const char *name = cs_sketch_name(sketch, "VMS", 0);
-    const char *address = cs_sketch_address(sketch, &sketch->slots[0]);
-    (void)add_computer(sketch, &sketch->slots[1]);
-    cs_sketch_put(sketch, sketch->root, CS_PAIR_MEMBER,
-                  cs_sketch_value(sketch,
-                                  "{'Primary':$,'Secondary':$,'VirtualName':$,'VirtualAddress':$}",
-                                  sketch->slots[0].name, sketch->slots[1].name, name, address));
-    return name;
-}
-
-void cs_sketch_replace_servers(struct cs_sketch *sketch)
-{
-    const struct cs_design *design = sketch->from;
-    const char *first = sketch->slots[0].name;
-    remove_cluster(sketch);
-    cs_sketch_free_names(sketch);
-    cJSON *it = cs_sketch_first(cs_json_member(sketch->root, "XProtect"), "Components");
-    for (int i = 0; it != NULL; i++, it = it->next) {
-        CS_ASSERT(i < design->n_components);
-        if (cs_moves_with_manager(sketch->from, &design->components[i])) {
-            cs_sketch_remove(it, "Description Resource Nodes InstalledOn");
-            cs_sketch_text(sketch, it, "Computer", cs_is_clustered(sketch->way) ? NULL : first);
-        }
-    }
-    if (cs_is_clustered(sketch->way)) {
-        vacate(sketch, &sketch->slots[0]);
-        vacate(sketch, &sketch->slots[1]);
-        cs_sketch_add_cluster(sketch);
-        return;
-    }
-    if (sketch->slots[1].machine >= design->n_nodes) {
-        retire(sketch, sketch->slots[1].machine - design->n_nodes);
-    }
-    if (design->witness_host > design->n_nodes) {
-        retire(sketch, design->witness_host - design->n_nodes - 1);
-    }
-    cJSON *server = add_computer(sketch, &sketch->slots[0]);
+    cs_edit_set(edit, cs_json_member(edit->root, "SqlServer"), "'Computer':$", name);
     if (sketch->way == CS_WAY_VIRTUAL) {
-        cs_sketch_add_hosts(sketch, server);
+        cs_edit_virtualize(edit);
+    } else if (sketch->way == CS_WAY_PAIR) {
+        name = cs_edit_name(edit, "VMS", 0);
+        cs_edit_pair(edit, name);
     }
-    cs_sketch_text(sketch, cs_json_member(sketch->root, "SqlServer"), "Computer", first);
-    cs_sketch_address_manager(sketch, sketch->way == CS_WAY_PAIR ? add_pair(sketch) : first);
+    add_manager(sketch, name);
+}
+
+/* ---- A new cluster ---- */
+
+/* The first three numbers of a private subnet that the design doesn't use. */
+static const char *free_subnet(struct cs_edit *edit)
+{
+    for (int number = 0;; number++) {
+        const char *start = cs_arena_printf(edit->arena, "172.%d.%d.", 31 - number / 256,
+                                            number % 256);
+        if (cs_edit_reserve(edit, cs_arena_printf(edit->arena, "%s0", start))) {
+            return start;
+        }
+    }
+}
+
+static void connect_node(struct cs_edit *edit, struct cs_slot *slot, const struct cs_slot *near)
+{
+    cJSON *network = cs_edit_named(edit->root, "Networks", slot->network);
+    if (network == NULL) { /* the reader has supplied it */
+        network = cs_edit_add(edit, edit->root, "Networks", "{'Name':$}", slot->network);
+    }
+    slot->address = slot->address != NULL ? slot->address : cs_edit_address(edit, near, CS_NONE);
+    if (slot->address == NULL) {
+        slot->address = cs_arena_printf(edit->arena, "%s11", free_subnet(edit));
+    }
+    const char *point = strrchr(slot->address, '.');
+    if (cs_json_member(network, "Address") == NULL && point != NULL) {
+        cs_edit_set(
+            edit, network, "'Address':$,'AddressMask':'255.255.255.0'",
+            cs_arena_printf(edit->arena, "%.*s.0", (int)(point - slot->address), slot->address));
+    }
+    cs_edit_add(edit, network, "Interfaces", "{'Node':$,'Address':$}", slot->name, slot->address);
+}
+
+static void add_cluster(struct cs_sketch *sketch)
+{
+    struct cs_edit *edit = sketch->edit;
+    struct cs_slot *slots = edit->slots;
+    const bool has_one_subnet = slots[0].network == slots[1].network;
+    connect_node(edit, &slots[0], &slots[0]);
+    connect_node(edit, &slots[1], &slots[!has_one_subnet]);
+    /* Across two subnets it would let one cable fail the addresses in both (facts 1.3.c). */
+    if (has_one_subnet) {
+        const char *subnet = free_subnet(edit);
+        cs_edit_add(edit, edit->root, "Networks",
+                    "{'Name':$,'Role':1,'Address':$,'AddressMask':'255.255.255.0',"
+                    "'Interfaces':[{'Node':$,'Address':$},{'Node':$,'Address':$}]}",
+                    cs_edit_name(edit, "Heartbeat", 0), cs_arena_printf(edit->arena, "%s0", subnet),
+                    slots[0].name, cs_arena_printf(edit->arena, "%s11", subnet), slots[1].name,
+                    cs_arena_printf(edit->arena, "%s12", subnet));
+    }
+    edit->domain = edit->domain == NULL ? "example.com" : edit->domain;
+    cs_edit_cluster(edit, cs_edit_name(edit, "CLUSTER", 0), edit->from->windows);
+    add_manager(sketch, cs_edit_manager_role(edit));
+}
+
+/* ---- The witness and SQL Server ---- */
+
+/* Where the servers depend on one storage anyway. */
+static bool suits_disk(const struct cs_sketch *sketch)
+{
+    return sketch->way == CS_WAY_CLUSTER &&
+           sketch->edit->slots[0].place == sketch->edit->slots[1].place;
+}
+
+static void add_witness(struct cs_sketch *sketch)
+{
+    enum { FILE_SERVER = 59 }; /* the last number of its address */
+    struct cs_edit *edit = sketch->edit;
+    struct cs_slot server = {.network = edit->slots[0].network};
+    if (!suits_disk(sketch)) {
+        server.name = cs_edit_name(edit, "FILES", 1);
+        server.address = cs_edit_address(edit, edit->slots, FILE_SERVER);
+        server.place = cs_edit_third_place(edit);
+        cs_edit_computer(edit, &server, "Witness share");
+    }
+    cs_edit_witness(edit, suits_disk(sketch) ? CS_QUORUM_DISK : CS_QUORUM_FILE_SHARE,
+                    server.network, server.name);
+}
+
+/* A disk would bring the shared storage back to an availability group (A45). A share that isn't
+ * owned yet is a purchase that a cluster with shared storage can do without. */
+static void replace_witness(struct cs_sketch *sketch)
+{
+    const struct cs_design *design = sketch->edit->from;
+    cJSON *root = sketch->edit->root;
+    const struct cs_resource *it = design->witness == CS_NONE ? NULL
+                                                              : &design->resources[design->witness];
+    if (it != NULL && it->disk != CS_NONE && sketch->way == CS_WAY_GROUP) {
+        cs_edit_remove_named(cs_json_member(root, "Storage"), "Disks",
+                             design->disks[it->disk].name);
+    } else if (it == NULL || design->quorum_type != CS_QUORUM_FILE_SHARE ||
+               design->wishes.is_owned || !suits_disk(sketch)) {
+        return;
+    } else if (design->witness_host > design->n_nodes) {
+        cs_sketch_retire(sketch, design->witness_host - design->n_nodes - 1);
+    }
+    cs_edit_remove_named(cs_edit_named(root, "Groups", design->groups[it->group].name), "Resources",
+                         it->name);
+    add_witness(sketch);
+}
+
+/* A shared datastore would bring it back, too: its nodes become servers in their hosts' places. */
+static void leave_datastore(struct cs_edit *edit)
+{
+    for (int i = 0; edit->from->infrastructure.hypervisor.shared_datastore && i < edit->n_slots;
+         i++) {
+        const struct cs_slot slot = cs_slot_of(edit->from, i, CS_NONE);
+        if (slot.host != NULL) {
+            cs_edit_set(edit, cs_edit_named(edit->root, "Nodes", slot.name),
+                        "'Hardware':$,'FaultDomain':$", (const char *)NULL, slot.place);
+        }
+    }
+}
+
+/* In the same cluster, it keeps the name and the policies of the former one. */
+static cJSON *add_sql_role(struct cs_sketch *sketch)
+{
+    struct cs_edit *edit = sketch->edit;
+    const struct cs_design *design = edit->from;
+    const int former = design->sql.n_groups > 0
+                           ? design->resources[design->sql.groups->resource].group
+                           : cs_sql_role(design);
+    if (former == CS_NONE || !sketch->keeps_cluster) {
+        return cs_edit_sql_role(edit, true);
+    }
+    cJSON *role = cs_edit_add(edit, edit->root, "Groups", "{}");
+    for (const cJSON *it = cs_edit_named(edit->given, "Groups", design->groups[former].name)->child;
+         it != NULL; it = it->next) {
+        cs_edit_copy(edit, role, it->string, it);
+    }
+    cs_edit_remove(role, design->n_nodes > 2 ? "Description Resources OwnerNode PreferredOwners"
+                                             : "Description Resources");
+    return role;
+}
+
+void cs_sketch_add_servers(struct cs_sketch *sketch)
+{
+    struct cs_edit *edit = sketch->edit;
+    if (!cs_is_clustered(sketch->way)) {
+        add_computers(sketch);
+        return;
+    }
+    if (sketch->keeps_cluster) {
+        replace_witness(sketch);
+    } else {
+        add_cluster(sketch);
+        add_witness(sketch);
+    }
+    if (sketch->way == CS_WAY_CLUSTER) {
+        cs_edit_sql_instance(edit, add_sql_role(sketch), true);
+    } else {
+        cs_edit_availability_group(edit, add_sql_role(sketch), edit->from->sql.version);
+    }
+    if (sketch->way == CS_WAY_GROUP && sketch->keeps_cluster) {
+        leave_datastore(edit);
+    }
+    if (!edit->from->unknown[CS_UNKNOWN_ACCOUNTS]) {
+        cs_edit_accounts(edit);
+    }
 }

@@ -220,10 +220,7 @@ static struct cs_built_way build(const struct finding *f, enum cs_way_id id)
 {
     const struct cs_search *own = f->ways->own;
     struct cs_built_way it = cs_way_build(f->arena, own->upgrades->source, id);
-    if (it.way.is_present) {
-        it.source = own->upgrades->source;
-        it.design = own->design;
-    } else if (it.way.misfit == NULL) {
+    if (!it.way.is_present && it.way.misfit == NULL) {
         cs_way_change(f->arena, &it,
                       cs_least_edition(f->arena, it.source, CS_NO_CHANGES, own->design));
     }

@@ -25,6 +25,7 @@ static struct cs_evidence evidence_of(struct cs_arena *arena, const struct cs_so
     return (struct cs_evidence){.arena = arena,
                                 .scenario = cs_source_campaign(arena, source, changes, diags),
                                 .source = source,
+                                .made = changes,
                                 .with_forbidden = true,
                                 .is_search = true,
                                 .prices = recipes->prices,

@@ -15,13 +15,14 @@ Test(architectures, the_cheapest_way_that_meets_the_targets_is_chosen)
     expect(SERVER COMPARE "--target 'Log in=99.5%' " CHOICE, 0,
            "[\"single-server\",\"price\",null]");
     expect(COMPARE "--target 'Log in=99.975%' --price architecture:failover-pair=9000 --price "
-                   "architecture:cluster=8000 " CHOICE,
+                   "architecture:cluster=8000 --price mirror=500 " CHOICE,
            0, "[\"cluster\",\"price\",\"the rate of ");
 }
 
 Test(architectures, a_lead_that_rests_on_assumed_times_is_too_close_to_call)
 {
-    expect(SERVER COMPARE CHOICE, 0, "[\"failover-pair\",\"tie\",\"the takeover time of ");
+    expect(SERVER "@ compare d.json --architectures " CHOICE, 0,
+           "[\"failover-pair\",\"tie\",\"the takeover time of ");
 }
 
 Test(architectures, the_first_screen_has_the_design_as_it_is_and_the_changes_of_each_way)
@@ -195,6 +196,27 @@ Test(architectures, a_missing_price_does_not_favour_the_dearest_way)
                 "grep -c -e '^Stay with a failover pair' -e 'Get these prices first: .*failover-"
                 "licence' -e 'Virtual server: the worst case' s",
            0, "3\n");
+}
+
+Test(architectures, a_virtual_machine_in_two_rooms_buys_the_mirror_of_its_way)
+{
+    expect("@ init design d.json --nodes S --rooms 2 >o; " ASSESS PRICES
+           "--price mirror=7000 --list --json | jq -r '.changes[] | .id + \" \" + .price'",
+           0, "virtual-machine 41,000");
+    expect(COMPARE PRICES
+           "--price mirror=7000 --forbid witness --forbid failover-licence "
+           "--target 'Log in=99%' --width 900 >s; "
+           "grep -c -e '^  Virtual server .* 41,000' -e 'second server is in Room B' s",
+           0, "2\n");
+    expect(ASSESS "--forbid mirror --list --json | jq -r '.changes[] | .id + \" \" + .excluded'", 0,
+           "virtual-machine forbidden");
+}
+
+Test(architectures, the_list_of_changes_has_the_parts_of_all_ways)
+{
+    expect(SERVER ASSESS "--list --json | jq -c '[.architectureParts[].priceKey][-3:]'", 0,
+           "[\"failover-licence\",\"sql-licence:Standard\",\"sql-licence:Enterprise\"]");
+    expect("@ init design | @ assess - --list --json | jq -c .architectureParts", 0, "[]");
 }
 
 Test(architectures, a_third_node_has_its_price)

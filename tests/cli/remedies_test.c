@@ -314,12 +314,12 @@ Test(remedies, weak_points_simulate_clustered_sql_server_on_the_node_that_runs_i
            "[\"sql-cluster\",true,false,null]\n");
 }
 
-Test(remedies, a_new_datastore_has_two_controllers)
+Test(remedies, a_new_datastore_has_one_controller)
 {
     expect(INIT "--nodes SERVER --hosts 2 >o; @ weak-points d.json --single-only --json | "
                 "jq -r '[.findings[].recommendations[]? | select(.id == \"hypervisor-ha\")][0] | "
                 ".changes[] | select(startswith(\"Storage\"))'",
-           "Storage={\"Name\":\"Datastore\",\"Controllers\":[\"A\",\"B\"]}\n");
+           "Storage={\"Name\":\"Array\"}\n");
 }
 
 Test(remedies, a_change_says_if_it_adds_downtime_or_helps_only_some_servers)

@@ -136,6 +136,9 @@ export const DOCTORS = {
     choiceIsTheBest: of(/ --architectures /, ({ architectures }) => {
         architectures.choice = 'single-server';
     }),
+    everyDraftHasTheSameWays: ofWays(({ present, purchases }) => {
+        purchases.push(...present ? [] : [{ id: 'controller' }]);
+    }),
     statusOfAllOthers: otherStatus,
     statusOfGates: otherStatus,
     describingChangesNothing: ofEach(/ compare /, 'differences', ({ designs }) => {

@@ -1,5 +1,6 @@
 // What a property consists of, and the list of all.
 import adviceWorks from './properties/advice-works.mjs';
+import anyStart from './properties/any-start.mjs';
 import architectures from './properties/architectures.mjs';
 import commandsAgree from './properties/commands-agree.mjs';
 import flawsFound from './properties/flaws-found.mjs';
@@ -36,5 +37,6 @@ export const PROPERTIES = {
     'one-figure': oneFigure,
     'same-hardware': sameHardware,
     'architectures': architectures,
+    'any-start': anyStart,
     'status-follows': statusFollows, // last, because it also checks the commands of the others
 };

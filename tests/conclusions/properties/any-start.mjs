@@ -1,0 +1,91 @@
+// The start doesn't matter: a comparison of architectures is the same for every first draft of an
+// installation.
+import { Design } from '../design.mjs';
+import { agree, range, subjectOf } from '../figures.mjs';
+import { initArguments } from '../generator.mjs';
+import { isXProtect } from '../options.mjs';
+
+/** @import { Check } from '../property.mjs' */
+/** @import { Json } from '../program.mjs' */
+/** @import { Sample } from '../generator.mjs' */
+/** @import { Options } from '../options.mjs' */
+
+const YEARS = 100;
+
+/** These options describe one architecture, and not the installation. */
+const OF_DRAFT = [
+    'template', 'nodes', 'sql', 'witness', 'witness-in', 'heartbeat', 'storage', 'controllers', 'mirror',
+    'no-mirror', 'hypervisor-ha',
+];
+
+/**
+ * Each architecture as init drafts it, and the installations that it can draft so. Hosts that only one
+ * draft has are no part of the installation.
+ * @type {[string, Options, (installation: Options) => boolean][]}
+ */
+const DRAFTS = [
+    ['cluster', { template: 'xprotect' }, () => true],
+    ['group', { template: 'xprotect', sql: 'availability-group' }, () => true],
+    ['pair', { template: 'failover-pair' }, o => !o.sites],
+    ['single', { nodes: 'N1' }, o => !o.sites],
+    ['virtual', { 'nodes': 'N1', 'hosts': 2, 'hypervisor-ha': true }, o => !o.sites && !o.hosts],
+];
+
+const PRICES = {
+    'node': 8000, 'shared-storage': 10000, 'hypervisor-ha': 1000, 'heartbeat-network': 500, 'witness': 200,
+    'failover-licence': 6000, 'sql-licence:Standard': 4000, 'sql-licence:Enterprise': 30000,
+};
+
+/** @param {Json[]} list */
+const idsOf = list => list.map(({ id }) => id).sort();
+
+/** What must be equal. @param {Json} way */
+const factsOf = way => JSON.stringify({
+    purchases: idsOf(way.purchases), changes: idsOf(way.improvements), edition: way.edition, cents: way.cents,
+    unpriced: way.unpriced, verdicts: way.targets.map((/** @type {Json} */ { result }) => result),
+});
+
+/**
+ * @param {Json} comparison
+ * @param {Json} way
+ */
+const downtimeOf = (comparison, way) => /** @type {Json[]} */ (comparison.designs[way.index].services)
+    .find(({ id }) => subjectOf(id) === 'Log in').downtimeYear_us;
+
+/**
+ * The comparison for each draft, without the sample's flaw and risky part.
+ * @param {Sample} sample
+ */
+function comparisonsOf({ options, targets, design }) {
+    const { program } = design;
+    const installation = Object.fromEntries(
+        Object.entries(options).filter(([name]) => !OF_DRAFT.includes(name)));
+    const prices = Object.entries(PRICES).map(([id, price]) => [id, `EUR ${price}`]);
+    const Costs = { ...design.content().Costs, ...Object.fromEntries(prices) };
+    return DRAFTS.filter(([, , fits]) => fits(installation)).map(([name, own]) => {
+        const { text } = program.text(
+            ['init', 'design', ...initArguments({ ...installation, ...own }, targets)]);
+        program.write(`draft-${name}.json`, { ...JSON.parse(text), Costs });
+        return new Design(program, `draft-${name}`)
+            .ask('compare', '--architectures', '--years', `${YEARS}`, '--jobs', '1');
+    });
+}
+
+/** @type {Check} */
+function everyDraftHasTheSameWays(sample, expect) {
+    const [first, ...others] = isXProtect(sample.options) ? comparisonsOf(sample) : [];
+    for (const other of others) {
+        const [one, two] = [first.architectures, other.architectures];
+        expect(one.choice === two.choice, `the choice is ${one.choice} or ${two.choice}`, first, other);
+        expect(`${idsOf(one.ways)}` === `${idsOf(two.ways)}`, 'the ways differ', first, other);
+        for (const way of one.ways) {
+            const same = two.ways.find((/** @type {Json} */ { id }) => id === way.id);
+            expect(factsOf(way) === factsOf(same),
+                `${way.id} has ${factsOf(way)} or ${factsOf(same)}`, first, other);
+            const [a, b] = [downtimeOf(first, way), downtimeOf(other, same)];
+            expect(agree(a, b), `${way.id} has ${range(a)} or ${range(b)}`, first, other);
+        }
+    }
+}
+
+export default [everyDraftHasTheSameWays];
