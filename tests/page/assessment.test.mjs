@@ -150,18 +150,20 @@ test('prices are kept if the user leaves the tab before they are checked', () =>
     assert.deepEqual((await stateOf(page)).design.Costs, { mirror: '18000', 'switch:Public': '2500' });
 }, withYears(YEARS)));
 
-test('data loss, the budget and the price of one standby go into the design', () => opening(async page => {
+test('data loss, the budget and the prices of a standby and a licence go into the design', () => opening(async page => {
     await page.getByRole('radio', { name: 'Data loss' }).check();
     const losses = page.getByRole('group', { name: 'Targets: data loss' });
     assert.equal(await losses.getByLabel('Live and playback').count(), 0, 'it stores nothing');
     await enter(losses.getByLabel('Configuration', { exact: true }), '15');
     await enter(page.getByRole('textbox', { name: 'Budget' }), 'EUR 15,000');
     await enter(page.getByRole('textbox', { name: /^Price.*failover recording server/ }).first(), 'EUR 7,000');
+    await enter(page.getByRole('textbox', { name: 'Price: failover licence' }), 'EUR 3,000');
     const { design } = await stateOf(page);
     const { Targets, Assessment, Costs } = design;
-    const { changes, laterChanges } = await told('assess', design, '--list');
+    const { changes, laterChanges, architectureParts } = await told('assess', design, '--list');
     assert.deepEqual([Targets, Assessment, Costs],
-        [{ Configuration: { DataLoss: '15m' } }, { Budget: 'EUR 15,000' }, { standby: 'EUR 7,000' }]);
+        [{ Configuration: { DataLoss: '15m' } }, { Budget: 'EUR 15,000' },
+            { 'standby': 'EUR 7,000', 'failover-licence': 'EUR 3,000' }]);
     assert.equal(await page.getByRole('textbox', { name: /^Price/ }).count(),
-        new Set([...changes, ...laterChanges].map(({ priceKey }) => priceKey)).size);
+        new Set([...changes, ...laterChanges, ...architectureParts].map(({ priceKey }) => priceKey)).size);
 }, withYears(YEARS)));

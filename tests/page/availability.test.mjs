@@ -4,7 +4,6 @@ import { test } from 'node:test';
 import { hold, idle, release } from './commands.mjs';
 import {
     button, changing, click, enter, headline, MORE_YEARS, opening, paste, saved, scenarioOf, services, tab,
-    tableIn,
 } from './page.mjs';
 
 const EARLY = { fragment: '#availability', held: MORE_YEARS };
@@ -36,18 +35,7 @@ test('a target is typed while results arrive', () => opening(async page => {
     assert.deepEqual(Targets, { 'Log in': { Availability: 99.99 } });
 }, EARLY));
 
-test('designs are compared', () => opening(async page => {
-    const comparison = page.getByRole('region', { name: 'Comparison' });
-    await comparison.getByLabel('Compare with').selectOption('One server, no cluster');
-    await comparison.getByRole('table').waitFor();
-    const [row] = await tableIn(comparison);
-    assert.deepEqual(Object.keys(row),
-        ['Service', 'A: This design', 'B: One server, no cluster', 'B against A']);
-    const causes = await comparison.getByRole('term').allTextContents();
-    assert.equal(causes.filter(cause => cause.startsWith('Service hang')).length, 1, causes.join());
-}, EARLY));
-
-test('a single server has the recording servers of the design, and targets count as given', () =>
+test('a design is compared with its earlier state alone, and targets count as given', () =>
     opening(async page => {
         const targets = page.getByRole('group', { name: /^Targets/ });
         await enter(page.getByLabel('Recording servers', { exact: true }), '5');
@@ -57,8 +45,14 @@ test('a single server has the recording servers of the design, and targets count
         await tab(page, 'Availability');
         await services(page).getByRole('heading', { name: 'The target is missed' }).waitFor();
         const comparison = page.getByRole('region', { name: 'Comparison' });
-        await comparison.getByLabel('Compare with').selectOption('One server, no cluster');
+        assert.deepEqual(await comparison.getByRole('option').allTextContents(),
+            ['Choose a design', 'Before the last change']);
+        await comparison.getByLabel('Compare with').selectOption('Before the last change');
         await comparison.getByRole('rowheader', { name: 'Recording (each of 5 servers)', exact: true }).waitFor();
+        assert.deepEqual(await comparison.getByRole('table').first().getByRole('columnheader').allTextContents(),
+            ['Service', 'A: This design', 'B: Before the last change', 'B against A']);
+        const causes = await comparison.getByRole('term').allTextContents();
+        assert.equal(new Set(causes).size, causes.length, causes.join());
     }, { ...EARLY, fragment: '#design' }));
 
 test('a design has one figure on all tabs and in its report', () => opening(async page => {

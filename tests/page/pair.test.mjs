@@ -42,7 +42,7 @@ test('architectures are compared as on the command line, saved, and opened', () 
         await told('compare', design, '--architectures', '--years', '20');
     const cells = await page.getByRole('group', { name: 'All architectures' }).locator('tbody td').allTextContents();
     const plain = text => text.replaceAll('\xa0', ' ');
-    assert.deepEqual(cells.map(plain), table.rows.flatMap(row => row.cells.map(plain)));
+    assert.deepEqual(cells.map(plain), table.rows.flatMap(row => [row.asDesigned, ...row.cells].map(plain)));
     const pair = ways.find(({ id }) => id === 'failover-pair');
     await click(page, 'Save the comparison');
     assert.ok((await saved(page, 'Save as HTML')).includes(pair.title));

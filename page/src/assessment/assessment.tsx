@@ -28,7 +28,7 @@ const NO_TARGET = 'Enter a target to start the assessment.';
 const PURPOSE = 'It finds the cheapest changes with which your design meets its targets.';
 
 export function Assessment(view: View) {
-    const { upgrades, forbidden, allow, question, error: refusal } = useUpgrades(view);
+    const { catalogue, forbidden, allow, question, error: refusal } = useUpgrades(view);
     const [isForced, setIsForced] = useState(false);
     const needsTarget = !isForced && !Object.keys(objectOf(view.scenario.design.Targets)).length;
     const job = useMemo(
@@ -78,8 +78,8 @@ export function Assessment(view: View) {
                 {needsTarget && <Start onStart={setIsForced.bind(null, true)} />}
                 <div class="wishes form">
                     <WantedTargets {...view} />
-                    {upgrades && upgrades.length > 0 && (
-                        <Upgrades {...view} {...{ upgrades, forbidden, allow }} />
+                    {catalogue && catalogue.upgrades.length > 0 && (
+                        <Upgrades {...view} {...catalogue} {...{ forbidden, allow }} />
                     )}
                 </div>
             </div>

@@ -16,6 +16,15 @@ export interface Upgrade {
     readonly excluded: string | null;
 }
 
+/** What another architecture may have to buy. */
+export type Part = Pick<Upgrade, 'priceKey' | 'title'>;
+
+export interface Catalogue {
+    /** With those that another change makes possible. */
+    readonly upgrades: readonly Upgrade[];
+    readonly parts: readonly Part[];
+}
+
 /** A line of the table of changes. What doesn't apply is empty. */
 export interface ChangeRow {
     readonly number: string;

@@ -8,17 +8,17 @@ import { loadForbidden, saveForbidden } from '../state/saved';
 import { type Design, DESIGN_FILE, fileOf, objectOf, textOf } from '../state/scenario';
 import type { View } from '../view';
 import type { Question } from './job';
-import type { Upgrade } from './result';
+import type { Catalogue, Upgrade } from './result';
 
 const LIST = ['assess', DESIGN_FILE, '--list', '--json'];
 
 /** Also where the browser stores nothing, they outlast a visit to another tab. */
 let lastForbidden = loadForbidden();
 
-/** With those that another change makes possible. */
-function upgradesIn(json: string): readonly Upgrade[] {
-    const list = JSON.parse(json) as Record<'changes' | 'laterChanges', readonly Upgrade[]>;
-    return [...list.changes, ...list.laterChanges];
+function catalogueIn(json: string): Catalogue {
+    type Lists = Record<'changes' | 'laterChanges' | 'architectureParts', readonly Upgrade[]>;
+    const { changes, laterChanges, architectureParts } = JSON.parse(json) as Lists;
+    return { upgrades: [...changes, ...laterChanges], parts: architectureParts };
 }
 
 export function useUpgrades({ program, scenario: { design } }: View) {
@@ -26,12 +26,12 @@ export function useUpgrades({ program, scenario: { design } }: View) {
     const { output, input } = useCommand(program, 'upgrades', LIST, files);
     const [forbidden, setForbidden] = useState(lastForbidden);
     const listed = useMemo(
-        () => (output?.out.startsWith('{') ? upgradesIn(output.out) : undefined),
+        () => (output?.out.startsWith('{') ? catalogueIn(output.out) : undefined),
         [output],
     );
     // The program refuses ids that this design doesn't have.
     const question = useMemo<Question | undefined>(() => {
-        const ids = input === files ? listed?.map(({ id }) => id) : undefined;
+        const ids = input === files ? listed?.upgrades.map(({ id }) => id) : undefined;
         return ids && { design, forbidden: ids.filter((id) => forbidden.includes(id)) };
     }, [design, files, input, listed, forbidden]);
     const allow = (id: string, isAllowed: boolean) => {
@@ -41,7 +41,7 @@ export function useUpgrades({ program, scenario: { design } }: View) {
         setForbidden(lastForbidden);
     };
     const error = input === files && !listed ? output?.err : undefined;
-    return { upgrades: useLast(listed), forbidden, allow, question, error };
+    return { catalogue: useLast(listed), forbidden, allow, question, error };
 }
 
 /** The key of the budget among those of prices. */

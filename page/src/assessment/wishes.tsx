@@ -6,7 +6,7 @@ import { type Limit, Targets } from '../design/targets';
 import { useCluster } from '../failures/use-results';
 import { TextField } from '../parts/field';
 import type { View } from '../view';
-import type { Upgrade } from './result';
+import type { Catalogue, Upgrade } from './result';
 import { amountOf, BUDGET, usePrices } from './use-upgrades';
 
 const LIMITS = {
@@ -34,8 +34,7 @@ export function WantedTargets(view: View) {
     );
 }
 
-interface Props extends View {
-    readonly upgrades: readonly Upgrade[];
+interface Props extends View, Catalogue {
     readonly forbidden: readonly string[];
     readonly allow: (id: string, isAllowed: boolean) => void;
 }
@@ -69,7 +68,7 @@ function Amount({ name, text, error, placeholder, onEnter }: AmountProps) {
     );
 }
 
-export function Upgrades({ upgrades, forbidden, allow, ...view }: Props) {
+export function Upgrades({ upgrades, parts, forbidden, allow, ...view }: Props) {
     const { entered, enter } = usePrices(view);
     const { design } = view.scenario;
     const amount = (key: string, name: string, placeholder: string) => {
@@ -90,6 +89,7 @@ export function Upgrades({ upgrades, forbidden, allow, ...view }: Props) {
             ? amount(key, `Price: ${title}`, price ?? (purchases ? '–' : 'optional'))
             : amount(key, `Price ${unit}: ${title}`, unit);
     };
+    const others = parts.filter(({ priceKey }) => upgrades.every((one) => keyOf(one) !== priceKey));
     return (
         <fieldset class="upgrades">
             <legend>Allowed changes and their prices</legend>
@@ -116,6 +116,13 @@ export function Upgrades({ upgrades, forbidden, allow, ...view }: Props) {
                         {upgrade.excluded !== null && ` (${upgrade.excluded} by the design)`}
                     </label>
                     {priceOf(upgrade)}
+                </div>
+            ))}
+            {others.length > 0 && <p>Other architectures may also need:</p>}
+            {others.map(({ priceKey, title }) => (
+                <div key={priceKey} class="row part">
+                    <span>{title}</span>
+                    {amount(priceKey, `Price: ${title}`, '–')}
                 </div>
             ))}
         </fieldset>

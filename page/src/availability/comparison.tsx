@@ -2,12 +2,11 @@
 import { useMemo, useState } from 'preact/hooks';
 import { ErrorNote } from '../parts/error-note';
 import { Unbroken } from '../parts/unbroken';
-import { Cancelled } from '../program/lane';
 import type { Design } from '../state/scenario';
 import type { View } from '../view';
 import { Limits } from './limits';
 import { Progress } from './progress';
-import { namesOf, rivalOf } from './rivals';
+import { rivalsOf } from './rivals';
 import type { ComparisonScreen } from './screen';
 import { useComparison } from './years';
 
@@ -18,39 +17,28 @@ interface Named {
 
 export function Comparison({ program, scenario, past }: View) {
     const [rival, setRival] = useState<Named>();
-    const [refusal, setRefusal] = useState<string>();
-    const names = useMemo(() => namesOf(scenario, past), [scenario, past]);
-    const choose = async (name: string) => {
-        const found = await rivalOf(program, name, scenario, past);
-        setRival(found && { name, plan: found });
-        setRefusal(undefined);
-    };
-    const refuse = (reason: unknown) => {
-        if (reason instanceof Error && !(reason instanceof Cancelled)) {
-            setRival(undefined);
-            setRefusal(reason.message);
-        }
-    };
-    return (
+    const rivals = useMemo(() => rivalsOf(scenario, past), [scenario, past]);
+    const names = [...new Set([...Object.keys(rivals), ...(rival ? [rival.name] : [])])];
+    return names.length ? (
         <section class="comparison" aria-label="Comparison">
             <label>
                 Compare with
                 <select
                     value={rival?.name ?? ''}
-                    onChange={({ currentTarget: { value } }) => {
-                        choose(value).catch(refuse);
+                    onChange={({ currentTarget: { value: name } }) => {
+                        const plan = rivals[name];
+                        setRival(plan && { name, plan });
                     }}
                 >
                     <option value="">Choose a design</option>
-                    {[...new Set([...names, ...(rival ? [rival.name] : [])])].map((name) => (
+                    {names.map((name) => (
                         <option key={name}>{name}</option>
                     ))}
                 </select>
             </label>
-            {refusal && <ErrorNote title="That design can't be made." text={refusal} />}
             {rival && <Pair program={program} scenario={scenario} rival={rival} />}
         </section>
-    );
+    ) : null;
 }
 
 interface Props extends Pick<View, 'program' | 'scenario'> {
