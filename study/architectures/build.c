@@ -88,10 +88,7 @@ static void convert(struct cs_sketch *sketch)
 {
     struct cs_edit *edit = sketch->edit;
     const struct cs_language *language = cs_advice_language();
-    cs_edit_set(edit, edit->root, "'Title':$,'Description':$",
-                language->texts[cs_way_types[sketch->way].title],
-                CS_FILLED(edit->arena, language, CS_T_WAYS_DESCRIPTION,
-                          {"name", cs_file_name(edit->from->file)}));
+    cs_edit_set(edit, edit->root, "'Title':'','Description':''"); /* they reserve no name */
     cs_edit_remove(edit->root, "Imported");
     cs_edit_remove(cs_json_member(edit->root, "Assessment"), "Try");
     cs_sketch_place_servers(sketch);
@@ -101,6 +98,10 @@ static void convert(struct cs_sketch *sketch)
     }
     cs_sketch_add_servers(sketch);
     cs_sketch_remove_unused(sketch);
+    cs_edit_set(edit, edit->root, "'Title':$,'Description':$",
+                language->texts[cs_way_types[sketch->way].title],
+                CS_FILLED(edit->arena, language, CS_T_WAYS_DESCRIPTION,
+                          {"name", cs_file_name(edit->from->file)}));
     if (edit->added_place != NULL) {
         cs_sketch_note(sketch, CS_T_WAYS_THIRD_PLACE, edit->added_place);
     }

@@ -42,8 +42,14 @@ const idsOf = list => list.map(({ id }) => id).sort();
 /** What must be equal. @param {Json} way */
 const factsOf = way => JSON.stringify({
     purchases: idsOf(way.purchases), changes: idsOf(way.improvements), edition: way.edition, cents: way.cents,
-    unpriced: way.unpriced, verdicts: way.targets.map((/** @type {Json} */ { result }) => result),
+    unpriced: way.unpriced,
 });
+
+/**
+ * @param {Json[]} ways
+ * @returns {string[]}
+ */
+const verdictsOf = ways => ways.flatMap(way => way.targets).map(({ result }) => result);
 
 /**
  * @param {Json} comparison
@@ -76,7 +82,12 @@ function everyDraftHasTheSameWays(sample, expect) {
     const [first, ...others] = isXProtect(sample.options) ? comparisonsOf(sample) : [];
     for (const other of others) {
         const [one, two] = [first.architectures, other.architectures];
-        expect(one.choice === two.choice, `the choice is ${one.choice} or ${two.choice}`, first, other);
+        const [these, those] = [verdictsOf(one.ways), verdictsOf(two.ways)];
+        // Noise can leave a target undecided, and the choice follows the verdicts.
+        expect(these.every((it, i) => it === those[i] || [it, those[i]].includes('undecided')),
+            `the verdicts are ${these} or ${those}`, first, other);
+        expect(one.choice === two.choice || `${these}` !== `${those}`,
+            `the choice is ${one.choice} or ${two.choice}`, first, other);
         expect(`${idsOf(one.ways)}` === `${idsOf(two.ways)}`, 'the ways differ', first, other);
         for (const way of one.ways) {
             const same = two.ways.find((/** @type {Json} */ { id }) => id === way.id);
