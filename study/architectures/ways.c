@@ -85,43 +85,6 @@ static cs_upgrade_set conversions(const struct cs_upgrades *upgrades)
     return set;
 }
 
-/* The present way is the answer of the user's own design, with the least edition that it needs. A
- * comparison simulates that edition, too, and shows a converted design only under its own way.
- * False when the user interrupted it. */
-static bool finish_present(const struct finding *f, const struct cs_confirmed *answer)
-{
-    const struct cs_search *own = f->ways->own;
-    struct cs_found_way *it = f->ways->present;
-    if (f->wants_all &&
-        cs_way_of(answer->evaluation->scenario->design) != it->built.way.type->way) {
-        struct cs_search *search = cs_search_new(f->arena, own->evaluator, own->upgrades,
-                                                 conversions(own->upgrades));
-        search->confirmed = own->confirmed;
-        answer = cs_search_best(search);
-    }
-    if (answer == NULL) {
-        return false;
-    }
-    const struct cs_changes edition = cs_least_edition(f->arena, own->upgrades->source,
-                                                       answer->changes, own->design);
-    const struct cs_changes changes = cs_changes_joined(f->arena, answer->changes, edition);
-    const struct cs_evaluation *evaluation = edition.count == 0 || !f->wants_all
-                                                 ? answer->evaluation
-                                                 : cs_evaluate(
-                                                       f->arena, own->evaluator,
-                                                       own->upgrades->source, changes,
-                                                       (struct cs_effort){CS_BY_YEARS, true, false},
-                                                       &own->evaluator->plan.workers);
-    if (evaluation == NULL) {
-        return false;
-    }
-    cs_way_change(f->arena, &it->built, changes);
-    cs_way_quote(f->arena, &it->built, own->design, own->design, &f->wishes);
-    it->base = it->built.way.price;
-    set_figures(f, it, answer->combination, evaluation);
-    return true;
-}
-
 static struct cs_search *begin_search(const struct finding *f, struct cs_found_way *it)
 {
     struct cs_upgrades *upgrades = CS_NEW(f->arena, struct cs_upgrades);
@@ -212,6 +175,41 @@ static bool search_in(struct finding *f, struct cs_found_way *it)
         set_figures(f, it, best->combination, best->evaluation);
     }
     return best != NULL;
+}
+
+/* The present way is the answer of the user's own design, with the least edition that it needs. A
+ * comparison simulates that edition, too. It searches again if the answer is another way, or adds
+ * a node that the edition can't use. False when the user interrupted it. */
+static bool finish_present(struct finding *f, const struct cs_confirmed *answer)
+{
+    const struct cs_search *own = f->ways->own;
+    const struct cs_source *source = own->upgrades->source;
+    struct cs_found_way *it = f->ways->present;
+    const struct cs_changes edition = cs_least_edition(f->arena, source, answer->changes,
+                                                       own->design);
+    const bool searches = f->wants_all &&
+                          (edition.count > 1 || cs_way_of(answer->evaluation->scenario->design) !=
+                                                    it->built.way.type->way);
+    const struct cs_changes changes = searches
+                                          ? cs_least_edition(f->arena, source, CS_NO_CHANGES,
+                                                             own->design)
+                                          : cs_changes_joined(f->arena, answer->changes, edition);
+    cs_way_change(f->arena, &it->built, changes);
+    cs_way_quote(f->arena, &it->built, own->design, own->design, &f->wishes);
+    it->base = it->built.way.price;
+    if (searches) {
+        return search_in(f, it);
+    }
+    const struct cs_effort effort = {CS_BY_YEARS, true, false};
+    const struct cs_evaluation *evaluation = answer->evaluation;
+    if (f->wants_all && edition.count > 0) {
+        evaluation = cs_evaluate(f->arena, own->evaluator, source, changes, effort,
+                                 &own->evaluator->plan.workers);
+    }
+    if (evaluation != NULL) {
+        set_figures(f, it, answer->combination, evaluation);
+    }
+    return evaluation != NULL;
 }
 
 /* ---- All ways ---- */

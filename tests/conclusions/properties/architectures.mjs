@@ -10,7 +10,7 @@ import { assessed } from '../variants.mjs';
 /** @import { Sample } from '../generator.mjs' */
 
 const YEARS = 100;
-const CONVERSIONS = ['virtual-machine', 'hypervisor-ha']; // steps that can lead to another way
+const CONVERSIONS = ['virtual-machine', 'hypervisor-ha', 'node']; // they can need another way or edition
 
 /** @param {Sample} sample */
 const compared = ({ design }) =>
