@@ -328,8 +328,10 @@ static bool is_a_chain(const struct cs_design *design)
 {
     for (int h = 0; h < design->n_hazards; h++) {
         const struct cs_hazard *hazard = &design->hazards[h];
-        if (!hazard->never && (hazard->kind == CS_HZ_UPDATES || hazard->crew != CS_NONE ||
-                               hazard->weekday != CS_NONE || hazard->time_of_day >= 0)) {
+        const bool is_round = hazard->kind == CS_HZ_UPDATES ||
+                              (hazard->kind == CS_HZ_COMPUTER_UPDATES && design->pair.present);
+        if (!hazard->never && (is_round || hazard->crew != CS_NONE || hazard->weekday != CS_NONE ||
+                               hazard->time_of_day >= 0)) {
             return false;
         }
     }

@@ -72,7 +72,7 @@ const char *cs_add_domain(const struct cs_evidence *e, enum cs_domain_type type,
                           struct cs_candidate *c);
 
 /* machines.c */
-cs_design_finder cs_propose_node, cs_propose_virtual_machine;
+cs_design_finder cs_propose_node, cs_propose_enterprise, cs_propose_virtual_machine;
 
 /* Adds a computer in the fault domain, which may be CS_NONE, on the network of its neighbours there
  * or else on that of the computer `like`. `more` is further members as JSON, or NULL. */

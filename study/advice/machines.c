@@ -100,6 +100,24 @@ bool cs_propose_node(const struct cs_evidence *e, int place, struct cs_candidate
     return cs_end_edit(&edit, c);
 }
 
+/* Standard lets only two nodes own the instance. */
+bool cs_propose_enterprise(const struct cs_evidence *e, int place, struct cs_candidate *c)
+{
+    const struct cs_design *design = e->scenario->design;
+    if (place > 0 || !e->is_search || design->n_nodes < 3 || design->sql.n_groups > 0 ||
+        cs_sql_role(design) == CS_NONE || design->sql.edition != CS_EDITION_STANDARD) {
+        return false;
+    }
+    const char *edition = cs_edition_name(CS_EDITION_ENTERPRISE);
+    c->detail = edition;
+    c->title = CS_T_ADVICE_ENTERPRISE;
+    cs_candidate_set(e->arena, c, edition, "SqlServer.Edition");
+    cs_candidate_set(e->arena, c, "null", "Groups[%s].Resources[%s].PossibleOwners",
+                     design->groups[cs_sql_role(design)].name,
+                     design->resources[cs_sql_resource(design)].name);
+    return true;
+}
+
 /* ---- Hosts for a single server ---- */
 
 /* It buys what the architecture "virtual-server" does. A run's failures of the physical server have

@@ -76,6 +76,7 @@ static void list_ways(struct cs_arena *arena, const struct cs_ways *ways)
         const struct cs_way *way = &ways->found[i].built.way;
         list[i] = *way;
         result->choice = result->choice == way ? &list[i] : result->choice;
+        result->unpriced = result->unpriced == way ? &list[i] : result->unpriced;
         for (size_t k = 0; k < result->n_close_calls; k++) {
             const struct cs_way **rival = &result->close_calls[k].rival;
             *rival = *rival == way ? &list[i] : *rival;

@@ -70,6 +70,32 @@ static void carry_process(struct cs_sketch *sketch, const struct process_time *t
     }
 }
 
+/* A single server starts its processes with Windows. So its boot takes as much longer as their
+ * starts do in the original. */
+static struct cs_duration with_starts(const struct cs_sketch *sketch, struct cs_duration boot)
+{
+    cs_time more = 0;
+    for (const struct process_time *it = process_times; it < process_times + CS_LEN(process_times);
+         it++) {
+        const struct cs_duration *given = original(sketch, it);
+        if (given != NULL && it->of_resource == CS_T_ONLINE_TIME &&
+            given->provenance != CS_PROV_ASSUMED) {
+            more += cs_dist_mean(&given->dist) - cs_dist_mean(&cs_timings[it->of_pair].fallback);
+        }
+    }
+    if (sketch->way < CS_WAY_PAIR && more > 0) {
+        const bool is_triangular = boot.dist.family == CS_DIST_TRIANGULAR;
+        boot.dist = is_triangular ? (struct cs_dist){.family = CS_DIST_TRIANGULAR,
+                                                     .a = boot.dist.a + more,
+                                                     .b = boot.dist.b + more,
+                                                     .c = boot.dist.c + more}
+                                  : (struct cs_dist){.family = CS_DIST_CONSTANT,
+                                                     .a = cs_dist_mean(&boot.dist) + more};
+        boot.provenance = CS_PROV_GIVEN;
+    }
+    return boot;
+}
+
 static void carry_server(struct cs_sketch *sketch, const struct cs_slot *slot)
 {
     const struct cs_design *design = sketch->edit->from;
@@ -80,8 +106,9 @@ static void carry_server(struct cs_sketch *sketch, const struct cs_slot *slot)
                                           : design->computers[machine - design->n_nodes].timings;
     cJSON *server = cs_edit_named(sketch->edit->root,
                                   cs_is_clustered(sketch->way) ? "Nodes" : "Computers", slot->name);
-    put(sketch, server, CS_T_BOOT, &given[was_node ? CS_T_BOOT : CS_T_COMPUTER_BOOT],
-        &cs_timings[CS_T_BOOT].fallback);
+    const struct cs_duration boot = with_starts(sketch,
+                                                given[was_node ? CS_T_BOOT : CS_T_COMPUTER_BOOT]);
+    put(sketch, server, CS_T_BOOT, &boot, &cs_timings[CS_T_BOOT].fallback);
     put(sketch, server, CS_T_SHUTDOWN, &given[was_node ? CS_T_SHUTDOWN : CS_T_COMPUTER_DOWN],
         &cs_timings[CS_T_SHUTDOWN].fallback);
 }

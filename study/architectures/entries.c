@@ -64,6 +64,47 @@ static void generalize(struct cs_sketch *sketch, cJSON *all, const struct cs_haz
     }
 }
 
+static void set_time(struct cs_sketch *sketch, cJSON *entry, const char *key,
+                     const struct cs_duration *time)
+{
+    struct cs_text text = {0};
+    cs_text_dist(&text, &time->dist);
+    cs_edit_set(sketch->edit, entry,
+                cs_arena_printf(sketch->edit->arena,
+                                "'%s':{'value':$,'provenance':$,'source':'the original design'}",
+                                key),
+                text.bytes, cs_provenance_name(time->provenance));
+    cs_text_free(&text);
+}
+
+/* What is given only for other computers, such as the ComputerHardware of a cluster's recording
+ * servers, spares a central server that becomes one. `plain` is the sketch without "Failures". */
+static void spare_servers(struct cs_sketch *sketch, cJSON *all, const struct cs_design *plain,
+                          const struct cs_hazard *own)
+{
+    const int general = cs_hazard_kinds[own->kind].general;
+    if (own->steps->component != CS_NONE || !strikes_first_server(sketch, own->steps)) {
+        return;
+    }
+    for (const struct cs_hazard *it = plain->hazards; it < plain->hazards + plain->n_hazards;
+         it++) {
+        if (it->kind != own->kind && cs_hazard_kinds[it->kind].general == general &&
+            cs_json_member(all, cs_hazard_kinds[it->kind].name) != NULL &&
+            it->steps->computer != CS_NONE &&
+            cs_is_central_machine(plain, plain->n_nodes + it->steps->computer)) {
+            cJSON *entry = cs_edit_object(sketch->edit, all, it->name);
+            if (own->never) {
+                cs_edit_set(sketch->edit, entry, "'Every':'never'");
+                continue;
+            }
+            set_time(sketch, entry, "Every", &own->every);
+            if (it->n_repairs > 0) {
+                set_time(sketch, entry, "Repair", &own->repair);
+            }
+        }
+    }
+}
+
 /* ---- Entries that stay ---- */
 
 /* The steps name a server as the node or computer that it is now. Those on a server that the
@@ -115,6 +156,9 @@ void cs_sketch_keep_failures(struct cs_sketch *sketch)
     for (const struct cs_hazard *it = from->hazards; it < from->hazards + from->n_hazards; it++) {
         if (it->kind != CS_NONE) {
             generalize(sketch, all, it);
+            if (cs_is_clustered(sketch->present)) {
+                spare_servers(sketch, all, plain, it);
+            }
         } else {
             cJSON *own = cs_json_member(all, it->entry);
             follow_servers(sketch, cs_json_member(own, "Do"), it->steps);

@@ -2,10 +2,10 @@
 #include "study/architectures/purchases.h"
 
 #include "models/sql/hosting.h"
-#include "scenarios/edit/parts.h"
 #include "scenarios/reader/design/costs.h"
 #include "study/advice/prices.h"
 #include "study/advice/trials.h"
+#include "study/assess/recipes.h"
 #include "study/assess/space.h"
 
 enum item {
@@ -83,20 +83,6 @@ static bool is_large(const struct cs_design *design)
     return (design->xprotect.counts_cameras ? design->xprotect.cameras : cameras) > EXPRESS_CAMERAS;
 }
 
-/* As in a design with Standard, a node that was added can't own the instance. */
-static struct cs_changes owners_for_standard(struct cs_arena *arena, const struct cs_source *source,
-                                             struct cs_changes changes,
-                                             const struct cs_design *design)
-{
-    struct cs_edit edit;
-    cs_edit_open(&edit, arena, source, changes, design);
-    cs_edit_find_slots(&edit, CS_NONE);
-    cs_edit_limit_owners(&edit);
-    const struct cs_changes found = cs_edit_changes(&edit);
-    cs_edit_close(&edit);
-    return found;
-}
-
 struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_source *source,
                                    struct cs_changes changes, const struct cs_design *original)
 {
@@ -104,14 +90,10 @@ struct cs_changes cs_least_edition(struct cs_arena *arena, const struct cs_sourc
     struct cs_arena *scratch = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_review *own = cs_source_review(scratch, source, changes, NULL);
     const struct cs_design *design = cs_source_design(scratch, source, changes, NULL);
-    const struct cs_changes owners = original->n_nodes == 2 && design->n_nodes > 2
-                                         ? owners_for_standard(arena, source, changes, design)
-                                         : CS_NO_CHANGES;
     struct cs_changes found = CS_NO_CHANGES;
     for (size_t i = is_large(original); !original->wishes.is_owned && i < CS_LEN(editions); i++) {
         const struct cs_change change = {"SqlServer.Edition", cs_edition_name(editions[i])};
-        const struct cs_changes tried = cs_changes_joined(arena, owners,
-                                                          (struct cs_changes){&change, 1});
+        const struct cs_changes tried = {CS_COPY_ARRAY(arena, &change, 1), 1};
         const struct cs_changes all = cs_changes_joined(scratch, changes, tried);
         const struct cs_review *review = cs_source_review(scratch, source, all, NULL);
         if (review != NULL && cs_new_error(own, review) == NULL &&
@@ -191,7 +173,9 @@ void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const stru
     const struct equipment present = equipment_of(original, original);
     const struct equipment owned = is_owned ? present : (struct equipment){{[SERVERS] = 1}};
     struct equipment needed = equipment_of(base, original);
-    needed.of[SQL] = licence_of(built->design);
+    /* A higher edition is among the changes. */
+    needed.of[SQL] = licence_of(built->design) > needed.of[SQL] ? CS_EDITION_EXPRESS
+                                                                : licence_of(built->design);
     way->edition = cs_edition_name(built->design->sql.edition);
     struct cs_candidate list[ITEMS + 1];
     size_t count = list_purchases(arena, needed, owned, list);
@@ -217,7 +201,12 @@ void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const stru
     /* Rebuilding a real installation is work, even if it needs no new part. */
     way->n_purchases = count + (is_owned && !way->is_present);
     way->purchases = quoted.list;
-    bool has_own_price = quoted.list[count].price.unpriced == 0 && !(is_owned && way->is_present);
+    /* The price of "architecture" without a way is that of the migration. */
+    const struct cs_candidate *whole = &list[count];
+    const struct cs_change_cost *own =
+        cs_quote_of(original, quoted.recipes->prices, quoted.recipes->n_prices, whole).own;
+    bool has_own_price = own != NULL && cs_same_name(own->change, whole->id) &&
+                         !(is_owned && way->is_present);
     way->price = cs_upgrades_price(arena, &quoted,
                                    has_own_price ? cs_only(count) : cs_only(way->n_purchases) - 1);
 }

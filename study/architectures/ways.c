@@ -148,7 +148,9 @@ static bool has_chance(const struct finding *f, const struct cs_found_way *it,
                        (!is_no_better || cs_prices_compare(&estimate, &other->estimate) <= 0);
         }
         can_be_named &= at == f->ways->present
-                            ? faults <= score.faults && hangs_on_price(way, price, other)
+                            ? faults <= score.faults &&
+                                  (hangs_on_price(way, price, other) ||
+                                   (faults < score.faults && way->budget == CS_BUDGET_UNKNOWN))
                             : !is_no_better;
     }
     return f->wants_all || can_win || can_be_named;
@@ -172,14 +174,16 @@ static bool search_in(struct finding *f, struct cs_found_way *it)
     const struct cs_confirmed *best = cs_search_best(search);
     if (best != NULL) {
         cs_way_change(f->arena, &it->built, best->changes);
+        cs_way_quote(f->arena, &it->built, search->design, f->ways->own->design, &f->wishes);
+        it->base = it->built.way.price;
         set_figures(f, it, best->combination, best->evaluation);
     }
     return best != NULL;
 }
 
 /* The present way is the answer of the user's own design, with the least edition that it needs. A
- * comparison simulates that edition, too. It searches again if the answer is another way, or adds
- * a node that the edition can't use. False when the user interrupted it. */
+ * comparison simulates that edition, too. It searches again if the answer is another way, or needs
+ * a higher edition. False when the user interrupted it. */
 static bool finish_present(struct finding *f, const struct cs_confirmed *answer)
 {
     const struct cs_search *own = f->ways->own;
@@ -187,12 +191,12 @@ static bool finish_present(struct finding *f, const struct cs_confirmed *answer)
     struct cs_found_way *it = f->ways->present;
     const struct cs_changes edition = cs_least_edition(f->arena, source, answer->changes,
                                                        own->design);
-    const bool searches = f->wants_all &&
-                          (edition.count > 1 || cs_way_of(answer->evaluation->scenario->design) !=
-                                                    it->built.way.type->way);
+    const struct cs_changes least = cs_least_edition(f->arena, source, CS_NO_CHANGES, own->design);
+    const bool searches = f->wants_all && (edition.count != least.count ||
+                                           cs_way_of(answer->evaluation->scenario->design) !=
+                                               it->built.way.type->way);
     const struct cs_changes changes = searches
-                                          ? cs_least_edition(f->arena, source, CS_NO_CHANGES,
-                                                             own->design)
+                                          ? least
                                           : cs_changes_joined(f->arena, answer->changes, edition);
     cs_way_change(f->arena, &it->built, changes);
     cs_way_quote(f->arena, &it->built, own->design, own->design, &f->wishes);
@@ -200,7 +204,7 @@ static bool finish_present(struct finding *f, const struct cs_confirmed *answer)
     if (searches) {
         return search_in(f, it);
     }
-    const struct cs_effort effort = {CS_BY_YEARS, true, false};
+    const struct cs_effort effort = {CS_BY_YEARS, true, false, 0};
     const struct cs_evaluation *evaluation = answer->evaluation;
     if (f->wants_all && edition.count > 0) {
         evaluation = cs_evaluate(f->arena, own->evaluator, source, changes, effort,
@@ -277,7 +281,26 @@ static void choose(const struct finding *f)
                                                         it->evaluation->sizing};
         }
     }
-    cs_ways_choose(f->arena, f->goals, contenders, count, f->ways->result);
+    struct cs_architectures *result = f->ways->result;
+    cs_ways_choose(f->arena, f->goals, contenders, count, result);
+    int fewest = cs_score_of(f->goals, result->choice->standings).faults + 1;
+    for (struct cs_found_way *it = f->ways->found; it < f->ways->found + f->ways->count; it++) {
+        const struct cs_way *way = &it->built.way;
+        if (it->evaluation == NULL || way == result->choice ||
+            cs_count_standings(way->standings, f->goals->count, CS_TARGET_MET) == 0) {
+            continue;
+        }
+        const int faults = cs_score_of(f->goals, way->standings).faults;
+        const bool does_better = faults < cs_score_of(f->goals, result->choice->standings).faults;
+        if (faults < fewest && (does_better ? way->budget == CS_BUDGET_UNKNOWN
+                                            : hangs_on_price(way, way->price, result->choice))) {
+            result->unpriced = way;
+            fewest = faults;
+        }
+    }
+    if (result->budget != NULL && !result->is_installed) {
+        result->ceiling = cs_prices_add(f->arena, f->ways->present->base, *result->budget);
+    }
 }
 
 /* False when the user interrupted it. */
@@ -322,30 +345,18 @@ struct cs_ways *cs_ways_find(struct cs_search *own, const struct cs_confirmed *a
 
 /* ---- In an assessment ---- */
 
-/* The choice if that is another way; else the best that hangs on a price; NULL. */
+/* The choice if that is another way; else the one that hangs on a price; NULL. */
 static const struct cs_found_way *worth_naming(const struct finding *f)
 {
-    const struct cs_way *present = &f->ways->present->built.way;
-    const struct cs_found_way *named = NULL;
-    int fewest = cs_score_of(f->goals, present->standings).faults + 1;
+    const struct cs_architectures *result = f->ways->result;
+    const struct cs_way *way = result->choice->is_present ? result->unpriced : result->choice;
     for (const struct cs_found_way *it = f->ways->found; it < f->ways->found + f->ways->count;
          it++) {
-        const struct cs_way *way = &it->built.way;
-        if (it->evaluation == NULL || way == present) {
-            continue;
-        }
-        if (way == f->ways->result->choice) {
+        if (&it->built.way == way) {
             return it;
         }
-        const int faults = cs_score_of(f->goals, way->standings).faults;
-        if (faults < fewest &&
-            cs_count_standings(way->standings, f->goals->count, CS_TARGET_MET) > 0 &&
-            hangs_on_price(way, way->price, present)) {
-            named = it;
-            fewest = faults;
-        }
     }
-    return named;
+    return NULL;
 }
 
 static const struct cs_other_architecture *describe(const struct finding *f,

@@ -109,7 +109,7 @@ static void add_search(const struct cs_ends *ends, struct cs_assessment *assessm
     }
     assessment->tried = tried;
     assessment->is_cut_short = search->is_cut_short;
-    assessment->search_years = search->effort.downtime == CS_BY_TABLE ? 0.0 : CS_FEW_YEARS;
+    assessment->search_years = (double)search->effort.years;
     assessment->combinations = 1.0;
     bool *helps = CS_NEW_ARRAY(search->arena, bool, upgrades->count + 1);
     assessment->helps = helps;

@@ -91,7 +91,7 @@ static double *find_squares(const struct doubt *doubt, const struct cs_confirmed
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_sizing *sizing = cs_few_years(
         arena, evaluator, with_other_rates(arena, doubt, design->evaluation->years.scenario),
-        &evaluator->plan.workers);
+        CS_FEW_YEARS, &evaluator->plan.workers);
     for (size_t s = 0; sizing != NULL && s < goals->n_subjects; s++) {
         const struct cs_estimate then =
             cs_sizing_subject(sizing, goals->subjects[s].id)->downtime_us;

@@ -1,4 +1,4 @@
-/* study/assess/recipes.h: how each upgrade is made. For the files behind upgrades.h alone. */
+/* study/assess/recipes.h: how each upgrade is made. */
 #ifndef CS_STUDY_RECIPES_H
 #define CS_STUDY_RECIPES_H
 

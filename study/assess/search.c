@@ -7,8 +7,9 @@
 #include "study/assess/progress.h"
 
 enum {
-    EVALUATIONS = 60, /* of one choice, after each upgrade was tried */
-    WINNERS = 6       /* that are confirmed, at most */
+    EVALUATIONS = 60,  /* of one choice, after each upgrade was tried */
+    YEARS_MOST = 2000, /* of a screening */
+    WINNERS = 6        /* that are confirmed, at most */
 };
 
 static void set_limits(struct cs_search *search)
@@ -67,7 +68,7 @@ const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrad
     if (cs_confirmed_of(search, set) != NULL) {
         return cs_confirmed_of(search, set);
     }
-    const struct cs_effort effort = {CS_BY_YEARS, true, set == 0 && search->is_users};
+    const struct cs_effort effort = {CS_BY_YEARS, true, set == 0 && search->is_users, 0};
     const struct cs_changes changes = cs_changes_of_set(search, set);
     const struct cs_evaluation *it = cs_evaluate(search->arena, search->evaluator,
                                                  search->upgrades->source, changes, effort,
@@ -85,11 +86,13 @@ const struct cs_confirmed *cs_search_confirm(struct cs_search *search, cs_upgrad
 }
 
 /* Raises the effort if the screening has another verdict on a limit, or lacks so much of a downtime
- * that overlapping failures must matter. A fifth and a minute are assumed to be much. */
+ * that overlapping failures must matter; rare ones need the years of the confirmation. A fifth and
+ * a minute are assumed to be much. */
 static bool look_closer(struct cs_search *search, const struct cs_screened *screened,
                         const struct cs_confirmed *confirmed)
 {
     const double much = 0.2;
+    const double years = confirmed->evaluation->sizing->years;
     const struct cs_effort before = search->effort;
     const struct cs_goals *goals = &search->evaluator->goals;
     for (size_t g = 0; g < goals->count; g++) {
@@ -103,10 +106,14 @@ static bool look_closer(struct cs_search *search, const struct cs_screened *scre
         if (search->criteria[v].is_downtime && it->known &&
             (screened->values[v] < it->low - margin || screened->values[v] > it->high + margin)) {
             search->effort.downtime = CS_BY_FEW_YEARS;
+            search->effort.years = before.years == 0 ? CS_FEW_YEARS
+                                   : before.years == CS_FEW_YEARS
+                                       ? (uint64_t)fmin(fmax(years, CS_FEW_YEARS), YEARS_MOST)
+                                       : before.years;
         }
     }
     return search->effort.has_all_runs != before.has_all_runs ||
-           search->effort.downtime != before.downtime;
+           search->effort.years != before.years;
 }
 
 /* Moves each screened downtime into the confirmed interval, and no further: the luck of a campaign

@@ -46,11 +46,11 @@ static const struct cs_sizing *run_years(struct cs_arena *arena, const struct cs
 }
 
 const struct cs_sizing *cs_few_years(struct cs_arena *arena, const struct cs_evaluator *evaluator,
-                                     const struct cs_scenario *scenario,
+                                     const struct cs_scenario *scenario, uint64_t years,
                                      const struct cs_workers *workers)
 {
     struct cs_plan_of_years plan = cs_plan_for_years(
-        CS_FEW_YEARS, evaluator->plan.options.seed + SEARCH_SEED, *workers);
+        years, evaluator->plan.options.seed + (years == CS_FEW_YEARS ? SEARCH_SEED : 0), *workers);
     plan.options.method = CS_METHOD_CONTROLLED;
     plan.is_method_given = true;
     return run_years(arena, scenario, plan, &(struct cs_years){0});
@@ -167,7 +167,8 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
     }
     if (effort.downtime == CS_BY_FEW_YEARS) {
         const struct cs_sizing *sizing = cs_few_years(
-            arena, evaluator, cs_source_campaign(arena, source, changes, NULL), workers);
+            arena, evaluator, cs_source_campaign(arena, source, changes, NULL), effort.years,
+            workers);
         if (sizing == NULL) {
             return NULL;
         }

@@ -28,11 +28,12 @@ struct cs_plan_of_years cs_plan_for_years(uint64_t years, uint64_t seed, struct 
 
 /* How closely a design is examined. Zeroed, both come from a screened table. */
 struct cs_effort {
-    /* Downtime: rates times costs, which leaves out failures that overlap; a short campaign with
-     * other random numbers than the user's; the evaluator's campaign. */
+    /* Downtime: rates times costs, which leaves out failures that overlap; a campaign of `years`;
+     * the evaluator's campaign. */
     enum { CS_BY_TABLE, CS_BY_FEW_YEARS, CS_BY_YEARS } downtime;
     bool has_all_runs; /* limits are judged as by `weak-points` */
     bool may_split;    /* the campaign chooses its method as `campaign` does */
+    uint64_t years;
 };
 
 struct cs_evaluation {
@@ -54,9 +55,10 @@ const struct cs_evaluation *cs_evaluate(struct cs_arena *arena,
                                         const struct cs_source *source, struct cs_changes changes,
                                         struct cs_effort effort, const struct cs_workers *workers);
 
-/* The campaign of CS_BY_FEW_YEARS for any scenario. NULL: the user interrupted it. */
+/* The campaign of CS_BY_FEW_YEARS for any scenario. With CS_FEW_YEARS it has other random numbers
+ * than the user's. NULL: the user interrupted it. */
 const struct cs_sizing *cs_few_years(struct cs_arena *arena, const struct cs_evaluator *evaluator,
-                                     const struct cs_scenario *scenario,
+                                     const struct cs_scenario *scenario, uint64_t years,
                                      const struct cs_workers *workers);
 
 /* The whole result of its years, in their arena. The analytic cross-check, and with it the

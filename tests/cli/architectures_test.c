@@ -52,6 +52,40 @@ Test(architectures, one_server_is_not_made_virtual_under_its_own_name)
            0, "[\"single-server\",\"missed\"]");
 }
 
+#define TIMES "--json | jq -c '[.architectures.ways[] | "
+
+Test(architectures, given_times_reach_the_servers_of_all_ways_or_of_none)
+{
+    expect("@ init design d.json --template xprotect --target 'Log in=99%' >o; " COMPARE
+           "--set 'Groups[SQL Server].Resources[SQL Server].OnlineTime=5m' --forbid witness " TIMES
+           ".patching.outage_us > 300e6] | unique'",
+           0, "[true]");
+    expect(COMPARE TWO_WAYS "--set Failures.ComputerHardware.Repair=30d " TIMES
+                            ".downtimeYear_us < 6 * 3600e6] | unique'",
+           0, "[true]");
+}
+
+Test(architectures, a_third_node_is_bought_with_its_edition_where_failures_overlap)
+{
+    expect("@ init design d.json --template xprotect --target 'Log in=99.98%' >o; @ compare d.json "
+           "--architectures --forbid witness --forbid failover-licence --forbid hypervisor-ha "
+           "--set 'Failures.ServerHardware={Every:exponential(3y),Repair:14d}' --json | jq -c "
+           "'.architectures.ways[] | select(.present) | [.targets[0].result, .edition, "
+           "([.purchases[], .improvements[] | .id | select(startswith(\"sql\"))])]'",
+           0, "[\"met\",\"Enterprise\",[\"sql-licence:Enterprise\"]]");
+}
+
+Test(architectures, the_migration_has_a_price_and_a_budget_its_ceiling)
+{
+    expect(SERVER COMPARE TWO_WAYS
+           "--set Assessment.Owned=true --price architecture=5000 --price "
+           "node=9000 --price failover-licence=700 --target 'Log in=99%' " TIMES ".price]'",
+           0, "\"14,700\"");
+    expect("rm d.json; @ init design d.json --template failover-pair >o; " COMPARE TWO_WAYS
+           "--price node=9000 --price failover-licence=700 --budget 100 --width 900",
+           0, "9,800 in all");
+}
+
 Test(architectures, a_budget_rules_out_a_way_and_a_missing_price_does_not_hide_one)
 {
     expect(SERVER COMPARE MONITORED TWO_WAYS "--budget 14000 --width 200", 0,

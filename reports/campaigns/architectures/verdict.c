@@ -95,23 +95,6 @@ static const char *add_unpriced(const struct cs_document *words, const char *lis
     return list;
 }
 
-/* The first way that meets as many targets as the choice, and may or may not fit the budget. */
-static const char *say_unpriced_rival(const struct cs_document *words,
-                                      const struct cs_architectures *all)
-{
-    const size_t met = cs_count_standings(all->choice->standings, all->n_goals, CS_TARGET_MET);
-    for (const struct cs_way *way = all->ways; way < all->ways + all->n_ways; way++) {
-        if (way->budget == CS_BUDGET_UNKNOWN &&
-            cs_count_standings(way->standings, all->n_goals, CS_TARGET_MET) >=
-                (met > 0 ? met : 1)) {
-            return CS_SAID(words, CS_T_WAYS_LACKS_PRICE,
-                           {"name", cs_doc_sentence(words, cs_doc_fixed(words, way->type->name))},
-                           {"list", add_unpriced(words, NULL, way)});
-        }
-    }
-    return NULL;
-}
-
 const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all)
 {
     const struct cs_way *choice = all->choice;
@@ -127,7 +110,17 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
                                {"list", unpriced == NULL ? "" : unpriced},
                                {"targets", cs_say_so_many_targets(words, met, all->n_goals)});
     text = cs_join(words, text, " ", say_downtime(words, all));
-    text = cs_join(words, text, " ", say_unpriced_rival(words, all));
+    if (all->unpriced != NULL && ground_of(all) != CS_T_WAYS_FEWEST_UNPRICED) {
+        const char *name = cs_doc_sentence(words, cs_doc_fixed(words, all->unpriced->type->name));
+        text = cs_join(words, text, " ",
+                       CS_SAID(words, CS_T_WAYS_LACKS_PRICE, {"name", name},
+                               {"list", add_unpriced(words, NULL, all->unpriced)}));
+    }
+    if (all->ceiling.cents > 0 && all->ceiling.cents > all->budget->cents) {
+        text = cs_join(words, text, " ",
+                       CS_SAID(words, CS_T_WAYS_CEILING, {"budget", all->budget->text},
+                               {"price", all->ceiling.text}));
+    }
     if (choice->loss.repair != NULL) {
         text = cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_SPLIT));
     }
