@@ -129,5 +129,6 @@ const char *cs_edit_node(struct cs_edit *edit)
                 domain_of(&slot));
     connect_node(edit, slot.name, last);
     equip_node(edit, slot.name, last);
+    cs_edit_replicas(edit, slot.name, last);
     return slot.name;
 }

@@ -97,6 +97,10 @@ cJSON *cs_edit_sql_role(struct cs_edit *edit, bool starts_first);
 void cs_edit_sql_instance(struct cs_edit *edit, cJSON *role, bool has_log_disk);
 void cs_edit_availability_group(struct cs_edit *edit, cJSON *role, const char *version);
 
+/* Gives a new node a replica of each of the original's groups that has one on the node `like`, and
+ * room for another. */
+void cs_edit_replicas(struct cs_edit *edit, const char *node, int like);
+
 /* Lets only the first two slots own the failover cluster instance, as Standard Edition requires. */
 void cs_edit_limit_owners(struct cs_edit *edit);
 

@@ -163,14 +163,46 @@ void cs_edit_sql_instance(struct cs_edit *edit, cJSON *role, bool has_log_disk)
 }
 
 /* Before SQL Server 2016, only two replicas fail over by themselves, and none for a database. */
+static bool is_since_2016(const char *version)
+{
+    return version == NULL || strcmp(version, "2016") >= 0;
+}
+
+static void add_replica(struct cs_edit *edit, cJSON *group, const char *node, bool is_automatic)
+{
+    cs_edit_add(edit, group, "Replicas", "{'Node':$,'AvailabilityMode':$,'FailoverMode':$}", node,
+                is_automatic ? "SYNCHRONOUS_COMMIT" : "ASYNCHRONOUS_COMMIT",
+                is_automatic ? "AUTOMATIC" : "MANUAL");
+}
+
+static int most_automatic(const char *version)
+{
+    return is_since_2016(version) ? CS_MOST_SYNCHRONOUS_BEFORE_2019 : CS_MOST_AUTOMATIC_BEFORE_2016;
+}
+
+void cs_edit_replicas(struct cs_edit *edit, const char *node, int like)
+{
+    const struct cs_sql *sql = &edit->from->sql;
+    cJSON *group = cs_edit_first(cs_json_member(edit->root, "SqlServer"), "AvailabilityGroups");
+    for (int g = 0; g < sql->n_groups; g++, group = group->next) {
+        const struct cs_availability_group *it = &sql->groups[g];
+        const int k = cs_replica_on(it, like);
+        if (k != CS_NONE && it->n_replicas < CS_REPLICAS_MAX &&
+            sql->edition != CS_EDITION_STANDARD) {
+            add_replica(edit, group, node,
+                        it->replicas[k].is_automatic &&
+                            it->n_replicas < most_automatic(sql->version));
+        }
+    }
+}
+
 void cs_edit_availability_group(struct cs_edit *edit, cJSON *role, const char *version)
 {
-    const bool is_recent = version == NULL || strcmp(version, "2016") >= 0;
     cJSON *sql = cs_json_member(edit->root, "SqlServer");
     const char *listener = cs_edit_access_point(edit, role, "SQL", CS_ADDRESS_SQL);
     cJSON *resource = cs_edit_resource(edit, role, "AG1", CS_TYPE_AVAILABILITY_GROUP, NULL,
                                        listener);
-    cs_edit_set(edit, resource, "'DbFailover':#", is_recent ? 1 : CS_NONE);
+    cs_edit_set(edit, resource, "'DbFailover':#", is_since_2016(version) ? 1 : CS_NONE);
     cs_edit_order(resource, "DependencyExpression");
     cs_edit_set(edit, sql, "'Edition':$", cs_edition_name(CS_EDITION_ENTERPRISE));
     cJSON *group = cs_edit_add(edit, sql, "AvailabilityGroups", "{'Resource':$}",
@@ -184,11 +216,7 @@ void cs_edit_availability_group(struct cs_edit *edit, cJSON *role, const char *v
         }
     }
     for (int i = 0; i < edit->n_slots && i < CS_REPLICAS_MAX; i++) {
-        const bool is_automatic = i < (is_recent ? 3 : 2);
-        cs_edit_add(edit, group, "Replicas", "{'Node':$,'AvailabilityMode':$,'FailoverMode':$}",
-                    edit->slots[i].name,
-                    is_automatic ? "SYNCHRONOUS_COMMIT" : "ASYNCHRONOUS_COMMIT",
-                    is_automatic ? "AUTOMATIC" : "MANUAL");
+        add_replica(edit, group, edit->slots[i].name, i < most_automatic(version));
     }
 }
 

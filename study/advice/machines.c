@@ -89,11 +89,10 @@ bool cs_propose_node(const struct cs_evidence *e, int place, struct cs_candidate
     cs_begin_edit(e, CS_NONE, &edit);
     c->words.name = cs_edit_node(&edit);
     c->words.where = cs_where(e, cs_slot_of(design, design->n_nodes - 1, CS_NONE).place_index);
-    if (design->sql.n_groups > 0) {
-        c->drawback = CS_T_ADVICE_NODE_NO_REPLICA_BUT;
-    } else if (cs_sql_role(design) != CS_NONE && design->sql.edition == CS_EDITION_STANDARD) {
+    if (design->sql.edition == CS_EDITION_STANDARD &&
+        (design->sql.n_groups > 0 || cs_sql_role(design) != CS_NONE)) {
         c->drawback = CS_T_ADVICE_NODE_STANDARD_BUT;
-        if (design->n_nodes == 2) {
+        if (design->sql.n_groups == 0 && design->n_nodes == 2) {
             cs_edit_limit_owners(&edit);
         }
     }

@@ -72,10 +72,22 @@ struct cs_built_way cs_sketch_load(const struct cs_sketch *sketch)
     return built;
 }
 
-/* Between two clusters only SQL Server changes, unless it shares its role with XProtect. */
+/* Whether the nodes beyond the second are a plan's, and serve only XProtect and SQL Server. */
+static bool has_optional_nodes(const struct cs_design *design)
+{
+    bool has = design->n_nodes > 2 && !design->wishes.is_owned;
+    for (int i = 0; has && i < design->n_groups; i++) {
+        has = !cs_is_other_role(design, i);
+    }
+    return has;
+}
+
+/* Between two clusters only SQL Server changes, unless it shares its role with XProtect. Optional
+ * nodes are left to the search. */
 static bool keeps_cluster(const struct cs_design *design, enum cs_way_id way)
 {
-    bool keeps = cs_is_clustered(cs_way_of(design)) && cs_is_clustered(way) && design->n_nodes > 1;
+    bool keeps = cs_is_clustered(cs_way_of(design)) && cs_is_clustered(way) &&
+                 design->n_nodes > 1 && !has_optional_nodes(design);
     for (int i = 0; keeps && i < design->n_components; i++) {
         int resource = design->components[i].resource;
         keeps = resource == CS_NONE ||

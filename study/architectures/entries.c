@@ -93,6 +93,7 @@ static void spare_servers(struct cs_sketch *sketch, cJSON *all, const struct cs_
             it->steps->computer != CS_NONE &&
             cs_is_central_machine(plain, plain->n_nodes + it->steps->computer)) {
             cJSON *entry = cs_edit_object(sketch->edit, all, it->name);
+            cs_sketch_note(sketch, CS_T_WAYS_SPARED, cs_hazard_kinds[it->kind].name);
             if (own->never) {
                 cs_edit_set(sketch->edit, entry, "'Every':'never'");
                 continue;
@@ -156,9 +157,7 @@ void cs_sketch_keep_failures(struct cs_sketch *sketch)
     for (const struct cs_hazard *it = from->hazards; it < from->hazards + from->n_hazards; it++) {
         if (it->kind != CS_NONE) {
             generalize(sketch, all, it);
-            if (cs_is_clustered(sketch->present)) {
-                spare_servers(sketch, all, plain, it);
-            }
+            spare_servers(sketch, all, plain, it);
         } else {
             cJSON *own = cs_json_member(all, it->entry);
             follow_servers(sketch, cs_json_member(own, "Do"), it->steps);

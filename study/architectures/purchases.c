@@ -138,6 +138,7 @@ static size_t list_purchases(struct cs_arena *arena, struct equipment needed,
         *it = cs_candidate_of(items[i].remedy);
         it->title = items[i].title;
         it->purchases = i == SERVERS ? needed.of[i] - owned.of[i] : 1;
+        it->includes = i == MIRROR ? cs_remedies[CS_R_MIRROR_WITNESS].id : NULL;
         if (i == SQL) {
             bool is_enterprise = needed.of[i] == CS_EDITION_ENTERPRISE;
             it->title = is_enterprise ? CS_T_BUY_SQL_ENTERPRISE : it->title;
@@ -188,14 +189,14 @@ void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const stru
     const bool is_valid = cs_upgrades_quote(
         built->source, original, wishes, &(struct cs_candidates){list, count + 1}, &quoted, &diags);
     CS_ASSERT(is_valid);
-    for (size_t i = 0; !way->is_present && i <= count; i++) {
-        bool is_new = i == count; /* a prohibition is about what the original lacks */
-        for (int k = 0; k < ITEMS; k++) {
-            is_new = is_new || (items[k].remedy == list[i].remedy && needed.of[k] > present.of[k]);
-        }
-        if (is_new && quoted.list[i].excluded != NULL) {
-            way->misfit = CS_FILLED(arena, cs_advice_language(), CS_T_WAYS_FORBIDDEN,
-                                    {"name", list[i].id});
+    for (size_t i = 0; i < count + !way->is_present; i++) {
+        /* "node" is another server than the original has. */
+        if (quoted.list[i].excluded != NULL &&
+            (list[i].remedy != CS_R_NODE || needed.of[SERVERS] > present.of[SERVERS])) {
+            *(way->is_present ? &way->notes : &way->misfit) = CS_FILLED(
+                arena, cs_advice_language(),
+                way->is_present ? CS_T_WAYS_HAS_FORBIDDEN : CS_T_WAYS_FORBIDDEN,
+                {"name", list[i].id});
         }
     }
     /* Rebuilding a real installation is work, even if it needs no new part. */

@@ -37,14 +37,15 @@ bool cs_is_role_of_sql(const struct cs_design *design, int role)
     return role == cs_sql_role(design) || cs_availability_group_in(design, role) != CS_NONE;
 }
 
-static bool has_component(const struct cs_design *design, int role)
+bool cs_is_other_role(const struct cs_design *design, int role)
 {
-    bool has = false;
+    bool is = !design->groups[role].is_core && design->groups[role].n_resources > 0 &&
+              !cs_is_role_of_sql(design, role);
     for (int i = 0; i < design->n_components; i++) {
         int resource = design->components[i].resource;
-        has = has || (resource != CS_NONE && design->resources[resource].group == role);
+        is = is && (resource == CS_NONE || design->resources[resource].group != role);
     }
-    return has;
+    return is;
 }
 
 void cs_sketch_release_sql(struct cs_sketch *sketch)
@@ -84,8 +85,7 @@ static void remove_cluster(struct cs_sketch *sketch)
 {
     const struct cs_design *design = sketch->edit->from;
     for (int i = 0; i < design->n_groups; i++) {
-        if (!design->groups[i].is_core && design->groups[i].n_resources > 0 &&
-            !cs_is_role_of_sql(design, i) && !has_component(design, i)) {
+        if (cs_is_other_role(design, i)) {
             cs_sketch_note(sketch, CS_T_WAYS_ROLE_LEFT, design->groups[i].name);
         }
     }

@@ -29,6 +29,9 @@ struct cs_built_way cs_sketch_load(const struct cs_sketch *sketch);
 /* ---- removal.c: what the former architecture leaves ---- */
 
 bool cs_is_role_of_sql(const struct cs_design *design, int role);
+
+/* Whether the role is the user's, and runs neither SQL Server nor a part of XProtect. */
+bool cs_is_other_role(const struct cs_design *design, int role);
 bool cs_moves_with_manager(const struct cs_design *design, const struct cs_component *component);
 
 /* Removes a computer of the original, unless it has other duties or backups. */

@@ -322,7 +322,8 @@ static bool find(struct finding *f, struct cs_search *own, const struct cs_confi
         .n_goals = f->goals->count,
         .has_deciding_goal = cs_has_deciding_goal(f->goals),
         .is_installed = design->wishes.is_owned,
-        .budget = own->upgrades->has_budget ? &own->upgrades->budget : NULL};
+        .budget = own->upgrades->has_budget ? CS_COPY_ARRAY(f->arena, &own->upgrades->budget, 1)
+                                            : NULL};
     list_ways(f);
     bool is_whole = finish_present(f, answer);
     bool is_done[CS_WAYS] = {false};

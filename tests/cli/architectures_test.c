@@ -75,6 +75,46 @@ Test(architectures, a_third_node_is_bought_with_its_edition_where_failures_overl
            0, "[\"met\",\"Enterprise\",[\"sql-licence:Enterprise\"]]");
 }
 
+#define GROUP "@ init design d.json --template xprotect --sql availability-group "
+#define PARTS                                                                                      \
+    "--price node=7 --price witness=1 --price heartbeat-network=1 --price shared-storage=15 "      \
+    "--price sql-licence:Enterprise=40 "
+
+Test(architectures, another_node_of_a_group_gets_a_replica)
+{
+    expect(GROUP "--target 'Log in=99.98%' >o; @ assess d.json "
+                 "--forbid architecture --save s.json --set "
+                 "'Failures.ServerHardware={Every:exponential(1y),Repair:3d}' >o; "
+                 "jq -c '[.Nodes, .SqlServer.AvailabilityGroups[0].Replicas | length]' s.json",
+           0, "[3,3]");
+}
+
+Test(architectures, a_third_node_of_a_plan_does_not_burden_the_other_cluster)
+{
+    expect(GROUP "--nodes A,B,C --target 'Log in=99%' >o; " COMPARE PARTS
+                 "--forbid failover-licence --forbid hypervisor-ha " TIMES
+                 "select(.id == \"cluster\") | .price]'",
+           0, "[\"23\"]");
+}
+
+Test(architectures, a_prohibition_covers_what_the_draft_has_not_bought_yet)
+{
+    expect("@ init design d.json --template xprotect >o; " COMPARE
+           "--forbid sql-licence:Enterprise --forbid failover-licence --forbid hypervisor-ha " TIMES
+           ".id]'",
+           0, "[\"single-server\",\"cluster\"]");
+    expect(COMPARE TWO_WAYS "--width 900", 0, "It keeps \"shared-storage\", which is forbidden");
+}
+
+Test(architectures, a_rate_of_other_computers_spares_the_servers_of_a_virtual_draft)
+{
+    expect(
+        "@ init design d.json --template xprotect --nodes S --hosts 2 --hypervisor-ha >o; " COMPARE
+            TWO_WAYS "--set Failures.ComputerHardware.Repair=30d " TIMES
+        ".downtimeYear_us < 6 * 3600e6] | unique'",
+        0, "[true]");
+}
+
 Test(architectures, the_migration_has_a_price_and_a_budget_its_ceiling)
 {
     expect(SERVER COMPARE TWO_WAYS
@@ -83,7 +123,7 @@ Test(architectures, the_migration_has_a_price_and_a_budget_its_ceiling)
            0, "\"14,700\"");
     expect("rm d.json; @ init design d.json --template failover-pair >o; " COMPARE TWO_WAYS
            "--price node=9000 --price failover-licence=700 --budget 100 --width 900",
-           0, "9,800 in all");
+           0, "budget of 100 is on top of the present architecture: 9,800 in all");
 }
 
 Test(architectures, a_budget_rules_out_a_way_and_a_missing_price_does_not_hide_one)

@@ -58,6 +58,13 @@ Test(unused_values, a_kind_that_is_overruled_everywhere_names_the_winner)
            "Use \"ComputerHardware\".\n");
 }
 
+Test(unused_values, a_crew_that_no_failure_names_gets_a_warning)
+{
+    expect(ADVICE CLUSTER "given 'RepairCrews=[{Name:Site}]' | cut -c1-3; given "
+                          "'RepairCrews=[{Name:Site}]' --set Failures.ServerHardware.Crew=Site",
+           "Set\nnone\n");
+}
+
 Test(unused_values, what_loses_nothing_gets_no_warning)
 {
     expect(ADVICE CLUSTER

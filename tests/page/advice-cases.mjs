@@ -154,7 +154,16 @@ export const CASES = {
 };
 
 // Those of campaigns (YEARS) are only in reports, and no run can show the gain of these.
-const NOT_FOR_RUNS = ['SQL_CLUSTER', 'PAIR_SQL', 'VIRTUAL_MACHINE', 'BACKUPS', 'BACKUPS_APART', 'NODE', 'EDGE_STORAGE'];
+const NOT_FOR_RUNS = [
+    'SQL_CLUSTER',
+    'SQL_LICENCE',
+    'PAIR_SQL',
+    'VIRTUAL_MACHINE',
+    'BACKUPS',
+    'BACKUPS_APART',
+    'NODE',
+    'EDGE_STORAGE',
+];
 export const KINDS = [...new Set([...readFileSync('study/advice/advice.def', 'utf8')
     .matchAll(/^(?!YEARS|NAMED)[A-Z]+\((\w+),/gm)].map(([, name]) => name))]
     .filter(name => !NOT_FOR_RUNS.includes(name));

@@ -549,11 +549,33 @@ static void leave_out(struct failures *f, bool keeps_defaults)
     f->n_hazards = kept;
 }
 
+static void warn_of_idle_crews(struct cs_reader *reader, const cJSON *root)
+{
+    const cJSON *crews = cs_json_member(root, "RepairCrews");
+    const cJSON *all = cs_json_member(root, "Failures");
+    for (const cJSON *crew = cJSON_IsArray(crews) ? crews->child : NULL; crew != NULL;
+         crew = crew->next) {
+        const char *name = cJSON_GetStringValue(cs_json_member(crew, "Name"));
+        bool is_named = name == NULL;
+        for (const cJSON *it = all == NULL ? NULL : all->child; it != NULL; it = it->next) {
+            const char *its = cJSON_GetStringValue(cs_json_member(it, "Crew"));
+            is_named = is_named || (its != NULL && cs_same_name(its, name));
+        }
+        if (!is_named) {
+            cs_warn(reader, crew,
+                    "The repair crew %s has no effect: no failure names it. Set "
+                    "\"Failures.ServerHardware.Crew\", or that of another failure.",
+                    cs_quoted(reader, name));
+        }
+    }
+}
+
 void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct cs_design *design)
 {
     struct failures f = {.reader = reader, .steps = {.reader = reader, .design = design}};
     const cJSON *all = cs_json_member(root, "Failures");
     read_crews(&f, root, design);
+    warn_of_idle_crews(reader, root);
     read_reaction(reader, cs_json_member(root, "OperatorReaction"), design);
     if (all == NULL || !cs_is_object(reader, all, "\"Failures\"")) {
         return;
