@@ -184,6 +184,29 @@ struct cs_built_way cs_way_build(struct cs_arena *arena, const struct cs_source 
     return built;
 }
 
+struct cs_changes cs_optional_parts(struct cs_arena *arena, const struct cs_design *design)
+{
+    const struct cs_mirror *mirror = &design->infrastructure.mirror;
+    struct cs_change *list = CS_NEW_ARRAY(arena, struct cs_change, 4);
+    size_t count = 0;
+    if (design->n_controllers > 1) {
+        list[count++] = (struct cs_change){"Storage.Controllers", "null"};
+    }
+    if (mirror->present && mirror->arrays[0].domain == mirror->arrays[1].domain) {
+        const int place = mirror->arrays[0].domain;
+        list[count++] = (struct cs_change){"Storage.Mirror", "null"};
+        if (place != CS_NONE) {
+            list[count++] = (struct cs_change){
+                "Storage.FaultDomain",
+                cs_as_json(arena, design->infrastructure.domains[place].name)};
+        }
+    }
+    if (design->infrastructure.hypervisor.restarts && cs_way_of(design) != CS_WAY_VIRTUAL) {
+        list[count++] = (struct cs_change){"Hypervisor.HighAvailability", "false"};
+    }
+    return (struct cs_changes){list, design->wishes.is_owned ? 0 : count};
+}
+
 bool cs_any_way_uses(struct cs_arena *arena, const struct cs_source *source, const char *name)
 {
     bool uses = false;

@@ -35,4 +35,9 @@ void cs_way_change(struct cs_arena *arena, struct cs_built_way *built, struct cs
 void cs_way_review(struct cs_arena *arena, struct cs_built_way *built,
                    const struct cs_review *original);
 
+/* The changes that take from a plan the redundancy which the search can buy again: a second
+ * controller, a mirror in one place, and the hypervisor's HA under a cluster or pair. None for a
+ * design that is owned. The arena's. */
+struct cs_changes cs_optional_parts(struct cs_arena *arena, const struct cs_design *design);
+
 #endif

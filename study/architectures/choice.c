@@ -281,9 +281,9 @@ void cs_ways_choose(struct cs_arena *arena, const struct cs_goals *goals,
                     const struct cs_contender *contenders, size_t count,
                     struct cs_architectures *result)
 {
-    CS_ASSERT(count > 0 && count <= CS_WAYS);
+    CS_ASSERT(count > 0 && count <= CS_CONTENDERS);
     const struct doubts doubts = list_doubts(arena, contenders, count);
-    struct rank ranks[CS_WAYS];
+    struct rank ranks[CS_CONTENDERS];
     size_t leader = 0;
     for (size_t i = 0; i < count; i++) {
         ranks[i] = rank_of(goals, &contenders[i], (struct doubt){NO_DOUBT, NULL, NULL, 1.0});

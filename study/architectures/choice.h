@@ -7,6 +7,9 @@
 #include "study/evaluation/goals.h"
 
 /* A way with its price and standings, and what these come from. */
+/* Each architecture, and the present one without its optional parts. */
+enum { CS_CONTENDERS = CS_WAYS + 1 };
+
 struct cs_contender {
     struct cs_way *way;
     const struct cs_design *design;

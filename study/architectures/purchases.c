@@ -189,16 +189,18 @@ void cs_way_quote(struct cs_arena *arena, struct cs_built_way *built, const stru
     const bool is_valid = cs_upgrades_quote(
         built->source, original, wishes, &(struct cs_candidates){list, count + 1}, &quoted, &diags);
     CS_ASSERT(is_valid);
+    const char *forbidden = NULL;
     for (size_t i = 0; i < count + !way->is_present; i++) {
         /* "node" is another server than the original has. */
         if (quoted.list[i].excluded != NULL &&
             (list[i].remedy != CS_R_NODE || needed.of[SERVERS] > present.of[SERVERS])) {
-            *(way->is_present ? &way->notes : &way->misfit) = CS_FILLED(
-                arena, cs_advice_language(),
-                way->is_present ? CS_T_WAYS_HAS_FORBIDDEN : CS_T_WAYS_FORBIDDEN,
-                {"name", list[i].id});
+            forbidden = CS_FILLED(arena, cs_advice_language(),
+                                  way->is_present ? CS_T_WAYS_HAS_FORBIDDEN : CS_T_WAYS_FORBIDDEN,
+                                  {"name", list[i].id});
         }
     }
+    *(way->is_present ? &way->notes : &way->misfit) = forbidden;
+    way->is_forbidden = forbidden != NULL;
     /* Rebuilding a real installation is work, even if it needs no new part. */
     way->n_purchases = count + (is_owned && !way->is_present);
     way->purchases = quoted.list;

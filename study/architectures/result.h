@@ -44,6 +44,7 @@ struct cs_way_loss {
 /* The installation in one architecture. */
 struct cs_way {
     const struct cs_way_type *type;
+    bool is_forbidden; /* the present way of a plan has a forbidden part */
     bool is_present;
     const char *misfit;  /* why it is left out, a clause after "because"; NULL: it isn't */
     const char *design;  /* the text of its file, with the improvements */

@@ -9,7 +9,8 @@ struct finding {
     struct cs_ways *ways;
     const struct cs_goals *goals;
     const char *service;
-    struct cs_upgrade_wishes wishes; /* for other architectures */
+    const struct cs_source *source;  /* of other architectures */
+    struct cs_upgrade_wishes wishes; /* for those */
     bool wants_all;                  /* else only those that can be chosen */
     size_t n_searched;
 };
@@ -218,10 +219,26 @@ static bool finish_present(struct finding *f, const struct cs_confirmed *answer)
 
 /* ---- All ways ---- */
 
-static struct cs_built_way build(const struct finding *f, enum cs_way_id id)
+/* The user's design without its optional parts, if targets can tell whether they are needed. */
+static const struct cs_source *lean_source(const struct finding *f)
 {
     const struct cs_search *own = f->ways->own;
-    struct cs_built_way it = cs_way_build(f->arena, own->upgrades->source, id);
+    const struct cs_changes changes = cs_optional_parts(f->arena, own->design);
+    struct cs_built_way lean = {.way.type = &cs_way_types[cs_way_of(own->design)],
+                                .source = own->upgrades->source};
+    if (changes.count > 0 && cs_has_deciding_goal(f->goals) &&
+        cs_source_design(f->arena, lean.source, changes, NULL) != NULL) {
+        cs_way_change(f->arena, &lean, changes);
+    }
+    return lean.source;
+}
+
+static struct cs_built_way build(const struct finding *f, enum cs_way_id id, bool is_present)
+{
+    const struct cs_search *own = f->ways->own;
+    struct cs_built_way it = cs_way_build(f->arena, is_present ? own->upgrades->source : f->source,
+                                          id);
+    it.way.is_present = is_present;
     if (!it.way.is_present && it.way.misfit == NULL) {
         cs_way_change(f->arena, &it,
                       cs_least_edition(f->arena, it.source, CS_NO_CHANGES, own->design));
@@ -242,7 +259,7 @@ static void list_ways(const struct finding *f)
     struct cs_way *misfits = CS_NEW_ARRAY(f->arena, struct cs_way, CS_WAYS);
     ways->result->misfits = misfits;
     for (enum cs_way_id id = 0; id < CS_WAYS; id++) {
-        const struct cs_built_way it = build(f, id);
+        const struct cs_built_way it = build(f, id, id == cs_way_of(ways->own->design));
         if (it.way.misfit != NULL) {
             misfits[ways->result->n_misfits++] = it.way;
             continue;
@@ -271,15 +288,49 @@ static struct cs_found_way *cheapest_left(const struct finding *f, const bool *i
     return best;
 }
 
+/* The present architecture without the plan's optional parts takes the place of the present way if
+ * it meets as much for less, or if those parts are forbidden. False when the user interrupted it.
+ */
+static bool try_lean(struct finding *f)
+{
+    struct cs_found_way *present = f->ways->present;
+    const struct cs_way *way = &present->built.way;
+    if (f->source == f->ways->own->upgrades->source) {
+        return true;
+    }
+    struct cs_found_way lean = {.built = build(f, way->type->way, false)};
+    lean.base = lean.built.way.price;
+    if (lean.built.way.misfit == NULL && !search_in(f, &lean)) {
+        return false;
+    }
+    if (lean.evaluation != NULL &&
+        (way->is_forbidden || (cs_score_of(f->goals, lean.built.way.standings).faults <=
+                                   cs_score_of(f->goals, way->standings).faults &&
+                               cs_prices_compare(&lean.built.way.estimate, &way->estimate) < 0))) {
+        lean.built.way.notes = cs_advice_language()->texts[CS_T_WAYS_LEAN];
+        lean.built.way.is_present = f->wants_all;
+        lean.base = present->base; /* the budget is on top of that */
+        *(f->wants_all ? present : &f->ways->found[f->ways->count++]) = lean;
+    }
+    return true;
+}
+
+/* A comparison chooses a plan with a forbidden part only if nothing else is left. */
 static void choose(const struct finding *f)
 {
-    struct cs_contender contenders[CS_WAYS];
+    struct cs_contender contenders[CS_CONTENDERS];
     size_t count = 0;
     for (struct cs_found_way *it = f->ways->found; it < f->ways->found + f->ways->count; it++) {
-        if (it->evaluation != NULL && it->built.way.budget == CS_BUDGET_KEPT) {
+        if (it->evaluation != NULL && it->built.way.budget == CS_BUDGET_KEPT &&
+            !(f->wants_all && it->built.way.is_forbidden)) {
             contenders[count++] = (struct cs_contender){&it->built.way, it->built.design,
                                                         it->evaluation->sizing};
         }
+    }
+    if (count == 0) {
+        struct cs_found_way *it = f->ways->present;
+        contenders[count++] = (struct cs_contender){&it->built.way, it->built.design,
+                                                    it->evaluation->sizing};
     }
     struct cs_architectures *result = f->ways->result;
     cs_ways_choose(f->arena, f->goals, contenders, count, result);
@@ -324,6 +375,7 @@ static bool find(struct finding *f, struct cs_search *own, const struct cs_confi
         .is_installed = design->wishes.is_owned,
         .budget = own->upgrades->has_budget ? CS_COPY_ARRAY(f->arena, &own->upgrades->budget, 1)
                                             : NULL};
+    f->source = lean_source(f);
     list_ways(f);
     bool is_whole = finish_present(f, answer);
     bool is_done[CS_WAYS] = {false};
@@ -331,6 +383,7 @@ static bool find(struct finding *f, struct cs_search *own, const struct cs_confi
         is_done[it - f->ways->found] = true;
         is_whole = search_in(f, it);
     }
+    is_whole = is_whole && try_lean(f);
     if (is_whole) {
         choose(f);
     }

@@ -3,6 +3,7 @@
 #ifndef CS_STUDY_ARCHITECTURES_WAYS_H
 #define CS_STUDY_ARCHITECTURES_WAYS_H
 
+#include "study/architectures/choice.h"
 #include "study/architectures/purchases.h"
 #include "study/assess/search.h"
 
@@ -13,11 +14,11 @@ struct cs_found_way {
 };
 
 struct cs_ways {
-    struct cs_search *own;              /* in the user's design */
-    struct cs_found_way designed;       /* that, unchanged */
-    struct cs_found_way found[CS_WAYS]; /* those that fit, in the order of enum cs_way_id */
-    struct cs_found_way *present;       /* among them */
-    struct cs_architectures *result;    /* with the misfits and the choice, but without ways */
+    struct cs_search *own;                    /* in the user's design */
+    struct cs_found_way designed;             /* that, unchanged */
+    struct cs_found_way found[CS_CONTENDERS]; /* those that fit, in the order of enum cs_way_id */
+    struct cs_found_way *present;             /* among them */
+    struct cs_architectures *result; /* with the misfits and the choice, but without ways */
     size_t count;
 };
 

@@ -116,6 +116,15 @@ static bool look_closer(struct cs_search *search, const struct cs_screened *scre
            search->effort.years != before.years;
 }
 
+/* The least that a screened downtime may be. A design that a narrow interval leaves undecided has
+ * no margin, and must not pass for one that meets its goal. A tenth is assumed to be narrow. */
+static double least_downtime(const struct cs_estimate *it, double allowed)
+{
+    return it->low <= allowed && allowed < it->high && it->high - it->low < 0.1 * it->value
+               ? (allowed + it->high) / 2.0
+               : it->low;
+}
+
 /* Moves each screened downtime into the confirmed interval, and no further: the luck of a campaign
  * must not add a step. Returns whether a limit has moved. */
 static bool calibrate(struct cs_search *search, const struct cs_screened *screened,
@@ -127,10 +136,13 @@ static bool calibrate(struct cs_search *search, const struct cs_screened *screen
         const struct cs_criterion *criterion = &search->criteria[v];
         const struct cs_estimate *it = &confirmed->evaluation->downtimes[criterion->subject];
         const double guess = screened->values[v] * search->factors[criterion->subject];
-        if (criterion->goal != NULL && criterion->is_downtime && it->known && guess > 0.0 &&
-            it->high > 0.0 && (guess < it->low || guess > it->high)) {
-            search->factors[criterion->subject] *= guess < it->low
-                                                       ? it->low / guess * (1.0 + rounding)
+        if (criterion->goal == NULL || !criterion->is_downtime || !it->known) {
+            continue;
+        }
+        const double low = least_downtime(it, (double)criterion->goal->allowed);
+        if (guess > 0.0 && it->high > 0.0 && (guess < low || guess > it->high)) {
+            search->factors[criterion->subject] *= guess < low
+                                                       ? low / guess * (1.0 + rounding)
                                                        : it->high / guess * (1.0 - rounding);
             has_moved = true;
         }

@@ -103,7 +103,21 @@ Test(architectures, a_prohibition_covers_what_the_draft_has_not_bought_yet)
            "--forbid sql-licence:Enterprise --forbid failover-licence --forbid hypervisor-ha " TIMES
            ".id]'",
            0, "[\"single-server\",\"cluster\"]");
-    expect(COMPARE TWO_WAYS "--width 900", 0, "It keeps \"shared-storage\", which is forbidden");
+    expect(COMPARE TWO_WAYS "--target 'Log in=99.96%' --json | jq -r .architectures.choice", 0,
+           "failover-pair");
+}
+
+#define LEAN                                                                                       \
+    "--forbid architecture:failover-pair --forbid witness --price mirror=22 --price controller=5 " \
+    "--price hypervisor-ha=30 --price sql-licence:Standard=4 " PARTS
+
+Test(architectures, a_plan_keeps_only_the_redundancy_that_its_targets_need)
+{
+    expect("@ init design d.json --template xprotect --mirror --target 'Log in=99.97%' >o; " COMPARE
+               LEAN
+           "--json | jq -c '.architectures | [.choice, (.ways[] | select(.present) | .price)]'",
+           0, "[\"cluster\",\"32\"]");
+    expect(ASSESS LEAN "--width 900", 0, "fewer than in your plan");
 }
 
 Test(architectures, a_rate_of_other_computers_spares_the_servers_of_a_virtual_draft)

@@ -176,8 +176,10 @@ function assessHasTheSameAnswer(sample, expect) {
     if (assessment.after.changes.some((/** @type {string} */ id) => CONVERSIONS.includes(id))) {
         return;
     }
-    same('changes', present.improvements.map((/** @type {Json} */ { id }) => id), assessment.after.changes);
     const other = assessment.architecture;
+    if (!present.notes) { // else it does without optional parts of the plan
+        same('changes', present.improvements.map((/** @type {Json} */ { id }) => id), assessment.after.changes);
+    }
     if (other) {
         const way = ways.find((/** @type {Json} */ { id }) => id === other.id);
         same('other design', JSON.stringify(way.design), JSON.stringify(other.design));
