@@ -1,7 +1,9 @@
 /* campaign/measure.c: see measure.h. */
 #include "campaign/measure.h"
 
+#include "models/actions/hazards.h"
 #include "models/design/auxiliary.h"
+#include "models/design/workstations.h"
 #include "models/sql/database.h"
 #include "models/sql/instance.h"
 #include "models/xprotect/clients.h"
@@ -336,7 +338,14 @@ static unsigned judge(struct cs_observer *o, int service, cs_time length, cs_tim
         lose(o, service, charges->unstored - cs_gap_filled(target, charges->root),
              target->data_loss);
     }
-    return cs_charges_exceeded(charges, target);
+    const unsigned exceeded = cs_charges_exceeded(charges, target);
+    const struct cs_design *design = o->w->design;
+    const int cause = o->services[service].cause;
+    return exceeded != 0 && cause < cs_world_hazards(o->w) &&
+                   cs_has_other_control_room(design, target->subject,
+                                             cs_domain_lost(design->hazards[cause].steps))
+               ? 0
+               : exceeded;
 }
 
 static void over(struct cs_observer *o, int service, cs_time at)
@@ -519,7 +528,7 @@ static uint16_t cause_of_action(const struct cs_observer *o, const struct cs_rec
     if (!w->scenario->actions[action].of_hazard) {
         return (uint16_t)(hazards + CS_CAUSE_TIMELINE);
     }
-    if (action >= w->scenario->first_restart) { /* an operator, after some failure */
+    if (action >= w->scenario->first_task) { /* an operator, after some failure */
         bool known = r->cause != 0 && r->cause < r->seq;
         return known ? o->causes[r->cause] : (uint16_t)(hazards + CS_CAUSE_NONE);
     }

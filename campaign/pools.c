@@ -102,6 +102,11 @@ static uint64_t digest_server(const struct finder *f, int c)
         return cs_mix(cs_mix(digest, (uint64_t)computer->network), (uint64_t)domain);
     }
     digest = cs_mix(digest, (uint64_t)standbys_outside(f, c, CS_NONE));
+    const int site = component->recorder.camera_site - 1;
+    if (site != CS_NONE) {
+        digest = cs_mix(digest, f->failures[design->n_computers + site] +
+                                    cs_domain_within(design, domain, site));
+    }
     for (; domain != CS_NONE; domain = design->infrastructure.domains[domain].parent) {
         digest = cs_mix(digest, design->infrastructure.domains[domain].type);
         digest = cs_mix(digest, (uint64_t)standbys_outside(f, c, domain));

@@ -9,6 +9,7 @@
 
 #include "sim/base/arena.h"
 #include "vocabulary/failure_types.h"
+#include "vocabulary/runbook.h"
 
 #define CS_YEAR (365 * 24 * CS_HOUR)
 
@@ -280,6 +281,7 @@ struct cs_sizing {
     /* Of the design: an availability group; one without automatic failover; one with an
      * asynchronous replica; XProtect. */
     bool has_replicas, has_manual_failover, has_asynchronous, has_xprotect;
+    cs_task_set forced;    /* what an operator does by force after some single failure */
     const char *operators; /* what is assumed about their place, in sentences; NULL: nothing */
     const char **notes;    /* what a reader must know: what was left out, what is assumed */
     size_t n_notes;

@@ -387,6 +387,9 @@ static const struct cs_option options[] = {
     {"controllers", "N", "controllers of the shared storage: 1, or 2 (default: not described)"},
     CS_HEADING("Places and hosts"),
     {"sites", "N", "1, or 2: each site has a public subnet and half of the servers (default: 1)"},
+    {"recovery-site", NULL,
+     "an availability group with synchronous replicas and the witness in site A, and the last of "
+     "three nodes in site B, asynchronous and without a vote"},
     {"rooms", "N", "1 to 3 rooms that share the servers, in one subnet (default: 1)"},
     {"racks", "N", "as --rooms, for racks"},
     {"witness-in", "PLACE",
@@ -423,6 +426,8 @@ static const struct cs_option options[] = {
     {"hot-standbys", "N", "give the first N recording servers a hot standby (default: 0)"},
     {"cameras", "N",
      "cameras in all, spread evenly over the recording servers (default: not counted)"},
+    {"local-cameras", NULL,
+     "the cameras are in the site of their recording server, and fail with it"},
     {"edge-storage", "DURATION",
      "video that each camera holds on its own card, such as 24h (default: none)"},
     {"camera-network", NULL, "add a network for the cameras"},

@@ -224,6 +224,12 @@ void cs_link_software(struct cs_world *w)
         cs_link(w, w->names.client[i], "seen-by", w->names.component[w->clients[i].component]);
     }
     const struct cs_xprotect *xprotect = &w->design->xprotect;
+    for (int i = 0; xprotect->places_cameras && i < w->design->n_components; i++) {
+        const int site = w->design->components[i].recorder.camera_site - 1;
+        if (site != CS_NONE) {
+            cs_link(w, w->names.component[i], "cameras-in", w->names.domain[site]);
+        }
+    }
     if (xprotect->has_camera_network) {
         cs_link(w, w->names.cluster, "cameras-on", w->names.network[xprotect->camera_network]);
     }

@@ -79,6 +79,7 @@ size_t cs_world_lay_out(struct cs_world *w, char *block)
     w->standing = carve(&at, (size_t)w->n_standing, sizeof *w->standing);
     w->actions = carve(&at, (size_t)w->scenario->n_actions, sizeof *w->actions);
     w->hazards = carve(&at, (size_t)cs_world_hazards(w), sizeof *w->hazards);
+    w->staff = carve(&at, 1, sizeof *w->staff);
     w->blockers = carve(&at, w->tracer == NULL ? 0 : (size_t)w->tracer->count, sizeof *w->blockers);
     w->pair = carve(&at, d->pair.present ? 1 : 0, sizeof *w->pair);
     lay_out_infrastructure(w, &at);

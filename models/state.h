@@ -289,6 +289,17 @@ struct cs_hazard_run {
     struct cs_stream every, repair, chance, reaction;
 };
 
+/* The operator (actions/runbook.h). */
+struct cs_operator_run {
+    bool is_on_call;
+    bool reacts; /* else only whoever makes a repair does what must follow it */
+    cs_task_set posted;
+    cs_task_set tried; /* since the last failure or repair, of those that can fail */
+    cs_time reaction;  /* below 0: it is drawn */
+    cs_time done_at[CS_TASKS], worked_at; /* the last time of each, and of any; 0: none */
+    struct cs_stream reactions;
+};
+
 /* What years of use have made of an installation; does not change in a run. */
 struct cs_use {
     cs_nodes *homes; /* by role: the nodes on which it has all that it has where it was made */
@@ -373,6 +384,7 @@ struct cs_world {
     bool *standing; /* which part has which fault (actions/standing.h) */
     struct cs_action_run *actions;
     struct cs_hazard_run *hazards;
+    struct cs_operator_run *staff;
     struct cs_blockers *blockers; /* by service of the tracer */
     /* Only as far as the design describes them: */
     struct cs_engine_run *engines;                     /* by node */

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "models/actions/actions.h"
+#include "models/actions/runbook.h"
 #include "models/casts.h"
 #include "models/cluster/drain.h"
 #include "models/cluster/group.h"
@@ -122,6 +123,12 @@ void cs_world_step(struct cs_world *w, const struct cs_due_event *event)
             cs_pair_look(w);
         }
         look_at_software(w);
+    }
+    /* An asynchronous replica catches up without a record. */
+    if (w->staff->is_on_call &&
+        (w->kernel.state->seq != told || event->cast == CS_CAST_AVAILABILITY)) {
+        cs_because(&w->kernel, w->kernel.state->seq != told ? told + 1 : w->kernel.state->cause);
+        cs_tasks_look(w);
     }
     cs_actions_observe(w);
     if (w->tracer != NULL) {

@@ -186,7 +186,8 @@ bool cs_expect_limits(const struct cs_expects *expects, const struct cs_expect *
     return cs_limiting_type(given, type) == cs_failure_type_named(it->record->to);
 }
 
-/* What the cameras of a recording hold themselves. They lose power with the only site (X237, X238).
+/* What the cameras of a recording hold themselves. They lose power with the only site, or with
+ * their own (X237, X238).
  */
 static cs_time edge_storage(const struct cs_observed *world, struct cs_ow_ref who,
                             enum cs_failure_type type)
@@ -196,7 +197,12 @@ static cs_time edge_storage(const struct cs_observed *world, struct cs_ow_ref wh
         return 0;
     }
     struct cs_ow_ref in = world->things[CS_OW_CLIENT][who.index].in;
-    return in.type == CS_OW_COMPONENT ? world->components[in.index].edge_storage : 0;
+    const struct cs_ow_component *recorder = in.type == CS_OW_COMPONENT
+                                                 ? &world->components[in.index]
+                                                 : NULL;
+    return recorder == NULL || (type == CS_AFTER_SITE && recorder->camera_site > 0)
+               ? 0
+               : recorder->edge_storage;
 }
 
 static bool limits_any(const struct cs_expects *expects, const struct cs_expect *it, unsigned types)
@@ -221,6 +227,8 @@ static void account_target(struct cs_expects *expects, struct cs_expect *it)
     bool is_out = !cs_expect_serves(expects, it->who);
     if (is_out && !blame->is_out) {
         blame->began = outage_seq(expects, it);
+        blame->is_exempt = it->form == TARGET_OUTAGE &&
+                           cs_told_other_room_survives(expects->world, it->who);
         blame->root = cs_told_failure_type(expects->world, blame->began);
         it->count = it->form == TARGET_LOSS ? -edge_storage(expects->world, it->who, blame->root)
                                             : 0;
@@ -230,8 +238,8 @@ static void account_target(struct cs_expects *expects, struct cs_expect *it)
     }
     blame->is_out = is_out;
     unsigned types = blame->types | (blame->earliest <= blame->began ? 1U << blame->root : 0);
-    it->out_since = is_out && limits_any(expects, it, types) ? now : -1;
-    if (!is_out || blame->is_recorded || it->out_since >= 0) {
+    it->out_since = is_out && !blame->is_exempt && limits_any(expects, it, types) ? now : -1;
+    if (!is_out || blame->is_exempt || blame->is_recorded || it->out_since >= 0) {
         blame->unexamined_from = 0;
     } else if (blame->unexamined_from == 0 && limits_any(expects, it, expects->failed_types)) {
         blame->unexamined_from = now;

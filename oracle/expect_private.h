@@ -26,6 +26,7 @@ enum cs_expect_form {
 /* Which failures the present outage of a target's subject counts for. */
 struct cs_expect_blame {
     bool is_out;
+    bool is_exempt;            /* the outage began with the loss of one of several control rooms */
     uint64_t began;            /* the record */
     enum cs_failure_type root; /* of the failure behind that */
     bool is_recorded;          /* the trace names its blockers … */

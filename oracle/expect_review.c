@@ -165,6 +165,13 @@ static void review_target(const struct cs_expects *expects, struct cs_expect *it
         verdict->took = -1;
         verdict->sentence = cs_arena_printf(expects->world->arena, "the %s%s was not tested: %s",
                                             verdict->id, strchr(verdict->id, ',') ? "," : "", why);
+    } else if (it->blame.is_exempt && it->longest == 0 && verdict->verdict == CS_VERDICT_PASS) {
+        verdict->verdict = CS_VERDICT_NOT_EXERCISED;
+        verdict->is_explained = true;
+        verdict->took = -1;
+        verdict->sentence = cs_arena_printf(expects->world->arena,
+                                            "the %s%s is judged in the control rooms that survive",
+                                            verdict->id, strchr(verdict->id, ',') ? "," : "");
     } else if (pending != NULL && verdict->verdict == CS_VERDICT_PASS) {
         verdict->verdict = CS_VERDICT_UNDECIDED;
         verdict->is_explained = true;

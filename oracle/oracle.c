@@ -649,7 +649,8 @@ const struct cs_judgement *cs_oracle_judge_rest(struct cs_oracle *oracle,
 void cs_oracle_require_targets(struct cs_judgement *judgement)
 {
     for (size_t i = 0; i < judgement->expectation_count; i++) {
-        if (judgement->expectations[i].verdict == CS_VERDICT_NOT_EXERCISED) {
+        if (judgement->expectations[i].verdict == CS_VERDICT_NOT_EXERCISED &&
+            !judgement->expectations[i].tested) {
             judgement->expectations[i].verdict = CS_VERDICT_UNDECIDED;
             judgement->exit_status = judgement->exit_status == 0 ? 4 : judgement->exit_status;
         }

@@ -92,6 +92,33 @@ unsigned cs_told_failure_types(const struct cs_observed *world)
     return types;
 }
 
+static bool is_powerless(const struct cs_observed *world, const struct cs_ow_copy *copy)
+{
+    const int part = cs_told_machine_part(world, copy->machine);
+    return part >= 0 && cs_told_powerless(world, part) >= 0;
+}
+
+bool cs_told_other_room_survives(const struct cs_observed *world, struct cs_ow_ref client)
+{
+    if (client.type != CS_OW_CLIENT || client.index < 0 || world->infrastructure == NULL) {
+        return false;
+    }
+    const struct cs_ow_ref seer = world->things[CS_OW_CLIENT][client.index].in;
+    const char *type = seer.type == CS_OW_COMPONENT ? world->components[seer.index].type : NULL;
+    bool is_lost = false, has_other = false;
+    if (!cs_same_text(type, "Smart Client") && !cs_same_text(type, "Management Client")) {
+        return false;
+    }
+    for (const struct cs_ow_copy *it = world->copies;
+         it < world->copies + world->counts[CS_OW_COPY]; it++) {
+        if (it->component >= 0 && cs_same_text(world->components[it->component].type, type)) {
+            is_lost |= it->component == seer.index && is_powerless(world, it);
+            has_other |= !is_powerless(world, it);
+        }
+    }
+    return is_lost && has_other;
+}
+
 /* Whether what the record tells of was not repaired: a fault of the same action is in force. */
 static bool is_in_force(const struct cs_observed *world, const struct cs_record *record)
 {

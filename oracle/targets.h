@@ -18,6 +18,10 @@ enum cs_failure_type cs_told_failure_type(const struct cs_observed *world, uint6
  * effect: bit 1 << type. */
 unsigned cs_told_failure_types(const struct cs_observed *world);
 
+/* Whether the client's workstation is in a fault domain without power, while one of the same type
+ * is not. */
+bool cs_told_other_room_survives(const struct cs_observed *world, struct cs_ow_ref client);
+
 /* The data that a database has lost when the run ends. */
 struct cs_lost_data {
     cs_time most;          /* microseconds of work, the most of several losses */

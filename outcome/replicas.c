@@ -8,9 +8,9 @@
 #include "outcome/risks.h"
 
 static bool has_mode(const struct cs_story *story, const struct cs_told *replica, const char *what,
-                     const char *mode)
+                     const char *mode, cs_time at)
 {
-    const struct cs_record *set = cs_story_set(story, replica->id, what, 0);
+    const struct cs_record *set = cs_story_set(story, replica->id, what, at);
     return set != NULL && cs_same_text(set->to, mode);
 }
 
@@ -38,14 +38,14 @@ const char *cs_node_name_of(const struct cs_story *story, const char *subject)
     return node == NULL ? "" : cs_story_name(node);
 }
 
-bool cs_is_synchronous(const struct cs_story *story, const struct cs_told *replica)
+bool cs_is_synchronous(const struct cs_story *story, const struct cs_told *replica, cs_time at)
 {
-    return has_mode(story, replica, "AvailabilityMode", "SYNCHRONOUS_COMMIT");
+    return has_mode(story, replica, "AvailabilityMode", "SYNCHRONOUS_COMMIT", at);
 }
 
-bool cs_is_automatic(const struct cs_story *story, const struct cs_told *replica)
+bool cs_is_automatic(const struct cs_story *story, const struct cs_told *replica, cs_time at)
 {
-    return has_mode(story, replica, "FailoverMode", "AUTOMATIC");
+    return has_mode(story, replica, "FailoverMode", "AUTOMATIC", at);
 }
 
 const struct cs_told *cs_last_primary(const struct cs_story *story, const char *resource,
@@ -172,8 +172,15 @@ static void see_risks(const struct cs_story *story, const struct cs_told *primar
     } else if (cut_off != NULL) {
         add_risk(risks, is_suspended ? CS_RISK_REPLICA_SUSPENDED : CS_RISK_REPLICA_BEHIND, node,
                  cut_off);
-    } else if (cs_is_synchronous(story, replica) && cs_is_synchronous(story, primary)) {
+    } else if (cs_is_synchronous(story, replica, end) && cs_is_synchronous(story, primary, end)) {
         add_risk(risks, CS_RISK_REPLICA_BEHIND, node, cs_unready_since(story, replica, end));
+    }
+    if (cs_is_automatic(story, replica, 0) && cs_is_automatic(story, primary, 0)) {
+        const struct cs_told *manual = !cs_is_automatic(story, replica, end) ? replica : primary;
+        add_risk(risks, CS_RISK_REPLICA_MANUAL, node,
+                 cs_is_automatic(story, manual, end)
+                     ? NULL
+                     : cs_story_set(story, manual->id, "FailoverMode", end));
     }
     add_risk(risks, CS_RISK_REPLICA_LOGIN, node, login);
 }

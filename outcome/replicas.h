@@ -19,10 +19,10 @@ const char *cs_linked(const struct cs_story *story, const char *subject, const c
 const char *cs_node_name_of(const struct cs_story *story, const char *subject);
 
 /* Whether the replica commits synchronously. */
-bool cs_is_synchronous(const struct cs_story *story, const struct cs_told *replica);
+bool cs_is_synchronous(const struct cs_story *story, const struct cs_told *replica, cs_time at);
 
 /* Whether its failover mode is automatic. */
-bool cs_is_automatic(const struct cs_story *story, const struct cs_told *replica);
+bool cs_is_automatic(const struct cs_story *story, const struct cs_told *replica, cs_time at);
 
 /* The replica of the resource that was the primary last, until `at`; NULL. */
 const struct cs_told *cs_last_primary(const struct cs_story *story, const char *resource,

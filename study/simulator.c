@@ -5,6 +5,7 @@
 
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
+#include "models/actions/runbook.h"
 #include "models/world.h"
 #include "study/placement.h"
 
@@ -43,7 +44,9 @@ static void add_outage(struct cs_downtime *downtime, cs_time from, cs_time to)
 
 static void on_outage(void *context, int service, cs_time from, cs_time to)
 {
-    add_outage(&((struct cs_simulator *)context)->ended[service], from, to);
+    const struct cs_simulator *simulator = context;
+    add_outage(&simulator->ended[service], from, to);
+    simulator->ended[service].tasks |= cs_tasks_since(simulator->world, from);
 }
 
 static void see(void *argument, const struct cs_record *record)
@@ -64,7 +67,7 @@ struct cs_simulator *cs_simulator_new(struct cs_arena *arena, const struct cs_sc
                                       size_t room)
 {
     struct cs_simulator *simulator = CS_NEW(arena, struct cs_simulator);
-    simulator->actions = CS_NEW_ARRAY(arena, struct cs_action_spec, room + 1);
+    simulator->actions = CS_NEW_ARRAY(arena, struct cs_action_spec, room + CS_TASKS);
     for (size_t i = 0; i < room; i++) {
         simulator->actions[i] = cs_no_action();
         simulator->actions[i].id = cs_injected_id(arena, i);
@@ -75,8 +78,7 @@ struct cs_simulator *cs_simulator_new(struct cs_arena *arena, const struct cs_sc
     simulator->placed.groups = CS_COPY_ARRAY(arena, scenario->design->groups,
                                              (size_t)scenario->design->n_groups);
     simulator->scenario.design = &simulator->placed;
-    simulator->scenario.actions = simulator->actions;
-    simulator->scenario.n_actions = (int)room;
+    cs_tasks_add(&simulator->scenario, simulator->actions, (int)room);
     simulator->scenario.hazard_steps = NULL;
     cs_models_prepare();
     struct cs_world *w = simulator->world = cs_world_new(arena, &simulator->scenario);
@@ -135,7 +137,7 @@ void cs_simulator_inject(struct cs_simulator *simulator, struct cs_injection inj
 {
     CS_ASSERT(injection.at > cs_world_now(simulator->world));
     for (size_t step = 0; step < injection.operation->n_steps; step++) {
-        CS_ASSERT(simulator->used < (size_t)simulator->scenario.n_actions);
+        CS_ASSERT(simulator->used < (size_t)simulator->scenario.first_task);
         struct cs_action_spec *action = &simulator->actions[simulator->used];
         const char *id = action->id;
         *action = cs_injected_action(&injection, step);
@@ -143,6 +145,18 @@ void cs_simulator_inject(struct cs_simulator *simulator, struct cs_injection inj
         cs_place_action(simulator->designed, &simulator->placed.infrastructure.mirror, action);
         cs_action_place(simulator->world, (uint32_t)simulator->used++);
     }
+}
+
+void cs_simulator_staff(struct cs_simulator *simulator, cs_time reaction)
+{
+    cs_because(&simulator->world->kernel, 0);
+    cs_tasks_begin(simulator->world, reaction);
+}
+
+void cs_simulator_start_roles(struct cs_simulator *simulator)
+{
+    cs_because(&simulator->world->kernel, 0);
+    cs_task_start_roles(simulator->world);
 }
 
 bool cs_simulator_advance(struct cs_simulator *simulator, cs_time until)

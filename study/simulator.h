@@ -10,8 +10,9 @@
 /* The outages of one service so far; microseconds. */
 struct cs_downtime {
     cs_time total, longest;
-    cs_time from, to; /* of the last outage */
-    bool lasts;       /* it is unavailable now */
+    cs_time from, to;  /* of the last outage */
+    bool lasts;        /* it is unavailable now */
+    cs_task_set tasks; /* that an operator did during those that are over */
 };
 
 struct cs_simulator;
@@ -33,6 +34,13 @@ void cs_simulator_begin(struct cs_simulator *simulator, uint32_t replication);
 
 /* Schedules an operation; its time is later than the run's present. */
 void cs_simulator_inject(struct cs_simulator *simulator, struct cs_injection injection);
+
+/* From now on in this run, an operator does what vocabulary/runbook.def lists, always after this
+ * reaction time. CS_NEVER: as in a design whose "OperatorReaction" is "never". */
+void cs_simulator_staff(struct cs_simulator *simulator, cs_time reaction);
+
+/* That operator starts the roles that are Failed, as after a repair in a campaign. */
+void cs_simulator_start_roles(struct cs_simulator *simulator);
 
 /* Simulates up to and including `until`. False when the run is stuck at one instant, or has had
  * more than CS_SIMULATOR_EVENTS events, as under constant packet loss: its clock then stops. */

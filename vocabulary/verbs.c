@@ -12,6 +12,9 @@ const struct cs_member cs_members[CS_MEMBERS] = {
 #include "vocabulary/members.def"
 };
 
+const char *const cs_availability_modes[2] = {"ASYNCHRONOUS_COMMIT", "SYNCHRONOUS_COMMIT"};
+const char *const cs_failover_modes[2] = {"MANUAL", "AUTOMATIC"};
+
 const char *const cs_failback_names[CS_FAILBACKS] = {"NoFailback", "Immediate", "Policy"};
 
 /* The short words of verbs.def. */

@@ -45,6 +45,10 @@ extern const struct cs_member cs_members[CS_MEMBERS];
 enum cs_failback { CS_FAILBACK_NONE, CS_FAILBACK_IMMEDIATE, CS_FAILBACK_POLICY, CS_FAILBACKS };
 extern const char *const cs_failback_names[CS_FAILBACKS];
 
+/* The modes of a replica, by whether it is synchronous, and by whether it is automatic. */
+extern const char *const cs_availability_modes[2];
+extern const char *const cs_failover_modes[2];
+
 /* ---- Verbs ---- */
 
 enum cs_verb_id {

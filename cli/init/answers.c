@@ -208,6 +208,10 @@ static const char *misfit(const struct cs_first *first)
     if (first->pair && pair_misfit(first) != NULL) {
         return pair_misfit(first);
     }
+    if (first->recovery_site && (first->sites != 2 || first->database != CS_FIRST_REPLICATED)) {
+        return "--recovery-site has an availability group in two sites: leave out --sites and "
+               "--sql";
+    }
     if (cs_first_is_single(first) && first->roles != CS_FIRST_XPROTECT) {
         return "a failover cluster needs at least two nodes, such as N1,N2; for a single server "
                "choose xprotect or guide";
@@ -649,7 +653,22 @@ static const char *usual_heartbeat(const struct cs_first *first)
 
 static const char *usual_roles(const struct cs_first *first)
 {
-    return cs_first_is_single(first) ? "xprotect" : "generic";
+    return cs_first_is_single(first) ? "xprotect" : first->recovery_site ? "sql" : "generic";
+}
+
+static const char *usual_nodes(const struct cs_first *first)
+{
+    return first->recovery_site ? "N1,N2,N3" : "N1,N2";
+}
+
+static const char *usual_sites(const struct cs_first *first)
+{
+    return first->recovery_site ? "2" : "1";
+}
+
+static const char *usual_database(const struct cs_first *first)
+{
+    return first->recovery_site ? "availability-group" : NULL;
 }
 
 static const char *usual_recorders(const struct cs_first *first)
@@ -664,7 +683,7 @@ static const char *usual_mirror(const struct cs_first *first)
 
 static const char *usual_witness_place(const struct cs_first *first)
 {
-    return may_place_witness(first) ? "C" : NULL;
+    return !may_place_witness(first) ? NULL : first->recovery_site ? "A" : "C";
 }
 
 const struct cs_question cs_question_kind = {NULL, "Design or scenario", "scenario",
@@ -673,13 +692,14 @@ const struct cs_question cs_question_kind = {NULL, "Design or scenario", "scenar
 const struct cs_question cs_questions[CS_QUESTIONS] = {
     {"title", .take = take_title},
     {"name", "Cluster name", .take = take_name, .usual_for = usual_name},
-    {"nodes", "Node names, separated by commas", "N1,N2", .take = take_nodes},
+    {"recovery-site", .take = cs_first_take_recovery_site},
+    {"nodes", "Node names, separated by commas", .take = take_nodes, .usual_for = usual_nodes},
     {"windows", "Windows Server version: 2008 R2, 2012, 2012 R2, 2016, 2019, 2022 or 2025", "2019",
      .take = take_windows},
     {NULL, "Describe sites, rooms, hosts and redundancy: yes or no", "no",
      .take = cs_first_take_detailed},
-    {"sites", "Sites, each with its own subnet: 1 or 2", "1", cs_first_take_sites,
-     .is_asked = may_have_sites},
+    {"sites", "Sites, each with its own subnet: 1 or 2", NULL, cs_first_take_sites, may_have_sites,
+     usual_sites},
     {"rooms", "Server rooms: 1 to 3", "1", cs_first_take_rooms, .is_asked = may_have_rooms},
     {"racks", .take = cs_first_take_racks},
     {"hosts", "Virtualisation hosts, or 0 for physical servers", "0", cs_first_take_hosts,
@@ -690,7 +710,7 @@ const struct cs_question cs_questions[CS_QUESTIONS] = {
     {"witness", "Witness: disk, file-share, cloud or none", NULL, take_witness, cs_first_is_cluster,
      usual_witness},
     {"heartbeat", .take = take_heartbeat, .usual_for = usual_heartbeat},
-    {"sql", .take = take_database},
+    {"sql", .take = take_database, .usual_for = usual_database},
     {"recording-servers", .take = take_recorders},
     {"failover-recording-servers", .take = take_failover_recorders},
     {"mobile-server", .take = take_mobile},
@@ -704,6 +724,7 @@ const struct cs_question cs_questions[CS_QUESTIONS] = {
     {"cameras", .usual = "0", .take = take_camera_count},
     {"camera-network", "Separate network for the cameras: yes or no", "no", cs_first_take_cameras,
      .is_asked = may_have_cameras},
+    {"local-cameras", .take = cs_first_take_local_cameras},
     {"sql-version", .take = take_sql_version},
     {"storage", .take = take_storage},
     {"controllers", .take = take_controllers},

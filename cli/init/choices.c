@@ -85,6 +85,12 @@ const char *cs_first_take_sites(struct cs_arena *arena, struct cs_first *first, 
     return take_places(arena, first, answer, CS_DOMAIN_SITE);
 }
 
+const char *cs_first_take_recovery_site(struct cs_arena *arena, struct cs_first *first,
+                                        const char *answer)
+{
+    return cs_first_yes(arena, answer, &first->recovery_site);
+}
+
 const char *cs_first_take_rooms(struct cs_arena *arena, struct cs_first *first, const char *answer)
 {
     return take_places(arena, first, answer, CS_DOMAIN_ROOM);
@@ -232,6 +238,16 @@ const char *cs_first_take_cameras(struct cs_arena *arena, struct cs_first *first
     const char *wrong = cs_first_yes(arena, answer, &first->cameras);
     return first->cameras && first->recorders == 0
                ? "cameras require a recording server: choose --template xprotect with at least one"
+               : wrong;
+}
+
+const char *cs_first_take_local_cameras(struct cs_arena *arena, struct cs_first *first,
+                                        const char *answer)
+{
+    const char *wrong = cs_first_yes(arena, answer, &first->local_cameras);
+    return first->local_cameras && (first->recorders == 0 || first->sites == 1)
+               ? "cameras are placed in the sites of recording servers: choose --template xprotect "
+                 "and --sites 2"
                : wrong;
 }
 

@@ -25,7 +25,7 @@ cs_first_take cs_first_take_detailed, cs_first_take_sites, cs_first_take_rooms, 
     cs_first_take_hosts, cs_first_take_hypervisor, cs_first_take_hypervisor_ha,
     cs_first_take_mirror, cs_first_take_no_mirror, cs_first_take_witness_in, cs_first_take_switches,
     cs_first_take_routes, cs_first_take_control_rooms, cs_first_take_cameras,
-    cs_first_take_monitoring;
+    cs_first_take_monitoring, cs_first_take_recovery_site, cs_first_take_local_cameras;
 
 /* How the design would get shared storage, for the end of a message. */
 const char *cs_first_storage_hint(const struct cs_first *first);

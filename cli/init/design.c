@@ -238,7 +238,8 @@ static const char *place_name(const struct cs_first *first, struct cs_edit *edit
 /* The first nodes are in A. */
 static int place_of(const struct cs_first *first, int node)
 {
-    return node * first->places / first->n_nodes;
+    return first->recovery_site ? node == first->n_nodes - 1
+                                : node * first->places / first->n_nodes;
 }
 
 /* From 0 on. The nodes of a place take turns on its hosts. */
@@ -457,6 +458,9 @@ static void add_sql(const struct cs_first *first, struct cs_edit *edit)
     }
     if (first->database == CS_FIRST_REPLICATED) {
         cs_edit_availability_group(edit, cs_edit_sql_role(edit, has_xprotect), version);
+        if (first->recovery_site) {
+            cs_edit_recovery_replica(edit, first->nodes[first->n_nodes - 1]);
+        }
     } else if (has_clustered_sql(first)) {
         cs_edit_sql_instance(edit, cs_edit_sql_role(edit, has_xprotect), !first->complete);
         cs_edit_add(edit, sql, "Directories", "{'Usage':'Backup Directory','Path':$}", backups);
@@ -559,6 +563,8 @@ static void add_recorders(const struct cs_first *first, struct cs_edit *edit, cJ
                         ? (first->camera_count + first->recorders - i) / first->recorders
                         : CS_NONE,
                     i <= first->hot_standbys ? standby_name(edit, i) : NULL);
+        cs_edit_set(edit, it, "'CameraSite':$",
+                    first->local_cameras ? place_name(first, edit, (i - 1) % first->places) : NULL);
         if (first->failover_groups && i > reserved) {
             join_groups(first, edit, it, i);
         }

@@ -62,6 +62,8 @@ struct cs_first {
     int places;             /* 1: not described */
     int place_type;         /* enum cs_domain_type */
     int sites;              /* `places` if they are sites, else 1; each has a public subnet */
+    bool recovery_site;     /* the last node is alone in site B, with an asynchronous replica */
+    bool local_cameras;     /* they are in the site of their recording server */
     int witness_in;         /* enum cs_first_place */
     unsigned control_rooms; /* a bit for each enum cs_first_place that has one; 0: in no place */
     int hosts;              /* 0: the nodes are physical */
@@ -109,7 +111,7 @@ struct cs_question {
 };
 
 /* The questions, in the order in which they depend on one another; `kind` before them. */
-enum { CS_QUESTIONS = 37 };
+enum { CS_QUESTIONS = 39 };
 extern const struct cs_question cs_question_kind, cs_questions[CS_QUESTIONS];
 
 /* Sets everything to what nobody has asked for. */

@@ -320,7 +320,7 @@ static void find_xprotect(struct cs_draft *draft, struct cs_draft_replication *a
 }
 
 /* A design has the databases of one instance on each node: those of XProtect, else those of a
- * failover cluster instance, else those of the first group with a listener. */
+ * failover cluster instance, else those of the first group, with a listener if any has one. */
 static struct cs_draft_availability *choose_main(const struct cs_draft *draft,
                                                  const struct cs_draft_replication *all)
 {
@@ -328,14 +328,16 @@ static struct cs_draft_availability *choose_main(const struct cs_draft *draft,
     for (size_t i = 0; i < draft->n_resources; i++) {
         has_clustered |= draft->resources[i].kept && draft->resources[i].type == CS_DRAFT_SQL;
     }
+    struct cs_draft_availability *best = NULL;
     for (size_t i = 0; i < all->n_groups; i++) {
         struct cs_draft_availability *group = &all->groups[i];
-        if (group->resource->plain_because == NULL && has_listener(group) &&
-            (draft->has_xprotect ? group->has_xprotect : !has_clustered)) {
-            return group;
+        if (group->resource->plain_because == NULL &&
+            (draft->has_xprotect ? group->has_xprotect : !has_clustered) &&
+            (best == NULL || (has_listener(group) && !has_listener(best)))) {
+            best = group;
         }
     }
-    return NULL;
+    return best;
 }
 
 /* Makes the group a part of the design, with room for one of its databases; else says why not. */
@@ -508,9 +510,8 @@ void cs_draft_choose_replicas(struct cs_draft *draft)
         struct cs_draft_availability *group = &all->groups[i];
         if (group->resource->plain_because == NULL && group != all->main) {
             group->resource->plain_because =
-                all->main != NULL      ? admit(all, group, &room)
-                : !has_listener(group) ? "it has no listener"
-                                       : "the design has the databases of another instance";
+                all->main != NULL ? admit(all, group, &room)
+                                  : "the design has the databases of another instance";
         }
         if (group->row != NULL && !is_simulated(group)) {
             cs_draft_note(draft, CS_IMPORT_ATTENTION, CS_DRAFT_ESSENTIAL,

@@ -1,6 +1,7 @@
 /* models/actions/actions.c: when the actions of the scenario are due, and how they are told. */
 #include "models/actions/actions.h"
 
+#include "models/actions/runbook.h"
 #include "models/actions/standing.h"
 #include "models/actions/strikes.h"
 #include "models/actions/verbs.h"
@@ -225,9 +226,8 @@ static void add_flags(const struct cs_action_spec *action, struct cs_text *text)
 {
     for (int i = CS_REFERENCES; i < CS_MEMBERS; i++) {
         if ((action->flags & cs_members[i].option) != 0) {
-            add_option(text, "",
-                       i == CS_M_FAILBACK ? cs_failback_names[action->failback]
-                                          : cs_members[i].name);
+            const char *word = cs_option_word(action, i);
+            add_option(text, "", word != NULL ? word : cs_members[i].name);
         }
     }
 }
@@ -238,7 +238,8 @@ static void add_options(const struct cs_world *w, const struct cs_action_spec *a
 {
     bool set = action->verb == CS_V_SET_PROPERTY;
     bool named = action->resource != CS_NONE || action->disk != CS_NONE ||
-                 action->network_switch != CS_NONE || action->database != CS_NONE;
+                 action->network_switch != CS_NONE || action->database != CS_NONE ||
+                 (action->verb == CS_V_SET_REPLICA && action->group != CS_NONE);
     if (set && action->property == CS_PROPS) {
         char names[CS_NODES_TEXT];
         cs_nodes_text(w, action->owners, names, sizeof names);
@@ -339,6 +340,16 @@ static void make_last(struct cs_world *w, int32_t i)
 void cs_action_perform(struct cs_world *w, uint32_t i)
 {
     const struct cs_action_spec *action = &w->scenario->actions[i];
+    if (action->is_routine) {
+        cs_task_perform(w, (enum cs_task_id)((int)i - w->scenario->first_task));
+    } else {
+        cs_tasks_renew(w);
+        cs_action_do(w, i, action);
+    }
+}
+
+void cs_action_do(struct cs_world *w, uint32_t i, const struct cs_action_spec *action)
+{
     struct cs_text options = {0};
     if (cs_is_read(&w->kernel)) {
         add_options(w, action, &options);

@@ -18,6 +18,9 @@ void cs_actions_missed(struct cs_world *w); /* at the end: says which never happ
 /* Notes the actions that are left out because the run ends before its scenario does. */
 void cs_actions_left_out(struct cs_world *w);
 void cs_action_perform(struct cs_world *w, uint32_t action);
+
+/* Performs `spec` as the action of this number. A task has no objects in the scenario. */
+void cs_action_do(struct cs_world *w, uint32_t action, const struct cs_action_spec *spec);
 void cs_actions_observe(struct cs_world *w); /* conditions that have come true */
 
 #endif

@@ -2,9 +2,9 @@
 #include "models/actions/hazards.h"
 
 #include "models/actions/hazards_maker.h"
+#include "models/actions/runbook.h"
 #include "models/pair/pair.h"
 #include "models/sql/hosting.h"
-#include "models/sql/replica_acts.h"
 #include "models/state.h"
 
 #include <string.h>
@@ -579,21 +579,6 @@ struct cs_duration cs_default_reaction(void)
         "an operator who is alerted, or who has just ended a repair"};
 }
 
-static struct cs_action_spec without_members(enum cs_verb_id verb)
-{
-    struct cs_action_spec action = cs_no_action();
-    action.verb = verb;
-    return action;
-}
-
-static struct cs_action_spec of_operator(struct cs_action_spec action)
-{
-    action.id = "operator";
-    action.of_hazard = true;
-    action.may_have_no_effect = true;
-    return action;
-}
-
 const struct cs_scenario *cs_scenario_with_hazards(struct cs_arena *arena,
                                                    const struct cs_scenario *scenario)
 {
@@ -609,9 +594,8 @@ const struct cs_scenario *cs_scenario_with_hazards(struct cs_arena *arena,
         first[h] = total;
         total += d->hazards[h].n_strikes + d->hazards[h].n_repairs;
     }
-    with->first_restart = total;
-    total += d->n_groups + 1 + d->infrastructure.mirror.present + d->pair.present;
-    struct cs_action_spec *all = CS_NEW_ARRAY(arena, struct cs_action_spec, (size_t)total + 1);
+    struct cs_action_spec *all = CS_NEW_ARRAY(arena, struct cs_action_spec,
+                                              (size_t)total + CS_TASKS);
     if (scenario->n_actions > 0) {
         memcpy(all, scenario->actions, (size_t)scenario->n_actions * sizeof *all);
     }
@@ -625,21 +609,7 @@ const struct cs_scenario *cs_scenario_with_hazards(struct cs_arena *arena,
             step->may_have_no_effect = true; /* it may be down already */
         }
     }
-    struct cs_action_spec *operators = &all[with->first_restart];
-    for (int g = 0; g < d->n_groups; g++) {
-        operators[g] = of_operator(cs_operator_of_role(d, g));
-    }
-    operators += d->n_groups;
-    operators[CS_OPERATOR_RECOVERS_DATABASES] = of_operator(
-        without_members(CS_V_SET_DATABASE_ONLINE));
-    if (d->infrastructure.mirror.present) {
-        operators[CS_OPERATOR_SWITCHES_MIRROR] = of_operator(without_members(CS_V_SWITCH_MIRROR));
-    }
-    if (d->pair.present) {
-        all[total - 1] = of_operator(cs_operator_of_pair());
-    }
-    with->actions = all;
-    with->n_actions = total;
+    cs_tasks_add(with, all, total);
     with->hazard_steps = first;
     return with;
 }

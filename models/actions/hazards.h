@@ -57,12 +57,11 @@ bool cs_is_central_machine(const struct cs_design *design, int machine);
  * service outside the cluster. */
 bool cs_hazard_is_outside(const struct cs_hazard *hazard);
 
-/* How soon an operator starts roles that have failed, unless a design says otherwise. */
+/* How soon an operator acts, unless a design says otherwise. */
 struct cs_duration cs_default_reaction(void);
 
-/* What operators do besides starting roles. In a scenario with hazards these actions follow those
- * for the roles; the last only if the storage is mirrored. That for a pair comes after them. */
-enum { CS_OPERATOR_RECOVERS_DATABASES, CS_OPERATOR_SWITCHES_MIRROR };
+/* Assumed: the time to make sure that the other nodes are down, and to have force approved. */
+#define CS_FORCING_DELAY (10 * CS_MINUTE)
 
 /* The scenario with the design's hazards in it, for cs_run or a cs_runner: `scenario` itself when
  * it has them, or when the design has none. */
@@ -71,6 +70,12 @@ const struct cs_scenario *cs_scenario_with_hazards(struct cs_arena *arena,
 
 /* The one node that the failure strikes, or something of; CS_NONE. */
 int cs_hazard_of_node(const struct cs_hazard *hazard);
+
+/* The fault domain that loses power if these are the steps of a failure; CS_NONE. */
+static inline int cs_domain_lost(const struct cs_action_spec *steps)
+{
+    return steps->verb == CS_V_FAIL_DOMAIN ? steps->domain : CS_NONE;
+}
 
 /* Whether it takes that node away, with all that it runs. */
 bool cs_hazard_takes_node(const struct cs_hazard *hazard);

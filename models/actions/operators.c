@@ -8,6 +8,7 @@
 #include "models/cluster/membership.h"
 #include "models/cluster/network.h"
 #include "models/cluster/placement.h"
+#include "models/cluster/resource.h"
 #include "models/cluster/route.h"
 #include "models/cluster/service.h"
 #include "models/cluster/storage.h"
@@ -408,8 +409,18 @@ static void start_with_providers(struct cs_world *w, int r, struct marks *marks)
     if (run->absent || !mark(marks, r)) {
         return;
     }
+    const int owner = cs_resource_owner(w, r);
+    bool any_fits = false;
     for (int i = 0; i < resource->n_providers; i++) {
-        start_with_providers(w, resource->providers[i], marks);
+        any_fits = any_fits || cs_resource_fits(w, resource->providers[i], owner);
+    }
+    for (int i = 0; i < resource->n_providers; i++) {
+        const int provider = resource->providers[i];
+        if (!any_fits || cs_resource_fits(w, provider, owner)) {
+            start_with_providers(w, provider, marks);
+        } else { /* the address of another subnet stays offline here */
+            w->resources[provider].persistent = true;
+        }
     }
     run->persistent = true;
     run->want = true;

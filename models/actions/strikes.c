@@ -3,11 +3,9 @@
 
 #include "models/actions/actions.h"
 #include "models/actions/hazards.h"
+#include "models/actions/runbook.h"
 #include "models/actions/verbs.h"
-#include "models/cluster/group.h"
-#include "models/infrastructure/mirror.h"
 #include "models/pair/pair.h"
-#include "models/sql/replica_acts.h"
 #include "models/xprotect/identity.h"
 
 /* ---- The calendar ---- */
@@ -68,6 +66,7 @@ cs_time cs_hazard_repair(const struct cs_design *design, const struct cs_hazard 
 void cs_hazards_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
 {
     enum { DRAWS = 1 << 20 }; /* of a step's own: more than it ever takes */
+    cs_tasks_reset(w, seed, replication);
     const struct cs_stream every = cs_stream_named(seed, replication, "every");
     const struct cs_stream repair = cs_stream_named(seed, replication, "repair");
     const struct cs_stream chance = cs_stream_named(seed, replication, "chance");
@@ -290,90 +289,12 @@ static uint64_t last_failure(const struct cs_world *w, uint32_t h)
 
 /* ---- Operators ---- */
 
-void cs_call_operator(struct cs_world *w, enum cs_verb_id verb, struct cs_stream *reaction)
-{
-    const struct cs_scenario *scenario = w->scenario;
-    for (int i = scenario->first_restart; cs_world_hazards(w) > 0 && i < scenario->n_actions; i++) {
-        if (scenario->actions[i].verb != verb ||
-            cs_due(&w->kernel, CS_CAST_ACTION, (uint32_t)i, CS_ACTION_ON_DUE) != CS_NEVER) {
-            continue;
-        }
-        cs_time takes = w->design->no_reaction
-                            ? 0
-                            : cs_dist_sample(&w->design->reaction.dist, reaction);
-        if (takes <= CS_TIME_MAX - cs_world_now(w)) {
-            cs_post_at(&w->kernel, CS_CAST_ACTION, (uint32_t)i, CS_ACTION_ON_DUE,
-                       cs_world_now(w) + takes, CS_BAND_FAULT);
-        }
-    }
-}
-
 /* Somebody sees, some time after a failure or its repair, whether all roles run again. */
 static void will_notice(struct cs_world *w, uint32_t h)
 {
     if (!w->design->no_reaction) {
         post(w, h, CS_HAZARD_ON_NOTICED,
              cs_world_now(w) + cs_dist_sample(&w->design->reaction.dist, &w->hazards[h].reaction));
-    }
-}
-
-/* A role that the cluster has given up would wait for its next retry. */
-static void start_failed_roles(struct cs_world *w, uint32_t h)
-{
-    uint64_t failure = last_failure(w, h);
-    for (int g = 0; g < w->design->n_groups; g++) {
-        if (cs_group_state(w, g) == CS_GROUP_FAILED) {
-            cs_because(&w->kernel, failure);
-            cs_action_again(w, (uint32_t)(w->scenario->first_restart + g));
-        }
-    }
-}
-
-/* A failure that lasts may stop a mirror or leave an availability group without a primary, and
- * somebody looks at that before it is repaired. */
-static bool looks_early(const struct cs_world *w)
-{
-    return w->design->infrastructure.mirror.present || w->design->sql.n_groups > 0;
-}
-
-static void will_look_early(struct cs_world *w, uint32_t h)
-{
-    if (looks_early(w)) {
-        w->hazards[h].turn = 0;
-        will_notice(w, h);
-    }
-}
-
-/* After the last repair, the operator stays until each group has a usable primary (A60). */
-static void fail_groups_over(struct cs_world *w, uint32_t h)
-{
-    for (int g = 0; w->design->sql.n_groups > 0 && g < w->design->n_groups; g++) {
-        if (cs_group_awaits_operator(w, g)) {
-            cs_because(&w->kernel, last_failure(w, h));
-            cs_action_again(w, (uint32_t)(w->scenario->first_restart + g));
-        }
-        if (w->g->n_active == 0 && cs_group_needs_watching(w, g)) {
-            post(w, h, CS_HAZARD_ON_NOTICED, cs_world_now(w) + CS_WATCH_INTERVAL);
-        }
-    }
-}
-
-/* An operator switches a mirror that waits for it, and looks at the roles a while later. Otherwise
- * the roles are left alone until the failure is repaired. */
-static void notice(struct cs_world *w, uint32_t h)
-{
-    struct cs_hazard_run *run = &w->hazards[h];
-    fail_groups_over(w, h);
-    if (cs_mirror_waits_for_operator(w)) {
-        cs_because(&w->kernel, last_failure(w, h));
-        cs_action_again(w, (uint32_t)(w->scenario->first_restart + w->design->n_groups +
-                                      CS_OPERATOR_SWITCHES_MIRROR));
-        if (run->active) {
-            run->turn = 1;
-        }
-        will_notice(w, h);
-    } else if (!looks_early(w) || !run->active || run->turn > 0) {
-        start_failed_roles(w, h);
     }
 }
 
@@ -482,9 +403,6 @@ static void update_node(struct cs_world *w, uint32_t h)
         return;
     }
     run->turn = 0;
-    if (w->design->sql.n_groups > 0) {
-        post(w, h, CS_HAZARD_ON_NOTICED, now + CS_UPDATE_TURN);
-    }
     cs_time every = cs_dist_sample(&w->design->hazards[h].every.dist, &run->every);
     cs_time since = now - run->struck_at;
     post_strike(w, h, every > since + CS_HOUR ? every - since : CS_HOUR);
@@ -514,7 +432,6 @@ static void strike(struct cs_world *w, uint32_t h)
                 busy(w, hazard->crew) < w->design->crews[hazard->crew].size;
     set_active(w, h, true);
     run->waiting = !free;
-    will_look_early(w, h);
     if (free) {
         begin_repair(w, h);
     }
@@ -528,7 +445,8 @@ void cs_hazard_clock(struct cs_world *w, uint32_t h, uint8_t trigger)
         return;
     }
     if (trigger == CS_HAZARD_ON_NOTICED) {
-        (hazard->kind == CS_HZ_UPDATES ? fail_groups_over : notice)(w, h);
+        cs_because(&w->kernel, last_failure(w, h));
+        cs_task_start_roles(w);
         return;
     }
     set_active(w, h, false);
@@ -545,9 +463,6 @@ void cs_hazard_set(struct cs_world *w, uint32_t h, bool struck)
         do_failures(w, h, 0, hazard->n_strikes);
     } else {
         do_repairs(w, h);
-    }
-    if (w->hazards[h].active) {
-        will_look_early(w, h);
     }
 }
 

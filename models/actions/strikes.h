@@ -27,8 +27,4 @@ void cs_hazard_refused(struct cs_world *w, uint32_t action);
  * wait for a crew that is busy. */
 cs_time cs_hazard_repair(const struct cs_design *design, const struct cs_hazard *hazard);
 
-/* Among random failures, an operator does the verb after a reaction time from the stream, unless
- * one is already on the way. Where nobody reacts, whoever has made the repair does it at once. */
-void cs_call_operator(struct cs_world *w, enum cs_verb_id verb, struct cs_stream *reaction);
-
 #endif

@@ -18,6 +18,10 @@ static bool cameras_block(struct cs_walk *walk, int copy, int recorder)
     if (xprotect->has_camera_network) {
         (void)cs_link_blocks(walk, machine, xprotect->camera_network);
     }
+    const int site = w->design->components[recorder].recorder.camera_site - 1;
+    if (site != CS_NONE) {
+        (void)cs_cut_blocks(walk, cs_domain_now(w, machine), site);
+    }
     if (!cs_standby_is_linked(w, copy, recorder)) {
         int home = cs_machine_domain(w->design, w->copies[w->first_copy[recorder]].machine);
         (void)cs_cut_blocks(walk, cs_domain_now(w, machine), home);
@@ -87,6 +91,17 @@ static bool camera_network_blocks(struct cs_walk *walk)
     return cs_explain(walk, mark, CS_B_CAMERAS, w->names.network[network], NULL);
 }
 
+static bool camera_site_blocks(struct cs_walk *walk, int recorder)
+{
+    const struct cs_world *w = walk->w;
+    const int site = w->design->components[recorder].recorder.camera_site - 1, mark = walk->count;
+    if (!cs_domain_is_dark(w, site)) {
+        return false;
+    }
+    (void)cs_domain_blocks(walk, site);
+    return cs_explain(walk, mark, CS_B_CAMERAS_OFF, w->names.domain[site], NULL);
+}
+
 static void recording(struct cs_walk *walk, int recorder)
 {
     const struct cs_world *w = walk->w;
@@ -94,6 +109,7 @@ static void recording(struct cs_walk *walk, int recorder)
     const struct cs_copy_run *run = &w->copy_runs[w->first_copy[recorder]];
     bool has_standby = w->design->components[recorder].recorder.n_standbys > 0;
     bool lacks_cameras = camera_network_blocks(walk);
+    lacks_cameras = camera_site_blocks(walk, recorder) || lacks_cameras;
     const int mark = walk->count;
     if (cs_blame(walk, cs_has_fault(w, CS_V_FAIL_VIDEO_STORAGE, recorder), name,
                  CS_ON(CS_M_COMPONENT, recorder, CS_V_FAIL_VIDEO_STORAGE)) &&
@@ -132,6 +148,7 @@ static void video(struct cs_walk *walk, int component)
         const int mark = walk->count;
         recorder_blocks(walk, recorder);
         cs_keep_faults(walk, mark);
+        (void)camera_site_blocks(walk, recorder);
         (void)cs_path_blocks(walk, from,
                              standby == CS_NONE ? cs_component_home(w, recorder)
                                                 : w->copies[standby].machine);

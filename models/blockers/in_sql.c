@@ -3,6 +3,7 @@
 #include "models/cluster/network.h"
 #include "models/pair/pair.h"
 #include "models/sql/database.h"
+#include "models/sql/hosting.h"
 #include "models/sql/instance.h"
 #include "models/sql/replicas.h"
 #include "models/sql/synchronization.h"
@@ -43,18 +44,16 @@ static void secondary_blocks(struct cs_walk *walk, int group, int k)
     const struct cs_world *w = walk->w;
     const struct cs_availability_group *it = &w->design->sql.groups[group];
     const struct cs_replica *replica = &it->replicas[k];
-    const struct cs_replica *last = &it->replicas[w->availability[group].last_primary];
     const int mark = walk->count;
     bool lacks_disk = false;
     CS_EACH_DATABASE(d, w, group)
     {
         lacks_disk |= copy_blocks(walk, d, k, replica->node);
     }
-    enum cs_blocker_id reason = lacks_disk ? CS_B_REPLICA_NO_DISK
-                                : !replica->is_synchronous || !last->is_synchronous
-                                    ? CS_B_REPLICA_ASYNCHRONOUS
-                                : cs_replica_is_ready(w, group, k) ? CS_B_REPLICA_MANUAL
-                                                                   : CS_B_REPLICA_BEHIND;
+    enum cs_blocker_id reason = lacks_disk                               ? CS_B_REPLICA_NO_DISK
+                                : !cs_commits_synchronously(w, group, k) ? CS_B_REPLICA_ASYNCHRONOUS
+                                : cs_replica_is_ready(w, group, k)       ? CS_B_REPLICA_MANUAL
+                                                                         : CS_B_REPLICA_BEHIND;
     (void)cs_explain(walk, mark, reason, w->names.resource[it->resource],
                      w->names.node[replica->node]);
 }
@@ -75,7 +74,7 @@ void cs_replicas_block(struct cs_walk *walk, int group)
     for (int k = 0; k < it->n_replicas; k++) {
         const int node = it->replicas[k].node, mark = walk->count;
         if (!cs_has(w->g->authority, node)) {
-            if (cs_has(cs_automatic_owners(it, last), node)) {
+            if (cs_has(cs_automatic_nodes(w, group), node)) {
                 (void)cs_node_blocks(walk, node);
             }
         } else if (engine_blocks(walk, node, it->resource)) {
@@ -86,6 +85,12 @@ void cs_replicas_block(struct cs_walk *walk, int group)
     }
 }
 
+static void endpoint_blocks(struct cs_walk *walk, int node)
+{
+    (void)cs_blame(walk, walk->w->engines[node].is_blocked, walk->w->names.engine[node],
+                   CS_ON(CS_M_NODE, node, CS_V_BLOCK_ENDPOINT));
+}
+
 /* The primary refuses work because of its secondaries. */
 static void synchronization_blocks(struct cs_walk *walk, int d, enum cs_blocker_id reason)
 {
@@ -93,11 +98,14 @@ static void synchronization_blocks(struct cs_walk *walk, int d, enum cs_blocker_
     const int group = w->design->sql.databases[d].group, mark = walk->count;
     const struct cs_availability_group *it = &w->design->sql.groups[group];
     const int primary = w->availability[group].last_primary;
+    endpoint_blocks(walk, it->replicas[primary].node);
     for (int k = 0; k < it->n_replicas; k++) {
         const int node = it->replicas[k].node;
-        if (k != primary && (it->replicas[k].is_synchronous || reason == CS_B_REPLICA_LOG)) {
+        if (k != primary &&
+            (w->availability[group].replicas[k].is_synchronous || reason == CS_B_REPLICA_LOG)) {
             (void)cs_node_blocks(walk, node);
             (void)engine_blocks(walk, node, it->resource);
+            endpoint_blocks(walk, node);
             (void)cs_path_blocks(walk, it->replicas[primary].node, node);
             (void)copy_blocks(walk, (uint32_t)d, k, node);
         }
@@ -267,6 +275,10 @@ static void access_blocks(struct cs_walk *walk, int d, int machine, int from)
     if (from == CS_NONE && machine != CS_NONE && instance->way == &cs_sql_standalone &&
         w->databases[d].refuses_access) {
         isolation_blocks(walk, machine);
+    }
+    const int named = cs_named_replica_node(w->design);
+    if (named != CS_NONE && machine != CS_NONE && machine != named) {
+        (void)cs_block(walk, CS_B_REPLICA_UNNAMED, w->names.database[d], w->names.node[named]);
     }
     if (instance->network_name == CS_NONE) {
         (void)(machine != CS_NONE && instance->way == &cs_sql_standalone

@@ -87,7 +87,9 @@ struct cs_votes cs_votes_adjust(const struct cs_vote_policy *policy, struct cs_v
     }
     bool usable = policy->witness && witness_usable;
     if (!policy->dynamic_witness) { /* 2012: the witness always votes, no tie-breaker (3.3.b) */
-        return (struct cs_votes){.nodes = voters, .witness = policy->witness};
+        return policy->witness && cs_count(voters) == 1 && voters != policy->eligible
+                   ? floor_of_three(policy, now, voters)
+                   : (struct cs_votes){.nodes = voters, .witness = policy->witness};
     }
     bool even = cs_count(voters) % 2 == 0;
     if (cs_count(voters) <= 2 && (usable || (policy->witness && policy->keeps_three))) {

@@ -21,7 +21,7 @@ struct cs_replica {
 struct cs_availability_group {
     int resource; /* of type SQL Server Availability Group */
     /* The Network Name under which clients look for its databases: its own, else that of the first
-     * group that has one (A43). */
+     * group that has one (A43); CS_NONE if none has. */
     int listener;
     struct cs_replica replicas[CS_REPLICAS_MAX];
     int n_replicas;

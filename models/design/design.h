@@ -11,6 +11,7 @@
 #include "sim/base/arena.h"
 #include "sim/base/caseless.h"
 #include "sim/base/dist.h"
+#include "vocabulary/runbook.h"
 #include "vocabulary/software.h"
 #include "vocabulary/sql_limits.h"
 #include "vocabulary/verbs.h"
@@ -226,6 +227,7 @@ struct cs_recorder {
     int n_standbys;
     int cameras;          /* 0 unless the installation `counts_cameras` */
     const char *area;     /* where its cameras are, for results; NULL: not given */
+    int camera_site;      /* the site of its cameras, plus 1; 0: they are not placed (X113) */
     cs_time edge_storage; /* video that each of its cameras can hold itself; 0: none */
 };
 
@@ -283,6 +285,7 @@ struct cs_xprotect {
     int n_failover_groups;
     const int16_t *standbys; /* all failover recording servers: components, ascending */
     int n_standbys;
+    bool places_cameras; /* some recording server has a `camera_site` */
     bool counts_cameras; /* each recording server has its number */
     int cameras;         /* of all of them; else 0 */
 };
@@ -506,8 +509,9 @@ struct cs_design {
     struct cs_hazard *hazards; /* of no meaning to a run, unless its scenario has them */
     struct cs_crew *crews;
     int n_hazards, n_crews;
-    struct cs_duration reaction; /* from a repair until an operator starts failed roles */
+    struct cs_duration reaction; /* until an operator acts (vocabulary/runbook.def) */
     bool no_reaction;            /* nobody does: "never" */
+    cs_time forcing_delay; /* the further time to decide on force; CS_NEVER: it is forbidden */
     const struct cs_service_target *targets; /* each subject once */
     int n_targets;
     struct cs_change_cost *costs; /* of changes that may be recommended */
@@ -644,11 +648,21 @@ struct cs_action_spec {
     cs_nodes owners; /* … these */
     unsigned flags;  /* the CS_O_… options that are true */
     enum cs_failback failback;
+    bool is_synchronous, is_automatic; /* the modes of a replica, where `flags` has them */
     bool may_have_no_effect; /* "mayHaveNoEffect": true; otherwise no effect fails the run */
     bool of_hazard;      /* not of the timeline: done whenever its hazard strikes or is mended */
     bool is_routine;     /* an operator of a study does it, and takes no avoidable risk */
     uint32_t chance_ppm; /* of a hazard: how often of a million times it is done */
 };
+
+/* The value of an option (enum cs_member_id) that has words; NULL for one that is true or false. */
+static inline const char *cs_option_word(const struct cs_action_spec *action, int member)
+{
+    return member == CS_M_FAILBACK            ? cs_failback_names[action->failback]
+           : member == CS_M_AVAILABILITY_MODE ? cs_availability_modes[action->is_synchronous]
+           : member == CS_M_FAILOVER_MODE     ? cs_failover_modes[action->is_automatic]
+                                              : NULL;
+}
 
 /* Whether the action names a computer in place of a resource: it means SQL Server on it. */
 static inline bool cs_is_about_sql_outside(const struct cs_action_spec *action)
@@ -726,8 +740,7 @@ struct cs_scenario {
     /* The design's hazards strike: their steps stand at the end of `actions`, those of hazard h
      * from hazard_steps[h] on (cs_scenario_with_hazards). NULL in a run that only replays. */
     const int *hazard_steps;
-    int first_restart; /* among the actions: an operator starts the first role; the others follow.
-                          Of no meaning without hazard_steps */
+    int first_task; /* among the actions (models/actions/runbook.h), if it has an operator */
     /* What a review calls an error in the design, a sentence each without its point, and the
      * command that tells more of it; none where nobody has reviewed it. */
     const char *const *errors;

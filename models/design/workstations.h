@@ -21,4 +21,8 @@ struct cs_unplaced_operators cs_unplaced_operators(const struct cs_design *desig
 const struct cs_design *cs_design_with_operators(struct cs_arena *arena,
                                                  const struct cs_design *design, int domain);
 
+/* Whether the service ("client/Log in, Smart Client OPS2") is used at a workstation in the fault
+ * domain, while another has one outside. No limit then applies to it after the domain's failure. */
+bool cs_has_other_control_room(const struct cs_design *design, const char *service, int domain);
+
 #endif

@@ -64,7 +64,6 @@ void cs_pair_reset(struct cs_world *w, uint64_t seed, uint32_t replication)
                       cs_stream_below(&phases, CS_PAIR_SHARES) < w->use->pair_swapped;
     pair->preferred = pair->announced = (int8_t)(is_swapped ? CS_SECONDARY
                                                             : w->design->pair.leader);
-    pair->reaction = cs_world_stream(seed, replication, w->names.pair, "reaction");
     for (int n = 0; n < CS_PAIR_NODES; n++) {
         struct cs_pair_node_run *node = &pair->nodes[n];
         node->state = n == pair->preferred ? CS_PAIR_PRIM : CS_PAIR_SECOND;

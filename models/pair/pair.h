@@ -37,9 +37,7 @@ cs_time cs_pair_doomed_work(const struct cs_world *w);
  * stand in. False without a pair. */
 bool cs_pair_defers_work(const struct cs_world *w, int computer);
 
-/* What an operator who gives up no newer data does, and whether that would have an effect now:
- * false without a pair. */
-struct cs_action_spec cs_operator_of_pair(void);
+/* Whether an operator who gives up no newer data has a node to start. False without a pair. */
 bool cs_pair_awaits_operator(const struct cs_world *w);
 
 #endif

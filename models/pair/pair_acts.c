@@ -1,6 +1,5 @@
 /* The verbs of the pair: the failover console (M11), its faults, and the operator of campaigns. */
-#include "models/actions/hazards.h"
-#include "models/actions/strikes.h"
+#include "models/actions/runbook.h"
 #include "models/actions/verbs.h"
 #include "models/pair/node.h"
 #include "models/world.h"
@@ -53,18 +52,10 @@ bool cs_pair_awaits_operator(const struct cs_world *w)
             awaits_start(w, CS_SECONDARY) || awaits_force(w, CS_SECONDARY));
 }
 
-struct cs_action_spec cs_operator_of_pair(void)
-{
-    struct cs_action_spec action = cs_no_action();
-    action.verb = CS_V_START_PAIR_NODE;
-    action.is_routine = true;
-    return action;
-}
-
 void cs_pair_call_operator(struct cs_world *w)
 {
     if ((!w->design->no_reaction || w->g->n_active == 0) && cs_pair_awaits_operator(w)) {
-        cs_call_operator(w, CS_V_START_PAIR_NODE, &w->pair->reaction);
+        cs_task_call(w, CS_TASK_START_PAIR);
     }
 }
 

@@ -44,7 +44,6 @@ struct cs_pair_run {
     bool is_split;    /* SplitPair */
     bool is_in_step;  /* PRIM and SECOND with contact, as last looked at */
     cs_time in_step_until, looked_at, last_heartbeat, heartbeat_phase, poll_phase;
-    struct cs_stream reaction;
 };
 
 #endif

@@ -1,6 +1,7 @@
 /* Whether applications can use a database: see database.h. */
 #include "models/pair/pair.h"
 #include "models/sql/database.h"
+#include "models/sql/hosting.h"
 #include "models/sql/instance.h"
 #include "models/sql/replicas.h"
 #include "models/xprotect/computer.h"
@@ -27,6 +28,10 @@ static const char *refusal_on(const struct cs_world *w, int database, int machin
     }
     if (w->design->sql.n_groups > 0 && w->engines[machine].lacks_logins) {
         return "the login is missing";
+    }
+    const int named = cs_named_replica_node(w->design);
+    if (named != CS_NONE && named != machine) {
+        return "no listener leads to its node";
     }
     return it->group != CS_NONE && w->availability[it->group].times_out ? "logins time out" : NULL;
 }

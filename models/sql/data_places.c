@@ -311,7 +311,9 @@ struct cs_data_loss cs_data_loss_after(const struct cs_design *design,
         if (data != CS_COPIES_ALL) {
             cs_time lag = data == 0 ? 0 : lag_after(design, d, steps, count);
             loss.most = lag > loss.most ? lag : loss.most;
-            loss.forced = lag > loss.forced && trails_only(design, d) ? lag : loss.forced;
+            const bool is_forced = !design->no_reaction && design->forcing_delay != CS_NEVER;
+            loss.forced = is_forced && lag > loss.forced && trails_only(design, d) ? lag
+                                                                                   : loss.forced;
             continue;
         }
         if (backups != CS_COPIES_ALL && interval->value == 0 &&

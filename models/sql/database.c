@@ -7,7 +7,7 @@
 
 #include "models/actions/actions.h"
 #include "models/actions/procedures.h"
-#include "models/actions/strikes.h"
+#include "models/actions/runbook.h"
 #include "models/cluster/storage.h"
 #include "models/pair/pair.h"
 #include "models/sql/data_places.h"
@@ -134,7 +134,8 @@ bool cs_sql_can_start(const struct cs_world *w, int resource, int node)
     if (instance < w->design->sql.n_groups) {
         return cs_replica_can_open(w, instance, node);
     }
-    CS_EACH_DATABASE(d, w, instance) {
+    CS_EACH_DATABASE(d, w, instance)
+    {
         if (design_of(w, d)->is_system && files_fail_from(w, d, node) <= cs_world_now(w)) {
             return false;
         }
@@ -204,7 +205,8 @@ static void instance_ended(struct cs_world *w, int instance)
     const struct cs_sql_way *way = w->instances[instance].way;
     bool in_order = way->stops_in_order(w, instance);
     cs_procedures_disconnect(w);
-    CS_EACH_DATABASE(d, w, instance) {
+    CS_EACH_DATABASE(d, w, instance)
+    {
         struct cs_database_run *run = &w->databases[d];
         cs_unpost(&w->kernel, CS_CAST_DATABASE, d, CS_DB_ON_STARTED);
         cs_unpost(&w->kernel, CS_CAST_DATABASE, d, CS_DB_ON_FILES_LOST);
@@ -232,7 +234,8 @@ void cs_sql_stopped(struct cs_world *w, int resource)
 
 static void take_checkpoints(struct cs_world *w, int instance)
 {
-    CS_EACH_DATABASE(d, w, instance) {
+    CS_EACH_DATABASE(d, w, instance)
+    {
         struct cs_database_run *run = &w->databases[d];
         int disk = design_of(w, d)->disk;
         if (!run->closing) {
@@ -249,7 +252,8 @@ static void take_checkpoints(struct cs_world *w, int instance)
 
 static void instance_started(struct cs_world *w, int instance)
 {
-    CS_EACH_DATABASE(d, w, instance) {
+    CS_EACH_DATABASE(d, w, instance)
+    {
         w->databases[d].closing = false;
         tell_database(w, d, CS_DB_ON_STARTED, 0);
     }
@@ -313,7 +317,7 @@ static void look_at_files(struct cs_world *w, uint32_t d, int machine)
         }
     }
     if (cs_database_awaits_person(w, (int)d)) {
-        cs_call_operator(w, CS_V_SET_DATABASE_ONLINE, &w->databases[d].recovery);
+        cs_task_call(w, CS_TASK_RECOVER_DATABASE);
     }
 }
 
@@ -334,7 +338,8 @@ static void look_at_instance(struct cs_world *w, int instance)
     }
     bool was_well = run->worked;
     run->worked = machine != CS_NONE;
-    CS_EACH_DATABASE(d, w, instance) {
+    CS_EACH_DATABASE(d, w, instance)
+    {
         if (machine != CS_NONE) {
             if (!was_well) {
                 go_on(w, d);
@@ -548,8 +553,7 @@ bool cs_backups_reached(const struct cs_world *w, int database)
         sql < w->design->n_nodes && place->resource == CS_NONE) {
         return cs_path_up(w, sql, stored.index) && !w->disks[stored.index].corrupt;
     }
-    bool known = place->resource != CS_NONE || place->node != CS_NONE ||
-                 place->computer != CS_NONE;
+    bool known = place->resource != CS_NONE || place->node != CS_NONE || place->computer != CS_NONE;
     return !known || sql == CS_NONE ||
            cs_endpoint_machine(w, cs_endpoint_of(place), sql) != CS_NONE;
 }
@@ -581,6 +585,7 @@ bool cs_database_restore_begin(struct cs_world *w, int database)
         run->restored_content = backup.content;
     }
     run->half_restored = true;
+    cs_synchronization_replace(w, d);
     tell_database(w, d, CS_DB_ON_RESTORE, 0);
     return true;
 }
@@ -615,6 +620,7 @@ bool cs_database_renew(struct cs_world *w, int database)
     set_content(w, d, first ? CS_CONTENT_CONFIGURATION : CS_CONTENT_NEW, "a new, empty database");
     run->damaged = run->half_restored = false;
     run->renewed_at = cs_world_now(w);
+    cs_synchronization_replace(w, d);
     tell_database(w, d, CS_DB_ON_RENEWED, 0);
     return true;
 }
@@ -725,12 +731,12 @@ static void break_off(void *v, uint32_t d)
     break_log_off(v, d);
 }
 
-#define MACHINE_DEF "models/sql/database.def"
+#define MACHINE_DEF    "models/sql/database.def"
 #define MACHINE_OBJECT cs_machine_database
-#define MACHINE_NAME "database"
+#define MACHINE_NAME   "database"
 #define MACHINE_TITLE                                                                              \
     "A database of the SQL Server instance, with the states that sys.databases shows."
 #define MACHINE_SILENT false
-#define MACHINE_S(id) CS_DB_##id
-#define MACHINE_T(id) CS_DB_ON_##id
+#define MACHINE_S(id)  CS_DB_##id
+#define MACHINE_T(id)  CS_DB_ON_##id
 #include "models/machine_table.h"

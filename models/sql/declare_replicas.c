@@ -52,10 +52,9 @@ void cs_set_replicas(struct cs_world *w)
     {
         const struct cs_replica *it = &design->sql.groups[g].replicas[k];
         cs_set_text(w, replica_name(w, g, k), "AvailabilityMode",
-                    it->is_synchronous ? "SYNCHRONOUS_COMMIT" : "ASYNCHRONOUS_COMMIT",
+                    cs_availability_modes[it->is_synchronous], CS_PROV_GIVEN, design->file);
+        cs_set_text(w, replica_name(w, g, k), "FailoverMode", cs_failover_modes[it->is_automatic],
                     CS_PROV_GIVEN, design->file);
-        cs_set_text(w, replica_name(w, g, k), "FailoverMode",
-                    it->is_automatic ? "AUTOMATIC" : "MANUAL", CS_PROV_GIVEN, design->file);
         if (it->suspended_for > 0) {
             cs_set_value(w, replica_name(w, g, k), "SuspendedFor", it->suspended_for, CS_PROV_GIVEN,
                          design->file);

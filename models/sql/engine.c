@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "models/cluster/calls.h"
 #include "models/cluster/health.h"
 #include "models/cluster/network.h"
 #include "models/sql/hosting.h"
@@ -61,6 +62,12 @@ void cs_engine_set(struct cs_world *w, int node, enum cs_engine_state state, con
     }
     cs_tell_change(w, w->names.engine[node], cs_engine_state_name(run->state),
                    cs_engine_state_name(state), why, "A9");
+    for (int g = 0; run->state == CS_ENGINE_HUNG && g < w->design->sql.n_groups; g++) {
+        const int r = w->design->sql.groups[g].resource;
+        if (w->resources[r].state == CS_RES_ONLINE_PENDING && w->resources[r].place == node) {
+            cs_call_break_off(w, r); /* it has waited for a connection */
+        }
+    }
     run->state = (uint8_t)state;
     cs_tell_news(w, CS_NEWS_INSTANCE | CS_NEWS_DATABASES);
     cs_unpost(&w->kernel, CS_CAST_AVAILABILITY, (uint32_t)node, CS_AG_ON_STARTED);
@@ -93,6 +100,10 @@ bool cs_engine_works(const struct cs_world *w, int node)
 
 cs_time cs_engine_start_left(const struct cs_world *w, int node)
 {
+    const cs_time connection_timeout = 50 * CS_SECOND; /* A64 */
+    if (w->engines[node].state == CS_ENGINE_HUNG) {
+        return connection_timeout;
+    }
     cs_time due = cs_due(&w->kernel, CS_CAST_AVAILABILITY, (uint32_t)node, CS_AG_ON_STARTED);
     return due == CS_NEVER ? 0 : due - cs_world_now(w);
 }

@@ -79,14 +79,23 @@ bool cs_lacks_logins(const struct cs_design *design, int node)
     return false;
 }
 
+int cs_named_replica_node(const struct cs_design *design)
+{
+    const struct cs_availability_group *first = design->sql.groups;
+    return design->sql.n_groups > 0 && first->listener == CS_NONE && design->xprotect.present
+               ? first->replicas[first->primary].node
+               : CS_NONE;
+}
+
 bool cs_is_equal_replica(const struct cs_design *design, int group, int node)
 {
     const struct cs_sql *sql = &design->sql;
     const struct cs_availability_group *it = &sql->groups[group];
     int k = cs_replica_on(it, node);
     /* To its subnet, to a database in no group, or to a shared listener. */
-    bool is_tied = design->resources[it->resource].props[CS_P_CLIENT_CONNECT_TIMEOUT].value > 0;
-    for (int d = 0; d < sql->n_databases; d++) {
+    bool is_tied = design->resources[it->resource].props[CS_P_CLIENT_CONNECT_TIMEOUT].value > 0 ||
+                   cs_named_replica_node(design) != CS_NONE;
+    for (int d = 0; it->listener != CS_NONE && d < sql->n_databases; d++) {
         int own = sql->databases[d].group;
         is_tied |= own != group && !cs_is_system_database(sql->databases[d].name) &&
                    sql->groups[own == CS_NONE ? 0 : own].listener == it->listener;

@@ -34,4 +34,8 @@ bool cs_lacks_logins(const struct cs_design *design, int node);
 bool cs_sql_runs_as(const struct cs_design *design, int resource);
 bool cs_sql_runs_on(const struct cs_design *design, int computer);
 
+/* Without any listener, the connection strings of XProtect name the instance on this node, the
+ * first primary (A65). CS_NONE with a listener, and without XProtect. */
+int cs_named_replica_node(const struct cs_design *design);
+
 #endif

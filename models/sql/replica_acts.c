@@ -1,7 +1,6 @@
 /* models/sql/replica_acts.c: see replica_acts.h. */
 #include "models/sql/replica_acts.h"
 
-#include "models/actions/hazards.h"
 #include "models/cluster/group.h"
 #include "models/cluster/network.h"
 #include "models/cluster/resource.h"
@@ -149,6 +148,18 @@ static struct cs_outcome set_logins(struct cs_world *w, const struct cs_action_s
     return cs_done();
 }
 
+static struct cs_outcome set_endpoint(struct cs_world *w, const struct cs_action_spec *action,
+                                      uint64_t record __attribute__((unused)))
+{
+    const bool blocks = action->verb == CS_V_BLOCK_ENDPOINT;
+    if (w->engines[action->node].is_blocked == blocks) {
+        return cs_refused(blocks ? "the endpoint is blocked" : "the endpoint is not blocked", 0);
+    }
+    tell_fault(w, action, action->node);
+    w->engines[action->node].is_blocked = blocks;
+    return cs_done();
+}
+
 /* ---- The copies of databases on a node ---- */
 
 /* What a verb makes of a copy. */
@@ -187,6 +198,12 @@ static const char *change_copy(struct cs_world *w, const struct cs_action_spec *
     if (*change.flag == change.value) {
         return "the database is in that state";
     }
+    if (action->verb == CS_V_RESUME_DATABASE && cs_replica_database(w, d, k)->lacks_disk) {
+        return "the database has no disk";
+    }
+    if (action->verb == CS_V_JOIN_DATABASE && w->databases[d].half_restored) {
+        return "the primary database is being restored";
+    }
     *change.flag = change.value;
     if (change.name != NULL) {
         (void)cs_tell(w, (struct cs_record){.kind = CS_KIND_NOTE,
@@ -222,142 +239,77 @@ static struct cs_outcome change_copies(struct cs_world *w, const struct cs_actio
     return changes ? cs_done() : cs_refused(why, 0);
 }
 
-/* ---- Manual failover ---- */
+/* ---- Modes ---- */
 
-static bool takes_commands(const struct cs_world *w, int node)
+static void tell_mode(struct cs_world *w, int g, int k, const char *name, const char *mode)
 {
-    return cs_engine_works(w, node) && cs_has(w->g->authority, node) && cs_member_acts(w, node) &&
-           !w->nodes[node].paused && !w->nodes[node].leaving;
+    (void)cs_tell(w, (struct cs_record){.kind = CS_KIND_SET,
+                                        .subject = w->names.replica[g * CS_REPLICAS_MAX + k],
+                                        .from = cs_verbs[CS_V_SET_REPLICA].name,
+                                        .to = mode,
+                                        .what = name,
+                                        .rule = cs_provenance_name(CS_PROV_GIVEN)});
 }
 
+static struct cs_outcome set_modes(struct cs_world *w, const struct cs_action_spec *action, int g,
+                                   int k)
+{
+    struct cs_replica_run *run = &w->availability[g].replicas[k];
+    const bool is_synchronous = (action->flags & CS_O_AVAILABILITY_MODE) != 0
+                                    ? action->is_synchronous
+                                    : run->is_synchronous;
+    const bool is_automatic = (action->flags & CS_O_FAILOVER_MODE) != 0 ? action->is_automatic
+                                                                        : run->is_automatic;
+    if (!w->resources[w->design->sql.groups[g].resource].works) {
+        return cs_refused("the availability group has no primary", 0);
+    }
+    if (is_automatic && !is_synchronous) {
+        return cs_refused("automatic failover needs synchronous commit", 0);
+    }
+    if (is_synchronous == run->is_synchronous && is_automatic == run->is_automatic) {
+        return cs_needless("the replica has these modes");
+    }
+    if (is_synchronous != run->is_synchronous) {
+        tell_mode(w, g, k, "AvailabilityMode", cs_availability_modes[is_synchronous]);
+    }
+    if (is_automatic != run->is_automatic) {
+        tell_mode(w, g, k, "FailoverMode", cs_failover_modes[is_automatic]);
+    }
+    run->is_synchronous = is_synchronous;
+    run->is_automatic = is_automatic;
+    cs_synchronization_follow_modes(w, g);
+    cs_set_owners(w, g);
+    return cs_done();
+}
+
+static struct cs_outcome set_replica(struct cs_world *w, const struct cs_action_spec *action,
+                                     uint64_t record)
+{
+    struct cs_outcome outcome = cs_refused("the node has no replica", 0);
+    for (int g = 0; g < w->design->sql.n_groups; g++) {
+        const int k = cs_replica_on(&w->design->sql.groups[g], action->node);
+        if (k != CS_NONE &&
+            (action->group == CS_NONE || g == cs_availability_group_in(w->design, action->group))) {
+            cs_because(&w->kernel, record);
+            const struct cs_outcome own = set_modes(w, action, g, k);
+            outcome = outcome.why == NULL ? outcome : own;
+        }
+    }
+    return outcome;
+}
+
+/* ---- Manual failover ---- */
+
 /* A database that is being reverted would need a restore afterwards (A33). */
-static bool is_reverting(const struct cs_world *w, int g, int k)
+static bool can_be_forced(const struct cs_world *w, int g, int k)
 {
     CS_EACH_DATABASE(d, w, g)
     {
         if (cs_replica_database(w, d, k)->state == CS_SYNC_REVERTING) {
-            return true;
+            return false;
         }
     }
-    return false;
-}
-
-/* Whether waiting, or a restart of its instance, won't bring the last primary back. */
-static bool is_primary_gone(const struct cs_world *w, int g)
-{
-    int last = w->availability[g].last_primary;
-    CS_EACH_DATABASE(d, w, g)
-    {
-        if (cs_replica_database(w, d, last)->lacks_disk) {
-            return true;
-        }
-    }
-    return !cs_has(w->g->authority, w->design->sql.groups[g].replicas[last].node);
-}
-
-/* The operator of a campaign accepts a loss only after forced quorum, and where the design does:
- * with asynchronous commit, if the primary is gone (A58). */
-static bool may_force(const struct cs_world *w, int g, int k, bool is_campaign)
-{
-    const struct cs_replica *replicas = w->design->sql.groups[g].replicas;
-    const struct cs_availability_run *run = &w->availability[g];
-    bool trails = !replicas[k].is_synchronous || !replicas[run->last_primary].is_synchronous;
-    bool is_planned_for = run->needs_force || (trails && is_primary_gone(w, g));
-    return !is_reverting(w, g, k) && (!is_campaign || is_planned_for);
-}
-
-/* The replica that a person would choose: a complete one, else the one that loses least. */
-static int best_target(const struct cs_world *w, int g, bool allows_loss, bool is_campaign)
-{
-    const struct cs_availability_group *design = &w->design->sql.groups[g];
-    int best = CS_NONE;
-    for (int k = 0; k < design->n_replicas; k++) {
-        if (k == cs_primary_of(w, g) || !takes_commands(w, design->replicas[k].node)) {
-            continue;
-        }
-        if (cs_replica_is_complete(w, g, k)) {
-            return k;
-        }
-        if (allows_loss && may_force(w, g, k, is_campaign) &&
-            (best == CS_NONE || cs_replica_lag(w, g, k) < cs_replica_lag(w, g, best))) {
-            best = k;
-        }
-    }
-    return best;
-}
-
-struct cs_action_spec cs_operator_of_role(const struct cs_design *design, int role)
-{
-    struct cs_action_spec action = cs_no_action();
-    bool has_replicas = cs_availability_group_in(design, role) != CS_NONE;
-    action.verb = has_replicas ? CS_V_SWITCH_AVAILABILITY_GROUP : CS_V_START_CLUSTER_GROUP;
-    action.flags = has_replicas ? CS_O_ALLOW_DATA_LOSS : 0;
-    action.is_routine = true;
-    action.group = role;
-    return action;
-}
-
-/* Whether a database that clients look for under the group's listener is on another node. */
-static bool is_parted(const struct cs_world *w, int g)
-{
-    const struct cs_sql *sql = &w->design->sql;
-    int listener = sql->groups[g].listener;
-    for (int d = 0; d < sql->n_databases; d++) {
-        int machine = cs_database_machine(w, d);
-        if (machine != CS_NONE && cs_database_network_name(w, d) == listener &&
-            !cs_is_system_database(sql->databases[d].name) &&
-            machine != cs_resource_owner(w, listener)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Whether it has left its first primary for one that the application can't use. */
-static bool is_misplaced(const struct cs_world *w, int role)
-{
-    int g = cs_availability_group_in(w->design, role);
-    int k = g == CS_NONE ? CS_NONE : cs_primary_of(w, g);
-    if (k == CS_NONE || k == w->design->sql.groups[g].primary) {
-        return false;
-    }
-    return w->engines[w->design->sql.groups[g].replicas[k].node].lacks_logins ||
-           w->availability[g].times_out || is_parted(w, g);
-}
-
-/* To the first primary (A60). */
-static bool can_fail_back(const struct cs_world *w, int g, int role)
-{
-    const struct cs_availability_group *design = &w->design->sql.groups[g];
-    return is_misplaced(w, role) && takes_commands(w, design->replicas[design->primary].node) &&
-           cs_replica_is_complete(w, g, design->primary);
-}
-
-bool cs_group_needs_watching(const struct cs_world *w, int role)
-{
-    int g = cs_availability_group_in(w->design, role);
-    if (g == CS_NONE || !w->groups[role].persistent) {
-        return false;
-    }
-    bool is_bound = false; /* to its first primary */
-    for (int k = 0; k < w->design->sql.groups[g].n_replicas; k++) {
-        is_bound |= !cs_is_equal_replica(w->design, g, w->design->sql.groups[g].replicas[k].node);
-    }
-    return is_bound && (cs_primary_of(w, g) == CS_NONE || is_misplaced(w, role));
-}
-
-bool cs_group_awaits_operator(const struct cs_world *w, int role)
-{
-    int g = cs_availability_group_in(w->design, role);
-    if (g == CS_NONE || !w->groups[role].persistent) {
-        return false;
-    }
-    if (cs_primary_of(w, g) != CS_NONE) {
-        return can_fail_back(w, g, role);
-    }
-    return (w->groups[role].phase == CS_GRP_WAITING ||
-            cs_group_state(w, role) == CS_GROUP_FAILED) &&
-           best_target(w, g, true, true) != CS_NONE;
+    return true;
 }
 
 static struct cs_outcome check_target(const struct cs_world *w, const struct cs_action_spec *action,
@@ -370,14 +322,14 @@ static struct cs_outcome check_target(const struct cs_world *w, const struct cs_
     if (k == cs_primary_of(w, g)) {
         return cs_needless("the replica is the primary");
     }
-    if (!takes_commands(w, w->design->sql.groups[g].replicas[k].node)) {
+    if (!cs_takes_commands(w, w->design->sql.groups[g].replicas[k].node)) {
         return cs_refused("the replica's instance does not run, or its node is not up", 0);
     }
     if (phase == CS_GRP_LEAVING || phase == CS_GRP_STOPPING) {
         return cs_refused("the role is being moved or stopped", CS_ERROR_INVALID_STATE);
     }
-    bool is_forced = (action->flags & CS_O_ALLOW_DATA_LOSS) != 0 && may_force(w, g, k, false);
-    bool is_synchronous = w->design->sql.groups[g].replicas[k].is_synchronous;
+    bool is_forced = (action->flags & CS_O_ALLOW_DATA_LOSS) != 0 && can_be_forced(w, g, k);
+    bool is_synchronous = cs_commits_synchronously(w, g, k);
     return cs_replica_is_complete(w, g, k) || is_forced
                ? cs_done()
                : cs_refused(is_synchronous ? "the replica is not synchronized"
@@ -391,19 +343,14 @@ static struct cs_outcome switch_group(struct cs_world *w, const struct cs_action
     int g = cs_availability_group_in(w->design, action->group);
     const struct cs_availability_group *design = &w->design->sql.groups[g];
     bool allows_loss = (action->flags & CS_O_ALLOW_DATA_LOSS) != 0;
-    bool fails_back = action->is_routine && can_fail_back(w, g, action->group);
-    if (action->is_routine && !fails_back && cs_primary_of(w, g) != CS_NONE) {
-        return cs_operator_acts[CS_V_START_CLUSTER_GROUP](w, action, record); /* its listener */
-    }
-    int k = fails_back              ? design->primary
-            : action->to != CS_NONE ? cs_replica_on(design, action->to)
-                                    : best_target(w, g, allows_loss, action->is_routine);
+    int k = action->to != CS_NONE ? cs_replica_on(design, action->to)
+                                  : cs_best_replica(w, g, allows_loss ? can_be_forced : NULL);
     struct cs_outcome outcome = check_target(w, action, g, k);
     if (outcome.why != NULL) {
         return outcome;
     }
     int node = design->replicas[k].node;
-    cs_replica_invite(w, g, k, allows_loss, action->is_routine);
+    cs_replica_invite(w, g, k, allows_loss);
     if (w->groups[action->group].owner == node) {
         return cs_operator_acts[CS_V_START_CLUSTER_GROUP](w, action, record);
     }
@@ -418,6 +365,9 @@ cs_verb_act *const cs_replica_acts[CS_VERBS] = {
     [CS_V_REPAIR_INSTANCE] = set_instance,
     [CS_V_FAIL_REPLICA_DISK] = change_copies,
     [CS_V_REPAIR_REPLICA_DISK] = change_copies,
+    [CS_V_BLOCK_ENDPOINT] = set_endpoint,
+    [CS_V_UNBLOCK_ENDPOINT] = set_endpoint,
+    [CS_V_SET_REPLICA] = set_replica,
     [CS_V_REMOVE_LOGIN] = set_logins,
     [CS_V_ADD_LOGIN] = set_logins,
     [CS_V_SUSPEND_DATABASE] = change_copies,

@@ -13,18 +13,4 @@ struct cs_outcome cs_strike_primary(struct cs_world *w, const struct cs_action_s
 cs_nodes cs_broken_instances(const struct cs_world *w, int resource);
 void cs_repair_instances(struct cs_world *w, cs_nodes nodes);
 
-/* What the operator of a campaign does to a role that doesn't run: a failover of an availability
- * group, else Start-ClusterGroup. */
-struct cs_action_spec cs_operator_of_role(const struct cs_design *design, int role);
-
-/* Whether the role is a group that has no usable primary, and an operator can give it one. */
-bool cs_group_awaits_operator(const struct cs_world *w, int role);
-
-/* Whether the role is a group that may yet have to be failed back: it has a replica that the
- * application can't use, and runs there or nowhere. */
-bool cs_group_needs_watching(const struct cs_world *w, int role);
-
-/* Assumed: how often the operator looks at such a group. */
-#define CS_WATCH_INTERVAL (5 * CS_MINUTE)
-
 #endif

@@ -41,6 +41,42 @@ bool cs_replica_is_complete(const struct cs_world *w, int group, int replica)
            (replica == run->last_primary || cs_replica_is_ready(w, group, replica));
 }
 
+cs_nodes cs_automatic_nodes(const struct cs_world *w, int group)
+{
+    const struct cs_availability_run *run = &w->availability[group];
+    cs_nodes nodes = cs_one(node_of(w, group, run->last_primary));
+    for (int k = 0; k < design_of(w, group)->n_replicas; k++) {
+        if (run->replicas[k].is_automatic && run->replicas[run->last_primary].is_automatic) {
+            nodes |= cs_one(node_of(w, group, k));
+        }
+    }
+    return nodes;
+}
+
+bool cs_takes_commands(const struct cs_world *w, int node)
+{
+    return cs_engine_works(w, node) && cs_has(w->g->authority, node) && cs_member_acts(w, node) &&
+           !w->nodes[node].paused && !w->nodes[node].leaving;
+}
+
+int cs_best_replica(const struct cs_world *w, int group, cs_replica_test *may_force)
+{
+    int best = CS_NONE;
+    for (int k = 0; k < design_of(w, group)->n_replicas; k++) {
+        if (k == cs_primary_of(w, group) || !cs_takes_commands(w, node_of(w, group, k))) {
+            continue;
+        }
+        if (cs_replica_is_complete(w, group, k)) {
+            return k;
+        }
+        if (may_force != NULL && may_force(w, group, k) &&
+            (best == CS_NONE || cs_replica_lag(w, group, k) < cs_replica_lag(w, group, best))) {
+            best = k;
+        }
+    }
+    return best;
+}
+
 bool cs_replica_can_open(const struct cs_world *w, int group, int node)
 {
     const struct cs_availability_run *run = &w->availability[group];
@@ -51,16 +87,14 @@ bool cs_replica_can_open(const struct cs_world *w, int group, int node)
     if (k == run->invited) {
         return run->may_lose || cs_replica_is_complete(w, group, k);
     }
-    return cs_has(cs_automatic_owners(design_of(w, group), run->last_primary), node) &&
-           cs_replica_is_complete(w, group, k);
+    return cs_has(cs_automatic_nodes(w, group), node) && cs_replica_is_complete(w, group, k);
 }
 
-/* SQL Server keeps the possible owners of its resource up to date (A5). */
-static void set_owners(struct cs_world *w, int g)
+void cs_set_owners(struct cs_world *w, int g)
 {
     const struct cs_availability_run *run = &w->availability[g];
     int r = design_of(w, g)->resource;
-    cs_nodes owners = cs_automatic_owners(design_of(w, g), run->last_primary) |
+    cs_nodes owners = cs_automatic_nodes(w, g) |
                       (run->invited == CS_NONE ? 0 : cs_one(node_of(w, g, run->invited)));
     if (owners == w->resources[r].possible) {
         return;
@@ -78,13 +112,12 @@ static void set_owners(struct cs_world *w, int g)
     cs_because(&w->kernel, cause);
 }
 
-void cs_replica_invite(struct cs_world *w, int group, int replica, bool may_lose, bool is_resumed)
+void cs_replica_invite(struct cs_world *w, int group, int replica, bool may_lose)
 {
     struct cs_availability_run *run = &w->availability[group];
     run->invited = (int8_t)replica;
     run->may_lose = may_lose;
-    run->is_resumed = is_resumed;
-    set_owners(w, group);
+    cs_set_owners(w, group);
 }
 
 void cs_replica_opened(struct cs_world *w, int group)
@@ -94,10 +127,13 @@ void cs_replica_opened(struct cs_world *w, int group)
     if (!cs_replica_is_complete(w, group, k)) {
         cs_synchronization_force(w, group, k);
     }
+    if (k != run->last_primary) {
+        cs_synchronization_step_down(w, group, run->last_primary);
+    }
     run->last_primary = (int8_t)k;
-    run->needs_force = false;
+    run->needs_force = run->is_given_up = false;
     run->lease_phase = cs_world_now(w);
-    cs_replica_invite(w, group, CS_NONE, false, false);
+    cs_replica_invite(w, group, CS_NONE, false);
 }
 
 /* ---- The primary and its instance ---- */
@@ -191,6 +227,7 @@ static enum cs_replica_role role_of(const struct cs_world *w, int g, int k)
     }
     const struct cs_availability_run *run = &w->availability[g];
     bool is_undecided = k == run->last_primary || run->needs_force ||
+                        (run->is_given_up && cs_has(cs_automatic_nodes(w, g), node)) ||
                         node == cs_resource_owner(w, design_of(w, g)->resource);
     return has_quorum(w, node) && !is_undecided ? CS_REPLICA_SECONDARY : CS_REPLICA_RESOLVING;
 }
@@ -256,7 +293,8 @@ static void look_at_logins(struct cs_world *w, int g)
 {
     int r = design_of(w, g)->resource;
     cs_time limit = cs_resource_prop(w, r, CS_P_CLIENT_CONNECT_TIMEOUT) * CS_SECOND;
-    bool times_out = limit > 0 && cs_name_first_detour(w, design_of(w, g)->listener) >= limit;
+    const int listener = design_of(w, g)->listener;
+    bool times_out = limit > 0 && listener != CS_NONE && cs_name_first_detour(w, listener) >= limit;
     if (times_out == w->availability[g].times_out) {
         return;
     }
@@ -272,6 +310,15 @@ static void look_at_logins(struct cs_world *w, int g)
     cs_because(&w->kernel, cause);
 }
 
+/* Whether the cluster has stopped trying to bring the resource online anywhere. */
+static bool is_left_failed(const struct cs_world *w, int g)
+{
+    const int r = design_of(w, g)->resource, role = w->design->resources[r].group;
+    return w->resources[r].state == CS_RES_FAILED && w->resources[r].ladder_done &&
+           w->groups[role].phase == CS_GRP_SETTLED &&
+           cs_due(&w->kernel, CS_CAST_GROUP, (uint32_t)role, CS_GRP_ON_FAILOVER) == CS_NEVER;
+}
+
 static void look_at_group(struct cs_world *w, int g)
 {
     struct cs_availability_run *run = &w->availability[g];
@@ -283,6 +330,7 @@ static void look_at_group(struct cs_world *w, int g)
         run->needs_force = true;
     }
     run->saw_force = is_forced;
+    run->is_given_up = run->is_given_up || is_left_failed(w, g);
     watch_primary(w, g);
     look_at_logins(w, g);
     show_roles(w, g);
@@ -337,6 +385,8 @@ void cs_availability_reset(struct cs_world *w, uint64_t seed, uint32_t replicati
         run->lease_phase = -(cs_time)cs_stream_below(&phase, (uint64_t)lease_timeout(w, g));
         run->revert = cs_world_stream(seed, replication, name, "revert");
         for (int k = 0; k < design->n_replicas; k++) {
+            run->replicas[k].is_synchronous = design->replicas[k].is_synchronous;
+            run->replicas[k].is_automatic = design->replicas[k].is_automatic;
             run->replicas[k].role = (uint8_t)role_of(w, g, k);
         }
         cs_synchronization_reset(w, g);

@@ -22,6 +22,21 @@ int cs_primary_of(const struct cs_world *w, int group);
 /* Whether the replica has every commit, and may take over without force (A30). */
 bool cs_replica_is_complete(const struct cs_world *w, int group, int replica);
 
+/* The node of the last primary and those of its automatic partners, by their present modes. */
+cs_nodes cs_automatic_nodes(const struct cs_world *w, int group);
+
+/* SQL Server keeps the possible owners of its resource up to date (A5). */
+void cs_set_owners(struct cs_world *w, int g);
+
+/* Whether a replica on the node can be made the primary by a command. */
+bool cs_takes_commands(const struct cs_world *w, int node);
+
+typedef bool cs_replica_test(const struct cs_world *w, int group, int replica);
+
+/* The replica that a person would fail over to: a complete one, else of those that pass
+ * `may_force`, which may be NULL, the one that loses least. CS_NONE. */
+int cs_best_replica(const struct cs_world *w, int group, cs_replica_test *may_force);
+
 /* Whether the Online call of the group's resource succeeds on the node. */
 bool cs_replica_can_open(const struct cs_world *w, int group, int node);
 
@@ -29,6 +44,6 @@ bool cs_replica_can_open(const struct cs_world *w, int group, int node);
 void cs_replica_opened(struct cs_world *w, int group);
 
 /* Lets the replica take over at its next Online call, and makes its node a possible owner. */
-void cs_replica_invite(struct cs_world *w, int group, int replica, bool may_lose, bool is_resumed);
+void cs_replica_invite(struct cs_world *w, int group, int replica, bool may_lose);
 
 #endif

@@ -12,6 +12,7 @@ struct cs_engine_run {
     uint8_t state;    /* enum cs_engine_state */
     bool has_windows; /* as last looked at */
     bool lacks_logins;
+    bool is_blocked;                   /* its endpoint for replication */
     uint8_t diagnosis[CS_DIAGNOSTICS]; /* enum cs_diagnosis */
     struct cs_stream start;
 };
@@ -24,16 +25,17 @@ enum cs_replica_role {
 };
 
 struct cs_replica_run {
-    uint8_t role;      /* enum cs_replica_role */
-    bool is_connected; /* the primary has a session with it */
-    bool could_serve;  /* it could have taken over, as last looked at */
+    uint8_t role;                      /* enum cs_replica_role */
+    bool is_connected;                 /* the primary has a session with it */
+    bool is_synchronous, is_automatic; /* its modes, as in struct cs_replica */
+    bool could_serve;                  /* it could have taken over, as last looked at */
 };
 
 struct cs_availability_run {
     int8_t last_primary; /* the replica that has every commit */
     int8_t invited;      /* the target of a manual failover that is under way; CS_NONE */
-    bool may_lose;       /* that failover is forced, and … */
-    bool is_resumed;     /* … the operator resumes the secondaries as they return */
+    bool may_lose;       /* that failover is forced */
+    bool is_given_up;    /* the role was left Failed, and has had no primary since (A28) */
     bool needs_force;    /* quorum was forced, and the group has had no primary since (A35) */
     bool saw_force;      /* the cluster ran by forced quorum, as last looked at */
     bool times_out;      /* logins through its listener do (A59) */
@@ -49,6 +51,9 @@ enum cs_sync_state {
     CS_SYNC_REVERTING
 };
 
+/* What a former primary must revert before it receives log (A33, A63). */
+enum cs_ahead { CS_NOT_AHEAD, CS_AHEAD_BY_COMMITS, CS_AHEAD_BY_TRANSACTIONS };
+
 enum cs_lag_trend { CS_LAG_STEADY, CS_LAG_GROWS, CS_LAG_SHRINKS };
 
 /* One replica's copy of a database. */
@@ -58,7 +63,7 @@ struct cs_replica_database_run {
     bool is_ready; /* is_failover_ready in the cluster (A8) */
     bool has_caught_up;
     bool is_suspended, is_removed, lacks_disk;
-    bool is_ahead;       /* it has log that a forced primary never had (A33) */
+    uint8_t ahead;       /* enum cs_ahead */
     cs_time lag, lag_at; /* the primary's working time whose log it lacked, and when */
 };
 

@@ -74,11 +74,10 @@ static void tell_flag(struct cs_world *w, const char *subject, const char *flag,
 
 /* ---- Sessions ---- */
 
-/* Commits wait for a secondary only if both it and the primary are synchronous (A10). */
-static bool is_synchronous(const struct cs_world *w, int g, int k)
+bool cs_commits_synchronously(const struct cs_world *w, int group, int replica)
 {
-    const struct cs_replica *replicas = design_of(w, g)->replicas;
-    return replicas[k].is_synchronous && replicas[w->availability[g].last_primary].is_synchronous;
+    const struct cs_availability_run *run = &w->availability[group];
+    return run->replicas[replica].is_synchronous && run->replicas[run->last_primary].is_synchronous;
 }
 
 static bool reaches_node(const struct cs_world *w, int g, int k)
@@ -112,7 +111,7 @@ static bool reaches_endpoint(const struct cs_world *w, int g, int k)
 {
     const struct cs_replica *replicas = design_of(w, g)->replicas;
     int from = replicas[w->availability[g].last_primary].node, to = replicas[k].node;
-    return reaches_node(w, g, k) &&
+    return reaches_node(w, g, k) && !w->engines[from].is_blocked && !w->engines[to].is_blocked &&
            (cs_machines_talk(w, from, to) || !share_client_network(w->design, from, to));
 }
 
@@ -204,7 +203,7 @@ static cs_time lag_that_fills(const struct cs_world *w, struct copy it)
 static cs_time lost_by(const struct cs_world *w, struct copy it)
 {
     bool trails = it.replica != w->availability[it.group].last_primary &&
-                  !is_synchronous(w, it.group, it.replica);
+                  !cs_commits_synchronously(w, it.group, it.replica);
     return lag_now(w, it) + (trails ? group_prop(w, it.group, CS_P_ASYNCHRONOUS_LAG) : 0);
 }
 
@@ -243,10 +242,11 @@ static enum cs_sync_state state_of(const struct cs_world *w, struct copy it)
     if (!is_fed(w, it)) {
         return CS_SYNC_NOT_SYNCHRONIZING;
     }
-    if (it.run->is_ahead) {
+    if (it.run->ahead != CS_NOT_AHEAD) {
         return CS_SYNC_REVERTING;
     }
-    return is_synchronous(w, it.group, it.replica) && (it.run->is_ready || it.run->has_caught_up)
+    return cs_commits_synchronously(w, it.group, it.replica) &&
+                   (it.run->is_ready || it.run->has_caught_up)
                ? CS_SYNC_SYNCHRONIZED
                : CS_SYNC_SYNCHRONIZING;
 }
@@ -268,8 +268,33 @@ static void set_ready(struct cs_world *w, struct copy it, bool is_ready)
     }
 }
 
+static void set_suspended(struct cs_world *w, struct copy it, bool is_suspended, const char *fact)
+{
+    if (it.run->is_suspended != is_suspended) {
+        it.run->is_suspended = is_suspended;
+        tell_flag(w, w->names.replica_database[it.number], "is_suspended", is_suspended, fact);
+    }
+}
+
+static bool is_given(const struct cs_duration *duration)
+{
+    return duration->provenance == CS_PROV_GIVEN || duration->provenance == CS_PROV_MEASURED;
+}
+
+/* Open transactions take as long to revert as to undo, unless the design says otherwise. */
+static const struct cs_duration *revert_time(const struct cs_world *w, uint32_t d, enum cs_ahead by)
+{
+    const struct cs_sql *sql = &w->design->sql;
+    return by == CS_AHEAD_BY_COMMITS || is_given(&sql->timings[CS_T_REVERT])
+               ? &sql->timings[CS_T_REVERT]
+               : &sql->databases[d].timings[CS_T_UNDO];
+}
+
 static void look_at_state(struct cs_world *w, struct copy it)
 {
+    if (it.run->lacks_disk && it.replica != w->availability[it.group].last_primary) {
+        set_suspended(w, it, true, "A61");
+    }
     enum cs_sync_state state = state_of(w, it);
     if (state != it.run->state) {
         cs_tell_change(w, w->names.replica_database[it.number], cs_sync_state_name(it.run->state),
@@ -278,7 +303,7 @@ static void look_at_state(struct cs_world *w, struct copy it)
     }
     it.run->has_caught_up = it.run->has_caught_up && is_fed(w, it);
     if (state == CS_SYNC_SYNCHRONIZED) {
-        set_ready(w, it, is_synchronous(w, it.group, it.replica));
+        set_ready(w, it, cs_commits_synchronously(w, it.group, it.replica));
     } else if (may_go_on_alone(w, it)) {
         set_ready(w, it, false);
     }
@@ -287,7 +312,7 @@ static void look_at_state(struct cs_world *w, struct copy it)
     } else if (cs_due(&w->kernel, CS_CAST_AVAILABILITY, (uint32_t)it.number, CS_AG_ON_REVERTED) ==
                CS_NEVER) {
         cs_availability_timer(w, it.number, CS_AG_ON_REVERTED,
-                              cs_dist_sample(&w->design->sql.timings[CS_T_REVERT].dist,
+                              cs_dist_sample(&revert_time(w, it.database, it.run->ahead)->dist,
                                              &w->availability[it.group].revert));
     }
 }
@@ -300,14 +325,14 @@ bool cs_replica_is_ready(const struct cs_world *w, int group, int replica)
             return false;
         }
     }
-    return is_synchronous(w, group, replica);
+    return cs_commits_synchronously(w, group, replica);
 }
 
 /* ---- What the primary can do ---- */
 
 static bool receives_log(const struct cs_world *w, struct copy it)
 {
-    return is_fed(w, it) && !it.run->is_ahead && is_linked(w, it.group, it.replica);
+    return is_fed(w, it) && it.run->ahead == CS_NOT_AHEAD && is_linked(w, it.group, it.replica);
 }
 
 static void tell_writes(struct cs_world *w, uint32_t d)
@@ -409,11 +434,11 @@ void cs_synchronization_clock(struct cs_world *w, int actor, uint8_t trigger)
         it.run->has_caught_up = true;
         set_lag(w, it, 0, CS_LAG_STEADY);
     } else if (trigger == CS_AG_ON_REVERTED) {
-        it.run->is_ahead = false;
+        it.run->ahead = CS_NOT_AHEAD;
     }
 }
 
-/* ---- Forced failover ---- */
+/* ---- Failovers and restores ---- */
 
 static void tell_loss(struct cs_world *w, struct copy it, cs_time lost)
 {
@@ -450,14 +475,6 @@ void cs_tell_unsent_log(struct cs_world *w, uint32_t database, const struct cs_a
     }
 }
 
-static void set_suspended(struct cs_world *w, struct copy it, bool is_suspended)
-{
-    if (it.run->is_suspended != is_suspended) {
-        it.run->is_suspended = is_suspended;
-        tell_flag(w, w->names.replica_database[it.number], "is_suspended", is_suspended, "A32");
-    }
-}
-
 void cs_synchronization_force(struct cs_world *w, int group, int replica)
 {
     CS_EACH_DATABASE(d, w, group)
@@ -470,11 +487,54 @@ void cs_synchronization_force(struct cs_world *w, int group, int replica)
         for (int k = 0; k < design_of(w, group)->n_replicas; k++) {
             struct copy it = copy_of(w, d, k);
             cs_time own = lost_by(w, it);
-            it.run->is_ahead = k != replica && (it.run->is_ahead || own < lost);
-            set_suspended(w, it, k != replica && !w->availability[group].is_resumed);
+            it.run->ahead = k == replica ? CS_NOT_AHEAD
+                            : own < lost ? CS_AHEAD_BY_COMMITS
+                                         : it.run->ahead;
+            set_suspended(w, it, k != replica, "A32");
             it.run->has_caught_up = false;
             set_ready(w, it, false);
             set_lag(w, it, own > lost ? own - lost : 0, CS_LAG_STEADY);
+        }
+    }
+}
+
+void cs_synchronization_follow_modes(struct cs_world *w, int group)
+{
+    CS_EACH_DATABASE(d, w, group)
+    {
+        for (int k = 0; k < design_of(w, group)->n_replicas; k++) {
+            struct copy it = copy_of(w, d, k);
+            if (it.run->is_ready && !cs_commits_synchronously(w, group, k)) {
+                it.run->has_caught_up = true;
+                set_ready(w, it, false);
+            }
+        }
+    }
+}
+
+void cs_synchronization_step_down(struct cs_world *w, int group, int replica)
+{
+    CS_EACH_DATABASE(d, w, group)
+    {
+        struct copy it = copy_of(w, d, replica);
+        const struct cs_duration *takes = revert_time(w, d, CS_AHEAD_BY_TRANSACTIONS);
+        if (it.run->ahead == CS_NOT_AHEAD && is_given(takes) && cs_dist_most(&takes->dist) > 0) {
+            it.run->ahead = CS_AHEAD_BY_TRANSACTIONS;
+            it.run->has_caught_up = false;
+            set_ready(w, it, false);
+        }
+    }
+}
+
+void cs_synchronization_replace(struct cs_world *w, uint32_t database)
+{
+    const int g = w->design->sql.databases[database].group;
+    for (int k = 0; g != CS_NONE && k < design_of(w, g)->n_replicas; k++) {
+        struct copy it = copy_of(w, database, k);
+        if (k != w->availability[g].last_primary && !it.run->is_removed) {
+            it.run->is_removed = true;
+            tell_flag(w, w->names.replica_database[it.number], "is_database_joined", false, "A62");
+            set_ready(w, it, false);
         }
     }
 }
@@ -496,7 +556,8 @@ void cs_synchronization_reset(struct cs_world *w, int group)
             it.run->lag = is_secondary ? replica->suspended_for : 0;
             it.run->has_caught_up = is_fed(w, it);
             it.run->state = (uint8_t)state_of(w, it);
-            it.run->is_ready = it.run->state == CS_SYNC_SYNCHRONIZED && is_synchronous(w, group, k);
+            it.run->is_ready = it.run->state == CS_SYNC_SYNCHRONIZED &&
+                               cs_commits_synchronously(w, group, k);
         }
     }
     cs_availability_timer(w, group * CS_REPLICAS_MAX, CS_AG_ON_LOG_FULL, 0); /* the first look */

@@ -20,6 +20,9 @@ void cs_synchronization_reset(struct cs_world *w, int group);
 void cs_synchronization_look(struct cs_world *w, int group);
 void cs_synchronization_clock(struct cs_world *w, int actor, uint8_t trigger);
 
+/* Whether commits wait for the replica: it and the last primary have that mode now (A10). */
+bool cs_commits_synchronously(const struct cs_world *w, int group, int replica);
+
 /* Whether the cluster knows all databases of the replica as synchronized (A8). */
 bool cs_replica_is_ready(const struct cs_world *w, int group, int replica);
 
@@ -28,6 +31,16 @@ cs_time cs_replica_lag(const struct cs_world *w, int group, int replica);
 
 /* The replica becomes the primary by force: tells what is lost, and suspends the others (A32). */
 void cs_synchronization_force(struct cs_world *w, int group, int replica);
+
+/* After a change of modes: a copy to which commit is asynchronous is not failover ready. */
+void cs_synchronization_follow_modes(struct cs_world *w, int group);
+
+/* Another replica has taken over from this one, which must revert its open transactions if the
+ * design gives a time for that (A63). */
+void cs_synchronization_step_down(struct cs_world *w, int group, int replica);
+
+/* The primary's database is restored or created anew, which takes it out of its group (A62). */
+void cs_synchronization_replace(struct cs_world *w, uint32_t database);
 
 /* If the action destroys the primary's copy of the database, tells what the best other copy lacks.
  */

@@ -3,6 +3,8 @@
 #include "models/xprotect/clients.h"
 
 #include "models/actions/standing.h"
+#include "models/infrastructure/domains.h"
+#include "models/infrastructure/links.h"
 #include "models/sql/database.h"
 #include "models/xprotect/component_set.h"
 #include "models/xprotect/components.h"
@@ -33,7 +35,9 @@ enum lack {
     NO_WRITES,
     NO_CAMERAS,
     NO_LINK,
-    NO_STORAGE
+    NO_STORAGE,
+    NO_CAMERA_POWER,
+    NO_CAMERA_LINK
 };
 
 static const char *const texts[] = {
@@ -52,6 +56,8 @@ static const char *const texts[] = {
     [NO_CAMERAS] = "the camera network does not reach the recording server",
     [NO_LINK] = "a cut link separates the failover recording server from the cameras",
     [NO_STORAGE] = "the video storage of the recording server has failed",
+    [NO_CAMERA_POWER] = "the site of the cameras has no power",
+    [NO_CAMERA_LINK] = "a cut link separates the cameras from their recording server",
 };
 
 typedef enum lack missing(struct view *view);
@@ -116,11 +122,18 @@ static bool has_session(const struct view *view)
     return state == CS_COPY_RUNNING || state == CS_COPY_WAITING;
 }
 
-/* What keeps the cameras from a machine; CS_NONE is none. */
-static enum lack cameras(const struct cs_world *w, int machine)
+/* What keeps the recorder's cameras from a machine; CS_NONE is none. */
+static enum lack cameras(const struct cs_world *w, int recorder, int machine)
 {
     const struct cs_xprotect *xprotect = &w->design->xprotect;
+    const int site = w->design->components[recorder].recorder.camera_site - 1;
+    if (site != CS_NONE && cs_domain_is_dark(w, site)) {
+        return NO_CAMERA_POWER;
+    }
     return machine == CS_NONE ? NO_RECORDING
+           : site != CS_NONE && w->g->cuts != 0 &&
+                   !cs_domains_linked(w, cs_domain_now(w, machine), site)
+               ? NO_CAMERA_LINK
            : xprotect->has_camera_network &&
                    !cs_machine_reaches_network(w, machine, xprotect->camera_network)
                ? NO_CAMERAS
@@ -145,15 +158,18 @@ static int own_machine(const struct cs_world *w, int component, int from)
 static enum lack find_video(const struct cs_world *w, int component, int from, int *machine)
 {
     *machine = own_machine(w, component, from);
-    enum lack why = cameras(w, *machine);
+    enum lack why = cameras(w, component, *machine);
     int standby = cs_standby_of(w, component);
     int other = standby == CS_NONE ? CS_NONE : cs_copy_machine(w, standby);
     if (other == CS_NONE || !cs_machines_talk(w, from == CS_NONE ? other : from, other) ||
         (from != CS_NONE && !w->copy_runs[standby].is_announced)) {
         return why;
     }
-    enum lack its = cameras(w, other);
-    its = its == NOTHING && !cs_standby_is_linked(w, standby, component) ? NO_LINK : its;
+    enum lack its = cameras(w, component, other);
+    its = its == NOTHING && w->design->components[component].recorder.camera_site == 0 &&
+                  !cs_standby_is_linked(w, standby, component)
+              ? NO_LINK
+              : its;
     if (its != NOTHING && why == NOTHING) {
         return NOTHING;
     }

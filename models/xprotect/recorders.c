@@ -64,5 +64,8 @@ bool cs_cameras_look(struct cs_world *w)
                         : w->g->cuts != 0                               ? DIVIDED
                                                                         : REACHED;
     }
+    for (int d = 0; xprotect->places_cameras && d < w->design->infrastructure.n_domains; d++) {
+        w->g->cameras = w->domains[d].failed || w->g->cuts != 0 ? DIVIDED : w->g->cameras;
+    }
     return w->g->cameras != before || before == DIVIDED;
 }

@@ -14,7 +14,8 @@ void cs_recorders_index(struct cs_world *w, struct cs_arena *arena);
 int cs_recorder_named(const struct cs_world *w, const struct cs_action_spec *action);
 
 /* Whether something may have changed since the last call for all who record from the camera
- * network: its failure, or a link between fault domains. True at the first call of a run. */
+ * network or a site: its failure, or a link between fault domains. True at the first call of a run.
+ */
 bool cs_cameras_look(struct cs_world *w);
 
 #endif

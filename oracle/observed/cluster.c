@@ -616,16 +616,26 @@ static void fault(struct cs_observed *world, const struct cs_record *record)
 static bool mends_another(const struct cs_record *fault, const struct cs_record *repair)
 {
     static const char *const pairs[][2] = {
-        {"PullCable", "PlugCable"},       {"BlockInterface", "UnblockInterface"},
-        {"FailNetwork", "RepairNetwork"}, {"SplitNetwork", "MendNetwork"},
-        {"LoseOneWay", "MendOneWay"},     {"LosePackets", "LosePackets"},
-        {"FailDisk", "RepairDisk"},       {"FailPath", "RepairPath"},
-        {"CorruptVolume", "RepairVolume"}, {"PowerLoss", "PowerOn"},
-        {"FillDisk", "FreeDisk"},         {"FillLog", "FreeLog"},
+        {"PullCable", "PlugCable"},
+        {"BlockInterface", "UnblockInterface"},
+        {"FailNetwork", "RepairNetwork"},
+        {"SplitNetwork", "MendNetwork"},
+        {"LoseOneWay", "MendOneWay"},
+        {"LosePackets", "LosePackets"},
+        {"FailDisk", "RepairDisk"},
+        {"FailPath", "RepairPath"},
+        {"CorruptVolume", "RepairVolume"},
+        {"PowerLoss", "PowerOn"},
+        {"FillDisk", "FreeDisk"},
+        {"FillLog", "FreeLog"},
         {"DamageDatabase", "Restore-SqlDatabase"},
-        {"RemoveLogin", "AddLogin"},      {"KillInstance", "RepairInstance"},
-        {"HangInstance", "RepairInstance"}, {"FailReplicaDisk", "RepairReplicaDisk"},
-        {"SplitPair", "MendPair"},        {"BreakPairStart", "RepairPairStart"},
+        {"RemoveLogin", "AddLogin"},
+        {"KillInstance", "RepairInstance"},
+        {"HangInstance", "RepairInstance"},
+        {"FailReplicaDisk", "RepairReplicaDisk"},
+        {"BlockEndpoint", "UnblockEndpoint"},
+        {"SplitPair", "MendPair"},
+        {"BreakPairStart", "RepairPairStart"},
     };
     if (cs_same_text(repair->what, "Thaw")) {
         return outlasts_a_restart(fault);

@@ -361,6 +361,7 @@ struct cs_ow_component {
     struct cs_ow_needs *parsed; /* `needs` as components; filled when it is asked for */
     int resource;               /* that it runs as; -1 = none */
     struct cs_ow_set databases;
+    int camera_site;                    /* as a part of the infrastructure, plus 1; 0: none */
     cs_time edge_storage;               /* of its cameras; 0: none */
     cs_time start_time, reconnect_time; /* at most */
 };

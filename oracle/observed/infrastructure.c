@@ -323,6 +323,10 @@ bool cs_infrastructure_update(struct cs_observed *world, const struct cs_record 
     }
     if (record->kind == CS_KIND_LINK && cs_same_text(record->what, "in")) {
         place(world, record);
+    } else if (record->kind == CS_KIND_LINK && cs_same_text(record->what, "cameras-in") &&
+               world->subject.type == CS_OW_COMPONENT && world->subject.index >= 0) {
+        world->components[world->subject.index].camera_site = cs_told_part(world, record->object) +
+                                                              1;
     } else if (record->kind == CS_KIND_LINK && cs_same_text(record->what, "reached-by") &&
                world->object.type == CS_OW_NETWORK && world->object.index < 64) {
         all->storage_networks |= cs_ow_bit(world->object.index);
@@ -436,6 +440,18 @@ int cs_told_machine_part(const struct cs_observed *world, struct cs_ow_ref machi
         }
     }
     return -1;
+}
+
+int cs_told_camera_site(const struct cs_observed *world, int recorder)
+{
+    return world->components[recorder].camera_site - 1;
+}
+
+bool cs_told_cameras_away(const struct cs_observed *world, int recorder, struct cs_ow_ref machine)
+{
+    const int site = cs_told_camera_site(world, recorder);
+    return site >= 0 && (cs_told_powerless(world, site) >= 0 ||
+                         cs_told_parts_cut(world, site, cs_told_machine_part(world, machine)));
 }
 
 bool cs_told_cut_from_cameras(const struct cs_observed *world, struct cs_ow_ref machine)

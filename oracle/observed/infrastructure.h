@@ -118,6 +118,12 @@ bool cs_told_machine_is(const struct cs_observed *world, int part, enum cs_ow_st
 /* Whether the network has switches, and cut links keep the part from all that work. */
 bool cs_told_cut_from_switches(const struct cs_observed *world, int part, int network);
 
+/* The site of a recording server's cameras, as a part; -1 if they are not placed. */
+int cs_told_camera_site(const struct cs_observed *world, int recorder);
+
+/* Whether such a site has no power, or a cut link lies between it and the machine. */
+bool cs_told_cameras_away(const struct cs_observed *world, int recorder, struct cs_ow_ref machine);
+
 /* Whether cut links keep a node or computer from all working switches of the camera network. */
 bool cs_told_cut_from_cameras(const struct cs_observed *world, struct cs_ow_ref machine);
 

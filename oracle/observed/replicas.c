@@ -47,6 +47,8 @@ static void follow_state(struct cs_observed *world, struct cs_ow_thing *it,
                 mark(other, CS_OW_LAST_PRIMARY, other == it);
             }
         }
+    } else if (type == CS_OW_REPLICA && is_initial) {
+        mark(it, CS_OW_FIRST_PRIMARY, world->to == CS_OWS_PRIMARY);
     } else if (type == CS_OW_REPLICA_DATABASE && is_initial) {
         const struct cs_ow_thing *replica = cs_told_replica_of(world, it);
         unsigned marks = replica == NULL ? 0 : replica->marks;
@@ -131,8 +133,9 @@ bool cs_told_replicas_admit(const struct cs_observed *world, int database)
     const struct cs_ow_thing *engine = cs_told_thing_of(world, CS_OW_ENGINE,
                                                         (struct cs_ow_ref){CS_OW_NODE, node});
     return engine != NULL && !it->refuses_access && (engine->marks & CS_OW_NO_LOGINS) == 0 &&
-           (instance->network_name < 0 ||
-            (world->resources[instance->network_name].works_on & cs_ow_bit(node)) != 0);
+           (instance->network_name < 0
+                ? primary == NULL || (primary->marks & CS_OW_FIRST_PRIMARY) != 0
+                : (world->resources[instance->network_name].works_on & cs_ow_bit(node)) != 0);
 }
 
 bool cs_told_is_ready(const struct cs_observed *world, const struct cs_ow_thing *replica)

@@ -13,7 +13,8 @@ enum cs_ow_mark {
     CS_OW_READY = 8,        /* of a copy of a database: is_failover_ready */
     CS_OW_SUSPENDED = 16,
     CS_OW_REMOVED = 32,
-    CS_OW_NO_LOGINS = 64 /* of an engine */
+    CS_OW_NO_LOGINS = 64,     /* of an engine */
+    CS_OW_FIRST_PRIMARY = 128 /* of a replica */
 };
 
 /* Takes in a record about such a thing, after the rest of the world has. */

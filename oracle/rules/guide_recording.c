@@ -121,12 +121,46 @@ static void settle_cameras(struct cs_case *of)
         }
         if (works ? failed || cs_told_cut_from_cameras(world, it->machine)
                   : whole && runs_somewhere(world, recorder) &&
+                        !cs_told_cameras_away(world, recorder, it->machine) &&
                         storage_fault(world, recorder) == NULL) {
             cs_case_broken(of, all->seq, world->now, "%s %s at %s although %s %s", it->name,
                            works ? "works" : "does not work", cs_case_clock(of, world->now),
                            world->networks[network].name,
                            works ? "does not reach its server" : "and its server work");
         } else if (!works && !whole && it->since == world->now) {
+            cs_case_kept(of, it->seq);
+        }
+    }
+}
+
+/* ---- GUIDE-P7-SITE ---- */
+
+static void see_site(struct cs_case *of, const struct cs_record *record)
+{
+    struct cs_servers *all = of->memory;
+    if (record->kind != CS_KIND_WORK || of->world->subject.type == CS_OW_CLIENT) {
+        all->dirty = of->world->infrastructure != NULL;
+        all->seq = record->seq;
+    }
+}
+
+static void settle_site(struct cs_case *of)
+{
+    const struct cs_observed *world = of->world;
+    const struct cs_servers *all = of->memory;
+    const int clients = cs_servers_were_dirty(of) ? world->counts[CS_OW_CLIENT] : 0;
+    for (int i = 0; i < clients; i++) {
+        const struct cs_ow_thing *it = &world->things[CS_OW_CLIENT][i];
+        const int recorder = cs_recorder_of(world, i);
+        const int site = recorder < 0 ? -1 : cs_told_camera_site(world, recorder);
+        if (site < 0 || cs_told_powerless(world, site) < 0) {
+            continue;
+        }
+        if (it->state == CS_OWS_WORKING) {
+            cs_case_broken(of, all->seq, world->now,
+                           "%s works at %s although its cameras have no power", it->name,
+                           cs_case_clock(of, world->now));
+        } else {
             cs_case_kept(of, it->seq);
         }
     }
@@ -224,12 +258,21 @@ const struct cs_rule_code cs_rules_guide_recording[] = {
       "GUIDE p.7; xprotect-facts X17, X112 (I); infrastructure F25, F26",
       "the design has a camera network, and it fails or a link is cut",
       "nothing is recorded on a machine that reaches none of its working switches; without such a "
-      "fault, every running recording server that has its video storage records",
+      "fault, every running recording server records if it has its video storage and its cameras "
+      "have power",
       "recording continues, or stops without a reason"},
      .kinds = CS_SEES(FAULT) | CS_SEES(REPAIR) | CS_SEES(WORK),
      .memory = sizeof(struct cs_servers),
      .see = see_cameras,
      .settle = settle_cameras},
+    {{"GUIDE-P7-SITE", "Cameras fail with their site", "GUIDE p.7; xprotect-facts X113 (I)",
+      "the design places the cameras of a recording server in a site, and that site fails",
+      "nothing of them is recorded, also not by a failover recording server",
+      "recording continues"},
+     .kinds = CS_SEES(FAULT) | CS_SEES(WORK),
+     .memory = sizeof(struct cs_servers),
+     .see = see_site,
+     .settle = settle_site},
     {{"GUIDE-P7-REACH", "Operators have no video from recording servers beyond a cut link",
       "GUIDE p.7; xprotect-facts X17, X41 (I); infrastructure F5",
       "an operator has video, and a cut link separates the Smart Client from recording servers",

@@ -215,6 +215,25 @@ static bool is_beyond_cut(const struct cs_observed *world, int client)
     return false;
 }
 
+/* Whether cameras of the client are in a site without power, or beyond a cut link from a machine
+ * that records them (X113). */
+static bool has_lost_cameras(const struct cs_observed *world, int client)
+{
+    const struct cs_ow_copy *end = world->copies + world->counts[CS_OW_COPY];
+    for (const struct cs_ow_copy *own = world->copies; own < end; own++) {
+        const bool is_placed = own->component >= 0 &&
+                               cs_told_camera_site(world, own->component) >= 0 &&
+                               rests_on(world, client, own);
+        for (const struct cs_ow_copy *it = world->copies; is_placed && it < end; it++) {
+            if ((it == own || (it->state == CS_OWS_STANDING_IN && rests_on(world, client, it))) &&
+                cs_told_cameras_away(world, own->component, it->machine)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static void open_unaffected(struct cs_case *of, const struct cs_record *record,
                             enum cs_ow_client_type what, cs_time during)
 {
@@ -244,7 +263,8 @@ static void see_unaffected(struct cs_case *of, const struct cs_record *record,
     if (record->kind == CS_KIND_WORK) {
         struct cs_duty *duty =
             world->to == CS_OWS_NOT_WORKING ? cs_duty_of_subject(of, CS_OW_CLIENT) : NULL;
-        if (duty != NULL && !is_beyond_cut(world, duty->who)) {
+        if (duty != NULL && !is_beyond_cut(world, duty->who) &&
+            !has_lost_cameras(world, duty->who)) {
             cs_case_broken(of, record->seq, record->t_us,
                            "%s stops at %s, after a machine of the Management Server or SQL Server "
                            "failed at %s",
@@ -724,7 +744,7 @@ const struct cs_rule_code cs_rules_guide_system[] = {
       "is on another machine",
       "its recording continues for 10 min, unless something happens to it, to a failover recording "
       "server that stands in, to their machines or to the camera network, or a cut link keeps them "
-      "from that network",
+      "from that network, or the site of its cameras fails or is cut off",
       "recording stops"},
      .kinds = OUTSIDE,
      .wakes = CS_OF(COMPUTER) | CS_OF(HOST),

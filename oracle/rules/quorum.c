@@ -392,9 +392,10 @@ static void settle_floor(struct cs_case *of)
     for (int i = 0; i < world->counts[CS_OW_NODE]; i++) {
         weights += cs_told_prop(world, &world->nodes[i].props, CS_OWP_NodeWeight) == 1;
     }
-    if (seq == 0 || !cs_told_dynamic_votes(world) || cs_told_disk_only(world) ||
-        world->witness < 0 || weights < 2 || !one_view(world) ||
-        cs_told_prop(world, &world->cluster, CS_OWP_KeepThreeVotes) == 0) {
+    const bool keeps = !cs_told_dynamic_votes(world) ||
+                       cs_told_prop(world, &world->cluster, CS_OWP_KeepThreeVotes) != 0;
+    if (seq == 0 || !keeps || cs_told_disk_only(world) || world->witness < 0 || weights < 2 ||
+        !one_view(world)) {
         return;
     }
     int total = cs_told_votes(world, ~UINT64_C(0)) + cs_told_witness_vote(world);
@@ -512,7 +513,7 @@ const struct cs_rule_code cs_rules_quorum[] = {
      .settle = settle_witness_vote},
     {{"WSFC-3.2.f", "A cluster with a witness always has at least three votes",
       "facts 3.2.f, N42, DW",
-      "votes or members change, 2012 R2 or later, one view, a witness, KeepThreeVotes 1",
+      "votes or members change, one view, a witness; from 2012 R2, KeepThreeVotes 1",
       "nodes and witness have three votes or more between them, even if the witness has failed",
       "fewer votes"},
      .kinds = CS_SEES(VOTE) | CS_SEES(VIEW) | CS_SEES(QUORUM),

@@ -198,10 +198,22 @@ static bool has_lost_address(const struct cs_observed *world, int node, int othe
     return shared;
 }
 
+static bool is_blocked(const struct cs_observed *world, int node)
+{
+    const struct cs_ow_thing *engine = cs_told_thing_of(world, CS_OW_ENGINE,
+                                                        (struct cs_ow_ref){CS_OW_NODE, node});
+    return engine != NULL &&
+           cs_told_fault(world,
+                         (struct cs_faults){
+                             .thing = {CS_OW_ENGINE, (int)(engine - world->things[CS_OW_ENGINE])},
+                             .what = "BlockEndpoint"}) != NULL;
+}
+
 static bool is_cut_off(const struct cs_observed *world, const struct secondary *it)
 {
     int own = it->replica->with.index, primary = it->primary->with.index;
-    return has_lost_address(world, own, primary) || has_lost_address(world, primary, own);
+    return has_lost_address(world, own, primary) || has_lost_address(world, primary, own) ||
+           is_blocked(world, own) || is_blocked(world, primary);
 }
 
 static void settle_endpoint(struct cs_case *of)
@@ -325,7 +337,7 @@ const struct cs_rule_code cs_rules_synchronization[] = {
     {{"AG-A55-ENDPOINT", "Log does not move to the heartbeat network",
       "availability-facts A12, A55; the endpoint is assumed to be on a network for clients",
       "a primary and a secondary share a network for clients, and one of them loses all such "
-      "networks",
+      "networks; or the endpoint of one is blocked",
       "the secondary's databases are NOT SYNCHRONIZING after SessionTimeout",
       "they still receive log"},
      .kinds = CS_SEES(FAULT),

@@ -5,6 +5,7 @@
 #include "reports/assessment/summary.h"
 #include "reports/campaigns/summary/page.h"
 #include "reports/document/review.h"
+#include "reports/language/tasks.h"
 
 enum {
     GRAVE = 5, /* the impact of a finding that can stop every service for long */
@@ -154,6 +155,11 @@ static void select_warnings(struct cs_assessment_summary *summary)
     tell_narrow(&draft, &summary->goals);
     tell_video_scope(&draft, summary->assessment);
     cs_tell_optional(&draft, CS_INK_DOUBT, summary->assessment->backup_premise);
+    const struct cs_sizing *final = summary->assessment->n_steps > 0
+                                        ? summary->assessment->after.sizing
+                                        : sizing;
+    cs_tell_optional(&draft, CS_INK_PLAIN,
+                     cs_say_forced(draft.arena, draft.cover->language, final->forced));
     summary->warnings = cs_paragraphs_of(&draft);
 }
 
@@ -177,8 +183,12 @@ static const char *say_lost_operators(const struct cs_assessment_summary *summar
         const struct cs_goal *goal = &assessment->goals[g];
         const char *place = assessment->after.combination->standings[g].operators_lost;
         if (place != NULL) {
-            return CS_SAID(summary->words, CS_T_ASSESS_OPERATORS_LOST, {"domain", place},
-                           {"name", summary->subjects[goal->subject].in_text},
+            return CS_SAID(summary->words,
+                           cs_service_class_of(assessment->subjects[goal->subject].id) ==
+                                   CS_SERVICE_RECORDING
+                               ? CS_T_ASSESS_CAMERAS_LOST
+                               : CS_T_ASSESS_OPERATORS_LOST,
+                           {"domain", place}, {"name", summary->subjects[goal->subject].in_text},
                            {"target", cs_say_goal(summary->words, goal)});
         }
     }

@@ -8,6 +8,7 @@
 #include "reports/assessment/summary.h"
 #include "reports/document/review.h"
 #include "reports/document/summary.h"
+#include "reports/language/tasks.h"
 #include "sim/base/json_writer.h"
 
 /* Whole microseconds; null if it is no number. */
@@ -320,6 +321,7 @@ static void put_types(struct cs_text *out, const struct cs_goal *goal,
             cs_json_integer(out, "value_us", it->value);
             cs_json_flag(out, "ongoing", it->lasts);
             cs_json_flag(out, "narrow", it->is_narrow);
+            cs_json_tasks(out, it->tasks);
             cs_json_count(out, "failuresMissed", it->n_missed_by);
             put_number(out, "missesPerYear", it->misses);
             cs_text_puts(out, "}");

@@ -8,6 +8,7 @@
 #include "reports/campaigns/sizing_report.h"
 #include "reports/campaigns/summary/layout.h"
 #include "reports/document/advice.h"
+#include "reports/language/tasks.h"
 #include "sim/base/json_writer.h"
 
 /* ---- Members ---- */
@@ -429,6 +430,7 @@ static void put_sizing(struct cs_text *out, const char *name, const struct cs_si
     strings(out, "designErrors", sizing->errors, sizing->n_errors);
     string(out, "reviewCommand", sizing->review_command);
     string(out, "operators", sizing->operators);
+    cs_json_tasks(out, sizing->forced);
     strings(out, "notes", sizing->notes, sizing->n_notes);
     string(out, "replay", sizing->command);
     cs_text_puts(out, "}");

@@ -21,7 +21,7 @@ static const char *options_of(const struct cs_story *story, const struct cs_reco
 
 /* What stands in the holes of sentences for actions. */
 struct details {
-    struct cs_hole holes[15];
+    struct cs_hole holes[16];
     char texts[4][128];
 };
 
@@ -67,6 +67,7 @@ static void find_details(struct details *details, const char *what, const char *
                   {"sql", is_sql ? "" : NULL},
                   {"database", cs_is_part(what, CS_PT_DATABASE) ? "" : NULL},
                   {"allowDataLoss", is_forced ? "" : NULL},
+                  {"modes", options},
                   {"volume", NULL},
                   {"pool", NULL},
                   {"other", NULL}}};
@@ -77,6 +78,7 @@ static void find_details(struct details *details, const char *what, const char *
     struct cs_hole *holes = details->holes;
     if (find_node(options, "for ", texts[NODE]) || find_node(options, "from ", texts[NODE])) {
         holes[1].text = texts[NODE];
+        holes[12].text = strstr(options, ", ") == NULL ? NULL : strstr(options, ", ") + 2;
     }
     holes[2].text = find_node(options, "to ", texts[TO]) ? texts[TO] : is_forced ? NULL : options;
     if (equals != NULL) {

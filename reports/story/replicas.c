@@ -43,8 +43,9 @@ static bool can_serve(const struct cs_story *story, const struct cs_told *last,
     const char *node = cs_node_name_of(story, replica->id);
     return cs_same_text(replica->container, last->container) && cs_node_is_up(story, node, at) &&
            cs_is_in_state(story, cs_engine_on(story, node), "Running", at) &&
-           (replica == last || (cs_is_automatic(story, replica) && cs_is_automatic(story, last) &&
-                                cs_unready_since(story, replica, at) == NULL));
+           (replica == last ||
+            (cs_is_automatic(story, replica, at) && cs_is_automatic(story, last, at) &&
+             cs_unready_since(story, replica, at) == NULL));
 }
 
 bool cs_no_replica_can_serve(const struct cs_story *story, const char *resource)
@@ -113,9 +114,9 @@ const char *cs_group_bound_to(const struct cs_story *story, const char *node, cs
 
 static enum cs_fixed_text modes_of(const struct cs_story *story, const struct cs_told *replica)
 {
-    return cs_is_automatic(story, replica)     ? CS_T_REPLICA_AUTOMATIC
-           : cs_is_synchronous(story, replica) ? CS_T_REPLICA_MANUAL
-                                               : CS_T_REPLICA_ASYNCHRONOUS;
+    return cs_is_automatic(story, replica, 0)     ? CS_T_REPLICA_AUTOMATIC
+           : cs_is_synchronous(story, replica, 0) ? CS_T_REPLICA_MANUAL
+                                                  : CS_T_REPLICA_ASYNCHRONOUS;
 }
 
 struct cs_secondary cs_secondary_on(const struct cs_story *story, const char *role,
@@ -131,7 +132,8 @@ struct cs_secondary cs_secondary_on(const struct cs_story *story, const char *ro
             continue;
         }
         bool is_suspended = false;
-        const bool trails = !cs_is_synchronous(story, it) || !cs_is_synchronous(story, last);
+        const bool trails = !cs_is_synchronous(story, it, at) ||
+                            !cs_is_synchronous(story, last, at);
         const bool has_primary = cs_is_in_state(story, last->id, "PRIMARY", at);
         const enum cs_fixed_text state =
             !cs_is_in_state(story, cs_engine_on(story, node), "Running", at)

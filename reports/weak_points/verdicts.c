@@ -1,4 +1,5 @@
 /* The verdicts on outage limits by type of failure: in words, and as tables. */
+#include "reports/language/tasks.h"
 #include "reports/weak_points/layout.h"
 
 enum { MOST_COLUMNS = 3 }; /* of subjects in one table */
@@ -30,9 +31,11 @@ static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summa
     if (verdict->outage != NULL) {
         it.outage = cs_weak_worst(words, verdict->outage);
         if (verdict->result == CS_TARGET_MET && verdict->lasts) {
-            it.outage = CS_WEAK_SAY(words, CS_T_WEAK_AT_MOST, {"outage", it.outage},
-                                    {"span", cs_weak_span(words, verdict->outage->at_most)});
+            it.outage = CS_WEAK_SAY(
+                words, verdict->tasks != 0 ? CS_T_TASKS_AT_MOST : CS_T_WEAK_AT_MOST,
+                {"outage", it.outage}, {"span", cs_weak_span(words, verdict->outage->at_most)});
         }
+        it.outage = cs_say_with_tasks(words->arena, words->language, it.outage, verdict->tasks);
         it.row = row_with(summary, verdict->failure);
         it.replay = cs_weak_outage_replay(summary, verdict->failure, verdict->outage);
     }

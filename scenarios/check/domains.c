@@ -89,7 +89,12 @@ static void check_votes(struct cs_checking *c, int domain)
     all += witness ? 1 : 0;
     /* An even split for lack of a witness is the finding of CHK-QUORUM-WITNESS. */
     bool too_many = witness ? 2 * lost >= all : 2 * lost > all;
-    CS_FIND_IF(too_many, c, CS_K_DOMAIN_VOTES, quorum,
+    /* Nodes elsewhere that have no vote are a recovery site, where quorum is forced (A66). */
+    const cs_nodes others = cs_every_node(design) & ~cs_peers_in(design, domain);
+    const bool is_planned = others != 0 && votes_of(design, others) == 0 &&
+                            design->sql.n_groups > 0 && design->forcing_delay != CS_NEVER &&
+                            !design->no_reaction;
+    CS_FIND_IF(too_many && !is_planned, c, CS_K_DOMAIN_VOTES, quorum,
                "The nodes in %s have %d of %d votes, so the cluster stops if it fails",
                name_of(c, domain), lost, all);
     if (witness) {

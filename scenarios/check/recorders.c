@@ -103,6 +103,12 @@ static bool check_computer(struct cs_checking *c, const struct cs_recorders *all
     return true;
 }
 
+/* Whether the recorder's cameras are off when the domain fails: no standby is needed then. */
+static bool loses_cameras(const struct cs_recorders *all, int r, int domain)
+{
+    return all->design->components[all->recorders[r]].recorder.camera_site - 1 == domain;
+}
+
 /* A standby fails with all that it protects, and no other one replaces them. */
 static void check_domain(struct cs_checking *c, const struct cs_recorders *all, int s)
 {
@@ -122,7 +128,10 @@ static void check_domain(struct cs_checking *c, const struct cs_recorders *all, 
             return;
         }
         count++;
-        exposed = exposed != CS_NONE || has_standby_outside(all, r, domain) ? exposed : r;
+        exposed = exposed != CS_NONE || has_standby_outside(all, r, domain) ||
+                          loses_cameras(all, r, domain)
+                      ? exposed
+                      : r;
     }
     if (exposed != CS_NONE) {
         cs_find(c, CS_K_XP_STANDBY_DOMAIN, all->items[all->standbys[s]], "%s is in %s, like %s",
@@ -170,7 +179,7 @@ static int count_replaced(const struct cs_recorders *all, int domain, int *count
     }
     *count = 0;
     for (int r = 0; r < all->n_recorders; r++) {
-        if (is_in(all, all->recorders[r], domain)) {
+        if (is_in(all, all->recorders[r], domain) && !loses_cameras(all, r, domain)) {
             (*count)++;
             memset(m.tried, 0, sizeof m.tried);
             replaced += assign(all, &m, r) ? 1 : 0;

@@ -80,6 +80,13 @@ static void check_settings(struct cs_checking *c, const struct cs_availability_g
 
 static void check_listener(struct cs_checking *c, const struct cs_availability_group *group)
 {
+    if (group->listener == CS_NONE) {
+        CS_FIND_IF(true, c, c->design->xprotect.present ? CS_K_AG_LISTENER : CS_K_AG_NO_LISTENER,
+                   c->resources[group->resource],
+                   "%s has no listener, so no name leads clients to a new primary",
+                   name_of(c, group));
+        return;
+    }
     const struct cs_resource *listener = &c->design->resources[group->listener];
     const struct cs_group *own = &c->design->groups[c->design->resources[group->resource].group];
     const struct cs_group *shared = &c->design->groups[listener->group];

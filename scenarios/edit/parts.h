@@ -97,6 +97,10 @@ cJSON *cs_edit_sql_role(struct cs_edit *edit, bool starts_first);
 void cs_edit_sql_instance(struct cs_edit *edit, cJSON *role, bool has_log_disk);
 void cs_edit_availability_group(struct cs_edit *edit, cJSON *role, const char *version);
 
+/* Makes the node, which has the last replica of the first group, one of a recovery site: its commit
+ * is asynchronous, and it has no vote (A66). */
+void cs_edit_recovery_replica(struct cs_edit *edit, const char *node);
+
 /* Gives a new node a replica of each of the original's groups that has one on the node `like`, and
  * room for another. */
 void cs_edit_replicas(struct cs_edit *edit, const char *node, int like);

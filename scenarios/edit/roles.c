@@ -171,8 +171,7 @@ static bool is_since_2016(const char *version)
 static void add_replica(struct cs_edit *edit, cJSON *group, const char *node, bool is_automatic)
 {
     cs_edit_add(edit, group, "Replicas", "{'Node':$,'AvailabilityMode':$,'FailoverMode':$}", node,
-                is_automatic ? "SYNCHRONOUS_COMMIT" : "ASYNCHRONOUS_COMMIT",
-                is_automatic ? "AUTOMATIC" : "MANUAL");
+                cs_availability_modes[is_automatic], cs_failover_modes[is_automatic]);
 }
 
 static int most_automatic(const char *version)
@@ -218,6 +217,18 @@ void cs_edit_availability_group(struct cs_edit *edit, cJSON *role, const char *v
     for (int i = 0; i < edit->n_slots && i < CS_REPLICAS_MAX; i++) {
         add_replica(edit, group, edit->slots[i].name, i < most_automatic(version));
     }
+}
+
+void cs_edit_recovery_replica(struct cs_edit *edit, const char *node)
+{
+    cJSON *group = cs_edit_first(cs_json_member(edit->root, "SqlServer"), "AvailabilityGroups");
+    cJSON *last = cs_edit_first(group, "Replicas");
+    while (last->next != NULL) {
+        last = last->next;
+    }
+    cs_edit_set(edit, last, "'AvailabilityMode':$,'FailoverMode':$", cs_availability_modes[false],
+                cs_failover_modes[false]);
+    cs_edit_set(edit, cs_edit_named(edit->root, "Nodes", node), "'NodeWeight':0");
 }
 
 /* ---- Accounts ---- */

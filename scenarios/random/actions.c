@@ -61,7 +61,7 @@ static enum cs_verb_id some_verb(struct maker *m)
     while (draw >= m->swarm.weight[family]) {
         draw -= m->swarm.weight[family++];
     }
-    uint64_t verbs = m->replicas.groups > 0 ? FIRST_OF_PAIRS
+    uint64_t verbs = m->replicas.groups > 0 ? CS_VERBS
                      : m->extended          ? FIRST_OF_REPLICAS
                                             : FIRST_EXTENDED;
     for (;;) {
@@ -72,6 +72,7 @@ static enum cs_verb_id some_verb(struct maker *m)
                             (verb == CS_V_HANG_COMPONENT || cs_verb_has(verb, CS_TRAIT_STANDS));
         bool latent = m->healing && (verb == CS_V_HANG_MONITOR || of_component);
         if (family_of(verb) == (enum family)family && cs_can_be_done(m, verb) && !latent &&
+            !cs_verb_has(verb, CS_TRAIT_PAIR) &&
             (family != FAMILY_EXTENDED || chance(m, share_of(verb)))) {
             return verb;
         }
@@ -160,6 +161,10 @@ static void put_sides(struct maker *m)
 static unsigned put_flags(struct maker *m, const struct cs_verb *verb, const struct objects *o)
 {
     const unsigned may = verb->may, options = verb->options;
+    if ((options & CS_O_FAILOVER_MODE) != 0) {
+        cs_put_modes(m);
+        return 0;
+    }
     unsigned put_already = 0;
     const unsigned percent = (options & (CS_O_DRAIN | CS_O_FORCE_DRAIN)) != 0 ? 60 : 30;
     for (const struct cs_member *it = cs_members; it < cs_members + CS_MEMBERS; it++) {

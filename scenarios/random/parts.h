@@ -24,8 +24,6 @@ enum {
 #define FIRST_EXTENDED CS_V_FAIL_DOMAIN
 /* From this one on, only those with availability groups. */
 #define FIRST_OF_REPLICAS CS_V_KILL_INSTANCE
-/* From this one on, only those with a mirrored pair. */
-#define FIRST_OF_PAIRS CS_V_START_PAIR_NODE
 
 /* What actions are about: a scenario has its own share of each. */
 enum family {
@@ -213,6 +211,7 @@ void cs_choose_replicas(struct maker *m);
 /* The member "SqlServer". */
 void cs_put_availability_groups(struct maker *m);
 /* For a verb of replicas: changes the objects to ones that have a replica; may put a database. */
+void cs_put_modes(struct maker *m); /* of Set-SqlAvailabilityReplica */
 void cs_aim_at_replicas(const struct maker *m, struct objects *o);
 void cs_put_replica_database(struct maker *m, enum cs_verb_id verb, const struct objects *o);
 

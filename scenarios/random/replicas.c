@@ -65,6 +65,18 @@ void cs_put_availability_groups(struct maker *m)
     put(m, "]}");
 }
 
+void cs_put_modes(struct maker *m)
+{
+    const uint64_t which = below(m, 3);
+    if (which != 0) {
+        cs_text_printf(m->out, ", \"availabilityMode\": \"%s\"",
+                       cs_availability_modes[below(m, 2)]);
+    }
+    if (which != 1) {
+        cs_text_printf(m->out, ", \"failoverMode\": \"%s\"", cs_failover_modes[below(m, 2)]);
+    }
+}
+
 void cs_aim_at_replicas(const struct maker *m, struct objects *o)
 {
     o->node %= m->replicas.count;

@@ -157,6 +157,12 @@ static void put_recorder(struct maker *m, const struct protection *p, int record
             cs_put_one(m, "SecondaryFailoverGroup", "F", (p->primary[recorder] + 1) % GROUPS);
         }
     }
+    const int site = m->places.sites > 0 && chance(m, 40)
+                         ? (int)below(m, (uint64_t)m->places.domains)
+                         : CS_NONE;
+    if (site != CS_NONE && m->places.type[site] == CS_DOMAIN_SITE) {
+        cs_put_one(m, "CameraSite", "F", site);
+    }
     if (p->has_cameras) {
         cs_text_printf(m->out, ", \"Cameras\": %d", (int)below(m, 300));
         if (chance(m, 50)) {

@@ -241,6 +241,11 @@ static void read_property(struct cs_scenario_reader *s, const cJSON *item,
             names[count++] = cs_props[i].name;
         }
     }
+    if (cs_is_keyword(name, "FailoverMode") || cs_is_keyword(name, "AvailabilityMode")) {
+        cs_error(reader, name, "%s is a mode of a replica. Use Set-SqlAvailabilityReplica.",
+                 cs_found_text(reader, name));
+        return;
+    }
     if (cJSON_IsString(name) && cs_is_not_simulated(scopes[scope], name->valuestring)) {
         cs_error(reader, name, "%s is a real property that clustersim doesn't simulate.",
                  cs_found_text(reader, name));
@@ -380,11 +385,35 @@ static void read_software(struct cs_scenario_reader *s, const cJSON *item,
     check_component(s, item, action);
 }
 
+/* Returns whether it is the second of the two modes. */
+static bool read_mode(struct cs_scenario_reader *s, const cJSON *item, enum cs_member_id member,
+                      const char *const modes[2], struct cs_action_spec *action)
+{
+    const cJSON *given = cs_json_member(item, cs_members[member].name);
+    size_t mode = 0;
+    action->flags |= given != NULL ? cs_members[member].option : 0;
+    return given != NULL && cs_read_choice(s->reader, given, "a mode", modes, 2, &mode) &&
+           mode == 1;
+}
+
+static void read_modes(struct cs_scenario_reader *s, const cJSON *item,
+                       struct cs_action_spec *action)
+{
+    action->is_synchronous = read_mode(s, item, CS_M_AVAILABILITY_MODE, cs_availability_modes,
+                                       action);
+    action->is_automatic = read_mode(s, item, CS_M_FAILOVER_MODE, cs_failover_modes, action);
+    if (action->verb == CS_V_SET_REPLICA && action->flags == 0) {
+        cs_error(s->reader, item,
+                 "%s requires a mode. Add \"availabilityMode\" or \"failoverMode\".",
+                 cs_verbs[action->verb].name);
+    }
+}
+
 static void read_flags(struct cs_scenario_reader *s, const cJSON *item,
                        struct cs_action_spec *action)
 {
     for (int i = 0; i < CS_MEMBERS; i++) {
-        bool is_flag = cs_members[i].option != 0 && i != CS_M_FAILBACK;
+        bool is_flag = cs_members[i].option != 0 && cs_option_word(action, i) == NULL;
         const cJSON *member = is_flag ? cs_json_member(item, cs_members[i].name) : NULL;
         bool on = false;
         if (member != NULL && cs_read_bool(s->reader, member, &on) && on) {
@@ -542,6 +571,7 @@ static void read_objects(struct cs_scenario_reader *s, const cJSON *item,
     read_software(s, item, action);
     read_sides(s, item, action);
     read_flags(s, item, action);
+    read_modes(s, item, action);
     const cJSON *value = cs_json_member(item, "value");
     if (action->verb == CS_V_SET_PROPERTY) {
         if (!read_owners(s, item, action)) {

@@ -68,7 +68,9 @@ void cs_target_find_data(struct cs_arena *arena, const struct cs_design *design,
             target->unstored = keeper->unstored;
             const struct cs_component *recorder = cs_recorder_of_service(design, target->subject);
             target->edge_storage = recorder == NULL ? 0 : recorder->recorder.edge_storage;
-            target->survives_site = cs_count_domains(design, CS_DOMAIN_SITE) > 1; /* X238 */
+            target->survives_site = cs_count_domains(design, CS_DOMAIN_SITE) > 1 &&
+                                    (recorder == NULL ||
+                                     recorder->recorder.camera_site == 0); /* X238 */
         }
         return;
     }

@@ -42,8 +42,8 @@ bool cs_propose_setting(const struct cs_evidence *e, const char *path, const cha
 cs_design_finder cs_propose_default;
 
 /* operations.c */
-cs_record_finder cs_propose_start_after_repair, cs_propose_start_after_alert, cs_propose_resume,
-    cs_propose_other_order;
+cs_record_finder cs_propose_start_after_repair, cs_propose_start_after_alert, cs_propose_runbook,
+    cs_propose_resume, cs_propose_other_order;
 cs_cause_finder cs_propose_faster_repair;
 
 /* redundancy.c */

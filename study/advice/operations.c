@@ -4,7 +4,10 @@
 
 #include "models/actions/hazards.h"
 #include "reports/language/numbers.h"
+#include "reports/language/tasks.h"
 #include "study/advice/finders.h"
+#include "study/faults/faults.h"
+#include "study/runbook.h"
 
 /* ---- Manual actions ---- */
 
@@ -109,6 +112,45 @@ bool cs_propose_start_after_alert(const struct cs_evidence *e, const struct cs_r
     add_action(e, action, cs_arena_printf(e->arena, "%" PRId64 "m", minutes),
                CS_V_START_CLUSTER_GROUP, c->words.role, c);
     return true;
+}
+
+/* The tasks for all that has blocked a service in the run. */
+static cs_task_set tasks_for_blockers(const struct cs_story *story)
+{
+    cs_task_set tasks = 0;
+    for (const struct cs_record *it = story->begin; it < story->end; it++) {
+        if (it->kind == CS_KIND_BLOCKER) {
+            tasks |= cs_tasks_for(cs_blocker_named(it->what));
+        }
+    }
+    /* Forced quorum brings the next blocker. Starting a role is a remedy of its own. */
+    tasks |= cs_has_task(tasks, CS_TASK_FORCE_QUORUM) ? cs_tasks_for(CS_B_REPLICA_FORCED_QUORUM)
+                                                      : 0;
+    return tasks & (cs_task_set) ~(1U << CS_TASK_START_ROLE);
+}
+
+/* A weak point is simulated with the operator anyway. */
+bool cs_propose_runbook(const struct cs_evidence *e, const struct cs_record *record,
+                        struct cs_candidate *c)
+{
+    const cs_task_set tasks = record != e->story->end || e->is_example
+                                  ? 0
+                                  : tasks_for_blockers(e->story);
+    const struct cs_runbook runbook = tasks == 0 ? (struct cs_runbook){0}
+                                                 : cs_runbook_of(e->arena, e->scenario, tasks);
+    for (const struct cs_action_spec *it = runbook.steps;
+         it != NULL && it < runbook.steps + runbook.count; it++) {
+        struct cs_text step = {0};
+        cs_text_printf(&step, "{\"at\":\"%" PRId64 "m\"", (it->delay + CS_MINUTE - 1) / CS_MINUTE);
+        cs_fault_action_members(&step, e->scenario->design, it);
+        cs_text_puts(&step, ",\"mayHaveNoEffect\":true}");
+        cs_candidate_set(e->arena, c, step.bytes, "actions[+]");
+        cs_text_free(&step);
+    }
+    c->words.name = cs_say_tasks(e->arena, cs_advice_language(), runbook.tasks);
+    c->drawback = cs_has_task(runbook.tasks, CS_TASK_FORCE_FAILOVER) ? CS_T_ADVICE_RUNBOOK_LOSS_BUT
+                                                                     : c->drawback;
+    return runbook.count > 0;
 }
 
 bool cs_propose_resume(const struct cs_evidence *e, const struct cs_record *record,

@@ -69,7 +69,8 @@ bool cs_propose_listeners(const struct cs_evidence *e, int place, struct cs_cand
     struct cs_edit edit = {0};
     for (int g = 0; place == 0 && g < design->sql.n_groups; g++) {
         const struct cs_resource *it = &design->resources[design->sql.groups[g].resource];
-        const int shared = design->resources[design->sql.groups[g].listener].group;
+        const int listener = design->sql.groups[g].listener;
+        const int shared = listener == CS_NONE ? CS_NONE : design->resources[listener].group;
         if (shared == it->group) {
             continue;
         }

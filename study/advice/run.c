@@ -393,6 +393,23 @@ static void add_guidance(struct advisor *advisor)
     }
 }
 
+/* Removes the operator's procedure from the list: what prevents an outage comes before what ends
+ * it. NULL: there is none, or it is the forced failover that a recovery site is built for. */
+static const struct cs_advice *take_runbook(struct advisor *advisor)
+{
+    struct cs_advice_list *result = advisor->result;
+    for (size_t i = 0; i < result->count && advisor->run->scenario->design->sql.n_groups == 0;
+         i++) {
+        if (strcmp(result->list[i].id, cs_remedies[CS_R_RUNBOOK].id) == 0) {
+            struct cs_advice *taken = CS_NEW(advisor->arena, struct cs_advice);
+            *taken = result->list[i];
+            memmove(&result->list[i], &result->list[i + 1], (--result->count - i) * sizeof *taken);
+            return taken;
+        }
+    }
+    return NULL;
+}
+
 size_t cs_advice_candidates(uint64_t records)
 {
     /* A repetition is not judged, and so costs half. */
@@ -432,10 +449,14 @@ bool cs_advise_run(const struct cs_advised_run *run, const struct cs_workers *wo
         if (!run_trials(&advisor, room) || !confirm(&advisor)) {
             return false;
         }
+        const struct cs_advice *runbook = take_runbook(&advisor);
         if (cs_advise_procedure(run, &advisor.evidence, &result->list[result->count])) {
             result->count++;
         } else if (!address_later_fault(&advisor) && !prefer_guidance(&advisor)) {
             add_guidance(&advisor);
+        }
+        if (runbook != NULL) {
+            result->list[result->count++] = *runbook;
         }
         const char *service = result->count == 0 ? NULL : result->list[0].service;
         result->count += cs_advise_measuring(run, story, service, &result->list[result->count]);

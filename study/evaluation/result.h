@@ -48,7 +48,8 @@ struct cs_goal_standing {
     struct cs_single_standing all, after[CS_AFTER_TYPES];
     const char *const *missed_by; /* titles of the failures that were simulated, the worst first */
     size_t n_missed_by;
-    const char *operators_lost; /* "Site B": they fail with it, so no server can help; NULL */
+    const char *operators_lost; /* "Site B": they or the cameras fail with it, so no server can
+                                   help; NULL */
 };
 
 /* Downtime by kind of failure. */

@@ -6,7 +6,7 @@
 #include "campaign/data_loss.h"
 #include "campaign/measure.h"
 #include "campaign/verdicts.h"
-#include "models/design/workstations.h"
+#include "models/design/protection.h"
 #include "reports/language/outcome/story.h"
 #include "study/evaluation/failures/screen.h"
 #include "study/evaluation/failures/table.h"
@@ -98,6 +98,7 @@ static void add_mark(struct cs_single_standing *standing, const struct mark *mar
             .at_most = mark->outage.at_most,
             .is_narrow = !mark->outage.missed && is_close};
     }
+    standing->tasks |= standing->result == CS_TARGET_MET ? mark->outage.tasks : 0;
     standing->n_failures += mark->count;
     standing->n_missed_by += mark->outage.missed ? mark->count : 0;
     standing->misses += mark->outage.missed ? mark->per_year - mark->of_others : 0.0;
@@ -189,7 +190,9 @@ static struct mark mark_of(const struct cs_weak_failure *failure, const struct c
     double per_year = 0.0;
     for (size_t place = 0; place < failure->n_outages; place++) {
         const struct cs_weak_outage *it = &failure->outages[place];
-        if ((failure->planned && it->lasts) ||
+        const bool is_exempt = !failure->planned && it->limit == 0 &&
+                               it->service->limits[failure->after] > 0;
+        if ((failure->planned && it->lasts) || is_exempt ||
             !cs_is_one_of(it->service->id, subject->services, subject->n_services)) {
             continue;
         }
@@ -260,51 +263,42 @@ static size_t mark_outages(const struct cs_weak_search *search, const struct cs_
     return count;
 }
 
-/* Whether the service is observed at a workstation in the fault domain of this name. */
-static bool is_observed_in(const struct cs_design *design, const struct cs_weak_service *service,
-                           const char *name)
+/* Whether the service's cameras, or all workstations that it can be used at, are in the domain. */
+static bool is_lost_with(const struct cs_design *design, const struct cs_weak_service *service,
+                         int domain)
 {
-    const struct cs_infrastructure *all = &design->infrastructure;
-    const char *workstation = cs_service_workstation(service->id);
-    int inside = 0;
-    int outside = 0;
-    int domain = 0;
-    while (domain < all->n_domains && strcmp(all->domains[domain].name, name) != 0) {
-        domain++;
+    const struct cs_component *recorder = cs_recorder_of_service(design, service->id);
+    if (recorder != NULL) {
+        return recorder->recorder.camera_site - 1 == domain;
     }
-    if (domain == all->n_domains || service->rank == CS_SERVICE_RECORDING ||
-        service->rank == CS_SERVICE_OTHER) {
-        return false;
-    }
-    for (int i = 0; i < design->n_components; i++) {
-        int computer = design->components[i].computer;
+    bool is = false;
+    for (int i = 0; service->rank != CS_SERVICE_OTHER && i < design->n_components; i++) {
+        const int computer = design->components[i].computer;
         if (design->components[i].type == CS_C_SMART_CLIENT && computer != CS_NONE) {
-            bool is_inside = cs_domain_within(
-                design, cs_machine_domain(design, design->n_nodes + computer), domain);
-            if (cs_same_text(workstation, design->computers[computer].name)) {
-                return is_inside;
+            is = cs_domain_within(design, cs_machine_domain(design, design->n_nodes + computer),
+                                  domain);
+            if (!is) {
+                break;
             }
-            inside += is_inside;
-            outside += !is_inside;
         }
     }
-    return inside > 0 && outside == 0;
+    return is;
 }
 
-/* The fault domain whose failure misses the goal and takes the operators with it; NULL. */
+/* The fault domain whose failure misses the goal and takes its operators or cameras with it; NULL.
+ */
 static const char *operators_lost(const struct cs_weak_search *search,
                                   const struct cs_subject *subject, const struct cs_goal *goal)
 {
     for (size_t i = 0; goal->kind == CS_GOAL_OUTAGE && i < search->count; i++) {
         const struct cs_weak_failure *failure = &search->failures[i];
-        bool is_covered = (goal->types >> failure->after & 1) != 0 && failure->part != NULL &&
-                          (failure->after == CS_AFTER_SITE || failure->after == CS_AFTER_ROOM ||
-                           failure->after == CS_AFTER_RACK || failure->after == CS_AFTER_HOST);
+        bool is_covered = (goal->types >> failure->after & 1) != 0 &&
+                          failure->lost_domain != CS_NONE;
         for (size_t k = 0; is_covered && k < failure->n_outages; k++) {
             const struct cs_weak_service *service = failure->outages[k].service;
             if (failure->outages[k].missed &&
                 cs_is_one_of(service->id, subject->services, subject->n_services) &&
-                is_observed_in(search->scenario->design, service, failure->part)) {
+                is_lost_with(search->scenario->design, service, failure->lost_domain)) {
                 return failure->part;
             }
         }

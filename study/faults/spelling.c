@@ -37,8 +37,8 @@ static void put_options(struct cs_text *out, const struct cs_action_spec *action
     }
     for (size_t i = 0; i < CS_MEMBERS; i++) {
         unsigned flag = action->flags & cs_members[i].option;
-        if (flag == CS_O_FAILBACK) {
-            cs_json_text(out, cs_members[i].name, cs_failback_names[action->failback]);
+        if (flag != 0 && cs_option_word(action, (int)i) != NULL) {
+            cs_json_text(out, cs_members[i].name, cs_option_word(action, (int)i));
         } else if (flag != 0) {
             cs_json_flag(out, cs_members[i].name, true);
         }

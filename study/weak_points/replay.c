@@ -75,7 +75,7 @@ static void find_single_outages(struct cs_arena *arena, const struct cs_weak_sea
     cs_simulator_free(simulator);
     CS_ASSERT(outages->service == worst->service && outages->downtime == worst->downtime);
     for (size_t i = 0; i < finding->n_outages; i++) {
-        outages[i].limit = outages[i].service->limits[failure->after];
+        outages[i].limit = cs_limit_after(search, outages[i].service, failure);
         for (size_t k = 0; k < failure->n_outages; k++) {
             outages[i].missed = outages[i].missed ||
                                 (worst[k].service == outages[i].service && worst[k].missed);

@@ -6,6 +6,7 @@
 #include "campaign/sizing.h"
 #include "reports/language/outcome/story.h"
 #include "vocabulary/failure_types.h"
+#include "vocabulary/runbook.h"
 
 struct cs_advice_list;
 struct cs_weak_subject;
@@ -90,7 +91,8 @@ struct cs_weak_outage {
     /* Of the times that the failure happens, 0 to 1: those in which it interrupts the service;
      * does so for good; does so beyond the limit when it is repaired as in a campaign. */
     double share, lasting_share, missed_share;
-    cs_time at_most; /* of one that meets a limit: the longest, with its repair if it lasts */
+    cs_time at_most;   /* of one that meets a limit: the longest, with its repair if it lasts */
+    cs_task_set tasks; /* of an operator, which end it by then */
     double downtime_per_year; /* with repair times, in all placements; 0: unknown */
 };
 
@@ -106,6 +108,7 @@ struct cs_weak_failure {
     bool planned;
     bool passes; /* it is known to need no repair */
     enum cs_failure_type after;
+    int lost_domain;   /* the place among the fault domains of one that loses power; CS_NONE */
     size_t stands_for; /* 1, or more for identical recording servers; 0: another stands for it */
     const struct cs_weak_failure *simulated_as; /* that other one; else itself */
     double per_year;                            /* of one of them; 0: no rate is known */
@@ -127,6 +130,7 @@ struct cs_single_standing {
     bool lasts;                   /* that outage lasts until somebody acts; all data is lost */
     enum cs_recovery recovery;    /* of that outage */
     cs_time at_most;    /* of one that meets the limit: the longest, with its repair if it lasts */
+    cs_task_set tasks;  /* of an operator, without which a limit that is met would be missed */
     bool is_narrow;     /* the limit for outages is met, but a rare run may miss it */
     bool is_always_out; /* also without a failure */
     size_t n_failures, n_missed_by;

@@ -15,6 +15,7 @@
 #include "reports/language/outcome/story.h"
 #include "study/control_room.h"
 #include "study/faults/unrated.h"
+#include "study/runbook.h"
 #include "study/years/enough.h"
 #include "study/years/replications.h"
 
@@ -417,6 +418,7 @@ static void add_review(struct cs_arena *arena, const struct cs_scenario *scenari
             sizing->has_asynchronous |= !group->replicas[k].is_synchronous;
         }
     }
+    sizing->forced = cs_forced_tasks(scenario);
     sizing->has_xprotect = scenario->design->xprotect.present;
     sizing->errors = scenario->errors;
     sizing->n_errors = (size_t)scenario->n_errors;

@@ -295,11 +295,13 @@ Test(advice, fits_no_limit_to_the_scripted_crashes)
 Test(advice, a_new_witness_fails_in_place_of_the_old_one)
 {
     const char *alert =
-        "Alert when the witness fails (events 1558 and 1562), and repair it at once\n";
+        "Alert when the witness fails (events 1558 and 1562), and repair it at once\n"
+        "Recover with forced quorum\n";
     expect_titles(GUIDE "--fault 'FailDisk Quorum' --fault 'PowerLoss Cluster1 after 5m'", alert);
     expect_titles(GUIDE "--fault 'CorruptVolume Quorum' --fault 'PowerLoss Cluster1 after 5m'", "");
     expect_titles(LIBRARY "quorum/witness-share-on-a-node.json",
-                  "Move the witness share from N1 to a computer outside the cluster\n");
+                  "Move the witness share from N1 to a computer outside the cluster\n"
+                  "Recover with forced quorum\n");
 }
 
 /* A share is better than this disk, but only a design that says how often it fails can tell. */

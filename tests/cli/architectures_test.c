@@ -341,11 +341,11 @@ Test(architectures, the_table_of_targets_breaks_no_word)
            0, "\n  Configuration (");
 }
 
-Test(architectures, each_of_two_control_rooms_fails_with_its_room)
+Test(architectures, one_of_two_control_rooms_survives_the_loss_of_a_room)
 {
     expect(PAIR "--rooms 2 --control-room A,B --target 'Log in=room 10m' >o; " COMPARE
                 "--forbid architecture --width 900",
-           0, "lose their workstations");
+           0, "1 of 1");
 }
 
 #define LOSS     "--target 'Configuration=data loss 1h' "

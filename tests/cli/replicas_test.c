@@ -67,7 +67,6 @@ Test(replicas, an_invalid_group_gets_one_error)
                     "Availability Group, DbFailover: 1}]}"),
                 "needs the replicas of this group"),
         REFUSED(AG1("PossibleOwners=[N1]"), "Remove \"PossibleOwners\""),
-        REFUSED(AG1("DependencyExpression=null"), "No availability group has a listener"),
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         cr_expect_eq(expect(rows[i], 2), 1, "%s", rows[i].command);
@@ -100,12 +99,13 @@ Test(replicas, a_result_says_why_the_group_did_not_help)
          "The replica of AG1 on N1 had lost its disk"},
         {FAILS("BadUpdate AG1"), "\nAG1 can no longer be started. SQL Server (N1) crashes."},
         {FAILS("KillInstance N2"), "At risk: SQL Server is not available on N2"},
-        {FAILS("FailReplicaDisk N2"), "At risk: The replica on N2 is not synchronized"},
+        {FAILS("FailReplicaDisk N2"), "At risk: Data movement to N2 is suspended"},
+        {FAILS("BlockEndpoint N2"), "At risk: The replica on N2 is not synchronized"},
         {FAILS("PowerLoss N1") GROUP("Databases=[Surveillance]"),
          "Surveillance_IDP is in no availability group"},
         {SCENE("not-synchronized") SET("until=80m") SET("expect=[]") SET("actions[resume]=null"),
          "Data movement to N1 is suspended until an operator resumes it"},
-        {FAILS("FailReplicaDisk N2") MANUAL ASYNCHRONOUS, "At risk: The replica on N2 is not"},
+        {FAILS("BlockEndpoint N2") MANUAL ASYNCHRONOUS, "At risk: The replica on N2 is not"},
         {"@ init design d.json --template sql --sql availability-group && @ run d.json --fault "
          "'RemoveLogin N1'" ONCE,
          "The application cannot use its databases"},

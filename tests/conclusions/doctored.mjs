@@ -99,6 +99,7 @@ export const DOCTORS = {
     remediesAreSearched: of(/ assess /, result => { result.changes = []; }),
     namesAndOrder: moreDowntime(/ campaign renamed/),
     defaultsAndLimits: moreDowntime(/ campaign defaults/),
+    lengthOfReplication: moreDowntime(/ --replication /),
     looserTarget: dearer(/ assess looser/),
     lowerPrice: dearer(/ --price /),
     largerBudget: dearer(/ --budget /),

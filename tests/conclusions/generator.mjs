@@ -52,6 +52,7 @@ const SHAPES = [
     { template: 'xprotect', sql: 'availability-group', rooms: 2 },
     { template: 'failover-pair' },
     { template: 'failover-pair', rooms: 2 },
+    { 'template': 'sql', 'sql': 'availability-group', 'sites': 2, 'recovery-site': true },
 ];
 
 /**
@@ -78,6 +79,7 @@ const FEATURES = [
     ['failover-groups', [true], 0.5, o => Boolean(o['standby-pool'])],
     ['cameras', [100, 1200], 0.3, isXProtect],
     ['edge-storage', ['24h'], 0.2, isXProtect],
+    ['local-cameras', [true], 0.5, o => isXProtect(o) && Boolean(o.sites)],
 ];
 
 /** @type {Target} */

@@ -445,7 +445,7 @@ Test(hazards, an_operator_switches_a_mirror_only_if_it_has_no_witness)
 {
     static const char *const rows[][2] = {
         {"false",
-         "FailArray 10h, Switch-Mirror 620m, Start-ClusterGroup 640m, Start-ClusterGroup 640m"},
+         "FailArray 10h, Switch-Mirror 620m, Start-ClusterGroup 625m, Start-ClusterGroup 625m"},
         {"true", "FailArray 10h"}};
     for (size_t i = 0; i < CS_LEN(rows); i++) {
         struct cs_arena *arena = cs_arena_new((size_t)1 << 28);

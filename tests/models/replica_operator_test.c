@@ -3,11 +3,13 @@
 #include <criterion/criterion.h>
 
 #include "models/actions/actions.h"
+#include "models/actions/runbook.h"
 #include "models/declare.h"
 #include "models/sql/database.h"
 #include "models/sql/hosting.h"
 #include "models/sql/instance.h"
 #include "models/sql/replica_acts.h"
+#include "models/sql/replica_runbook.h"
 #include "models/sql/replicas.h"
 #include "models/sql/synchronization.h"
 #include "models/world.h"
@@ -71,69 +73,84 @@ static struct cs_world *world_at(cs_time time, const char *changes, const char *
     return w;
 }
 
-static int role_of(const struct cs_design *design)
+/* The first that the run calls for; CS_TASKS: none. */
+static enum cs_task_id due_task(const struct cs_world *w)
 {
-    return design->resources[design->sql.groups[0].resource].group;
+    struct cs_action_spec action;
+    enum cs_task_id task = 0;
+    for (int place = 0; task < CS_TASKS && !cs_task_find(w, task, &place, &action); place = 0) {
+        task++;
+    }
+    return task;
 }
 
-Test(replica_operator, is_awaited_only_where_a_failover_helps_and_is_allowed, .init = begin,
-     .fini = end)
+#define NO_WITNESS         ",{'at':'5m','do':'PowerLoss','computer':'FILES1'}"
+#define PULL(network)      ",{'at':'10m','do':'PullCable','node':'N2','network':'" network "'}"
+#define DATABASE(at, verb) ",{'at':'" at "','do':'" verb "','database':'Surveillance'}"
+#define SET(at, node, mode)                                                                        \
+    ",{'at':'" at "','do':'Set-SqlAvailabilityReplica','node':'" node "'," mode "}"
+
+Test(replica_operator, has_a_task_only_where_it_helps_and_is_allowed, .init = begin, .fini = end)
 {
+    enum { NONE = CS_TASKS };
     static const struct {
         const char *changes, *actions;
-        bool awaits, watches;
+        unsigned task;
     } rows[] = {
-        {"", "", false, false},
-        {"", SWITCH("10m"), false, false},
-        {MANUAL(1), LOSE_N1, true, false},
-        {MANUAL(1), ON("10m", "KillInstance", "N1"), true, false},
-        {MANUAL(1), TO("10m", "Stop-ClusterGroup", ""), false, false},
-        {MANUAL(1), ON("5m", "Suspend-ClusterNode", "N2") LOSE_N1, false, false},
-        {MANUAL(1), LOSE_N1 ON("20m", "KillInstance", "N2"), false, false},
-        {MANUAL(1), LOSE_N1 ON("29m50s", "KillClusterService", "N2"), false, false},
-        {MANUAL(1), LOSE_N1 ON("29m59s", "HangClusterService", "N2"), false, false},
-        {MANUAL(1), LOSE_N1 TO("20m", "Stop-ClusterGroup", ""), false, false},
-        {NO_LOGIN, SWITCH("10m") TO("29m59.999s", "Stop-ClusterGroup", ""), false, false},
-        {MANUAL(1), ON("10m", "KillInstance", "N1") TO("20m", "Stop-ClusterGroup", ""), false,
-         false},
-        {ASYNCHRONOUS(1), LOSE_N1, true, false},
-        {ASYNCHRONOUS(0), LOSE_N1, true, false},
-        {ASYNCHRONOUS(1), ON("10m", "FailReplicaDisk", "N1") ON("11m", "KillInstance", "N1"), true,
-         false},
-        {ASYNCHRONOUS(1), ON("10m", "KillInstance", "N1"), false, false},
-        {SUSPENDED(1, "1h"), LOSE_N1, false, true},
-        {SUSPENDED(1, "1h"), TO("10m", "Stop-ClusterGroup", ""), false, false},
-        {NO_LOGIN, "", false, false},
-        {NO_LOGIN, LOSE_N1, false, true},
-        {NO_LOGIN, SWITCH("10m"), true, true},
-        {NO_LOGIN, SWITCH("10m") ON("20m", "Suspend-ClusterNode", "N1"), false, true},
-        {NO_LOGIN, SWITCH("10m") ON("20m", "Suspend-SqlAvailabilityDatabase", "N1"), false, true},
-        {NO_LOGIN, SWITCH("10m") ON("20m", "AddLogin", "N2"), false, false},
-        {NO_LOGIN ",'Groups[SQL Server].OwnerNode':'N2'", "", false, false},
+        {"", "", NONE},
+        {"", SWITCH("10m"), NONE},
+        {MANUAL(1), LOSE_N1, CS_TASK_FAIL_OVER},
+        {MANUAL(1), ON("10m", "KillInstance", "N1"), CS_TASK_FAIL_OVER},
+        {MANUAL(1), TO("10m", "Stop-ClusterGroup", ""), NONE},
+        {MANUAL(1), ON("5m", "Suspend-ClusterNode", "N2") LOSE_N1, NONE},
+        {MANUAL(1), LOSE_N1 ON("20m", "KillInstance", "N2"), NONE},
+        {MANUAL(1), LOSE_N1 ON("29m50s", "KillClusterService", "N2"), CS_TASK_FORCE_QUORUM},
+        {MANUAL(1), LOSE_N1 ON("29m59s", "HangClusterService", "N2"), NONE},
+        {MANUAL(1), LOSE_N1 TO("20m", "Stop-ClusterGroup", ""), NONE},
+        {MANUAL(1), SWITCH("10m"), CS_TASK_FAIL_BACK},
+        {NO_LOGIN, SWITCH("10m") TO("29m59.999s", "Stop-ClusterGroup", ""), NONE},
+        {MANUAL(1), ON("10m", "KillInstance", "N1") TO("20m", "Stop-ClusterGroup", ""), NONE},
+        {ASYNCHRONOUS(1), LOSE_N1, CS_TASK_FORCE_FAILOVER},
+        {ASYNCHRONOUS(0), LOSE_N1, CS_TASK_FORCE_FAILOVER},
+        {ASYNCHRONOUS(1), ON("10m", "FailReplicaDisk", "N1") ON("11m", "KillInstance", "N1"),
+         CS_TASK_FORCE_FAILOVER},
+        {ASYNCHRONOUS(1), ON("10m", "KillInstance", "N1"), NONE},
+        {ASYNCHRONOUS(1), ON("5m", "Remove-SqlAvailabilityDatabase", "N2") LOSE_N1, NONE},
+        {ASYNCHRONOUS(1), FORCE("10m"), CS_TASK_RESUME},
+        {ASYNCHRONOUS(1), FORCE("10m") ON("15m", "Resume-SqlAvailabilityDatabase", "N1"),
+         CS_TASK_SET_MODES},
+        {"", SET("10m", "N2", "'failoverMode':'MANUAL'"), CS_TASK_SET_MODES},
+        {"", NO_WITNESS LOSE_N1, CS_TASK_FORCE_QUORUM},
+        {"", NO_WITNESS ON("6m", "FailReplicaDisk", "N2") LOSE_N1, NONE},
+        {"", NO_WITNESS PULL("Public") PULL("Heartbeat"), NONE},
+        {"", NO_WITNESS LOSE_N1 ON("29m50s", "PowerOn", "N1"), NONE},
+        {"", ON("10m", "FailReplicaDisk", "N2"), NONE},
+        {"", ON("10m", "FailReplicaDisk", "N2") ON("20m", "RepairReplicaDisk", "N2"),
+         CS_TASK_RESUME},
+        {"", DATABASE("1m", "DamageDatabase") DATABASE("2m", "Restore-SqlDatabase"),
+         CS_TASK_RESEED},
+        {"", DATABASE("1m", "DamageDatabase") DATABASE("29m59s", "Restore-SqlDatabase"), NONE},
+        {SUSPENDED(1, "1h"), "", NONE},
+        {SUSPENDED(1, "1h"), LOSE_N1, NONE},
+        {NO_LOGIN, "", NONE},
+        {NO_LOGIN, LOSE_N1, NONE},
+        {NO_LOGIN, SWITCH("10m"), CS_TASK_FAIL_BACK},
+        {NO_LOGIN, SWITCH("10m") ON("20m", "Suspend-ClusterNode", "N1"), NONE},
+        {NO_LOGIN, SWITCH("10m") ON("20m", "Suspend-SqlAvailabilityDatabase", "N1"),
+         CS_TASK_RESUME},
+        {NO_LOGIN, SWITCH("10m") ON("20m", "AddLogin", "N2"), NONE},
+        {NO_LOGIN ",'Groups[SQL Server].OwnerNode':'N2'", "", NONE},
         {",'Groups[SQL Server].OwnerNode':'N2'" GROUP("Replicas[0].HasLogins':false"),
-         SWITCH("10m"), true, true},
-        {WITHOUT(0), SWITCH("10m"), true, true},
-        {WITHOUT(2), SWITCH("10m"), true, true},
-        {WITHOUT(2), LOSE_N1, false, false},
-        {",'SqlServer.Databases[+]':{'Name':'msdb'}", SWITCH("10m"), false, false},
+         SWITCH("10m"), CS_TASK_FAIL_BACK},
+        {WITHOUT(0), SWITCH("10m"), CS_TASK_FAIL_BACK},
+        {WITHOUT(2), SWITCH("10m"), CS_TASK_FAIL_BACK},
+        {WITHOUT(2), LOSE_N1, NONE},
+        {",'SqlServer.Databases[+]':{'Name':'msdb'}", SWITCH("10m"), NONE},
     };
     for (size_t i = 0; i < CS_LEN(rows); i++) {
         const struct cs_world *w = world_at(30 * CS_MINUTE, rows[i].changes, rows[i].actions);
-        for (int role = 0; role < w->design->n_groups; role++) {
-            const bool is_group = role == role_of(w->design);
-            cr_expect_eq(cs_group_awaits_operator(w, role), is_group && rows[i].awaits, "%zu", i);
-            cr_expect_eq(cs_group_needs_watching(w, role), is_group && rows[i].watches, "%zu", i);
-        }
-    }
-}
-
-Test(replica_operator, may_force_a_group_and_only_starts_another_role, .init = begin, .fini = end)
-{
-    const struct cs_design *design = scenario_with("", "")->design;
-    for (int role = 0; role < design->n_groups; role++) {
-        const struct cs_action_spec action = cs_operator_of_role(design, role);
-        cr_expect(action.is_routine && action.group == role);
-        cr_expect_eq(action.flags, role == role_of(design) ? CS_O_ALLOW_DATA_LOSS : 0);
+        cr_expect_eq(due_task(w), rows[i].task, "row %zu: %d", i, due_task(w));
+        cr_expect(!cs_groups_are_settled(w) || rows[i].task == NONE, "row %zu", i);
     }
 }
 
@@ -219,8 +236,6 @@ Test(replica_operator, a_slow_log_fills_too, .init = begin, .fini = end)
                                              ON("30s", "RemoveLogin", "N2")),
                                     0));
 }
-
-#define PULL(network) ",{'at':'10m','do':'PullCable','node':'N2','network':'" network "'}"
 
 Test(replica_operator, the_primary_goes_on_without_a_secondary_that_is_cut_off, .init = begin,
      .fini = end)

@@ -177,12 +177,12 @@ const struct claim claims_guide[] = {
      SOFTWARE SQL_LEAVES SQL("20", "OnlinePending", "Online") DB("25", "RECOVERING", "ONLINE"),
      DB("25", "RECOVERING", "ONLINE"), "", 1000},
     {"GUIDE-P11-SHARED", TWO, /* a given duration adds to the limit */
-     SOFTWARE "0 set database/Db~~~30m~UndoTime~~given\n"
-     SQL_LEAVES SQL("20", "OnlinePending", "Online") DB("2720", "RECOVERING", "ONLINE"),
+     SOFTWARE "0 set database/Db~~~30m~UndoTime~~given\n" SQL_LEAVES SQL(
+         "20", "OnlinePending", "Online") DB("2720", "RECOVERING", "ONLINE"),
      "2720 state", "2721 state", 3000},
     {"GUIDE-P11-SHARED", TWO, /* a default doesn't */
-     SOFTWARE "0 set database/Db~~~uniform(1s, 10s)~UndoTime~~given\n"
-     SQL_LEAVES SQL("20", "OnlinePending", "Online") DB("930", "RECOVERING", "ONLINE"),
+     SOFTWARE "0 set database/Db~~~uniform(1s, 10s)~UndoTime~~given\n" SQL_LEAVES SQL(
+         "20", "OnlinePending", "Online") DB("930", "RECOVERING", "ONLINE"),
      "UndoTime~~given", "UndoTime~~assumed", 1000},
     {"GUIDE-P11-LOCAL", TWO,
      SOFTWARE "0 set database/Db~~~N1~LocalTo~~given\n" SQL_LEAVES WORK("10", "Sql", "N1",
@@ -428,6 +428,11 @@ const struct claim claims_guide[] = {
      ENDS("10", "Recording"), "", 60},
     {"GUIDE-P7-CAMERAS", TWO, SOFTWARE CAMERAS CAMERAS_FAIL ENDS("10", "Recording"), CAMERAS_FAIL,
      "", 60},
+    {"GUIDE-P7-SITE", TWO,
+     SOFTWARE "0 declare domain/B~cluster/C~~~site\n"
+              "0 link component/Recording Server~domain/B~~~cameras-in\n"
+              "10 fault domain/B~~~~FailDomain\n" ENDS("10", "Recording"),
+     ENDS("10", "Recording"), "", 60},
     {"GUIDE-P19-STORAGE", TWO, SOFTWARE NO_STORAGE ENDS("10", "Recording"), ENDS("10", "Recording"),
      "", 60},
     {"GUIDE-P19-STORAGE", TWO, SOFTWARE SHUTS_DOWN NO_STORAGE STOPS ENDS("10", "Recording"), STOPS,

@@ -35,6 +35,8 @@
     "Switch-SqlAvailabilityGroup\n"
 #define NOT_READY   FLAG("5", "is_failover_ready", "0")
 #define BEHIND      COPY("5", "SYNCHRONIZED", "NOT SYNCHRONIZING") NOT_READY
+#define RESUMES     "8 action action/a~node/N2~~~Resume-SqlAvailabilityDatabase\n"
+#define GIVES_UP    ROLE("11", "2", "SECONDARY", "RESOLVING")
 #define HANGS       "10 state engine/N1~~Running~Hung~hung\n"
 #define LOSES_FILES "10 state database/Db~~ONLINE~RECOVERY_PENDING~x\n"
 #define FAILS                                                                                      \
@@ -73,6 +75,28 @@ const struct claim claims_replicas[] = {
      GROUP PROPERTY("SessionTimeout", "10") "10 fault interface/N2 - Public~~~~PullCable\n" COPY(
          "20", "SYNCHRONIZED", "NOT SYNCHRONIZING"),
      "20 state", "20.1 state", 60},
+    {"AG-A55-ENDPOINT", TWO,
+     GROUP PROPERTY("SessionTimeout", "10") "10 fault engine/N1~~~~BlockEndpoint\n" COPY(
+         "20", "SYNCHRONIZED", "NOT SYNCHRONIZING"),
+     "20 state", "20.1 state", 60},
+    {"AG-A61-SUSPENDED", TWO,
+     GROUP "5 fault engine/N2~~~~FailReplicaDisk\n" BEHIND RESUMES COPY("9", "NOT SYNCHRONIZING",
+                                                                        "SYNCHRONIZING"),
+     RESUMES, "", 60},
+    {"AG-A62-RESTORED", TWO, GROUP BEHIND "9 state database/Db~~RESTORING~ONLINE~restored\n",
+     BEHIND, "", 60},
+    {"AG-A63-REVERTING", TWO,
+     GROUP "0 set instance/Sql~~~1m~RevertTime~~given\n" FAILOVER
+           "20 state replica-database/Db on N1~~NOT SYNCHRONIZING~REVERTING~x\n"
+           "80 state replica-database/Db on N1~~REVERTING~SYNCHRONIZING~x\n",
+     "~REVERTING", "~SYNCHRONIZED", 60},
+    {"AG-A64-STALL", TWO,
+     GROUP "10 fault engine/N1~~~~HangInstance\n" HANGS
+           "11 state resource/Sql~~Failed~OnlinePending~restart\n"
+           "41 state resource/Sql~~OnlinePending~Failed~call-done\n",
+     "41 state", "40 state", 60},
+    {"AG-A28-RESOLVING", TWO, GROUP STEPS_DOWN "10 state resource/Sql~~Online~Failed~x\n" GIVES_UP,
+     GIVES_UP, "", 900},
     {"AG-A14-REQUIRED", TWO,
      GROUP PROPERTY("RequiredSynchronizedSecondariesToCommit", "1") BEHIND WRITES("5", "error 988"),
      WRITES("5", "error 988"), "", 60},

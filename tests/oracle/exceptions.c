@@ -154,6 +154,10 @@ const struct claim exception_edges[] = {
 
     /* another link, service, computer or network than those of the recording server */
     {"GUIDE-P7-RECORDING", TWO, NO_RECORDING(CUT("20", "A", "B")), "A~domain/B", "A~domain/C", 60},
+    {"GUIDE-P7-RECORDING", TWO,
+     SOFTWARE ROOMS LINK("component/Recording Server", "cameras-in", "domain/D")
+     DIES("10", "N1") FAULT("20", "domain/D", "FailDomain") ENDS("20", "Recording"),
+     "fault domain/D", "fault domain/C", 60},
     {"GUIDE-P7-RECORDING", TWO, SOFTWARE ROOMS CUT("5", "A", "B") DIES("10", "N1")
      ENDS("20", "Recording"), "A~domain/B", "C~domain/D", 60},
     {"GUIDE-P7-RECORDING", TWO,

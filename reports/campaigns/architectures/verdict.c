@@ -214,8 +214,12 @@ static const char *say_misses(const struct cs_document *words, const struct cs_a
         }
         if (is_lost) {
             lost = cs_join(words, lost, " ",
-                           CS_SAID(words, CS_T_WAYS_OPERATORS_LOST, {"goal", goal},
-                                   {"domain", it->operators_lost}));
+                           CS_SAID(words,
+                                   cs_service_class_of(all->subjects[all->goals[g].subject].id) ==
+                                           CS_SERVICE_RECORDING
+                                       ? CS_T_WAYS_CAMERAS_LOST
+                                       : CS_T_WAYS_OPERATORS_LOST,
+                                   {"goal", goal}, {"domain", it->operators_lost}));
         } else if (it->result == CS_TARGET_MISSED) {
             open = cs_join(words, open, "; ",
                            it->all.worst == NULL

@@ -4,6 +4,7 @@
 
 #include "reports/campaigns/summary/parts.h"
 #include "reports/language/distributions.h"
+#include "reports/language/tasks.h"
 
 enum { NAMED = 3 }; /* items of a short list */
 
@@ -168,6 +169,14 @@ void cs_tell_warnings(struct cs_document *draft, const struct cs_sizing *const *
 void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
                        size_t count)
 {
+    cs_task_set forced = 0;
+    for (size_t i = 0; i < count; i++) {
+        forced |= sizings[i]->forced;
+    }
+    if (forced != 0) {
+        cs_doc_text(draft, CS_INK_PLAIN,
+                    cs_say_forced(draft->arena, draft->cover->language, forced));
+    }
     for (size_t i = 0; i < count; i++) {
         if (sizings[i]->operators != NULL) {
             cs_doc_text(draft, CS_INK_PLAIN, sizings[i]->operators);

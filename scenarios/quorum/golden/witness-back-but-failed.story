@@ -99,7 +99,6 @@
 00:31:12.298335 arbitrate node/N1 [resource/Witness Disk]: (won)
 00:31:12.298335 view view/1: - -> N1 (form) = 3
 00:31:12.298335 quorum view/1 [N1]: pending -> quorum (of 3, 2 needed) = 2
-00:31:12.298335 vote node/N2: 1 -> 0 (form) = 2
 00:31:12.298335 state node/N1: Down -> Up (membership)
 00:31:12.298335 state cluster/VOTES: Down -> Up (quorum)
 00:31:12.298335 state interface/N1 - Public: Unavailable -> Up (interface)

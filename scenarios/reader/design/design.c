@@ -388,19 +388,33 @@ static bool has_written_placeholder(const struct cs_design *design)
 
 static void check_members(struct cs_reader *reader, const cJSON *root)
 {
-    static const char *const allowed[] = {"$schema",         "Title",
-                                          "Cluster",         "Nodes",
-                                          "Networks",        "Storage",
-                                          "Quorum",          "Groups",
-                                          "Computers",       "SqlServer",
-                                          "XProtect",        "ServiceAccounts",
-                                          "ClusterServices", "Failures",
-                                          "RepairCrews",     "OperatorReaction",
-                                          "Targets",         "Costs",
-                                          "FaultDomains",    "Hypervisor",
-                                          "Monitoring",      "Imported",
-                                          "Unknown",         "NotSimulated",
-                                          "Assessment",      "ManagementServerFailover"};
+    static const char *const allowed[] = {"$schema",
+                                          "Title",
+                                          "Cluster",
+                                          "Nodes",
+                                          "Networks",
+                                          "Storage",
+                                          "Quorum",
+                                          "Groups",
+                                          "Computers",
+                                          "SqlServer",
+                                          "XProtect",
+                                          "ServiceAccounts",
+                                          "ClusterServices",
+                                          "Failures",
+                                          "RepairCrews",
+                                          "OperatorReaction",
+                                          "ForcingDelay",
+                                          "Targets",
+                                          "Costs",
+                                          "FaultDomains",
+                                          "Hypervisor",
+                                          "Monitoring",
+                                          "Imported",
+                                          "Unknown",
+                                          "NotSimulated",
+                                          "Assessment",
+                                          "ManagementServerFailover"};
     reader->has_unknown = !cs_check_members(reader, root, "a design", allowed, CS_LEN(allowed));
     cs_check_texts(reader, root, allowed, 1);
 }
@@ -449,8 +463,8 @@ struct cs_design *cs_design_from_json(struct cs_reader *reader, const cJSON *roo
     }
     cs_name_installation(d.design);
     cs_design_complete(d.design, reader->arena);
-    cs_design_warn_of_unused(&d);
     cs_design_read_failures(reader, root, d.design);
+    cs_design_warn_of_unused(&d);
     cs_design_read_targets(reader, root, d.design);
     cs_design_read_costs(reader, root, d.design);
     cs_design_read_wishes(reader, root, d.design);

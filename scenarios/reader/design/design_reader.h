@@ -96,6 +96,8 @@ void cs_design_read_remedies(struct cs_design_reader *d, const cJSON *root);
 
 /* Reads the optional member `key`, the name of a fault domain; CS_NONE when absent or wrong. */
 int cs_read_domain(struct cs_design_reader *d, const cJSON *object, const char *key);
+int cs_read_site(struct cs_design_reader *d, const cJSON *object,
+                 const char *key); /* only a site */
 
 /* Gives the design its durations of the scope INFRASTRUCTURE, unless it has them. */
 void cs_has_infrastructure(struct cs_design_reader *d);

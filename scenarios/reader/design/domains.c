@@ -314,6 +314,19 @@ static void check_names(struct cs_design_reader *d)
     }
 }
 
+int cs_read_site(struct cs_design_reader *d, const cJSON *object, const char *key)
+{
+    const cJSON *item = cs_json_member(object, key);
+    int site = cs_read_domain(d, object, key);
+    enum cs_domain_type type = site == CS_NONE ? CS_DOMAIN_TYPES
+                                               : d->design->infrastructure.domains[site].type;
+    if (type != CS_DOMAIN_SITE && type != CS_DOMAIN_TYPES) {
+        cs_error(d->reader, item, "%s is a %s. Choose a fault domain of type Site.",
+                 cs_found_text(d->reader, item), kinds[type]);
+    }
+    return site;
+}
+
 static int read_preferred_site(struct cs_design_reader *d, const cJSON *object)
 {
     const cJSON *item = cs_json_member(object, "PreferredSite");
@@ -324,14 +337,7 @@ static int read_preferred_site(struct cs_design_reader *d, const cJSON *object)
             cs_windows_name(d->design->windows));
         return CS_NONE;
     }
-    int site = cs_read_domain(d, object, "PreferredSite");
-    enum cs_domain_type type = site == CS_NONE ? CS_DOMAIN_TYPES
-                                               : d->design->infrastructure.domains[site].type;
-    if (type != CS_DOMAIN_SITE && type != CS_DOMAIN_TYPES) {
-        cs_error(d->reader, item, "%s is a %s. Choose a fault domain of type Site.",
-                 cs_found_text(d->reader, item), kinds[type]);
-    }
-    return site;
+    return cs_read_site(d, object, "PreferredSite");
 }
 
 static void place_witness(struct cs_design_reader *d, const cJSON *quorum)

@@ -133,6 +133,16 @@ static void read_reaction(struct cs_reader *reader, const cJSON *item, struct cs
     }
 }
 
+static void read_forcing(struct cs_reader *reader, const cJSON *item, struct cs_design *design)
+{
+    cs_time delay = CS_NEVER;
+    if (item != NULL &&
+        (cs_is_keyword(item, "never") || cs_read_duration(reader, item, 0, 365 * CS_DAY, &delay)) &&
+        design != NULL) {
+        design->forcing_delay = delay;
+    }
+}
+
 /* ---- Processes ---- */
 
 /* Time must pass between two failures, and they must fall into a run that there can be. */
@@ -577,6 +587,7 @@ void cs_design_read_failures(struct cs_reader *reader, const cJSON *root, struct
     read_crews(&f, root, design);
     warn_of_idle_crews(reader, root);
     read_reaction(reader, cs_json_member(root, "OperatorReaction"), design);
+    read_forcing(reader, cs_json_member(root, "ForcingDelay"), design);
     if (all == NULL || !cs_is_object(reader, all, "\"Failures\"")) {
         return;
     }

@@ -15,6 +15,7 @@ static const struct {
     {"SecondaryFailoverGroup", CS_C_RECORDING_SERVER},
     {"Cameras", CS_C_RECORDING_SERVER},
     {"Area", CS_C_RECORDING_SERVER},
+    {"CameraSite", CS_C_RECORDING_SERVER},
     {"EdgeStorage", CS_C_RECORDING_SERVER},
     {"StandsInFor", CS_C_FAILOVER_RECORDING_SERVER},
 };
@@ -327,6 +328,8 @@ static void count_cameras(struct cs_design_reader *d)
     for (int i = 0; i < design->n_components; i++) {
         struct cs_recorder *recorder = &design->components[i].recorder;
         if (is_a(d, i, CS_C_RECORDING_SERVER)) {
+            recorder->camera_site = cs_read_site(d, d->component_items[i], "CameraSite") + 1;
+            design->xprotect.places_cameras |= recorder->camera_site > 0;
             bool has = read_cameras(d->reader, d->component_items[i], recorder);
             uncounted = has || uncounted != CS_NONE ? uncounted : i;
             any = any || has || recorder->area != NULL;

@@ -304,21 +304,14 @@ static bool check_edition(struct cs_design_reader *d, const cJSON *list)
 }
 
 /* Clients look for all that has no listener of its own under the first one. */
-static void share_listener(struct cs_design_reader *d, const cJSON *list)
+static void share_listener(struct cs_design_reader *d)
 {
     struct cs_sql *sql = &d->design->sql;
     int first = 0;
     while (first < sql->n_groups && sql->groups[first].listener == CS_NONE) {
         first++;
     }
-    if (first == sql->n_groups) {
-        cs_error_at_key(
-            d->reader, list,
-            "No availability group has a listener. Add a Network Name to a group's "
-            "role, and name it in the \"DependencyExpression\" of the group's resource.");
-        return;
-    }
-    for (int g = 0; g < sql->n_groups; g++) {
+    for (int g = 0; first < sql->n_groups && g < sql->n_groups; g++) {
         if (sql->groups[g].listener == CS_NONE) {
             sql->groups[g].listener = sql->groups[first].listener;
         }
@@ -360,6 +353,6 @@ void cs_design_read_availability(struct cs_design_reader *d, const cJSON *item)
         }
     }
     if (count > 0 && sql->n_groups == count) {
-        share_listener(d, list);
+        share_listener(d);
     }
 }

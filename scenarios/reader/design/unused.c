@@ -21,12 +21,13 @@ static const char *const conditions[CONDITIONS] = {
 };
 
 /* Properties and durations are numbered together: a duration has CS_PROPS more than its id. */
-enum { REACTION = CS_PROPS + CS_TIMINGS }; /* "OperatorReaction", which is in neither table */
+enum { REACTION = CS_PROPS + CS_TIMINGS, FORCING }; /* the operator's, which are in neither table */
 static const struct rule {
     int value;
     enum condition condition;
     const char *instead; /* NULL: the value applies only on this condition */
 } rules[] = {
+    {FORCING, IF_FORCED, NULL},
     {REACTION, IF_OPERATED, NULL},
     {REACTION, IF_ALWAYS, "\"Repair\" of a kind in \"Failures\""},
 #define ONLY(id, condition)          {VALUE(id), IF_##condition, NULL},
@@ -177,6 +178,7 @@ static bool holds(const struct cs_design *design, enum condition condition, int 
         [IF_ROLE_DEPENDS] = has_dependent_role(design),
         [IF_ROLE_WAITS] = has_waiting_role(design),
         [IF_OPERATED] = needs_operator(design),
+        [IF_FORCED] = !design->lacks_cluster && design->n_nodes > 1 && !design->no_reaction,
         [IF_WITNESS] = has_witness,
         [IF_DISK_WITNESS] = has_disk,
         [IF_OTHER_WITNESS] = has_witness && !has_disk,
@@ -268,6 +270,10 @@ void cs_design_warn_of_unused(struct cs_design_reader *d)
     const cJSON *reaction = cs_json_member(d->root, "OperatorReaction");
     if (reaction != NULL) {
         check_value(d, reaction, REACTION, CS_SCOPES, 0);
+    }
+    const cJSON *forcing = cs_json_member(d->root, "ForcingDelay");
+    if (forcing != NULL && design->forcing_delay != CS_NEVER) {
+        check_value(d, forcing, FORCING, CS_SCOPES, 0);
     }
     check_object(d, d->cluster, CS_SCOPE_CLUSTER, 0, design->props);
     for (int i = 0; i < design->n_nodes; i++) {

@@ -297,3 +297,4 @@
 01:30:01.000000 event node/N1 [group/SQL Server]: System error -> - (the role used up its failover threshold and is left failed) = 1254
 01:30:01.000000 event node/N1 [group/SQL Server]: System error -> - (the role could not be brought completely online or offline) = 1205
 01:30:01.000000 wait resource/AG1: (RetryPeriodOnFailure) = 9001000000
+01:30:01.000000 state replica/AG1 on N2: SECONDARY -> RESOLVING (role)

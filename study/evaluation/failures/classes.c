@@ -49,7 +49,8 @@ static void describe_components(const struct cs_design *design, struct described
                                             component->type != CS_C_FAILOVER_RECORDING_SERVER);
         cs_text_printf(&it->text, "|%d %s", (int)component->type,
                        component->manager.text == NULL ? "" : component->manager.text);
-        cs_text_printf(&it->text, " %d %d %d %d", component->is_hot, component->failover_group,
+        cs_text_printf(&it->text, " %d %d %d %d %d", component->recorder.camera_site,
+                       component->is_hot, component->failover_group,
                        component->recorder.groups[CS_PRIMARY_GROUP],
                        component->recorder.groups[CS_SECONDARY_GROUP]);
         add_timings(&it->text, component->timings);

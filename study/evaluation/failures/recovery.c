@@ -4,10 +4,7 @@
 #include "models/actions/imitations.h"
 #include "models/actions/strikes.h"
 #include "models/cluster/group.h"
-#include "models/infrastructure/mirror.h"
-#include "models/pair/pair.h"
 #include "models/sql/hosting.h"
-#include "models/sql/replica_acts.h"
 #include "study/evaluation/failures/table.h"
 
 /* Time for a repair to take effect before an operator looks at the roles, and for the rest. */
@@ -29,80 +26,21 @@ static void perform(struct cs_simulator *simulator, const struct cs_operation *o
     cs_simulator_inject(simulator, (struct cs_injection){operation, now(simulator) + 1});
 }
 
-/* In a campaign the operator starts only roles that are Failed. */
-static void start_roles(struct cs_arena *arena, struct cs_simulator *simulator, bool only_failed)
+/* Also those that are offline. */
+static void start_all_roles(struct cs_arena *arena, struct cs_simulator *simulator)
 {
     const struct cs_world *w = cs_simulator_world(simulator);
     struct cs_action_spec *steps = CS_NEW_ARRAY(arena, struct cs_action_spec,
                                                 (size_t)w->design->n_groups + 1);
     struct cs_operation start = {.steps = steps};
     for (int g = 0; g < w->design->n_groups; g++) {
-        enum cs_group_state state = cs_group_state(w, g);
-        if (cs_group_awaits_operator(w, g) ||
-            (only_failed ? state == CS_GROUP_FAILED : state != CS_GROUP_ONLINE)) {
-            steps[start.n_steps++] = cs_operator_of_role(w->design, g);
+        if (cs_group_state(w, g) != CS_GROUP_ONLINE) {
+            steps[start.n_steps] = cs_no_action();
+            steps[start.n_steps].verb = CS_V_START_CLUSTER_GROUP;
+            steps[start.n_steps++].group = g;
         }
-    }
-    if (cs_pair_awaits_operator(w)) {
-        steps[start.n_steps++] = cs_operator_of_pair();
     }
     perform(simulator, &start);
-}
-
-/* Does what takes no names, such as Switch-Mirror. */
-static void command(struct cs_arena *arena, struct cs_simulator *simulator, enum cs_verb_id verb)
-{
-    struct cs_action_spec *step = CS_NEW(arena, struct cs_action_spec);
-    *step = cs_no_action();
-    step->verb = verb;
-    perform(simulator, &(const struct cs_operation){.steps = step, .n_steps = 1});
-}
-
-/* Returns whether the mirror needed it. */
-static bool switch_mirror(struct cs_arena *arena, struct cs_simulator *simulator)
-{
-    bool waits = cs_mirror_waits_for_operator(cs_simulator_world(simulator));
-    if (waits) {
-        command(arena, simulator, CS_V_SWITCH_MIRROR);
-    }
-    return waits;
-}
-
-static void fail_groups_over(struct cs_arena *arena, struct cs_simulator *simulator)
-{
-    const struct cs_world *w = cs_simulator_world(simulator);
-    bool awaits = cs_pair_awaits_operator(w);
-    for (int g = 0; g < w->design->n_groups; g++) {
-        awaits |= cs_group_awaits_operator(w, g);
-    }
-    if (awaits) {
-        start_roles(arena, simulator, true);
-    }
-}
-
-/* As in a campaign, the operator stays until each group has a usable primary. */
-static void fail_groups_back(struct cs_arena *arena, struct cs_simulator *simulator)
-{
-    const struct cs_world *w = cs_simulator_world(simulator);
-    const cs_time end = now(simulator) + RESTORING;
-    for (int g = 0; g < w->design->n_groups; g++) {
-        while (cs_group_needs_watching(w, g) && now(simulator) < end) {
-            const cs_time before = now(simulator);
-            wait(simulator, CS_WATCH_INTERVAL);
-            if (now(simulator) == before) {
-                return; /* the run has reached its limit of events */
-            }
-            fail_groups_over(arena, simulator);
-        }
-    }
-}
-
-/* A database that has lost its files waits for a person when they are back. */
-static void recover_databases(struct cs_arena *arena, struct cs_simulator *simulator)
-{
-    if (cs_simulator_world(simulator)->design->sql.n_databases > 0) {
-        command(arena, simulator, CS_V_SET_DATABASE_ONLINE);
-    }
 }
 
 /* Nobody ends a process that no longer hangs. */
@@ -207,6 +145,7 @@ const enum cs_recovery *cs_recoveries_of(struct cs_arena *arena,
     for (size_t s = 0; s < search->n_services; s++) {
         ways[s] = CS_RECOVERY_NONE;
     }
+    const cs_time forcing = search->scenario->design->forcing_delay;
     bool is_left = note_returns(search, simulator, CS_RECOVERY_AUTOMATIC, ways);
     const struct cs_saved_run *saved = is_left ? cs_simulator_save(arena, simulator) : NULL;
     for (enum cs_recovery way = CS_RECOVERY_MANUAL; is_left && way <= CS_RECOVERY_REPAIR; way++) {
@@ -218,10 +157,9 @@ const enum cs_recovery *cs_recoveries_of(struct cs_arena *arena,
                 clear_error(arena, simulator, failures[i]);
             }
         }
-        (void)switch_mirror(arena, simulator);
-        wait(simulator, SETTLING);
-        start_roles(arena, simulator, false);
-        recover_databases(arena, simulator);
+        cs_simulator_staff(simulator, CS_MINUTE);
+        wait(simulator, SETTLING + (forcing == CS_NEVER ? 0 : forcing));
+        start_all_roles(arena, simulator);
         wait(simulator, way == CS_RECOVERY_REPAIR ? RESTORING : SETTLING);
         if (note_returns(search, simulator, way, ways)) {
             move_roles_back(arena, simulator, failures[0]->fault.steps->node);
@@ -245,32 +183,17 @@ struct cs_response cs_usual_response(const struct cs_design *design, cs_time rep
     return (struct cs_response){repair, mean < CS_YEAR ? mean : CS_YEAR};
 }
 
-void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,
-                        const struct cs_failure *failure, uint32_t replication,
-                        struct cs_response response)
+void cs_run_with_repair(struct cs_simulator *simulator, const struct cs_failure *failure,
+                        uint32_t replication, struct cs_response response)
 {
-    const struct cs_design *design = cs_simulator_world(simulator)->design;
-    const cs_time reaction = response.reaction;
-    const cs_time repaired = CS_FIRST_FAULT + response.repair;
+    const struct cs_world *w = cs_simulator_world(simulator);
     cs_run_alone(simulator, failure, replication, 0);
-    if (!design->no_reaction &&
-        (design->infrastructure.mirror.present || design->sql.n_groups > 0 ||
-         design->pair.present) &&
-        2 * reaction < response.repair) {
-        wait(simulator, CS_FIRST_FAULT + reaction);
-        fail_groups_over(arena, simulator);
-        if (switch_mirror(arena, simulator)) {
-            wait(simulator, reaction);
-            start_roles(arena, simulator, true);
-        }
-    }
-    wait(simulator, repaired - now(simulator));
+    cs_simulator_staff(simulator, w->design->no_reaction ? CS_NEVER : response.reaction);
+    wait(simulator, CS_FIRST_FAULT + response.repair);
     repair(simulator, failure);
-    if (!design->no_reaction) {
-        wait(simulator, reaction);
-        start_roles(arena, simulator, true);
-        recover_databases(arena, simulator);
-        fail_groups_back(arena, simulator);
+    if (!w->design->no_reaction) {
+        wait(simulator, response.reaction + 1);
+        cs_simulator_start_roles(simulator);
     }
     wait(simulator, RESTORING);
 }

@@ -96,12 +96,13 @@ static const cs_time *simulate(const struct grid *grid, size_t repair, size_t re
                                uint32_t replication)
 {
     cs_time *longest = CS_NEW_ARRAY(grid->arena, cs_time, grid->search->n_services);
-    cs_run_with_repair(grid->arena, grid->simulator, grid->failure, replication,
+    cs_run_with_repair(grid->simulator, grid->failure, replication,
                        (struct cs_response){grid->repairs[repair], grid->reactions[reaction]});
     for (size_t s = 0; s < grid->search->n_services; s++) {
         const struct cs_downtime it = cs_simulator_downtime(grid->simulator,
                                                             grid->search->measured[s]);
         longest[s] = it.lasts ? LONGEST : it.longest;
+        grid->outages[s].tasks |= it.tasks;
     }
     return longest;
 }

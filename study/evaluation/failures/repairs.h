@@ -23,6 +23,7 @@ struct cs_repaired {
     cs_time limit;     /* given; 0: the service is not asked about */
     bool always_lasts; /* given: without a repair it lasts in every run, not only in some */
     double in_time;    /* the share of the draws that end it within the limit */
+    cs_task_set tasks; /* that an operator does to end it */
     cs_time longest;   /* if all of them do; else some time above the limit */
 };
 

@@ -33,14 +33,14 @@ static struct cs_downtime downtime_of(const struct row *row, size_t i)
 
 /* Downtime grows in step with the repair time, so the mean repair will do. Only a failure whose
  * takeovers cost more than a minute a year is repeated. */
-static void add_downtime(const struct row *row, struct cs_arena *arena, double per_year)
+static void add_downtime(const struct row *row, double per_year)
 {
     const struct cs_design *design = row->table->scenario->design;
     const struct cs_response response = cs_usual_response(
         design, cs_waits_for_repair(row->failure) ? cs_mean_repair(design, row->failure) : 0);
     uint32_t runs = 1;
     for (uint32_t run = 0; run < runs; run++) {
-        cs_run_with_repair(arena, row->simulator, row->failure, row->first + run, response);
+        cs_run_with_repair(row->simulator, row->failure, row->first + run, response);
         for (size_t i = 0; run == 0 && i < row->n_asked; i++) {
             const cs_time total = downtime_of(row, i).total;
             const cs_time own = total < response.repair ? total : total - response.repair;
@@ -63,7 +63,7 @@ static cs_time slowest(const struct cs_dist *dist)
 }
 
 /* An outage that lasts misses its limit, unless even the slowest people end it in time. */
-static void judge_lasting(const struct row *row, struct cs_arena *arena)
+static void judge_lasting(const struct row *row)
 {
     const struct cs_design *design = row->table->scenario->design;
     const struct cs_failure *failure = row->failure;
@@ -80,18 +80,17 @@ static void judge_lasting(const struct row *row, struct cs_arena *arena)
         it->missed = failure->repaired_as == NULL ||
                      (response.repair > it->limit && response.reaction > it->limit);
         if (!it->missed && !has_run) {
-            cs_run_with_repair(arena, row->simulator, failure, row->first, response);
+            cs_run_with_repair(row->simulator, failure, row->first, response);
             has_run = true;
         }
         it->at_most = it->missed ? 0 : downtime_of(row, i).longest;
         it->missed = it->missed || downtime_of(row, i).lasts || it->at_most > it->limit;
-        it->missed_share += it->missed ? row->share : 0.0;
     }
 }
 
 /* Runs go on while a slower one could still miss a limit. Both margins are assumed: the slowest
  * of all runs is within twice any one of them, and within a third above the slowest of a few. */
-static void add_outages(const struct row *row, struct cs_arena *arena)
+static void add_outages(const struct row *row)
 {
     bool is_open = true;
     for (uint32_t run = 0; is_open && run < REPLICATIONS; run++) {
@@ -105,14 +104,33 @@ static void add_outages(const struct row *row, struct cs_arena *arena)
             it->downtime = it->longest;
             if (!down.lasts && it->limit > 0 && down.longest > it->limit) {
                 it->missed = true;
-                it->missed_share += row->share;
             }
             const cs_time feared = it->longest +
                                    (run + 1 < FEW_RUNS ? it->longest : it->longest / 3);
             is_open = is_open || (!it->missed && !it->lasts && it->limit > 0 && feared > it->limit);
         }
     }
-    judge_lasting(row, arena);
+    judge_lasting(row);
+}
+
+/* Each placement that misses a limit adds its share, once. */
+static void add_placement(struct row row, struct cs_arena *arena)
+{
+    struct cs_weak_outage *all = row.outages;
+    row.outages = CS_NEW_ARRAY(arena, struct cs_weak_outage, row.n_asked + 1);
+    for (size_t i = 0; i < row.n_asked; i++) {
+        row.outages[i].limit = all[i].limit;
+    }
+    add_outages(&row);
+    for (size_t i = 0; i < row.n_asked; i++) {
+        const struct cs_weak_outage *own = &row.outages[i];
+        all[i].lasts |= own->lasts;
+        all[i].missed |= own->missed;
+        all[i].missed_share += own->missed ? row.share : 0.0;
+        all[i].downtime = all[i].longest = own->longest > all[i].longest ? own->longest
+                                                                         : all[i].longest;
+        all[i].at_most = own->at_most > all[i].at_most ? own->at_most : all[i].at_most;
+    }
 }
 
 /* ---- The table ---- */
@@ -145,7 +163,7 @@ static void fill(struct row row, struct cs_arena *arena, const struct cs_single 
     row.outages = CS_NEW_ARRAY(arena, struct cs_weak_outage, row.n_asked + 1);
     for (size_t i = 0; i < row.n_asked; i++) {
         row.outages[i].service = &row.table->services[row.asked[i]];
-        row.outages[i].limit = row.outages[i].service->limits[type];
+        row.outages[i].limit = cs_limit_after(row.table, row.outages[i].service, failure);
     }
     /* Software fails alike wherever it runs, unless the failure names the node. */
     const bool is_alike = type == CS_AFTER_SOFTWARE && single->node == CS_NONE;
@@ -153,10 +171,10 @@ static void fill(struct row row, struct cs_arena *arena, const struct cs_single 
         cs_simulator_place(row.simulator, single->placements->list[p].placement);
         row.share = is_alike ? 1.0 : single->placements->list[p].share;
         if (has_downtime && row.share > 0.0) {
-            add_downtime(&row, arena, failure->per_year);
+            add_downtime(&row, failure->per_year);
         }
         if (has_limit) {
-            add_outages(&row, arena);
+            add_placement(row, arena);
         }
     }
     for (size_t i = 0; i < row.n_asked; i++) {

@@ -6,6 +6,7 @@
 
 #include "campaign/sizing.h"
 #include "models/actions/hazards.h"
+#include "models/design/workstations.h"
 #include "reports/language/language.h"
 
 const char *const cs_weak_kind_names[CS_WEAK_KINDS] = {"single", "pair", "latent"};
@@ -21,6 +22,14 @@ struct cs_simulator *cs_weak_simulator(struct cs_arena *arena, const struct cs_w
 }
 
 /* ---- Services ---- */
+
+cs_time cs_limit_after(const struct cs_weak_search *search, const struct cs_weak_service *service,
+                       const struct cs_weak_failure *failure)
+{
+    return cs_has_other_control_room(search->scenario->design, service->id, failure->lost_domain)
+               ? 0
+               : service->limits[failure->planned ? CS_AFTER_MAINTENANCE : failure->after];
+}
 
 bool cs_weak_is_main(const struct cs_weak_service *service)
 {
@@ -279,6 +288,7 @@ static void list_failures(struct cs_weak_search *search)
             .planned = failure->planned,
             .passes = failure->hazard != NULL && !cs_waits_for_repair(failure),
             .after = failure->after,
+            .lost_domain = cs_domain_lost(failure->fault.steps),
             .stands_for = member == NULL ? 1 : member->stands_for,
             .per_year = cs_failure_rate(design, failure)};
     }

@@ -75,6 +75,11 @@ struct cs_simulator *cs_weak_simulator(struct cs_arena *arena, const struct cs_w
 /* How often a year the failure happens; 0: no rate is known. */
 double cs_failure_rate(const struct cs_design *design, const struct cs_failure *failure);
 
+/* The service's limit for an outage after the failure; 0: none, as for the workstation that is lost
+ * with one of several control rooms. */
+cs_time cs_limit_after(const struct cs_weak_search *search, const struct cs_weak_service *service,
+                       const struct cs_weak_failure *failure);
+
 /* Whether the service is important enough to be ranked before the others. */
 bool cs_weak_is_main(const struct cs_weak_service *service);
 
@@ -136,11 +141,9 @@ struct cs_response {
 /* That repair time, with the mean reaction. */
 struct cs_response cs_usual_response(const struct cs_design *design, cs_time repair);
 
-/* Makes a new run in which the failure is repaired, and an operator then starts the roles that have
- * failed, as in a campaign. */
-void cs_run_with_repair(struct cs_arena *arena, struct cs_simulator *simulator,
-                        const struct cs_failure *failure, uint32_t replication,
-                        struct cs_response response);
+/* Makes a new run in which the failure is repaired, with the operator of a campaign. */
+void cs_run_with_repair(struct cs_simulator *simulator, const struct cs_failure *failure,
+                        uint32_t replication, struct cs_response response);
 
 /* Whether a failure that has a repair time lasts until somebody repairs it. */
 bool cs_waits_for_repair(const struct cs_failure *failure);

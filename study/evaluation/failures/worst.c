@@ -20,13 +20,14 @@ struct tally {
     uint32_t replication; /* of that */
     /* Numbers of runs: with an outage; with one that lasts; with one beyond the limit; both. */
     uint32_t out, lasting, too_long, lasting_too_long;
-    double passing;   /* the sum of the downtime in the runs in which it doesn't last */
-    double mean;      /* downtime with the repair; below 0: no repair ends it */
-    cs_time repaired; /* as `longest` of struct cs_repaired; CS_TIME_MAX: unknown */
-    cs_time passed;   /* the longest outage in the runs in which it doesn't last */
-    bool is_late;     /* `repaired` and `in_time` come from the onsets */
-    cs_time *onsets;  /* when the outage begins, in each run in which it lasts; NULL: in none */
-    double in_time;   /* the share of the repairs that end an outage that lasts within the limit */
+    double passing;    /* the sum of the downtime in the runs in which it doesn't last */
+    double mean;       /* downtime with the repair; below 0: no repair ends it */
+    cs_time repaired;  /* as `longest` of struct cs_repaired; CS_TIME_MAX: unknown */
+    cs_time passed;    /* the longest outage in the runs in which it doesn't last */
+    cs_task_set tasks; /* as in struct cs_repaired */
+    bool is_late;      /* `repaired` and `in_time` come from the onsets */
+    cs_time *onsets;   /* when the outage begins, in each run in which it lasts; NULL: in none */
+    double in_time;    /* the share of the repairs that end an outage that lasts within the limit */
 };
 
 struct trial {
@@ -265,11 +266,11 @@ static void find_late_costs(const struct trying *t, const struct trial *trial, u
                                                        trial->until - CS_FIRST_FAULT);
     const struct cs_response later = {usual.repair, draws_of(t)->reactions[CS_REPAIR_DRAWS - 1]};
     cs_time *ends = CS_NEW_ARRAY(t->arena, cs_time, t->search->n_services);
-    cs_run_with_repair(t->arena, t->simulator, failure, replication, later);
+    cs_run_with_repair(t->simulator, failure, replication, later);
     for (size_t s = 0; s < t->search->n_services; s++) {
         ends[s] = downtime_of(t, s).to;
     }
-    cs_run_with_repair(t->arena, t->simulator, failure, replication, usual);
+    cs_run_with_repair(t->simulator, failure, replication, usual);
     for (size_t s = 0; s < t->search->n_services; s++) {
         const struct cs_downtime slow = downtime_of(t, s);
         if (begins_late(&trial->tallies[s]) && !slow.lasts && slow.from < trial->until &&
@@ -302,6 +303,7 @@ static void judge_repairs(const struct trying *t, const struct trial *trial, uin
         if (outages[s].limit > 0) {
             trial->tallies[s].repaired = outages[s].longest;
             trial->tallies[s].in_time = outages[s].in_time;
+            trial->tallies[s].tasks = outages[s].tasks;
         }
     }
 }
@@ -331,7 +333,7 @@ static void find_costs(const struct trying *t, struct trial *trial)
         cs_repair_times(t->search->scenario->design, failure->repaired_as, times, count);
     }
     for (size_t k = 0; k < count; k++) {
-        cs_run_with_repair(t->arena, t->simulator, failure, replication,
+        cs_run_with_repair(t->simulator, failure, replication,
                            cs_usual_response(t->search->scenario->design, times[k]));
         for (size_t s = 0; s < services; s++) {
             const struct cs_downtime downtime = downtime_of(t, s);
@@ -440,6 +442,7 @@ static void add_trial(const struct trying *t, const struct trial *trial, double 
             const cs_time most = tally->lasting > 0 && tally->repaired > tally->passed
                                      ? tally->repaired
                                      : tally->passed;
+            outage->tasks |= tally->tasks;
             outage->at_most = most > outage->at_most ? most : outage->at_most;
         }
         if (misses(tally, outage->limit)) {
@@ -495,7 +498,9 @@ struct cs_weak_outage *cs_worst_outages(struct cs_arena *arena, const struct cs_
     const struct cs_placement_choice *choice = t.single->placements;
     for (size_t s = 0; s < search->n_services; s++) {
         t.outages[s].service = &search->services[s];
-        t.outages[s].limit = t.failure->planned ? 0 : search->services[s].limits[t.failure->after];
+        t.outages[s].limit = t.failure->planned
+                                 ? 0
+                                 : cs_limit_after(search, &search->services[s], failure);
     }
     const struct trial *designed = try_in(&t, NULL, until, NULL);
     add_trial(&t, designed, choice->list[0].share);

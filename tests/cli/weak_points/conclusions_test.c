@@ -182,8 +182,9 @@ Test(weak_conclusions, a_limit_that_is_barely_met_is_narrow)
 Test(weak_conclusions, a_row_says_how_often_its_outage_happens_and_what_is_forbidden)
 {
     /* Each of two nodes fails once in ten years, and only one of them has the vote. */
-    expect("@ init design d.json --template sql --witness none >o\n" QUICK " --show 2", 0,
-           "once in 5 years, but with such an outage once in 10 years");
+    expect("@ init design d.json --template sql --witness none >o\n" QUICK
+           " --show 2 --set ForcingDelay=never",
+           0, "once in 5 years, but with such an outage once in 10 years");
     expect(QUICK " --set 'Assessment={Forbid:[mirror,controller,node]}' --show 1", 0,
            "none: the design forbids what would help (mirror, controller)");
 }

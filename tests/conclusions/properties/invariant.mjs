@@ -1,5 +1,5 @@
-// Renaming, reordering, writing down a default, or changing a target's limit changes no figure beyond
-// its interval.
+// Renaming, reordering, writing down a default, or changing a target's limit or the length of a
+// replication changes no figure beyond its interval.
 import { LONG_YEARS, SHORT_YEARS } from '../design.mjs';
 import { agree, anyRecorder, downtimeOf, range } from '../figures.mjs';
 import { looser } from '../variants.mjs';
@@ -83,4 +83,14 @@ function defaultsAndLimits(sample, expect) {
     sameFigures(sample.design, looser(sample).edited('defaults', writeDefaults), name => name, expect);
 }
 
-export default [namesAndOrder, defaultsAndLimits];
+/** @type {Check} */
+function lengthOfReplication({ design }, expect) {
+    const long = design.campaign(LONG_YEARS);
+    const short = design.ask('campaign', '--replication', '1y', '--years', `${LONG_YEARS}`, '--jobs', '1');
+    for (const { id, downtimeYear_us: before } of long.services) {
+        const after = downtimeOf(short, id);
+        expect(agree(before, after), `${id} has ${range(before)}, then ${range(after)}`, long, short);
+    }
+}
+
+export default [namesAndOrder, defaultsAndLimits, lengthOfReplication];

@@ -63,7 +63,6 @@
 00:01:18.339499 reserve disk/D1: - -> node/N2 (reserve)
 00:01:18.339499 arbitrate node/N2 [resource/Witness Disk]: (won)
 00:01:18.339499 quorum view/2 [N2, N3]: pending -> quorum (of 3, 2 needed) = 2
-00:01:18.339499 vote node/N1: 1 -> 0 (membership) = 2
 00:01:18.339499 owner group/Cluster Group: node/N1 -> node/N2 (Arbitration) = 0
 00:01:18.339499 event node/N2 [group/Cluster Group]: Operational info -> - (the role moves) = 1641
 00:01:18.339499 event node/N2 [group/Cluster Group]: Operational info -> - (bringing the role online) = 1200
@@ -75,7 +74,7 @@
 00:01:22.964816 event node/N2 [resource/Witness Disk]: System error -> - (a resource of a role failed) = 1069
 00:01:22.964816 reserve disk/D1: node/N2 -> - (release)
 00:01:22.964816 event node/N2 [resource/Witness Disk]: System warning -> - (a problem with the witness; it is tried on another node) = 1558
-00:01:22.964816 quorum view/2 [N2, N3]: quorum -> lost (of 2, 2 needed) = 1
+00:01:22.964816 quorum view/2 [N2, N3]: quorum -> lost (of 3, 2 needed) = 1
 00:01:22.964816 event node/N2 [cluster/STALE]: System critical -> - (quorum was lost: the Cluster service shuts down) = 1177
 00:01:22.964816 event node/N2 [service/N2]: System error -> - (the Cluster service ended with a service-specific error) = 7024
 00:01:22.964816 event node/N3 [cluster/STALE]: System critical -> - (quorum was lost: the Cluster service shuts down) = 1177

@@ -1,0 +1,74 @@
+/* Two sites: the operator's steps in results, and the places of people and cameras. */
+#include <criterion/criterion.h>
+
+#include "tests/cli/test/suite_support.h"
+
+#define RECOVERY "@ init design d.json --recovery-site --target 'SQL Server=site 1h' >o; "
+#define SITES    "@ init design d.json --template xprotect --sites 2 "
+#define STEPS    "--json | jq -c '[.. | .manualSteps? // empty | select(length > 0)] | unique'"
+#define FORCED   "[[\"force-quorum\",\"forced-failover\"]]"
+#define LOSE_A   "@ run d.json --fault 'PowerLoss Site A' --until 2h --width 900 "
+
+Test(recovery, init_writes_the_usual_recovery_site)
+{
+    expect(RECOVERY "jq -c '[[.Nodes[] | .FaultDomain, .NodeWeight], "
+                    "[.SqlServer.AvailabilityGroups[0].Replicas[].FailoverMode]]' d.json",
+           0,
+           "[[\"Site A\",null,\"Site A\",null,\"Site "
+           "B\",0],[\"AUTOMATIC\",\"AUTOMATIC\",\"MANUAL\"]]");
+    expect("@ check d.json", 0, "meets all requirements");
+    expect("@ check d.json --set ForcingDelay=never --width 900", 0,
+           "so the cluster stops if it fails");
+    expect("@ init design --recovery-site --sql cluster 2>&1", 2, "leave out --sites and --sql");
+}
+
+Test(recovery, a_met_target_names_the_steps_that_it_depends_on)
+{
+    expect(RECOVERY "@ weak-points d.json --single-only " STEPS, 0, FORCED);
+    expect("@ assess d.json --years 100 " STEPS, 0, FORCED);
+    expect("@ assess d.json --years 100 --width 900", 0,
+           "depend on forced quorum and a forced failover");
+    expect("@ campaign d.json --years 100 " STEPS, 0, FORCED);
+}
+
+Test(recovery, force_takes_its_time_and_can_be_forbidden)
+{
+    expect(RECOVERY "@ weak-points d.json --single-only --require-targets >o", 0, "");
+    expect("@ weak-points d.json --single-only --require-targets --set ForcingDelay=40m >o", 1, "");
+    expect("@ weak-points d.json --single-only --require-targets --set ForcingDelay=never >o", 1,
+           "");
+    expect("@ campaign d.json --years 100 --set ForcingDelay=never " STEPS, 0, "[]");
+    expect("@ check d.json --set ForcingDelay=5m --set OperatorReaction=never 2>&1", 0,
+           "\"ForcingDelay\" has no effect");
+}
+
+Test(recovery, a_run_forces_nothing_but_recommends_it)
+{
+    expect(RECOVERY LOSE_A, 1, "Recover with forced quorum and a forced failover");
+    expect(LOSE_A "--set ForcingDelay=never | grep -c 'Recover with'", 1, "0\n");
+}
+
+Test(recovery, a_site_limit_is_judged_in_the_control_rooms_that_survive)
+{
+    expect(SITES "--control-room A,B --target 'Log in=site 15m' >o; " LOSE_A ">o", 0, "");
+    expect("@ weak-points d.json --single-only --require-targets >o", 0, "");
+    expect("@ campaign d.json --years 300 --set Failures.Defaults=false --set "
+           "'Failures[SitePower of Site A].Every=exponential(10y)' --require-targets >o",
+           0, "");
+    expect("rm d.json; " SITES "--control-room A --target 'Log in=site 15m' >o; " LOSE_A ">o", 1,
+           "");
+    expect("@ weak-points d.json --single-only --require-targets >o", 1, "");
+}
+
+#define BRANCH SITES "--recording-servers 2 --standby-pool 1 "
+#define ADVICE                                                                                     \
+    "@ run d.json --fault 'PowerLoss Site B' --json | jq -c '[.recommendations[]? | tostring | "   \
+    "select(test(\"failover recording\")) | test(\"CameraSite\")]'"
+
+Test(recovery, no_standby_is_advised_for_cameras_that_are_off)
+{
+    expect(BRANCH ">o; " ADVICE, 0, "[true]");
+    expect("rm d.json; " BRANCH "--local-cameras >o; " ADVICE, 0, "[]");
+    expect("@ assess d.json --years 100 --target Recording=5m --json | jq -c .after.changes", 0,
+           "[\"storage-shutdown\"]");
+}
