@@ -340,7 +340,7 @@ static void add_network(const struct cs_first *first, struct cs_edit *edit, cons
         if (!is_routed || place_of(first, i) == site) {
             cs_edit_add(edit, network, "Interfaces", "{'Node':$,'Address':$,'PrimaryDNS':$}",
                         first->nodes[i], address(edit, subnet, address_of_node(i)),
-                        public ? address(edit, PUBLIC, 2) : NULL);
+                        public ? address(edit, is_routed ? subnet : PUBLIC, 2) : NULL);
         }
     }
 }

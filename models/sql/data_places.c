@@ -277,13 +277,13 @@ static cs_time lag_after(const struct cs_design *design, int database,
     return least == CS_NEVER ? 0 : least;
 }
 
-/* Whether the lag in the database's group can only be that of asynchronous commit. */
+/* Whether only replicas with asynchronous commit can lag in the database's group. */
 static bool trails_only(const struct cs_design *design, int database)
 {
     const struct cs_availability_group *group =
         &design->sql.groups[design->sql.databases[database].group];
     for (int k = 0; k < group->n_replicas; k++) {
-        if (group->replicas[k].suspended_for > 0) {
+        if (group->replicas[k].suspended_for > 0 && group->replicas[k].is_synchronous) {
             return false;
         }
     }

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "reports/assessment/summary.h"
-#include "reports/language/tasks.h"
 #include "reports/weak_points/summary.h"
 
 enum { MOST_GAINS = 3 };
@@ -27,19 +26,10 @@ const char *cs_say_worst(const struct cs_document *words, const struct cs_goal *
         return cs_doc_fixed(words, CS_T_FRONT_NO_DOWNTIME);
     }
     const char *span = cs_weak_span(&weak, standing->value);
-    if (!standing->lasts || standing->tasks != 0) {
-        return cs_say_with_tasks(words->arena, words->cover->language,
-                                 standing->lasts
-                                     ? CS_SAID(words, CS_T_TASKS_AT_MOST,
-                                               {"span", cs_weak_span(&weak, standing->at_most)})
-                                     : span,
-                                 standing->tasks);
+    if (standing->lasts) {
+        span = CS_SAID(words, ends[standing->recovery], {"span", span});
     }
-    const char *end = CS_SAID(words, ends[standing->recovery], {"span", span});
-    return standing->result == CS_TARGET_MET
-               ? CS_SAID(words, CS_T_WEAK_AT_MOST, {"outage", end},
-                         {"span", cs_weak_span(&weak, standing->at_most)})
-               : end;
+    return cs_weak_bounded(&weak, standing, span);
 }
 
 /* A subject of several services has one on each recording server, or on each workstation. */

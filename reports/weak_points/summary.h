@@ -184,6 +184,10 @@ void cs_weak_add_effects(const struct cs_weak_words *words, struct cs_weak_row *
 /* One of a failure's worst outages: "3 min", "until repair". */
 const char *cs_weak_worst(const struct cs_weak_words *words, const struct cs_weak_outage *outage);
 
+/* That text for the worst outage of a verdict, with its longest time and the operator's steps. */
+const char *cs_weak_bounded(const struct cs_weak_words *words,
+                            const struct cs_single_standing *verdict, const char *outage);
+
 /* The service, or so many servers of its subject: "Recording on 11 of 24 servers". */
 const char *cs_weak_affected(const struct cs_weak_words *words,
                              const struct cs_weak_service *service, size_t servers);

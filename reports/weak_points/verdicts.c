@@ -20,6 +20,17 @@ static const struct cs_weak_row *row_with(const struct cs_weak_summary *summary,
     return NULL;
 }
 
+const char *cs_weak_bounded(const struct cs_weak_words *words,
+                            const struct cs_single_standing *verdict, const char *outage)
+{
+    if (verdict->lasts && (verdict->result == CS_TARGET_MET || verdict->tasks != 0)) {
+        const bool is_manual = verdict->tasks != 0 && verdict->recovery == CS_RECOVERY_MANUAL;
+        outage = CS_WEAK_SAY(words, is_manual ? CS_T_TASKS_AT_MOST : CS_T_WEAK_AT_MOST,
+                             {"outage", outage}, {"span", cs_weak_span(words, verdict->at_most)});
+    }
+    return cs_say_with_tasks(words->arena, words->language, outage, verdict->tasks);
+}
+
 static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summary,
                                              const struct cs_single_standing *verdict)
 {
@@ -29,13 +40,7 @@ static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summa
         .outage = words->language->texts[verdict->is_always_out ? CS_T_WEAK_NEVER_WORKS
                                                                 : CS_T_WEAK_NO_OUTAGE]};
     if (verdict->outage != NULL) {
-        it.outage = cs_weak_worst(words, verdict->outage);
-        if (verdict->result == CS_TARGET_MET && verdict->lasts) {
-            it.outage = CS_WEAK_SAY(
-                words, verdict->tasks != 0 ? CS_T_TASKS_AT_MOST : CS_T_WEAK_AT_MOST,
-                {"outage", it.outage}, {"span", cs_weak_span(words, verdict->outage->at_most)});
-        }
-        it.outage = cs_say_with_tasks(words->arena, words->language, it.outage, verdict->tasks);
+        it.outage = cs_weak_bounded(words, verdict, cs_weak_worst(words, verdict->outage));
         it.row = row_with(summary, verdict->failure);
         it.replay = cs_weak_outage_replay(summary, verdict->failure, verdict->outage);
     }

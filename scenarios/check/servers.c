@@ -113,16 +113,28 @@ static void check_domains(struct cs_checking *c)
 /* Of a design that lists domain controllers: most leave them out. */
 static void check_controllers(struct cs_checking *c)
 {
+    const struct cs_design *design = c->design;
     const char *only = NULL;
-    int count = 0;
-    for (int i = 0; i < c->design->n_computers; i++) {
-        if (c->design->computers[i].domain_controller) {
-            only = c->design->computers[i].name;
-            count++;
+    int count = 0, site = CS_NONE; /* the one that has them all */
+    for (int i = 0; i < design->n_computers; i++) {
+        if (design->computers[i].domain_controller) {
+            const int own = cs_domain_around(design, cs_machine_domain(design, design->n_nodes + i),
+                                             CS_DOMAIN_SITE);
+            only = design->computers[i].name;
+            site = count++ == 0 || own == site ? own : CS_NONE;
         }
     }
-    if (count > 0) {
-        CS_FIND_IF(count == 1, c, CS_K_DOMAIN_CONTROLLERS, cs_json_member(c->root, "Computers"),
+    bool has_node_elsewhere = false;
+    for (int n = 0; site != CS_NONE && n < design->n_nodes; n++) {
+        const int own = cs_domain_around(design, cs_machine_domain(design, n), CS_DOMAIN_SITE);
+        has_node_elsewhere = has_node_elsewhere || (own != CS_NONE && own != site);
+    }
+    if (count > 1 && has_node_elsewhere) {
+        CS_FIND_IF(true, c, CS_K_DOMAIN_CONTROLLERS, cs_place_of(c->root, "Computers"),
+                   "All domain controllers are in %s, so the other site can't be used without it",
+                   design->infrastructure.domains[site].name);
+    } else if (count > 0) {
+        CS_FIND_IF(count == 1, c, CS_K_DOMAIN_CONTROLLERS, cs_place_of(c->root, "Computers"),
                    "%s is the only domain controller", only);
     }
 }

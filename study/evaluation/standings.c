@@ -84,6 +84,8 @@ static void add_mark(struct cs_single_standing *standing, const struct mark *mar
                      bool is_close)
 {
     if (standing->result == CS_TARGET_NONE) {
+        const bool is_forced = cs_has_task(mark->outage.tasks, CS_TASK_FORCE_FAILOVER) &&
+                               mark->outage.at_most < CS_TIME_MAX;
         *standing = (struct cs_single_standing){
             .result = mark->outage.missed ? CS_TARGET_MISSED : CS_TARGET_MET,
             .type = mark->type,
@@ -96,7 +98,8 @@ static void add_mark(struct cs_single_standing *standing, const struct mark *mar
             .lasts = mark->outage.lasts,
             .recovery = mark->outage.recovery,
             .at_most = mark->outage.at_most,
-            .is_narrow = !mark->outage.missed && is_close};
+            .is_narrow = !mark->outage.missed && is_close,
+            .tasks = is_forced ? mark->outage.tasks : 0};
     }
     standing->tasks |= standing->result == CS_TARGET_MET ? mark->outage.tasks : 0;
     standing->n_failures += mark->count;

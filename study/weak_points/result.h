@@ -130,7 +130,7 @@ struct cs_single_standing {
     bool lasts;                   /* that outage lasts until somebody acts; all data is lost */
     enum cs_recovery recovery;    /* of that outage */
     cs_time at_most;    /* of one that meets the limit: the longest, with its repair if it lasts */
-    cs_task_set tasks;  /* of an operator, without which a limit that is met would be missed */
+    cs_task_set tasks;  /* of an operator: a met limit needs them, or they force the outage's end */
     bool is_narrow;     /* the limit for outages is met, but a rare run may miss it */
     bool is_always_out; /* also without a failure */
     size_t n_failures, n_missed_by;

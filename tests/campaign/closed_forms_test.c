@@ -155,8 +155,8 @@ Test(closed_forms, two_of_three)
     expect_long_run(&(struct system){
         .what = "two of three",
         .design = three_nodes,
-        .failures = "\"Failures\": {\"Defaults\": false, " NODE("N1") ", " NODE("N2") ", " NODE(
-            "N3") "}",
+        .failures = "\"ForcingDelay\": \"never\", \"Failures\": {\"Defaults\": false, " NODE(
+            "N1") ", " NODE("N2") ", " NODE("N3") "}",
         .service = "cluster/C",
         .replications = 60,
         .out = 3.0 * broken * broken * (1.0 - broken) + broken * broken * broken,

@@ -311,6 +311,7 @@ Test(advice, a_campaign_does_not_recommend_a_witness_that_cannot_fail)
         "for share in '' ',WitnessFailure:{Every:exponential(700d)}'; do "
         "@ campaign " LIBRARY "designs/quorum-2-witness.json --years 30 --quiet --report r.json "
         "--set 'Groups[0].Resources[0].Name=Q' --set Quorum.QuorumResource=Q "
+        "--set ForcingDelay=never "
         "--set \"Failures={Defaults:false,DiskFailure:{Every:exponential(20d),Repair:10d},"
         "ServerHardware:{Every:exponential(100d)}$share}\" >t; "
         "jq -c '[.recommendations[].title]' r.json; done");

@@ -42,6 +42,22 @@ Test(recovery, force_takes_its_time_and_can_be_forbidden)
            "\"ForcingDelay\" has no effect");
 }
 
+Test(recovery, a_slow_operator_misses_the_limit_by_a_known_time)
+{
+    expect(RECOVERY "@ weak-points d.json --single-only --width 900 --set OperatorReaction=1h", 1,
+           "Missed: up to 1 h 1");
+}
+
+Test(recovery, a_site_needs_a_domain_controller_of_its_own)
+{
+#define CONTROLLERS(site)                                                                          \
+    "@ check d.json --width 900 --set 'Computers[+]={Name:DC1,DomainController:true,FaultDomain:"  \
+    "Site A}' --set 'Computers[+]={Name:DC2,DomainController:true,FaultDomain:" site "}' "         \
+    "| grep -c 'All domain controllers are in Site A'"
+    expect(RECOVERY CONTROLLERS("Site A"), 0, "1\n");
+    expect(CONTROLLERS("Site B"), 1, "0\n");
+}
+
 Test(recovery, a_run_forces_nothing_but_recommends_it)
 {
     expect(RECOVERY LOSE_A, 1, "Recover with forced quorum and a forced failover");

@@ -47,8 +47,8 @@ static const struct wrong {
     {"ag-no-listener", "e1", SET("actions[back].at=12m")},
     {"ag-not-synchronized", "e1", SET("actions[0].at=170m")},
     {"ag-patching-round", "e1",
-     SET("actions[2].at=69m") SET("actions[over].mayHaveNoEffect=true")
-         SET("actions[back].mayHaveNoEffect=true") SET("actions[4].mayHaveNoEffect=true")},
+     SET("actions[over].to=N1") SET("actions[over].mayHaveNoEffect=true")
+         SET("actions[back].mayHaveNoEffect=true")},
     {"ag-primary-lost", "e1", SET(SECONDARY ".FailoverMode=MANUAL")},
     {"ag-primary-restarts", "e1", SET(SECONDARY ".FailoverMode=MANUAL")},
     {"ag-replication-blocked", "e3", SET(AG1 ".RequiredSynchronizedSecondariesToCommit=1")},
@@ -414,7 +414,7 @@ static const struct wrong {
      SET("Groups[Cluster Group].Resources[Witness Disk].RetryPeriodOnFailure=900000")},
     {"witness-disk-retried", "e1",
      SET("Groups[Cluster Group].Resources[Witness Disk].RetryPeriodOnFailure=900000")},
-    {"witness-lost-2012", "e1", SET("Cluster.WindowsServer=2019")},
+    {"witness-lost-2012", "e1", SET("actions[0].at=25m")},
     {"witness-lost-then-maintenance", "e2",
      SET("Cluster.KeepThreeVotes=0") SET("Cluster.LowerQuorumPriorityNodeID=2")},
     {"witness-server-off", "e1", SET("Quorum.SharePath=null")},

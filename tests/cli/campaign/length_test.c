@@ -39,7 +39,8 @@ Test(length, parts_and_checkpoints_have_the_years_of_one_process)
 Test(length_coverage, intervals_hold_although_the_pilot_decides_the_years)
 {
     expect("for seed in $(seq 50); do @ campaign " CS_SOURCE_DIR "/scenarios/designs/quorum-2.json "
-           "--seed $seed --json; done | jq -sc 'map({years, d: .services[0].downtimeYear_us}) | "
+           "--set ForcingDelay=never --seed $seed --json; done | jq -sc 'map({years, d: "
+           ".services[0].downtimeYear_us}) | "
            "((map(.d.value * .years) | add) / (map(.years) | add)) as $mean | "
            "[(map(select(.d.low <= $mean and $mean <= .d.high)) | length >= 44), "
            "(map(.years) | unique | length > 2)]'",

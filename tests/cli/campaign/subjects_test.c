@@ -51,7 +51,7 @@ Test(subjects, servers_that_differ_are_judged_by_the_worse_class)
 }
 
 #define ROOM_FAILURES                                                                              \
-    " --years 30 --method plain --set 'Failures={\"Defaults\":false,"                              \
+    " --years 30 --method plain --set ForcingDelay=never --set 'Failures={\"Defaults\":false,"     \
     "\"RoomFailure\":{\"Every\":\"exponential(1y)\",\"Repair\":\"1h\"}}'"
 /* The figure of the subject is that of its worst server, which is far from the average. */
 #define IS_WORST                                                                                   \
@@ -84,7 +84,7 @@ Test(subjects, standbys_are_recommended_only_if_they_help_the_worst_servers)
 #define ADVISE                                                                                     \
     "@ campaign d.json --years 100 --width 999 --target Recording=99.999% --set 'Failures={"       \
     "\"Defaults\":false,\"RoomFailure\":{\"Every\":\"exponential(1y)\",\"Repair\":\"1h\"}}' "      \
-    "--report r.csv"
+    "--set ForcingDelay=never --report r.csv"
     EXPECT(INIT("d.json", LOPSIDED "--standby-pool 1") ADVISE, "misses its target", "!Effect");
     EXPECT("rm d.json; " INIT("d.json", "--rooms 2 --recording-servers 4 --standby-pool 2") ADVISE,
            "Effect    Recording (worst server): 2 min ");
