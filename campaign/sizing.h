@@ -282,6 +282,8 @@ struct cs_sizing {
      * asynchronous replica; XProtect. */
     bool has_replicas, has_manual_failover, has_asynchronous, has_xprotect;
     cs_task_set forced;    /* what an operator does by force after some single failure */
+    cs_time forcing_delay; /* "ForcingDelay" */
+    cs_time lag;           /* the longest "AsynchronousLag" of a replica that has one */
     const char *operators; /* what is assumed about their place, in sentences; NULL: nothing */
     const char **notes;    /* what a reader must know: what was left out, what is assumed */
     size_t n_notes;

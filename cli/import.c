@@ -348,7 +348,7 @@ static const struct cs_option options[] = {
     CS_HEADING("Logs"),
     {"node", "NAME", "node that wrote the logs which name none"},
     {"log-zone", "OFFSET", "zone of the logs' times: -07:00 (default: as they say, or UTC)"},
-    {"errorlog-zone", "OFFSET", "local zone of the SQL Server whose ERRORLOG states none"},
+    {"errorlog-zone", "OFFSET", "zone of the times in ERRORLOGs, whatever they state"},
     {"event-zone", "OFFSET", "local zone of events that were saved as CSV or text"},
     CS_HEADING("Design"),
     {"out", cs_design_output, "write the design here (short: -o; default: the cluster's name)"},

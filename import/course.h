@@ -108,7 +108,7 @@ struct cs_course {
      * first step's effect. */
     cs_instant zero;
     cs_time silence;   /* of a dated fault: from the last heartbeat until its loss; else 0 */
-    int64_t threshold; /* with a silence: the heartbeats that were missed until a route was down */
+    int64_t threshold; /* heartbeats missed until a route is down, here or elsewhere; 0: unknown */
     bool has_witness;  /* the logs show one */
     const struct cs_log_line *witness_failure; /* an earlier one that lasts; NULL: none */
     size_t n_earlier_failures;        /* of resources of its roles, in the 15 minutes before it */

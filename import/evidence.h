@@ -33,7 +33,8 @@ struct cs_log_file {
     enum cs_file_format format;
     const char *encoding; /* "UTF-8", "UTF-16LE", "UTF-16BE", "Windows-1252" */
     const char *node;     /* whose log it is; NULL: unknown, or several nodes' */
-    int offset_minutes;   /* its times = UTC + this */
+    int offset_minutes;   /* its times = UTC + this, at its beginning */
+    int offset_change;    /* minutes that summer time has added to that by its end */
     enum cs_offset_basis offset_basis;
     /* Its times are cut to this: a second or a minute. 0: they have milliseconds. */
     cs_time resolution;
@@ -71,6 +72,12 @@ struct cs_message {
     int64_t value;
     const char *text; /* the original, without prefix; a long one is shortened and ends in … */
 };
+
+/* Whether SQL Server writes it, in its ERRORLOG and in the Application log. */
+static inline bool cs_is_of_sql_server(const struct cs_message *message)
+{
+    return message->type >= CS_MESSAGE_SQL_STARTING && message->type <= CS_MESSAGE_REPLICA_ROLE;
+}
 
 /* How the node that wrote a record is known. */
 enum cs_node_basis {
@@ -124,7 +131,7 @@ struct cs_inventory {
     size_t n_roles;
     const struct cs_known_resource *resources;
     size_t n_resources;
-    cs_time detection; /* of a silent node, at most: by the heartbeat settings; 0: unknown */
+    cs_time detection; /* of a silent node, at most: by the settings, or any loss; 0: unknown */
 };
 
 struct cs_log_evidence {

@@ -29,10 +29,10 @@ struct cs_import_options {
      * `offset_minutes`, from -840 to 840. It overrides the header of a cluster log. */
     bool has_offset;
     int offset_minutes;
-    /* The same for such ERRORLOGs alone. It comes first. */
+    /* The same for all ERRORLOGs, whatever they state. It comes first. */
     bool has_errorlog_offset;
     int errorlog_offset_minutes;
-    /* The same for events that were saved with local times. Without it, they are like an ERRORLOG.
+    /* The same for events that were saved with local times. Without it, the other two apply.
      */
     bool has_event_offset;
     int event_offset_minutes;

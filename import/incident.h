@@ -5,7 +5,7 @@
 
 #include "import/evidence.h"
 
-/* What an incident is mainly about; the most severe comes first. */
+/* What an incident is mainly about. If its records show several types, it has the first. */
 enum cs_incident_type {
     CS_INCIDENT_QUORUM_LOST, /* on at least one node; others may have kept it */
     CS_INCIDENT_FORM_FAILED,
@@ -13,7 +13,7 @@ enum cs_incident_type {
     CS_INCIDENT_SERVICE_FAILED, /* the Cluster service */
     CS_INCIDENT_RESOURCE_FAILED,
     CS_INCIDENT_ROLE_FAILED,
-    CS_INCIDENT_FAILOVER, /* without a record of the failure */
+    CS_INCIDENT_FAILOVER, /* without a record of a failure or an order */
     CS_INCIDENT_WITNESS_FAILED,
     CS_INCIDENT_JOIN_FAILED,
     CS_INCIDENT_NETWORK,
@@ -21,8 +21,15 @@ enum cs_incident_type {
     CS_INCIDENT_SQL_STOPPED,
     CS_INCIDENT_NODE_STOPPED, /* on request */
     CS_INCIDENT_ROLE_STOPPED,
-    CS_INCIDENT_MOVE, /* on request, or for a reason that isn't logged */
+    CS_INCIDENT_MOVE, /* on request */
     CS_INCIDENT_TYPES
+};
+
+/* What users suffered; the worst comes first. */
+enum cs_incident_harm {
+    CS_INCIDENT_OUTAGE,
+    CS_INCIDENT_ORDERED, /* a short interruption on request */
+    CS_INCIDENT_HARMLESS /* as far as its records show */
 };
 
 enum cs_certainty {
@@ -67,7 +74,8 @@ struct cs_interruption {
      * failure, and is -1 if that or the end is unknown. */
     cs_time least, most;
     const char *from_node, *to_node; /* its owners before and after; NULL: unknown */
-    bool has_two_clocks;             /* beginning and end aren't known to be of one node */
+    bool is_left_down;   /* its last record shows it failed or offline, and none that it has left */
+    bool has_two_clocks; /* beginning and end aren't known to be of one node */
 };
 
 /* Two nodes that tell different things. Both records are shown. */
@@ -98,7 +106,8 @@ struct cs_incident {
     const struct cs_log_evidence *evidence;
     size_t number; /* from 1, by time */
     enum cs_incident_type type;
-    bool is_minor; /* it was requested, or no outage for users follows from its records */
+    enum cs_incident_harm harm;
+    cs_time downtime; /* that it is ranked by; CS_TIME_MAX: a role stays down */
     /* The lengths of the lists below; they are small because incidents can be very many. */
     uint32_t n_context, n_causes, n_interruptions, n_disagreements, n_questions;
     const struct cs_log_line *main; /* the record that gives it its type */
@@ -121,18 +130,19 @@ struct cs_incident {
     const struct cs_open_question *questions;
 };
 
-enum { CS_INCIDENT_RANKS = 2 * CS_INCIDENT_TYPES };
-
-/* 0 is the most severe. The incident need not be complete. */
-static inline size_t cs_incident_rank(const struct cs_incident *incident)
+/* Whether `a` is the more severe one; of equals, the later. Neither need be complete. */
+static inline bool cs_incident_is_worse(const struct cs_incident *a, const struct cs_incident *b)
 {
-    return (size_t)incident->type + (incident->is_minor ? CS_INCIDENT_TYPES : 0U);
+    return a->harm != b->harm           ? a->harm < b->harm
+           : a->downtime != b->downtime ? a->downtime > b->downtime
+           : a->type != b->type         ? a->type < b->type
+                                        : a->number > b->number;
 }
 
 struct cs_incident_list {
     const struct cs_incident *list; /* by time */
     size_t count;
-    /* If not NULL, an incident has only its number, type, rank, main record and records, until
+    /* If not NULL, an incident has only its number, type, harm, main record and records, until
      * cs_incident_at asks for it. */
     void (*complete)(void *state, size_t place);
     void *state;

@@ -5,6 +5,7 @@
 #include "models/actions/hazards.h"
 #include "models/actions/runbook.h"
 #include "models/actions/strikes.h"
+#include "models/pair/pair.h"
 #include "models/world.h"
 #include "study/simulator.h"
 
@@ -65,6 +66,10 @@ static void note_steps(const struct cs_world *w, enum cs_task_id task, struct cs
     struct cs_action_spec step;
     for (int place = 0; runbook->count < STEPS_MOST && cs_task_find(w, task, &place, &step);) {
         step.delay = cs_world_now(w);
+        if (task == CS_TASK_START_PAIR && (w->pair->nodes[CS_PRIMARY].state == CS_PAIR_WAIT ||
+                                           w->pair->nodes[CS_SECONDARY].state == CS_PAIR_WAIT)) {
+            step.flags |= CS_O_ALLOW_DATA_LOSS; /* a scenario must say that it forces the start */
+        }
         runbook->steps[runbook->count++] = step;
         runbook->tasks |= (cs_task_set)(1U << task);
     }

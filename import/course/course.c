@@ -165,6 +165,9 @@ const struct cs_course *cs_course_of(struct cs_arena *arena, const struct cs_inc
     if (first == NULL || first->type != CS_STEP_NODE_GOES || first->effect->line != t->dated) {
         course->silence = 0;
     }
+    if (course->silence == 0) {
+        course->threshold = incident->evidence->inventory.detection / t->heartbeat;
+    }
     course->zero = first == NULL ? 0 : first->effect->line->at - course->silence;
     course->is_cut = t->end < incident->lines + incident->n_lines;
     course->nodes = t->nodes;

@@ -235,6 +235,16 @@ static void read_request(struct following *f, const struct cs_log_line *line)
        is_own ? note(f, node, CS_MILESTONE_SERVICE_STOPPING, line) : NULL);
 }
 
+/* The end of a service on an unnamed node may be that of one which is gone, or has lost quorum. */
+static bool is_explained(const struct following *f, const struct cs_log_line *line)
+{
+    bool is = line->message->type == CS_MESSAGE_SERVICE_ENDED && is_any_gone(f);
+    for (size_t i = 0; i < f->t->n_nodes; i++) {
+        is = is || cs_is_within(f->nodes[i].lost_quorum, line, CS_TOGETHER);
+    }
+    return is && line->node == NULL;
+}
+
 static void read_end(struct following *f, const struct cs_log_line *line, int node)
 {
     struct node_state *state = &f->nodes[node];
@@ -242,7 +252,7 @@ static void read_end(struct following *f, const struct cs_log_line *line, int no
     if (line->message->type == CS_MESSAGE_SERVICE_STOPPED || is_asked) {
         go(f, node, WAY(SHUTDOWN) | WAY(SERVICE_STOP), line,
            note(f, node, CS_MILESTONE_SERVICE_ENDED, line));
-    } else if (state->gone == NO_STEP && state->lost_quorum == NULL &&
+    } else if (state->gone == NO_STEP && state->lost_quorum == NULL && !is_explained(f, line) &&
                next_own(f, line, CS_SAME_CHANGE, node, CS_MESSAGE_QUORUM_LOST) == NULL) {
         const unsigned ways = WAY(SERVICE_CRASH) | (line->message->type == CS_MESSAGE_SERVICE_ENDED
                                                         ? WAY(SHUTDOWN) | WAY(SERVICE_STOP)

@@ -26,6 +26,9 @@ bool cs_tracing_shows_witness(struct cs_tracing *t)
                 line->message->type == CS_MESSAGE_QUORUM_AT_RISK ||
                 (resource != NULL && resource->is_witness);
     }
+    for (size_t i = 0; !shows && i < t->evidence->n_lines; i++) {
+        shows = t->evidence->lines[i].message->type == CS_MESSAGE_WITNESS_FAILED;
+    }
     for (size_t i = 0; i < inventory->n_resources; i++) {
         shows = shows ||
                 cs_subject_named(t->subjects, CS_SUBJECT_RESOURCE, inventory->resources[i].name)

@@ -170,7 +170,9 @@ static void put_setting(struct cs_draft *draft, struct cs_text *out,
                                     setting->name, of, exported, value));
     } else if (is_exported &&
                (value != default_of(draft, setting) || !is_confirmed(draft, setting->name))) {
-        cs_draft_put_configured(out, setting->name, value, source_of(setting->scope));
+        cs_draft_put_configured(out, setting->name, value,
+                                draft->configuration->is_sketch ? "missed heartbeats in the logs"
+                                                                : source_of(setting->scope));
     }
 }
 

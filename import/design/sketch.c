@@ -129,7 +129,8 @@ static bool has_type(const struct sketch *sketch, const char *role, const char *
     return false;
 }
 
-/* A role whose resources the logs don't show gets an address, a name and one that does its work. */
+/* A role whose resources the logs don't show gets one that does its work, and an address and a name
+ * unless it is an availability group, which may have no listener. */
 static void complete_role(struct sketch *sketch, const char *role)
 {
     const bool is_replicated = has_replicas(sketch->course->incident, role);
@@ -141,7 +142,7 @@ static void complete_role(struct sketch *sketch, const char *role)
     }
     const bool is_empty = !has_type(sketch, role, NULL);
     const char *const usual[][2] = {{"IP Address", "address"}, {"Network Name", "name"}};
-    const bool needs_name = is_empty || has_type(sketch, role, "SQL Server") ||
+    const bool needs_name = (is_empty && !is_replicated) || has_type(sketch, role, "SQL Server") ||
                             has_type(sketch, role, "Network Name");
     for (size_t i = 0; needs_name && i < CS_LEN(usual); i++) {
         if (!has_type(sketch, role, usual[i][0])) {
@@ -176,7 +177,7 @@ static void put_cluster(struct cs_text *out, const struct cs_course *course)
     const struct cs_inventory *inventory = &course->incident->evidence->inventory;
     cs_json_begin(out, "Cluster", "{");
     cs_json_text(out, "Name", inventory->cluster != NULL ? inventory->cluster : "Cluster");
-    if (course->silence > 0) { /* at the default of a heartbeat each second */
+    if (course->threshold > 0) { /* at the default of a heartbeat each second */
         enum { DEFAULT_ACROSS = 20 };
         cs_json_integer(out, "SameSubnetThreshold", course->threshold);
         if (course->threshold > DEFAULT_ACROSS) { /* it can't be lower */

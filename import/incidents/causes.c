@@ -173,8 +173,11 @@ static int weight_for_failure(const struct search *s, const struct cs_log_line *
     if (s->main->message->type == CS_MESSAGE_REPLICA_ROLE && cs_is_network_sign(message)) {
         return weight_for_loss(s, line);
     }
+    /* What made a role leave is logged where it was. */
     if (cs_names_differ(line->node, s->main->node) &&
-        s->main->message->type != CS_MESSAGE_ROLE_MOVED) {
+        s->main->message->type != CS_MESSAGE_ROLE_MOVED &&
+        (s->main->message->type != CS_MESSAGE_REPLICA_ROLE ||
+         s->incident->type != CS_INCIDENT_FAILOVER)) {
         return 0;
     }
     switch ((int)message->type) {
@@ -191,6 +194,8 @@ static int weight_for_failure(const struct search *s, const struct cs_log_line *
     case CS_MESSAGE_SQL_STOPPING:
         return s->is_sql && cs_is_within(line, s->main, CS_TOGETHER) ? SPECIFIC : 0;
     case CS_MESSAGE_SQL_ERROR:
+        is_near = is_near || (s->main->message->type == CS_MESSAGE_REPLICA_ROLE &&
+                              cs_has_words(message->text, "availability group '"));
         return s->is_sql && is_near ? cs_error_weight(message) : 0;
     case CS_MESSAGE_OTHER_ERROR:
         return is_near && s->resource != NULL && cs_has_words(message->text, s->resource->name)

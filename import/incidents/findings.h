@@ -36,6 +36,20 @@ struct cs_incident_findings {
     size_t n_last_questions;
 };
 
+/* Whether a record shows that somebody ordered a move or a stop: harm.c. */
+bool cs_incident_is_ordered(const struct cs_incident *incident);
+
+/* What all the logs together can show. */
+struct cs_harm_basis {
+    bool follows_roles; /* the System log alone has failures, but not where roles are */
+    bool has_replicas;  /* then an instance may stop while its groups run elsewhere */
+};
+
+struct cs_harm_basis cs_harm_basis_of(const struct cs_log_evidence *evidence);
+
+/* Sets the harm and downtime of the incident that was read last. */
+void cs_findings_set_harm(struct cs_incident_findings *findings, struct cs_harm_basis basis);
+
 /* Sets the incident's causes, once it has its type and interruptions: causes.c. */
 void cs_findings_add_causes(struct cs_incident_findings *findings);
 

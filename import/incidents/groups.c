@@ -196,6 +196,13 @@ static cs_time time_to_repeat(const struct grouping *g, const struct record *r)
     if (r->is_of_witness && r->topic->is_away) {
         return CS_RETRIED;
     }
+    /* An availability group has no count of restarts that would link its failures. */
+    const struct cs_log_line *online = r->change.state_line;
+    if ((online != NULL && online->message->type == CS_MESSAGE_REPLICA_ROLE) ||
+        (r->line->message->type == CS_MESSAGE_SQL_ERROR &&
+         cs_has_words(r->line->message->text, "availability group '"))) {
+        return CS_PENDING;
+    }
     bool is_lone_error = r->line->message->type == CS_MESSAGE_OTHER_ERROR &&
                          group_at(g, r->topic->group)->type == CS_INCIDENT_ERROR;
     return is_lone_error ? CS_PERIODIC : CS_REPEATED;

@@ -95,12 +95,6 @@ static void drop_side_effects(struct troubles *troubles)
         cs_is_within(network, lines[CS_INCIDENT_NODE_STOPPED], CS_SAME_CHANGE)) {
         lines[CS_INCIDENT_NETWORK] = NULL;
     }
-    /* A replica that takes over after a disturbance does so by itself. */
-    const struct cs_log_line *move = lines[CS_INCIDENT_MOVE];
-    if (lines[CS_INCIDENT_NETWORK] != NULL && lines[CS_INCIDENT_FAILOVER] == NULL && move != NULL &&
-        move > network && move->message->type == CS_MESSAGE_REPLICA_ROLE) {
-        lines[CS_INCIDENT_FAILOVER] = move;
-    }
     /* A node that starts needs a few attempts to join. */
     const struct cs_log_line *attempt = lines[CS_INCIDENT_JOIN_FAILED];
     if (attempt != NULL && attempt->message->event_id == 0 && troubles->join != NULL &&
@@ -252,6 +246,11 @@ static bool read_records(struct cs_incident_findings *findings, struct cs_incide
         cs_findings_note_nodes(findings, &incident->lines[i], &change);
     }
     cs_views_end(tracker);
+    if (troubles.lines[CS_INCIDENT_FAILOVER] == NULL && tracker->interruptions.count > 0 &&
+        !cs_incident_is_ordered(incident)) {
+        troubles.lines[CS_INCIDENT_FAILOVER] = troubles.lines[CS_INCIDENT_MOVE];
+        troubles.is_core[CS_INCIDENT_FAILOVER] = troubles.is_core[CS_INCIDENT_MOVE];
+    }
     return choose_type(tracker->subjects, incident, &troubles);
 }
 
@@ -289,45 +288,6 @@ static void complete(void *state, size_t place)
     }
 }
 
-/* The System log alone has failures, but not where roles are. */
-static bool follows_roles(const struct cs_log_evidence *evidence)
-{
-    for (size_t i = 0; i < evidence->n_lines; i++) {
-        const enum cs_role_signal signal = cs_signal_of(evidence->lines[i].message);
-        if (signal != CS_SIGNAL_NONE && signal != CS_SIGNAL_FAILS) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool starts_a_role(const struct cs_incident_findings *findings)
-{
-    for (size_t i = 0; i < findings->incident->n_lines; i++) {
-        const struct cs_message *message = findings->incident->lines[i].message;
-        const struct cs_log_subject *role = cs_subject_role(findings->tracker.subjects, message);
-        if (role != NULL && role->purpose == CS_ROLE_FOR_USERS &&
-            cs_signal_of(message) == CS_SIGNAL_UP) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* Of the incident that was read last. A lost node was empty if logs that follow the roles show none
- * that is interrupted or comes online. */
-static bool is_minor(const struct cs_incident_findings *findings, bool are_roles_followed)
-{
-    const enum cs_incident_type type = findings->incident->type;
-    bool is_outage = type <= CS_INCIDENT_FORM_FAILED ||
-                     (type <= CS_INCIDENT_SERVICE_FAILED &&
-                      (!are_roles_followed || starts_a_role(findings)));
-    for (size_t i = 0; !is_outage && i < findings->tracker.interruptions.count; i++) {
-        is_outage = findings->tracker.interruptions.list[i].purpose == CS_ROLE_FOR_USERS;
-    }
-    return !is_outage || cs_is_planned(type);
-}
-
 /* Keeps those of `count` candidates that are incidents. */
 static struct cs_incident_list survey_of(struct cs_arena *arena,
                                          const struct cs_log_evidence *evidence,
@@ -347,16 +307,16 @@ static struct cs_incident_list survey_of(struct cs_arena *arena,
     for (size_t i = 0; i < evidence->inventory.n_roles; i++) {
         findings->n_user_roles += evidence->inventory.roles[i].purpose == CS_ROLE_FOR_USERS;
     }
-    const bool are_roles_followed = follows_roles(evidence);
+    const struct cs_harm_basis basis = cs_harm_basis_of(evidence);
+    cs_findings_list_returns(findings);
     size_t kept = 0;
     for (size_t i = 0; i < count; i++) {
         if (read_records(findings, &list[i])) {
             list[i].number = kept + 1;
-            list[i].is_minor = is_minor(findings, are_roles_followed);
+            cs_findings_set_harm(findings, basis);
             list[kept++] = list[i];
         }
     }
-    cs_findings_list_returns(findings);
     return (struct cs_incident_list){list, kept, complete, survey};
 }
 
@@ -403,7 +363,7 @@ const struct cs_incident *cs_incident_worst(const struct cs_incident_list *incid
 {
     const struct cs_incident *worst = &incidents->list[0];
     for (size_t i = 1; i < incidents->count; i++) {
-        if (cs_incident_rank(&incidents->list[i]) <= cs_incident_rank(worst)) {
+        if (cs_incident_is_worse(&incidents->list[i], worst)) {
             worst = &incidents->list[i];
         }
     }

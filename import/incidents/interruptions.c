@@ -196,6 +196,8 @@ void cs_view_list(struct cs_view_tracker *tracker, struct cs_log_subject *role)
     result.most = is_bounded ? result.end.line->at + files[result.end.line->file].resolution -
                                    earliest + result.detection
                              : -1;
+    result.is_left_down = result.end.certainty == CS_CERTAINTY_UNKNOWN && view->is_resting &&
+                          !view->is_away;
     result.has_two_clocks = !cs_same_writer(begin, result.end.line);
     CS_LIST_ADD(tracker->arena, tracker->interruptions) = result;
 }

@@ -23,7 +23,8 @@ static const struct cs_log_line **own_entry(const struct cs_role_reading *r)
 
 void cs_replica_remember(const struct cs_role_reading *r)
 {
-    if (!is_of_replica(r)) {
+    if (!is_of_replica(r) || (cs_names_match(r->message->from, "RESOLVING_PENDING_FAILOVER") &&
+                              cs_names_match(r->message->to, "RESOLVING_NORMAL"))) {
         return;
     }
     const struct cs_log_line **entry = own_entry(r);

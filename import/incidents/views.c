@@ -329,6 +329,19 @@ static void read_restart(struct cs_view_tracker *tracker, const struct cs_log_li
     change->state_line = ready;
 }
 
+/* A small instance can complete its recovery before it accepts connections. */
+static bool is_ready_soon(const struct cs_view_tracker *tracker, const struct cs_log_line *line)
+{
+    for (const struct cs_log_line *next = line + 1;
+         next < tracker->end && next - line < MOST_AHEAD && cs_is_within(line, next, CS_PENDING);
+         next++) {
+        if (next->file == line->file && next->message->type == CS_MESSAGE_SQL_READY) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void read_instance(struct cs_view_tracker *tracker, const struct cs_log_line *line,
                           struct cs_view_change *change)
 {
@@ -354,7 +367,7 @@ static void read_instance(struct cs_view_tracker *tracker, const struct cs_log_l
             cs_view_resume(tracker, instance, line, CS_CERTAINTY_UNKNOWN);
         } else if (message->type == CS_MESSAGE_SQL_READY) {
             cs_view_resume(tracker, instance, line, CS_CERTAINTY_SEEN);
-        } else if (message->type == CS_MESSAGE_SQL_RECOVERED) {
+        } else if (message->type == CS_MESSAGE_SQL_RECOVERED && !is_ready_soon(tracker, line)) {
             cs_view_resume(tracker, instance, line, CS_CERTAINTY_UNKNOWN);
         } else {
             view->interruption.end.line = line;

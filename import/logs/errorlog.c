@@ -7,7 +7,7 @@
 
 #include "import/logs/direction.h"
 #include "import/logs/reader.h"
-#include "sim/base/date.h"
+#include "import/text/plain.h"
 
 /* Assumed. In the real logs that we have, the names come within the first 40 records. */
 enum { MOST_HELD = 1000 };
@@ -30,7 +30,6 @@ struct part {
     uint32_t process;
     int offset_minutes;
     cs_instant began; /* 0: it has no first record */
-    cs_instant last;  /* of its records that are of use */
     size_t n_records;
     bool has_offset, is_cycled, is_english, is_stopping, lacks_quorum, is_released;
 };
@@ -40,12 +39,15 @@ struct errorlog {
     struct part part;
     struct part before;  /* the part before it */
     struct cs_text held; /* records, each followed by its text */
-    uint32_t line;       /* the last one read */
-    int error;           /* that the last record announced */
+    struct cs_text view; /* a viewer's lines, each followed by a struct viewed_line */
+    struct cs_log_direction view_direction;
+    bool has_begun; /* a dated line was seen */
+    uint32_t line;  /* the last one read */
+    int error;      /* that the last record announced */
     cs_instant error_at;
     struct cs_log_direction direction;
     bool needs_order; /* it has a start or an error's number, which belong to what follows them */
-    bool is_translated, has_old_offset;
+    bool is_translated, has_unknown_sign;
     bool is_day_first, is_month_first, has_guessed_month;
 };
 
@@ -76,7 +78,6 @@ static void hand_over(struct errorlog *log, const struct record *record, const c
         return;
     }
     part->is_stopping |= message.type == CS_MESSAGE_SQL_STOPPING;
-    part->last = record->at;
     bool has_quorum = message.type == CS_MESSAGE_QUORUM_REGAINED;
     part->lacks_quorum = !has_quorum &&
                          (part->lacks_quorum || strstr(text, "has lost quorum") != NULL);
@@ -127,39 +128,9 @@ static void release(struct errorlog *log)
     log->held = (struct cs_text){0};
 }
 
-/* The Sundays, as month * 100 + date, on which regions with these offsets change their clocks. */
-static const struct {
-    int least_offset, most_offset;
-    int first, last;
-} CLOCK_CHANGES[] = {
-    {-600, -150, 308, 314}, {-600, -150, 1101, 1107}, /* North America */
-    {-120, 180, 325, 331},  {-120, 180, 1025, 1031},  /* Europe */
-    {570, 780, 401, 407},   {570, 780, 924, 1007},    /* Australia and New Zealand */
-};
-
-static bool may_span_clock_change(const struct part *part)
-{
-    int64_t day = (part->began - 3 * CS_HOUR) / CS_DAY + 1;
-    day += (10 - day % 7) % 7; /* day 3 was a Sunday */
-    for (int week = 0; week < 53 && day * CS_DAY + CS_HOUR <= part->last; week++, day += 7) {
-        struct cs_day sunday = cs_day_at(day);
-        int date = sunday.month * 100 + sunday.date;
-        for (size_t i = 0; i < CS_LEN(CLOCK_CHANGES); i++) {
-            if (part->offset_minutes >= CLOCK_CHANGES[i].least_offset &&
-                part->offset_minutes <= CLOCK_CHANGES[i].most_offset &&
-                date >= CLOCK_CHANGES[i].first && date <= CLOCK_CHANGES[i].last) {
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
 static void end_part(struct errorlog *log)
 {
     release(log);
-    log->has_old_offset |= log->part.has_offset && log->part.began != 0 &&
-                           may_span_clock_change(&log->part);
     if (log->part.n_records > 0) {
         log->before = log->part;
     }
@@ -276,6 +247,8 @@ static void read_record(struct errorlog *log, const struct cs_errorlog_line *lin
     } else if (log->part.n_records == 1 && line->at < log->part.began) {
         end_part(log); /* a viewer lists the newest record first: this is an older part's */
     }
+    log->part.is_english |= is_of_use && record.error == 0 &&
+                            message.type != CS_MESSAGE_SQL_STARTING;
     record.size = is_of_use ? strlen(line->text) + 1 : 0;
     log->part.n_records++;
     if (log->part.is_released) {
@@ -306,24 +279,83 @@ static void read_undated(struct errorlog *log, const struct cs_errorlog_line *li
     }
 }
 
+static void take_line(struct errorlog *log, const struct cs_errorlog_line *line, bool is_cut)
+{
+    log->has_guessed_month |= line->date == CS_ERRORLOG_EITHER_FIRST && !log->is_day_first;
+    if (line->date == CS_ERRORLOG_UNDATED) {
+        read_undated(log, line);
+    } else if (line->date == CS_ERRORLOG_BAD_DATE) {
+        log->reading->file->n_damaged++;
+    } else {
+        read_record(log, line, is_cut);
+    }
+}
+
+/* ---- A viewer's copy: whole seconds, and usually the newest record first ---- */
+
+enum { MOST_VIEWED_BYTES = 256 << 20 }; /* more is read in portions */
+
+struct viewed_line {
+    size_t size; /* of its text, with the NUL */
+    uint32_t number;
+    bool is_cut;
+};
+
+static void hold_viewed(struct errorlog *log, const char *text, struct viewed_line line)
+{
+    const size_t begin = log->view.length;
+    cs_text_add(&log->view, text, line.size);
+    line.size = cs_undo_viewer_marks(log->view.bytes + begin) + 1;
+    log->view.length = begin + line.size;
+    cs_text_add(&log->view, (const char *)&line, sizeof line);
+}
+
+static void release_viewed(struct errorlog *log)
+{
+    const bool descends = log->view_direction.n_falls > log->view_direction.n_rises;
+    struct cs_text ends = {0}; /* of the lines in `view`, the last one first */
+    struct viewed_line it;
+    for (size_t end = log->view.length; end > 0; end -= sizeof it + it.size) {
+        memcpy(&it, log->view.bytes + end - sizeof it, sizeof it);
+        cs_text_add(&ends, (const char *)&end, sizeof end);
+    }
+    for (size_t at = 0, end = 0; at < ends.length; at += sizeof end) {
+        memcpy(&end, ends.bytes + (descends ? at : ends.length - sizeof end - at), sizeof end);
+        memcpy(&it, log->view.bytes + end - sizeof it, sizeof it);
+        const struct cs_errorlog_line line = cs_errorlog_split(
+            log->view.bytes + end - sizeof it - it.size, log->is_day_first);
+        log->line = it.number;
+        take_line(log, &line, it.is_cut);
+    }
+    cs_text_free(&ends);
+    cs_text_free(&log->view);
+    log->view = (struct cs_text){0};
+}
+
 static void read_line(void *state, const char *text, size_t length, uint32_t number, bool is_cut)
 {
-    (void)length;
     struct errorlog *log = state;
+    struct cs_log_file *file = log->reading->file;
     if (number == log->line) {
         return; /* the rest of a long line */
     }
-    log->line = number;
-    struct cs_errorlog_line line = cs_errorlog_split(text, log->is_day_first);
+    const struct cs_errorlog_line line = cs_errorlog_split(text, log->is_day_first);
     log->is_day_first |= line.date == CS_ERRORLOG_DAY_FIRST;
     log->is_month_first |= line.date == CS_ERRORLOG_MONTH_FIRST;
-    log->has_guessed_month |= line.date == CS_ERRORLOG_EITHER_FIRST && !log->is_day_first;
-    if (line.date == CS_ERRORLOG_UNDATED) {
-        read_undated(log, &line);
-    } else if (line.date == CS_ERRORLOG_BAD_DATE) {
-        log->reading->file->n_damaged++;
+    log->has_unknown_sign |= line.has_unknown_sign;
+    if (line.date >= CS_ERRORLOG_DATED) {
+        file->resolution = log->has_begun || line.has_fraction ? file->resolution : CS_SECOND;
+        log->has_begun = true;
+        cs_direction_note(&log->view_direction, line.at);
+    }
+    if (log->view.length > MOST_VIEWED_BYTES) {
+        release_viewed(log);
+    }
+    log->line = number;
+    if (file->resolution > 0) {
+        hold_viewed(log, text, (struct viewed_line){length + 1, number, is_cut});
     } else {
-        read_record(log, &line, is_cut);
+        take_line(log, &line, is_cut);
     }
 }
 
@@ -355,8 +387,12 @@ static void end(void *state)
 {
     struct errorlog *log = state;
     struct cs_log_file *file = log->reading->file;
+    release_viewed(log);
     end_part(log);
-    if (log->has_guessed_month && (log->is_day_first || !log->is_month_first)) {
+    if (log->has_unknown_sign) {
+        file->problem = "Records whose time has an unknown sign for AM or PM are left out. Use the "
+                        "ERRORLOG file itself, whose times are clear.";
+    } else if (log->has_guessed_month && (log->is_day_first || !log->is_month_first)) {
         file->problem = "A date such as 6/7/2020 can mean two days, and was read with the month "
                         "first. Use the ERRORLOG file itself, whose dates are clear.";
     } else if (log->needs_order && cs_direction_descends(&log->direction)) {
@@ -365,9 +401,6 @@ static void end(void *state)
     } else if (log->is_translated) {
         file->problem = "Its messages are not in English, so only starts and numbered errors are "
                         "read. When SQL Server was ready or stopped is unknown.";
-    } else if (log->has_old_offset) {
-        file->problem = "It states its offset from UTC only for its first day. If summer time has "
-                        "begun or ended since then, its later records are shown one hour off.";
     }
 }
 

@@ -2,7 +2,7 @@
 #ifndef CS_IMPORT_LOGS_ERRORLOG_H
 #define CS_IMPORT_LOGS_ERRORLOG_H
 
-#include "import/evidence.h"
+#include "import/logs/windows_event.h"
 
 /* ---- The form of a line: errorlog_line.c ---- */
 
@@ -18,7 +18,9 @@ enum cs_errorlog_date {
 
 struct cs_errorlog_line {
     enum cs_errorlog_date date;
-    cs_instant at; /* as it is written */
+    cs_instant at;         /* as it is written */
+    bool has_fraction;     /* of a second, as in SQL Server's own file */
+    bool has_unknown_sign; /* for AM or PM: the date is a bad one */
     /* Who wrote the record: the process itself, one of its sessions, or another known source. */
     enum { CS_SOURCE_NONE, CS_SOURCE_SERVER, CS_SOURCE_SESSION, CS_SOURCE_OTHER } source;
     bool is_indented; /* as the further lines of a record are */
@@ -47,11 +49,22 @@ int cs_errorlog_error_number(const char *text);
 bool cs_errorlog_message(const char *text, int error, struct cs_errorlog_names *names,
                          struct cs_message *message);
 
+/* Whether the error with this number concerns availability. */
+bool cs_errorlog_error_matters(int error);
+
 /* What follows `words` if `text` begins with them; otherwise NULL. */
 const char *cs_errorlog_after(const char *text, const char *words);
 
 /* Copies the text before the first `end` to `name`, and returns what follows that `end`. NULL, and
  * no change, if `text` is NULL, has no `end`, or the name is empty or too long. */
 const char *cs_errorlog_name(const char *text, const char *end, char name[CS_SQL_NAME_SIZE]);
+
+/* ---- The same in the Application log: sql_events.c ---- */
+
+bool cs_is_sql_provider(const char *name);
+
+/* As cs_errorlog_message, for an event of such a provider; it also sets the subject. */
+bool cs_sql_event_message(const struct cs_logged_event *event, struct cs_errorlog_names *names,
+                          struct cs_message *message);
 
 #endif

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "import/logs/errorlog.h"
+#include "import/text/written_time.h"
 #include "sim/base/date.h"
 
 /* Between the columns: xp_readerrorlog's rows are saved with any of them. */
@@ -98,7 +99,7 @@ static bool exists(struct cs_day day)
 }
 
 /* Reads " 15:51:18.25" or " 3:51:18 PM". A separator must follow: otherwise it may be cut off. */
-static bool read_time(const char **at, cs_time *time)
+static bool read_time(const char **at, cs_time *time, struct cs_errorlog_line *parts)
 {
     int hour = 0;
     int minute = 0;
@@ -109,18 +110,20 @@ static bool read_time(const char **at, cs_time *time)
         return false;
     }
     cs_time fraction = 0;
-    if (skip(at, '.')) {
+    parts->has_fraction = skip(at, '.');
+    if (parts->has_fraction) {
         for (cs_time unit = CS_SECOND / 10; is_digit(**at); (*at)++, unit /= 10) {
             fraction += unit * (**at - '0');
         }
     }
-    bool is_afternoon = cs_errorlog_after(*at, " PM") != NULL;
-    if (is_afternoon || cs_errorlog_after(*at, " AM") != NULL) {
-        hour = hour % 12 + (is_afternoon ? 12 : 0);
-        *at += 3;
-    }
+    const char *sign = *at;
+    hour = cs_read_half_of_day(at, hour);
+    /* In an export, a comma or a tab follows the time. */
+    parts->has_unknown_sign = *at == sign && hour <= 12 && !parts->has_fraction && sign[0] == ' ' &&
+                              (unsigned char)sign[1] >= 0x80;
     *time = hour * CS_HOUR + minute * CS_MINUTE + second * CS_SECOND + fraction;
-    return hour < 24 && minute < 60 && second < 60 && strspn(*at, SEPARATORS) > 0;
+    return !parts->has_unknown_sign && hour < 24 && minute < 60 && second < 60 &&
+           strspn(*at, SEPARATORS) > 0;
 }
 
 static bool is_word(const char *at, size_t length, const char *word)
@@ -145,9 +148,9 @@ static void read_source(const char *at, struct cs_errorlog_line *parts)
         at = rest; /* a translated source, padded to its column */
     }
     if (parts->source != CS_SOURCE_NONE) {
-        /* The log viewer's export has a column for the severity, which it never knows. */
-        const char *exported = cs_errorlog_after(rest, "Unknown,");
-        at = exported != NULL ? exported : rest;
+        /* The log viewer's export has a column for the severity, in the user's language. */
+        const size_t word = strcspn(rest, " ,:");
+        at = rest[-1] == ',' && rest[word] == ',' ? rest + word + 1 : rest;
     }
     parts->text = at;
 }
@@ -162,7 +165,7 @@ static struct cs_errorlog_line split_bare(const char *line, bool is_day_first)
     if (parts.date == CS_ERRORLOG_UNDATED || parts.date == CS_ERRORLOG_BAD_DATE) {
         return parts;
     }
-    if (!exists(day) || !read_time(&at, &time)) {
+    if (!exists(day) || !read_time(&at, &time, &parts)) {
         parts.date = CS_ERRORLOG_BAD_DATE;
         return parts;
     }

@@ -130,7 +130,7 @@ static bool read_replica_role(const char *text, struct cs_errorlog_names *names,
     return true;
 }
 
-static bool concerns_availability(int error)
+bool cs_errorlog_error_matters(int error)
 {
     for (size_t i = 0; i < CS_LEN(WORDINGS); i++) {
         if (WORDINGS[i].error == error) {
@@ -163,5 +163,5 @@ bool cs_errorlog_message(const char *text, int error, struct cs_errorlog_names *
         return true;
     }
     message->value = error;
-    return error != 0 && *text != '\0' && concerns_availability(error);
+    return error != 0 && *text != '\0' && cs_errorlog_error_matters(error);
 }

@@ -322,7 +322,10 @@ void cs_store_note_zone(struct cs_store_zone *zone, int minutes)
 void cs_log_name_zone(struct cs_log_reading *reading, int minutes)
 {
     cs_store_note_zone(&reading->store->zone, minutes);
-    cs_store_note_zone(&reading->store->part_zone, minutes);
+    cs_store_note_zone(reading->file->format == CS_FORMAT_CONFIGURATION
+                           ? &reading->store->export_zone
+                           : &reading->store->part_zone,
+                       minutes);
 }
 
 static bool is_same_resource(const void *item, const void *key)

@@ -30,6 +30,9 @@ static void apply_part(struct cs_log_store *store, const struct cs_store_part *p
         file->offset_minutes = part->offset_minutes;
         file->offset_basis = part->offset_basis;
     }
+    if (part->follows_summer) {
+        file->offset_change = part->offset_minutes + part->offset_change - file->offset_minutes;
+    }
     file->node = is_first || file->node == node ? node : NULL;
     file->first = is_first || part->first - offset < file->first ? part->first - offset
                                                                  : file->first;
@@ -37,6 +40,22 @@ static void apply_part(struct cs_log_store *store, const struct cs_store_part *p
     if (part->has_unnamed) {
         cs_store_cover(store, part, node, part->first);
         cs_store_cover(store, part, node, part->last);
+    }
+}
+
+/* The Application log has what an ERRORLOG has, and doesn't show what the cluster did. */
+static void find_application_logs(struct cs_log_store *store)
+{
+    enum { HAS_SQL = 1, HAS_OTHERS = 2 };
+    uint8_t *has = CS_NEW_ARRAY(store->arena, uint8_t, store->files.count + 1);
+    for (size_t i = 0; i < store->n_lines; i++) {
+        const struct cs_log_line *line = &store->lines[i];
+        has[line->file] |= cs_is_of_sql_server(line->message) ? HAS_SQL : HAS_OTHERS;
+    }
+    for (size_t i = 0; i < store->files.count; i++) {
+        if (has[i] == HAS_SQL && cs_store_file(store, i)->format == CS_FORMAT_EVENTS) {
+            cs_store_file(store, i)->format = CS_FORMAT_ERRORLOG;
+        }
     }
 }
 
@@ -96,6 +115,7 @@ const struct cs_log_evidence *cs_store_finish(struct cs_log_store *store,
         const struct cs_store_part *part = cs_store_part_at(store, i);
         apply_part(store, part, i == 0 || cs_store_part_at(store, i - 1)->file != part->file);
     }
+    find_application_logs(store);
     cs_store_order_lines(store);
 
     struct cs_log_evidence *evidence = CS_NEW(store->arena, struct cs_log_evidence);

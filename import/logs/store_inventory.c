@@ -183,6 +183,33 @@ static void add_nodes(struct census *census, const struct cs_log_store *store)
                   (const void *)census->nodes.items);
 }
 
+/* The longest time that any loss of a node shows: from a warning with the percentage of missed
+ * heartbeats to the loss of the route lies the rest of the threshold. 0: none shows it. */
+static cs_time logged_detection(const struct cs_log_store *store)
+{
+    const cs_time least = 3 * CS_SECOND, most = 2 * CS_MINUTE; /* of any threshold */
+    const struct cs_log_line *warning = NULL;
+    cs_time longest = 0;
+    for (const struct cs_log_line *it = store->lines; it < store->lines + store->n_lines; it++) {
+        const enum cs_message_type type = it->message->type;
+        if (type == CS_MESSAGE_HEARTBEATS_MISSED && it->message->value > 0 &&
+            it->message->value < 100) {
+            warning = it;
+        } else if (warning != NULL && it->file == warning->file &&
+                   it->process == warning->process &&
+                   (type == CS_MESSAGE_ROUTE_UP || type == CS_MESSAGE_ROUTE_DOWN ||
+                    type == CS_MESSAGE_CONNECTION_LOST)) {
+            const cs_time rest = it->at - warning->at < most ? it->at - warning->at : most;
+            const cs_time whole = rest * 100 / (100 - warning->message->value) + CS_SECOND / 2;
+            if (type != CS_MESSAGE_ROUTE_UP && whole >= least && whole <= most && whole > longest) {
+                longest = whole;
+            }
+            warning = NULL;
+        }
+    }
+    return longest / CS_SECOND * CS_SECOND;
+}
+
 struct cs_inventory cs_store_inventory(struct cs_log_store *store,
                                        const struct cs_inventory *configured)
 {
@@ -221,7 +248,7 @@ struct cs_inventory cs_store_inventory(struct cs_log_store *store,
     const char *version = cs_store_name(store, configured->windows_server);
     return (struct cs_inventory){
         .windows_server = version != NULL ? version : store->windows_server,
-        .detection = configured->detection,
+        .detection = configured->detection > 0 ? configured->detection : logged_detection(store),
         .nodes = nodes,
         .n_nodes = census.nodes.count,
         .roles = array_of(store->arena, &census.roles.list, sizeof(struct cs_known_role)),

@@ -113,13 +113,17 @@ static bool is_copy(const struct cs_log_line *a, const struct cs_log_line *b)
     return have_same_members(x, y) || (x_length != y_length && a->file != b->file);
 }
 
-/* An event and its line in a cluster log, whose texts may be in different languages. */
+/* An event and its line in a cluster log or ERRORLOG, whose texts may be in different languages. */
 bool cs_store_is_same_event(const struct cs_log_line *a, const struct cs_log_line *b)
 {
     bool has_same_writer = a->process == b->process || a->process == 0 || b->process == 0 ||
                            (a->node != NULL && a->node == b->node);
-    return a->message->event_id != 0 && a->message->event_id == b->message->event_id &&
-           has_same_writer && may_be_one_node(a, b) && have_same_members(a->message, b->message);
+    const bool has_same_number = cs_is_of_sql_server(a->message)
+                                     ? a->message->value == b->message->value
+                                     : a->message->event_id != 0 &&
+                                           a->message->event_id == b->message->event_id;
+    return has_same_number && has_same_writer && may_be_one_node(a, b) &&
+           have_same_members(a->message, b->message);
 }
 
 static int count_members(const struct cs_message *message)
@@ -201,39 +205,47 @@ static cs_instant millisecond_of(cs_instant at)
     return at / CS_MS - (at % CS_MS < 0 ? 1 : 0);
 }
 
-/* Whether a file with more exact times has the event at `place`, too. */
-static bool has_exact_copy(const struct cs_log_store *store, size_t place)
+/* Whether `other` is the same record in a file with more exact times, or in an earlier one. */
+static bool is_better_copy(const struct ordering *ordering, const struct cs_log_line *line,
+                           const struct cs_log_line *other)
 {
-    enum { MOST_LATER = 1024 }; /* records */
-    const struct cs_log_line *line = &store->lines[place];
-    cs_time resolution = cs_store_file(store, line->file)->resolution;
-    for (size_t i = place + 1; i < store->n_lines && i - place <= MOST_LATER &&
-                               store->lines[i].at < line->at + resolution;
+    const cs_time own = cs_store_file(ordering->store, line->file)->resolution;
+    const cs_time others = cs_store_file(ordering->store, other->file)->resolution;
+    return (others < own || (others == own && cs_is_of_sql_server(line->message) &&
+                             ordering->ranks[other->file] < ordering->ranks[line->file])) &&
+           cs_store_is_same_event(line, other);
+}
+
+/* `n_kept` records precede the one at `place`. SQL Server takes the time anew for each of its logs.
+ */
+static bool has_better_copy(const struct ordering *ordering, size_t place, size_t n_kept)
+{
+    enum { MOST_NEAR = 1024 }; /* records */
+    const struct cs_log_store *store = ordering->store;
+    const struct cs_log_line *lines = store->lines, *line = &lines[place];
+    const cs_time slack = cs_is_of_sql_server(line->message) ? CS_SECOND / 4 : 0;
+    const cs_instant until = line->at + cs_store_file(store, line->file)->resolution + slack;
+    for (size_t i = place + 1; i < store->n_lines && i - place <= MOST_NEAR && lines[i].at < until;
          i++) {
-        const struct cs_log_line *other = &store->lines[i];
-        if (cs_store_file(store, other->file)->resolution < resolution &&
-            cs_store_is_same_event(line, other)) {
+        if (is_better_copy(ordering, line, &lines[i])) {
+            return true;
+        }
+    }
+    for (size_t i = n_kept; i > 0 && n_kept - i < MOST_NEAR && lines[i - 1].at > line->at - slack;
+         i--) {
+        if (is_better_copy(ordering, line, &lines[i - 1])) {
             return true;
         }
     }
     return false;
 }
 
-static void remove_rounded_copies(struct cs_log_store *store)
+static void remove_inexact_copies(const struct ordering *ordering)
 {
-    bool has_rounded = false;
-    bool has_exact = false;
-    for (size_t i = 0; i < store->files.count; i++) {
-        const struct cs_log_file *file = cs_store_file(store, i);
-        has_rounded |= file->resolution > 0;
-        has_exact |= file->n_recognised > 0 && file->resolution < CS_MINUTE;
-    }
-    if (!has_rounded || !has_exact || store->files.count == 1) {
-        return;
-    }
+    struct cs_log_store *store = ordering->store;
     size_t n_kept = 0;
     for (size_t i = 0; i < store->n_lines; i++) {
-        if (!has_exact_copy(store, i)) {
+        if (store->files.count == 1 || !has_better_copy(ordering, i, n_kept)) {
             store->lines[n_kept++] = store->lines[i];
         }
     }
@@ -288,6 +300,6 @@ void cs_store_order_lines(struct cs_log_store *store)
         }
     }
     store->n_lines = n_kept;
-    remove_rounded_copies(store);
+    remove_inexact_copies(&ordering);
     count_duplicates(store);
 }

@@ -2,7 +2,8 @@
  *
  *   while reading   store.c (reader.h), store_messages.c, store_names.c
  *   at the end      store_finish.c calls store_clusters.c, store_claims.c, store_writers.c,
- *                   store_zones.c, store_order.c and store_inventory.c
+ *                   store_zones.c (with store_matches.c and store_summer.c), store_order.c and
+ *                   store_inventory.c
  */
 #ifndef CS_IMPORT_LOGS_STORE_STATE_H
 #define CS_IMPORT_LOGS_STORE_STATE_H
@@ -12,6 +13,8 @@
 #include "import/logs/store_tables.h"
 
 enum { CS_STORE_NAME_BYTES = 400, CS_STORE_TEXT_BYTES = 600 }; /* with the NUL */
+
+enum { CS_STORE_MOST_OFFSET = 14 * 60 }; /* minutes from UTC */
 
 /* What files say about the local time of machines. */
 struct cs_store_zone {
@@ -45,6 +48,9 @@ struct cs_store_part {
     enum cs_node_basis node_basis;
     int offset_minutes;
     enum cs_offset_basis offset_basis;
+    bool follows_summer;       /* its written times were moved, so that this offset fits all */
+    int standard;              /* then: the offset of its zone in winter */
+    int offset_change;         /* as in struct cs_log_file */
     struct cs_store_zone zone; /* of its machine, whatever the zone of its times is */
     struct cs_log_direction direction;
     bool has_unnamed;               /* some of its records don't name their node */
@@ -97,7 +103,9 @@ struct cs_log_store {
     struct cs_store_node *file_cluster;       /* the first that the current file names */
     const char *windows_server;
     struct cs_store_zone zone, part_zone; /* by all files; by the log that is being read */
-    struct cs_store_table resources;      /* struct cs_known_resource, as the logs describe them */
+    struct cs_store_zone export_zone;     /* by the collector */
+    uint8_t summer_verdicts[2 * CS_STORE_MOST_OFFSET + 1]; /* of store_summer.c, by offset */
+    struct cs_store_table resources; /* struct cs_known_resource, as the logs describe them */
     struct cs_store_list resource_list;
 };
 
@@ -191,6 +199,33 @@ void cs_store_find_writers(struct cs_log_store *store, bool has_configured_nodes
 
 /* Sets the offset from UTC of each part. Times are still as written. */
 void cs_store_find_offsets(struct cs_log_store *store);
+
+/* Adds whole sentences to the problem of the part's file. */
+void cs_store_add_problem(struct cs_log_store *store, const struct cs_store_part *part,
+                          const char *problem);
+
+/* Looks for the records of logs in `format` in those of a known zone. The rest starts as 0. */
+struct cs_store_matcher {
+    struct cs_log_store *store;
+    enum cs_file_format format;
+    struct cs_arena *scratch;
+    struct cs_store_reference *list; /* by time */
+    size_t count;
+};
+
+void cs_store_matcher_free(struct cs_store_matcher *matcher);
+
+/* Whether they have the record if its offset is `minutes`; how many of a sample of the records. */
+bool cs_store_has_match(struct cs_store_matcher *matcher, const struct cs_log_line *line,
+                        int minutes);
+size_t cs_store_count_matches(struct cs_store_matcher *matcher, size_t begin, size_t end,
+                              int minutes);
+
+/* In this order: the first two for each part with local times and an offset, the last one once. */
+void cs_store_look_for_summer_time(struct cs_store_matcher *matcher,
+                                   const struct cs_store_part *part);
+void cs_store_follow_summer_time(struct cs_store_matcher *matcher, struct cs_store_part *part);
+void cs_store_move_spans(struct cs_log_store *store);
 
 /* Whether two records can be one Windows event, whatever their times. */
 bool cs_store_is_same_event(const struct cs_log_line *a, const struct cs_log_line *b);

@@ -3,103 +3,25 @@
 #include <string.h>
 
 #include "import/logs/store_state.h"
+#include "import/text/summer_time.h"
 #include "sim/base/caseless.h"
 
-/* ---- By the same events in a log with a known zone ---- */
+/* ---- By the same records in a log with a known zone ---- */
 
-enum {
-    WESTMOST = -12 * 60, /* zones, in minutes */
-    EASTMOST = 14 * 60,
-    ZONE_STEP = 15,
-    MOST_SAMPLES = 32,
-    MOST_COMPARED = 64 /* events of one second or minute */
-};
+enum { WESTMOST = -12 * 60, ZONE_STEP = 15 }; /* minutes */
 
-struct dated_event {
-    cs_instant at; /* UTC */
-    const struct cs_log_line *line;
-};
-
-struct references {
-    struct dated_event *list; /* by time */
-    size_t count;
-};
-
-static bool is_open(const struct cs_log_store *store, const struct cs_store_part *part)
-{
-    return cs_store_format(store, part) == CS_FORMAT_EVENTS &&
-           (part->offset_basis == CS_OFFSET_ASSUMED || part->offset_basis == CS_OFFSET_BORROWED);
-}
-
-static int order_events(const void *context, uint32_t a, uint32_t b)
-{
-    const struct dated_event *list = context;
-    return CS_STORE_COMPARE(list[a].at, list[b].at);
-}
-
-static struct references references_of(struct cs_arena *arena, const struct cs_log_store *store)
-{
-    struct references found = {CS_NEW_ARRAY(arena, struct dated_event, store->n_lines + 1), 0};
-    for (size_t i = 0; i < store->parts.count; i++) {
-        const struct cs_store_part *part = store->parts.items[i];
-        for (size_t k = part->begin; !is_open(store, part) && k < part->end; k++) {
-            const struct cs_log_line *line = &store->lines[k];
-            if (line->message->event_id != 0) {
-                found.list[found.count++] = (struct dated_event){
-                    line->at - part->offset_minutes * CS_MINUTE, line};
-            }
-        }
-    }
-    cs_store_sort(found.list, found.count, sizeof *found.list, order_events, found.list);
-    return found;
-}
-
-/* Whether the event is among them, at `at` or up to `slack` later. */
-static bool has_event(const struct references *references, const struct cs_log_line *line,
-                      cs_instant at, cs_time slack)
-{
-    size_t low = 0;
-    for (size_t high = references->count; low < high;) {
-        const size_t middle = low + (high - low) / 2;
-        if (references->list[middle].at < at - CS_MS) {
-            low = middle + 1;
-        } else {
-            high = middle;
-        }
-    }
-    for (size_t i = low;
-         i < references->count && i - low < MOST_COMPARED && references->list[i].at <= at + slack;
-         i++) {
-        if (cs_store_is_same_event(line, references->list[i].line)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static size_t count_matches(const struct cs_log_store *store, const struct references *references,
-                            const struct cs_store_part *part, int minutes)
-{
-    const cs_time slack = cs_store_file(store, part->file)->resolution + CS_MS;
-    const size_t stride = (part->end - part->begin) / MOST_SAMPLES + 1;
-    size_t count = 0;
-    for (size_t i = part->begin; i < part->end; i += stride) {
-        const struct cs_log_line *line = &store->lines[i];
-        count += has_event(references, line, line->at - minutes * CS_MINUTE, slack);
-    }
-    return count;
-}
-
-/* Events that come every hour fit several zones equally, and decide nothing. */
-static void match(const struct cs_log_store *store, const struct references *references,
-                  struct cs_store_part *part)
+/* Records that come every hour fit several zones equally, and decide nothing. */
+static void match(struct cs_store_matcher *matcher, struct cs_store_part *part)
 {
     size_t most = 0;
     int best = 0;
     bool is_tied = true;
-    for (int minutes = WESTMOST; minutes <= EASTMOST; minutes += ZONE_STEP) {
-        const size_t count = count_matches(store, references, part, minutes);
-        is_tied = count == most || (is_tied && count < most);
+    for (int minutes = WESTMOST; minutes <= CS_STORE_MOST_OFFSET; minutes += ZONE_STEP) {
+        const size_t count = cs_store_count_matches(matcher, part->begin, part->end, minutes);
+        /* A log that spans a change to or from summer time fits both of its offsets. */
+        const bool is_other_season = count > 0 && minutes == best + CS_SUMMER_MINUTES &&
+                                     part->last - part->first > CS_DAY;
+        is_tied = (count == most && !is_other_season) || (is_tied && count <= most);
         best = count > most ? minutes : best;
         most = count > most ? count : most;
     }
@@ -109,27 +31,57 @@ static void match(const struct cs_log_store *store, const struct references *ref
     }
 }
 
-/* Saved events have local times: the difference to the other log is their zone. */
-static void match_zones(struct cs_log_store *store)
+/* The last ERRORLOG that states its offset; NULL. */
+static const struct cs_store_part *last_stated(const struct cs_log_store *store)
 {
-    struct cs_arena *scratch = NULL;
-    struct references references = {0};
+    const struct cs_store_part *last = NULL;
     for (size_t i = 0; i < store->parts.count; i++) {
-        struct cs_store_part *part = store->parts.items[i];
-        if (!is_open(store, part)) {
+        const struct cs_store_part *part = cs_store_part_at(store, i);
+        if (cs_store_format(store, part) == CS_FORMAT_ERRORLOG &&
+            part->offset_basis == CS_OFFSET_STATED &&
+            (last == NULL || part->first > last->first ||
+             (part->first == last->first && part->offset_minutes > last->offset_minutes))) {
+            last = part;
+        }
+    }
+    return last;
+}
+
+/* Events that state their zone have it in each time. */
+static bool needs_dating(const struct cs_store_matcher *matcher, const struct cs_store_part *part)
+{
+    return cs_store_format(matcher->store, part) == matcher->format &&
+           part->offset_basis != CS_OFFSET_GIVEN &&
+           (matcher->format != CS_FORMAT_EVENTS || part->offset_basis != CS_OFFSET_STATED);
+}
+
+static void date_local_times(struct cs_log_store *store, enum cs_file_format format)
+{
+    struct cs_store_matcher matcher = {.store = store, .format = format};
+    const struct cs_store_part *lender = last_stated(store);
+    for (size_t i = 0; i < store->parts.count; i++) {
+        struct cs_store_part *part = cs_store_part_at(store, i);
+        if (!needs_dating(&matcher, part)) {
             continue;
         }
-        if (scratch == NULL) {
-            scratch = cs_arena_new(CS_MEMORY_MOST);
-            references = references_of(scratch, store);
+        if (format == CS_FORMAT_EVENTS || part->offset_basis == CS_OFFSET_ASSUMED) {
+            match(&matcher, part);
         }
-        if (references.count > 0) {
-            match(store, &references, part);
+        if (part->offset_basis == CS_OFFSET_ASSUMED && lender != NULL) {
+            part->offset_minutes = lender->offset_minutes;
+            part->offset_basis = CS_OFFSET_BORROWED;
+        }
+        if (part->offset_basis != CS_OFFSET_ASSUMED) {
+            cs_store_look_for_summer_time(&matcher, part);
         }
     }
-    if (scratch != NULL) {
-        cs_arena_free(scratch);
+    for (size_t i = 0; i < store->parts.count; i++) {
+        struct cs_store_part *part = cs_store_part_at(store, i);
+        if (needs_dating(&matcher, part) && part->offset_basis != CS_OFFSET_ASSUMED) {
+            cs_store_follow_summer_time(&matcher, part);
+        }
     }
+    cs_store_matcher_free(&matcher);
 }
 
 /* ---- By other logs of the machine ---- */
@@ -185,13 +137,10 @@ static void borrow_zone(const struct cs_log_store *store, struct cs_store_part *
 
 /* ---- All sources together ---- */
 
-static void say_unknown_zone(struct cs_log_store *store, struct cs_log_file *file)
+void cs_store_add_problem(struct cs_log_store *store, const struct cs_store_part *part,
+                          const char *problem)
 {
-    const char *problem = file->format == CS_FORMAT_EVENTS
-                              ? "Its times are local ones, of an unknown zone, and are read as "
-                                "UTC. Give the zone with --event-zone."
-                              : "Its times are the server's local ones, of an unknown zone, and "
-                                "are read as UTC. Give the zone with --errorlog-zone.";
+    struct cs_log_file *file = cs_store_file(store, part->file);
     if (file->problem == NULL) {
         file->problem = problem;
     } else if (file->n_recognised > 0 && strstr(file->problem, problem) == NULL) {
@@ -201,6 +150,16 @@ static void say_unknown_zone(struct cs_log_store *store, struct cs_log_file *fil
     }
 }
 
+static void say_unknown_zone(struct cs_log_store *store, const struct cs_store_part *part)
+{
+    cs_store_add_problem(store, part,
+                         cs_store_format(store, part) == CS_FORMAT_EVENTS
+                             ? "Its times are local ones, of an unknown zone, and are read as "
+                               "UTC. Give the zone with --event-zone."
+                             : "Its times are the server's local ones, of an unknown zone, and "
+                               "are read as UTC. Give the zone with --errorlog-zone.");
+}
+
 static void apply_options(const struct cs_import_options *options, enum cs_file_format format,
                           struct cs_store_part *part)
 {
@@ -208,7 +167,7 @@ static void apply_options(const struct cs_import_options *options, enum cs_file_
     if (is_unstated && format == CS_FORMAT_EVENTS && options->has_event_offset) {
         part->offset_minutes = options->event_offset_minutes;
         part->offset_basis = CS_OFFSET_GIVEN;
-    } else if (is_unstated && options->has_errorlog_offset) {
+    } else if ((is_unstated || format == CS_FORMAT_ERRORLOG) && options->has_errorlog_offset) {
         part->offset_minutes = options->errorlog_offset_minutes;
         part->offset_basis = CS_OFFSET_GIVEN;
     } else if (options->has_offset && (is_unstated || format == CS_FORMAT_CLUSTER_LOG)) {
@@ -239,11 +198,13 @@ void cs_store_find_offsets(struct cs_log_store *store)
             borrow_zone(store, part);
         }
     }
-    match_zones(store);
+    date_local_times(store, CS_FORMAT_ERRORLOG);
+    date_local_times(store, CS_FORMAT_EVENTS);
+    cs_store_move_spans(store);
     for (size_t i = 0; i < store->parts.count; i++) {
         struct cs_store_part *part = cs_store_part_at(store, i);
         if (lacks_zone(store, part)) {
-            say_unknown_zone(store, cs_store_file(store, part->file));
+            say_unknown_zone(store, part);
         }
     }
 }

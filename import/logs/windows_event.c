@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "import/logs/errorlog.h"
 #include "import/logs/event_ids.h"
 #include "sim/base/caseless.h"
 
@@ -114,7 +115,10 @@ bool cs_windows_event_add(struct cs_log_reading *reading, const struct cs_logged
 {
     struct cs_pattern_match match;
     struct cs_message message = {0};
-    const bool is_of_use = message_of(event, &match, &message);
+    struct cs_errorlog_names names;
+    const bool is_of_use = event->provider != NULL && cs_is_sql_provider(event->provider)
+                               ? cs_sql_event_message(event, &names, &message)
+                               : message_of(event, &match, &message);
     if (at >= 0) {
         cs_log_count(reading, at, event->computer);
     }

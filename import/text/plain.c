@@ -128,3 +128,18 @@ size_t cs_plain_copy(char *out, size_t size, const char *text)
     out[length] = '\0';
     return length;
 }
+
+size_t cs_undo_viewer_marks(char *text)
+{
+    char *to = strchr(text, '<');
+    if (to == NULL) {
+        return strlen(text);
+    }
+    for (const char *at = to; *at != '\0'; to++) {
+        const bool is_comma = strncmp(at, "<c/>", 4) == 0, is_end = strncmp(at, "<nl/>", 5) == 0;
+        *to = (char)(is_comma ? ',' : is_end ? ' ' : *at);
+        at += is_comma ? 4 : is_end ? 5 : 1;
+    }
+    *to = '\0';
+    return (size_t)(to - text);
+}

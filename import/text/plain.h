@@ -14,6 +14,10 @@ size_t cs_plain_line(char *text, size_t length);
  * at least 8. Returns its length. */
 size_t cs_plain_copy(char *out, size_t size, const char *text);
 
+/* Replaces "<c/>" and "<nl/>", which Management Studio's Log File Viewer exports for a comma and a
+ * line end, by a comma and a blank. Returns the new length. */
+size_t cs_undo_viewer_marks(char *text);
+
 /* How many of the first bytes are printable ASCII. */
 size_t cs_printable_length(const void *bytes, size_t length);
 

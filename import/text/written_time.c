@@ -96,16 +96,16 @@ static bool read_date(const char **at, struct cs_written_time *time)
     return time->month_first >= 0 || time->day_first >= 0;
 }
 
-/* " PM", "pm" or " p.m.". Returns the hour on a clock of 24. */
-static int read_half_of_day(const char **at, int hour, struct cs_written_time *time)
+int cs_read_half_of_day(const char **at, int hour)
 {
-    static const char *const marks[] = {"am", "pm", "a.m.", "p.m.", "a. m.", "p. m."};
+    /* Before and after noon: also in Greek and Arabic. */
+    static const char *const marks[] = {"am", "pm", "a.m.", "p.m.", "a. m.", "p. m.",
+                                        "πμ", "μμ", "π.μ.", "μ.μ.", "ص",     "م"};
     const char *mark = *at + (**at == ' ');
-    for (size_t i = 0; i < CS_LEN(marks); i++) {
-        if (cs_caseless_begins(mark, marks[i]) && !is_letter(mark[strlen(marks[i])]) &&
-            hour <= 12) {
-            *at = mark + strlen(marks[i]);
-            time->is_padded = time->is_padded && mark[0] >= 'a';
+    for (size_t i = 0; hour <= 12 && i < CS_LEN(marks); i++) {
+        const char *end = cs_caseless_begins(mark, marks[i]) ? mark + strlen(marks[i]) : NULL;
+        if (end != NULL && !is_letter(*end) && (unsigned char)*end < 0x80) {
+            *at = end;
             return hour % 12 + (i % 2 == 1 ? 12 : 0);
         }
     }
@@ -157,7 +157,11 @@ static bool read_time_of_day(const char **at, struct cs_written_time *time, cs_t
         }
         time->resolution = 0;
     }
-    hour.value = read_half_of_day(at, hour.value, time);
+    const char *sign = *at;
+    hour.value = cs_read_half_of_day(at, hour.value);
+    time->is_padded = time->is_padded &&
+                      (*at == sign || (unsigned char)(*at)[-1] > 'Z' || (*at)[-1] == '.');
+    time->may_lack_half = *at == sign && hour.value >= 1 && hour.value <= 12;
     *since_midnight = hour.value * CS_HOUR + minute.value * CS_MINUTE + second.value * CS_SECOND +
                       fraction - read_zone(at, time);
     return hour.value < 24 && minute.value < 60 && second.value < 60;

@@ -190,6 +190,9 @@ static bool read_file_fact(const struct reader *r, struct cs_log_file *file)
     } else if (cs_same_text(record->what, "resolution")) {
         file->resolution = record->value;
         return check_value(r, 0, CS_MINUTE);
+    } else if (cs_same_text(record->what, "offset-change")) {
+        file->offset_change = (int)record->value;
+        return check_value(r, -OFFSET_MOST, OFFSET_MOST);
     } else if (cs_same_text(record->what, "first")) {
         file->first = file->last = record->value;
         return check_value(r, -CS_TIME_MAX, CS_TIME_MAX);

@@ -108,6 +108,9 @@ static void add_file(struct cs_incident_writer *writer, const struct cs_log_file
             add_number(writer, subject, it->what, (int64_t)count);
         }
     }
+    if (file->offset_change != 0) {
+        add_number(writer, subject, "offset-change", file->offset_change);
+    }
     if (file->resolution > 0) {
         add_number(writer, subject, "resolution", file->resolution);
     }

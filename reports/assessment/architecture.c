@@ -38,15 +38,18 @@ static const char *say_headline(const struct cs_document *words,
 
 /* What it takes, and what to know. */
 static const char *say_sentence(const struct cs_document *words,
-                                const struct cs_other_architecture *other)
+                                const struct cs_assessment *assessment)
 {
+    const struct cs_other_architecture *other = assessment->architecture;
     const struct cs_way *way = &other->way;
     const char *purchases = cs_say_upgrades(words, way->purchases, way->n_purchases, ", ");
     const char *changes = cs_say_upgrades(words, way->improvements, way->n_improvements, "; ");
     const char *const sentences[] = {
         purchases == NULL ? NULL : CS_SAID(words, CS_T_WAYS_OTHER_NEEDS, {"list", purchases}),
         changes == NULL ? NULL : CS_SAID(words, CS_T_WAYS_OTHER_CHANGES, {"list", changes}),
-        way->notes, way->type->is_documented ? NULL : cs_doc_fixed(words, way->type->source),
+        cs_say_way_risks(words, way, assessment->subjects, assessment->goals, assessment->n_goals),
+        way->notes,
+        way->type->is_documented ? NULL : cs_doc_fixed(words, way->type->source),
         other->measure == NULL ? NULL
                                : CS_SAID(words, CS_T_WAYS_OTHER_CLOSE, {"what", other->measure})};
     const char *text = NULL;
@@ -77,7 +80,7 @@ void cs_assessment_outline_architecture(const struct cs_assessment_layout *layou
                                               {"count", cs_doc_number(document, tried)}));
         return;
     }
-    const char *text = say_sentence(document, other);
+    const char *text = say_sentence(document, layout->summary->assessment);
     if (layout->is_terminal) {
         text = cs_join(document, text, " ",
                        file == NULL ? cs_doc_fixed(document, CS_T_WAYS_OTHER_SAVE)
@@ -125,7 +128,7 @@ void cs_assessment_architecture_json(struct cs_text *out,
         cs_way_json(out, &other->way, assessment->subjects, assessment->goals, assessment->n_goals);
         cs_json_text(out, "reason", reasons[other->reason].id);
         cs_json_text(out, "headline", say_headline(summary->words, assessment));
-        cs_json_text(out, "sentence", say_sentence(summary->words, other));
+        cs_json_text(out, "sentence", say_sentence(summary->words, assessment));
         cs_json_text(out, "measure", other->measure);
         cs_json_text(out, "saved", summary->report->saved_architecture);
         cs_text_puts(out, "}");

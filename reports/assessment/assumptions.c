@@ -230,6 +230,7 @@ void cs_assessment_add_assumptions(const struct cs_assessment_layout *layout)
     cs_summary_section(document, "assumptions", cs_doc_fixed(document, CS_T_ASSESS_ASSUMPTIONS),
                        cs_doc_fixed(document, CS_T_ASSESS_ASSUMPTIONS_ARE));
     add_rates(layout, sizings);
+    cs_tell_optional(document, CS_INK_PLAIN, cs_say_forced(document, sizings[1]));
     cs_tell_optional(document, CS_INK_PLAIN, cs_assessment_takeovers(layout));
     cs_tell_left_out(document, sizings, 1);
     if (assessment->n_doubts > 0) {

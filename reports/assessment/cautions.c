@@ -5,7 +5,6 @@
 #include "reports/assessment/summary.h"
 #include "reports/campaigns/summary/page.h"
 #include "reports/document/review.h"
-#include "reports/language/tasks.h"
 
 enum {
     GRAVE = 5, /* the impact of a finding that can stop every service for long */
@@ -158,8 +157,7 @@ static void select_warnings(struct cs_assessment_summary *summary)
     const struct cs_sizing *final = summary->assessment->n_steps > 0
                                         ? summary->assessment->after.sizing
                                         : sizing;
-    cs_tell_optional(&draft, CS_INK_PLAIN,
-                     cs_say_forced(draft.arena, draft.cover->language, final->forced));
+    cs_tell_optional(&draft, CS_INK_PLAIN, cs_say_forced(&draft, final));
     summary->warnings = cs_paragraphs_of(&draft);
 }
 

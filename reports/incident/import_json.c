@@ -132,7 +132,7 @@ static void put_reading(struct cs_text *out, const struct cs_import_summary *sum
 void cs_import_json(struct cs_text *out, const struct cs_import_report *report)
 {
     static const struct cs_import_extent extent = {CS_IMPORT_JSON_MOST, CS_IMPORT_JSON_MOST,
-                                                   CS_IMPORT_JSON_MOST};
+                                                   CS_IMPORT_JSON_MOST, false};
     struct cs_arena *arena = cs_arena_new(CS_INCIDENT_MEMORY);
     const struct cs_import_summary *summary = cs_import_summary_make(arena, report, &extent);
     cs_text_puts(out, "{");

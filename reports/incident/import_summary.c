@@ -1,6 +1,7 @@
 /* Selects what is said about all that `import` read. */
 #include "reports/incident/import_summary.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "reports/incident/clock.h"
@@ -122,31 +123,37 @@ static void add_copy(struct cs_import_summary *summary)
 
 /* ---- Incidents ---- */
 
-static void add_incidents(struct cs_import_summary *summary, size_t most)
+static int by_harm(const void *one, const void *other)
+{
+    const struct cs_incident *a = *(const struct cs_incident *const *)one;
+    const struct cs_incident *b = *(const struct cs_incident *const *)other;
+    return cs_incident_is_worse(b, a) - cs_incident_is_worse(a, b);
+}
+
+static int by_number(const void *one, const void *other)
+{
+    const struct cs_incident *a = *(const struct cs_incident *const *)one;
+    const struct cs_incident *b = *(const struct cs_incident *const *)other;
+    return (a->number > b->number) - (a->number < b->number);
+}
+
+static void add_incidents(struct cs_import_summary *summary, const struct cs_import_extent *extent)
 {
     const struct cs_incident_list *all = &summary->report->incidents;
-    size_t skipped[CS_INCIDENT_RANKS] = {0}; /* the earliest of each rank */
-    size_t room = all->count < most ? all->count : most;
-    summary->incidents = CS_NEW_ARRAY(summary->words.arena, const struct cs_incident *, room + 1);
+    const struct cs_incident **list = CS_NEW_ARRAY(summary->words.arena, const struct cs_incident *,
+                                                   all->count + 1);
     for (size_t i = 0; i < all->count; i++) {
-        const struct cs_incident *incident = &all->list[i];
-        skipped[cs_incident_rank(incident)]++;
-        if (summary->worst == NULL ||
-            cs_incident_rank(incident) <= cs_incident_rank(summary->worst)) {
-            summary->worst = incident;
-        }
+        list[i] = &all->list[i];
     }
-    for (size_t rank = 0; rank < CS_INCIDENT_RANKS; rank++) {
-        size_t shown = skipped[rank] < room ? skipped[rank] : room;
-        skipped[rank] -= shown;
-        room -= shown;
+    qsort((void *)list, all->count, sizeof *list, by_harm);
+    summary->worst = list[0];
+    summary->incidents = list;
+    summary->n_incidents = all->count < extent->incidents ? all->count : extent->incidents;
+    if (!extent->is_by_harm) {
+        qsort((void *)list, summary->n_incidents, sizeof *list, by_number);
     }
-    for (size_t i = 0; i < all->count; i++) {
-        if (skipped[cs_incident_rank(&all->list[i])] > 0) {
-            skipped[cs_incident_rank(&all->list[i])]--;
-        } else {
-            summary->incidents[summary->n_incidents++] = cs_incident_at(all, i);
-        }
+    for (size_t i = 0; i < summary->n_incidents; i++) {
+        (void)cs_incident_at(all, (size_t)(list[i] - all->list));
     }
 }
 
@@ -157,13 +164,13 @@ static void add_headline(struct cs_import_summary *summary)
     enum cs_fixed_text text = count > 1                       ? CS_T_IMPORT_INCIDENTS
                               : count == 1                    ? CS_T_IMPORT_INCIDENT
                               : summary->total.n_records == 0 ? CS_T_IMPORT_NO_LOGS
-                              : words->evidence->n_lines == 0 ? CS_T_IMPORT_NO_CHANGE
+                              : words->evidence->n_lines == 0 ? CS_T_IMPORT_NOT_RECOGNISED
                                                               : CS_T_IMPORT_NO_INCIDENT;
     summary->headline = CS_LOG_SAY(
         words, text, {"count", cs_log_number(words, count)},
         {"period", cs_log_period_text(words, summary->total.first, summary->total.last)},
         {"zone", cs_zone_name(words->arena, words->zone_minutes)});
-    if (text == CS_T_IMPORT_NO_INCIDENT || text == CS_T_IMPORT_NO_CHANGE) {
+    if (text == CS_T_IMPORT_NO_INCIDENT) {
         summary->caveat = cs_log_fixed(words, CS_T_IMPORT_NO_INCIDENT_IS);
     }
 }
@@ -197,6 +204,7 @@ static void add_offsets(struct cs_import_summary *summary)
             continue;
         }
         while (at < count && (groups[at].first->offset_minutes != file->offset_minutes ||
+                              groups[at].first->offset_change != file->offset_change ||
                               groups[at].first->offset_basis != file->offset_basis)) {
             at++;
         }
@@ -300,7 +308,7 @@ const struct cs_import_summary *cs_import_summary_make(struct cs_arena *arena,
     if (report->copy != NULL) {
         add_copy(summary);
     }
-    add_incidents(summary, extent->incidents);
+    add_incidents(summary, extent);
     add_headline(summary);
     add_offsets(summary);
     add_counts(summary);

@@ -8,6 +8,7 @@
 /* The most that is listed of each kind. */
 struct cs_import_extent {
     size_t incidents, durations, undated;
+    bool is_by_harm; /* the most severe incident comes first; else the earliest */
 };
 
 /* Files with the same problem. */
@@ -34,7 +35,7 @@ struct cs_import_summary {
     size_t n_durations;
     const char *headline;                 /* on the incidents */
     const char *caveat;                   /* what "no incident" doesn't mean; NULL: it isn't said */
-    const struct cs_incident **incidents; /* of too many, the most severe and latest; by time */
+    const struct cs_incident **incidents; /* of too many, the most severe */
     size_t n_incidents;
     const struct cs_incident *worst; /* NULL: there is none */
     const char *offsets, *counts;    /* sentences; NULL: no log was read */

@@ -334,8 +334,8 @@ static void print_all(struct cs_paper *paper, const struct cs_import_report *rep
 {
     /* A few more are shown rather than counted. */
     const struct cs_import_extent first = {
-        report->incidents.count <= INCIDENTS + 4 ? SIZE_MAX : INCIDENTS, DURATIONS, UNDATED};
-    static const struct cs_import_extent all = {SIZE_MAX, SIZE_MAX, CS_DOC_MOST_LINES};
+        report->incidents.count <= INCIDENTS + 4 ? SIZE_MAX : INCIDENTS, DURATIONS, UNDATED, true};
+    static const struct cs_import_extent all = {SIZE_MAX, SIZE_MAX, CS_DOC_MOST_LINES, false};
     struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
     const struct cs_import_summary *summary = cs_import_summary_make(arena, report,
                                                                      details ? &all : &first);

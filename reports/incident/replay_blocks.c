@@ -2,7 +2,7 @@
 #include "reports/document/advice.h"
 #include "reports/incident/replay.h"
 
-enum { SCREEN_ROWS = 8, SCREEN_READINGS = 4, PAGE_ROWS = 60 };
+enum { SCREEN_ROWS = 8, SCREEN_READINGS = 4, PAGE_ROWS = 16 };
 
 static enum cs_ink ink_of(enum cs_replay_outcome outcome)
 {
@@ -13,34 +13,46 @@ static enum cs_ink ink_of(enum cs_replay_outcome outcome)
 
 static enum cs_ink ink_of_row(const struct cs_replay_row *row)
 {
-    if (row->verdict == CS_REPLAY_INSIDE) {
-        return row->is_circular ? CS_INK_PLAIN : CS_INK_GOOD;
+    if (row->verdict == CS_REPLAY_INSIDE || row->verdict == CS_REPLAY_NEAR) {
+        return row->is_circular || row->verdict == CS_REPLAY_NEAR ? CS_INK_PLAIN : CS_INK_GOOD;
     }
     return row->verdict < CS_REPLAY_INSIDE || row->verdict == CS_REPLAY_UNCONFIRMED ? CS_INK_FAINT
            : row->verdict <= CS_REPLAY_LATER                                        ? CS_INK_DOUBT
                                                                                     : CS_INK_BAD;
 }
 
-/* A short table has the row where the two part and the last one, then all but resources that come
- * online, then those. */
+/* How much a row matters, from 0: where the two part, and the end; what differs; what happens to
+ * nodes and roles; and last, the resources that come online as simulated. */
+enum { RANKS = 4 };
+
+static int rank_of(const struct cs_replay_trial *trial, const struct cs_replay_row *row)
+{
+    if (row == trial->parting || row + 1 == trial->rows + trial->n_rows) {
+        return 0;
+    }
+    const bool differs = row->verdict >= CS_REPLAY_EARLIER && row->verdict != CS_REPLAY_UNCONFIRMED;
+    return (row->type == CS_MILESTONE_RESOURCE_ONLINE ? 2 : 1) + !differs;
+}
+
+/* Marks at most `*count` rows of the first `ranks`, and sets it to their number. */
 static const bool *choose_rows(struct cs_arena *arena, const struct cs_replay_trial *trial,
-                               size_t most)
+                               int ranks, size_t *count)
 {
     bool *is_chosen = CS_NEW_ARRAY(arena, bool, trial->n_rows);
-    for (int pass = 0; pass < 3; pass++) {
-        for (size_t i = 0; i < trial->n_rows && most > 0; i++) {
-            const struct cs_replay_row *row = &trial->rows[i];
-            int rank = row == trial->parting || i + 1 == trial->n_rows ? 0
-                       : row->type != CS_MILESTONE_RESOURCE_ONLINE     ? 1
-                                                                       : 2;
-            is_chosen[i] |= rank == pass;
-            most -= rank == pass;
+    const size_t most = *count;
+    *count = 0;
+    for (int rank = 0; rank < ranks; rank++) {
+        for (size_t i = 0; i < trial->n_rows && *count < most; i++) {
+            if (rank_of(trial, &trial->rows[i]) == rank) {
+                is_chosen[i] = true;
+                ++*count;
+            }
         }
     }
     return is_chosen;
 }
 
-static void add_milestones(const struct cs_incident_layout *layout, size_t most)
+static void add_milestones(const struct cs_incident_layout *layout, size_t most, int ranks)
 {
     struct cs_document *document = layout->document;
     const struct cs_replay_summary *summary = layout->summary->replay;
@@ -51,7 +63,7 @@ static void add_milestones(const struct cs_incident_layout *layout, size_t most)
         {cs_doc_fixed(document, CS_T_REPLAY_SIMULATED), CS_ALIGN_START, 5},
         {cs_doc_fixed(document, CS_T_REPLAY_RESULT), CS_ALIGN_START, 0}};
     most = best->n_rows == most + 1 ? best->n_rows : most;
-    const bool *is_chosen = choose_rows(document->arena, best, most);
+    const bool *is_chosen = choose_rows(document->arena, best, ranks, &most);
     cs_doc_table(document, NULL, columns, CS_LEN(columns));
     for (size_t i = 0; i < best->n_rows; i++) {
         const struct cs_replay_line *line = &summary->lines[i];
@@ -132,7 +144,8 @@ void cs_replay_add_section(const struct cs_incident_layout *layout)
     cs_doc_text(document, ink_of(summary->outcome), summary->headline);
     cs_incident_add_text(document, CS_INK_PLAIN, summary->sentence);
     cs_doc_text(document, CS_INK_PLAIN, summary->steps);
-    add_milestones(layout, layout->is_terminal ? CS_DOC_MOST_LINES : PAGE_ROWS);
+    add_milestones(layout, layout->is_terminal ? CS_DOC_MOST_LINES : PAGE_ROWS,
+                   layout->is_terminal ? RANKS : RANKS - 1);
     cs_doc_text(document, CS_INK_PLAIN, summary->outages);
     add_readings(layout, SIZE_MAX);
     cs_doc_heading(document, cs_doc_fixed(document, CS_T_REPLAY_ASSUMPTIONS));
@@ -153,7 +166,7 @@ void cs_replay_add_screen(const struct cs_incident_layout *layout)
     cs_doc_answer(document, ink_of(summary->outcome), summary->headline);
     cs_doc_text(document, CS_INK_PLAIN, cs_log_joined(words, summary->sentence, summary->steps));
     cs_doc_gap(document);
-    add_milestones(layout, SCREEN_ROWS);
+    add_milestones(layout, SCREEN_ROWS, RANKS - 1);
     add_readings(layout, SCREEN_READINGS);
     cs_doc_gap(document);
     cs_doc_text(document, CS_INK_PLAIN, cs_log_joined(words, summary->outages, summary->no_remedy));

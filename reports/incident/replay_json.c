@@ -20,9 +20,9 @@ static void put_milestone(struct cs_text *out, const struct cs_log_words *words,
 #define MILESTONE(symbol, name) name,
 #include "import/milestones.def"
     };
-    static const char *const verdicts[] = {"zero",      "given",    "inside",
-                                           "earlier",   "later",    "missing",
-                                           "elsewhere", "unlogged", "unconfirmed"};
+    static const char *const verdicts[] = {"zero",     "given",      "inside",  "near",
+                                           "earlier",  "later",      "missing", "elsewhere",
+                                           "unlogged", "unconfirmed"};
     const struct cs_replay_row *row = line->of;
     cs_json_begin(out, NULL, "{");
     cs_json_text(out, "type", types[row->type]);

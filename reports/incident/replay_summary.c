@@ -8,11 +8,10 @@ enum { MOST_STEPS = 6, MOST_NAMES = 8 };
 
 /* ---- Times and milestones ---- */
 
-/* Tenths of a second up to a minute: logged and simulated times are often that close. */
 static const char *span(const struct cs_log_words *words, cs_time time)
 {
     const cs_time size = time < 0 ? -time : time;
-    const cs_time unit = size < CS_MINUTE ? CS_SECOND / 10 : CS_SECOND;
+    const cs_time unit = cs_replay_unit(time);
     const int64_t count = (size + unit / 2) / unit;
     if (count == 0) {
         return "0 s";
@@ -76,6 +75,7 @@ static struct cs_replay_line line_of(const struct cs_log_words *words,
         [CS_REPLAY_ZERO] = CS_T_REPLAY_IS_ZERO,
         [CS_REPLAY_GIVEN] = CS_T_REPLAY_IS_GIVEN,
         [CS_REPLAY_INSIDE] = CS_T_REPLAY_IS_INSIDE,
+        [CS_REPLAY_NEAR] = CS_T_REPLAY_IS_NEAR,
         [CS_REPLAY_EARLIER] = CS_T_REPLAY_IS_EARLIER,
         [CS_REPLAY_LATER] = CS_T_REPLAY_IS_LATER,
         [CS_REPLAY_MISSING] = CS_T_REPLAY_IS_DIFFERENT,
@@ -91,7 +91,7 @@ static struct cs_replay_line line_of(const struct cs_log_words *words,
             {"alike", cs_log_number(words, row->runs + row->runs_elsewhere)},
             {"runs", cs_log_number(words, trial->runs)});
     }
-    if (row->verdict == CS_REPLAY_INSIDE && row->is_circular) {
+    if ((row->verdict == CS_REPLAY_INSIDE || row->verdict == CS_REPLAY_NEAR) && row->is_circular) {
         line.result = cs_arena_printf(words->arena, "%s *", line.result);
     }
     return line;
@@ -154,13 +154,16 @@ static void add_answer(const struct cs_log_words *words, struct cs_replay_summar
     summary->outcome = outcome_of(best);
     summary->headline = CS_LOG_SAY(words, headlines[summary->outcome], {"runs", runs},
                                    {"alike", cs_log_number(words, best->runs_alike)});
-    const char *counts = CS_LOG_SAY(words,
-                                    best->n_outside > 0     ? CS_T_REPLAY_SOME_OUTSIDE
-                                    : best->n_compared == 1 ? CS_T_REPLAY_ONE_INSIDE
-                                    : best->n_compared == 2 ? CS_T_REPLAY_BOTH_INSIDE
-                                                            : CS_T_REPLAY_ALL_INSIDE,
-                                    {"count", cs_log_number(words, best->n_compared)},
-                                    {"outside", cs_log_number(words, best->n_outside)});
+    const char *counts = CS_LOG_SAY(
+        words,
+        best->n_outside > 0     ? CS_T_REPLAY_SOME_OUTSIDE
+        : best->n_near > 0      ? CS_T_REPLAY_SOME_NEAR
+        : best->n_compared == 1 ? CS_T_REPLAY_ONE_INSIDE
+        : best->n_compared == 2 ? CS_T_REPLAY_BOTH_INSIDE
+                                : CS_T_REPLAY_ALL_INSIDE,
+        {"count", cs_log_number(words, best->n_compared)},
+        {"outside", cs_log_number(words, best->n_outside + best->n_near)},
+        {"tolerance", span(words, tolerance_of(course))});
     summary->sentence = cs_log_joined(words,
                                       summary->outcome <= CS_REPLAY_OTHER_TIMES ? counts : NULL,
                                       parting_text(words, best));
@@ -169,8 +172,8 @@ static void add_answer(const struct cs_log_words *words, struct cs_replay_summar
         CS_LOG_SAY(words,
                    course->silence > 0 ? CS_T_REPLAY_ZERO_IS_FAULT : CS_T_REPLAY_ZERO_IS_EFFECT,
                    {"time", cs_log_time(words, course->zero)}),
-        CS_LOG_SAY(words, CS_T_REPLAY_RANGE_IS, {"runs", runs},
-                   {"tolerance", span(words, tolerance_of(course))}));
+        CS_LOG_SAY(words, best->n_near > 0 ? CS_T_REPLAY_NEAR_IS : CS_T_REPLAY_RANGE_IS,
+                   {"runs", runs}, {"tolerance", span(words, tolerance_of(course))}));
     for (size_t i = 0; i < best->n_rows; i++) {
         if (best->rows[i].verdict == CS_REPLAY_GIVEN) {
             summary->legend = cs_log_joined(words, summary->legend,
@@ -208,19 +211,23 @@ static const char *outages_text(const struct cs_log_words *words,
 }
 
 static const char *detection_text(const struct cs_log_words *words,
-                                  const struct cs_faster_detection *it)
+                                  const struct cs_incident_replay *replay)
 {
+    const struct cs_faster_detection *it = replay->detection;
     if (it == NULL) {
         return NULL;
     }
     const char *before = cs_say_span(words->arena, (double)it->before);
     const char *after = cs_say_span(words->arena, (double)it->after);
     const bool helps = it->after < it->before && strcmp(before, after) != 0;
+    const char *from = cs_log_number(words, (size_t)it->from);
+    if (replay->basis == CS_REPLAY_OF_LOGS && replay->course->threshold == 0) {
+        from = CS_LOG_SAY(words, CS_T_REPLAY_ASSUMED_VALUE, {"value", from});
+    }
     const char *text = CS_LOG_SAY(words,
                                   helps ? CS_T_REPLAY_FASTER_DETECTION : CS_T_REPLAY_FASTER_IN_VAIN,
-                                  {"from", cs_log_number(words, (size_t)it->from)},
-                                  {"to", cs_log_number(words, (size_t)it->to)}, {"name", it->name},
-                                  {"before", before}, {"after", after});
+                                  {"from", from}, {"to", cs_log_number(words, (size_t)it->to)},
+                                  {"name", it->name}, {"before", before}, {"after", after});
     return cs_log_joined(words, text, helps ? it->warning : NULL);
 }
 
@@ -460,7 +467,7 @@ const struct cs_replay_summary *cs_replay_summary_make(const struct cs_log_words
         summary->no_remedy = cs_log_fixed(words, CS_T_REPLAY_NO_REMEDY_TRIED);
     } else if (replay->n_outages > 0 && replay->advice != NULL && replay->advice->count == 0) {
         summary->no_remedy = cs_log_joined(words, cs_log_fixed(words, CS_T_REPLAY_NO_REMEDY),
-                                           detection_text(words, replay->detection));
+                                           detection_text(words, replay));
     }
     add_answer(words, summary);
     add_assumptions(words, summary);

@@ -60,8 +60,13 @@ const char *cs_log_offset_text(const struct cs_log_words *words, const struct cs
         [CS_OFFSET_GIVEN] = CS_T_INCIDENT_OFFSET_GIVEN,
         [CS_OFFSET_ASSUMED] = CS_T_INCIDENT_OFFSET_ASSUMED,
         [CS_OFFSET_BORROWED] = CS_T_INCIDENT_OFFSET_BORROWED};
-    return CS_LOG_SAY(words, texts[file->offset_basis],
-                      {"zone", cs_zone_name(words->arena, file->offset_minutes)});
+    const char *text = CS_LOG_SAY(words, texts[file->offset_basis],
+                                  {"zone", cs_zone_name(words->arena, file->offset_minutes)});
+    return file->offset_change == 0
+               ? text
+               : CS_LOG_SAY(words, CS_T_INCIDENT_OFFSET_CHANGED, {"offset", text},
+                            {"zone", cs_zone_name(words->arena,
+                                                  file->offset_minutes + file->offset_change)});
 }
 
 const char *cs_log_counts_text(const struct cs_log_words *words, const struct cs_log_file *file)

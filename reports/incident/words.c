@@ -224,6 +224,11 @@ const char *cs_interruption_length(const struct cs_log_words *words,
     if (interruption->most < MILLISECOND) {
         return cs_log_fixed(words, CS_T_INCIDENT_INSTANT);
     }
+    if (interruption->least >= CS_MINUTE &&
+        interruption->most - interruption->least <= 2 * CS_SECOND) {
+        /* as between two times in whole seconds */
+        return cs_say_span(words->arena, (double)(interruption->least + interruption->most) / 2);
+    }
     const char *rounded = cs_say_span(words->arena, (double)interruption->most);
     if (strcmp(rounded, cs_say_span(words->arena, (double)interruption->least)) == 0) {
         return rounded;

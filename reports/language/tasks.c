@@ -31,14 +31,6 @@ const char *cs_say_with_tasks(struct cs_arena *arena, const struct cs_language *
                                   {"list", cs_say_tasks(arena, language, tasks)});
 }
 
-const char *cs_say_forced(struct cs_arena *arena, const struct cs_language *language,
-                          cs_task_set tasks)
-{
-    return tasks == 0 ? NULL
-                      : CS_FILLED(arena, language, CS_T_TASKS_ASSUMED,
-                                  {"list", cs_say_tasks(arena, language, tasks)});
-}
-
 void cs_json_tasks(struct cs_text *out, cs_task_set tasks)
 {
     cs_json_begin(out, "manualSteps", "[");

@@ -14,10 +14,6 @@ const char *cs_say_tasks(struct cs_arena *arena, const struct cs_language *langu
 const char *cs_say_with_tasks(struct cs_arena *arena, const struct cs_language *language,
                               const char *text, cs_task_set tasks);
 
-/* Sentences: the figures depend on these forced steps. NULL for none. */
-const char *cs_say_forced(struct cs_arena *arena, const struct cs_language *language,
-                          cs_task_set tasks);
-
 /* Adds their names to a JSON object, as the list "manualSteps". */
 void cs_json_tasks(struct cs_text *out, cs_task_set tasks);
 

@@ -30,6 +30,24 @@ static int target_of(const struct cs_planner *planner, const struct cs_availabil
     return CS_NONE;
 }
 
+/* An asynchronous replica is the only one that serves after a disaster, and no test shows it. */
+static void leave_out_asynchronous(struct cs_planner *planner,
+                                   const struct cs_availability_group *group)
+{
+    struct cs_text nodes = {0};
+    for (int k = 0; k < group->n_replicas; k++) {
+        if (k != group->primary && !group->replicas[k].is_synchronous) {
+            cs_plan_list(&nodes, planner->design->nodes[group->replicas[k].node].name);
+        }
+    }
+    const char *names = cs_text_keep(planner->arena, &nodes);
+    if (names[0] != '\0') {
+        cs_planner_leave_out(planner,
+                             CS_PLAN_SAY(planner, CS_T_PLAN_OUT_ASYNCHRONOUS,
+                                         {"name", name_of(planner, group)}, {"names", names}));
+    }
+}
+
 void cs_drills_find_failovers(struct cs_planner *planner, enum cs_drill_kind kind)
 {
     const struct cs_design *design = planner->design;
@@ -41,6 +59,7 @@ void cs_drills_find_failovers(struct cs_planner *planner, enum cs_drill_kind kin
         if (!planner->may_switch[role] || planner->home[role] == CS_NONE) {
             continue; /* cs_drills_find names it */
         }
+        leave_out_asynchronous(planner, group);
         if (target == CS_NONE || count++ >= CS_MOST_MOVES) {
             const enum cs_fixed_text why = target != CS_NONE ? CS_T_PLAN_OUT_ROLES
                                            : target_of(planner, group, false) != CS_NONE

@@ -5,7 +5,7 @@
 #include "import/course.h"
 #include "study/advice/result.h"
 
-/* Assumed: a logged time that is this near to the simulated range counts as inside. Missed
+/* Assumed: a logged time that is this near to the simulated range is no disagreement. Missed
  * heartbeats date a fault no better, and the models take no time for a node's own bookkeeping. */
 #define CS_REPLAY_TOLERANCE CS_SECOND
 
@@ -14,6 +14,7 @@ enum cs_replay_verdict {
     CS_REPLAY_ZERO,       /* both count from it */
     CS_REPLAY_GIVEN,      /* a later step was timed to meet it */
     CS_REPLAY_INSIDE,     /* the simulated range */
+    CS_REPLAY_NEAR,       /* outside of it, but within the tolerance */
     CS_REPLAY_EARLIER,    /* in the logs than in any run */
     CS_REPLAY_LATER,      /* the same */
     CS_REPLAY_MISSING,    /* in all runs */
@@ -38,6 +39,13 @@ struct cs_replay_row {
     bool is_circular; /* it rests on a duration that was measured in this incident */
 };
 
+/* The unit to which a replay's times are rounded for people: logged and simulated ones are often
+ * tenths of a second apart. */
+static inline cs_time cs_replay_unit(cs_time time)
+{
+    return time > -CS_MINUTE && time < CS_MINUTE ? CS_SECOND / 10 : CS_SECOND;
+}
+
 /* One reading of what the logs leave open. */
 struct cs_replay_trial {
     enum cs_way way;      /* of the nodes that went, as far as their records allow it */
@@ -48,7 +56,7 @@ struct cs_replay_trial {
     size_t runs;
     size_t runs_alike; /* with each logged milestone, and nothing that the logs contradict */
     size_t n_compared, n_outside, n_circular; /* of the rows with two times; the last are inside */
-    size_t n_unconfirmed;
+    size_t n_near, n_unconfirmed;
     /* The first row in which the outcome differs or, without one, a time; NULL: none. */
     const struct cs_replay_row *parting;
     const char *scenario; /* its file */

@@ -316,6 +316,22 @@ static int by_time(const void *a, const void *b)
     return (left > right) - (left < right);
 }
 
+static cs_time as_printed(cs_time time)
+{
+    const cs_time unit = cs_replay_unit(time);
+    return time == CS_TIME_MAX ? time : (time + (time < 0 ? -unit : unit) / 2) / unit * unit;
+}
+
+/* Of a row within the tolerance. */
+static enum cs_replay_verdict inside_or_near(const struct cs_replay_row *row)
+{
+    const cs_time logged = as_printed(row->logged);
+    return logged <= as_printed(row->most) && (logged >= as_printed(row->least) ||
+                                               row->type == CS_MILESTONE_ROLE_NOT_YET_ONLINE)
+               ? CS_REPLAY_INSIDE
+               : CS_REPLAY_NEAR;
+}
+
 static enum cs_replay_verdict verdict_of(const struct comparison *c, const struct tally *tally)
 {
     const struct cs_stage *stage = c->stage;
@@ -335,14 +351,14 @@ static enum cs_replay_verdict verdict_of(const struct comparison *c, const struc
         return CS_REPLAY_EARLIER;
     }
     if (tally->of == zero) {
-        return stage->course->silence > 0 ? CS_REPLAY_INSIDE : CS_REPLAY_ZERO;
+        return stage->course->silence > 0 ? inside_or_near(row) : CS_REPLAY_ZERO;
     }
     for (size_t i = 0; i < stage->n_steps; i++) {
         if (cs_reading_effect(stage, c->reading, i) == tally->of) {
             return CS_REPLAY_GIVEN;
         }
     }
-    return CS_REPLAY_INSIDE;
+    return inside_or_near(row);
 }
 
 static cs_time time_of(const struct cs_replay_row *row)
@@ -357,9 +373,11 @@ static void count_rows(struct cs_replay_trial *trial)
     for (const struct cs_replay_row *row = trial->rows; row < trial->rows + trial->n_rows; row++) {
         const bool is_outside = row->verdict == CS_REPLAY_EARLIER ||
                                 row->verdict == CS_REPLAY_LATER;
-        trial->n_compared += is_outside || row->verdict == CS_REPLAY_INSIDE;
+        const bool agrees = row->verdict == CS_REPLAY_INSIDE || row->verdict == CS_REPLAY_NEAR;
+        trial->n_compared += is_outside || agrees;
+        trial->n_near += row->verdict == CS_REPLAY_NEAR;
         trial->n_outside += is_outside;
-        trial->n_circular += row->verdict == CS_REPLAY_INSIDE && row->is_circular;
+        trial->n_circular += agrees && row->is_circular;
         trial->n_unconfirmed += row->verdict == CS_REPLAY_UNCONFIRMED;
         outside = outside == NULL && is_outside ? row : outside;
         bool differs = row->line != NULL

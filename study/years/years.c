@@ -415,10 +415,15 @@ static void add_review(struct cs_arena *arena, const struct cs_scenario *scenari
         sizing->has_replicas = true;
         sizing->has_manual_failover |= !cs_has_automatic_partner(group);
         for (int k = 0; k < group->n_replicas; k++) {
+            const cs_time lag =
+                scenario->design->resources[group->resource].props[CS_P_ASYNCHRONOUS_LAG].value;
             sizing->has_asynchronous |= !group->replicas[k].is_synchronous;
+            sizing->lag = !group->replicas[k].is_synchronous && lag > sizing->lag ? lag
+                                                                                  : sizing->lag;
         }
     }
     sizing->forced = cs_forced_tasks(scenario);
+    sizing->forcing_delay = scenario->design->forcing_delay;
     sizing->has_xprotect = scenario->design->xprotect.present;
     sizing->errors = scenario->errors;
     sizing->n_errors = (size_t)scenario->n_errors;

@@ -267,3 +267,52 @@ Test(import_replay, a_lower_threshold_has_a_simulated_figure)
     expect_says(REPLAY("*.log", ".remediesText"), 0, "from 20 to 10 gives");
     expect_says(REPLAY("*.log --set Cluster.SameSubnetThreshold=5", ".lowerThreshold"), 0, "null");
 }
+
+/* A loses B twice; only the first time has a warning, which shows a threshold of 10. */
+#define TWICE                                                                                      \
+    LOG_OF("A", "'08:00:04.000 WARN  [NETWORK] Missed 40% of the heart beats with node B' "        \
+                "'08:00:10.000 WARN  [NETWORK] Lost connection to node B' "                        \
+                "'18:00:10.000 WARN  [NETWORK] Lost connection to node B' "                        \
+                "'18:00:10.600 WARN  [QUORUM] Node 1: Lost quorum (1)'")
+
+Test(import_replay, a_threshold_that_one_incident_shows_holds_for_the_others)
+{
+    expect_says(TWICE "@ import A_cluster.log --incident 2 --replay --save s.json --quiet && "
+                      "jq -c .design.Cluster.SameSubnetThreshold s.json",
+                0, "{\"value\":10,\"source\":\"missed heartbeats in the logs\"}");
+}
+
+Test(import_replay, a_record_of_an_unknown_node_after_a_loss_of_quorum_is_no_second_fault)
+{
+    expect_says(
+        "printf '%s.00000f04::2026/05/04-%s\\n' "
+        "00000b20 \"08:00:10.000 ERR   Cluster node 'A' was removed from the active failover "
+        "cluster membership.\" "
+        "00000a10 \"08:00:15.000 ERR   Cluster node 'B' was removed from the active failover "
+        "cluster membership.\" "
+        "00000a10 \"08:00:15.000 ERR   Cluster node 'C' was removed from the active failover "
+        "cluster membership.\" "
+        "00000a10 '08:00:15.002 ERR   The Cluster service is shutting down because quorum was "
+        "lost.' "
+        "00000c44 '08:00:15.002 WARN  [RHS] Cluster service has terminated.' >all.log && " REPLAY(
+            "all.log", ".stepsText"),
+        0, "\"Replayed: A is cut off from all networks.\"");
+}
+
+#define MOVED(seconds)                                                                             \
+    "s=\"spid9s      The state of the local availability replica in availability group 'G' has "   \
+    "changed from\"; printf '2026-05-04 08:00:%s\\n' \"00.00 $s 'PRIMARY_NORMAL' to "              \
+    "'RESOLVING_NORMAL'.\" >A.ERRORLOG; printf '2026-05-04 08:00:%s\\n' \"00.50 $s "               \
+    "'RESOLVING_NORMAL' to 'PRIMARY_PENDING'.\" \"" seconds " $s 'PRIMARY_PENDING' to "            \
+    "'PRIMARY_NORMAL'.\" >B.ERRORLOG; "
+
+Test(import_replay, inside_means_inside_the_printed_range)
+{
+#define LAST REPLAY("A.ERRORLOG B.ERRORLOG", "[.outcome, .milestones[-1].verdict]")
+    expect_says(MOVED("01.90") LAST, 0, "[\"reproduced\",\"inside\"]");
+    expect_says(MOVED("03.70") LAST, 0, "[\"reproduced\",\"inside\"]");
+    expect_says(MOVED("00.60") LAST, 0, "[\"reproduced\",\"near\"]");
+    expect_says("@ import A.ERRORLOG B.ERRORLOG --replay --save s.json --quiet && "
+                "jq -c '[.design.Groups[1].Resources[].ResourceType]' s.json",
+                0, "[\"SQL Server Availability Group\"]");
+}

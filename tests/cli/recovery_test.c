@@ -58,6 +58,22 @@ Test(recovery, a_site_needs_a_domain_controller_of_its_own)
     expect(CONTROLLERS("Site B"), 1, "0\n");
 }
 
+Test(recovery, documents_have_what_the_recovery_rests_on)
+{
+    expect(RECOVERY "@ assess d.json --years 100 --report r.md --test-plan p.md >o; "
+                    "grep -c 'in 10 min more (ForcingDelay). The failover loses 5 s' r.md",
+           0, "2\n");
+    expect("cat p.md", 0, "Whether AG1 can serve from N3");
+}
+
+Test(recovery, a_recommended_architecture_names_its_manual_steps)
+{
+    expect("@ init design d.json --template xprotect --recovery-site --target 'Log in=site 1h' >o; "
+           "@ compare d.json --architectures --years 100 --width 900 --forbid "
+           "architecture",
+           0, "is met only with forced quorum and a forced failover");
+}
+
 Test(recovery, a_run_forces_nothing_but_recommends_it)
 {
     expect(RECOVERY LOSE_A, 1, "Recover with forced quorum and a forced failover");

@@ -77,9 +77,9 @@ Test(incidents, different_faults_are_not_merged)
 
 Test(incidents, a_slow_failover_is_found_and_a_stale_primary_adds_no_outage)
 {
-    EXPECT(SLOW_FAILOVER, "move G @400 | G ?100..401 ?>A | open cause no-log:A");
+    EXPECT(SLOW_FAILOVER, "failover G @400 | G ?100..401 ?>A | open cause no-log:A");
     EXPECT(SLOW_FAILOVER BECOMES(500, "B", "PRIMARY_NORMAL>RESOLVING_NORMAL"),
-           "move G @400 | G ?100..401 ?>A | owner G 401 500 | open cause no-log:A no-log:B");
+           "failover G @400 | G ?100..401 ?>A | owner G 401 500 | open cause no-log:A no-log:B");
 }
 
 /* ---- Moves ---- */
@@ -98,11 +98,11 @@ Test(incidents, the_time_on_a_node_without_a_log_is_no_outage)
 {
     EXPECT("100 A role-state R Online>Pending; 104 A role-moved R A>B;"
            "250 A role-moved R B>A; 255 A role-online R;",
-           "move R @104 | R 100..?104 back 255 A>B | open cause no-log:B\n"
-           "move R @250 | R ?250..255 B>A | open cause no-log:B");
+           "failover R @104 | R 100..?104 back 255 A>B | open cause no-log:B\n"
+           "failover R @250 | R ?250..255 B>A | open cause no-log:B");
     EXPECT("100 A role-state R Online>Pending; 104 A role-moved R A>B;"
            "250 A role-state R Offline>Pending; 255 A role-online R;",
-           "move R @104 | R 100..?104 back 255 A>B | open cause no-log:B");
+           "failover R @104 | R 100..?104 back 255 A>B | open cause no-log:B");
     EXPECT("100 A resource-state D Online>OfflineCallIssued;"
            "101 A resource-state D OfflineCallIssued>Offline;"
            "250 A resource-state D Offline>OnlineCallIssued;"
@@ -223,7 +223,7 @@ Test(incidents, a_role_that_stays_failed_ends_with_its_return)
     EXPECT(WATCHED FAILS(100, "A") "101 A role-failed R; 5000 A role-moved S A>B;" STARTS(
                20000, "A") IS_UP(20010, "A"),
            "resource-failed D @100 | R ~100..~20010 A>A | open cause\n"
-           "move S @5000 | S ?5000..?5000 A>B | open cause");
+           "failover S @5000 | S ?5000..?5000 A>B | open cause");
 }
 
 Test(incidents, a_start_may_be_silent_for_long)
@@ -232,9 +232,9 @@ Test(incidents, a_start_may_be_silent_for_long)
                                             "900 A resource-state D OnlinePending>Online;",
            "resource-failed D @100 | R ~100..~900 A>A | open cause");
     EXPECT(WATCHED "100 B role-moved R A>B; 101 B role-starting R; 900 B role-online R;",
-           "move R @100 | R ?100..900 A>B | open cause");
+           "failover R @100 | R ?100..900 A>B | open cause");
     EXPECT(WATCHED "100 B role-moved R A>B; 900 B role-online R;",
-           "move R @100 | R ?100..?100 back 900 A>B | open cause");
+           "failover R @100 | R ?100..?100 back 900 A>B | open cause");
 }
 
 Test(incidents, a_role_that_was_stopped_is_interrupted_until_it_is_started)
@@ -459,14 +459,14 @@ Test(incidents, a_primary_replica_goes_down_with_its_instance)
            "failover R @501 cause 500 | R ~500..504 A>B");
 }
 
-Test(incidents, a_secondary_replica_that_takes_over_shows_a_move)
+Test(incidents, a_secondary_replica_that_takes_over_shows_a_failover)
 {
     EXPECT(WATCHED "10 A:ERRORLOG replica-role I role=R PRIMARY_PENDING>PRIMARY_NORMAL;"
                    "500 A:ERRORLOG replica-role I role=R RESOLVING_NORMAL>SECONDARY_NORMAL;"
                    "900 A:ERRORLOG replica-role I role=R SECONDARY_NORMAL>RESOLVING_NORMAL;"
                    "902 A:ERRORLOG replica-role I role=R RESOLVING_NORMAL>PRIMARY_PENDING;"
                    "903 A:ERRORLOG replica-role I role=R PRIMARY_PENDING>PRIMARY_NORMAL;",
-           "move R @902 | R ?902..903 ?>A | open cause");
+           "failover R @902 | R ?902..903 ?>A | open cause");
 }
 
 #define REPLICA(at, on, change) #at " " on ":ERRORLOG replica-role I role=R " change ";"
@@ -478,7 +478,7 @@ Test(incidents, a_secondary_replica_that_takes_over_shows_a_move)
 Test(incidents, a_takeover_counts_from_when_the_replica_saw_its_group_offline)
 {
     EXPECT(WATCHED TAKES_OVER("group~state~has~changed"),
-           "move R @905 | R ?900..906 ?>A | open cause");
+           "failover R @905 | R ?900..906 ?>A | open cause");
     EXPECT(WATCHED "899 A connection-lost B;" TAKES_OVER("quorum"),
            "failover R @905 cause 899 | R ~899..906 B>A");
 }
@@ -489,7 +489,7 @@ Test(incidents, an_availability_group_is_back_when_its_replica_is_primary)
         WATCHED
         "100 A role-state R Online>Pending; 101 A role-moved R A>B; 102 B role-online R;" REPLICA(
             104, "B", "PRIMARY_PENDING>PRIMARY_NORMAL"),
-        "move R @101 | R 100..104 A>B | open cause");
+        "failover R @101 | R 100..104 A>B | open cause");
 }
 
 Test(incidents, a_later_record_shows_by_when_an_interruption_was_over)
@@ -520,6 +520,50 @@ Test(incidents, a_numbered_node_may_be_one_whose_log_is_there)
            "node-lost node 2 @100 | open cause roles why-lost:node 2 no-log:node 2 return:node 2");
     EXPECT(WATCHED "100 A node-removed node~2;",
            "node-lost node 2 @100 | open cause roles why-lost:node 2 return:node 2");
+}
+
+static size_t worst_of(const char *rows)
+{
+    struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);
+    const struct cs_incident_list found = incidents_of(arena, history_of(arena, rows));
+    const size_t number = cs_incident_worst(&found)->number;
+    cs_arena_free(arena);
+    return number;
+}
+
+#define ORDERED(from, until)                                                                       \
+#from " A move-requested R >B; " #from " A role-state R Online>Pending; " #from                \
+          " B role-moved R A>B; " #from " B role-starting R; " #until " B role-online R;"
+
+Test(incidents, the_worst_is_the_one_that_harms_users_most)
+{
+    /* the longer outage; one that lasts; a failure before a move, unless that takes long */
+    cr_expect_eq(worst_of(WATCHED FAILS(100, "A") STARTS(101, "A") IS_UP(160, "A") FAILS(9000, "A")
+                              STARTS(9001, "A") IS_UP(9002, "A")),
+                 1);
+    cr_expect_eq(worst_of(WATCHED FAILS(100, "A") STARTS(101, "A") IS_UP(160, "A")
+                              FAILS(9000, "A") "9001 A role-state R Pending>Failed;"),
+                 2);
+    cr_expect_eq(
+        worst_of(WATCHED FAILS(100, "A") STARTS(101, "A") IS_UP(102, "A") ORDERED(9000, 9060)), 1);
+    cr_expect_eq(
+        worst_of(WATCHED FAILS(100, "A") STARTS(101, "A") IS_UP(102, "A") ORDERED(9000, 9900)), 2);
+}
+
+Test(incidents, a_group_that_has_worked_for_minutes_fails_anew)
+{
+#define RESTARTS                                                                                   \
+    REPLICA(100, "A", "PRIMARY_NORMAL>RESOLVING_NORMAL")                                           \
+    "100 A resource-failed R role=R;" REPLICA(102, "A", "PRIMARY_PENDING>PRIMARY_NORMAL")
+    cr_expect_eq(worst_of(WATCHED RESTARTS "900 A role-failed R;"), 2);
+    cr_expect_eq(worst_of(WATCHED RESTARTS "200 A role-failed R;"), 1);
+}
+
+Test(incidents, an_instance_may_recover_before_it_is_ready)
+{
+    EXPECT("100 A:ERRORLOG sql-stopping I; 130 A:ERRORLOG sql-starting I;"
+           "134 A:ERRORLOG sql-recovered I; 135 A:ERRORLOG sql-ready I;",
+           "sql-stopped I @100 cause 100 | I 100..135 A>A | open no-log:A");
 }
 
 Test(incidents, the_worst_is_the_latest_of_the_most_severe)

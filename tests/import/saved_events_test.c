@@ -195,3 +195,30 @@ Test(saved_events, only_xml_states_its_zone)
                      form == XML ? CS_OFFSET_STATED : CS_OFFSET_ASSUMED);
     }
 }
+
+Test(saved_events, a_sign_for_the_afternoon_is_read_or_the_event_is_left_out)
+{
+#define AT(time) TITLES "Critical,14/3/2026 " time "," PROVIDER ",1135,None," REMOVED "\n"
+    static const char *const known[] = {AT("3:10:05 μμ"), AT("3:10:05 م"), AT("15:10:05 Uhr")};
+    for (size_t i = 0; i < CS_LEN(known); i++) {
+        cr_expect_str_eq(listing_of(arena, "e.csv", known[i]).text,
+                         "15:10:05.000 ? node-removed [ALPHA]\n");
+    }
+    const struct listing unknown = listing_of(arena, "e.csv", AT("3:10:05 CH"));
+    cr_expect_str_empty(unknown.text);
+    cr_expect_not_null(strstr(unknown.file->problem, "unknown sign for AM or PM"));
+}
+
+Test(saved_events, sql_server_is_read_by_id_in_any_language)
+{
+    cr_expect_str_eq(
+        listing_of(arena, "e.csv",
+                   TITLES
+                   "Fehler,14.03.2026 10:00:00,MSSQL$VMS,19407,Server,Die Lease ist abgelaufen.\n"
+                   "Information,14.03.2026 10:00:01,MSSQL$VMS,19406,Server,Der Status in der "
+                   "Gruppe 'AG1' wurde von 'PRIMARY_NORMAL' in 'RESOLVING_NORMAL' geändert.\n"
+                   "Information,14.03.2026 10:00:02,MSSQL$VMS,18264,Server,Gesichert.\n")
+            .text,
+        "10:00:00.000 ? sql-error [VMS] 19407\n"
+        "10:00:01.000 ? replica-role [VMS] [AG1] [PRIMARY_NORMAL] [RESOLVING_NORMAL]\n");
+}

@@ -316,7 +316,34 @@ Test(log_store, an_errorlog_borrows_the_offset_of_its_nodes_last_start)
         READY("13:00:00.00"));
     cr_expect_eq(evidence->files[0].offset_basis, CS_OFFSET_BORROWED);
     cr_expect_eq(minute_of_day(evidence->lines[0].at), 10 * 60);
-    cr_expect_eq(evidence->files[3].offset_basis, CS_OFFSET_ASSUMED);
+    cr_expect_eq(evidence->files[3].offset_minutes, 120, "that of another node's last start");
+}
+
+Test(log_store, the_users_zone_for_errorlogs_wins_over_theirs)
+{
+    options = (struct cs_import_options){.has_errorlog_offset = true,
+                                         .errorlog_offset_minutes = 60};
+    const struct cs_log_evidence *evidence = READ("e", ADJUSTED("09:00:00.00", "2:00")
+                                                           READY("09:00:01.00"));
+    cr_expect_eq(evidence->files[0].offset_basis, CS_OFFSET_GIVEN);
+    cr_expect_eq(minute_of_day(evidence->files[0].first), 8 * 60);
+}
+
+Test(log_store, the_hour_that_clocks_show_twice_is_told_by_the_order_of_records)
+{
+#define BEGUN(at, offset)                                                                          \
+    at ":00.00 Server      Microsoft SQL Server 2019 (RTM) - 15.0\n" at                            \
+       ":00.00 Server      UTC adjustment: " offset "\n"
+#define LEASE(at)                                                                                  \
+    at ":00.00 Server      The lease between availability group 'G' and X has expired.\n"
+    const char *later = BEGUN("2026-11-01 09:00", "1:00");
+    const struct cs_log_evidence *evidence = READ(
+        "a", BEGUN("2026-10-01 09:00", "2:00") LEASE("2026-10-25 02:59") LEASE("2026-10-25 02:01"),
+        "b", later);
+    cr_expect_eq(evidence->lines[2].at - evidence->lines[1].at, 2 * CS_MINUTE);
+    cr_expect_null(evidence->files[0].problem);
+    evidence = READ("a", BEGUN("2026-10-01 09:00", "2:00") LEASE("2026-10-25 02:30"), "b", later);
+    cr_expect(evidence->files[0].problem != NULL && strstr(evidence->files[0].problem, "twice"));
 }
 
 Test(log_store, the_users_offset_yields_only_to_utc_adjustment_and_events)

@@ -769,8 +769,8 @@ Test(incident, no_incident_is_no_promise)
     HAS("says nothing about other times");
     evidence.n_lines = 0;
     import_screen(CS_PAPER_WIDEST, false);
-    HAS("No failure or change of state was found");
-    HAS("records that weren't recognised");
+    HAS("No record was recognised in the logs");
+    LACKS("No failure");
     LACKS("No incident");
 }
 

@@ -17,7 +17,7 @@ static const char *const names[CS_FIELDS][MOST_SPELLINGS] = {
     [CS_FIELD_ID] = {"Event ID", "Id", "EventID", "Ereignis-ID", "ID de l'événement",
                      "ID de l’événement", "Id. del evento", "イベント ID"},
     [CS_FIELD_LEVEL] = {"Level", "LevelDisplayName", "EntryType", "Type", "Ebene", "Niveau",
-                        "Nivel", "レベル"},
+                        "Nivel", "レベル", "Severity"},
     [CS_FIELD_PROVIDER] = {"Source", "ProviderName", "Provider", "Quelle", "Origen", "ソース"},
     [CS_FIELD_COMPUTER] = {"Computer", "MachineName", "Ordinateur", "Equipo", "コンピューター"},
     [CS_FIELD_PROCESS] = {"ProcessId"},
@@ -84,7 +84,8 @@ static const char *text_of(struct cs_saved_events *events, enum cs_event_field f
     if (text->length == 0) {
         return NULL;
     }
-    text->length = cs_plain_line(text->bytes, text->length);
+    text->bytes[text->length] = '\0';
+    text->length = cs_plain_line(text->bytes, cs_undo_viewer_marks(text->bytes));
     text->length -= text->length > 0 && text->bytes[text->length - 1] == ' ';
     text->bytes[text->length] = '\0';
     return text->length > 0 ? text->bytes : NULL;
@@ -105,7 +106,13 @@ static bool read_time(struct cs_saved_events *events, struct cs_written_time *ti
         cs_saved_add(events, CS_FIELD_TIME, clock, strlen(clock));
     }
     const char *text = text_of(events, CS_FIELD_TIME);
-    return text != NULL && cs_written_time_read(text, time) != NULL;
+    const char *rest = text == NULL ? NULL : cs_written_time_read(text, time);
+    if (rest != NULL && time->may_lack_half && !time->has_zone && *rest != '\0' &&
+        strspn(rest, " ,.0123456789") < strlen(rest)) {
+        events->has_unknown_sign = true;
+        return false;
+    }
+    return rest != NULL;
 }
 
 void cs_saved_forget(struct cs_saved_events *events)

@@ -27,7 +27,8 @@ bool cs_saved_list_begins(const char *line)
     const char *value = read_label(line, &field);
     return value != NULL && field == CS_FIELD_PROVIDER &&
            (strstr(value, "FailoverClustering") != NULL || strstr(value, "ClusSvc") != NULL ||
-            strstr(value, "Service Control Manager") != NULL || strstr(line, "ProviderName"));
+            strstr(value, "MSSQL") != NULL || strstr(value, "Service Control Manager") != NULL ||
+            strstr(line, "ProviderName"));
 }
 
 /* Format-Table names the provider above its rows, with no blank before the colon. */

@@ -4,16 +4,21 @@
 #include "import/logs/saved/saved.h"
 #include "import/text/formats.h"
 
+/* A table without ids can also be an ERRORLOG, as the Log File Viewer exports it. */
 bool cs_begins_saved_events(const char *line)
 {
     struct cs_saved_table table;
-    return cs_saved_xml_begins(line) || cs_saved_table_begins(line, &table);
+    return cs_saved_xml_begins(line) ||
+           (cs_saved_table_begins(line, &table) &&
+            memchr(table.columns, CS_FIELD_ID, sizeof table.columns) != NULL);
 }
 
 static bool recognises(const char *line, size_t length)
 {
     (void)length;
-    return cs_begins_saved_events(line) || cs_saved_list_begins(line) || cs_saved_row_begins(line);
+    struct cs_saved_table table;
+    return cs_saved_xml_begins(line) || cs_saved_table_begins(line, &table) ||
+           cs_saved_list_begins(line) || cs_saved_row_begins(line);
 }
 
 static void *begin(struct cs_log_reading *reading)
@@ -55,6 +60,12 @@ static void say_problems(const struct cs_saved_events *events)
 {
     struct cs_log_reading *reading = events->reading;
     const struct cs_log_file *file = reading->file;
+    if (events->has_unknown_sign) {
+        add_problem(
+            reading, true,
+            "Events whose time has an unknown sign for AM or PM are left out. " CS_REMEDY_EVENTS);
+        return;
+    }
     if (file->n_records == 0 && file->n_damaged > 0) {
         add_problem(
             reading, true,

@@ -60,6 +60,7 @@ struct cs_saved_events {
     struct cs_text provider;   /* of the rows that follow */
     struct cs_saved_dates dates;
     bool has_unknown_wording;
+    bool has_unknown_sign; /* after a time, where AM or PM would be */
 };
 
 /* ---- fields.c ---- */

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/campaigns/architectures/words.h"
+#include "reports/language/tasks.h"
 
 const char *cs_say_with(const struct cs_document *words, const char *text, const char *detail)
 {
@@ -35,6 +36,13 @@ const char *cs_say_way_standing(const struct cs_document *words, const struct cs
                         : is_data && !standing->value.known
                             ? cs_doc_fixed(words, CS_T_WAYS_UNKNOWN)
                             : say_time(words, standing->value.value);
+    if (standing->all.lasts && !is_data &&
+        (standing->result == CS_TARGET_MET || standing->all.tasks != 0)) {
+        value = cs_say_with_tasks(words->arena, words->cover->language,
+                                  CS_SAID(words, CS_T_TASKS_AT_MOST,
+                                          {"span", say_time(words, (double)standing->all.at_most)}),
+                                  standing->all.tasks);
+    }
     return cs_say_with(words, value, cs_target_words[standing->result]);
 }
 

@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "reports/campaigns/architectures/words.h"
+#include "reports/language/tasks.h"
 
 const char *cs_say_way(const struct cs_document *words, const struct cs_way *way)
 {
@@ -95,6 +96,29 @@ static const char *add_unpriced(const struct cs_document *words, const char *lis
     return list;
 }
 
+const char *cs_say_way_risks(const struct cs_document *words, const struct cs_way *way,
+                             const struct cs_subject *subjects, const struct cs_goal *goals,
+                             size_t n_goals)
+{
+    const char *text = way->loss.repair == NULL ? NULL : cs_doc_fixed(words, CS_T_WAYS_SPLIT);
+    if (way->warning != NULL) {
+        text = cs_join(words, text, " ", CS_SAID(words, CS_T_WAYS_WARNING, {"text", way->warning}));
+    }
+    cs_task_set told = 0;
+    for (size_t g = 0; g < n_goals; g++) {
+        const cs_task_set tasks = way->standings[g].all.tasks;
+        if (way->standings[g].result == CS_TARGET_MET && (tasks & ~told) != 0) {
+            told |= tasks;
+            text = cs_join(
+                words, text, " ",
+                CS_SAID(words, CS_T_TASKS_NEEDED,
+                        {"goal", cs_say_way_goal(words, subjects, &goals[g])},
+                        {"list", cs_say_tasks(words->arena, words->cover->language, tasks)}));
+        }
+    }
+    return text;
+}
+
 const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all)
 {
     const struct cs_way *choice = all->choice;
@@ -121,13 +145,8 @@ const char *cs_say_way_reason(const struct cs_document *words, const struct cs_a
                        CS_SAID(words, CS_T_WAYS_CEILING, {"budget", all->budget->text},
                                {"price", all->ceiling.text}));
     }
-    if (choice->loss.repair != NULL) {
-        text = cs_join(words, text, " ", cs_doc_fixed(words, CS_T_WAYS_SPLIT));
-    }
-    if (choice->warning != NULL) {
-        text = cs_join(words, text, " ",
-                       CS_SAID(words, CS_T_WAYS_WARNING, {"text", choice->warning}));
-    }
+    text = cs_join(words, text, " ",
+                   cs_say_way_risks(words, choice, all->subjects, all->goals, all->n_goals));
     return choice->type->is_documented
                ? text
                : cs_join(words, text, " ", cs_doc_fixed(words, choice->type->source));

@@ -72,6 +72,12 @@ const char *cs_say_so_many_targets(const struct cs_document *words, size_t count
 const char *cs_say_way_headline(const struct cs_document *words,
                                 const struct cs_architectures *all);
 const char *cs_say_way_reason(const struct cs_document *words, const struct cs_architectures *all);
+
+/* What to know before choosing it: a split brain, a new warning, and the manual steps that its met
+ * goals need. NULL: nothing. */
+const char *cs_say_way_risks(const struct cs_document *words, const struct cs_way *way,
+                             const struct cs_subject *subjects, const struct cs_goal *goals,
+                             size_t n_goals);
 const char *cs_say_way_rival(const struct cs_document *words, const struct cs_way_rival *call);
 
 /* The close calls, or that there is none; NULL if only one way was compared. */

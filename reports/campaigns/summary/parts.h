@@ -53,6 +53,10 @@ struct cs_paragraphs cs_paragraphs_of(const struct cs_document *draft);
 void cs_tell_warnings(struct cs_document *draft, const struct cs_sizing *const *sizings,
                       const char *const *names, size_t count);
 
+/* That the figures depend on an operator's use of force, and its assumed times; NULL: they don't.
+ */
+const char *cs_say_forced(const struct cs_document *words, const struct cs_sizing *sizing);
+
 /* What the first design that doesn't place its operators assumes about them; else nothing. */
 void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
                        size_t count);

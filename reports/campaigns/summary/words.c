@@ -166,16 +166,33 @@ void cs_tell_warnings(struct cs_document *draft, const struct cs_sizing *const *
     }
 }
 
+const char *cs_say_forced(const struct cs_document *words, const struct cs_sizing *sizing)
+{
+    if (sizing->forced == 0 || sizing->reaction == NULL) {
+        return NULL;
+    }
+    const bool loses = cs_has_task(sizing->forced, CS_TASK_FORCE_FAILOVER) && sizing->lag > 0;
+    return cs_join(
+        words,
+        CS_SAID(words, CS_T_TASKS_ASSUMED,
+                {"list", cs_say_tasks(words->arena, words->cover->language, sizing->forced)},
+                {"reaction", cs_say_parameter(words, sizing->reaction)},
+                {"delay", cs_say_span(words->arena, (double)sizing->forcing_delay)}),
+        " ",
+        loses ? CS_SAID(words, CS_T_TASKS_LOSS,
+                        {"span", cs_say_span(words->arena, (double)sizing->lag)})
+              : NULL);
+}
+
 void cs_tell_operators(struct cs_document *draft, const struct cs_sizing *const *sizings,
                        size_t count)
 {
-    cs_task_set forced = 0;
-    for (size_t i = 0; i < count; i++) {
-        forced |= sizings[i]->forced;
+    const char *forced = NULL;
+    for (size_t i = 0; forced == NULL && i < count; i++) {
+        forced = cs_say_forced(draft, sizings[i]);
     }
-    if (forced != 0) {
-        cs_doc_text(draft, CS_INK_PLAIN,
-                    cs_say_forced(draft->arena, draft->cover->language, forced));
+    if (forced != NULL) {
+        cs_doc_text(draft, CS_INK_PLAIN, forced);
     }
     for (size_t i = 0; i < count; i++) {
         if (sizings[i]->operators != NULL) {

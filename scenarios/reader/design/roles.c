@@ -347,7 +347,11 @@ static void read_resource(struct cs_design_reader *d, int number)
                                     : cs_read_resource_type(reader, item, &resource->other_type);
     if (type != CS_TYPES) {
         resource->type = type;
-        resource->timings = cs_default_timings(reader->arena, CS_SCOPE_RESOURCE, type);
+        /* A group whose replicas aren't described is as fast as any other. */
+        const bool is_like_group = cs_same_name(resource->other_type,
+                                                cs_types[CS_TYPE_AVAILABILITY_GROUP].name);
+        resource->timings = cs_default_timings(reader->arena, CS_SCOPE_RESOURCE,
+                                               is_like_group ? CS_TYPE_AVAILABILITY_GROUP : type);
         read_resource_members(d, item, resource);
     }
     const cJSON *expression = cs_json_member(item, "DependencyExpression");

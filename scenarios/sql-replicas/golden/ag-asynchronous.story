@@ -165,50 +165,50 @@
 00:31:40.419186 state resource/AG1: Offline -> OnlinePending (bring-online)
 00:31:40.419186 state group/SQL Server: PartialOnline -> Pending (resources)
 00:31:40.775500 state component/API Gateway on N1: Starting -> Waiting (started)
-00:31:41.075935 state resource/AG1: OnlinePending -> Online (call-done)
-00:31:41.075935 work resource/AG1 [node/N1]: not working -> working (started)
-00:31:41.075935 state group/SQL Server: Pending -> Online (resources)
-00:31:41.075935 state replica/AG1 on N1: RESOLVING -> PRIMARY (role)
-00:31:41.075935 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:31:41.075935 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
-00:31:41.075935 state replica-database/Surveillance_IDP on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:31:41.075935 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
-00:31:41.075935 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:31:41.075935 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
-00:31:41.075935 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-00:31:41.075935 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:31:41.075935 wait database/Surveillance: (analysis) = 1902163143
-00:31:41.075935 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:31:41.075935 wait database/Surveillance_IDP: (analysis) = 1903389323
-00:31:41.075935 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:31:41.075935 wait database/SurveillanceLogServerV2: (analysis) = 1902359694
-00:31:42.163143 wait database/Surveillance: 1057 -> - (redo) = 1902184283
-00:31:42.184283 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:31:42.184283 wait database/Surveillance: (undo) = 1908260894
-00:31:42.359694 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 1902583794
-00:31:42.583794 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:31:42.583794 wait database/SurveillanceLogServerV2: (undo) = 1909791315
-00:31:43.389323 wait database/Surveillance_IDP: 18875 -> - (redo) = 1903766823
+00:31:41.468681 state resource/AG1: OnlinePending -> Online (call-done)
+00:31:41.468681 work resource/AG1 [node/N1]: not working -> working (started)
+00:31:41.468681 state group/SQL Server: Pending -> Online (resources)
+00:31:41.468681 state replica/AG1 on N1: RESOLVING -> PRIMARY (role)
+00:31:41.468681 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:31:41.468681 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
+00:31:41.468681 state replica-database/Surveillance_IDP on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:31:41.468681 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
+00:31:41.468681 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:31:41.468681 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
+00:31:41.468681 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:31:41.468681 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:31:41.468681 wait database/Surveillance: (analysis) = 1902555889
+00:31:41.468681 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:31:41.468681 wait database/Surveillance_IDP: (analysis) = 1903782069
+00:31:41.468681 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:31:41.468681 wait database/SurveillanceLogServerV2: (analysis) = 1902752440
+00:31:42.555889 wait database/Surveillance: 1057 -> - (redo) = 1902577029
+00:31:42.577029 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:31:42.577029 wait database/Surveillance: (undo) = 1908653640
+00:31:42.752440 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 1902976540
+00:31:42.976540 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:31:42.976540 wait database/SurveillanceLogServerV2: (undo) = 1910184061
 00:31:43.514887 state component/Identity Provider on N1: Starting -> Waiting (started)
-00:31:43.766823 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:31:43.766823 wait database/Surveillance_IDP: (undo) = 1911275026
-00:32:00.916869 state component/Management Server on N2: Waiting -> Running (reconnected)
-00:32:00.916869 work client/Log in [node/N2]: not working -> not working (the Identity Provider does not work)
-00:32:00.916869 work client/Configuration [node/N2]: not working -> not working (the Identity Provider does not work)
-00:32:00.916869 work client/API [node/N2]: not working -> not working (the service does not work)
-00:32:06.075107 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:32:06.465977 state component/API Gateway on N1: Waiting -> Running (reconnected)
-00:32:07.492033 state component/Identity Provider on N1: Waiting -> Running (reconnected)
-00:32:08.868265 state component/Data Collector on N2: Waiting -> Running (reconnected)
-00:32:08.868265 work client/System monitor [node/N2]: not working -> working (all is there)
-00:32:09.436520 state component/Identity Provider on N2: Waiting -> Running (reconnected)
-00:32:09.436520 work client/Log in [node/N2]: not working -> working (all is there)
-00:32:09.436520 work client/Configuration [node/N2]: not working -> working (all is there)
-00:32:12.527390 state component/API Gateway on N2: Waiting -> Running (reconnected)
-00:32:12.527390 work client/API [node/N2]: not working -> working (all is there)
-00:32:12.706064 state component/Log Server on N2: Waiting -> Running (reconnected)
-00:32:12.706064 work client/Logging [node/N2]: not working -> working (all is there)
-00:32:20.003204 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:32:21.433104 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:32:38.817768 state component/Event Server on N2: Waiting -> Running (reconnected)
-00:32:38.817768 work client/Events and alarms [node/N2]: not working -> working (all is there)
+00:31:43.782069 wait database/Surveillance_IDP: 18875 -> - (redo) = 1904159569
+00:31:44.159569 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:31:44.159569 wait database/Surveillance_IDP: (undo) = 1911667772
+00:32:01.309615 state component/Management Server on N2: Waiting -> Running (reconnected)
+00:32:01.309615 work client/Log in [node/N2]: not working -> not working (the Identity Provider does not work)
+00:32:01.309615 work client/Configuration [node/N2]: not working -> not working (the Identity Provider does not work)
+00:32:01.309615 work client/API [node/N2]: not working -> not working (the service does not work)
+00:32:06.467853 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:32:06.858723 state component/API Gateway on N1: Waiting -> Running (reconnected)
+00:32:07.884779 state component/Identity Provider on N1: Waiting -> Running (reconnected)
+00:32:09.261011 state component/Data Collector on N2: Waiting -> Running (reconnected)
+00:32:09.261011 work client/System monitor [node/N2]: not working -> working (all is there)
+00:32:09.829266 state component/Identity Provider on N2: Waiting -> Running (reconnected)
+00:32:09.829266 work client/Log in [node/N2]: not working -> working (all is there)
+00:32:09.829266 work client/Configuration [node/N2]: not working -> working (all is there)
+00:32:12.920136 state component/API Gateway on N2: Waiting -> Running (reconnected)
+00:32:12.920136 work client/API [node/N2]: not working -> working (all is there)
+00:32:13.098810 state component/Log Server on N2: Waiting -> Running (reconnected)
+00:32:13.098810 work client/Logging [node/N2]: not working -> working (all is there)
+00:32:20.395950 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:32:21.825850 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:32:39.210514 state component/Event Server on N2: Waiting -> Running (reconnected)
+00:32:39.210514 work client/Events and alarms [node/N2]: not working -> working (all is there)

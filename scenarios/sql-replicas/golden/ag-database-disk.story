@@ -40,108 +40,108 @@
 00:10:10.000000 state component/Management Client ADM1 on ADM1: Running -> Waiting (need-lost)
 00:10:10.500000 state resource/AG1: Failed -> OnlinePending (restart)
 00:10:10.500000 state group/SQL Server: Failed -> Pending (resources)
-00:10:11.156749 state resource/AG1: OnlinePending -> Online (call-done)
-00:10:11.156749 work resource/AG1 [node/N1]: not working -> working (started)
-00:10:11.156749 state group/SQL Server: Pending -> Online (resources)
-00:10:11.156749 state replica/AG1 on N1: RESOLVING -> PRIMARY (role)
-00:10:11.156749 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:11.156749 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:11.156749 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:11.156749 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:11.156749 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:11.156749 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:10:11.156749 wait database/Surveillance: (analysis) = 612243957
-00:10:11.156749 state database/Surveillance_IDP: OFFLINE -> RECOVERY_PENDING (instance-started)
-00:10:11.156749 state replica-database/Surveillance_IDP on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
-00:10:11.156749 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:10:11.156749 wait database/SurveillanceLogServerV2: (analysis) = 612440508
-00:10:12.243957 wait database/Surveillance: 6057 -> - (redo) = 612365097
-00:10:12.365097 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:10:12.365097 wait database/Surveillance: (undo) = 618441708
-00:10:12.440508 wait database/SurveillanceLogServerV2: 16205 -> - (redo) = 612764608
-00:10:12.764608 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:10:12.764608 wait database/SurveillanceLogServerV2: (undo) = 619972129
-00:10:21.156749 detect resource/AG1 [node/N1]: (DB_FAILOVER) = 621156749
-00:10:21.156749 state resource/AG1: Online -> Failed (failure)
-00:10:21.156749 event node/N1 [resource/AG1]: System error -> - (a resource of a role failed) = 1069
-00:10:21.156749 work resource/AG1 [node/N1]: working -> not working (terminated)
-00:10:21.156749 count resource/AG1: 1 -> refused (RestartThreshold) = 1
-00:10:21.156749 state group/SQL Server: Online -> Failed (resources)
-00:10:21.156749 state replica/AG1 on N1: PRIMARY -> RESOLVING (role)
-00:10:21.156749 state replica-database/Surveillance on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
-00:10:21.156749 state replica-database/Surveillance on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
-00:10:21.156749 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
-00:10:21.156749 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
-00:10:21.156749 count group/SQL Server: 1 -> allowed (FailoverThreshold) = 1
-00:10:21.156749 event node/N1 [group/SQL Server]: Operational info -> - (failover of the role) = 1153
-00:10:21.156749 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
-00:10:21.156749 state database/Surveillance_IDP: RECOVERY_PENDING -> OFFLINE (instance-ended)
-00:10:21.156749 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
-00:10:21.156749 state resource/SQL: Online -> OfflinePending (take-offline)
-00:10:21.156749 work resource/SQL [node/N1]: working -> not working (stopped)
-00:10:21.456749 state resource/SQL: OfflinePending -> Offline (call-done)
-00:10:21.456749 state resource/SQL IP: Online -> OfflinePending (take-offline)
-00:10:21.456749 work resource/SQL IP [node/N1]: working -> not working (stopped)
-00:10:21.656749 state resource/SQL IP: OfflinePending -> Offline (call-done)
-00:10:21.656749 owner group/SQL Server: node/N1 -> node/N2 (Failover) = 1
-00:10:21.656749 event node/N2 [group/SQL Server]: Operational info -> - (the role moves) = 1641
-00:10:21.656749 event node/N2 [group/SQL Server]: Operational info -> - (bringing the role online) = 1200
-00:10:21.656749 state replica/AG1 on N2: SECONDARY -> RESOLVING (role)
-00:10:21.656749 state resource/AG1: Failed -> Offline (moved-away)
-00:10:21.656749 state group/SQL Server: Failed -> Offline (resources)
-00:10:21.656749 state resource/SQL IP: Offline -> OnlinePending (bring-online)
-00:10:21.656749 state group/SQL Server: Offline -> Pending (resources)
-00:10:23.055930 state resource/SQL IP: OnlinePending -> Online (call-done)
-00:10:23.055930 work resource/SQL IP [node/N2]: not working -> working (started)
-00:10:23.055930 state group/SQL Server: Pending -> PartialOnline (resources)
-00:10:23.055930 state resource/SQL: Offline -> OnlinePending (bring-online)
-00:10:23.055930 state group/SQL Server: PartialOnline -> Pending (resources)
-00:10:24.680120 state resource/SQL: OnlinePending -> Online (call-done)
-00:10:24.680120 work resource/SQL [node/N2]: not working -> working (started)
-00:10:24.680120 state group/SQL Server: Pending -> PartialOnline (resources)
-00:10:24.680120 state resource/AG1: Offline -> OnlinePending (bring-online)
-00:10:24.680120 state group/SQL Server: PartialOnline -> Pending (resources)
-00:10:25.847951 state resource/AG1: OnlinePending -> Online (call-done)
-00:10:25.847951 work resource/AG1 [node/N2]: not working -> working (started)
-00:10:25.847951 state group/SQL Server: Pending -> Online (resources)
-00:10:25.847951 state replica/AG1 on N1: RESOLVING -> SECONDARY (role)
-00:10:25.847951 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
-00:10:25.847951 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:25.847951 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:25.847951 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:25.847951 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:25.847951 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:25.847951 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-00:10:25.847951 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:10:25.847951 wait database/Surveillance: (analysis) = 627427800
-00:10:25.847951 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:10:25.847951 wait database/Surveillance_IDP: (analysis) = 628161339
-00:10:25.847951 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:10:25.847951 wait database/SurveillanceLogServerV2: (analysis) = 626636967
-00:10:26.636967 wait database/SurveillanceLogServerV2: 4196 -> - (redo) = 626720887
-00:10:26.720887 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:10:26.720887 wait database/SurveillanceLogServerV2: (undo) = 631827054
-00:10:27.427800 wait database/Surveillance: 4395 -> - (redo) = 627515700
-00:10:27.515700 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:10:27.515700 wait database/Surveillance: (undo) = 632839412
-00:10:28.161339 wait database/Surveillance_IDP: 18875 -> - (redo) = 628538839
-00:10:28.538839 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:10:28.538839 wait database/Surveillance_IDP: (undo) = 636047042
-00:10:41.136840 state component/Log Server on N1: Waiting -> Running (reconnected)
-00:10:41.136840 work client/Logging [node/N1]: not working -> working (all is there)
-00:10:52.264049 state component/Identity Provider on N1: Waiting -> Running (reconnected)
-00:10:54.208536 state component/Identity Provider on N2: Waiting -> Running (reconnected)
-00:11:07.707476 state component/Management Server on N1: Waiting -> Running (reconnected)
-00:11:07.707476 work client/Log in [node/N1]: not working -> working (all is there)
-00:11:07.707476 work client/Configuration [node/N1]: not working -> working (all is there)
-00:11:07.707476 work client/API [node/N1]: not working -> not working (the service does not work)
-00:11:12.865714 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:11:13.256584 state component/API Gateway on N1: Waiting -> Running (reconnected)
-00:11:13.256584 work client/API [node/N1]: not working -> working (all is there)
-00:11:15.797949 state component/Data Collector on N1: Waiting -> Running (reconnected)
-00:11:15.797949 work client/System monitor [node/N1]: not working -> working (all is there)
-00:11:19.317997 state component/API Gateway on N2: Waiting -> Running (reconnected)
-00:11:22.167871 state component/Event Server on N1: Waiting -> Running (reconnected)
-00:11:22.167871 work client/Events and alarms [node/N1]: not working -> working (all is there)
-00:11:26.793811 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:11:28.223711 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:10:11.549495 state resource/AG1: OnlinePending -> Online (call-done)
+00:10:11.549495 work resource/AG1 [node/N1]: not working -> working (started)
+00:10:11.549495 state group/SQL Server: Pending -> Online (resources)
+00:10:11.549495 state replica/AG1 on N1: RESOLVING -> PRIMARY (role)
+00:10:11.549495 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:11.549495 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:11.549495 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:11.549495 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:11.549495 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:11.549495 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:11.549495 wait database/Surveillance: (analysis) = 612636703
+00:10:11.549495 state database/Surveillance_IDP: OFFLINE -> RECOVERY_PENDING (instance-started)
+00:10:11.549495 state replica-database/Surveillance_IDP on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
+00:10:11.549495 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:11.549495 wait database/SurveillanceLogServerV2: (analysis) = 612833254
+00:10:12.636703 wait database/Surveillance: 6057 -> - (redo) = 612757843
+00:10:12.757843 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:10:12.757843 wait database/Surveillance: (undo) = 618834454
+00:10:12.833254 wait database/SurveillanceLogServerV2: 16205 -> - (redo) = 613157354
+00:10:13.157354 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:13.157354 wait database/SurveillanceLogServerV2: (undo) = 620364875
+00:10:21.549495 detect resource/AG1 [node/N1]: (DB_FAILOVER) = 621549495
+00:10:21.549495 state resource/AG1: Online -> Failed (failure)
+00:10:21.549495 event node/N1 [resource/AG1]: System error -> - (a resource of a role failed) = 1069
+00:10:21.549495 work resource/AG1 [node/N1]: working -> not working (terminated)
+00:10:21.549495 count resource/AG1: 1 -> refused (RestartThreshold) = 1
+00:10:21.549495 state group/SQL Server: Online -> Failed (resources)
+00:10:21.549495 state replica/AG1 on N1: PRIMARY -> RESOLVING (role)
+00:10:21.549495 state replica-database/Surveillance on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
+00:10:21.549495 state replica-database/Surveillance on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
+00:10:21.549495 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
+00:10:21.549495 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
+00:10:21.549495 count group/SQL Server: 1 -> allowed (FailoverThreshold) = 1
+00:10:21.549495 event node/N1 [group/SQL Server]: Operational info -> - (failover of the role) = 1153
+00:10:21.549495 state database/Surveillance: ONLINE -> OFFLINE (instance-ended)
+00:10:21.549495 state database/Surveillance_IDP: RECOVERY_PENDING -> OFFLINE (instance-ended)
+00:10:21.549495 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
+00:10:21.549495 state resource/SQL: Online -> OfflinePending (take-offline)
+00:10:21.549495 work resource/SQL [node/N1]: working -> not working (stopped)
+00:10:21.849495 state resource/SQL: OfflinePending -> Offline (call-done)
+00:10:21.849495 state resource/SQL IP: Online -> OfflinePending (take-offline)
+00:10:21.849495 work resource/SQL IP [node/N1]: working -> not working (stopped)
+00:10:22.049495 state resource/SQL IP: OfflinePending -> Offline (call-done)
+00:10:22.049495 owner group/SQL Server: node/N1 -> node/N2 (Failover) = 1
+00:10:22.049495 event node/N2 [group/SQL Server]: Operational info -> - (the role moves) = 1641
+00:10:22.049495 event node/N2 [group/SQL Server]: Operational info -> - (bringing the role online) = 1200
+00:10:22.049495 state replica/AG1 on N2: SECONDARY -> RESOLVING (role)
+00:10:22.049495 state resource/AG1: Failed -> Offline (moved-away)
+00:10:22.049495 state group/SQL Server: Failed -> Offline (resources)
+00:10:22.049495 state resource/SQL IP: Offline -> OnlinePending (bring-online)
+00:10:22.049495 state group/SQL Server: Offline -> Pending (resources)
+00:10:23.448676 state resource/SQL IP: OnlinePending -> Online (call-done)
+00:10:23.448676 work resource/SQL IP [node/N2]: not working -> working (started)
+00:10:23.448676 state group/SQL Server: Pending -> PartialOnline (resources)
+00:10:23.448676 state resource/SQL: Offline -> OnlinePending (bring-online)
+00:10:23.448676 state group/SQL Server: PartialOnline -> Pending (resources)
+00:10:25.072866 state resource/SQL: OnlinePending -> Online (call-done)
+00:10:25.072866 work resource/SQL [node/N2]: not working -> working (started)
+00:10:25.072866 state group/SQL Server: Pending -> PartialOnline (resources)
+00:10:25.072866 state resource/AG1: Offline -> OnlinePending (bring-online)
+00:10:25.072866 state group/SQL Server: PartialOnline -> Pending (resources)
+00:10:27.620043 state resource/AG1: OnlinePending -> Online (call-done)
+00:10:27.620043 work resource/AG1 [node/N2]: not working -> working (started)
+00:10:27.620043 state group/SQL Server: Pending -> Online (resources)
+00:10:27.620043 state replica/AG1 on N1: RESOLVING -> SECONDARY (role)
+00:10:27.620043 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
+00:10:27.620043 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:27.620043 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:27.620043 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:27.620043 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:27.620043 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:27.620043 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:10:27.620043 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:27.620043 wait database/Surveillance: (analysis) = 629199892
+00:10:27.620043 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:10:27.620043 wait database/Surveillance_IDP: (analysis) = 629933431
+00:10:27.620043 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:27.620043 wait database/SurveillanceLogServerV2: (analysis) = 628409059
+00:10:28.409059 wait database/SurveillanceLogServerV2: 4196 -> - (redo) = 628492979
+00:10:28.492979 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:28.492979 wait database/SurveillanceLogServerV2: (undo) = 633599146
+00:10:29.199892 wait database/Surveillance: 4395 -> - (redo) = 629287792
+00:10:29.287792 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:10:29.287792 wait database/Surveillance: (undo) = 634611504
+00:10:29.933431 wait database/Surveillance_IDP: 18875 -> - (redo) = 630310931
+00:10:30.310931 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:10:30.310931 wait database/Surveillance_IDP: (undo) = 637819134
+00:10:42.908932 state component/Log Server on N1: Waiting -> Running (reconnected)
+00:10:42.908932 work client/Logging [node/N1]: not working -> working (all is there)
+00:10:54.036141 state component/Identity Provider on N1: Waiting -> Running (reconnected)
+00:10:55.980628 state component/Identity Provider on N2: Waiting -> Running (reconnected)
+00:11:09.479568 state component/Management Server on N1: Waiting -> Running (reconnected)
+00:11:09.479568 work client/Log in [node/N1]: not working -> working (all is there)
+00:11:09.479568 work client/Configuration [node/N1]: not working -> working (all is there)
+00:11:09.479568 work client/API [node/N1]: not working -> not working (the service does not work)
+00:11:14.637806 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:11:15.028676 state component/API Gateway on N1: Waiting -> Running (reconnected)
+00:11:15.028676 work client/API [node/N1]: not working -> working (all is there)
+00:11:17.570041 state component/Data Collector on N1: Waiting -> Running (reconnected)
+00:11:17.570041 work client/System monitor [node/N1]: not working -> working (all is there)
+00:11:21.090089 state component/API Gateway on N2: Waiting -> Running (reconnected)
+00:11:23.939963 state component/Event Server on N1: Waiting -> Running (reconnected)
+00:11:23.939963 work client/Events and alarms [node/N1]: not working -> working (all is there)
+00:11:28.565903 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:11:29.995803 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)

@@ -108,18 +108,18 @@
 00:35:02.900486 state group/SQL Server: Pending -> PartialOnline (resources)
 00:35:02.900486 state resource/AG1: Offline -> OnlinePending (bring-online)
 00:35:02.900486 state group/SQL Server: PartialOnline -> Pending (resources)
-00:35:03.557235 state resource/AG1: OnlinePending -> Online (call-done)
-00:35:03.557235 work resource/AG1 [node/N3]: not working -> working (started)
-00:35:03.557235 loss database/AppData [node/N3]: (forced failover) = 5000000
-00:35:03.557235 state group/SQL Server: Pending -> Online (resources)
-00:35:03.557235 state replica/AG1 on N3: RESOLVING -> PRIMARY (role)
-00:35:03.557235 state replica-database/AppData on N3: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:35:03.557235 event node/N3 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-00:35:03.557235 state database/AppData: OFFLINE -> RECOVERING (instance-started)
-00:35:03.557235 wait database/AppData: (analysis) = 2105184444
-00:35:05.184444 wait database/AppData: 1820 -> - (redo) = 2105220844
-00:35:05.220844 state database/AppData: RECOVERING -> ONLINE (redone)
-00:35:05.220844 wait database/AppData: (undo) = 2108722838
+00:35:03.949981 state resource/AG1: OnlinePending -> Online (call-done)
+00:35:03.949981 work resource/AG1 [node/N3]: not working -> working (started)
+00:35:03.949981 loss database/AppData [node/N3]: (forced failover) = 5000000
+00:35:03.949981 state group/SQL Server: Pending -> Online (resources)
+00:35:03.949981 state replica/AG1 on N3: RESOLVING -> PRIMARY (role)
+00:35:03.949981 state replica-database/AppData on N3: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:35:03.949981 event node/N3 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:35:03.949981 state database/AppData: OFFLINE -> RECOVERING (instance-started)
+00:35:03.949981 wait database/AppData: (analysis) = 2105577190
+00:35:05.577190 wait database/AppData: 1820 -> - (redo) = 2105613590
+00:35:05.613590 state database/AppData: RECOVERING -> ONLINE (redone)
+00:35:05.613590 wait database/AppData: (undo) = 2109115584
 00:45:03.059829 state resource/File Share Witness: Failed -> OnlinePending (retry)
 00:45:03.059829 state group/Cluster Group: Failed -> Pending (resources)
 00:45:04.403878 state resource/File Share Witness: OnlinePending -> Failed (call-done)
@@ -507,46 +507,46 @@
 06:05:00.000000 state replica-database/AppData on N2: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 06:05:00.000000 state replica-database/AppData on N3: SYNCHRONIZED -> NOT SYNCHRONIZING (synchronization)
 06:05:00.000000 state database/AppData: ONLINE -> OFFLINE (instance-ended)
-06:05:00.727453 state resource/AG1: OfflinePending -> Offline (call-done)
-06:05:00.727453 state group/SQL Server: Pending -> PartialOnline (resources)
-06:05:00.727453 state resource/SQL: Online -> OfflinePending (take-offline)
-06:05:00.727453 work resource/SQL [node/N3]: working -> not working (stopped)
-06:05:00.727453 state group/SQL Server: PartialOnline -> Pending (resources)
-06:05:01.027453 state resource/SQL: OfflinePending -> Offline (call-done)
-06:05:01.027453 state group/SQL Server: Pending -> PartialOnline (resources)
-06:05:01.027453 state resource/SQL IP B: Online -> OfflinePending (take-offline)
-06:05:01.027453 work resource/SQL IP B [node/N3]: working -> not working (stopped)
-06:05:01.027453 state group/SQL Server: PartialOnline -> Pending (resources)
-06:05:01.227453 state resource/SQL IP B: OfflinePending -> Offline (call-done)
-06:05:01.227453 state group/SQL Server: Pending -> Offline (resources)
-06:05:01.227453 owner group/SQL Server: node/N3 -> node/N1 (Manual) = 0
-06:05:01.227453 event node/N1 [group/SQL Server]: Operational info -> - (the role moves) = 1641
-06:05:01.227453 event node/N1 [group/SQL Server]: Operational info -> - (bringing the role online) = 1200
-06:05:01.227453 event node/N1 [resource/SQL IP B]: System warning -> - (no interface of this node is on the address's network) = 1045
-06:05:01.227453 state replica/AG1 on N1: SECONDARY -> RESOLVING (role)
-06:05:01.227453 state resource/SQL IP A: Offline -> OnlinePending (bring-online)
-06:05:01.227453 state group/SQL Server: Offline -> Pending (resources)
-06:05:02.262035 state resource/SQL IP A: OnlinePending -> Online (call-done)
-06:05:02.262035 work resource/SQL IP A [node/N1]: not working -> working (started)
-06:05:02.262035 state group/SQL Server: Pending -> PartialOnline (resources)
-06:05:02.262035 state resource/SQL: Offline -> OnlinePending (bring-online)
-06:05:02.262035 state group/SQL Server: PartialOnline -> Pending (resources)
-06:05:05.654355 state resource/SQL: OnlinePending -> Online (call-done)
-06:05:05.654355 work resource/SQL [node/N1]: not working -> working (started)
-06:05:05.654355 state group/SQL Server: Pending -> PartialOnline (resources)
-06:05:05.654355 state resource/AG1: Offline -> OnlinePending (bring-online)
-06:05:05.654355 state group/SQL Server: PartialOnline -> Pending (resources)
-06:05:06.822186 state resource/AG1: OnlinePending -> Online (call-done)
-06:05:06.822186 work resource/AG1 [node/N1]: not working -> working (started)
-06:05:06.822186 state group/SQL Server: Pending -> Online (resources)
-06:05:06.822186 state replica/AG1 on N3: RESOLVING -> SECONDARY (role)
-06:05:06.822186 state replica/AG1 on N1: RESOLVING -> PRIMARY (role)
-06:05:06.822186 state replica-database/AppData on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-06:05:06.822186 state replica-database/AppData on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-06:05:06.822186 state replica-database/AppData on N3: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-06:05:06.822186 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-06:05:06.822186 state database/AppData: OFFLINE -> RECOVERING (instance-started)
-06:05:06.822186 wait database/AppData: (analysis) = 21907558267
-06:05:07.558267 state database/AppData: RECOVERING -> ONLINE (analysed)
+06:05:00.990110 state resource/AG1: OfflinePending -> Offline (call-done)
+06:05:00.990110 state group/SQL Server: Pending -> PartialOnline (resources)
+06:05:00.990110 state resource/SQL: Online -> OfflinePending (take-offline)
+06:05:00.990110 work resource/SQL [node/N3]: working -> not working (stopped)
+06:05:00.990110 state group/SQL Server: PartialOnline -> Pending (resources)
+06:05:01.290110 state resource/SQL: OfflinePending -> Offline (call-done)
+06:05:01.290110 state group/SQL Server: Pending -> PartialOnline (resources)
+06:05:01.290110 state resource/SQL IP B: Online -> OfflinePending (take-offline)
+06:05:01.290110 work resource/SQL IP B [node/N3]: working -> not working (stopped)
+06:05:01.290110 state group/SQL Server: PartialOnline -> Pending (resources)
+06:05:01.490110 state resource/SQL IP B: OfflinePending -> Offline (call-done)
+06:05:01.490110 state group/SQL Server: Pending -> Offline (resources)
+06:05:01.490110 owner group/SQL Server: node/N3 -> node/N1 (Manual) = 0
+06:05:01.490110 event node/N1 [group/SQL Server]: Operational info -> - (the role moves) = 1641
+06:05:01.490110 event node/N1 [group/SQL Server]: Operational info -> - (bringing the role online) = 1200
+06:05:01.490110 event node/N1 [resource/SQL IP B]: System warning -> - (no interface of this node is on the address's network) = 1045
+06:05:01.490110 state replica/AG1 on N1: SECONDARY -> RESOLVING (role)
+06:05:01.490110 state resource/SQL IP A: Offline -> OnlinePending (bring-online)
+06:05:01.490110 state group/SQL Server: Offline -> Pending (resources)
+06:05:02.524692 state resource/SQL IP A: OnlinePending -> Online (call-done)
+06:05:02.524692 work resource/SQL IP A [node/N1]: not working -> working (started)
+06:05:02.524692 state group/SQL Server: Pending -> PartialOnline (resources)
+06:05:02.524692 state resource/SQL: Offline -> OnlinePending (bring-online)
+06:05:02.524692 state group/SQL Server: PartialOnline -> Pending (resources)
+06:05:05.917012 state resource/SQL: OnlinePending -> Online (call-done)
+06:05:05.917012 work resource/SQL [node/N1]: not working -> working (started)
+06:05:05.917012 state group/SQL Server: Pending -> PartialOnline (resources)
+06:05:05.917012 state resource/AG1: Offline -> OnlinePending (bring-online)
+06:05:05.917012 state group/SQL Server: PartialOnline -> Pending (resources)
+06:05:08.464189 state resource/AG1: OnlinePending -> Online (call-done)
+06:05:08.464189 work resource/AG1 [node/N1]: not working -> working (started)
+06:05:08.464189 state group/SQL Server: Pending -> Online (resources)
+06:05:08.464189 state replica/AG1 on N3: RESOLVING -> SECONDARY (role)
+06:05:08.464189 state replica/AG1 on N1: RESOLVING -> PRIMARY (role)
+06:05:08.464189 state replica-database/AppData on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+06:05:08.464189 state replica-database/AppData on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+06:05:08.464189 state replica-database/AppData on N3: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+06:05:08.464189 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+06:05:08.464189 state database/AppData: OFFLINE -> RECOVERING (instance-started)
+06:05:08.464189 wait database/AppData: (analysis) = 21909200270
+06:05:09.200270 state database/AppData: RECOVERING -> ONLINE (analysed)
 06:10:00.000000 action action/a9 [node/N3]: - -> ASYNCHRONOUS_COMMIT (Set-SqlAvailabilityReplica)
 06:10:00.000000 state replica-database/AppData on N3: SYNCHRONIZED -> SYNCHRONIZING (synchronization)

@@ -71,47 +71,47 @@
 00:10:04.523371 state group/SQL Server: Pending -> PartialOnline (resources)
 00:10:04.523371 state resource/AG1: Offline -> OnlinePending (bring-online)
 00:10:04.523371 state group/SQL Server: PartialOnline -> Pending (resources)
-00:10:05.691202 state resource/AG1: OnlinePending -> Online (call-done)
-00:10:05.691202 work resource/AG1 [node/N2]: not working -> working (started)
-00:10:05.691202 state group/SQL Server: Pending -> Online (resources)
-00:10:05.691202 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
-00:10:05.691202 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:05.691202 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:05.691202 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:05.691202 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-00:10:05.691202 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:10:05.691202 wait database/Surveillance: (analysis) = 606778410
-00:10:05.691202 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:10:05.691202 wait database/Surveillance_IDP: (analysis) = 608004590
-00:10:05.691202 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:10:05.691202 wait database/SurveillanceLogServerV2: (analysis) = 606974961
-00:10:06.778410 wait database/Surveillance: 1057 -> - (redo) = 606799550
-00:10:06.799550 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:10:06.799550 wait database/Surveillance: (undo) = 612876161
-00:10:06.974961 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 607199061
-00:10:07.199061 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:10:07.199061 wait database/SurveillanceLogServerV2: (undo) = 614406582
-00:10:08.004590 wait database/Surveillance_IDP: 18875 -> - (redo) = 608382090
-00:10:08.382090 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:10:08.382090 wait database/Surveillance_IDP: (undo) = 615890293
-00:10:32.107300 state component/Identity Provider on N1: Waiting -> Running (reconnected)
-00:10:34.051787 state component/Identity Provider on N2: Waiting -> Running (reconnected)
-00:10:35.073557 state component/Log Server on N1: Waiting -> Running (reconnected)
-00:10:35.073557 work client/Logging [node/N1]: not working -> working (all is there)
-00:10:40.747570 state component/Management Server on N1: Waiting -> Running (reconnected)
-00:10:40.747570 work client/Log in [node/N1]: not working -> working (all is there)
-00:10:40.747570 work client/Configuration [node/N1]: not working -> working (all is there)
-00:10:40.747570 work client/API [node/N1]: not working -> not working (the service does not work)
-00:10:45.905808 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:10:46.296678 state component/API Gateway on N1: Waiting -> Running (reconnected)
-00:10:46.296678 work client/API [node/N1]: not working -> working (all is there)
-00:10:48.838043 state component/Data Collector on N1: Waiting -> Running (reconnected)
-00:10:48.838043 work client/System monitor [node/N1]: not working -> working (all is there)
-00:10:52.358091 state component/API Gateway on N2: Waiting -> Running (reconnected)
-00:10:55.207965 state component/Event Server on N1: Waiting -> Running (reconnected)
-00:10:55.207965 work client/Events and alarms [node/N1]: not working -> working (all is there)
-00:10:59.833905 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:11:01.263805 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:10:07.070548 state resource/AG1: OnlinePending -> Online (call-done)
+00:10:07.070548 work resource/AG1 [node/N2]: not working -> working (started)
+00:10:07.070548 state group/SQL Server: Pending -> Online (resources)
+00:10:07.070548 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
+00:10:07.070548 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:07.070548 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:07.070548 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:07.070548 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:10:07.070548 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:07.070548 wait database/Surveillance: (analysis) = 608157756
+00:10:07.070548 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:10:07.070548 wait database/Surveillance_IDP: (analysis) = 609383936
+00:10:07.070548 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:07.070548 wait database/SurveillanceLogServerV2: (analysis) = 608354307
+00:10:08.157756 wait database/Surveillance: 1057 -> - (redo) = 608178896
+00:10:08.178896 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:10:08.178896 wait database/Surveillance: (undo) = 614255507
+00:10:08.354307 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 608578407
+00:10:08.578407 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:08.578407 wait database/SurveillanceLogServerV2: (undo) = 615785928
+00:10:09.383936 wait database/Surveillance_IDP: 18875 -> - (redo) = 609761436
+00:10:09.761436 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:10:09.761436 wait database/Surveillance_IDP: (undo) = 617269639
+00:10:33.486646 state component/Identity Provider on N1: Waiting -> Running (reconnected)
+00:10:35.431133 state component/Identity Provider on N2: Waiting -> Running (reconnected)
+00:10:36.452903 state component/Log Server on N1: Waiting -> Running (reconnected)
+00:10:36.452903 work client/Logging [node/N1]: not working -> working (all is there)
+00:10:42.126916 state component/Management Server on N1: Waiting -> Running (reconnected)
+00:10:42.126916 work client/Log in [node/N1]: not working -> working (all is there)
+00:10:42.126916 work client/Configuration [node/N1]: not working -> working (all is there)
+00:10:42.126916 work client/API [node/N1]: not working -> not working (the service does not work)
+00:10:47.285154 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:10:47.676024 state component/API Gateway on N1: Waiting -> Running (reconnected)
+00:10:47.676024 work client/API [node/N1]: not working -> working (all is there)
+00:10:50.217389 state component/Data Collector on N1: Waiting -> Running (reconnected)
+00:10:50.217389 work client/System monitor [node/N1]: not working -> working (all is there)
+00:10:53.737437 state component/API Gateway on N2: Waiting -> Running (reconnected)
+00:10:56.587311 state component/Event Server on N1: Waiting -> Running (reconnected)
+00:10:56.587311 work client/Events and alarms [node/N1]: not working -> working (all is there)
+00:11:01.213251 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:11:02.643151 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
 00:20:00.000000 action action/a2 [node/N1]: (RepairInstance)
 00:20:00.000000 repair engine/N1: (RepairInstance)
 00:20:00.000000 state engine/N1: Stopped -> Starting (repaired)
@@ -120,9 +120,9 @@
 00:20:03.924702 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
 00:20:03.924702 state replica-database/Surveillance_IDP on N1: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
 00:20:03.924702 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
-00:20:10.940283 state replica-database/Surveillance_IDP on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:20:10.952233 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:20:10.956269 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:20:10.926351 state replica-database/Surveillance_IDP on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:20:10.938300 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:20:10.942336 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 00:50:00.000000 action action/a3 [node/N2]: (KillInstance)
 00:50:00.000000 fault engine/N2: (KillInstance)
 00:50:00.000000 state engine/N2: Running -> Stopped (killed)
@@ -195,47 +195,47 @@
 00:50:06.132514 state group/SQL Server: Pending -> PartialOnline (resources)
 00:50:06.132514 state resource/AG1: Offline -> OnlinePending (bring-online)
 00:50:06.132514 state group/SQL Server: PartialOnline -> Pending (resources)
-00:50:06.511295 state resource/AG1: OnlinePending -> Online (call-done)
-00:50:06.511295 work resource/AG1 [node/N1]: not working -> working (started)
-00:50:06.511295 state group/SQL Server: Pending -> Online (resources)
-00:50:06.511295 state replica/AG1 on N1: RESOLVING -> PRIMARY (role)
-00:50:06.511295 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:50:06.511295 state replica-database/Surveillance_IDP on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:50:06.511295 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:50:06.511295 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-00:50:06.511295 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:50:06.511295 wait database/Surveillance: (analysis) = 3008091144
-00:50:06.511295 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:50:06.511295 wait database/Surveillance_IDP: (analysis) = 3008216757
-00:50:06.511295 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:50:06.511295 wait database/SurveillanceLogServerV2: (analysis) = 3007300311
-00:50:07.300311 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 3007524411
-00:50:07.524411 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:50:07.524411 wait database/SurveillanceLogServerV2: (undo) = 3012630578
-00:50:08.091144 wait database/Surveillance: 1057 -> - (redo) = 3008112284
-00:50:08.112284 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:50:08.112284 wait database/Surveillance: (undo) = 3013435996
-00:50:08.216757 wait database/Surveillance_IDP: 18875 -> - (redo) = 3008594257
-00:50:08.594257 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:50:08.594257 wait database/Surveillance_IDP: (undo) = 3012488646
-00:50:21.940364 state component/Log Server on N1: Waiting -> Running (reconnected)
-00:50:21.940364 work client/Logging [node/N1]: not working -> working (all is there)
-00:50:26.921944 state component/Identity Provider on N1: Waiting -> Running (reconnected)
-00:50:33.305755 state component/Identity Provider on N2: Waiting -> Running (reconnected)
-00:50:48.304060 state component/Management Server on N1: Waiting -> Running (reconnected)
-00:50:48.304060 work client/Log in [node/N1]: not working -> working (all is there)
-00:50:48.304060 work client/Configuration [node/N1]: not working -> working (all is there)
-00:50:48.304060 work client/API [node/N1]: not working -> not working (the service does not work)
-00:50:51.575173 state component/Data Collector on N1: Waiting -> Running (reconnected)
-00:50:51.575173 work client/System monitor [node/N1]: not working -> working (all is there)
-00:50:52.110817 state component/API Gateway on N2: Waiting -> Running (reconnected)
-00:50:58.123864 state component/API Gateway on N1: Waiting -> Running (reconnected)
-00:50:58.123864 work client/API [node/N1]: not working -> working (all is there)
-00:50:58.636337 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:51:01.693629 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:51:06.084577 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:51:29.858377 state component/Event Server on N1: Waiting -> Running (reconnected)
-00:51:29.858377 work client/Events and alarms [node/N1]: not working -> working (all is there)
+00:50:06.519726 state resource/AG1: OnlinePending -> Online (call-done)
+00:50:06.519726 work resource/AG1 [node/N1]: not working -> working (started)
+00:50:06.519726 state group/SQL Server: Pending -> Online (resources)
+00:50:06.519726 state replica/AG1 on N1: RESOLVING -> PRIMARY (role)
+00:50:06.519726 state replica-database/Surveillance on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:50:06.519726 state replica-database/Surveillance_IDP on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:50:06.519726 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:50:06.519726 event node/N1 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:50:06.519726 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:50:06.519726 wait database/Surveillance: (analysis) = 3008099575
+00:50:06.519726 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:50:06.519726 wait database/Surveillance_IDP: (analysis) = 3008225188
+00:50:06.519726 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:50:06.519726 wait database/SurveillanceLogServerV2: (analysis) = 3007308742
+00:50:07.308742 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 3007532842
+00:50:07.532842 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:50:07.532842 wait database/SurveillanceLogServerV2: (undo) = 3012639009
+00:50:08.099575 wait database/Surveillance: 1057 -> - (redo) = 3008120715
+00:50:08.120715 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:50:08.120715 wait database/Surveillance: (undo) = 3013444427
+00:50:08.225188 wait database/Surveillance_IDP: 18875 -> - (redo) = 3008602688
+00:50:08.602688 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:50:08.602688 wait database/Surveillance_IDP: (undo) = 3012497077
+00:50:21.948795 state component/Log Server on N1: Waiting -> Running (reconnected)
+00:50:21.948795 work client/Logging [node/N1]: not working -> working (all is there)
+00:50:26.930375 state component/Identity Provider on N1: Waiting -> Running (reconnected)
+00:50:33.314186 state component/Identity Provider on N2: Waiting -> Running (reconnected)
+00:50:48.312491 state component/Management Server on N1: Waiting -> Running (reconnected)
+00:50:48.312491 work client/Log in [node/N1]: not working -> working (all is there)
+00:50:48.312491 work client/Configuration [node/N1]: not working -> working (all is there)
+00:50:48.312491 work client/API [node/N1]: not working -> not working (the service does not work)
+00:50:51.583604 state component/Data Collector on N1: Waiting -> Running (reconnected)
+00:50:51.583604 work client/System monitor [node/N1]: not working -> working (all is there)
+00:50:52.119248 state component/API Gateway on N2: Waiting -> Running (reconnected)
+00:50:58.132295 state component/API Gateway on N1: Waiting -> Running (reconnected)
+00:50:58.132295 work client/API [node/N1]: not working -> working (all is there)
+00:50:58.644768 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:51:01.702060 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:51:06.093008 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:51:29.866808 state component/Event Server on N1: Waiting -> Running (reconnected)
+00:51:29.866808 work client/Events and alarms [node/N1]: not working -> working (all is there)
 01:00:00.000000 action action/a4 [node/N2]: (RepairInstance)
 01:00:00.000000 repair engine/N2: (RepairInstance)
 01:00:00.000000 state engine/N2: Stopped -> Starting (repaired)
@@ -244,9 +244,9 @@
 01:00:02.823047 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
 01:00:02.823047 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
 01:00:02.823047 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZING (synchronization)
-01:00:09.825358 state replica-database/Surveillance_IDP on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-01:00:09.830226 state replica-database/Surveillance on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-01:00:09.836164 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:00:09.825272 state replica-database/Surveillance_IDP on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:00:09.830141 state replica-database/Surveillance on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:00:09.836079 state replica-database/SurveillanceLogServerV2 on N2: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 01:30:00.000000 action action/third [node/N1]: (KillInstance)
 01:30:00.000000 fault engine/N1: (KillInstance)
 01:30:00.000000 state engine/N1: Running -> Stopped (killed)

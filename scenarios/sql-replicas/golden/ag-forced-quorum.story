@@ -276,47 +276,47 @@
 00:40:00.000000 event node/N2 [group/SQL Server]: Operational info -> - (bringing the role online) = 1200
 00:40:00.000000 state resource/AG1: Failed -> OnlinePending (bring-online)
 00:40:00.000000 state group/SQL Server: Failed -> Pending (resources)
-00:40:01.315498 state resource/AG1: OnlinePending -> Online (call-done)
-00:40:01.315498 work resource/AG1 [node/N2]: not working -> working (started)
-00:40:01.315498 state group/SQL Server: Pending -> Online (resources)
-00:40:01.315498 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
-00:40:01.315498 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:40:01.315498 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:40:01.315498 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:40:01.315498 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-00:40:01.315498 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:40:01.315498 wait database/Surveillance: (analysis) = 2402402706
-00:40:01.315498 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:40:01.315498 wait database/Surveillance_IDP: (analysis) = 2403628886
-00:40:01.315498 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:40:01.315498 wait database/SurveillanceLogServerV2: (analysis) = 2402599257
-00:40:02.402706 wait database/Surveillance: 1057 -> - (redo) = 2402423846
-00:40:02.423846 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:40:02.423846 wait database/Surveillance: (undo) = 2408500457
-00:40:02.599257 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 2402823357
-00:40:02.823357 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:40:02.823357 wait database/SurveillanceLogServerV2: (undo) = 2410030878
-00:40:03.628886 wait database/Surveillance_IDP: 18875 -> - (redo) = 2404006386
-00:40:04.006386 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:40:04.006386 wait database/Surveillance_IDP: (undo) = 2411514589
-00:40:21.156432 state component/Management Server on N2: Waiting -> Running (reconnected)
-00:40:21.156432 work client/Log in [node/N2]: not working -> not working (the Identity Provider does not work)
-00:40:21.156432 work client/Configuration [node/N2]: not working -> not working (the Identity Provider does not work)
-00:40:21.156432 work client/API [node/N2]: not working -> not working (the service does not work)
-00:40:26.314670 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:40:29.107828 state component/Data Collector on N2: Waiting -> Running (reconnected)
-00:40:29.107828 work client/System monitor [node/N2]: not working -> working (all is there)
-00:40:29.676083 state component/Identity Provider on N2: Waiting -> Running (reconnected)
-00:40:29.676083 work client/Log in [node/N2]: not working -> working (all is there)
-00:40:29.676083 work client/Configuration [node/N2]: not working -> working (all is there)
-00:40:32.766953 state component/API Gateway on N2: Waiting -> Running (reconnected)
-00:40:32.766953 work client/API [node/N2]: not working -> working (all is there)
-00:40:32.945627 state component/Log Server on N2: Waiting -> Running (reconnected)
-00:40:32.945627 work client/Logging [node/N2]: not working -> working (all is there)
-00:40:40.242767 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:40:41.672667 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:40:59.057331 state component/Event Server on N2: Waiting -> Running (reconnected)
-00:40:59.057331 work client/Events and alarms [node/N2]: not working -> working (all is there)
+00:40:02.982425 state resource/AG1: OnlinePending -> Online (call-done)
+00:40:02.982425 work resource/AG1 [node/N2]: not working -> working (started)
+00:40:02.982425 state group/SQL Server: Pending -> Online (resources)
+00:40:02.982425 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
+00:40:02.982425 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:40:02.982425 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:40:02.982425 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:40:02.982425 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:40:02.982425 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:40:02.982425 wait database/Surveillance: (analysis) = 2404069633
+00:40:02.982425 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:40:02.982425 wait database/Surveillance_IDP: (analysis) = 2405295813
+00:40:02.982425 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:40:02.982425 wait database/SurveillanceLogServerV2: (analysis) = 2404266184
+00:40:04.069633 wait database/Surveillance: 1057 -> - (redo) = 2404090773
+00:40:04.090773 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:40:04.090773 wait database/Surveillance: (undo) = 2410167384
+00:40:04.266184 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 2404490284
+00:40:04.490284 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:40:04.490284 wait database/SurveillanceLogServerV2: (undo) = 2411697805
+00:40:05.295813 wait database/Surveillance_IDP: 18875 -> - (redo) = 2405673313
+00:40:05.673313 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:40:05.673313 wait database/Surveillance_IDP: (undo) = 2413181516
+00:40:22.823359 state component/Management Server on N2: Waiting -> Running (reconnected)
+00:40:22.823359 work client/Log in [node/N2]: not working -> not working (the Identity Provider does not work)
+00:40:22.823359 work client/Configuration [node/N2]: not working -> not working (the Identity Provider does not work)
+00:40:22.823359 work client/API [node/N2]: not working -> not working (the service does not work)
+00:40:27.981597 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:40:30.774755 state component/Data Collector on N2: Waiting -> Running (reconnected)
+00:40:30.774755 work client/System monitor [node/N2]: not working -> working (all is there)
+00:40:31.343010 state component/Identity Provider on N2: Waiting -> Running (reconnected)
+00:40:31.343010 work client/Log in [node/N2]: not working -> working (all is there)
+00:40:31.343010 work client/Configuration [node/N2]: not working -> working (all is there)
+00:40:34.433880 state component/API Gateway on N2: Waiting -> Running (reconnected)
+00:40:34.433880 work client/API [node/N2]: not working -> working (all is there)
+00:40:34.612554 state component/Log Server on N2: Waiting -> Running (reconnected)
+00:40:34.612554 work client/Logging [node/N2]: not working -> working (all is there)
+00:40:41.909694 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:40:43.339594 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:41:00.724258 state component/Event Server on N2: Waiting -> Running (reconnected)
+00:41:00.724258 work client/Events and alarms [node/N2]: not working -> working (all is there)
 00:50:04.756793 state resource/File Share Witness: Failed -> OnlinePending (retry)
 00:50:04.756793 state group/Cluster Group: Failed -> Pending (resources)
 00:50:05.943218 state resource/File Share Witness: OnlinePending -> Failed (call-done)

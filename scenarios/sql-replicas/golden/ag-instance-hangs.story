@@ -39,77 +39,77 @@
 00:10:08.627546 state database/SurveillanceLogServerV2: ONLINE -> OFFLINE (instance-ended)
 00:10:09.127546 state resource/AG1: Failed -> OnlinePending (restart)
 00:10:09.127546 state group/SQL Server: Failed -> Pending (resources)
-00:10:59.784295 state resource/AG1: OnlinePending -> Failed (call-done)
-00:10:59.784295 detect resource/AG1 [node/N1]: (call) = 659784295
-00:10:59.784295 event node/N1 [resource/AG1]: System error -> - (the service could not be started) = 1041
-00:10:59.784295 event node/N1 [resource/AG1]: System error -> - (a resource of a role failed) = 1069
-00:10:59.784295 count resource/AG1: 1 -> refused (RestartThreshold) = 1
-00:10:59.784295 state group/SQL Server: Pending -> Failed (resources)
-00:10:59.784295 count group/SQL Server: 1 -> allowed (FailoverThreshold) = 1
-00:10:59.784295 event node/N1 [group/SQL Server]: Operational info -> - (failover of the role) = 1153
-00:10:59.784295 state resource/SQL: Online -> OfflinePending (take-offline)
-00:10:59.784295 work resource/SQL [node/N1]: working -> not working (stopped)
-00:11:00.084295 state resource/SQL: OfflinePending -> Offline (call-done)
-00:11:00.084295 state resource/SQL IP: Online -> OfflinePending (take-offline)
-00:11:00.084295 work resource/SQL IP [node/N1]: working -> not working (stopped)
-00:11:00.284295 state resource/SQL IP: OfflinePending -> Offline (call-done)
-00:11:00.284295 owner group/SQL Server: node/N1 -> node/N2 (Failover) = 1
-00:11:00.284295 event node/N2 [group/SQL Server]: Operational info -> - (the role moves) = 1641
-00:11:00.284295 event node/N2 [group/SQL Server]: Operational info -> - (bringing the role online) = 1200
-00:11:00.284295 state replica/AG1 on N2: SECONDARY -> RESOLVING (role)
-00:11:00.284295 state resource/AG1: Failed -> Offline (moved-away)
-00:11:00.284295 state group/SQL Server: Failed -> Offline (resources)
-00:11:00.284295 state resource/SQL IP: Offline -> OnlinePending (bring-online)
-00:11:00.284295 state group/SQL Server: Offline -> Pending (resources)
-00:11:01.683476 state resource/SQL IP: OnlinePending -> Online (call-done)
-00:11:01.683476 work resource/SQL IP [node/N2]: not working -> working (started)
-00:11:01.683476 state group/SQL Server: Pending -> PartialOnline (resources)
-00:11:01.683476 state resource/SQL: Offline -> OnlinePending (bring-online)
-00:11:01.683476 state group/SQL Server: PartialOnline -> Pending (resources)
-00:11:03.307666 state resource/SQL: OnlinePending -> Online (call-done)
-00:11:03.307666 work resource/SQL [node/N2]: not working -> working (started)
-00:11:03.307666 state group/SQL Server: Pending -> PartialOnline (resources)
-00:11:03.307666 state resource/AG1: Offline -> OnlinePending (bring-online)
-00:11:03.307666 state group/SQL Server: PartialOnline -> Pending (resources)
-00:11:04.475497 state resource/AG1: OnlinePending -> Online (call-done)
-00:11:04.475497 work resource/AG1 [node/N2]: not working -> working (started)
-00:11:04.475497 state group/SQL Server: Pending -> Online (resources)
-00:11:04.475497 state replica/AG1 on N1: RESOLVING -> SECONDARY (role)
-00:11:04.475497 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
-00:11:04.475497 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:11:04.475497 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:11:04.475497 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:11:04.475497 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-00:11:04.475497 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:11:04.475497 wait database/Surveillance: (analysis) = 665562705
-00:11:04.475497 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:11:04.475497 wait database/Surveillance_IDP: (analysis) = 666788885
-00:11:04.475497 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:11:04.475497 wait database/SurveillanceLogServerV2: (analysis) = 665759256
-00:11:05.562705 wait database/Surveillance: 1057 -> - (redo) = 665583845
-00:11:05.583845 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:11:05.583845 wait database/Surveillance: (undo) = 671660456
-00:11:05.759256 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 665983356
-00:11:05.983356 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:11:05.983356 wait database/SurveillanceLogServerV2: (undo) = 673190877
-00:11:06.788885 wait database/Surveillance_IDP: 18875 -> - (redo) = 667166385
-00:11:07.166385 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:11:07.166385 wait database/Surveillance_IDP: (undo) = 674674588
-00:11:30.891595 state component/Identity Provider on N1: Waiting -> Running (reconnected)
-00:11:32.836082 state component/Identity Provider on N2: Waiting -> Running (reconnected)
-00:11:33.857852 state component/Log Server on N1: Waiting -> Running (reconnected)
-00:11:33.857852 work client/Logging [node/N1]: not working -> working (all is there)
-00:11:39.531865 state component/Management Server on N1: Waiting -> Running (reconnected)
-00:11:39.531865 work client/Log in [node/N1]: not working -> working (all is there)
-00:11:39.531865 work client/Configuration [node/N1]: not working -> working (all is there)
-00:11:39.531865 work client/API [node/N1]: not working -> not working (the service does not work)
-00:11:44.690103 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:11:45.080973 state component/API Gateway on N1: Waiting -> Running (reconnected)
-00:11:45.080973 work client/API [node/N1]: not working -> working (all is there)
-00:11:47.622338 state component/Data Collector on N1: Waiting -> Running (reconnected)
-00:11:47.622338 work client/System monitor [node/N1]: not working -> working (all is there)
-00:11:51.142386 state component/API Gateway on N2: Waiting -> Running (reconnected)
-00:11:53.992260 state component/Event Server on N1: Waiting -> Running (reconnected)
-00:11:53.992260 work client/Events and alarms [node/N1]: not working -> working (all is there)
-00:11:58.618200 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:12:00.048100 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:11:00.177041 state resource/AG1: OnlinePending -> Failed (call-done)
+00:11:00.177041 detect resource/AG1 [node/N1]: (call) = 660177041
+00:11:00.177041 event node/N1 [resource/AG1]: System error -> - (the service could not be started) = 1041
+00:11:00.177041 event node/N1 [resource/AG1]: System error -> - (a resource of a role failed) = 1069
+00:11:00.177041 count resource/AG1: 1 -> refused (RestartThreshold) = 1
+00:11:00.177041 state group/SQL Server: Pending -> Failed (resources)
+00:11:00.177041 count group/SQL Server: 1 -> allowed (FailoverThreshold) = 1
+00:11:00.177041 event node/N1 [group/SQL Server]: Operational info -> - (failover of the role) = 1153
+00:11:00.177041 state resource/SQL: Online -> OfflinePending (take-offline)
+00:11:00.177041 work resource/SQL [node/N1]: working -> not working (stopped)
+00:11:00.477041 state resource/SQL: OfflinePending -> Offline (call-done)
+00:11:00.477041 state resource/SQL IP: Online -> OfflinePending (take-offline)
+00:11:00.477041 work resource/SQL IP [node/N1]: working -> not working (stopped)
+00:11:00.677041 state resource/SQL IP: OfflinePending -> Offline (call-done)
+00:11:00.677041 owner group/SQL Server: node/N1 -> node/N2 (Failover) = 1
+00:11:00.677041 event node/N2 [group/SQL Server]: Operational info -> - (the role moves) = 1641
+00:11:00.677041 event node/N2 [group/SQL Server]: Operational info -> - (bringing the role online) = 1200
+00:11:00.677041 state replica/AG1 on N2: SECONDARY -> RESOLVING (role)
+00:11:00.677041 state resource/AG1: Failed -> Offline (moved-away)
+00:11:00.677041 state group/SQL Server: Failed -> Offline (resources)
+00:11:00.677041 state resource/SQL IP: Offline -> OnlinePending (bring-online)
+00:11:00.677041 state group/SQL Server: Offline -> Pending (resources)
+00:11:02.076222 state resource/SQL IP: OnlinePending -> Online (call-done)
+00:11:02.076222 work resource/SQL IP [node/N2]: not working -> working (started)
+00:11:02.076222 state group/SQL Server: Pending -> PartialOnline (resources)
+00:11:02.076222 state resource/SQL: Offline -> OnlinePending (bring-online)
+00:11:02.076222 state group/SQL Server: PartialOnline -> Pending (resources)
+00:11:03.700412 state resource/SQL: OnlinePending -> Online (call-done)
+00:11:03.700412 work resource/SQL [node/N2]: not working -> working (started)
+00:11:03.700412 state group/SQL Server: Pending -> PartialOnline (resources)
+00:11:03.700412 state resource/AG1: Offline -> OnlinePending (bring-online)
+00:11:03.700412 state group/SQL Server: PartialOnline -> Pending (resources)
+00:11:06.247589 state resource/AG1: OnlinePending -> Online (call-done)
+00:11:06.247589 work resource/AG1 [node/N2]: not working -> working (started)
+00:11:06.247589 state group/SQL Server: Pending -> Online (resources)
+00:11:06.247589 state replica/AG1 on N1: RESOLVING -> SECONDARY (role)
+00:11:06.247589 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
+00:11:06.247589 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:11:06.247589 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:11:06.247589 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:11:06.247589 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:11:06.247589 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:11:06.247589 wait database/Surveillance: (analysis) = 667334797
+00:11:06.247589 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:11:06.247589 wait database/Surveillance_IDP: (analysis) = 668560977
+00:11:06.247589 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:11:06.247589 wait database/SurveillanceLogServerV2: (analysis) = 667531348
+00:11:07.334797 wait database/Surveillance: 1057 -> - (redo) = 667355937
+00:11:07.355937 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:11:07.355937 wait database/Surveillance: (undo) = 673432548
+00:11:07.531348 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 667755448
+00:11:07.755448 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:11:07.755448 wait database/SurveillanceLogServerV2: (undo) = 674962969
+00:11:08.560977 wait database/Surveillance_IDP: 18875 -> - (redo) = 668938477
+00:11:08.938477 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:11:08.938477 wait database/Surveillance_IDP: (undo) = 676446680
+00:11:32.663687 state component/Identity Provider on N1: Waiting -> Running (reconnected)
+00:11:34.608174 state component/Identity Provider on N2: Waiting -> Running (reconnected)
+00:11:35.629944 state component/Log Server on N1: Waiting -> Running (reconnected)
+00:11:35.629944 work client/Logging [node/N1]: not working -> working (all is there)
+00:11:41.303957 state component/Management Server on N1: Waiting -> Running (reconnected)
+00:11:41.303957 work client/Log in [node/N1]: not working -> working (all is there)
+00:11:41.303957 work client/Configuration [node/N1]: not working -> working (all is there)
+00:11:41.303957 work client/API [node/N1]: not working -> not working (the service does not work)
+00:11:46.462195 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:11:46.853065 state component/API Gateway on N1: Waiting -> Running (reconnected)
+00:11:46.853065 work client/API [node/N1]: not working -> working (all is there)
+00:11:49.394430 state component/Data Collector on N1: Waiting -> Running (reconnected)
+00:11:49.394430 work client/System monitor [node/N1]: not working -> working (all is there)
+00:11:52.914478 state component/API Gateway on N2: Waiting -> Running (reconnected)
+00:11:55.764352 state component/Event Server on N1: Waiting -> Running (reconnected)
+00:11:55.764352 work client/Events and alarms [node/N1]: not working -> working (all is there)
+00:12:00.390292 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:12:01.820192 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)

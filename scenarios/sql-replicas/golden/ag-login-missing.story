@@ -106,63 +106,63 @@
 00:10:30.300153 state group/SQL Server: Pending -> PartialOnline (resources)
 00:10:30.300153 state resource/AG1: Offline -> OnlinePending (bring-online)
 00:10:30.300153 state group/SQL Server: PartialOnline -> Pending (resources)
-00:10:30.956902 state resource/AG1: OnlinePending -> Online (call-done)
-00:10:30.956902 work resource/AG1 [node/N2]: not working -> working (started)
-00:10:30.956902 state group/SQL Server: Pending -> Online (resources)
-00:10:30.956902 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
-00:10:30.956902 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:30.956902 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:30.956902 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:30.956902 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-00:10:30.956902 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:10:30.956902 wait database/Surveillance: (analysis) = 632044110
-00:10:30.956902 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:10:30.956902 wait database/Surveillance_IDP: (analysis) = 633270290
-00:10:30.956902 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:10:30.956902 wait database/SurveillanceLogServerV2: (analysis) = 632240661
-00:10:30.956902 event node/N2 [group/Management Server]: Operational info -> - (bringing the role online) = 1200
-00:10:30.956902 state resource/VMS IP: Offline -> OnlinePending (bring-online)
-00:10:30.956902 state group/Management Server: Offline -> Pending (resources)
-00:10:32.025600 state resource/VMS IP: OnlinePending -> Online (call-done)
-00:10:32.025600 work resource/VMS IP [node/N2]: not working -> working (started)
-00:10:32.025600 state group/Management Server: Pending -> PartialOnline (resources)
-00:10:32.025600 state resource/VMS: Offline -> OnlinePending (bring-online)
-00:10:32.025600 state group/Management Server: PartialOnline -> Pending (resources)
-00:10:32.044110 wait database/Surveillance: 1057 -> - (redo) = 632065250
-00:10:32.065250 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:10:32.065250 wait database/Surveillance: (undo) = 638141861
-00:10:32.240661 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 632464761
-00:10:32.464761 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:10:32.464761 wait database/SurveillanceLogServerV2: (undo) = 639672282
-00:10:33.270290 wait database/Surveillance_IDP: 18875 -> - (redo) = 633647790
-00:10:33.647790 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:10:33.647790 wait database/Surveillance_IDP: (undo) = 641155993
-00:10:36.287411 state resource/VMS: OnlinePending -> Online (call-done)
-00:10:36.287411 work resource/VMS [node/N2]: not working -> working (started)
-00:10:36.287411 state group/Management Server: Pending -> PartialOnline (resources)
-00:10:36.287411 state resource/Milestone XProtect Management Server: Offline -> OnlinePending (bring-online)
-00:10:36.287411 state group/Management Server: PartialOnline -> Pending (resources)
-00:10:36.287411 state resource/Milestone XProtect Log Server: Offline -> OnlinePending (bring-online)
-00:10:36.287411 state resource/Milestone XProtect Data Collector: Offline -> OnlinePending (bring-online)
-00:10:47.777105 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
-00:10:47.777105 work resource/Milestone XProtect Management Server [node/N2]: not working -> working (started)
-00:10:47.777105 state resource/Milestone XProtect Event Server: Offline -> OnlinePending (bring-online)
-00:10:47.777105 state component/Management Server on N2: Stopped -> Starting (start)
-00:10:55.740762 state resource/Milestone XProtect Event Server: OnlinePending -> Online (call-done)
-00:10:55.740762 work resource/Milestone XProtect Event Server [node/N2]: not working -> working (started)
-00:10:55.740762 state component/Event Server on N2: Stopped -> Starting (start)
-00:10:58.224142 state resource/Milestone XProtect Data Collector: OnlinePending -> Online (call-done)
-00:10:58.224142 work resource/Milestone XProtect Data Collector [node/N2]: not working -> working (started)
-00:10:58.224142 state component/Data Collector on N2: Stopped -> Starting (start)
-00:10:59.921025 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
-00:10:59.921025 work resource/Milestone XProtect Log Server [node/N2]: not working -> working (started)
-00:10:59.921025 state group/Management Server: Pending -> Online (resources)
-00:10:59.921025 event node/N2 [group/Management Server]: Operational info -> - (the role is online) = 1201
-00:10:59.921025 state component/Log Server on N2: Stopped -> Starting (start)
-00:11:04.597661 state component/Log Server on N2: Starting -> Waiting (started)
-00:11:09.262690 state component/Data Collector on N2: Starting -> Waiting (started)
-00:11:17.369218 state component/Event Server on N2: Starting -> Waiting (started)
-00:11:46.131800 state component/Management Server on N2: Starting -> Waiting (started)
+00:10:31.349648 state resource/AG1: OnlinePending -> Online (call-done)
+00:10:31.349648 work resource/AG1 [node/N2]: not working -> working (started)
+00:10:31.349648 state group/SQL Server: Pending -> Online (resources)
+00:10:31.349648 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
+00:10:31.349648 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:31.349648 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:31.349648 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:31.349648 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:10:31.349648 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:31.349648 wait database/Surveillance: (analysis) = 632436856
+00:10:31.349648 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:10:31.349648 wait database/Surveillance_IDP: (analysis) = 633663036
+00:10:31.349648 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:31.349648 wait database/SurveillanceLogServerV2: (analysis) = 632633407
+00:10:31.349648 event node/N2 [group/Management Server]: Operational info -> - (bringing the role online) = 1200
+00:10:31.349648 state resource/VMS IP: Offline -> OnlinePending (bring-online)
+00:10:31.349648 state group/Management Server: Offline -> Pending (resources)
+00:10:32.418346 state resource/VMS IP: OnlinePending -> Online (call-done)
+00:10:32.418346 work resource/VMS IP [node/N2]: not working -> working (started)
+00:10:32.418346 state group/Management Server: Pending -> PartialOnline (resources)
+00:10:32.418346 state resource/VMS: Offline -> OnlinePending (bring-online)
+00:10:32.418346 state group/Management Server: PartialOnline -> Pending (resources)
+00:10:32.436856 wait database/Surveillance: 1057 -> - (redo) = 632457996
+00:10:32.457996 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:10:32.457996 wait database/Surveillance: (undo) = 638534607
+00:10:32.633407 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 632857507
+00:10:32.857507 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:32.857507 wait database/SurveillanceLogServerV2: (undo) = 640065028
+00:10:33.663036 wait database/Surveillance_IDP: 18875 -> - (redo) = 634040536
+00:10:34.040536 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:10:34.040536 wait database/Surveillance_IDP: (undo) = 641548739
+00:10:36.680157 state resource/VMS: OnlinePending -> Online (call-done)
+00:10:36.680157 work resource/VMS [node/N2]: not working -> working (started)
+00:10:36.680157 state group/Management Server: Pending -> PartialOnline (resources)
+00:10:36.680157 state resource/Milestone XProtect Management Server: Offline -> OnlinePending (bring-online)
+00:10:36.680157 state group/Management Server: PartialOnline -> Pending (resources)
+00:10:36.680157 state resource/Milestone XProtect Log Server: Offline -> OnlinePending (bring-online)
+00:10:36.680157 state resource/Milestone XProtect Data Collector: Offline -> OnlinePending (bring-online)
+00:10:48.169851 state resource/Milestone XProtect Management Server: OnlinePending -> Online (call-done)
+00:10:48.169851 work resource/Milestone XProtect Management Server [node/N2]: not working -> working (started)
+00:10:48.169851 state resource/Milestone XProtect Event Server: Offline -> OnlinePending (bring-online)
+00:10:48.169851 state component/Management Server on N2: Stopped -> Starting (start)
+00:10:56.133508 state resource/Milestone XProtect Event Server: OnlinePending -> Online (call-done)
+00:10:56.133508 work resource/Milestone XProtect Event Server [node/N2]: not working -> working (started)
+00:10:56.133508 state component/Event Server on N2: Stopped -> Starting (start)
+00:10:58.616888 state resource/Milestone XProtect Data Collector: OnlinePending -> Online (call-done)
+00:10:58.616888 work resource/Milestone XProtect Data Collector [node/N2]: not working -> working (started)
+00:10:58.616888 state component/Data Collector on N2: Stopped -> Starting (start)
+00:11:00.313771 state resource/Milestone XProtect Log Server: OnlinePending -> Online (call-done)
+00:11:00.313771 work resource/Milestone XProtect Log Server [node/N2]: not working -> working (started)
+00:11:00.313771 state group/Management Server: Pending -> Online (resources)
+00:11:00.313771 event node/N2 [group/Management Server]: Operational info -> - (the role is online) = 1201
+00:11:00.313771 state component/Log Server on N2: Stopped -> Starting (start)
+00:11:04.990407 state component/Log Server on N2: Starting -> Waiting (started)
+00:11:09.655436 state component/Data Collector on N2: Starting -> Waiting (started)
+00:11:17.761964 state component/Event Server on N2: Starting -> Waiting (started)
+00:11:46.524546 state component/Management Server on N2: Starting -> Waiting (started)
 00:40:00.000000 action action/add [node/N2]: (AddLogin)
 00:40:00.000000 repair engine/N2: (AddLogin)
 00:40:18.732586 state component/Management Server on N2: Waiting -> Running (reconnected)

@@ -164,50 +164,50 @@
 00:50:00.000000 event node/N2 [group/SQL Server]: Operational info -> - (bringing the role online) = 1200
 00:50:00.000000 state resource/AG1: Failed -> OnlinePending (bring-online)
 00:50:00.000000 state group/SQL Server: Failed -> Pending (resources)
-00:50:01.315498 state resource/AG1: OnlinePending -> Online (call-done)
-00:50:01.315498 work resource/AG1 [node/N2]: not working -> working (started)
-00:50:01.315498 loss database/Surveillance [node/N2]: (forced failover) = 1200000000
-00:50:01.315498 loss database/Surveillance_IDP [node/N2]: (forced failover) = 1200000000
-00:50:01.315498 loss database/SurveillanceLogServerV2 [node/N2]: (forced failover) = 1200000000
-00:50:01.315498 state group/SQL Server: Pending -> Online (resources)
-00:50:01.315498 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
-00:50:01.315498 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:50:01.315498 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:50:01.315498 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:50:01.315498 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-00:50:01.315498 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:50:01.315498 wait database/Surveillance: (analysis) = 3002402706
-00:50:01.315498 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:50:01.315498 wait database/Surveillance_IDP: (analysis) = 3003628886
-00:50:01.315498 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:50:01.315498 wait database/SurveillanceLogServerV2: (analysis) = 3002599257
-00:50:02.402706 wait database/Surveillance: 1057 -> - (redo) = 3002423846
-00:50:02.423846 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:50:02.423846 wait database/Surveillance: (undo) = 3008500457
-00:50:02.599257 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 3002823357
-00:50:02.823357 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:50:02.823357 wait database/SurveillanceLogServerV2: (undo) = 3010030878
-00:50:03.628886 wait database/Surveillance_IDP: 18875 -> - (redo) = 3004006386
-00:50:04.006386 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:50:04.006386 wait database/Surveillance_IDP: (undo) = 3011514589
-00:50:21.156432 state component/Management Server on N2: Waiting -> Running (reconnected)
-00:50:21.156432 work client/Log in [node/N2]: not working -> not working (the Identity Provider does not work)
-00:50:21.156432 work client/Configuration [node/N2]: not working -> not working (the Identity Provider does not work)
-00:50:21.156432 work client/API [node/N2]: not working -> not working (the service does not work)
-00:50:26.314670 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:50:29.107828 state component/Data Collector on N2: Waiting -> Running (reconnected)
-00:50:29.107828 work client/System monitor [node/N2]: not working -> working (all is there)
-00:50:29.676083 state component/Identity Provider on N2: Waiting -> Running (reconnected)
-00:50:29.676083 work client/Log in [node/N2]: not working -> working (all is there)
-00:50:29.676083 work client/Configuration [node/N2]: not working -> working (all is there)
-00:50:32.766953 state component/API Gateway on N2: Waiting -> Running (reconnected)
-00:50:32.766953 work client/API [node/N2]: not working -> working (all is there)
-00:50:32.945627 state component/Log Server on N2: Waiting -> Running (reconnected)
-00:50:32.945627 work client/Logging [node/N2]: not working -> working (all is there)
-00:50:40.242767 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:50:41.672667 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
-00:50:59.057331 state component/Event Server on N2: Waiting -> Running (reconnected)
-00:50:59.057331 work client/Events and alarms [node/N2]: not working -> working (all is there)
+00:50:02.982425 state resource/AG1: OnlinePending -> Online (call-done)
+00:50:02.982425 work resource/AG1 [node/N2]: not working -> working (started)
+00:50:02.982425 loss database/Surveillance [node/N2]: (forced failover) = 1200000000
+00:50:02.982425 loss database/Surveillance_IDP [node/N2]: (forced failover) = 1200000000
+00:50:02.982425 loss database/SurveillanceLogServerV2 [node/N2]: (forced failover) = 1200000000
+00:50:02.982425 state group/SQL Server: Pending -> Online (resources)
+00:50:02.982425 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
+00:50:02.982425 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:50:02.982425 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:50:02.982425 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:50:02.982425 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:50:02.982425 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:50:02.982425 wait database/Surveillance: (analysis) = 3004069633
+00:50:02.982425 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:50:02.982425 wait database/Surveillance_IDP: (analysis) = 3005295813
+00:50:02.982425 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:50:02.982425 wait database/SurveillanceLogServerV2: (analysis) = 3004266184
+00:50:04.069633 wait database/Surveillance: 1057 -> - (redo) = 3004090773
+00:50:04.090773 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:50:04.090773 wait database/Surveillance: (undo) = 3010167384
+00:50:04.266184 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 3004490284
+00:50:04.490284 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:50:04.490284 wait database/SurveillanceLogServerV2: (undo) = 3011697805
+00:50:05.295813 wait database/Surveillance_IDP: 18875 -> - (redo) = 3005673313
+00:50:05.673313 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:50:05.673313 wait database/Surveillance_IDP: (undo) = 3013181516
+00:50:22.823359 state component/Management Server on N2: Waiting -> Running (reconnected)
+00:50:22.823359 work client/Log in [node/N2]: not working -> not working (the Identity Provider does not work)
+00:50:22.823359 work client/Configuration [node/N2]: not working -> not working (the Identity Provider does not work)
+00:50:22.823359 work client/API [node/N2]: not working -> not working (the service does not work)
+00:50:27.981597 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:50:30.774755 state component/Data Collector on N2: Waiting -> Running (reconnected)
+00:50:30.774755 work client/System monitor [node/N2]: not working -> working (all is there)
+00:50:31.343010 state component/Identity Provider on N2: Waiting -> Running (reconnected)
+00:50:31.343010 work client/Log in [node/N2]: not working -> working (all is there)
+00:50:31.343010 work client/Configuration [node/N2]: not working -> working (all is there)
+00:50:34.433880 state component/API Gateway on N2: Waiting -> Running (reconnected)
+00:50:34.433880 work client/API [node/N2]: not working -> working (all is there)
+00:50:34.612554 state component/Log Server on N2: Waiting -> Running (reconnected)
+00:50:34.612554 work client/Logging [node/N2]: not working -> working (all is there)
+00:50:41.909694 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:50:43.339594 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:51:00.724258 state component/Event Server on N2: Waiting -> Running (reconnected)
+00:51:00.724258 work client/Events and alarms [node/N2]: not working -> working (all is there)
 01:00:00.000000 action action/a5 [node/N1]: (PowerOn)
 01:00:00.000000 repair host/N1: (PowerOn)
 01:00:00.000000 state host/N1: Off -> Booting (power-on)
@@ -241,8 +241,8 @@
 01:30:00.000000 state replica-database/Surveillance_IDP on N1: NOT SYNCHRONIZING -> REVERTING (synchronization)
 01:30:00.000000 state replica-database/SurveillanceLogServerV2 on N1: NOT SYNCHRONIZING -> REVERTING (synchronization)
 01:31:04.089293 state replica-database/Surveillance on N1: REVERTING -> SYNCHRONIZING (synchronization)
-01:31:29.954600 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:31:29.937762 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 01:33:11.762619 state replica-database/Surveillance_IDP on N1: REVERTING -> SYNCHRONIZING (synchronization)
-01:33:38.901570 state replica-database/Surveillance_IDP on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:33:38.884733 state replica-database/Surveillance_IDP on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
 01:35:38.242657 state replica-database/SurveillanceLogServerV2 on N1: REVERTING -> SYNCHRONIZING (synchronization)
-01:36:06.873154 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+01:36:06.856317 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)

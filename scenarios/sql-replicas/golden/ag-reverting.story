@@ -71,47 +71,47 @@
 00:10:04.523371 state group/SQL Server: Pending -> PartialOnline (resources)
 00:10:04.523371 state resource/AG1: Offline -> OnlinePending (bring-online)
 00:10:04.523371 state group/SQL Server: PartialOnline -> Pending (resources)
-00:10:05.691202 state resource/AG1: OnlinePending -> Online (call-done)
-00:10:05.691202 work resource/AG1 [node/N2]: not working -> working (started)
-00:10:05.691202 state group/SQL Server: Pending -> Online (resources)
-00:10:05.691202 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
-00:10:05.691202 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:05.691202 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:05.691202 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:10:05.691202 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
-00:10:05.691202 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
-00:10:05.691202 wait database/Surveillance: (analysis) = 606778410
-00:10:05.691202 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
-00:10:05.691202 wait database/Surveillance_IDP: (analysis) = 608004590
-00:10:05.691202 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
-00:10:05.691202 wait database/SurveillanceLogServerV2: (analysis) = 606974961
-00:10:06.778410 wait database/Surveillance: 1057 -> - (redo) = 606799550
-00:10:06.799550 state database/Surveillance: RECOVERING -> ONLINE (redone)
-00:10:06.799550 wait database/Surveillance: (undo) = 612876161
-00:10:06.974961 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 607199061
-00:10:07.199061 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
-00:10:07.199061 wait database/SurveillanceLogServerV2: (undo) = 614406582
-00:10:08.004590 wait database/Surveillance_IDP: 18875 -> - (redo) = 608382090
-00:10:08.382090 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
-00:10:08.382090 wait database/Surveillance_IDP: (undo) = 615890293
-00:10:32.107300 state component/Identity Provider on N1: Waiting -> Running (reconnected)
-00:10:34.051787 state component/Identity Provider on N2: Waiting -> Running (reconnected)
-00:10:35.073557 state component/Log Server on N1: Waiting -> Running (reconnected)
-00:10:35.073557 work client/Logging [node/N1]: not working -> working (all is there)
-00:10:40.747570 state component/Management Server on N1: Waiting -> Running (reconnected)
-00:10:40.747570 work client/Log in [node/N1]: not working -> working (all is there)
-00:10:40.747570 work client/Configuration [node/N1]: not working -> working (all is there)
-00:10:40.747570 work client/API [node/N1]: not working -> not working (the service does not work)
-00:10:45.905808 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
-00:10:46.296678 state component/API Gateway on N1: Waiting -> Running (reconnected)
-00:10:46.296678 work client/API [node/N1]: not working -> working (all is there)
-00:10:48.838043 state component/Data Collector on N1: Waiting -> Running (reconnected)
-00:10:48.838043 work client/System monitor [node/N1]: not working -> working (all is there)
-00:10:52.358091 state component/API Gateway on N2: Waiting -> Running (reconnected)
-00:10:55.207965 state component/Event Server on N1: Waiting -> Running (reconnected)
-00:10:55.207965 work client/Events and alarms [node/N1]: not working -> working (all is there)
-00:10:59.833905 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
-00:11:01.263805 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
+00:10:07.070548 state resource/AG1: OnlinePending -> Online (call-done)
+00:10:07.070548 work resource/AG1 [node/N2]: not working -> working (started)
+00:10:07.070548 state group/SQL Server: Pending -> Online (resources)
+00:10:07.070548 state replica/AG1 on N2: RESOLVING -> PRIMARY (role)
+00:10:07.070548 state replica-database/Surveillance on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:07.070548 state replica-database/Surveillance_IDP on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:07.070548 state replica-database/SurveillanceLogServerV2 on N2: NOT SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:10:07.070548 event node/N2 [group/SQL Server]: Operational info -> - (the role is online) = 1201
+00:10:07.070548 state database/Surveillance: OFFLINE -> RECOVERING (instance-started)
+00:10:07.070548 wait database/Surveillance: (analysis) = 608157756
+00:10:07.070548 state database/Surveillance_IDP: OFFLINE -> RECOVERING (instance-started)
+00:10:07.070548 wait database/Surveillance_IDP: (analysis) = 609383936
+00:10:07.070548 state database/SurveillanceLogServerV2: OFFLINE -> RECOVERING (instance-started)
+00:10:07.070548 wait database/SurveillanceLogServerV2: (analysis) = 608354307
+00:10:08.157756 wait database/Surveillance: 1057 -> - (redo) = 608178896
+00:10:08.178896 state database/Surveillance: RECOVERING -> ONLINE (redone)
+00:10:08.178896 wait database/Surveillance: (undo) = 614255507
+00:10:08.354307 wait database/SurveillanceLogServerV2: 11205 -> - (redo) = 608578407
+00:10:08.578407 state database/SurveillanceLogServerV2: RECOVERING -> ONLINE (redone)
+00:10:08.578407 wait database/SurveillanceLogServerV2: (undo) = 615785928
+00:10:09.383936 wait database/Surveillance_IDP: 18875 -> - (redo) = 609761436
+00:10:09.761436 state database/Surveillance_IDP: RECOVERING -> ONLINE (redone)
+00:10:09.761436 wait database/Surveillance_IDP: (undo) = 617269639
+00:10:33.486646 state component/Identity Provider on N1: Waiting -> Running (reconnected)
+00:10:35.431133 state component/Identity Provider on N2: Waiting -> Running (reconnected)
+00:10:36.452903 state component/Log Server on N1: Waiting -> Running (reconnected)
+00:10:36.452903 work client/Logging [node/N1]: not working -> working (all is there)
+00:10:42.126916 state component/Management Server on N1: Waiting -> Running (reconnected)
+00:10:42.126916 work client/Log in [node/N1]: not working -> working (all is there)
+00:10:42.126916 work client/Configuration [node/N1]: not working -> working (all is there)
+00:10:42.126916 work client/API [node/N1]: not working -> not working (the service does not work)
+00:10:47.285154 state component/Smart Client OPS1 on OPS1: Waiting -> Running (reconnected)
+00:10:47.676024 state component/API Gateway on N1: Waiting -> Running (reconnected)
+00:10:47.676024 work client/API [node/N1]: not working -> working (all is there)
+00:10:50.217389 state component/Data Collector on N1: Waiting -> Running (reconnected)
+00:10:50.217389 work client/System monitor [node/N1]: not working -> working (all is there)
+00:10:53.737437 state component/API Gateway on N2: Waiting -> Running (reconnected)
+00:10:56.587311 state component/Event Server on N1: Waiting -> Running (reconnected)
+00:10:56.587311 work client/Events and alarms [node/N1]: not working -> working (all is there)
+00:11:01.213251 state component/Management Client ADM1 on ADM1: Waiting -> Running (reconnected)
+00:11:02.643151 state component/Recording Server REC1 on REC1: Waiting -> Running (reconnected)
 00:12:00.000000 action action/back [node/N1]: (RepairInstance)
 00:12:00.000000 repair engine/N1: (RepairInstance)
 00:12:00.000000 state engine/N1: Stopped -> Starting (repaired)
@@ -123,6 +123,6 @@
 00:27:03.924702 state replica-database/Surveillance on N1: REVERTING -> SYNCHRONIZING (synchronization)
 00:27:03.924702 state replica-database/Surveillance_IDP on N1: REVERTING -> SYNCHRONIZING (synchronization)
 00:27:03.924702 state replica-database/SurveillanceLogServerV2 on N1: REVERTING -> SYNCHRONIZING (synchronization)
-00:27:15.182708 state replica-database/Surveillance_IDP on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:27:15.194657 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
-00:27:15.198693 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:27:15.168775 state replica-database/Surveillance_IDP on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:27:15.180725 state replica-database/SurveillanceLogServerV2 on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)
+00:27:15.184760 state replica-database/Surveillance on N1: SYNCHRONIZING -> SYNCHRONIZED (synchronization)

@@ -1,0 +1,111 @@
+/* import/incidents/harm.c: what an incident meant for users, by which incidents are ranked. */
+#include "import/incidents/findings.h"
+#include "import/incidents/signals.h"
+
+/* Assumed: an interruption whose length the logs don't show counts as a usual failover. */
+#define USUAL_OUTAGE (30 * CS_SECOND)
+
+static bool is_order(const struct cs_message *message)
+{
+    switch ((int)message->type) {
+    case CS_MESSAGE_ROLE_STOPPING:
+    case CS_MESSAGE_NODE_PAUSED:
+        return true;
+    case CS_MESSAGE_HOST_STATE:
+        return !cs_names_match(message->to, "Running");
+    case CS_MESSAGE_RESOURCE_STATE: /* after a failure, the cluster terminates them instead */
+        return cs_names_match(message->from, "Online") && cs_has_words(message->to, "Offline");
+    case CS_MESSAGE_REPLICA_ROLE:
+        return cs_names_match(message->to, "RESOLVING_PENDING_FAILOVER") ||
+               cs_has_words(message->text, "user initiated") ||
+               cs_has_words(message->text, "is shutting down");
+    default: /* event 1641 tells any move, and has no type */
+        return cs_trouble_of(message) != CS_INCIDENT_TYPES &&
+               cs_is_planned(cs_trouble_of(message)) &&
+               (message->type != CS_MESSAGE_ROLE_MOVED || message->detail != NULL);
+    }
+}
+
+/* A former primary may be stopped long after it has lost its role. */
+bool cs_incident_is_ordered(const struct cs_incident *incident)
+{
+    const struct cs_log_line *online = NULL;
+    for (const struct cs_log_line *line = incident->lines;
+         line < incident->lines + incident->n_lines &&
+         (online == NULL || cs_is_within(online, line, CS_QUIET));
+         line++) {
+        if (is_order(line->message)) {
+            return true;
+        }
+        online = cs_signal_of(line->message) == CS_SIGNAL_UP ? line : online;
+    }
+    return false;
+}
+
+struct cs_harm_basis cs_harm_basis_of(const struct cs_log_evidence *evidence)
+{
+    struct cs_harm_basis basis = {0};
+    for (size_t i = 0; i < evidence->n_lines && !basis.has_replicas; i++) {
+        const struct cs_message *message = evidence->lines[i].message;
+        basis.has_replicas = message->type == CS_MESSAGE_REPLICA_ROLE;
+        if (!basis.follows_roles) {
+            const enum cs_role_signal signal = cs_signal_of(message);
+            basis.follows_roles = signal != CS_SIGNAL_NONE && signal != CS_SIGNAL_FAILS;
+        }
+    }
+    return basis;
+}
+
+static bool starts_a_role(const struct cs_incident_findings *findings)
+{
+    for (size_t i = 0; i < findings->incident->n_lines; i++) {
+        const struct cs_message *message = findings->incident->lines[i].message;
+        const struct cs_log_subject *role = cs_subject_role(findings->tracker.subjects, message);
+        if (role != NULL && role->purpose == CS_ROLE_FOR_USERS &&
+            cs_signal_of(message) == CS_SIGNAL_UP) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* What is proven of it. Where a bound is unknown, what is usual, unless it was over before. */
+static cs_time downtime_of(struct cs_incident_findings *findings, const struct cs_interruption *it,
+                           struct cs_harm_basis basis, bool is_ordered)
+{
+    if (is_ordered || (it->begin.certainty != CS_CERTAINTY_UNKNOWN &&
+                       it->end.certainty != CS_CERTAINTY_UNKNOWN)) {
+        return it->least;
+    }
+    const struct cs_log_place *back = cs_findings_return(findings, it);
+    if (back == NULL && it->is_left_down && basis.follows_roles) {
+        return CS_TIME_MAX;
+    }
+    const cs_time most = back == NULL ? USUAL_OUTAGE : back->at - it->begin.line->at;
+    const cs_time usual = most < USUAL_OUTAGE ? most : USUAL_OUTAGE;
+    return it->least > usual ? it->least : usual;
+}
+
+void cs_findings_set_harm(struct cs_incident_findings *findings, struct cs_harm_basis basis)
+{
+    struct cs_incident *incident = findings->incident;
+    const bool is_ordered = cs_is_planned(incident->type) && cs_incident_is_ordered(incident);
+    incident->downtime = -1;
+    for (size_t i = 0; i < findings->tracker.interruptions.count; i++) {
+        const struct cs_interruption *it = &findings->tracker.interruptions.list[i];
+        if (it->purpose == CS_ROLE_FOR_USERS &&
+            (it->of != CS_INTERRUPTED_INSTANCE || !basis.has_replicas)) {
+            const cs_time downtime = downtime_of(findings, it, basis, is_ordered);
+            incident->downtime = downtime > incident->downtime ? downtime : incident->downtime;
+        }
+    }
+    /* A lost node was empty if logs that follow the roles show none that comes online. */
+    if (incident->downtime < 0 && incident->type <= CS_INCIDENT_SERVICE_FAILED) {
+        incident->downtime = !basis.follows_roles || starts_a_role(findings) ? USUAL_OUTAGE
+                             : incident->type <= CS_INCIDENT_FORM_FAILED     ? 0
+                                                                             : -1;
+    }
+    incident->harm = incident->downtime < 0                          ? CS_INCIDENT_HARMLESS
+                     : is_ordered && incident->downtime < CS_PENDING ? CS_INCIDENT_ORDERED
+                                                                     : CS_INCIDENT_OUTAGE;
+}
