@@ -83,6 +83,10 @@ struct cs_loss_rate cs_hazard_loss_rate(const struct cs_design *design,
                                         const struct cs_service_target *target,
                                         const struct cs_hazard *hazard)
 {
+    if (target->loss_after != 0 &&
+        !cs_limits_loss_after(target, cs_hazard_failure_type(design, hazard))) {
+        return (struct cs_loss_rate){0};
+    }
     const struct cs_data_loss loss = cs_data_loss_after(design, target, hazard->steps,
                                                         (size_t)hazard->n_strikes);
     double rate = loss.most > 0 || loss.is_unknown

@@ -568,7 +568,8 @@ static void see_loss(struct cs_observer *o, const struct cs_record *r)
     for (int s = 0; s < o->measures->n_services; s++) {
         const struct cs_service_target *target = o->measures->targets[s];
         for (int i = 0; target != NULL && i < target->n_databases; i++) {
-            if (strcmp(target->databases[i], r->subject) == 0) {
+            if (strcmp(target->databases[i], r->subject) == 0 &&
+                cs_limits_loss_after(target, o->measures->types[o->causes[r->seq]])) {
                 lose(o, s, r->value < 0 ? CS_TIME_MAX : r->value, target->data_loss);
             }
         }

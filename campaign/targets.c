@@ -6,18 +6,6 @@
 #include "campaign/measure.h"
 #include "models/actions/hazards.h"
 
-static enum cs_failure_type type_of(struct cs_arena *arena, const struct cs_design *design,
-                                    const struct cs_hazard *hazard)
-{
-    if (hazard->steps[0].verb == CS_V_FAIL_DOMAIN) {
-        return cs_domain_failure_type(design, hazard->steps[0].domain);
-    }
-    return hazard->kind == CS_HZ_SITE_POWER
-               ? CS_AFTER_SITE
-               : cs_failure_type_of(cs_verbs[hazard->steps[0].verb].name,
-                                    cs_arena_printf(arena, "action/%s", hazard->name));
-}
-
 const struct cs_service_target *cs_target_of(const struct cs_design *design, const char *subject)
 {
     for (int i = 0; i < design->n_targets; i++) {
@@ -41,7 +29,7 @@ void cs_targets_measure(struct cs_arena *arena, const struct cs_design *design,
         }
     }
     for (int h = 0; h < design->n_hazards && h < measures->n_causes; h++) {
-        measures->types[h] = type_of(arena, design, &design->hazards[h]);
+        measures->types[h] = cs_hazard_failure_type(design, &design->hazards[h]);
     }
 }
 

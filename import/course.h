@@ -61,7 +61,8 @@ struct cs_course_step {
     const char *subject, *node;
     unsigned ways; /* of NODE_GOES: a bit for each enum cs_way that the records allow */
     bool is_split; /* of NODE_GOES: it is cut off with others, and keeps its connections to them */
-    cs_instant at; /* of its first record */
+    bool is_assumed;                   /* of MOVE: the logs show neither an order nor a fault */
+    cs_instant at;                     /* of its first record */
     const struct cs_milestone *effect; /* the first one; NULL: it happens at `at` */
     const struct cs_milestone *start;  /* of NODE_RETURNS: of its Cluster service; NULL */
 };

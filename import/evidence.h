@@ -45,6 +45,8 @@ struct cs_log_file {
     uint64_t n_duplicates;  /* of these: already read, in this file or another one */
     uint64_t n_unknown;     /* other records, and lines that belong to no record or section */
     uint64_t n_damaged;     /* records that are cut off, or have no valid date */
+    bool lacks_changes;     /* it has changes of replicas' roles that can't be read */
+    bool has_guessed_date;  /* its dates can be read with the day or with the month first */
     /* Why nothing or only a part of it is used, and what to do: whole sentences. NULL: all is. */
     const char *problem;
     /* The first few recognised records without a date. They are in no timeline. */

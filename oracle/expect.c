@@ -423,8 +423,7 @@ void cs_expects_see(struct cs_expects *expects, const struct cs_record *record)
     } else if (record->kind == CS_KIND_STATE) {
         see_state(expects, record, record->subject);
         see_meaning(expects, record);
-    } else if (record->kind == CS_KIND_SET && client &&
-               strcmp(record->what, "DataLossAfter") == 0) {
+    } else if (record->kind == CS_KIND_SET && strcmp(record->what, "DataLossAfter") == 0) {
         see_loss_after(expects, record);
     } else if (record->kind == CS_KIND_VOTE) {
         see_state(expects, record,
@@ -492,7 +491,9 @@ static void finish_target(struct cs_expects *expects, struct cs_expect *it)
         /* one that lasts may still become too long */
         open = it->out_since >= 0 || it->blame.is_unknown || it->blame.unexamined_from > 0;
         it->verdict->is_explained = it->verdict->is_explained || it->blame.is_unknown;
-    } else {
+    } else if (it->loss_after == 0 ||
+               limits_any(expects, it, cs_told_failure_types(expects->world))) {
+        /* A restore or forced failover doesn't say which of the run's failures it follows. */
         it->lost = cs_told_lost_data(expects->world, target->object, false);
         it->longest = it->lost.everything ? CS_TIME_MAX : it->lost.most;
         open = it->lost.unknown || it->lost.has_diverged;

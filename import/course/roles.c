@@ -271,6 +271,7 @@ static bool add_order(struct cs_tracing *t, const struct cs_interruption *of,
     }
     struct cs_course_step *step = cs_tracing_step(t, type, of->name, begin->at);
     step->node = type == CS_STEP_MOVE ? to : from;
+    step->is_assumed = type == CS_STEP_MOVE && t->incident->type == CS_INCIDENT_FAILOVER;
     step->effect = has_begin
                        ? cs_tracing_milestone(t, CS_MILESTONE_ROLE_INTERRUPTED, of->name, begin)
                        : moved;

@@ -147,6 +147,9 @@ bool cs_reading_fits(const struct cs_role_reading *r)
         view->is_away = true; /* a move was begun */
         view->left = proof;
     }
+    if (cs_replica_has_waited(r)) {
+        return true;
+    }
     if (shows_return(r) || is_back_unseen(r) || has_gap(r)) {
         return false;
     }

@@ -48,6 +48,7 @@ struct cs_harm_basis cs_harm_basis_of(const struct cs_log_evidence *evidence)
     for (size_t i = 0; i < evidence->n_lines && !basis.has_replicas; i++) {
         const struct cs_message *message = evidence->lines[i].message;
         basis.has_replicas = message->type == CS_MESSAGE_REPLICA_ROLE;
+        basis.follows_roles |= basis.has_replicas;
         if (!basis.follows_roles) {
             const enum cs_role_signal signal = cs_signal_of(message);
             basis.follows_roles = signal != CS_SIGNAL_NONE && signal != CS_SIGNAL_FAILS;

@@ -40,6 +40,15 @@ bool cs_replica_takes_over(const struct cs_role_reading *r);
 const struct cs_log_line *cs_replica_date_takeover(const struct cs_role_reading *r,
                                                    const struct cs_log_line *known);
 
+/* Whether a secondary replica's record is the only sign that its group has lost its primary. */
+bool cs_replica_is_stranded(const struct cs_role_reading *r);
+
+/* Whether the record ends such a replica's wait, which is all that is known of the interruption. */
+bool cs_replica_is_relieved(const struct cs_role_reading *r);
+
+/* Whether a replica has waited for a primary one from the interruption's last proof until now. */
+bool cs_replica_has_waited(const struct cs_role_reading *r);
+
 /* Whether a replica ceases to be primary, while another one's log shows that as primary. */
 bool cs_replica_is_stale(const struct cs_role_reading *r);
 

@@ -21,6 +21,77 @@ static const struct cs_log_line **own_entry(const struct cs_role_reading *r)
     return NULL;
 }
 
+/* For another reason, such as its own quorum, a replica may resolve while the group runs on. */
+static bool follows_group(const struct cs_message *message)
+{
+    return message->type == CS_MESSAGE_REPLICA_ROLE &&
+           cs_names_match(message->from, "SECONDARY_NORMAL") &&
+           cs_has_words(message->text, "group state has changed");
+}
+
+bool cs_replica_is_stranded(const struct cs_role_reading *r)
+{
+    enum { MOST_AHEAD = 256 };
+    const bool is_down = r->view->state == CS_VIEW_INTERRUPTED &&
+                         (!r->view->is_away ||
+                          cs_is_within(r->view->interruption.end.line, r->line, CS_PENDING));
+    if (!follows_group(r->message) || is_down || r->view->state == CS_VIEW_OFFLINE ||
+        cs_is_within(r->view->state_line, r->line, CS_QUIET)) {
+        return false;
+    }
+    bool has_rival = false;
+    for (const struct cs_log_line *next = r->line + 1; next < r->tracker->end; next++) {
+        const bool is_near = cs_is_within(r->line, next, CS_QUIET);
+        if (next - r->line > MOST_AHEAD) {
+            return !is_near;
+        }
+        if (cs_subject_role(r->tracker->subjects, next->message) != r->role) {
+            continue;
+        }
+        const enum cs_role_signal signal = cs_signal_of(next->message);
+        has_rival = has_rival || follows_group(next->message);
+        if (signal != CS_SIGNAL_NONE) { /* what takes over, or leaves its role, tells it better */
+            const bool is_replica = next->message->type == CS_MESSAGE_REPLICA_ROLE;
+            return is_replica && cs_same_writer(next, r->line)
+                       ? signal == CS_SIGNAL_YIELDS
+                       : !is_near || (is_replica && signal == CS_SIGNAL_STARTS && !has_rival);
+        }
+    }
+    return true;
+}
+
+bool cs_replica_is_relieved(const struct cs_role_reading *r)
+{
+    const struct cs_log_line *proof = r->view->interruption.end.line;
+    return r->signal == CS_SIGNAL_YIELDS && follows_group(proof->message) &&
+           cs_same_writer(proof, r->line);
+}
+
+static bool is_logged_since(const struct cs_role_reading *r, const struct cs_log_line *since)
+{
+    return cs_logs_cover(r->tracker->subjects, since->node,
+                         r->tracker->evidence->files[since->file].format, since->at, r->line->at);
+}
+
+bool cs_replica_has_waited(const struct cs_role_reading *r)
+{
+    const struct cs_role_view *view = r->view;
+    if (r->signal != CS_SIGNAL_STARTS && !cs_replica_is_relieved(r)) {
+        return false;
+    }
+    /* The former primary replica would have become a secondary one. */
+    bool has = view->change != NULL && view->change->message->type == CS_MESSAGE_REPLICA_ROLE &&
+               !view->is_away && !view->has_moved && cs_same_writer(view->change, r->line) &&
+               is_logged_since(r, view->change);
+    for (size_t i = 0; !has && i < CS_MOST_RESOLVING; i++) {
+        const struct cs_log_line *since = view->resolving[i];
+        has = since != NULL && follows_group(since->message) &&
+              cs_is_within(view->interruption.end.line, since, CS_QUIET) &&
+              is_logged_since(r, since);
+    }
+    return has;
+}
+
 void cs_replica_remember(const struct cs_role_reading *r)
 {
     if (!is_of_replica(r) || (cs_names_match(r->message->from, "RESOLVING_PENDING_FAILOVER") &&
@@ -88,8 +159,7 @@ const struct cs_log_line *cs_replica_date_takeover(const struct cs_role_reading 
     struct cs_interruption *interruption = &r->view->interruption;
     const struct cs_log_line **entry = own_entry(r);
     const struct cs_log_line *since = entry != NULL ? *entry : NULL;
-    /* For another reason, such as its own quorum, a replica may resolve while the group runs on. */
-    if (since != NULL && cs_has_words(since->message->text, "group state has changed") &&
+    if (since != NULL && follows_group(since->message) &&
         (known == NULL || known->at < since->at)) {
         interruption->begin.line = since;
     }

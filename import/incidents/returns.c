@@ -18,7 +18,8 @@ static struct cs_log_subject *shown_online(struct cs_log_subjects *subjects,
         return line->node == NULL ? NULL
                                   : cs_subject_instance(subjects, message->subject, line->node);
     }
-    if (cs_signal_of(message) != CS_SIGNAL_UP) {
+    /* A replica is a secondary one only while there is a primary one. */
+    if (cs_signal_of(message) != CS_SIGNAL_UP && cs_signal_of(message) != CS_SIGNAL_YIELDS) {
         return NULL;
     }
     struct cs_log_subject *resource = cs_subject_resource(subjects, message);

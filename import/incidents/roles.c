@@ -345,6 +345,11 @@ static void go_on(const struct cs_role_reading *r)
         r->signal == CS_SIGNAL_STOPPING) {
         return;
     }
+    if (cs_replica_is_relieved(r)) { /* the group is back, on a node that may have no log */
+        cs_view_resume(r->tracker, r->role, r->line, CS_CERTAINTY_UNKNOWN);
+        view->interruption.end = (struct cs_interruption_bound){CS_CERTAINTY_DERIVED, r->line};
+        return;
+    }
     if (r->signal == CS_SIGNAL_YIELDS) {
         if (cs_same_writer(view->interruption.end.line, r->line)) {
             view->is_away = true;
@@ -582,7 +587,14 @@ void cs_view_read_role(struct cs_view_tracker *tracker, const struct cs_log_line
     bool is_recent = r.view->state == CS_VIEW_INTERRUPTED &&
                      cs_is_within(r.view->interruption.end.line, line, CS_PENDING);
     remember(&r, change);
-    if (r.signal == CS_SIGNAL_NONE) {
+    if (cs_replica_is_stranded(&r)) {
+        if (r.view->state == CS_VIEW_INTERRUPTED) { /* it went to a node without a log */
+            cs_view_resume(tracker, r.role, line, CS_CERTAINTY_UNKNOWN);
+        }
+        cs_view_interrupt(tracker, r.role, line, CS_CERTAINTY_UNKNOWN);
+        r.view->is_resting = r.view->has_changes = true;
+        change->trouble = CS_INCIDENT_ROLE_STOPPED;
+    } else if (r.signal == CS_SIGNAL_NONE) {
         change->continues = is_recent && change->trouble != CS_INCIDENT_TYPES;
     } else if (is_of_former_owner(&r)) {
         note_disagreement(&r);

@@ -98,6 +98,14 @@ static bool is_still_there(struct cs_view_tracker *tracker, const struct cs_role
            cs_node_is_watched(subjects, line->node, seen->at, until);
 }
 
+/* Logs without a node that cover the same time are of different machines. */
+static bool is_of_other_machine(const struct cs_view_tracker *tracker,
+                                const struct cs_log_line *before, const struct cs_log_line *line)
+{
+    return line->node == NULL && before->file != line->file &&
+           tracker->evidence->files[before->file].last > line->at;
+}
+
 static void lose_guests(struct cs_view_tracker *tracker, struct cs_log_subject *host,
                         const struct cs_log_line *line, bool is_planned)
 {
@@ -109,7 +117,8 @@ static void lose_guests(struct cs_view_tracker *tracker, struct cs_log_subject *
         if (view->state != CS_VIEW_ONLINE || role->kind != CS_SUBJECT_ROLE) {
             continue;
         }
-        if (!is_still_there(tracker, view, line)) {
+        if (!is_still_there(tracker, view, line) ||
+            (kind == CS_HOST_INSTANCE && is_of_other_machine(tracker, view->state_line, line))) {
             view->state = CS_VIEW_UNKNOWN;
             view->state_line = NULL;
             continue;

@@ -3,6 +3,7 @@
  * and node only later, so its first records are held back until these are known. */
 #include "import/logs/errorlog.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include "import/logs/direction.h"
@@ -48,7 +49,10 @@ struct errorlog {
     struct cs_log_direction direction;
     bool needs_order; /* it has a start or an error's number, which belong to what follows them */
     bool is_translated, has_unknown_sign;
-    bool is_day_first, is_month_first, has_guessed_month;
+    bool is_day_first, is_month_first, has_guessed_month, has_guessed_day;
+    /* The first and the last time whose date can be read in two ways, in each of them. */
+    bool has_either;
+    cs_instant by_month[2], by_day[2];
 };
 
 /* ---- Handing records over ---- */
@@ -212,8 +216,7 @@ static void read_about_part(struct part *part, const char *text)
         read_folder(part, text);
     }
     read_server_name(part, cs_errorlog_after(text, "Server name is '"));
-    at = cs_errorlog_after(text,
-                           "The NETBIOS name of the local node that is running the server is '");
+    at = cs_errorlog_after(text, CS_SQL_NAMES_NODE);
     (void)cs_errorlog_name(at, "'", part->node);
     part->is_cycled |= cs_errorlog_after(text, "The error log has been reinitialized") != NULL;
     part->is_english |= strstr(text, "informational message") != NULL;
@@ -310,8 +313,18 @@ static void hold_viewed(struct errorlog *log, const char *text, struct viewed_li
     cs_text_add(&log->view, (const char *)&line, sizeof line);
 }
 
+/* Where no date has a day above 12: records lie days apart rather than months. */
+static void guess_order(struct errorlog *log)
+{
+    if (log->has_either && !log->is_day_first && !log->is_month_first) {
+        log->has_guessed_day = log->is_day_first = llabs(log->by_day[1] - log->by_day[0]) <
+                                                   llabs(log->by_month[1] - log->by_month[0]);
+    }
+}
+
 static void release_viewed(struct errorlog *log)
 {
+    guess_order(log);
     const bool descends = log->view_direction.n_falls > log->view_direction.n_rises;
     struct cs_text ends = {0}; /* of the lines in `view`, the last one first */
     struct viewed_line it;
@@ -342,6 +355,11 @@ static void read_line(void *state, const char *text, size_t length, uint32_t num
     const struct cs_errorlog_line line = cs_errorlog_split(text, log->is_day_first);
     log->is_day_first |= line.date == CS_ERRORLOG_DAY_FIRST;
     log->is_month_first |= line.date == CS_ERRORLOG_MONTH_FIRST;
+    if (line.date == CS_ERRORLOG_EITHER_FIRST && !log->is_day_first && !log->is_month_first) {
+        log->by_month[log->has_either] = log->by_month[1] = line.at;
+        log->by_day[log->has_either] = log->by_day[1] = cs_errorlog_split(text, true).at;
+        log->has_either = true;
+    }
     log->has_unknown_sign |= line.has_unknown_sign;
     if (line.date >= CS_ERRORLOG_DATED) {
         file->resolution = log->has_begun || line.has_fraction ? file->resolution : CS_SECOND;
@@ -392,7 +410,11 @@ static void end(void *state)
     if (log->has_unknown_sign) {
         file->problem = "Records whose time has an unknown sign for AM or PM are left out. Use the "
                         "ERRORLOG file itself, whose times are clear.";
+    } else if (log->has_guessed_day) {
+        file->problem = "A date such as 06/07/2020 can mean two days, and was read with the day "
+                        "first. Use the ERRORLOG file itself, whose dates are clear.";
     } else if (log->has_guessed_month && (log->is_day_first || !log->is_month_first)) {
+        file->has_guessed_date = true;
         file->problem = "A date such as 6/7/2020 can mean two days, and was read with the month "
                         "first. Use the ERRORLOG file itself, whose dates are clear.";
     } else if (log->needs_order && cs_direction_descends(&log->direction)) {

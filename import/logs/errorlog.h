@@ -16,6 +16,10 @@ enum cs_errorlog_date {
     CS_ERRORLOG_EITHER_FIRST /* 6/7/2020 */
 };
 
+#define CS_SQL_NAMES_NODE "The NETBIOS name of the local node that is running the server is '"
+
+enum { CS_REPLICA_STATE_CHANGED = 19406 }; /* the number of that message */
+
 struct cs_errorlog_line {
     enum cs_errorlog_date date;
     cs_instant at;         /* as it is written */

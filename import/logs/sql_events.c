@@ -1,11 +1,10 @@
 /* SQL Server's events in the Application log. Their ids are the numbers of its messages, so these
  * are known in every language, and without a text. */
+#include <stdio.h>
 #include <string.h>
 
 #include "import/logs/errorlog.h"
 #include "sim/base/caseless.h"
-
-enum { REPLICA_STATE_CHANGED = 19406 };
 
 static const struct {
     int id;
@@ -52,6 +51,8 @@ static bool read_replica_role(const struct cs_logged_event *event, struct cs_err
         message->role = event->values[0];
         message->from = event->values[1];
         message->to = event->values[2];
+        message->text = *event->text == '\0' && event->n_values > 3 ? event->values[3] /* why */
+                                                                    : event->text;
         return true;
     }
     const char *rest = quote == NULL
@@ -75,11 +76,15 @@ static bool read_by_id(const struct cs_logged_event *event, struct cs_errorlog_n
             return true;
         }
     }
-    if (event->id == REPLICA_STATE_CHANGED) {
+    if (event->id == CS_REPLICA_STATE_CHANGED) {
         return read_replica_role(event, names, message);
     }
     message->type = CS_MESSAGE_SQL_ERROR;
     message->value = event->id;
+    if (*event->text == '\0') { /* XML that wasn't rendered */
+        (void)snprintf(names->group, sizeof names->group, "Error: %d", event->id);
+        message->text = names->group;
+    }
     return event->id != 0 && cs_errorlog_error_matters(event->id);
 }
 

@@ -52,6 +52,11 @@ struct test {
     size_t moved, with, without;
 };
 
+static bool steps_back(const struct cs_store_part *part, const struct cs_log_line *lines, size_t i)
+{
+    return i > part->begin && lines[i].at < lines[i - 1].at - CS_MINUTE;
+}
+
 static struct test test_zone(struct cs_store_matcher *matcher, const struct cs_store_part *part,
                              int standard)
 {
@@ -59,7 +64,12 @@ static struct test test_zone(struct cs_store_matcher *matcher, const struct cs_s
     struct test test = {0};
     for (size_t i = part->end; i > part->begin && test.moved < MOST_SAMPLES; i--) {
         const int minutes = cs_offset_of_written(standard, lines[i - 1].at);
-        if (minutes != part->offset_minutes) {
+        if (cs_is_written_twice(standard, lines[i - 1].at)) {
+            const int other = 2 * standard + CS_SUMMER_MINUTES - part->offset_minutes;
+            test.moved++;
+            test.with += steps_back(part, lines, i - 1) ||
+                         cs_store_has_match(matcher, &lines[i - 1], other);
+        } else if (minutes != part->offset_minutes) {
             test.moved++;
             test.with += cs_store_has_match(matcher, &lines[i - 1], minutes);
             test.without += cs_store_has_match(matcher, &lines[i - 1], part->offset_minutes);
@@ -75,7 +85,7 @@ static size_t second_pass(struct cs_store_matcher *matcher, const struct cs_stor
 {
     const struct cs_log_line *lines = matcher->store->lines;
     for (size_t i = begin + 1; i < end; i++) {
-        if (lines[i].at < lines[i - 1].at - CS_MINUTE) {
+        if (steps_back(part, lines, i)) {
             return i;
         }
     }

@@ -5,6 +5,7 @@
 #include "import/logs/store_state.h"
 #include "import/text/summer_time.h"
 #include "sim/base/caseless.h"
+#include "sim/base/date.h"
 
 /* ---- By the same records in a log with a known zone ---- */
 
@@ -135,6 +136,46 @@ static void borrow_zone(const struct cs_log_store *store, struct cs_store_part *
     }
 }
 
+/* ---- A single day that can be read in two ways ---- */
+
+static bool is_day_covered(const struct cs_log_store *store, cs_instant at)
+{
+    bool is = false;
+    for (size_t i = 0; !is && i < store->parts.count; i++) {
+        const struct cs_store_part *other = cs_store_part_at(store, i);
+        is = !cs_store_file(store, other->file)->has_guessed_date && other->first - CS_DAY <= at &&
+             at <= other->last + CS_DAY;
+    }
+    return is;
+}
+
+/* Takes the reading that logs with clear dates cover. */
+static void choose_day(struct cs_log_store *store, struct cs_store_part *part)
+{
+    struct cs_log_file *file = cs_store_file(store, part->file);
+    const struct cs_day day = cs_day_at(part->first / CS_DAY);
+    if (!file->has_guessed_date || part->first / CS_DAY != part->last / CS_DAY || day.date > 12) {
+        return;
+    }
+    const cs_time shift = (cs_day_number((struct cs_day){day.year, day.date, day.month}) -
+                           cs_day_number(day)) *
+                          CS_DAY;
+    if (is_day_covered(store, part->first) || !is_day_covered(store, part->first + shift)) {
+        return;
+    }
+    for (size_t i = part->begin; i < part->end; i++) {
+        store->lines[i].at += shift;
+    }
+    for (size_t i = 0; i < store->span_list.count; i++) {
+        struct cs_store_span *span = store->span_list.items[i];
+        span->first += span->part == part ? shift : 0;
+        span->last += span->part == part ? shift : 0;
+    }
+    part->first += shift;
+    part->last += shift;
+    file->problem = "Its date can mean two days, and was read as the one that other logs cover.";
+}
+
 /* ---- All sources together ---- */
 
 void cs_store_add_problem(struct cs_log_store *store, const struct cs_store_part *part,
@@ -186,6 +227,7 @@ void cs_store_find_offsets(struct cs_log_store *store)
 {
     for (size_t i = 0; i < store->parts.count; i++) {
         struct cs_store_part *part = cs_store_part_at(store, i);
+        choose_day(store, part);
         apply_options(store->options, cs_store_format(store, part), part);
         if (part->node != NULL && part->zone.is_stated) {
             cs_store_note_zone(&part->node->zone, part->zone.minutes);

@@ -110,17 +110,33 @@ static bool message_of(const struct cs_logged_event *event, struct cs_pattern_ma
     return event->id > 0 && cs_event_message(event->id, level, own, n_own, event->text, message);
 }
 
+/* Event Viewer's tables have no computer, but SQL Server names it at each start. */
+static void name_writer(struct cs_log_reading *reading, const struct cs_logged_event *event)
+{
+    char name[CS_SQL_NAME_SIZE];
+    const char *node = cs_errorlog_after(event->text, CS_SQL_NAMES_NODE);
+    const char *server = cs_errorlog_after(event->text, "Server name is '");
+    if (event->computer == NULL && (node != NULL || reading->file->node == NULL) &&
+        cs_errorlog_name(node != NULL ? node : server, "'", name) != NULL) {
+        reading->file->node = cs_arena_text(reading->arena, name, strcspn(name, "\\"));
+    }
+}
+
 bool cs_windows_event_add(struct cs_log_reading *reading, const struct cs_logged_event *event,
                           cs_instant at)
 {
     struct cs_pattern_match match;
     struct cs_message message = {0};
     struct cs_errorlog_names names;
-    const bool is_of_use = event->provider != NULL && cs_is_sql_provider(event->provider)
-                               ? cs_sql_event_message(event, &names, &message)
-                               : message_of(event, &match, &message);
+    const bool is_sql = event->provider != NULL && cs_is_sql_provider(event->provider);
+    const bool is_of_use = is_sql ? cs_sql_event_message(event, &names, &message)
+                                  : message_of(event, &match, &message);
     if (at >= 0) {
         cs_log_count(reading, at, event->computer);
+    }
+    if (is_sql) {
+        name_writer(reading, event);
+        reading->file->lacks_changes |= !is_of_use && event->id == CS_REPLICA_STATE_CHANGED;
     }
     if (!is_of_use) {
         reading->file->n_unknown++;

@@ -15,7 +15,7 @@
 
 #define CS_REMEDY_EVENTS                                                                           \
     "Events as XML are exact: run \"wevtutil qe System /f:RenderedXml > events.xml\" on each "     \
-    "node."
+    "node, and the same with Application for SQL Server's events."
 
 enum { CS_FORMAT_HEAD = 512 };
 

@@ -135,10 +135,26 @@ static cs_time read_zone(const char **at, struct cs_written_time *time)
     return sign * (hours.value * CS_HOUR + minutes.value * CS_MINUTE);
 }
 
+/* Passes the sign that Korean, Chinese and Japanese write before the time. Returns the hours that
+ * it adds; -1: there is none. */
+static int read_leading_half(const char **at)
+{
+    static const char *const marks[] = {"오전", "오후", "上午", "下午", "午前", "午後"};
+    for (size_t i = 0; i < CS_LEN(marks); i++) {
+        if (strncmp(*at, marks[i], strlen(marks[i])) == 0) {
+            *at += strlen(marks[i]);
+            *at += **at == ' ';
+            return i % 2 == 1 ? 12 : 0;
+        }
+    }
+    return -1;
+}
+
 static bool read_time_of_day(const char **at, struct cs_written_time *time, cs_time *since_midnight)
 {
     struct field hour, minute, second = {0};
     cs_time fraction = 0;
+    const int half = read_leading_half(at);
     if (!read_number(at, &hour) || !pass(at, ":") || !read_number(at, &minute) ||
         minute.digits != 2) {
         return false;
@@ -158,10 +174,10 @@ static bool read_time_of_day(const char **at, struct cs_written_time *time, cs_t
         time->resolution = 0;
     }
     const char *sign = *at;
-    hour.value = cs_read_half_of_day(at, hour.value);
+    hour.value = half >= 0 ? hour.value % 12 + half : cs_read_half_of_day(at, hour.value);
     time->is_padded = time->is_padded &&
                       (*at == sign || (unsigned char)(*at)[-1] > 'Z' || (*at)[-1] == '.');
-    time->may_lack_half = *at == sign && hour.value >= 1 && hour.value <= 12;
+    time->may_lack_half = half < 0 && *at == sign && hour.value >= 1 && hour.value <= 12;
     *since_midnight = hour.value * CS_HOUR + minute.value * CS_MINUTE + second.value * CS_SECOND +
                       fraction - read_zone(at, time);
     return hour.value < 24 && minute.value < 60 && second.value < 60;

@@ -135,6 +135,10 @@ cs_nodes cs_nodes_in_domain(const struct cs_design *design, int domain);
 /* Which limit of a target applies when the fault domain fails. */
 enum cs_failure_type cs_domain_failure_type(const struct cs_design *design, int domain);
 
+/* The same for a failure process. */
+enum cs_failure_type cs_hazard_failure_type(const struct cs_design *design,
+                                            const struct cs_hazard *hazard);
+
 /* Whether each two fault domains of the type have a link of their own that can be cut: sites and
  * rooms do, unless there are more than CS_LINKED_MOST of them. */
 bool cs_has_links_in_pairs(const struct cs_design *design, enum cs_domain_type type);

@@ -1,4 +1,6 @@
 /* The failure processes of fault domains, teamed networks and mirrored storage. */
+#include <stdio.h>
+
 #include "models/actions/hazards_maker.h"
 #include "models/cluster/nodes.h"
 #include "models/sql/data_places.h"
@@ -163,4 +165,17 @@ void cs_hazards_apply_redundancy(const struct cs_hazard_maker *m)
             hazard->every.source = "the other array has a copy of a volume whose drives fail";
         }
     }
+}
+
+enum cs_failure_type cs_hazard_failure_type(const struct cs_design *design,
+                                            const struct cs_hazard *hazard)
+{
+    char action[128]; /* only the kind's name at its beginning counts */
+    if (hazard->steps[0].verb == CS_V_FAIL_DOMAIN) {
+        return cs_domain_failure_type(design, hazard->steps[0].domain);
+    }
+    (void)snprintf(action, sizeof action, "action/%.100s", hazard->name);
+    return hazard->kind == CS_HZ_SITE_POWER
+               ? CS_AFTER_SITE
+               : cs_failure_type_of(cs_verbs[hazard->steps[0].verb].name, action);
 }

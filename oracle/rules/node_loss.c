@@ -12,6 +12,7 @@ struct loss {
     uint64_t lost, stay;
     int nodes, lost_count, gone_before;
     bool witness, witness_works, dynamic;
+    bool has_voteless; /* a node with NodeWeight 0: the documented examples have none */
     int witness_vote, total, have, lost_votes;
 };
 
@@ -69,6 +70,10 @@ static bool loss_of(const struct cs_observed *world, uint64_t fell, struct loss 
     loss->witness_works = cs_told_witness_works(world);
     loss->witness_vote = cs_told_witness_vote(world);
     loss->dynamic = cs_told_dynamic_votes(world);
+    for (int n = 0; n < loss->nodes; n++) {
+        loss->has_voteless |= world->nodes[n].props.set[CS_OWP_NodeWeight] &&
+                              world->nodes[n].props.value[CS_OWP_NodeWeight] == 0;
+    }
     loss->total = cs_told_votes(world, ~UINT64_C(0)) + loss->witness_vote;
     loss->lost_votes = cs_told_votes(world, loss->lost);
     loss->have = cs_told_votes(world, loss->stay) + (loss->witness_works ? loss->witness_vote : 0);
@@ -114,6 +119,7 @@ static void settle_loss(struct cs_case *of, bool (*mine)(const struct loss *), e
         !loss_of(world, fell, &loss) || !mine(&loss)) {
         return;
     }
+    outcome = loss.has_voteless ? BY_VOTES : outcome;
     bool keep = outcome == KEEP || (outcome == BY_VOTES && loss.have >= loss.total / 2 + 1);
     uint64_t seq = world->nodes[cs_told_first(fell)].host_seq;
     seq = world->disturbed_seq > seq ? world->disturbed_seq : seq;
@@ -126,10 +132,11 @@ static void stopped_although(struct cs_case *of, const struct cs_record *record)
 {
     struct cs_duty *duty = cs_duty_find(of, 1, 0);
     if (duty != NULL) {
-        cs_case_broken(of, record->seq, record->t_us,
-                       "%s lost quorum at %s although a majority remained after the loss at %s",
-                       record->subject, cs_case_clock(of, record->t_us),
-                       cs_case_clock(of, duty->since));
+        cs_case_broken(
+            of, record->seq, record->t_us,
+            "%s lost quorum at %s although a majority remained after the loss at %s",
+            cs_ow_name(record->kind == CS_KIND_QUORUM ? record->object : record->subject),
+            cs_case_clock(of, record->t_us), cs_case_clock(of, duty->since));
         cs_duty_drop(of, duty);
     }
 }

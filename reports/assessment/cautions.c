@@ -59,13 +59,11 @@ static void tell_witness_link(struct cs_document *draft, const struct cs_design_
 static void tell_video_scope(struct cs_document *draft, const struct cs_assessment *assessment)
 {
     bool has_video = false;
-    bool has_recording = false;
     for (size_t i = 0; i < assessment->n_subjects; i++) {
         const char *id = assessment->subjects[i].id;
         has_video = has_video || cs_is_same_service_family(id, "client/Live and playback");
-        has_recording = has_recording || cs_service_class_of(id) == CS_SERVICE_RECORDING;
     }
-    if (has_video && !has_recording) {
+    if (has_video) {
         cs_doc_text(draft, CS_INK_DOUBT, cs_doc_fixed(draft, CS_T_ASSESS_VIDEO_IS_ALL));
     }
 }

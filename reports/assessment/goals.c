@@ -115,6 +115,11 @@ static struct cs_goal_row row_of(const struct cs_assessment_summary *summary, si
         row.standings[side] = standing;
         row.values[side] = is_yearly ? cs_say_downtime(words, &standing->value)
                                      : cs_say_worst(words, goal, &standing->all);
+        if (goal->kind == CS_GOAL_OUTAGE && standing->all.value == 0 &&
+            cs_service_class_of(summary->assessment->subjects[goal->subject].services[0]) ==
+                CS_SERVICE_VIDEO) {
+            row.values[side] = cs_doc_fixed(words, CS_T_WEAK_NEVER_ALL_VIDEO);
+        }
         bool is_uncertain = is_yearly && standing->result == CS_TARGET_MET &&
                             subject->services[side]->target.result == CS_TARGET_UNCERTAIN;
         row.is_uncertain = row.is_uncertain || is_uncertain;

@@ -161,10 +161,15 @@ static void add_headline(struct cs_import_summary *summary)
 {
     const struct cs_log_words *words = &summary->words;
     size_t count = summary->report->incidents.count;
+    bool lacks_changes = false;
+    for (size_t i = 0; i < words->evidence->n_files; i++) {
+        lacks_changes = lacks_changes || words->evidence->files[i].lacks_changes;
+    }
     enum cs_fixed_text text = count > 1                       ? CS_T_IMPORT_INCIDENTS
                               : count == 1                    ? CS_T_IMPORT_INCIDENT
                               : summary->total.n_records == 0 ? CS_T_IMPORT_NO_LOGS
                               : words->evidence->n_lines == 0 ? CS_T_IMPORT_NOT_RECOGNISED
+                              : lacks_changes                 ? CS_T_IMPORT_CUT_OFF
                                                               : CS_T_IMPORT_NO_INCIDENT;
     summary->headline = CS_LOG_SAY(
         words, text, {"count", cs_log_number(words, count)},
@@ -172,6 +177,8 @@ static void add_headline(struct cs_import_summary *summary)
         {"zone", cs_zone_name(words->arena, words->zone_minutes)});
     if (text == CS_T_IMPORT_NO_INCIDENT) {
         summary->caveat = cs_log_fixed(words, CS_T_IMPORT_NO_INCIDENT_IS);
+    } else if (count > 0 && lacks_changes) {
+        summary->caveat = cs_log_fixed(words, CS_T_IMPORT_LACKS_FAILOVERS);
     }
 }
 

@@ -252,6 +252,7 @@ static const char *step_text(const struct cs_log_words *words, const struct cs_c
         [CS_STEP_WITNESS_RETURNS] = CS_T_REPLAY_WITNESS_RETURNS};
     return about(words,
                  step->is_split                    ? CS_T_REPLAY_SPLIT
+                 : step->is_assumed                ? CS_T_REPLAY_MOVE_ASSUMED
                  : step->type == CS_STEP_NODE_GOES ? ways[cs_step_way(step, way)]
                                                    : texts[step->type],
                  step->subject, step->node);

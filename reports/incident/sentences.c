@@ -281,8 +281,11 @@ static const char *takeover_title(const struct cs_log_words *words,
             text = main->node != NULL ? CS_T_INCIDENT_FAILOVER_TO : CS_T_INCIDENT_FAILOVER;
         }
     }
-    return CS_LOG_SAY(words, text, {"subject", incident->subject}, {"to", main->node},
-                      {"on", on_text(words, main)});
+    const char *title = CS_LOG_SAY(words, text, {"subject", incident->subject}, {"to", main->node},
+                                   {"on", on_text(words, main)});
+    return incident->type == CS_INCIDENT_MOVE && incident->harm == CS_INCIDENT_ORDERED
+               ? CS_LOG_SAY(words, CS_T_INCIDENT_ON_REQUEST, {"what", title})
+               : title;
 }
 
 /* After "[RES] Type <name>: [dll] ", which a sentence about the record has said. */
@@ -365,6 +368,10 @@ static const char *plain_title(const struct cs_log_words *words, const struct cs
     }
     if (incident->type == CS_INCIDENT_SQL_STOPPED) {
         return CS_LOG_SAY(words, CS_T_INCIDENT_SQL_STOPPED, {"on", on_all_text(words, incident)});
+    }
+    if (incident->type == CS_INCIDENT_ROLE_STOPPED && incident->subject != NULL &&
+        cs_same_text(incident->main->message->from, "SECONDARY_NORMAL")) {
+        return CS_LOG_SAY(words, CS_T_INCIDENT_NO_PRIMARY, {"subject", incident->subject});
     }
     if (incident->type == CS_INCIDENT_NETWORK) {
         return network_title(words, incident);
@@ -507,6 +514,9 @@ const char *cs_incident_effect(const struct cs_log_words *words, const struct cs
                                         {"least", cs_interruption_least(words, longest)})
                            : cs_interruption_brief(words, longest);
     const char *at_most = cs_interruption_at_most(words, longest);
+    if (incident->downtime == CS_TIME_MAX && longest->is_left_down && longest->back == NULL) {
+        text = cs_log_fixed(words, CS_T_INCIDENT_BRIEF_LEFT_DOWN);
+    }
     if (at_most != NULL && longest->back->at - longest->end.line->at <= CS_HOUR) {
         text = CS_LOG_SAY(words, CS_T_INCIDENT_BRIEF_BOUND, {"most", at_most});
     }

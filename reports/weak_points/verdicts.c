@@ -23,7 +23,9 @@ static const struct cs_weak_row *row_with(const struct cs_weak_summary *summary,
 const char *cs_weak_bounded(const struct cs_weak_words *words,
                             const struct cs_single_standing *verdict, const char *outage)
 {
-    if (verdict->lasts && (verdict->result == CS_TARGET_MET || verdict->tasks != 0)) {
+    if (verdict->lasts && verdict->result == CS_TARGET_MET && verdict->at_most == 0) {
+        outage = words->language->texts[CS_T_WEAK_NO_OUTAGE]; /* people act before it begins */
+    } else if (verdict->lasts && (verdict->result == CS_TARGET_MET || verdict->tasks != 0)) {
         const bool is_manual = verdict->tasks != 0 && verdict->recovery == CS_RECOVERY_MANUAL;
         outage = CS_WEAK_SAY(words, is_manual ? CS_T_TASKS_AT_MOST : CS_T_WEAK_AT_MOST,
                              {"outage", outage}, {"span", cs_weak_span(words, verdict->at_most)});
@@ -32,12 +34,14 @@ const char *cs_weak_bounded(const struct cs_weak_words *words,
 }
 
 static struct cs_weak_judgement judgement_of(const struct cs_weak_summary *summary,
-                                             const struct cs_single_standing *verdict)
+                                             const struct cs_single_standing *verdict,
+                                             bool is_video)
 {
     const struct cs_weak_words *words = &summary->words;
     struct cs_weak_judgement it = {
         .verdict = verdict,
         .outage = words->language->texts[verdict->is_always_out ? CS_T_WEAK_NEVER_WORKS
+                                         : is_video             ? CS_T_WEAK_NEVER_ALL_VIDEO
                                                                 : CS_T_WEAK_NO_OUTAGE]};
     if (verdict->outage != NULL) {
         it.outage = cs_weak_bounded(words, verdict, cs_weak_worst(words, verdict->outage));
@@ -70,7 +74,8 @@ static void judge(const struct cs_weak_summary *summary, struct cs_weak_judged *
         const struct cs_single_standing *verdict =
             &judged->subject->verdicts[i % CS_AFTER_MAINTENANCE];
         if (verdict->n_failures > 0) {
-            judged->types[judged->n_types++] = judgement_of(summary, verdict);
+            judged->types[judged->n_types++] = judgement_of(
+                summary, verdict, cs_service_class_of(judged->subject->id) == CS_SERVICE_VIDEO);
             is_uniform = is_uniform && (verdict->limit == 0 || judged->limit == 0 ||
                                         verdict->limit == judged->limit);
             judged->limit = verdict->limit > 0 ? verdict->limit : judged->limit;

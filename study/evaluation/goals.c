@@ -46,19 +46,21 @@ static void add_target(struct cs_arena *arena, const struct cs_service_target *t
     if (target->data_loss > 0) {
         goal.kind = CS_GOAL_DATA_LOSS;
         goal.allowed = target->data_loss;
-        goal.text = cs_say_span(arena, (double)goal.allowed);
+        const char *span = cs_say_span(arena, (double)goal.allowed);
+        const char *after = target->loss_after == 0
+                                ? ""
+                                : cs_arena_printf(
+                                      arena, " after a %s",
+                                      cs_failure_types_title(arena, target->loss_after));
         if (target->n_databases > 0) {
+            goal.text = cs_arena_printf(arena, "%s%s", span, after);
             add(goals, goal, CS_TEST_BACKUPS);
         }
         if (target->unstored != NULL) {
-            goal.text = cs_arena_printf(arena, "%s of %s", goal.text, target->unstored);
+            goal.text = cs_arena_printf(arena, "%s of %s%s", span, target->unstored, after);
             goal.unstored = target->unstored;
             for (enum cs_failure_type type = 0; type < CS_AFTER_MAINTENANCE; type++) {
                 goal.types |= cs_limits_loss_after(target, type) ? 1U << type : 0;
-            }
-            if (target->loss_after != 0) {
-                goal.text = cs_arena_printf(arena, "%s after a %s", goal.text,
-                                            cs_failure_types_title(arena, target->loss_after));
             }
             add(goals, goal, CS_TEST_UNSTORED);
         }

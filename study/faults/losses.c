@@ -30,6 +30,10 @@ struct cs_failure_losses cs_failure_losses_of(struct cs_arena *arena,
     struct cs_failure_losses losses = {list, catalogue->count, false};
     for (size_t i = 0; i < catalogue->count; i++) {
         const struct cs_failure *failure = &catalogue->list[i];
+        if (!cs_limits_loss_after(target, failure->after)) {
+            list[i] = (struct cs_failure_loss){.failure = failure};
+            continue;
+        }
         const struct cs_data_loss loss = cs_data_loss_after(design, target, failure->fault.steps,
                                                             failure->fault.n_steps);
         const struct cs_loss_rate rate = failure->hazard == NULL

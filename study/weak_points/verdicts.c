@@ -39,7 +39,7 @@ static struct cs_weak_loss loss_of(const struct cs_weak_search *search,
     const struct cs_subject *subject = &goals->subjects[goal->subject];
     const struct cs_single_standing *it = &standing->all;
     const bool is_missed = it->result == CS_TARGET_MISSED;
-    const unsigned types = goal->unstored == NULL ? 0 : subject->target->loss_after;
+    const unsigned types = subject->target->loss_after;
     return (struct cs_weak_loss){
         .name = subject->name,
         .failure = it->worst,

@@ -150,3 +150,46 @@ Test(import, the_order_of_the_files_changes_no_byte)
                        "@ import export --incident 3 --json >c && cmp a b && cmp a c",
                 0, "");
 }
+
+#define REPLICA(time, from, to)                                                                    \
+    time " spid9s The state of the local availability replica in availability group 'AG1' has "    \
+         "changed from '" from "' to '" to "'.\\n"
+#define DOWN(time) REPLICA(time, "PRIMARY_NORMAL", "RESOLVING_NORMAL")
+#define UP(time)                                                                                   \
+    REPLICA(time, "RESOLVING_NORMAL", "PRIMARY_PENDING")                                           \
+    REPLICA(time, "PRIMARY_PENDING", "PRIMARY_NORMAL")
+#define IMPORT(text) "printf \"" text "\" >ERRORLOG; @ import ERRORLOG "
+
+Test(import, a_group_that_does_not_return_comes_first)
+{
+    expect_says(IMPORT(DOWN("2026-03-02 09:00:00.00") UP("2026-03-02 09:01:00.00")
+                           DOWN("2026-03-04 09:00:00.00")) "| sed -n 3p",
+                0, "still down");
+}
+
+Test(import, a_log_that_steps_back_shows_the_end_of_summer_time)
+{
+    expect_says(IMPORT("2026-10-20 09:00:00.00 Server UTC adjustment: -4:00\\n" DOWN(
+                    "2026-11-01 01:59:20.00") UP("2026-11-01 01:00:50.00")),
+                0, "1 min 30 s");
+}
+
+Test(import, an_export_with_the_day_first_keeps_its_days_together)
+{
+    expect_says(
+        IMPORT(DOWN("03/06/2026 09:00:00") UP("03/06/2026 09:01:00") DOWN("05/06/2026 09:00:00")),
+        0, "to 2026-06-05");
+    expect_says(
+        "echo '00000a10.00000f04::2026/06/07-08:00:00.000 INFO  [RCM] x' >cluster.log; " IMPORT(
+            DOWN("07/06/2026 09:00:00") UP("07/06/2026 09:01:00")) "cluster.log",
+        0, "2026-06-07 08:00:00 to 09:01:00");
+}
+
+Test(import, events_that_are_cut_off_give_no_all_clear)
+{
+    expect_says("printf 'Level,Date and Time,Source,Event ID,Task Category\\n"
+                "Information,3/20/2026 9:12:05 AM,MSSQLSERVER,19406,Server,The state of the...\\n"
+                "Information,3/20/2026 9:10:05 AM,MSSQLSERVER,3408,Server,Recovery is complete.\\n'"
+                " >e.csv; @ import e.csv | head -n 2",
+                0, "cut");
+}

@@ -58,8 +58,6 @@ Test(recording, a_contradiction_gets_one_error)
         REFUSED(SET("Components[" FOREC("2") "].Cameras=3"), "Only a Recording Server can have"),
         REFUSED(SET("EdgeStorage=true"), "the time that a camera's card holds"),
         REFUSED(" --set 'Targets={Recording:{DataLossAfter:Node}}'", "requires a limit"),
-        REFUSED(" --set 'Targets={Configuration:{DataLoss:1h,DataLossAfter:Node}}'",
-                "Only \"Recording\" can limit"),
 #undef REFUSED
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {

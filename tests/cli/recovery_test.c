@@ -104,3 +104,28 @@ Test(recovery, no_standby_is_advised_for_cameras_that_are_off)
     expect("@ assess d.json --years 100 --target Recording=5m --json | jq -c .after.changes", 0,
            "[\"storage-shutdown\"]");
 }
+
+#define RECOVERY_SITE(after)                                                                       \
+    "rm -f d.json; @ init design d.json --recovery-site --target 'SQL Server=data loss 5m" after   \
+    "' >o; "
+
+Test(recovery, a_limit_on_data_loss_can_apply_to_the_loss_of_a_site_alone)
+{
+    const char *const weak = "@ weak-points d.json --single-only --require-targets >o";
+    expect(RECOVERY_SITE("") "true", 0, "");
+    expect(weak, 1, ""); /* corruption loses the day since the last backup */
+    expect(RECOVERY_SITE(" after a site failure") "true", 0, "");
+    expect(weak, 0, "");
+    expect("@ campaign d.json --years 300 --require-targets >o", 0, "");
+    expect("@ run d.json --fault 'PowerLoss N2'", 0, "Not tested");
+    expect("@ weak-points d.json --single-only --require-targets --target "
+           "'SQL Server=data loss 1s after a site failure' >o",
+           1, "");
+}
+
+Test(recovery, a_node_without_a_vote_keeps_no_quorum)
+{
+    expect(RECOVERY_SITE("") "@ run d.json --fault 'PowerLoss N2' --set "
+                             "'actions[+]={at:30m,do:PowerLoss,node:N1}'",
+           0, "The cluster behaved as documented");
+}

@@ -113,6 +113,18 @@ static void fail(struct living *l, int node, int seconds)
     }
 }
 
+/* The primary replica's machine stops without a record, and no other one takes over. */
+static void crash(struct living *l, int node, int seconds)
+{
+    l->history->primary = node;
+    l->history->down = l->now;
+    change(l, 1 - node, 0, "SECONDARY_NORMAL", "RESOLVING_NORMAL");
+    start(l, node, 1000 * seconds);
+    take_over(l, node, 1000, "RESOLVING_NORMAL");
+    l->history->up = l->now;
+    change(l, 1 - node, 1100, "RESOLVING_NORMAL", "SECONDARY_NORMAL");
+}
+
 const struct group_history *group_history_of(struct cs_arena *arena, uint32_t seed)
 {
     struct cs_stream random = cs_stream_named(1, seed, "test/group logs");
@@ -120,7 +132,8 @@ const struct group_history *group_history_of(struct cs_arena *arena, uint32_t se
     *history = (struct group_history){
         .records = CS_NEW_ARRAY(arena, struct group_record, MOST_RECORDS),
         .zone = (int)(seed % 4),
-        .has_moved = seed / 4 % 2 == 0};
+        .has_moved = seed % 32 < 24 && seed / 4 % 2 == 0,
+        .has_crashed = seed % 32 >= 24};
     struct living l = {arena, history, UTC(1, 13, 12)};
     const int outage = (int)cs_stream_below(&random, EPISODES);
     /* Some clusters run for the whole year without a restart. */
@@ -132,8 +145,10 @@ const struct group_history *group_history_of(struct cs_arena *arena, uint32_t se
     change(&l, 1, 1200, "RESOLVING_NORMAL", "SECONDARY_NORMAL");
     for (int i = 0; i < EPISODES; i++) {
         l.now = UTC(1, 14 + 14 * i, 10) + (cs_time)cs_stream_below(&random, 400000) * 10 * CS_MS;
-        if (i == outage) {
-            fail(&l, primary, 40 + (int)cs_stream_below(&random, 200));
+        if (i == outage && history->has_crashed) {
+            crash(&l, primary, 40 + (int)cs_stream_below(&random, 3000));
+        } else if (i == outage) {
+            fail(&l, primary, 40 + (int)cs_stream_below(&random, 900));
             primary = history->has_moved ? 1 - primary : primary;
         } else if (has_restarts && cs_stream_below(&random, 3) > 0) {
             restart_secondary(&l, 1 - primary, 10 + (int)cs_stream_below(&random, 900));
@@ -176,7 +191,8 @@ static void put_xml(struct cs_text *out, struct clock c, const struct group_reco
         "<Event xmlns='http://schemas.microsoft.com/win/2004/08/events/event'><System>"
         "<Provider Name='MSSQLSERVER'/><EventID Qualifiers='16384'>%d</EventID><TimeCreated "
         "SystemTime='2026-%02d-%02dT%02d:%02d:%02d.%03d4Z'/><Computer>N%d</Computer></System>"
-        "<EventData><Data>AG1</Data><Data>%s</Data><Data>%s</Data></EventData></Event>\n",
+        "<EventData><Data>AG1</Data><Data>%s</Data><Data>%s</Data>"
+        "<Data>the availability group state has changed</Data></EventData></Event>\n",
         it->id, c.month, c.date, c.hour, c.minute, c.second, c.ms, it->node + 1, it->from, it->to);
 }
 

@@ -64,11 +64,19 @@ static bool check_set(uint32_t seed, const struct group_history *history, unsign
     size_t n_near = 0;
     for (size_t i = 0; i < found.count; i++) {
         const cs_time apart = found.list[i].main->at - history->down;
-        n_near += apart > -16 * CS_HOUR && apart < 16 * CS_HOUR;
+        n_near += apart > -16 * CS_HOUR && apart < 16 * CS_HOUR &&
+                  !(history->has_crashed && found.list[i].harm == CS_INCIDENT_HARMLESS);
     }
     cr_assert(n_near <= 1, "seed %u, logs %#x: %zu incidents of one outage", seed, set, n_near);
     bool is_known = false;
-    if (is_whole) {
+    if (history->has_crashed && has_sql_log(set, 1 - history->primary)) {
+        const struct cs_incident *worst = cs_incident_worst(&found);
+        cr_assert(worst->harm == CS_INCIDENT_OUTAGE &&
+                      llabs(worst->downtime - length) < 3 * CS_SECOND,
+                  "seed %u, logs %#x: %.2f s, not %.2f", seed, set,
+                  (double)worst->downtime / CS_SECOND, (double)length / CS_SECOND);
+        is_known = true;
+    } else if (is_whole && !history->has_crashed) {
         const struct cs_incident *worst = cs_incident_worst(&found);
         const struct cs_interruption *it = worst->interruptions;
         cr_assert(worst->n_interruptions == 1 && worst->harm == CS_INCIDENT_OUTAGE,
@@ -90,7 +98,7 @@ static bool check_set(uint32_t seed, const struct group_history *history, unsign
 
 Test(group_trip, the_outage_comes_first_and_once_in_any_subset_of_the_logs)
 {
-    enum { SEEDS = 24, STEP = SIZED(7, 67) };
+    enum { SEEDS = 32, STEP = SIZED(7, 67) };
     size_t n_exact = 0;
     for (uint32_t seed = 0; seed < SEEDS; seed++) {
         struct cs_arena *arena = cs_arena_new(CS_MEMORY_MOST);

@@ -199,7 +199,8 @@ Test(saved_events, only_xml_states_its_zone)
 Test(saved_events, a_sign_for_the_afternoon_is_read_or_the_event_is_left_out)
 {
 #define AT(time) TITLES "Critical,14/3/2026 " time "," PROVIDER ",1135,None," REMOVED "\n"
-    static const char *const known[] = {AT("3:10:05 μμ"), AT("3:10:05 م"), AT("15:10:05 Uhr")};
+    static const char *const known[] = {AT("3:10:05 μμ"), AT("3:10:05 م"), AT("15:10:05 Uhr"),
+                                        AT("오후 3:10:05")};
     for (size_t i = 0; i < CS_LEN(known); i++) {
         cr_expect_str_eq(listing_of(arena, "e.csv", known[i]).text,
                          "15:10:05.000 ? node-removed [ALPHA]\n");

@@ -85,6 +85,9 @@ static void say_problems(const struct cs_saved_events *events)
     add_problem(reading, events->has_unknown_wording,
                 "Some of the cluster's events are cut off or not in English, so the names in them "
                 "are unknown.");
+    add_problem(reading, file->lacks_changes,
+                "Its changes of replicas' roles are cut off, so it hides failovers.");
+    reading->file->has_guessed_date = events->dates.is_guessed;
     add_problem(reading, file->problem != NULL, CS_REMEDY_EVENTS);
 }
 

@@ -137,12 +137,6 @@ static void set_target(struct reading *reading, const cJSON *item, const char *t
                         "stores data, such as \"Recording\" or \"Configuration\".",
                         cs_quoted(reading->reader, name));
     }
-    if (target->loss_after != 0 && (own->n_databases > 0 || own->unstored == NULL)) {
-        cs_error_at_key(reading->reader, cs_json_member(item, "DataLossAfter"),
-                        "Only \"Recording\" can limit data loss for some types of failure. Remove "
-                        "\"DataLossAfter\" from %s.",
-                        cs_quoted(reading->reader, name));
-    }
     own->loss_after = target->data_loss > 0 ? target->loss_after : own->loss_after;
     own->loss_after_wire = own->loss_after == 0
                                ? NULL
