@@ -259,7 +259,8 @@ static bool add_order(struct cs_tracing *t, const struct cs_interruption *of,
     bool is_placement = moved != NULL &&
                         cs_names_match(moved->line->message->from, moved->line->message->to);
     enum cs_step_type type = CS_STEP_ROLE_STOPS;
-    if (begin->message->type == CS_MESSAGE_SQL_STOPPING || is_of_stopped_instance(t, of)) {
+    if (begin->message->type == CS_MESSAGE_SQL_STOPPING || is_of_stopped_instance(t, of) ||
+        cs_has_words(begin->message->text, "SQL Server is shutting down")) {
         type = CS_STEP_INSTANCE_STOPS;
     } else if (is_takeover || is_placement) { /* nothing shows why */
         return false;

@@ -26,16 +26,22 @@ static bool is_order(const struct cs_message *message)
     }
 }
 
-/* A former primary may be stopped long after it has lost its role. */
+/* A former primary may be stopped long after it has lost its role, and a failover may be forced to
+ * end an outage. */
 bool cs_incident_is_ordered(const struct cs_incident *incident)
 {
     const struct cs_log_line *online = NULL;
+    const struct cs_log_line *resolving = NULL;
     for (const struct cs_log_line *line = incident->lines;
          line < incident->lines + incident->n_lines &&
          (online == NULL || cs_is_within(online, line, CS_QUIET));
          line++) {
         if (is_order(line->message)) {
-            return true;
+            return resolving == NULL || cs_is_within(resolving, line, CS_ROLE_FOLLOWS);
+        }
+        if (resolving == NULL && cs_names_match(line->message->to, "RESOLVING_NORMAL") &&
+            cs_has_words(line->message->from, "_NORMAL")) {
+            resolving = line;
         }
         online = cs_signal_of(line->message) == CS_SIGNAL_UP ? line : online;
     }

@@ -94,8 +94,8 @@ bool cs_replica_has_waited(const struct cs_role_reading *r)
 
 void cs_replica_remember(const struct cs_role_reading *r)
 {
-    if (!is_of_replica(r) || (cs_names_match(r->message->from, "RESOLVING_PENDING_FAILOVER") &&
-                              cs_names_match(r->message->to, "RESOLVING_NORMAL"))) {
+    if (!is_of_replica(r) || (cs_has_words(r->message->from, "RESOLVING_") &&
+                              cs_has_words(r->message->to, "RESOLVING_"))) {
         return;
     }
     const struct cs_log_line **entry = own_entry(r);

@@ -227,6 +227,10 @@ void cs_store_look_for_summer_time(struct cs_store_matcher *matcher,
 void cs_store_follow_summer_time(struct cs_store_matcher *matcher, struct cs_store_part *part);
 void cs_store_move_spans(struct cs_log_store *store);
 
+/* A log that steps back in the night in which summer time ends has had its clock changed, whatever
+ * its zone is. Its offset is then that of the time before. */
+void cs_store_mend_step_back(struct cs_log_store *store, struct cs_store_part *part);
+
 /* Whether two records can be one Windows event, whatever their times. */
 bool cs_store_is_same_event(const struct cs_log_line *a, const struct cs_log_line *b);
 

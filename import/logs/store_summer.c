@@ -190,6 +190,29 @@ void cs_store_follow_summer_time(struct cs_store_matcher *matcher, struct cs_sto
     }
 }
 
+void cs_store_mend_step_back(struct cs_log_store *store, struct cs_store_part *part)
+{
+    struct cs_log_line *lines = store->lines;
+    size_t step = part->begin;
+    while (step < part->end &&
+           !(steps_back(part, lines, step) && cs_may_be_written_twice(lines[step - 1].at) &&
+             lines[step - 1].at - lines[step].at < CS_HOUR)) {
+        step++;
+    }
+    if (part->follows_summer || step == part->end) {
+        return;
+    }
+    for (size_t i = step; i < part->end; i++) {
+        lines[i].at += CS_HOUR;
+    }
+    for (size_t i = 0; i < store->span_list.count; i++) {
+        struct cs_store_span *span = store->span_list.items[i];
+        span->last += span->part == part ? CS_HOUR : 0;
+    }
+    part->last += CS_HOUR;
+    part->offset_change = -CS_SUMMER_MINUTES;
+}
+
 void cs_store_move_spans(struct cs_log_store *store)
 {
     for (size_t i = 0; i < store->span_list.count; i++) {

@@ -245,6 +245,9 @@ void cs_store_find_offsets(struct cs_log_store *store)
     cs_store_move_spans(store);
     for (size_t i = 0; i < store->parts.count; i++) {
         struct cs_store_part *part = cs_store_part_at(store, i);
+        if (cs_store_format(store, part) != CS_FORMAT_CLUSTER_LOG) {
+            cs_store_mend_step_back(store, part);
+        }
         if (lacks_zone(store, part)) {
             say_unknown_zone(store, part);
         }

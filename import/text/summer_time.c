@@ -65,3 +65,14 @@ bool cs_is_written_twice(int standard, cs_instant written)
     return cs_offset_of_written(standard, written) >
            cs_offset_at(standard, written - standard * CS_MINUTE);
 }
+
+bool cs_may_be_written_twice(cs_instant written)
+{
+    bool may = false;
+    for (const struct region *it = regions; it < regions + CS_LEN(regions); it++) {
+        for (int standard = it->westmost; standard <= it->eastmost; standard += 60) {
+            may = may || cs_is_written_twice(standard, written);
+        }
+    }
+    return may;
+}

@@ -21,4 +21,7 @@ int cs_offset_of_written(int standard, cs_instant written);
 /* Whether the time is in that hour. */
 bool cs_is_written_twice(int standard, cs_instant written);
 
+/* The same in any zone. */
+bool cs_may_be_written_twice(cs_instant written);
+
 #endif

@@ -283,7 +283,8 @@ static const char *takeover_title(const struct cs_log_words *words,
     }
     const char *title = CS_LOG_SAY(words, text, {"subject", incident->subject}, {"to", main->node},
                                    {"on", on_text(words, main)});
-    return incident->type == CS_INCIDENT_MOVE && incident->harm == CS_INCIDENT_ORDERED
+    return incident->harm == CS_INCIDENT_ORDERED &&
+                   cs_incident_first(incident, CS_MESSAGE_SQL_STOPPING) == NULL
                ? CS_LOG_SAY(words, CS_T_INCIDENT_ON_REQUEST, {"what", title})
                : title;
 }

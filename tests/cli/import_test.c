@@ -174,6 +174,13 @@ Test(import, a_log_that_steps_back_shows_the_end_of_summer_time)
                 0, "1 min 30 s");
 }
 
+Test(import, a_step_back_also_counts_in_a_zone_that_is_given)
+{
+    expect_says(
+        IMPORT(DOWN("2026-11-01 01:55:00.00") UP("2026-11-01 01:10:00.00")) "--errorlog-zone -4", 0,
+        "15 min");
+}
+
 Test(import, an_export_with_the_day_first_keeps_its_days_together)
 {
     expect_says(

@@ -113,12 +113,22 @@ static void fail(struct living *l, int node, int seconds)
     }
 }
 
-/* The primary replica's machine stops without a record, and no other one takes over. */
+/* The primary replica's machine stops without a record, and another one takes over only by force.
+ */
 static void crash(struct living *l, int node, int seconds)
 {
     l->history->primary = node;
     l->history->down = l->now;
     change(l, 1 - node, 0, "SECONDARY_NORMAL", "RESOLVING_NORMAL");
+    if (l->history->has_moved) {
+        change(l, 1 - node, 1000 * seconds, "RESOLVING_NORMAL", "RESOLVING_PENDING_FAILOVER");
+        change(l, 1 - node, 1000, "RESOLVING_PENDING_FAILOVER", "RESOLVING_NORMAL");
+        take_over(l, 1 - node, 1000, "RESOLVING_NORMAL");
+        l->history->up = l->now;
+        start(l, node, 600000);
+        change(l, node, 1100, "RESOLVING_NORMAL", "SECONDARY_NORMAL");
+        return;
+    }
     start(l, node, 1000 * seconds);
     take_over(l, node, 1000, "RESOLVING_NORMAL");
     l->history->up = l->now;
@@ -132,7 +142,7 @@ const struct group_history *group_history_of(struct cs_arena *arena, uint32_t se
     *history = (struct group_history){
         .records = CS_NEW_ARRAY(arena, struct group_record, MOST_RECORDS),
         .zone = (int)(seed % 4),
-        .has_moved = seed % 32 < 24 && seed / 4 % 2 == 0,
+        .has_moved = seed / 4 % 2 == 0,
         .has_crashed = seed % 32 >= 24};
     struct living l = {arena, history, UTC(1, 13, 12)};
     const int outage = (int)cs_stream_below(&random, EPISODES);
@@ -147,6 +157,7 @@ const struct group_history *group_history_of(struct cs_arena *arena, uint32_t se
         l.now = UTC(1, 14 + 14 * i, 10) + (cs_time)cs_stream_below(&random, 400000) * 10 * CS_MS;
         if (i == outage && history->has_crashed) {
             crash(&l, primary, 40 + (int)cs_stream_below(&random, 3000));
+            primary = history->has_moved ? 1 - primary : primary;
         } else if (i == outage) {
             fail(&l, primary, 40 + (int)cs_stream_below(&random, 900));
             primary = history->has_moved ? 1 - primary : primary;

@@ -20,7 +20,7 @@ struct group_history {
     int zone;
     cs_instant down, up; /* of the outage; UTC */
     bool has_moved;      /* in it */
-    bool has_crashed;    /* its primary replica logged nothing, and returned */
+    bool has_crashed;    /* its primary replica logged nothing */
     int primary;         /* before it: 0 or 1 */
 };
 
