@@ -80,6 +80,10 @@ static bool starts_a_role(const struct cs_incident_findings *findings)
 static cs_time downtime_of(struct cs_incident_findings *findings, const struct cs_interruption *it,
                            struct cs_harm_basis basis, bool is_ordered)
 {
+    const struct cs_incident *incident = findings->incident;
+    for (size_t i = 0; it->is_left_down && i < incident->n_lines; i++) { /* nobody ordered that */
+        is_ordered &= !cs_names_match(incident->lines[i].message->to, "RESOLVING_PENDING_FAILOVER");
+    }
     if (is_ordered || (it->begin.certainty != CS_CERTAINTY_UNKNOWN &&
                        it->end.certainty != CS_CERTAINTY_UNKNOWN)) {
         return it->least;
@@ -91,6 +95,21 @@ static cs_time downtime_of(struct cs_incident_findings *findings, const struct c
     const cs_time most = back == NULL ? USUAL_OUTAGE : back->at - it->begin.line->at;
     const cs_time usual = most < USUAL_OUTAGE ? most : USUAL_OUTAGE;
     return it->least > usual ? it->least : usual;
+}
+
+/* From the first to the last error by which a database refuses writes or can't be opened; -1. */
+static cs_time time_without_writes(const struct cs_incident *incident)
+{
+    static const int64_t errors[] = {926, 945, 1101, 1105, 3314, 3414, 9001, 9002};
+    const struct cs_log_line *first = NULL, *last = NULL;
+    for (const struct cs_log_line *it = incident->lines; it < incident->lines + incident->n_lines;
+         it++) {
+        for (size_t i = 0; it->message->type == CS_MESSAGE_SQL_ERROR && i < CS_LEN(errors); i++) {
+            last = it->message->value == errors[i] ? it : last;
+        }
+        first = first == NULL ? last : first;
+    }
+    return first == NULL ? -1 : last->at - first->at;
 }
 
 void cs_findings_set_harm(struct cs_incident_findings *findings, struct cs_harm_basis basis)
@@ -105,6 +124,9 @@ void cs_findings_set_harm(struct cs_incident_findings *findings, struct cs_harm_
             const cs_time downtime = downtime_of(findings, it, basis, is_ordered);
             incident->downtime = downtime > incident->downtime ? downtime : incident->downtime;
         }
+    }
+    if (incident->downtime < 0) {
+        incident->downtime = time_without_writes(incident);
     }
     /* A lost node was empty if logs that follow the roles show none that comes online. */
     if (incident->downtime < 0 && incident->type <= CS_INCIDENT_SERVICE_FAILED) {

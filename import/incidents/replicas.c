@@ -85,7 +85,9 @@ bool cs_replica_has_waited(const struct cs_role_reading *r)
                is_logged_since(r, view->change);
     for (size_t i = 0; !has && i < CS_MOST_RESOLVING; i++) {
         const struct cs_log_line *since = view->resolving[i];
-        has = since != NULL && follows_group(since->message) &&
+        has = since != NULL &&
+              (follows_group(since->message) ||
+               cs_names_match(since->message->to, "RESOLVING_PENDING_FAILOVER")) &&
               cs_is_within(view->interruption.end.line, since, CS_QUIET) &&
               is_logged_since(r, since);
     }

@@ -167,6 +167,25 @@ Test(import, a_group_that_does_not_return_comes_first)
                 0, "still down");
 }
 
+Test(import, an_ordered_failover_that_never_completes_comes_first)
+{
+    expect_says(IMPORT(DOWN("2026-03-02 09:00:00.00") UP("2026-03-02 09:01:00.00") REPLICA(
+                    "2026-03-04 09:00:00.00", "SECONDARY_NORMAL", "RESOLVING_PENDING_FAILOVER")
+                           DOWN("2026-03-04 09:00:01.00")) "| sed -n 3p",
+                0, "still down");
+}
+
+#define LOG_FULL(time)                                                                             \
+    time " spid60 Error: 9002, Severity: 17, State: 2.\\n" time                                    \
+         " spid60 The transaction log for database 'Sales' is full due to 'LOG_BACKUP'.\\n"
+
+Test(import, a_database_that_refuses_writes_ranks_as_an_outage)
+{
+    expect_says(IMPORT(LOG_FULL("2026-03-01 09:00:00.00") LOG_FULL("2026-03-01 09:03:00.00") DOWN(
+                    "2026-03-02 09:00:00.00") UP("2026-03-02 09:01:00.00")) "| sed -n 3p",
+                0, "2026-03-01");
+}
+
 Test(import, a_log_that_steps_back_shows_the_end_of_summer_time)
 {
     expect_says(IMPORT("2026-10-20 09:00:00.00 Server UTC adjustment: -4:00\\n" DOWN(
